@@ -53,9 +53,11 @@ func (r *runner) loop(host *testing.T, d driver) error {
 	defer in.fuzzing()()
 	for !r.last {
 		var sub *testing.T
+		returned := false
 		host.Run("", func(t *testing.T) {
 			sub = t
 			r.batch(t, d)
+			returned = true
 		})
 		if sub == nil {
 			return errors.New("testing runs no subtests (a campaign cannot use -test.failfast or -test.skip)")
@@ -64,6 +66,8 @@ func (r *runner) loop(host *testing.T, d driver) error {
 		if r.open {
 			r.settle(sub.Failed(), sub.Skipped(), output)
 			d.done(r.input, &r.res)
+		} else if !returned { // while it fuzzes, package testing recovers from every panic
+			return errors.New("the search has panicked between two runs:\n" + output)
 		}
 	}
 	return d.err()

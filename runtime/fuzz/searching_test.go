@@ -112,3 +112,13 @@ func TestAConfigThatMakesNoSenseIsAnError(t *testing.T) {
 		t.Errorf("%+v", m)
 	}
 }
+
+func TestAPanicBetweenRunsEndsTheSearch(t *testing.T) {
+	p := start(t, wire.Config{Mode: wire.Search, Target: "FuzzPanicsBetweenRuns", Seed: 1, Execs: 5000, MaxLen: 400, Feedback: []string{"max"}})
+	for m := p.message(); m != nil; m = p.message() {
+		if strings.Contains(m.Error, "panic: no nodes") {
+			return
+		}
+	}
+	t.Error("the search has said nothing of the panic")
+}

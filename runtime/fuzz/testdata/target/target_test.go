@@ -111,3 +111,10 @@ func FuzzSlow(f *testing.F) {
 func FuzzEmpty(f *testing.F) {
 	fuzz.Hook(f)(func(t *testing.T, n int, s string) {})
 }
+
+// FuzzPanicsBetweenRuns has a layout whose Nodes panics. The engine calls that while it makes an input.
+func FuzzPanicsBetweenRuns(f *testing.F) {
+	ijon.Schedule(ijon.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}}, Nodes: func([]byte) int { panic("no nodes") }})
+	length := ijon.Declare(ijon.VerbMax, "length")
+	fuzz.Hook(f)(func(t *testing.T, data []byte) { ijon.MaxInt(length, 0, int64(len(data))) })
+}
