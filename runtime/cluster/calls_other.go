@@ -5,6 +5,7 @@ package cluster
 
 import (
 	"errors"
+	"os/exec"
 	"syscall"
 	"time"
 )
@@ -23,6 +24,8 @@ func tell(string)                      {}
 func mark(uint64)                      {}
 func agree(uint64, uint64) string      { return "" }
 func now() time.Duration               { return 0 }
+func runTogether(*exec.Cmd) error      { return errSystem }
+func cacheInHugePages(string)          {}
 func attributes() *syscall.SysProcAttr { return nil }
 
 func hear(*[16 + maxMessage]byte) (int, bool, time.Duration, string, error) {

@@ -145,7 +145,7 @@ func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessSt
 	}
 	cmd.Stdout, cmd.Stderr = output, output
 	var exit *exec.ExitError
-	if err := cmd.Run(); err != nil && !errors.As(err, &exit) {
+	if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
 		return nil, err
 	}
 	return cmd.ProcessState, nil

@@ -26,10 +26,15 @@ func (c *Cluster) search(f *testing.F) {
 	if _, engine := os.LookupEnv(wire.EnvConfig); !engine && !r.simulates() {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
 	}
+	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {
-		if _, err := os.Stat(m.file); m.file != "" && err != nil {
+		if m.file == "" {
+			continue
+		}
+		if _, err := os.Stat(m.file); err != nil {
 			f.Fatalf("cluster.Fuzz: machine %s: %v (ijongo fuzz builds programs whose path is a string literal)", m.name, err)
 		}
+		cacheInHugePages(m.file)
 	}
 	go r.explainHang()
 	ijon.Schedule(c.layout())
