@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/history"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/etcdmain"
 	"go.uber.org/zap"
@@ -21,143 +22,269 @@ import (
 
 var members = []string{"a", "b", "c"}
 
-// FuzzEtcd tests etcd as it is.
-func FuzzEtcd(f *testing.F) { fuzz(f, 2, "", often) }
+// Short timeouts, short logs and frequent snapshots make much happen in a short run.
+var hasty = append(short, "heartbeat-interval: 20", "election-timeout: 200")
 
-// FuzzCrowd tests it with many clients, while members make a snapshot after every third entry.
-func FuzzCrowd(f *testing.F) { fuzz(f, 10, "", always) }
+const often = "snapshot-count: 15"
 
-// FuzzBtrfs does so on disks on which a name lasts only when its own file or folder was synced.
-func FuzzBtrfs(f *testing.F) { fuzz(f, 10, cluster.Btrfs, always) }
+// FuzzEtcd searches for faults with which three members break a promise.
+func FuzzEtcd(f *testing.F) { cluster.Fuzz(f, func(c *cluster.Cluster) { describe(c, 2, often) }) }
 
-// FuzzUnsafe tests it with a setting of its own that leaves out every fsync. A power cut
-// then loses what was acknowledged.
-func FuzzUnsafe(f *testing.F) { fuzz(f, 2, "", often, "unsafe-no-fsync: true") }
-
-func fuzz(f *testing.F, clients int, disks cluster.Disks, settings ...string) {
-	cluster.Fuzz(f, func(c *cluster.Cluster) {
-		describe(c, clients, settings...)
-		c.Disks = disks
-	})
-}
-
-// describe adds three members, their clients, and what etcd promises.
-func describe(c *cluster.Cluster, clients int, settings ...string) {
+// describe adds the members, their clients, and what has to hold in the end.
+func describe(c *cluster.Cluster, clients int, settings ...string) *store {
 	c.Startup = 2300 * time.Millisecond // each asks two others, which do not answer yet, for a second
 	c.Recovery = time.Minute            // after 30 s a member notices that another has lost its power while it got a snapshot
 	for _, name := range members {
 		c.Machine(name, func() { serve(name, members, append(settings, hasty...)...) })
 	}
-
-	h := newHistory(c)
-	etcd := sync.OnceValue(func() *clientv3.Client { return connect(members...) })
+	s := &store{Cluster: c, History: history.New(1, c.Violated), compacted: 2, keeps: rand.IntN(4) == 0, leases: map[string]time.Time{}}
+	s.etcd = sync.OnceValue(func() *clientv3.Client { return connect(members...) })
 	for range clients {
-		c.Client(func() { h.operate(etcd()) })
+		c.Client(s.operate)
 	}
 	c.Client(func() {
-		for { // also when all faults are over
-			h.watch(etcd(), h.complete+1, time.Hour)
+		for { // this watch learns the history, also when all faults are over
+			s.watch(s.etcd(), s.Complete()+1, time.Hour)
 			time.Sleep(50 * time.Millisecond)
 		}
 	})
 	c.Client(func() { // each member can tell everybody what has happened
 		member := connect(members[rand.IntN(len(members))])
 		defer member.Close()
-		from := h.compacted + rand.Int64N(h.complete-h.compacted+2)
+		from := s.compacted + rand.Int64N(s.Complete()-s.compacted+2)
 		if rand.IntN(3) == 0 { // or what has not happened yet
-			from = h.complete + 1 + rand.Int64N(20)
+			from = s.Complete() + 1 + rand.Int64N(20)
 		}
-		h.watch(member, from, 200*time.Millisecond)
+		s.watch(member, from, 200*time.Millisecond)
 	})
-
-	c.Finally("the members agree", func() error { return agree(etcd()) })
-	c.Finally("keys end with their leases", func() error { return noLeases(etcd()) })
-	c.Finally("the history explains every answer", h.explain)
+	c.Finally("the members agree", s.agree)
+	c.Finally("keys end with their leases", s.noLeases)
+	c.Finally("the history explains every answer", s.Explain)
+	return s
 }
 
-// serve is a member, with settings beside those that each member needs.
-func serve(name string, members []string, more ...string) {
-	configure(name, members, more...)
-	etcdmain.Main([]string{"etcd", "--config-file=etcd.yml"})
+// serve is main of a machine: etcd as its command runs it.
+func serve(name string, members []string, settings ...string) {
+	etcdmain.Main([]string{"etcd", "--config-file", configure(name, members, settings...)})
 }
 
-// configure writes the settings of a member of a cluster.
-func configure(name string, members []string, more ...string) {
-	var cluster []string
+// configure writes the settings of a member to a file, and returns its name.
+func configure(name string, members []string, settings ...string) string {
+	var peers []string
 	for _, m := range members {
-		cluster = append(cluster, m+"=http://"+m+":2380")
+		peers = append(peers, m+"=http://"+m+":2380")
 	}
-	settings := append([]string{
-		"name: " + name, "data-dir: data", "log-level: error", "initial-cluster: " + strings.Join(cluster, ","),
-		"listen-peer-urls: http://0.0.0.0:2380", "initial-advertise-peer-urls: http://" + name + ":2380",
-		"listen-client-urls: http://0.0.0.0:2379", "advertise-client-urls: http://" + name + ":2379",
-	}, more...)
+	settings = append(settings, "name: "+name, "data-dir: data", "log-level: error", "initial-cluster: "+strings.Join(peers, ","),
+		"listen-peer-urls: http://0.0.0.0:2380", "initial-advertise-peer-urls: http://"+name+":2380",
+		"listen-client-urls: http://0.0.0.0:2379", "advertise-client-urls: http://"+name+":2379")
 	if err := os.WriteFile("etcd.yml", []byte(strings.Join(settings, "\n")), 0o600); err != nil {
 		log.Fatal(err)
 	}
+	return "etcd.yml"
 }
-
-// Short timeouts, frequent snapshots and short logs make much happen in a short run.
-var hasty = append(short, "heartbeat-interval: 20", "election-timeout: 200")
-
-const (
-	often  = "snapshot-count: 15"
-	always = "snapshot-count: 2"
-)
 
 // connect returns a client of some members. It soon tries again, as faults are short.
 func connect(members ...string) *clientv3.Client {
-	again := grpc.ConnectParams{Backoff: backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1, MaxDelay: 50 * time.Millisecond}}
-	c := clientv3.Config{
-		DialKeepAliveTime: time.Second, DialKeepAliveTimeout: time.Second,
-		DialOptions: []grpc.DialOption{grpc.WithConnectParams(again)}, Logger: zap.NewNop(),
-	}
+	again := backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1, MaxDelay: 50 * time.Millisecond}
+	c := clientv3.Config{DialKeepAliveTime: time.Second, DialKeepAliveTimeout: time.Second, Logger: zap.NewNop()}
+	c.DialOptions = []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{Backoff: again})}
 	for _, m := range members {
 		c.Endpoints = append(c.Endpoints, m+":2379")
 	}
 	client, err := clientv3.New(c)
 	if err != nil {
-		panic(err)
+		log.Fatal(err)
 	}
 	return client
 }
 
-// agree checks that all members have the same data. They keep hashes of what they have
-// compacted, and these differ from new ones. So it makes a new revision.
-func agree(etcd *clientv3.Client) error {
+// A store is what clients know of etcd. They tell the history each answer, and that checks it.
+type store struct {
+	*cluster.Cluster
+	*history.History
+	etcd      func() *clientv3.Client
+	compacted int64                // changes before this revision may be gone
+	keeps     bool                 // nothing is compacted, so that a watch can see everything twice
+	values    int                  // how many were used; each write has its own
+	leases    map[string]time.Time // until when a key has to be there
+	rest      time.Time            // until then no client begins anything
+}
+
+// watch watches all keys for a while, from a revision on.
+func (s *store) watch(etcd *clientv3.Client, from int64, lasts time.Duration) {
+	ctx, cancel := context.WithTimeout(context.Background(), lasts)
+	defer cancel()
+	w, responses := s.Watch(from), etcd.Watch(ctx, "", clientv3.WithPrefix(), clientv3.WithRev(from), clientv3.WithProgressNotify())
+	etcd.RequestProgress(ctx)
+	for r := range responses { // one with an error has no events, and is the last
+		var changes []history.Change
+		for _, e := range r.Events {
+			if left := time.Until(s.leases[string(e.Kv.Key)]); e.Type == clientv3.EventTypeDelete && left > 0 {
+				s.Violated("a lease lasts as long as it says", "%s is gone %v before its lease ends", e.Kv.Key, left)
+			}
+			changes = append(changes, history.Change{Revision: e.Kv.ModRevision, Key: string(e.Kv.Key), Value: string(e.Kv.Value)})
+		}
+		w.Got(changes...)
+		if r.Err() == nil && r.IsProgressNotify() {
+			w.Progress(r.Header.Revision)
+		}
+	}
+}
+
+// operate does something at random. Without an answer it may have happened, or may still happen.
+func (s *store) operate() {
+	time.Sleep(time.Until(s.rest))
+	ctx, cancel := context.WithTimeout(context.Background(), 500*time.Millisecond)
+	defer cancel()
+	s.values++
+	key, value := fmt.Sprint("key", rand.IntN(5)), fmt.Sprint(s.values)
+	switch n := rand.IntN(41); {
+	case n < 14:
+		s.put(ctx, key, value)
+	case n < 20:
+		s.delete(ctx, key)
+	case n < 26:
+		s.get(ctx, key)
+	case n < 32:
+		s.swap(ctx, key, value)
+	case n < 34:
+		s.lease(ctx, "leased/"+value, value)
+	case n < 36:
+		s.compact(ctx)
+	case n < 37:
+		if r, err := s.etcd().MemberList(ctx); err == nil {
+			to := r.Members[rand.IntN(len(r.Members))]
+			_, err := s.etcd().MoveLeader(ctx, to.ID) // refused by all but the leader
+			fmt.Println("let", to.Name, "lead:", err)
+		}
+	case n < 39: // a deletion is the last change, and for a while there is no other
+		s.rest = time.Now().Add(100 * time.Millisecond)
+		s.delete(ctx, key)
+		time.Sleep(5 * time.Millisecond) // until the watch has seen it
+		s.compact(ctx)
+		fallthrough
+	default:
+		member := members[rand.IntN(len(members))]
+		fmt.Println("defragment", member)
+		s.etcd().Defragment(ctx, member+":2379")
+	}
+}
+
+func (s *store) put(ctx context.Context, key, value string, options ...clientv3.OpOption) {
+	op := s.Begin()
+	if r, err := s.etcd().Put(ctx, key, value, options...); err == nil {
+		op.Wrote(r.Header.Revision, key, value)
+	}
+}
+
+func (s *store) delete(ctx context.Context, key string) {
+	op := s.Begin()
+	if r, err := s.etcd().Delete(ctx, key); err == nil && r.Deleted > 0 {
+		op.Wrote(r.Header.Revision, key, "")
+	} else if err == nil {
+		op.Read(r.Header.Revision, key, "")
+	}
+}
+
+func (s *store) get(ctx context.Context, key string) (value string) {
+	op := s.Begin()
+	if r, err := s.etcd().Get(ctx, key); err == nil {
+		value = valueOf(r)
+		op.Read(r.Header.Revision, key, value)
+	}
+	return value
+}
+
+func valueOf(r *clientv3.GetResponse) string {
+	if len(r.Kvs) == 0 {
+		return ""
+	}
+	return string(r.Kvs[0].Value)
+}
+
+// swap is a transaction. Unless somebody was faster it writes two keys, and reads an old value.
+func (s *store) swap(ctx context.Context, key, value string) {
+	old, op, past := s.get(ctx, key), s.Begin(), max(1, s.Complete()-rand.Int64N(5))
+	do := []clientv3.Op{clientv3.OpPut(key, value), clientv3.OpPut("swapped", value)}
+	if readsThePast {
+		do = append(do, clientv3.OpGet(key, clientv3.WithRev(past)))
+	}
+	r, err := s.etcd().Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(do...).Commit()
+	if err != nil || !r.Succeeded {
+		return
+	}
+	s.Was(r.Header.Revision-1, key, old)
+	op.Wrote(r.Header.Revision, key, value)
+	op.Wrote(r.Header.Revision, "swapped", value)
+	if readsThePast {
+		s.Was(past, key, valueOf((*clientv3.GetResponse)(r.Responses[2].GetResponseRange())))
+	}
+}
+
+// lease makes a key that goes after two seconds, or when its lease is revoked.
+func (s *store) lease(ctx context.Context, key, value string) {
+	s.leases[key] = time.Now().Add(2 * time.Second)
+	lease, err := s.etcd().Grant(ctx, 2)
+	if err != nil {
+		return
+	}
+	s.put(ctx, key, value, clientv3.WithLease(lease.ID))
+	if rand.IntN(2) == 0 {
+		return
+	}
+	delete(s.leases, key)
+	go s.etcd().KeepAliveOnce(ctx, lease.ID) // somebody else still wants it
+	if _, err := s.etcd().Revoke(ctx, lease.ID); err == nil {
+		fmt.Println("the lease of", key, "is revoked")
+		if _, err := s.etcd().KeepAliveOnce(ctx, lease.ID); err == nil {
+			s.Violated("a lease that was revoked is gone", "it is renewed")
+		}
+	}
+}
+
+// compact removes old changes, but none that watches have not seen.
+func (s *store) compact(ctx context.Context) {
+	if revision := s.Complete() - rand.Int64N(5)/2; !s.keeps && revision > s.compacted {
+		s.compacted = revision
+		fmt.Println("compact up to revision", revision)
+		s.etcd().Compact(ctx, revision)
+	}
+}
+
+// agree compares the data of all voters, at a new revision: of a compacted one they keep an old hash.
+func (s *store) agree() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
-	now, err := etcd.Put(ctx, "last", "")
+	now, err := s.etcd().Put(ctx, "last", "")
 	if err != nil {
 		return err
 	}
-	all, err := etcd.MemberList(ctx)
+	all, err := s.etcd().MemberList(ctx)
 	if err != nil {
 		return err
 	}
-	var names, hashes []string
+	who := map[string][]string{}
 	for _, m := range all.Members {
 		if m.IsLearner {
 			continue // it answers no questions
 		}
-		h, err := etcd.HashKV(ctx, m.Name+":2379", now.Header.Revision)
+		h, err := s.etcd().HashKV(ctx, m.Name+":2379", now.Header.Revision)
 		if err != nil {
 			return fmt.Errorf("%s at revision %d: %w", m.Name, now.Header.Revision, err)
 		}
-		names = append(names, m.Name)
-		hashes = append(hashes, fmt.Sprintf("%08x from revision %d on", h.Hash, h.CompactRevision))
-		if hashes[0] != hashes[len(hashes)-1] {
-			return fmt.Errorf("at revision %d the hashes of %v are %v", now.Header.Revision, names, hashes)
+		hash := fmt.Sprintf("%08x from revision %d on", h.Hash, h.CompactRevision)
+		if who[hash] = append(who[hash], m.Name); len(who) > 1 {
+			return fmt.Errorf("at revision %d the hashes of members differ: %v", now.Header.Revision, who)
 		}
 	}
 	return nil
 }
 
 // noLeases checks that no key with a lease is left.
-func noLeases(etcd *clientv3.Client) error {
+func (s *store) noLeases() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
-	left, err := etcd.Get(ctx, leased, clientv3.WithPrefix())
+	left, err := s.etcd().Get(ctx, "leased/", clientv3.WithPrefix())
 	if err == nil && len(left.Kvs) > 0 {
 		err = fmt.Errorf("%s is still there", left.Kvs[0].Key)
 	}

@@ -48,8 +48,8 @@ func visit() {
 		if isNew {
 			again(nil, func(ctx context.Context) error { return join(ctx, etcd) })
 		}
-		configure(guest, append(members, guest), append(hasty, often, slowLeases, "initial-cluster-state: existing")...)
-		settings, err := embed.ConfigFromFile("etcd.yml")
+		file := configure(guest, append(members, guest), append(hasty, often, slowLeases, "initial-cluster-state: existing")...)
+		settings, err := embed.ConfigFromFile(file)
 		if err != nil {
 			log.Fatal(err)
 		}

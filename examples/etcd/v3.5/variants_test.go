@@ -1,0 +1,1 @@
+../variants_test.go

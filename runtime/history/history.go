@@ -1,0 +1,94 @@
+package history
+
+import "fmt"
+
+// A Change says that a key has a value at a revision. A key that is gone has the value "".
+type Change struct {
+	Revision   int64
+	Key, Value string
+}
+
+func (c Change) String() string { return fmt.Sprintf("%s=%q", c.Key, c.Value) }
+
+// A History is the changes that watches have got, and the answers that have to fit them.
+type History struct {
+	violated func(check, format string, args ...interface{})
+	changes  map[int64][]Change
+	answers  []Change
+
+	empty    int64 // the revision before the first change
+	complete int64 // all changes up to this one are known
+	newest   int64 // the highest one that any client has heard of
+}
+
+// New returns the history of a store that is empty at a revision. It calls violated as soon
+// as a promise is broken.
+func New(empty int64, violated func(check, format string, args ...interface{})) *History {
+	return &History{violated: violated, changes: map[int64][]Change{}, empty: empty, complete: empty, newest: empty}
+}
+
+// Complete returns the revision up to which all changes are known. The store may compact those.
+func (h *History) Complete() int64 { return h.complete }
+
+// Was notes that an answer says which value a key had at a revision. It prints that for
+// the timeline.
+func (h *History) Was(revision int64, key, value string) {
+	fmt.Printf("at revision %d %s is %q\n", revision, key, value)
+	h.answers = append(h.answers, Change{revision, key, value})
+}
+
+// Explain checks all answers. It also fails while the watches have not got every change.
+func (h *History) Explain() error {
+	if h.complete < h.newest {
+		return fmt.Errorf("watches have seen revisions up to %d, and not yet %d", h.complete, h.newest)
+	}
+	for _, a := range h.answers {
+		if value := h.value(a.Key, a.Revision); value != a.Value {
+			return fmt.Errorf("%s was %q at revision %d, but an answer says %q", a.Key, value, a.Revision, a.Value)
+		}
+	}
+	return nil
+}
+
+// value is that of a key at a revision.
+func (h *History) value(key string, revision int64) string {
+	for ; revision > h.empty; revision-- {
+		changes := h.changes[revision]
+		for i := len(changes) - 1; i >= 0; i-- {
+			if changes[i].Key == key {
+				return changes[i].Value
+			}
+		}
+	}
+	return ""
+}
+
+func (h *History) hear(revision int64) {
+	if revision > h.newest {
+		h.newest = revision
+	}
+}
+
+// An Operation is a request to the store. Its answer must not be older than anything that a
+// client knew when it began.
+type Operation struct {
+	h     *History
+	known int64
+}
+
+// Begin is called before a request is sent.
+func (h *History) Begin() Operation { return Operation{h, h.newest} }
+
+// Read notes the answer to an operation that has changed nothing.
+func (o Operation) Read(revision int64, key, value string) { o.end(o.known, revision, key, value) }
+
+// Wrote notes the answer to an operation that has made a new revision.
+func (o Operation) Wrote(revision int64, key, value string) { o.end(o.known+1, revision, key, value) }
+
+func (o Operation) end(least, revision int64, key, value string) {
+	if revision < least {
+		o.h.violated("revisions do not go back", "an answer has revision %d, and should have at least %d", revision, least)
+	}
+	o.h.hear(revision)
+	o.h.Was(revision, key, value)
+}
