@@ -52,7 +52,7 @@ func (s *stream) work() bool {
 	job := batch[0]
 	if m, err := job.Metadata(); err == nil {
 		fmt.Printf("message %d is done\n", m.Sequence.Stream)
-		s.doom(m.Sequence.Stream)
+		s.doomed[m.Sequence.Stream] = true
 	}
 	job.AckSync() // or somebody does it again
 	return true
@@ -61,8 +61,10 @@ func (s *stream) work() bool {
 func (s *stream) done() error {
 	for s.work() {
 	}
-	for n, text := range s.there {
-		return fmt.Errorf("nobody has done message %d, %q", n, text)
+	for n, text := range s.acked {
+		if !s.doomed[n] {
+			return fmt.Errorf("nobody has done message %d, %q", n, text)
+		}
 	}
 	return nil
 }
