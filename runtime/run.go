@@ -40,7 +40,7 @@ func clearFeedback() {
 // End closes the run that Begin started.
 func End() {
 	pairUp()
-	snapshots.at, snapshots.from = 0, nil
+	snapshots.at, snapshots.from, snapshots.hasty = 0, nil, false
 }
 
 // Touched appends what the run has touched of a map.

@@ -24,9 +24,10 @@ type System interface {
 var snapshots struct {
 	system System
 
-	at   uint32 // number of events after which to save; 0 is never
-	into *Saved
-	from *Saved // where the run in hand begins; nil is at the beginning
+	at    uint32 // number of events after which to save; 0 is never
+	into  *Saved
+	from  *Saved // where the run in hand begins; nil is at the beginning
+	hasty bool   // and it needs no quiet phase
 
 	moved []move
 }
@@ -53,6 +54,10 @@ func Resume() (events int) {
 	s.restore()
 	return int(s.event)
 }
+
+// Hasty reports whether the run may end with its last event. An engine that tries many short
+// runs from one state does not want the system to come to rest after each.
+func Hasty() bool { return snapshots.hasty }
 
 // Moved is called by Load when the object that from points to, in the saved state,
 // is now the object that to points to.
@@ -104,6 +109,9 @@ func (Run) SaveAt(events int, s *Saved) {
 // ResumeFrom makes the next run go on from a state; nil makes it start at the
 // beginning.
 func (Run) ResumeFrom(s *Saved) { snapshots.from = s }
+
+// Hurry sets what [Hasty] reports in the next run.
+func (Run) Hurry(hasty bool) { snapshots.hasty = hasty }
 
 // save is Step when an engine has asked for the state after this event.
 func (s *Saved) save() {

@@ -14,13 +14,13 @@ import (
 // alike: on those of etcd/raft recipes made the difference. Situations that a goal declares
 // are found by going on from those that are near (docs/benchmark.md).
 var (
-	forGoal  = floors{random: 0.6, archive: 0.4}
+	forGoal  = floors{random: 0.8, archive: 0.2}
 	forBest  = floors{random: 0.6, archive: 0.2, other: 0.2}
 	forHoles = floors{random: 0.1, archive: 0.8, other: 0.1}
 )
 
 const (
-	recipePercent = 50   // of a hundred random inputs, those that are made by a recipe
+	recipePercent = 75   // of a hundred random inputs, those that are made by a recipe
 	keptWays      = 16   // that are kept for each cell
 	longestWay    = 1600 // in events
 )
@@ -28,6 +28,7 @@ const (
 // A way is how a run came to a cell.
 type way struct {
 	start  []byte
+	base   []byte // the shorter start from which that run went on
 	recipe mutate.Recipe
 }
 
@@ -55,10 +56,9 @@ func hasBest(v ijon.Verb) bool {
 // all runs that were there.
 func (s *search) remember(c *candidate) {
 	a := s.seen.archive
-	known := s.maker.Units(c.base)
 	a.each(&s.feedback, func(element int, t *ijon.Touch) {
 		i, events := a.index[element], int(t.Event)+1
-		if i <= 0 || events <= known || events > longestWay || a.notes.muted(t.ID) {
+		if i <= 0 || events <= s.feedback.known || events > longestWay || a.notes.muted(t.ID) {
 			return
 		}
 		cell := &a.cells[i-1]
@@ -71,6 +71,7 @@ func (s *search) remember(c *candidate) {
 		}
 		cell.ways[at] = way{
 			start:  append([]byte(nil), s.maker.Prefix(c.input, events)...),
+			base:   c.base,
 			recipe: s.maker.Recipe(c.input, c.imported),
 		}
 	})
@@ -89,14 +90,14 @@ func (s *search) recipe() *mutate.Recipe {
 	return &cell.ways[s.rng.Intn(len(cell.ways))].recipe
 }
 
-// start is the shorter one of two ways to the cell, so that a search with a goal does not
+// way is the shorter one of two ways to the cell, so that a search with a goal does not
 // always begin at the same place.
-func (c *cell) start(r *mutate.RNG) []byte {
-	if len(c.ways) == 0 || c.unverified {
-		return c.input
+func (c *cell) way(r *mutate.RNG) way {
+	if len(c.ways) == 0 {
+		return way{start: c.input, base: c.base}
 	}
-	one, other := c.ways[r.Intn(len(c.ways))].start, c.ways[r.Intn(len(c.ways))].start
-	if len(other) < len(one) {
+	one, other := c.ways[r.Intn(len(c.ways))], c.ways[r.Intn(len(c.ways))]
+	if len(other.start) < len(one.start) {
 		return other
 	}
 	return one

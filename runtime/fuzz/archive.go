@@ -18,12 +18,13 @@ import (
 // declared, a pair of values that two set annotations hold in the same event
 // is one as well, unless the search has a goal.
 type archive struct {
-	index []int32 // element to cells, plus one; 0 unknown, barred
-	cells []cell
-	limit int // events of the longest prefix that leaves room for more
-	notes *notes
-	items *items
-	pairs bool // pairs are cells also where bins are declared
+	index  []int32 // element to cells, plus one; 0 unknown, barred
+	cells  []cell
+	limit  int // events of the longest prefix that leaves room for more
+	rivals int // cells that compete for a pick
+	notes  *notes
+	items  *items
+	pairs  bool // pairs are cells also where bins are declared
 
 	prefix func(input []byte, units int) []byte // cuts what leads to a cell
 
@@ -46,6 +47,7 @@ type cell struct {
 	element int32
 	number  int32  // of the input
 	input   []byte // the prefix
+	base    []byte // the start from which its run went on
 	events  int
 	visits  int // runs that touched it
 	picks   int
@@ -65,7 +67,7 @@ const (
 )
 
 func newArchive(n *notes, l *items) *archive {
-	return &archive{index: make([]int32, binElements+len(l.bins)), notes: n, items: l, limit: math.MaxInt32}
+	return &archive{index: make([]int32, binElements+len(l.bins)), notes: n, items: l, limit: math.MaxInt32, rivals: tournamentSize}
 }
 
 // paired reports whether pairs are cells.
@@ -106,7 +108,7 @@ func (a *archive) each(f *feedback, visit func(element int, t *ijon.Touch)) {
 func (a *archive) look(f *feedback, n *news) {
 	a.each(f, func(element int, t *ijon.Touch) {
 		i := a.index[element]
-		if i > 0 {
+		if i > 0 && int(t.Event) >= f.known {
 			a.cells[i-1].visits++
 		}
 		if i == barred || i > 0 && !muchShorter(int(t.Event)+1, a.cells[i-1].events) || a.notes.muted(t.ID) {
@@ -141,7 +143,7 @@ func (a *archive) learn(t ijon.Touch, from *entry) {
 	c := &a.cells[i-1]
 	c.input, c.events, c.number = nil, int(t.Event)+1, a.notes.ancestry.current()
 	if from != nil {
-		c.input = a.prefix(from.Data, c.events)
+		c.input, c.base = a.prefix(from.Data, c.events), from.base
 		c.unverified, c.resumed = from.unverified, from.resumed
 	}
 }
@@ -186,7 +188,7 @@ func (a *archive) bar(element int) {
 // of muted annotations, or leave no room to go on.
 func (a *archive) pick(r *mutate.RNG) *cell {
 	var best *cell
-	for n := 0; n < tournamentSize; n++ {
+	for n := 0; n < a.rivals; n++ {
 		c := &a.cells[r.Intn(len(a.cells))]
 		if c.input != nil && !a.notes.muted(c.id) && c.events <= a.limit && (best == nil || a.rank(c) < a.rank(best)) {
 			best = c

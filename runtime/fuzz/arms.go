@@ -19,7 +19,7 @@ var armNames = [numArms]string{"random", "archive", "edges", "set", "max"}
 const (
 	floorOfLength = 0.02
 	shareOfLength = 16 // a random run costs at most this part of the cost so far, one in 16
-	burst         = 8  // suffixes tried from one cell of the archive
+	suffixes      = 8  // of a burst
 	holePercent   = 50 // bursts of a hundred that go towards a hole
 )
 
@@ -39,9 +39,18 @@ type arms struct {
 	which  [numArms]arm // the arm of each part
 	now    int          // part of the run in hand
 	length int          // part of the lengths that it used; -1 if none
+	burst  burst
+}
 
-	bursting []byte // prefix to the archive's cell of the moment
-	left     int    // suffixes to try from it
+// A burst is some runs that go on from the same cell of the archive.
+type burst struct {
+	start []byte // of their inputs
+	left  int    // runs
+
+	// Of probes:
+	base   []byte // a shorter start, whose state may be saved
+	undone []byte // the events from start to the cell
+	moves  []byte // events that may lead from the cell to a hole
 }
 
 func newArms(guides channels, f floors) *arms {
@@ -85,7 +94,7 @@ func newLengths(n int) *portfolio {
 func (s *search) explore(c *candidate) {
 	a := s.arms
 	a.length = -1
-	if a.left > 0 {
+	if a.burst.left > 0 {
 		s.suffix(c)
 		return
 	}
@@ -154,24 +163,32 @@ func (s *search) affordable() (mask uint) {
 
 // burst goes to a rare cell, or to one that is near to a hole.
 func (s *search) burst(c *candidate) {
+	b := &s.arms.burst
+	*b = burst{moves: b.moves[:0]}
 	cell := s.goTo()
 	if cell == nil {
 		s.random(c)
 		return
 	}
-	s.arms.bursting, s.arms.left = cell.start(s.rng), burst
 	s.notes.ancestry.from(cell.number, int32(cell.id))
-	if cell.unverified {
-		c.back = cell
+	switch {
+	case s.probing():
+		s.beginProbes(c, cell)
+	case cell.unverified:
+		b.start, b.left, c.back = cell.input, suffixes, cell
+	default:
+		b.start, b.left = cell.way(s.rng).start, suffixes
 	}
 	s.suffix(c)
 }
 
-// goTo is the cell from which to explore.
+// goTo is the cell from which to explore. If it is near to a hole, the burst gets the moves to that.
 func (s *search) goTo() *cell {
 	a := s.seen.archive
 	if a.items.declared && s.rng.Intn(100) < s.holes {
-		if c := a.towards(s.rng); c != nil {
+		if c, i, hole := a.towards(s.rng); c != nil {
+			b := &s.arms.burst
+			i.between(c.element-binElements-int32(i.first), hole, func(m *moves) { b.moves = append(b.moves, m.events...) })
 			return c
 		}
 	}
@@ -180,9 +197,15 @@ func (s *search) goTo() *cell {
 
 // suffix goes on from the cell of the burst.
 func (s *search) suffix(c *candidate) {
-	s.arms.left--
-	s.goOn(c, s.arms.bursting, nil)
-	c.input = s.maker.Extend(append(c.input[:0], s.arms.bursting...))
+	b := &s.arms.burst
+	b.left--
+	s.goOn(c, b.start, b.base)
+	c.input = append(c.input[:0], b.start...)
+	if s.probing() {
+		s.probe(c)
+	} else {
+		c.input = s.maker.Extend(c.input)
+	}
 }
 
 // mutant is a changed entry of the corpus.

@@ -14,6 +14,7 @@ type candidate struct {
 
 	imported bool // it was read and not made
 	checked  bool // and a campaign has run it twice
+	hasty    bool // its run ends without the quiet phase
 	again    bool // it runs a second time
 	failed   bool // because it failed when it went on from a state
 

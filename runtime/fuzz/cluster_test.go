@@ -152,7 +152,7 @@ func log2(n, bins int) int { return least(bits.Len(uint(n)), bins-1) }
 
 // clusterSpec is the group of the points. What observes guides nothing.
 func clusterSpec(name string, observe bool) ijon.GroupSpec {
-	spec := ijon.GroupSpec{Name: name, By: "node", Clauses: ijon.Clauses{Observe: observe}}
+	spec := ijon.GroupSpec{Name: name, By: "node", Clauses: ijon.Clauses{Observe: observe, Goal: name}}
 	for _, p := range points {
 		s := ijon.PointSpec{ItemSpec: ijon.ItemSpec{Name: p.name}}
 		for bin := 0; bin < p.bins; bin++ {

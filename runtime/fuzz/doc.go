@@ -58,6 +58,13 @@
 // get to against each other; the other bursts go where it is rare and cheap. A bin
 // that must be hit N times is a hole until then.
 //
+// # Goals
+//
+// A search with a goal is guided by nothing else, and makes most random inputs by the
+// recipes of runs that came near (aim.go). If the goal has holes and the harness saves and
+// loads, its bursts are short probes (probe.go) that prefer events which have led towards
+// such a hole before (moves.go).
+//
 // # How arms share the time
 //
 // Each arm has a floor: 5 %, or 3 % where bins are declared, but 55 % for archive

@@ -13,6 +13,10 @@ type feedback struct {
 	counters []byte // of the edges
 	maps     [ijon.NumMaps][]ijon.Touch
 	units    int // played; what was touched later was touched while the system came to rest
+
+	// known is how many of them an aimed search has taken from an earlier run. They are no
+	// visits, or a burst would make each rare cell on its way seem common.
+	known int
 }
 
 // read fetches the feedback of the run that ended last.

@@ -20,6 +20,9 @@ type item struct {
 	places [][]uint16 // of a cross: the coordinates of each bin; of transitions: the steps
 	holes  []int32    // bins that are goals and not covered
 	cells  []int32    // bins to which the archive knows the way
+
+	moves map[coordinate]*moves // of a cross
+	last  firstHit              // from which the next move may begin
 }
 
 func newItem(n int, declared *ijon.Item) item {
@@ -34,6 +37,7 @@ func newItem(n int, declared *ijon.Item) item {
 	}
 	switch i.kind {
 	case "cross":
+		i.moves = make(map[coordinate]*moves)
 		for _, b := range declared.Bins {
 			i.places = append(i.places, narrow(b.At))
 		}
@@ -136,20 +140,21 @@ const (
 	nearCells = 1024 // cells that are looked at for the one nearest to a hole
 )
 
-// towards is a cell near to a hole drawn at random; nil if there are no holes, or
-// no cells near to those that were drawn.
-func (a *archive) towards(r *mutate.RNG) *cell {
+// towards draws a hole of some item, and returns a cell near to it; nil if there are no
+// holes, or no cells near to those that were drawn.
+func (a *archive) towards(r *mutate.RNG) (near *cell, of *item, hole int32) {
 	for n := 0; n < holeDraws; n++ {
 		i := a.items.drawItem(r)
 		if i == nil {
-			return nil
+			break
 		}
-		if c := a.nearest(r, i, i.holes[r.Intn(len(i.holes))]); c != nil {
+		hole = i.holes[r.Intn(len(i.holes))]
+		if c := a.nearest(r, i, hole); c != nil {
 			c.picks++
-			return c
+			return c, i, hole
 		}
 	}
-	return nil
+	return nil, nil, 0
 }
 
 // drawItem draws the item of a hole: each hole counts as its item's weight.

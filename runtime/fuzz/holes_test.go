@@ -140,11 +140,11 @@ func TestTowardsIsTheRarestOfTheNearest(t *testing.T) {
 	for bin := uint64(0); bin < 5; bin++ {
 		hit(g, bin, 1) // but 2*1
 	}
-	if c := a.towards(mutate.NewRNG(1, 0, 0)); c == nil || c.visits != 20 || c.picks != 1 {
+	if c, _, _ := a.towards(mutate.NewRNG(1, 0, 0)); c == nil || c.visits != 20 || c.picks != 1 {
 		t.Errorf("%+v", c)
 	}
 	hit(g, 5, 1)
-	if c := a.towards(mutate.NewRNG(1, 0, 0)); c != nil {
+	if c, _, _ := a.towards(mutate.NewRNG(1, 0, 0)); c != nil {
 		t.Errorf("towards nothing: %+v", c)
 	}
 }

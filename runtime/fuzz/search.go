@@ -83,6 +83,9 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	if s.seen.items.declared || aimed {
 		a.price = s.price
 	}
+	if s.probing() {
+		a.rivals = probeRivals
+	}
 	ijon.Run{}.NotePairs(a.paired())
 	s.arms = newArms(guides, shares)
 	if s.sizes = s.maker.Lengths(); config.Length > 0 {
@@ -115,6 +118,7 @@ func (s *search) next() ([]byte, bool) {
 		return nil, false
 	case c.again:
 		c.resumed, c.back = 0, nil
+		c.hasty = c.hasty && c.start == 0 // if whole runs are compared, they have to end alike
 		s.saveStart(c)
 	default:
 		c.begin()
@@ -127,6 +131,7 @@ func (s *search) next() ([]byte, bool) {
 	}
 	s.run.causes = s.notes.ancestry.causes
 	ijon.Run{}.NoteOperands(c.again || c.imported || c.back != nil)
+	ijon.Run{}.Hurry(c.hasty)
 	return c.input, true
 }
 
@@ -195,6 +200,9 @@ func (s *search) judge(c *candidate, cost float64) {
 		s.remember(c)
 		s.tune(c, cost, all)
 	}
+	if s.probing() {
+		s.learnMoves(c)
+	}
 	if c.back != nil {
 		// It is the second run of the cell that it went back to.
 		s.verify(c)
@@ -222,6 +230,9 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 	} else if e < units {
 		units = e
 	}
+	if s.notes.aimed {
+		s.feedback.known = s.maker.Units(c.base)
+	}
 	units -= c.resumed
 	s.stats.execs++
 	s.stats.events += uint64(units)
@@ -232,6 +243,9 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 		s.notes.sample(&s.feedback)
 	}
 	cost = s.maker.Cost(units)
+	if c.hasty {
+		cost -= settleCost
+	}
 	s.total += cost
 	if again {
 		s.checking += cost
@@ -401,7 +415,7 @@ func (s *search) tooFine(o *wire.Outcome) bool {
 // price is what it costs to go to a cell of so many events, and on from there.
 func (s *search) price(events int) float64 {
 	if s.states != nil {
-		events /= burst // the first of the burst plays them, the others do not
+		events /= suffixes // the first of the burst plays them, the others do not
 	}
 	return s.maker.Cost(events + mutate.BurstMax)
 }

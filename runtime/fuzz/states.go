@@ -113,6 +113,9 @@ func (s *states) keep(i int, input []byte) {
 	s.of[startOf(input)] = i
 }
 
+// forget makes sure that no state is found for input.
+func (s *states) forget(input []byte) { delete(s.of, startOf(input)) }
+
 // trust compares second runs after a run from a state with other second runs. If they
 // differ more often, the harness saves or loads too little.
 type trust struct {

@@ -13,6 +13,7 @@ type simulation struct {
 	cluster
 	forgetful bool
 	played    int // events, in all runs
+	hasty     int // runs
 }
 
 func (s *simulation) Save(interface{}) interface{} { return s.cluster }
@@ -37,6 +38,9 @@ func (s *simulation) run(_ *testing.T, in []byte) {
 		guiding.Sample(uint64(n), s.nodes[n].events(), at[:]...)
 		ijon.Step()
 		s.played++
+	}
+	if ijon.Hasty() {
+		s.hasty++
 	}
 }
 

@@ -71,7 +71,7 @@ func (s *search) verify(c *candidate) {
 		s.notes.unstableID(back.id)
 		a.drop(back)
 		c.news[channelArchive].drop(uint64(back.element))
-		s.arms.left = 0
+		s.arms.burst.left = 0
 		return
 	}
 	back.unverified = false

@@ -22,7 +22,8 @@ type Harness interface {
 
 	// Settle is the quiet phase after the last event: it heals every fault
 	// and returns nil if the cluster then gets on with its work within a
-	// bound, or is entitled not to.
+	// bound, or is entitled not to. A search with a goal leaves it out of most
+	// runs that go on from a saved state.
 	Settle() *Violation
 }
 
@@ -95,6 +96,9 @@ func (p *Player) Play(data []byte) *Violation {
 			v.Event = i
 			return v
 		}
+	}
+	if ijon.Hasty() {
+		return nil
 	}
 	if ijon.Tracing() {
 		ijon.Logf("%4d quiet phase", n)

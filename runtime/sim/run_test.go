@@ -177,3 +177,15 @@ func TestPlayGoesOnFromASavedState(t *testing.T) {
 		t.Errorf("log %q, want %q", got, want)
 	}
 }
+
+func TestAHastyRunHasNoQuietPhase(t *testing.T) {
+	r := &recorder{}
+	p := NewPlayer(twoKinds, r)
+	ijon.Run{}.Hurry(true)
+	p.Play(input(1, nil))
+	ijon.End()
+	p.Play(input(2, nil))
+	if got, want := strings.Join(r.log, "; "), "begin [1 0 0]; begin [2 0 0]; settle"; got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}

@@ -21,6 +21,9 @@ type Maker interface {
 	Like(buf []byte, r Recipe, n int) []byte
 	// Extend continues input in a new way.
 	Extend(input []byte) []byte
+	// Probe continues input for a short while: with most of the units that were undone at its
+	// end, and then with new ones. In half of the probes most of those are drawn from moves.
+	Probe(input, undone, moves []byte) []byte
 	// Limit is the size from which on there is no room to extend.
 	Limit() int
 	// Grow appends n random units to input, as far as there is room.
