@@ -24,11 +24,15 @@ func TestRulesApply(t *testing.T) {
 	if len(mutants) != 31 {
 		t.Errorf("%d mutants, want 31", len(mutants))
 	}
+	slips, err := readRules("slips.rules")
+	if err != nil {
+		t.Fatal(err)
+	}
 	raft := t.TempDir()
 	if err := trial.CopyModule(t.Context(), raftModule+"@v3.7.0", raft); err != nil {
 		t.Fatal(err)
 	}
-	for _, m := range mutants {
+	for _, m := range append(mutants, slips...) {
 		dir := t.TempDir()
 		if err := os.CopyFS(dir, os.DirFS(raft)); err != nil {
 			t.Fatal(err)
