@@ -52,7 +52,7 @@ func clusters(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		runs := float64(*times * r.schedules)
+		runs := float64(min(r.schedules, timedRuns))
 		fmt.Printf("| %s, %s | %d | %d | %d | %.1f | %.3f | %.0f |\n", e.dir, e.target, r.schedules, r.differ, r.failed,
 			r.simulated.Seconds()/runs, r.cpu.Seconds()/runs, r.simulated.Seconds()/r.cpu.Seconds())
 	}
@@ -75,8 +75,11 @@ const clusterTimeout = 10 * time.Minute
 
 type compared struct {
 	schedules, differ, failed int
-	simulated, cpu            time.Duration
+	simulated, cpu            time.Duration // of those that are timed
 }
+
+// timedRuns is how many schedules run once more for their time.
+const timedRuns = 40
 
 // compareRuns builds an example and runs n random schedules, each several times.
 func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbose bool) (r compared, err error) {
@@ -93,7 +96,6 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	if err != nil {
 		return r, err
 	}
-	before := childrenCPU()
 	runner := campaign.NewRunner(t, clusterTimeout)
 	each := func(yield func([]byte) bool) {
 		for input := range randomSchedules(d.Layout, n) {
@@ -110,10 +112,11 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 		if err != nil {
 			return r, err
 		}
-		r.simulated += length(o)
 		if run%times == 0 {
 			first = o
-			r.schedules++
+			if r.schedules++; r.schedules <= timedRuns {
+				r.simulated += length(o)
+			}
 			if o.Fault != wire.OK {
 				r.failed++
 				if verbose {
@@ -129,8 +132,20 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 		run++
 	}
 	runner.Fresh()
-	r.cpu = childrenCPU() - before
-	return r, nil
+	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns)))
+	return r, err
+}
+
+// timeRuns is the processor time of runs as a search makes them, without a timeline.
+func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]byte]) (time.Duration, error) {
+	before := childrenCPU()
+	for _, err := range runner.Each(ctx, inputs, false) {
+		if err != nil {
+			return 0, err
+		}
+	}
+	runner.Fresh()
+	return childrenCPU() - before, nil
 }
 
 // randomSchedules returns n schedules of up to 40 faults, or of up to 400 events of a cluster that
