@@ -25,16 +25,14 @@ func runTogether(cmd *exec.Cmd) error {
 	return <-done
 }
 
-// sysGetcpu is missing in package syscall for amd64.
-var sysGetcpu = map[string]uintptr{"amd64": 309, "arm64": 168}[runtime.GOARCH]
-
 // stayHere binds this thread to the processor that Linux has just found free for it.
 func stayHere() {
-	var cpu uint32
-	if sysGetcpu == 0 {
+	getcpu, ok := map[string]uintptr{"amd64": 309, "arm64": 168}[runtime.GOARCH] // package syscall lacks the first
+	if !ok {
 		return
 	}
-	if _, _, err := syscall.RawSyscall(sysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0); err != 0 {
+	var cpu uint32
+	if _, _, err := syscall.RawSyscall(getcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0); err != 0 {
 		return
 	}
 	set := make([]uint, 1+cpu/bits.UintSize)
