@@ -119,8 +119,8 @@ func (s *store) watch(etcd *clientv3.Client, from int64, lasts time.Duration) {
 	for r := range responses { // one with an error has no events, and is the last
 		var changes []history.Change
 		for _, e := range r.Events {
-			if left := time.Until(s.leases[string(e.Kv.Key)]); e.Type == clientv3.EventTypeDelete && left > 0 {
-				s.Violated("a lease lasts as long as it says", "%s is gone %v before its lease ends", e.Kv.Key, left)
+			if ends, ok := s.leases[string(e.Kv.Key)]; ok && len(e.Kv.Value) == 0 && time.Now().Before(ends) {
+				s.Violated("a lease lasts as long as it says", "%s is gone %v before its lease ends", e.Kv.Key, time.Until(ends))
 			}
 			changes = append(changes, history.Change{Revision: e.Kv.ModRevision, Key: string(e.Kv.Key), Value: string(e.Kv.Value)})
 		}
@@ -204,7 +204,11 @@ func valueOf(r *clientv3.GetResponse) string {
 
 // swap is a transaction. Unless somebody was faster it writes two keys, and reads an old value.
 func (s *store) swap(ctx context.Context, key, value string) {
-	old, op, past := s.get(ctx, key), s.Begin(), max(1, s.Complete()-rand.Int64N(5))
+	old := s.get(ctx, key)
+	if old == "" {
+		return
+	}
+	op, past := s.Begin(), max(1, s.Complete()-rand.Int64N(5))
 	do := []clientv3.Op{clientv3.OpPut(key, value), clientv3.OpPut("swapped", value)}
 	if readsThePast {
 		do = append(do, clientv3.OpGet(key, clientv3.WithRev(past)))
