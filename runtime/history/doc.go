@@ -1,5 +1,5 @@
 // Package history checks the answers of a key-value store that numbers its changes, as
-// etcd and the API server of Kubernetes do.
+// etcd does.
 //
 // Such a store promises that all changes have one order. A watch gets them in that order,
 // and each answer says at which revision it was true. So there is no need to search for
