@@ -31,7 +31,7 @@ func systems(ctx context.Context, args []string) error {
 	file := flags.String("bugs", "bench/systems.csv", "read the bugs from `FILE`")
 	most := flags.Int("n", 200, "end a search for a bug after `N` runs")
 	seeds := flags.Int("seeds", 10, "or after it has found the bug with `N` seeds")
-	chosen := flags.String("arms", "crashes,random,guided,aimed,fixed", "run the searches in `LIST`")
+	chosen := flags.String("arms", "crashes,random,guided,aimed,fixed,fixed-aimed", "run the searches in `LIST`")
 	verbose := flags.Bool("v", false, "print how each run fails")
 	dir, which, remove, err := beginClusters(flags, args)
 	if err != nil {
@@ -68,13 +68,15 @@ func systems(ctx context.Context, args []string) error {
 	return nil
 }
 
-// searches are the ways to look for a bug.
+// searches are the ways to look for a bug. A control must search as hard as what it controls: random
+// schedules pass the fixed version in any case if only an aimed search finds the bug.
 var searches = map[string]func(*hunt, context.Context) (hunted, error){
-	"crashes": func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, false) },
-	"random":  func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, true) },
-	"fixed":   func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.fixed, true) },
-	"guided":  func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, false) },
-	"aimed":   func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, true) },
+	"crashes":     func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, false) },
+	"random":      func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, true) },
+	"fixed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.fixed, true) },
+	"guided":      func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, false) },
+	"aimed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, true) },
+	"fixed-aimed": func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.fixed, true) },
 }
 
 // A bug is what some version of a system has and another one does not.
@@ -138,7 +140,7 @@ func (h *hunt) all(ctx context.Context, names []string, found map[string][]hunte
 	fmt.Printf("| %s | %s | %s |", h.name, h.has, h.fixed)
 	finds, again := 0, 0
 	for _, name := range names {
-		if h.fixed == open && (name == "fixed" || name == "aimed" && len(h.aims) == 0) {
+		if h.fixed == open && (strings.HasPrefix(name, "fixed") || name == "aimed" && len(h.aims) == 0) {
 			found[name] = append(found[name], hunted{})
 			fmt.Print(" |")
 			continue
@@ -156,19 +158,23 @@ func (h *hunt) all(ctx context.Context, names []string, found map[string][]hunte
 	return nil
 }
 
-// aim is what the aimed search is told.
-func (b *bug) aim() build.Options {
+// aim is what the aimed search of a version is told.
+func (b *bug) aim(version string) build.Options {
 	if len(b.aims) > 0 {
 		return build.Options{Aims: b.aims}
 	}
-	return build.Options{Changed: b.modules[0] + "@" + b.fixed}
+	other := b.fixed
+	if version == b.fixed {
+		other = b.has
+	}
+	return build.Options{Changed: b.modules[0] + "@" + other}
 }
 
 // build builds the harness with a version of the system. All searches share what is not aimed.
 func (h *hunt) build(ctx context.Context, version string, aimed bool) (t campaign.Target, err error) {
 	o, out := build.Options{}, version
 	if aimed {
-		o, out = h.aim(), "aimed"
+		o, out = h.aim(version), version+"-aimed"
 	}
 	var with []string
 	for _, m := range h.modules {
@@ -278,8 +284,8 @@ func (h *hunt) shows(o *wire.Outcome) bool {
 
 // guided runs campaigns, each until a run shows the bug. They are guided at once, or else aimed
 // at something.
-func (h *hunt) guided(ctx context.Context, aimed bool) (r hunted, err error) {
-	t, err := h.build(ctx, h.has, aimed)
+func (h *hunt) guided(ctx context.Context, version string, aimed bool) (r hunted, err error) {
+	t, err := h.build(ctx, version, aimed)
 	if err != nil {
 		return r, err
 	}
@@ -292,7 +298,7 @@ func (h *hunt) guided(ctx context.Context, aimed bool) (r hunted, err error) {
 		if aimed {
 			name, c.Goal = "aimed", ijon.ChangeGoal
 		}
-		if err := h.campaign(ctx, c, filepath.Join(h.work, name, fmt.Sprint("seed", seed)), &r); err != nil {
+		if err := h.campaign(ctx, c, filepath.Join(h.work, name, version, fmt.Sprint("seed", seed)), &r); err != nil {
 			return r, err
 		}
 	}
