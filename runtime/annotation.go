@@ -104,6 +104,15 @@ func Declare(verb Verb, name string, kind ...NumKind) ID {
 	return id
 }
 
+// DeclareSet is Declare for a set with a cap of its own: it guides until it has had so many values.
+func DeclareSet(name string, most int) ID {
+	id := Declare(VerbSet, name)
+	declared.Lock()
+	defer declared.Unlock()
+	declared.all[int(id)-len(injected.Annotations)].Cap = most
+	return id
+}
+
 // Annotations lists every annotation of the program, indexed by ID.
 func Annotations() []Annotation {
 	declared.Lock()

@@ -111,6 +111,18 @@ var edits = []edit{
 	{file: "sync/pool.go", replace: "\tallPoolsMu.Lock()\n", with: "\tallPoolsMu.mu.Lock()\n",
 		why: "but not that of a pool, which is taken when the collector has been there"},
 
+	// Who comes to a lock or a channel after whom.
+	{file: "sync/mutex.go", in: "func (m *Mutex) Lock(", before: "\tm.mu.Lock()\n", add: "\tsimLocks(m, false)\n", why: "an order"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) Lock(", before: "\trw.w.Lock()\n", add: "\tsimLocks(&rw.readerSem, false)\n", why: "an order"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RLock(", before: "\tif rw.readerCount.Add(1) < 0 {\n", add: "\tsimLocks(&rw.readerSem, true)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chansend1(", before: "\tchansend(", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chanrecv1(", before: "\tchanrecv(", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chanrecv2(", before: "\t_, received = ", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func closechan(", before: "\tif c == nil {\n", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
+	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c)\n\t}\n", why: "an order"},
+
 	// The collector.
 	{file: "runtime/mgc.go", in: "func (t gcTrigger) test() bool {", after: "func (t gcTrigger) test() bool {\n", add: "\tif simDefersGC(t) {\n\t\treturn false\n\t}\n",
 		why: "collections begin between two turns"},

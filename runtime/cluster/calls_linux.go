@@ -22,6 +22,7 @@ const (
 	opMark
 	opNow
 	opAgree
+	opOrders
 )
 
 // who is the number of this machine. It is not simulated in a search, or when the
@@ -98,6 +99,12 @@ func agree(key, value uint64) string {
 		return ""
 	}
 	return string(where[:n])
+}
+
+// noteOrders makes the simulation write to a table from now on, which has to be on the heap.
+func noteOrders(first *[1 << 16]uint32) error {
+	_, _, err := syscall.Syscall(call, opOrders, uintptr(unsafe.Pointer(first)), 0)
+	return os.NewSyscallError("orders", orNil(err))
 }
 
 func orNil(err syscall.Errno) error {

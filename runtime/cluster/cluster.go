@@ -37,6 +37,12 @@ type Cluster struct {
 	// xfs: the sync of any file makes earlier names last.
 	Disks Disks
 
+	// Orders makes interleavings guide the search, as the values of three set annotations: which
+	// two places in the code come to a lock one after the other, in different goroutines; the same
+	// for a channel; and which of two messages from different machines arrives first, by sender
+	// and size. The same two the other way round are another value.
+	Orders bool
+
 	machines []machine
 	env      []variable
 	clients  []func()
@@ -244,6 +250,9 @@ func (c *Cluster) environ() error {
 		there[m.name] = &m.program
 		if c.Disks != "" {
 			m.env = append(m.env, "IJONGO_DISK="+string(c.Disks))
+		}
+		if c.Orders {
+			m.env = append(m.env, declareOrders())
 		}
 		if m.file != "" {
 			m.file = built(m.file)

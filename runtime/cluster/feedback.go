@@ -42,6 +42,10 @@ func observe(f folder) error {
 	} else if b[0] == 't' {
 		ijon.Trace(func(line string) { os.Stderr.WriteString(line + "\n") })
 	}
+	seen, err := watchOrders()
+	if err != nil {
+		return err
+	}
 	ending := false
 	ijon.OnFail(func(v *ijon.Violation) {
 		if ending {
@@ -53,7 +57,7 @@ func observe(f folder) error {
 		ending = true
 		ijon.Trace(nil)
 		ijon.End()
-		all := touched(counters)
+		all := touched(counters, seen)
 		return func() { must(handOver(f.touched(), all)) }
 	})
 }
@@ -88,13 +92,16 @@ func (v visits) rare(place ijon.ID, at time.Duration) bool {
 
 // touched is the number of counters and the counters, for each map the number of touches and the
 // touches, and the annotation that was violated, after its length.
-func touched(counters []byte) []byte {
+func touched(counters []byte, seen *orders) []byte {
 	var b bytes.Buffer
 	write := func(v interface{}) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
 	write(uint32(len(counters)))
 	write(counters)
 	for m := ijon.Map(0); m < ijon.NumMaps; m++ {
 		touches := ijon.Run{}.Touched(m, nil)
+		if m == ijon.Values && seen != nil {
+			touches = seen.appendTo(touches)
+		}
 		write(uint32(len(touches)))
 		write(touches)
 	}

@@ -6,3 +6,9 @@ import _ "unsafe"
 //
 //go:linkname simPoint runtime.simPoint
 func simPoint()
+
+// simLocks notes in which order goroutines come to a lock.
+//
+//go:linkname simLocks runtime.simLocks
+//go:noescape
+func simLocks(lock any, shared bool)

@@ -12,15 +12,16 @@ import (
 const Cluster = 0x696a
 
 const (
-	opWho   = iota // 1 + number of this machine; 0: there is no cluster
-	opPlan         // a []uint64 at a with b words: machines and faults
-	opBoot         // machine a, with the program at b, or 0
-	opLast         // a func() func() at a is called when the process is to end; what it returns is the last thing that runs
-	opTell         // a message at a with b bytes to machine 0
-	opHear         // the next message on machine 0, to a buffer at a with b bytes
-	opMark         // something rare happens here, or code runs at which the search is aimed, at place a
-	opNow          // nanoseconds since the world began
-	opAgree        // whether all machines have the same value for a key: both are at a; if not, b gets where another one was
+	opWho    = iota // 1 + number of this machine; 0: there is no cluster
+	opPlan          // a []uint64 at a with b words: machines and faults
+	opBoot          // machine a, with the program at b, or 0
+	opLast          // a func() func() at a is called when the process is to end; what it returns is the last thing that runs
+	opTell          // a message at a with b bytes to machine 0
+	opHear          // the next message on machine 0, to a buffer at a with b bytes
+	opMark          // something rare happens here, or code runs at which the search is aimed, at place a
+	opNow           // nanoseconds since the world began
+	opAgree         // whether all machines have the same value for a key: both are at a; if not, b gets where another one was
+	opOrders        // note interleavings in the table at a
 )
 
 // whereBytes is the room for where and when another value was.
@@ -40,7 +41,8 @@ type member struct {
 	notices []notice // from machines to their harness, in the order in which they come
 	more    chan struct{}
 
-	early []notice // packets that the network has, and that arrive later
+	early  []notice // packets that the network has, and that arrive later
+	latest arrival  // the packet with data that it got last
 
 	pids [32]int // of the machines, which machine 0 has started
 }
@@ -174,6 +176,9 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	case opNow:
 		return int(simNow()), nil
+	case opOrders:
+		simWatchOrders((*[1 << 16]uint32)(pointer(a.B)))
+		return 0, nil
 	case opAgree:
 		pair := (*[2]uint64)(pointer(a.B))
 		return m.agree(pair[0], pair[1], memory(a.C, whereBytes)), nil

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"math/bits"
 	"syscall"
 	"time"
 	"unsafe"
@@ -42,6 +43,7 @@ func (m *member) takeMail() {
 		switch kind, message := copied[0], copied[1:]; kind {
 		case kindNet:
 			m.remember(from, at, message)
+			m.order(from, at, len(parsePacket(message).data))
 			m.k.net.Deliver(int(from), time.Duration(at), message)
 		case kindTell:
 			m.keep(notice{uint64(from), at, append([]byte(nil), message...)})
@@ -51,6 +53,31 @@ func (m *member) takeMail() {
 			m.die("end", nil)
 		}
 	}
+}
+
+// An arrival is what tells packets apart without reading them, and when one arrives.
+type arrival struct {
+	from, magnitude uint64
+	at              int64
+}
+
+// messageOrder is a kind of order, after those of the runtime.
+const messageOrder = 3
+
+// order notes whether a packet with data arrives before or after the latest one, if that is from
+// another machine.
+func (m *member) order(from int32, at int64, bytes int) {
+	if bytes == 0 {
+		return
+	}
+	a, b := m.latest, arrival{uint64(from), uint64(bits.Len(uint(bytes))), at}
+	if m.latest = b; a.magnitude == 0 || a.from == b.from {
+		return
+	}
+	if b.at < a.at {
+		a, b = b, a
+	}
+	simOrder(messageOrder, a.from<<8|a.magnitude, b.from<<8|b.magnitude)
 }
 
 // remember keeps a packet that has not arrived yet: if the machine dies before, its next

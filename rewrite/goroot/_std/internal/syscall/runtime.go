@@ -59,6 +59,12 @@ func simReports() (report, trace, shared string)
 //go:linkname simReportPacket runtime.simReportPacket
 func simReportPacket(to int32, at int64, data []byte)
 
+//go:linkname simWatchOrders runtime.simWatchOrders
+func simWatchOrders(first *[1 << 16]uint32)
+
+//go:linkname simOrder runtime.simOrder
+func simOrder(kind uint32, before, after uint64)
+
 //go:linkname simStart syscall.simStart
 func simStart(argv0 string, argv []string, attr *syscall.ProcAttr) (pid int, err error)
 

@@ -1,0 +1,96 @@
+package runtime
+
+import (
+	"internal/goarch"
+	"internal/stringslite"
+	"unsafe"
+)
+
+// An order is a pair of places in the code that have used the same lock or channel one
+// after the other, in different goroutines, or a pair of messages from different machines.
+// The same two the other way round are another order. In a program without data races these
+// decide which of two conflicting accesses comes first, but for atomic ones.
+var simOrders struct {
+	// first has for the hash of each order when it came first, in µs, and in the lowest two
+	// bits its kind. It is nil unless somebody asks.
+	first *[1 << 16]uint32
+
+	// last is by a hash of the address. So an order may be missed, and an object may be
+	// taken for one that had its address before.
+	last [1 << 12]simUse
+}
+
+// The kinds of order. Packages kernel and runtime/cluster have the same numbers.
+const (
+	simOwnOrder = iota // of the simulation itself
+	simLockOrder
+	simChanOrder
+)
+
+type simUse struct {
+	object, pc uintptr
+	by         uint32
+	shared     bool // two such uses do not conflict
+}
+
+//go:linkname simWatchOrders
+func simWatchOrders(first *[1 << 16]uint32) { simOrders.first = first }
+
+// simLocks is called by the methods that take a lock.
+//
+//go:linkname simLocks
+//go:noinline
+func simLocks(lock any, shared bool) {
+	if simOrders.first != nil {
+		simUses(simLockOrder, efaceOf(&lock).data, simCaller(getfp()), shared)
+	}
+}
+
+// simUsesChan is called by the functions that the compiler calls for a channel.
+//
+//go:noinline
+func simUsesChan(c *hchan) {
+	if simOrders.first != nil && c != nil {
+		simUses(simChanOrder, unsafe.Pointer(c), simCaller(getfp()), false)
+	}
+}
+
+// simCaller is from where the caller of the function with a frame pointer was called. To unwind
+// the stack would cost more than most locks do. The stack must not move meanwhile.
+//
+//go:nosplit
+func simCaller(fp uintptr) uintptr {
+	return *(*uintptr)(unsafe.Pointer(*(*uintptr)(unsafe.Pointer(fp)) + goarch.PtrSize))
+}
+
+func simUses(kind uint32, object unsafe.Pointer, pc uintptr, shared bool) {
+	now, x := simUse{uintptr(object), pc, getg().sim, shared}, uint64(uintptr(object))
+	if now.by == 0 {
+		return
+	}
+	last := &simOrders.last[simMix(&x)%uint64(len(simOrders.last))]
+	if last.object == now.object && last.by != now.by && !(last.shared && shared) && *simWhen(uint64(last.pc), uint64(pc)) == 0 {
+		if stringslite.HasPrefix(funcname(findfunc(pc)), "internal/") {
+			kind = simOwnOrder
+		}
+		simOrder(kind, uint64(last.pc), uint64(pc))
+	}
+	*last = now
+}
+
+// simOrder notes that one thing has come before another.
+//
+//go:linkname simOrder
+func simOrder(kind uint32, before, after uint64) {
+	if simOrders.first == nil {
+		return
+	}
+	if first := simWhen(before, after); *first == 0 {
+		*first = uint32(simClock.now/1000)<<2 | kind
+	}
+}
+
+func simWhen(before, after uint64) *uint32 {
+	after += simMix(&before)
+	return &simOrders.first[uint16(simMix(&after))]
+}

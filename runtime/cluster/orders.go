@@ -1,0 +1,53 @@
+package cluster
+
+import (
+	"os"
+	"strconv"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// orders is where the simulation notes the interleavings of a process ([Cluster.Orders]): for the
+// hash of each when it came first, in µs, and in the lowest two bits its kind.
+type orders struct {
+	first [1 << 16]uint32
+	id    ijon.ID // of the annotation for kind 1; the others follow
+}
+
+// envOrders has that ID. The program of a machine may not declare what the harness does.
+const envOrders = "IJONGO_ORDERS"
+
+// mostOrders of a kind guide a search. With more they would hide the values of other annotations.
+const mostOrders = 1 << 13
+
+// declareOrders declares an annotation for each kind, and returns what machines need in their environment.
+func declareOrders() string {
+	id := ijon.DeclareSet("order at a lock", mostOrders)
+	ijon.DeclareSet("order at a channel", mostOrders)
+	ijon.DeclareSet("order of messages", mostOrders)
+	return envOrders + "=" + strconv.Itoa(int(id))
+}
+
+// watchOrders begins to note them. It returns nil if the harness does not ask for that.
+func watchOrders() (*orders, error) {
+	text, asked := os.LookupEnv(envOrders)
+	if !asked {
+		return nil, nil
+	}
+	id, err := strconv.Atoi(text)
+	if err != nil {
+		return nil, err
+	}
+	o := &orders{id: ijon.ID(id)}
+	return o, noteOrders(&o.first)
+}
+
+// appendTo appends the orders as values of their annotations.
+func (o *orders) appendTo(values []ijon.Touch) []ijon.Touch {
+	for hash, first := range &o.first {
+		if kind := ijon.ID(first & 3); kind != 0 {
+			values = append(values, ijon.Touch{ID: o.id + kind - 1, Event: first >> 2, Element: uint64(hash), Value: 1})
+		}
+	}
+	return values
+}
