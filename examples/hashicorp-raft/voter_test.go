@@ -12,11 +12,19 @@ import (
 // only voter adds another one that does not exist. The new configuration has two voters, so it
 // should not be committed by one of them. If this fails, raft was mended.
 func TestVoterIsNotAsked(t *testing.T) {
+	_, transport := raft.NewInmemTransport("a")
+	r := leadAlone(t, raft.NewInmemStore(), transport)
+	if err := r.AddVoter("b", "nowhere", 0, 0).Error(); err != nil {
+		t.Errorf("b was added after all: %v", err)
+	}
+}
+
+// leadAlone starts server a as the only voter, and waits until it leads.
+func leadAlone(t *testing.T, log *raft.InmemStore, transport raft.Transport) *raft.Raft {
 	config := raft.DefaultConfig()
 	config.LocalID, config.LogOutput = "a", io.Discard
-	log, snapshots := raft.NewInmemStore(), raft.NewInmemSnapshotStore()
-	address, transport := raft.NewInmemTransport("a")
-	alone := raft.Configuration{Servers: []raft.Server{{ID: "a", Address: address}}}
+	snapshots := raft.NewInmemSnapshotStore()
+	alone := raft.Configuration{Servers: []raft.Server{{ID: "a", Address: transport.LocalAddr()}}}
 	if err := raft.BootstrapCluster(config, log, log, snapshots, transport, alone); err != nil {
 		t.Fatal(err)
 	}
@@ -24,11 +32,9 @@ func TestVoterIsNotAsked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer r.Shutdown()
+	t.Cleanup(func() { r.Shutdown() })
 	for r.State() != raft.Leader {
 		time.Sleep(time.Millisecond)
 	}
-	if err := r.AddVoter("b", "nowhere", 0, 0).Error(); err != nil {
-		t.Errorf("b was added after all: %v", err)
-	}
+	return r
 }
