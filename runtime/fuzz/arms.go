@@ -183,16 +183,21 @@ func (s *search) burst(c *candidate) {
 }
 
 // goTo is the cell from which to explore. If it is near to a hole, the burst gets the moves to that.
-func (s *search) goTo() *cell {
-	a := s.seen.archive
-	if a.items.declared && s.rng.Intn(100) < s.holes {
-		if c, i, hole := a.towards(s.rng); c != nil {
-			b := &s.arms.burst
-			i.between(c.element-binElements-int32(i.first), hole, func(m *moves) { b.moves = append(b.moves, m.events...) })
-			return c
-		}
+func (s *search) goTo() (c *cell) {
+	a, b := s.seen.archive, &s.arms.burst
+	var i *item
+	var hole int32
+	switch {
+	case s.probing() && s.rng.Intn(100) < frontierPercent:
+		c, i, hole = a.frontier(s.rng)
+	case a.items.declared && s.rng.Intn(100) < s.holes:
+		c, i, hole = a.towards(s.rng)
 	}
-	return a.pick(s.rng)
+	if c == nil {
+		return a.pick(s.rng)
+	}
+	i.between(c.element-binElements-int32(i.first), hole, func(m *moves) { b.moves = append(b.moves, m.events...) })
+	return c
 }
 
 // suffix goes on from the cell of the burst.

@@ -182,6 +182,15 @@ func (l *items) draws(i *item) int {
 	return i.weight * len(i.holes)
 }
 
+// cellOf is the cell of a bin that has been reached; nil if no run can go on from there.
+func (a *archive) cellOf(i *item, bin int32) *cell {
+	at := a.index[binElements+i.first+int(bin)]
+	if at == barred || a.cells[at-1].events > a.limit {
+		return nil
+	}
+	return &a.cells[at-1]
+}
+
 // nearest is the cell of the item with the least rank times the square of its
 // distance to the hole. Of very many cells it looks at some.
 func (a *archive) nearest(r *mutate.RNG, i *item, hole int32) (best *cell) {
@@ -189,12 +198,10 @@ func (a *archive) nearest(r *mutate.RNG, i *item, hole int32) (best *cell) {
 	at := r.Intn(len(i.cells))
 	for n := 0; n < len(i.cells) && n < nearCells; n++ {
 		bin := i.cells[(at+n)%len(i.cells)]
-		d := i.distance(hole, bin)
-		at := a.index[binElements+i.first+int(bin)]
-		if d == apart || at == barred || a.cells[at-1].events > a.limit {
+		d, c := i.distance(hole, bin), a.cellOf(i, bin)
+		if d == apart || c == nil {
 			continue
 		}
-		c := &a.cells[at-1]
 		if worth := a.rank(c) * float64((d+1)*(d+1)); worth < least {
 			best, least = c, worth
 		}

@@ -22,6 +22,7 @@ type bin struct {
 	cell   bool   // it is a situation, to which the archive remembers the way
 	seen   bool   // at least once
 	hole   int32  // place among the holes of its item, plus 1; 0 if it is none
+	beside int32  // of a cell in an aimed search: how many holes are beside it
 	hits   uint64 // while it is a hole
 }
 
@@ -109,10 +110,18 @@ func (l *items) describe(*wire.Stats) {}
 func (l *items) reach(bin int) {
 	i := &l.all[l.bins[bin].item]
 	i.cells = append(i.cells, int32(bin-i.first))
+	if l.notes.aimed {
+		l.bins[bin].beside = int32(len(i.holesBeside(int32(bin - i.first))))
+	}
 }
 
 // cover ends a hole; the last one of its item takes its place.
 func (l *items) cover(i *item, b *bin) {
+	for _, cell := range i.cells {
+		if c := &l.bins[i.first+int(cell)]; c.beside > 0 && i.beside(i.holes[b.hole-1], cell) {
+			c.beside--
+		}
+	}
 	last := i.holes[len(i.holes)-1]
 	i.holes[b.hole-1] = last
 	i.holes = i.holes[:len(i.holes)-1]
