@@ -24,7 +24,7 @@ func process(t *testing.T, file string, at time.Duration, leads uint64) {
 	ijon.Set(role, ijon.HashUint(ijon.Hash, leads))
 	ijon.Cover(elected)
 	ijon.End()
-	if err := handOver(file, touched(ijon.Counters())); err != nil {
+	if err := handOver(file, touched(ijon.Counters(), nil)); err != nil {
 		t.Fatal(err)
 	}
 }
