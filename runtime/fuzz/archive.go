@@ -200,10 +200,13 @@ func (a *archive) pick(r *mutate.RNG) *cell {
 	return best
 }
 
+// tries is how often the search has been at the cell, counted in visits.
+func (c *cell) tries() int { return c.visits + pickPrice*c.picks }
+
 // rank is less for a cell that is rarer. Where bins are declared it is also less for
 // one that costs less to get to.
 func (a *archive) rank(c *cell) float64 {
-	rank := float64(c.visits + pickPrice*c.picks)
+	rank := float64(c.tries())
 	if a.price == nil {
 		return rank
 	}

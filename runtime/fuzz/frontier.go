@@ -9,9 +9,9 @@ import (
 // The frontier is the cells that have holes beside them. Probes from a rare cell find little if all
 // its neighbours are known, and a hole that is drawn by lot is mostly one that has been tried often.
 //
-//	# # # .
-//	# # a .      a is rare and has two holes beside it,
-//	b # . .      b is only rare
+//	b # # #      b is only rare,
+//	# # a .      a is rare and has two holes beside it, in its row and its column
+//	# # . .
 const (
 	frontierPercent = 90  // bursts of a hundred that begin there, if they are made of probes
 	inland          = 0.3 // what a cell without any counts as, in holes
@@ -32,7 +32,7 @@ func (i *item) holesBeside(bin int32) (holes []int32) {
 }
 
 // frontier returns the cell that promises most, and a hole beside it, or else its own bin. It returns
-// nil if no item has both cells and holes. Of very many cells it looks at some.
+// nil if no item has both cells and holes.
 func (a *archive) frontier(r *mutate.RNG) (best *cell, of *item, hole int32) {
 	most := 0.0
 	for n := range a.items.all {
@@ -40,16 +40,11 @@ func (a *archive) frontier(r *mutate.RNG) (best *cell, of *item, hole int32) {
 		if a.items.draws(i) == 0 {
 			continue
 		}
-		for k, at := 0, r.Intn(len(i.cells)); k < least(len(i.cells), nearCells); k++ {
-			bin := i.cells[(at+k)%len(i.cells)]
-			c := a.cellOf(i, bin)
-			if c == nil {
-				continue
-			}
+		a.cellsOf(r, i, func(bin int32, c *cell) {
 			if p := float64(i.weight) * c.promise(a.items.bins[i.first+int(bin)].beside); p > most {
 				best, of, hole, most = c, i, bin, p
 			}
-		}
+		})
 	}
 	if best == nil {
 		return nil, nil, 0
@@ -63,5 +58,5 @@ func (a *archive) frontier(r *mutate.RNG) (best *cell, of *item, hole int32) {
 
 // promise is more for a cell with more holes beside it, fewer visits, and a shorter way.
 func (c *cell) promise(holes int32) float64 {
-	return (float64(holes) + inland) / float64(1+c.visits+pickPrice*c.picks) / math.Sqrt(float64(nearWay+c.events))
+	return (float64(holes) + inland) / float64(1+c.tries()) / math.Sqrt(float64(nearWay+c.events))
 }

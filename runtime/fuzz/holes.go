@@ -137,7 +137,7 @@ func equal(a, b []uint16) bool {
 
 const (
 	holeDraws = 4    // holes drawn before a search goes somewhere else
-	nearCells = 1024 // cells that are looked at for the one nearest to a hole
+	nearCells = 1024 // cells of an item that are looked at for a burst
 )
 
 // towards draws a hole of some item, and returns a cell near to it; nil if there are no
@@ -182,29 +182,29 @@ func (l *items) draws(i *item) int {
 	return i.weight * len(i.holes)
 }
 
-// cellOf is the cell of a bin that has been reached; nil if no run can go on from there.
-func (a *archive) cellOf(i *item, bin int32) *cell {
-	at := a.index[binElements+i.first+int(bin)]
-	if at == barred || a.cells[at-1].events > a.limit {
-		return nil
+// cellsOf visits the cells of an item from which a run can go on. Of very many it visits some.
+func (a *archive) cellsOf(r *mutate.RNG, i *item, visit func(bin int32, c *cell)) {
+	from := r.Intn(len(i.cells))
+	for n := 0; n < len(i.cells) && n < nearCells; n++ {
+		bin := i.cells[(from+n)%len(i.cells)]
+		if at := a.index[binElements+i.first+int(bin)]; at != barred && a.cells[at-1].events <= a.limit {
+			visit(bin, &a.cells[at-1])
+		}
 	}
-	return &a.cells[at-1]
 }
 
 // nearest is the cell of the item with the least rank times the square of its
-// distance to the hole. Of very many cells it looks at some.
+// distance to the hole.
 func (a *archive) nearest(r *mutate.RNG, i *item, hole int32) (best *cell) {
 	least := math.Inf(1)
-	at := r.Intn(len(i.cells))
-	for n := 0; n < len(i.cells) && n < nearCells; n++ {
-		bin := i.cells[(at+n)%len(i.cells)]
-		d, c := i.distance(hole, bin), a.cellOf(i, bin)
-		if d == apart || c == nil {
-			continue
+	a.cellsOf(r, i, func(bin int32, c *cell) {
+		d := i.distance(hole, bin)
+		if d == apart {
+			return
 		}
 		if worth := a.rank(c) * float64((d+1)*(d+1)); worth < least {
 			best, least = c, worth
 		}
-	}
+	})
 	return best
 }
