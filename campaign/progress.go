@@ -41,6 +41,7 @@ type Progress struct {
 	Renewed    int            `json:",omitempty"` // processes that were replaced because they held too much memory
 	Failures   int
 	Known      uint64        `json:",omitempty"` // runs whose failure does not count
+	Costly     uint64        `json:",omitempty"` // runs that did many times the usual work
 	Minimising int           `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	AFL        *Instances    `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	LastFind   time.Duration // elapsed at the last find
@@ -136,6 +137,9 @@ func (p Progress) String() string {
 	fmt.Fprintf(&b, ", failures: %d", p.Failures)
 	if p.Known > 0 {
 		fmt.Fprintf(&b, ", known: %d", p.Known)
+	}
+	if p.Costly > 0 {
+		fmt.Fprintf(&b, ", costly: %d", p.Costly)
 	}
 	if p.Minimising > 0 {
 		fmt.Fprintf(&b, ", minimising: %d left", p.Minimising)

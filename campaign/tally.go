@@ -116,15 +116,16 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Checked += last.Checked
 	t.past.Equal += last.Equal
 	t.past.Known += last.Known
+	t.past.Costly += last.Costly
 	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
 	t.past.Channels = addChannels(t.past.Channels, last.Channels)
 	last.Skipped, last.Channels = nil, nil
-	last.Execs, last.Events, last.Checked, last.Equal, last.Known = 0, 0, 0, 0, 0
+	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
 }
 
 func (t *tally) progress() Progress {
 	p := Progress{
-		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures, Known: t.past.Known,
+		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures, Known: t.past.Known, Costly: t.past.Costly,
 		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds),
 		Runs: t.past.Execs, Events: t.past.Events, Checked: t.past.Checked, Equal: t.past.Equal,
 	}
@@ -134,6 +135,7 @@ func (t *tally) progress() Progress {
 		p.Checked += s.Checked
 		p.Equal += s.Equal
 		p.Known += s.Known
+		p.Costly += s.Costly
 		p.Corpus, p.Values, p.Cells = max(p.Corpus, s.Corpus), max(p.Values, s.Values), max(p.Cells, s.Cells)
 		p.Edges, p.Length = max(p.Edges, s.Edges), max(p.Length, s.Length)
 		p.Unstable = union(p.Unstable, s.Unstable)

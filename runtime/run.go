@@ -21,6 +21,7 @@ func Begin(seed uint64) {
 	clearFeedback()
 	atomic.StoreUint32(&event, 0)
 	failure.clear()
+	work = 0
 	Seed(seed)
 }
 
@@ -50,6 +51,16 @@ func (Run) Touched(m Map, buf []Touch) []Touch { return maps[m].read(buf) }
 // may have several. The first one to add an element decides on its event. What only
 // the other process has declared is left out.
 func (Run) Add(m Map, t Touch) { maps[m].add(t) }
+
+// work is what SetWork has said of the run.
+var work uint64
+
+// SetWork says how much the run had to do, if its events say little of that. Any unit will do that is the
+// same on every machine.
+func (Run) SetWork(n uint64) { work = n }
+
+// Work is what SetWork has said, or 0.
+func (Run) Work() uint64 { return work }
 
 // skips counts the visits of each annotation that a panic skipped.
 var skips [maxIDs]uint32

@@ -55,6 +55,11 @@ func (r *runner) play(input []byte) (*violation, error) {
 	for range s.events {
 		ijon.Step()
 	}
+	sum, err := r.folder.summary()
+	if err != nil {
+		return nil, err
+	}
+	ijon.Run{}.SetWork(sum.Turns)
 	if ijon.Tracing() {
 		err = r.trace(s, input, v, output)
 	}
@@ -169,8 +174,7 @@ func makeSparse(name string) error {
 }
 
 // end returns the last lines of the timeline: what may be another one in the next run, and
-// a hash of all decisions, which the simulation leaves at the beginning of the shared file
-// with the time.
+// a hash of all decisions.
 func (f folder) end() (lines []string, err error) {
 	err = f.reports("leak", func(machine string, fields []string) {
 		lines = append(lines, "the next run may differ: "+machine+" "+fields[0])
@@ -178,17 +182,25 @@ func (f folder) end() (lines []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+	sum, err := f.summary()
+	return append(lines, fmt.Sprintf("%.6f end of run %016x", sum.Now.Seconds(), sum.Hash)), err
+}
+
+// A summary of a run is what the simulation leaves at the beginning of the shared file.
+type summary struct {
+	Hash  uint64 // of all decisions
+	Now   time.Duration
+	Turns uint64 // of all goroutines
+}
+
+func (f folder) summary() (sum summary, err error) {
 	file, err := os.Open(f.machines())
 	if err != nil {
-		return nil, err
+		return sum, err
 	}
 	defer file.Close()
-	var end struct {
-		Hash uint64
-		Now  time.Duration
-	}
-	err = binary.Read(file, binary.LittleEndian, &end)
-	return append(lines, fmt.Sprintf("%.6f end of run %016x", end.Now.Seconds(), end.Hash)), err
+	err = binary.Read(file, binary.LittleEndian, &sum)
+	return sum, err
 }
 
 // packets returns a line for each packet with data, at the time when it arrives:

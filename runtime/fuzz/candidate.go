@@ -15,6 +15,7 @@ type candidate struct {
 	imported bool // it was read and not made
 	checked  bool // and a campaign has run it twice
 	hasty    bool // its run ends without the quiet phase
+	costly   bool // its run did many times the usual work
 	again    bool // it runs a second time
 	failed   bool // because it failed when it went on from a state
 

@@ -115,7 +115,8 @@
 //   - A process that holds over half of its memory limit between runs ends, and
 //     a new one goes on from the corpus. The collector decides when that happens,
 //     so the search of a target that keeps memory is not repeatable.
-//   - A failing run teaches the search nothing but its failure.
+//   - A failing run teaches the search nothing but its failure. A run that does ten
+//     times the usual work teaches nothing either, if the harness says how much it does.
 //   - The runs of a process share its memory: a target that keeps state
 //     between runs makes them depend on each other. Second runs show that, unless
 //     the state changes rarely.

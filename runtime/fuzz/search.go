@@ -33,6 +33,7 @@ type search struct {
 	general weights // of an aimed search: of what does not guide it
 
 	total, checking float64 // cost of all runs, and of second ones
+	usual           usualWork
 	counts          func(failure string) bool
 	keys            map[string]bool // of failures that have been reported
 	violated        map[string]int  // states of each oracle
@@ -184,6 +185,8 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	case again:
 		s.charge(c, cost, c.finds())
 		s.keep(c)
+	case c.costly:
+		s.charge(c, cost, finds{})
 	default:
 		s.judge(c, cost)
 	}
@@ -242,15 +245,26 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 	if s.stats.execs%sampleEvery == 0 {
 		s.notes.sample(&s.feedback)
 	}
-	cost = s.maker.Cost(units)
-	if c.hasty {
-		cost -= settleCost
-	}
+	cost = s.weigh(c, units)
 	s.total += cost
 	if again {
 		s.checking += cost
 	}
 	return cost
+}
+
+// weigh returns the cost of the run in hand, and notes whether it was costly.
+func (s *search) weigh(c *candidate, units int) float64 {
+	cost := s.maker.Cost(units)
+	if c.hasty {
+		cost -= settleCost
+	}
+	times := s.usual.add(ijon.Run{}.Work())
+	if c.costly = times > 1; c.costly {
+		s.stats.costly++
+		s.arms.burst.left = 0
+	}
+	return cost * times
 }
 
 // look finds what is new. Channels that do not guide learn it at once, so that

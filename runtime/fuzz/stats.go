@@ -23,7 +23,8 @@ type stats struct {
 	execs, events   uint64
 	checked, equal  uint64
 	known           uint64 // runs whose failure does not count
-	every, until    int    // runs between two looks at the clock, and until the next
+	costly          uint64
+	every, until    int // runs between two looks at the clock, and until the next
 	looked          time.Time
 	reported, asked time.Time
 	explained       time.Time
@@ -119,6 +120,7 @@ func (s *search) report() *wire.Stats {
 		Skipped:   s.notes.skipped(),
 		Forgotten: ijon.Run{}.Forgotten(nil),
 		Known:     s.stats.known,
+		Costly:    s.stats.costly,
 		Mutators:  s.maker.Mixture(),
 	}
 	if (ijon.Run{}).CtxAmbiguous() {

@@ -124,6 +124,7 @@ type Stats struct {
 	Forgotten []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
 	Channels  []Channel
 	Known     uint64 `json:",omitempty"` // runs whose failure does not count
+	Costly    uint64 `json:",omitempty"` // runs that did many times the usual work
 	Held      int64  `json:",omitempty"` // the process ends because it holds this many bytes between runs; a new one goes on
 	Why       *Why   `json:",omitempty"` // every few seconds, and at the end
 	Done      bool   // last message of this process: Execs used up or stopped

@@ -43,7 +43,8 @@ const (
 type simShared struct {
 	hash  uint64 // of all decisions of the run; machine 0 writes both at its end
 	now   int64
-	_     [48]byte
+	turns uint64 // of all processes that have ended
+	_     [40]byte
 	state [simMachines]simMachineState
 	plan  [simPlanSize]uint64 // machines and faults, see package kernel
 	mail  [simMachines - 1]simMail
@@ -212,6 +213,7 @@ func simLeaveCluster(code int, cause string) {
 	}
 	s := &c.shared.state[c.machine]
 	s.hash = s.hash*0x100000001b3 ^ sim.hash
+	c.shared.turns += simTurn.n
 	if c.machine != 0 {
 		var text [40]byte
 		text[0] = 3 // kindGone of package kernel
