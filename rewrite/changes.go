@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/change"
@@ -68,10 +69,28 @@ func (prog *program) planAims() error {
 	return nil
 }
 
+// A function is named by its package, and as annot.FuncName has it.
+type function struct{ pkg, name string }
+
+// changedCounters lists the counters of the functions that have a change, and of the literals in them.
+func (prog *program) changedCounters() (list []int) {
+	for id, e := range prog.counters {
+		name := e.Func
+		for literal := true; literal; {
+			name, literal = strings.CutSuffix(name, ".func")
+		}
+		if prog.changed[function{e.Package, name}] {
+			list = append(list, id)
+		}
+	}
+	return list
+}
+
 func (prog *program) planChange(f *file, c change.Change) {
 	if f.excluded(c.Before) {
 		return
 	}
+	prog.changed[function{f.pkg.PkgPath, c.Func}] = true
 	at := f.spot(c.Func, c.In, c.Before)
 	if c.Condition {
 		at.Pos = c.Node.Pos()

@@ -30,6 +30,7 @@ type program struct {
 	sidecars []*sidecar
 
 	counters    []*cover.Edge
+	changed     map[function]bool
 	annotations *annotations
 	watches     []*watch
 	groups      *covergroup.Set
@@ -113,6 +114,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		Program:     &expr.Program{Fset: fset},
 		cfg:         c,
 		src:         map[string][]byte{},
+		changed:     map[function]bool{},
 		annotations: newAnnotations(),
 		groups:      covergroup.NewSet(),
 	}

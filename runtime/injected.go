@@ -11,6 +11,7 @@ type Injected struct {
 	Module      string       // path of the main module
 	Manifest    string       // first 16 hex digits of sha256 over manifest.json
 	Counters    int          // edge counters of the program
+	Changed     []int        // those in functions that have changed, or at which a search is aimed
 	Declares    bool         // whether code of the program uses this package by itself
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
@@ -27,3 +28,6 @@ type Injected struct {
 //
 //go:linkname injected
 var injected Injected
+
+// ChangedCounters lists the edge counters that belong to [ChangeGoal].
+func ChangedCounters() []int { return append([]int(nil), injected.Changed...) }

@@ -13,9 +13,13 @@ import (
 // For faults, to go back alone brings little, because what follows from one situation is much
 // alike: on those of etcd/raft recipes made the difference. Situations that a goal declares
 // are found by going on from those that are near (docs/benchmark.md).
+//
+// The edges of a function that has changed belong to the aim: inputs that are new there are kept
+// and mutated. Plain bytes have no recipes, so that is most of what helps them.
 var (
-	forGoal  = floors{random: 0.8, archive: 0.2}
-	forBest  = floors{random: 0.6, archive: 0.2, other: 0.2}
+	forGoal  = floors{random: 0.75, archive: 0.2, edges: 0.05}
+	forBest  = floors{random: 0.55, archive: 0.2, edges: 0.05, other: 0.2}
+	forBytes = floors{random: 0.25, archive: 0.1, edges: 0.4, other: 0.1}
 	forHoles = floors{random: 0.1, archive: 0.8, other: 0.1}
 )
 
@@ -32,16 +36,32 @@ type way struct {
 	recipe mutate.Recipe
 }
 
-// aim leaves of the channels what an aimed search needs: the archive, and the best
-// values if the goal has any.
+// aim leaves of the channels what an aimed search needs: the archive, the best values
+// if the goal has any, and the edges if it is a change.
 func (c channels) aim(goal string) (channels, floors) {
+	left := channels{
+		channelArchive: true,
+		channelMax:     c[channelMax] && climbs(goal),
+		channelEdges:   c[channelEdges] && goal == ijon.ChangeGoal,
+	}
+	switch {
+	case left[channelEdges] && ijon.Declared().Record == 0:
+		return left, forBytes
+	case left[channelMax]:
+		return left, forBest
+	}
+	return left, forGoal
+}
+
+// climbs reports whether some annotation of the goal has a best value.
+func climbs(goal string) bool {
 	annotations := ijon.Annotations()
 	for i := range annotations {
 		if a := &annotations[i]; a.Goal == goal && hasBest(a.Verb) {
-			return channels{channelArchive: true, channelMax: c[channelMax]}, forBest
+			return true
 		}
 	}
-	return channels{channelArchive: true}, forGoal
+	return false
 }
 
 func hasBest(v ijon.Verb) bool {

@@ -24,13 +24,13 @@ const (
 )
 
 // floors are the shares of the cost that arms always get.
-type floors struct{ random, archive, other float64 }
+type floors struct{ random, archive, edges, other float64 }
 
 // Where crosses are declared they are what the search is for, and the archive finds
 // their bins.
 var (
-	undeclared = floors{random: 1.0 / 3, archive: 0.05, other: 0.05}
-	forBins    = floors{random: 0.25, archive: 0.55, other: 0.03}
+	undeclared = floors{random: 1.0 / 3, archive: 0.05, edges: 0.05, other: 0.05}
+	forBins    = floors{random: 0.25, archive: 0.55, edges: 0.03, other: 0.03}
 )
 
 // arms is the portfolio of the arms, and the one whose run is in hand.
@@ -70,6 +70,8 @@ func newArms(guides channels, f floors) *arms {
 		case !on[which]:
 		case which == armArchive:
 			add(which, f.archive)
+		case which == armEdges:
+			add(which, f.edges)
 		default:
 			add(which, f.other)
 		}

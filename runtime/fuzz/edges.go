@@ -13,6 +13,7 @@ import (
 type edges struct {
 	class []byte // those seen of each counter
 	hit   int
+	aim   map[int]bool // the only ones that guide; nil for all
 	notes *notes
 }
 
@@ -25,6 +26,30 @@ func (e *edges) look(f *feedback, n *news) {
 			if class := classes[byte(word)]; class&^known[at] != 0 {
 				n.add(ijon.Touch{ID: edgesID, Element: uint64(at), Value: uint64(class)})
 			}
+		}
+	}
+}
+
+// aimAt lets only some counters guide.
+func (e *edges) aimAt(counters []int) {
+	e.aim = make(map[int]bool)
+	for _, at := range counters {
+		e.aim[at] = true
+	}
+}
+
+// narrow takes what does not guide out of the news, and makes it known.
+func (e *edges) narrow(n *news) {
+	if e.aim == nil {
+		return
+	}
+	all := n.touches
+	n.clear()
+	for _, t := range all {
+		if e.aim[int(t.Element)] {
+			n.add(t)
+		} else {
+			e.take(int(t.Element), byte(t.Value))
 		}
 	}
 }

@@ -72,6 +72,9 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	s.notes = newNotes(guides, config.Goal)
 	s.notes.unmuted, s.notes.aimed = config.Unmuted, aimed
 	s.seen = newSeen(len(r.counters), s.notes)
+	if aimed {
+		s.seen.edges.aimAt(ijon.ChangedCounters())
+	}
 	a := s.seen.archive
 	a.limit, a.prefix, a.pairs = s.maker.Limit(), s.maker.Prefix, pairs
 	s.seen.items.archived = guides[channelArchive]
@@ -279,6 +282,7 @@ func (s *search) look(c *candidate) (all finds) {
 			n.clear()
 		}
 	}
+	s.seen.edges.narrow(&c.news[channelEdges])
 	return all
 }
 
