@@ -13,6 +13,11 @@
 //	Search      many tests over many seeds; finds
 //	Flake       a test that fails, and why
 //
+// # Recipes
+//
+// Each run reports the statements that its goroutines have come to. A guided search
+// adds a [Recipe] to every second seed, which holds a goroutine at one of them (guide.go).
+//
 // # Why a test fails
 //
 // A failing run is run again first: a failure that does not come back has a

@@ -24,6 +24,7 @@ type Flake struct {
 	Dir          string // of the package
 	Test         string
 	Seed         uint64 // fails with it
+	Recipe       Recipe `json:",omitempty"` // and with this
 	Failure      Failure
 	Failed, Runs int // of so many seeds, so many have failed in this way
 
@@ -40,7 +41,11 @@ type Flake struct {
 
 // explain finds out why a run has failed.
 func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
-	f := &Flake{Kind: Flaky, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed,
+	failed, err := t.bySeed(ctx, failed)
+	if err != nil {
+		return nil, err
+	}
+	f := &Flake{Kind: Flaky, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed, Recipe: failed.World.Recipe,
 		Failure: failed.Failure, World: failed.World, Hash: failed.Hash, Needed: failed.Disturbances, Leaks: failed.Leaks, Log: failed.Log}
 	if failed.Outcome == Killed {
 		return f, nil // it takes too long to be run again and again
@@ -55,6 +60,18 @@ func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
 		return f, err
 	}
 	return f, f.reduce(ctx, reduceFrom(t, failed))
+}
+
+// bySeed returns the run without its recipe if that fails in the same way, and else the run itself.
+func (t *Test) bySeed(ctx context.Context, failed *Run) (*Run, error) {
+	if failed.World.Recipe == nil || failed.Outcome == Killed {
+		return failed, nil
+	}
+	r, err := t.seed(ctx, failed.World.Seed, nil)
+	if err != nil || r.Same(failed.Failure) {
+		return r, err
+	}
+	return failed, nil
 }
 
 // reduce finds out what is needed for the failure, and compares the run with

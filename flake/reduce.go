@@ -73,6 +73,9 @@ func (r *reduction) reduce(ctx context.Context) (Set, error) {
 	if err := r.shorten(ctx, needed); err != nil {
 		return nil, err
 	}
+	if err := r.shortenHolds(ctx, needed); err != nil {
+		return nil, err
+	}
 	return needed, r.compare(ctx, needed)
 }
 
@@ -103,6 +106,24 @@ func (r *reduction) shorten(ctx context.Context, needed Set) error {
 		}
 		if !fails || late(r.failing.Disturbances) >= late(shortest.Disturbances) {
 			r.world, r.failing = before, shortest
+		}
+	}
+	return nil
+}
+
+// shortenHolds halves each hold that is needed, as long as the run fails.
+func (r *reduction) shortenHolds(ctx context.Context, needed Set) error {
+	for i := range r.world.Recipe {
+		for slices.Contains(needed, firstHold+i) && r.world.Recipe[i].For > shortestHold && r.more() {
+			before := r.world.Recipe
+			r.world.Recipe = slices.Clone(before)
+			r.world.Recipe[i].For /= 2
+			if fails, err := r.fails(ctx, needed); err != nil {
+				return err
+			} else if !fails {
+				r.world.Recipe = before
+				break
+			}
 		}
 	}
 	return nil

@@ -13,6 +13,7 @@ import (
 // A Report is what a world writes about its run when it ends.
 type Report struct {
 	Disturbances []Disturbance
+	Spots        []Spot
 	Leaks        []string // what came from outside, so that the run may not be reproducible
 
 	Cause     string // exit, panic, deadlock, timeout, turns or leaks; empty if the process was killed
@@ -73,6 +74,8 @@ func (r *Report) add(fields []string) (err error) {
 			Number: number(fields[1]), At: time.Duration(number(fields[2])), For: time.Duration(number(fields[3])),
 			Start: Frame{fields[4], fields[5]}, Stack: parseStack(fields[6]),
 		})
+	case fields[0] == "spot" && len(fields) >= 3:
+		r.Spots = append(r.Spots, Spot{Name: uint32(number(fields[1])), Visits: uint32(number(fields[2])), Changed: len(fields) > 3})
 	case fields[0] == "leak" && len(fields) == 2:
 		r.Leaks = append(r.Leaks, fields[1])
 	case fields[0] == "end" && len(fields) >= 7:

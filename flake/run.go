@@ -55,9 +55,13 @@ func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (
 		r.World.Leaks = b.Leaks
 	}
 	key := []any{b.Package, test, r.World.Seed}
+	for _, h := range r.World.Recipe { // so that the recipes of one seed seldom wait for each other
+		key = append(key, h.Spot, h.Visit)
+	}
 	if w == nil {
 		key = append(key, "plain") // it may run beside the worlds
 	}
+	defer b.Scratch.reserve(key)()
 	dir, err := b.Scratch.Folder(key...)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"syscall"
 )
 
@@ -16,6 +17,7 @@ import (
 type Scratch struct {
 	Dir  string
 	lock *os.File
+	lent sync.Map // name of a folder → a channel that is closed when it is free
 }
 
 // NewScratch takes the first folder that is free.
@@ -83,10 +85,29 @@ func (s *Scratch) Remove() error {
 // Folder makes a new folder, whose name depends on the key alone. It is short,
 // because tests make sockets in it, whose paths may have 108 bytes.
 func (s *Scratch) Folder(key ...any) (string, error) {
+	dir := s.name(key)
+	return dir, os.Mkdir(dir, 0o700)
+}
+
+func (s *Scratch) name(key []any) string {
 	h := fnv.New32a()
 	fmt.Fprintf(h, "%#v", key)
-	dir := filepath.Join(s.Dir, fmt.Sprintf("%08x", h.Sum32()))
-	return dir, os.Mkdir(dir, 0o700)
+	return filepath.Join(s.Dir, fmt.Sprintf("%08x", h.Sum32()))
+}
+
+// reserve waits until no other run has the folder of a key. Call free after it is removed.
+func (s *Scratch) reserve(key []any) (free func()) {
+	dir, mine := s.name(key), make(chan struct{})
+	for {
+		other, taken := s.lent.LoadOrStore(dir, mine)
+		if !taken {
+			return func() {
+				s.lent.Delete(dir)
+				close(mine)
+			}
+		}
+		<-other.(chan struct{})
+	}
 }
 
 // removeAll removes a folder, also when a test has made parts of it read-only.

@@ -11,6 +11,8 @@ import (
 // processor time is next, so that long tests leave time for short ones.
 type Search struct {
 	Seeds   Seeds
+	Guided  bool          // runs learn from those before them, and half of them get a recipe
+	Recipe  Recipe        // of all runs, if they are not guided
 	For     time.Duration // run seeds for so long, from the first test on; 0 is no limit
 	Workers int           // processes at a time
 	Found   func(*Flake)  // is called when a failure is explained, or explained better; one call at a time
@@ -132,7 +134,7 @@ func (s *Search) unexplained(over bool) *Trial {
 func (s *Search) next() *Trial {
 	var best *Trial
 	for _, t := range s.trials {
-		if t.ready(s.Seeds.N) && (best == nil || t.CPU < best.CPU) {
+		if t.ready(s.Seeds.N) && (!s.Guided || t.guide.ready(t.started)) && (best == nil || t.CPU < best.CPU) {
 			best = t
 		}
 	}
@@ -146,16 +148,24 @@ func (s *Search) idle() bool {
 
 // seed runs the next seed of a test.
 func (s *Search) seed(ctx context.Context, t *Trial) error {
-	seed := s.Seeds.at(t.started)
+	n := t.started
+	seed, recipe := s.Seeds.at(n), s.Recipe
+	if s.Guided {
+		seed, recipe = t.guide.next(n, seed)
+	}
 	t.started++
 	t.running++
 	s.mu.Unlock()
-	r, err := t.seed(ctx, seed)
+	r, err := t.seed(ctx, seed, recipe)
 	s.mu.Lock()
 	t.running--
 	if err != nil {
 		return err
 	}
+	if s.Guided {
+		t.guide.add(n, r)
+	}
+	r.Spots = nil // they are many, and the run may be kept
 	t.add(r)
 	return nil
 }

@@ -28,23 +28,25 @@ func (t *Test) begin(ctx context.Context) (*Run, error) {
 	return r, nil
 }
 
-// seed runs the test with a seed. The first time it begins.
-func (t *Test) seed(ctx context.Context, seed uint64) (*Run, error) {
+// seed runs the test with a seed and a recipe. The first time it begins.
+func (t *Test) seed(ctx context.Context, seed uint64, recipe Recipe) (*Run, error) {
 	if t.calm == nil {
 		r, err := t.begin(ctx)
-		if err != nil || seed == 0 {
+		if err != nil || seed == 0 && recipe == nil {
 			return r, err
 		}
 	}
-	return t.run(ctx, t.World(seed))
+	return t.run(ctx, t.World(seed, recipe))
 }
 
-// World is the world of a seed for this test, which must have run before.
-func (t *Test) World(seed uint64) World {
-	if seed == 0 {
-		return Calm(0)
+// World is the world of a seed and a recipe for this test, which must have run before.
+func (t *Test) World(seed uint64, recipe Recipe) World {
+	w := Calm(0)
+	if seed != 0 {
+		w = Draw(seed, t.calm)
 	}
-	return Draw(seed, t.calm)
+	w.Recipe = recipe
+	return w
 }
 
 func (t *Test) run(ctx context.Context, w World) (*Run, error) {

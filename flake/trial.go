@@ -17,6 +17,7 @@ type Trial struct {
 	Simulated time.Duration
 	Flakes    []*Flake // each of its different failures
 
+	guide      guide
 	started    int // seeds
 	running    int
 	killed     int

@@ -20,8 +20,9 @@ type World struct {
 	Length   int           // the points among which they do
 	Turn     time.Duration // what a turn costs
 	Leaks    bool          // fail a test that leaves goroutines behind
-	Keep     *Set          // the disturbances to make; nil is all
-	Fork     *Fork         // nil is none
+	Recipe   Recipe
+	Keep     *Set  // the disturbances to make; nil is all
+	Fork     *Fork // nil is none
 }
 
 // A Fork gives a run another future: from a turn on, everything random comes
@@ -77,6 +78,9 @@ func (w World) String() string {
 	}
 	if w.Leaks {
 		list = append(list, "leaks=1s")
+	}
+	for _, h := range w.Recipe {
+		list = append(list, "hold="+h.String())
 	}
 	if w.Keep != nil {
 		list = append(list, "keep="+w.Keep.String())

@@ -23,6 +23,8 @@ import (
 type seeding struct {
 	seeds   int
 	seed    string // one seed to run again; empty is none
+	recipe  flake.Recipe
+	guided  bool
 	time    time.Duration
 	shard   string
 	changed string
@@ -42,6 +44,8 @@ type seeding struct {
 func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.IntVar(&s.seeds, "seeds", 0, "run each test with `N` seeds, and say why it fails with some of them")
 	fs.StringVar(&s.seed, "seed", "", "run again with seed `N`")
+	fs.Var(&s.recipe, "recipe", "with -seed, also hold goroutines as in `LIST`, which a search has printed")
+	fs.BoolVar(&s.guided, "guided", true, "let every second seed hold a goroutine where few were held yet")
 	fs.DurationVar(&s.time, "for", 0, "run as many seeds as there is time for: `DURATION`")
 	fs.StringVar(&s.shard, "shard", "", "run part `I/N` of the seeds, on one of N machines")
 	fs.StringVar(&s.changed, "changed", "", "run only tests that a change since `REVISION` of git, or with a patch FILE.diff, can reach, and disturb mostly the functions that changed")
@@ -64,7 +68,11 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -o keeps the binary of one seed (add -seed N)")
 			}
-		case "shard", "changed", "junit", "wall", "leaks":
+		case "recipe":
+			if s.seed == "" {
+				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
+			}
+		case "guided", "shard", "changed", "junit", "wall", "leaks":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -122,7 +130,7 @@ func (s *seeding) search(ctx context.Context, c *suite.Config, packages []suite.
 		builder.Wait()
 		return errors.Join(err, failed)
 	}
-	search := flake.Search{Seeds: seeds, For: s.time, Workers: s.workers(), Found: s.found}
+	search := flake.Search{Seeds: seeds, Guided: s.guided && s.seed == "", Recipe: s.recipe, For: s.time, Workers: s.workers(), Found: s.found}
 	trials, err := search.Run(ctx, tests)
 	stop()
 	builder.Wait()

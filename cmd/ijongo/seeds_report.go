@@ -99,7 +99,11 @@ func (s *seeding) writeJUnit(trials []*flake.Trial) error {
 
 // again is the command that runs a flake again from the current folder.
 func (s *seeding) again(f *flake.Flake) string {
-	words := append(strings.Fields(self()), "test", "-seed", fmt.Sprint(f.Seed), "-run", flake.Pattern(f.Test))
+	words := append(strings.Fields(self()), "test", "-seed", fmt.Sprint(f.Seed))
+	if f.Recipe != nil {
+		words = append(words, "-recipe", f.Recipe.String())
+	}
+	words = append(words, "-run", flake.Pattern(f.Test))
 	if s.leaks {
 		words = append(words, "-leaks")
 	}
@@ -135,7 +139,7 @@ func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 	if err != nil {
 		return err
 	}
-	w := t.World(seed)
+	w := t.World(seed, s.recipe)
 	for _, f := range t.Flakes {
 		w = f.World
 	}

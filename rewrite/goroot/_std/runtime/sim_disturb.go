@@ -146,6 +146,11 @@ func simPreempt(gp *g) {
 	if x := simDisturb.number; simDisturb.delays != 0 && x%4 == 0 {
 		length = simLength(x)
 	}
+	simSendAway(gp, length)
+}
+
+// simSendAway ends the turn of gp, which may have it again after some time.
+func simSendAway(gp *g, length int64) {
 	gp.simStep.disturbed = true
 	simReportDisturbance(gp, length)
 	simYields(gp)

@@ -88,6 +88,8 @@ func simSet(key, value string) (ok bool) {
 		simLeaks.patience, ok = simDuration(value)
 	case "keep":
 		ok = simKeep(value)
+	case "hold":
+		ok = simAddHold(value)
 	case "turns":
 		simTurn.most, ok = simNumber(value)
 	case "fork":

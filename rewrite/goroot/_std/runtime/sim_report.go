@@ -16,7 +16,7 @@ type simFile struct {
 	text [1 << 14]byte
 }
 
-// simReport gets a line for each disturbance, for each leak, and for the end.
+// simReport gets a line for each disturbance, for each leak, for each spot, and for the end.
 // simTrace gets one for each turn.
 var simReport, simTrace simFile
 
@@ -236,6 +236,7 @@ func simInName(c byte) bool {
 
 func simReportEnd(cause string, code int) {
 	if f := &simReport; f.open {
+		f.spots()
 		f.string("end\t")
 		f.string(cause)
 		f.string("\t")

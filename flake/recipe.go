@@ -1,0 +1,62 @@
+package flake
+
+import (
+	"fmt"
+	"strings"
+	"time"
+)
+
+// A Spot is a statement of the tested module, in the goroutines that began in one function.
+type Spot struct {
+	Name    uint32 // a hash of the functions and the line
+	Visits  uint32 // in a run
+	Changed bool   // its function has
+}
+
+// A Hold makes the goroutine late that makes a certain visit of a spot.
+type Hold struct {
+	Spot, Visit uint32
+	For         time.Duration // whole microseconds
+}
+
+// String is SPOT:VISIT:LENGTH.
+func (h Hold) String() string {
+	return fmt.Sprintf("%d:%d:%dus", h.Spot, h.Visit, h.For.Microseconds())
+}
+
+// A Recipe says which goroutines are late, and where, beside those that the seed makes late.
+type Recipe []Hold
+
+// These are the runtime's, in sim_spot.go of package goroot.
+const (
+	maxHolds  = 8
+	firstHold = 1 << 32 // its number as a disturbance
+)
+
+// String is the holds, separated by commas.
+func (r Recipe) String() string {
+	var list []string
+	for _, h := range r {
+		list = append(list, h.String())
+	}
+	return strings.Join(list, ",")
+}
+
+// MarshalText is String, for JSON.
+func (r Recipe) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
+
+// Set reads what String has written, for a flag.
+func (r *Recipe) Set(text string) error {
+	for item := range strings.SplitSeq(text, ",") {
+		var h Hold
+		_, err := fmt.Sscanf(item, "%d:%d:%dus", &h.Spot, &h.Visit, &h.For)
+		if h.For *= time.Microsecond; err != nil || h.For < 0 || h.String() != item {
+			return fmt.Errorf("%q is not like 3061920443:1:512us (copy it from the line after again:)", item)
+		}
+		*r = append(*r, h)
+	}
+	if len(*r) > maxHolds {
+		return fmt.Errorf("%d holds (at most %d)", len(*r), maxHolds)
+	}
+	return nil
+}
