@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -223,8 +224,11 @@ func (w *worker) diedIdle(p *process) error {
 	return &TargetError{fmt.Sprintf("%d processes in a row died before they ran anything (%v)", w.idle, p.cmd.ProcessState), steady(p.output.String())}
 }
 
-// stopped returns the error for a problem that a target reports about its corpus.
+// stopped returns the error for a problem that a target reports. Only one with its corpus may be the disk's.
 func (w *worker) stopped(problem string) error {
+	if !strings.Contains(problem, "corpus: ") {
+		return errors.New(problem)
+	}
 	return fmt.Errorf("%s (%s)", problem, resume(w.Folder.Dir))
 }
 
