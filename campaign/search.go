@@ -105,6 +105,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.triage.close()
 	s.fail(s.pending.close())
 	p, why := s.report(), s.writeWhy()
+	s.fail(s.shortenDifferences(ctx))
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
 	return &Result{Progress: p, Why: why, Found: s.found, Interrupted: ctx.Err() != nil}, s.result()

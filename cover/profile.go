@@ -86,6 +86,9 @@ func (i *Item) Property() bool {
 	return true
 }
 
+// Difference reports whether the item says that old and new code differ. Its first bin counts how often.
+func (i *Item) Difference() bool { return i.Goal == ijon.ChangeGoal && i.Kind == "sometimes" }
+
 // Title returns the name of the item with its group: GROUP.NAME, or NAME.
 func (i *Item) Title() string { return (*ijon.Item)(i).Title() }
 

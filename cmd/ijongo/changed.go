@@ -58,12 +58,12 @@ func (o *reporter) differences(r *campaign.Result) (lines []string, err error) {
 	}
 	missed := o.missed(r.Why)
 	for _, i := range p.Items {
-		if i.Goal != ijon.ChangeGoal || i.Kind != "sometimes" || slices.Contains(missed, i.Pos) {
+		if !i.Difference() || slices.Contains(missed, i.Pos) {
 			continue
 		}
 		line := fmt.Sprintf("%s: no difference in %s", i.Pos, plural.Of(p.Runs, "run"))
 		if b := i.Bins[0]; b.Hits > 0 {
-			line = fmt.Sprintf("%s: %s: %s in %s; the first: %s", i.Pos, i.Name, plural.Of(b.Hits, "time"), plural.Of(p.Runs, "run"), again([]string{dir}, b.First))
+			line = fmt.Sprintf("%s: %s: %s in %s; the shortest: %s", i.Pos, i.Name, plural.Of(b.Hits, "time"), plural.Of(p.Runs, "run"), again([]string{dir}, b.First))
 		}
 		lines = append(lines, line)
 	}

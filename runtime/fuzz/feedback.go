@@ -140,6 +140,9 @@ func (f *feedback) touched() *wire.Touched {
 			}
 		}
 	}
+	for _, t := range f.maps[ijon.Bins] {
+		w.Bins = append(w.Bins, uint32(t.Element))
+	}
 	return w
 }
 

@@ -228,6 +228,7 @@ const (
 type Touched struct {
 	Features []uint64 // edges and cells with the class of their count, pairs and bins
 	Slots    []Reach  // max slots
+	Bins     []uint32 // by their numbers
 }
 
 // A Reach is the value that a run reached in a max slot.
