@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -38,7 +39,7 @@ func clusters(ctx context.Context, args []string) error {
 	n := flags.Int("n", 100, "run `N` schedules of each example")
 	times := flags.Int("times", 2, "run each schedule `N` times")
 	verbose := flags.Bool("v", false, "print how each schedule fails")
-	dir, which, remove, err := beginClusters(flags, args)
+	dir, which, remove, err := beginSome(flags, args)
 	if err != nil {
 		return err
 	}
@@ -59,8 +60,8 @@ func clusters(ctx context.Context, args []string) error {
 	return nil
 }
 
-// beginClusters is begin for a command that runs whole servers, and has the flag -only.
-func beginClusters(fs *flag.FlagSet, args []string) (dir string, which *regexp.Regexp, remove func(), err error) {
+// beginSome is begin for a command that has the flag -only.
+func beginSome(fs *flag.FlagSet, args []string) (dir string, which *regexp.Regexp, remove func(), err error) {
 	which = regexp.MustCompile("")
 	fs.Func("only", "leave out what does not match `REGEXP`", func(text string) (err error) {
 		which, err = regexp.Compile(text)
@@ -98,7 +99,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	}
 	runner := campaign.NewRunner(t, clusterTimeout)
 	each := func(yield func([]byte) bool) {
-		for input := range randomSchedules(d.Layout, n) {
+		for input := range randomSchedules(d.Layout, n, anyLength) {
 			for range times {
 				if !yield(input) {
 					return
@@ -132,7 +133,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 		run++
 	}
 	runner.Fresh()
-	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns)))
+	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns), anyLength))
 	return r, err
 }
 
@@ -148,9 +149,11 @@ func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]by
 	return childrenCPU() - before, nil
 }
 
-// randomSchedules returns n schedules of up to 40 faults, or of up to 400 events of a cluster that
-// goes step by step.
-func randomSchedules(l wire.Layout, n int) iter.Seq[[]byte] {
+// anyLength is up to 40 faults, or up to 400 events of a cluster that goes step by step.
+const anyLength = 0
+
+// randomSchedules returns n schedules of a length.
+func randomSchedules(l wire.Layout, n, length int) iter.Seq[[]byte] {
 	layout := ijon.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
 	longest := 40
 	if l.Most == 0 {
@@ -159,7 +162,7 @@ func randomSchedules(l wire.Layout, n int) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for seed := range int64(n) {
 			rng := rand.New(rand.NewSource(seed))
-			if !yield(sim.Random(rng, layout, rng.Intn(longest+1), nil)) {
+			if !yield(sim.Random(rng, layout, cmp.Or(length, rng.Intn(longest+1)), nil)) {
 				return
 			}
 		}

@@ -5,12 +5,12 @@ go 1.26.0
 require (
 	github.com/ijongo/ijongo v0.0.0
 	github.com/ijongo/ijongo/runtime v0.0.0
+	golang.org/x/sync v0.25.0
 )
 
 require (
 	github.com/rogpeppe/go-internal v1.16.0 // indirect
 	golang.org/x/mod v0.42.0 // indirect
-	golang.org/x/sync v0.25.0 // indirect
 	golang.org/x/sys v0.50.0 // indirect
 	golang.org/x/tools v0.52.0 // indirect
 )

@@ -14,9 +14,11 @@
 //	go run ./bench witness      check that the schedule written for each fault of bench/mutants.rules detects it
 //	go run ./bench tests        run the tests of well-known modules with seeds, and with plain go test
 //	go run ./bench planted      how soon seeds show a fault that needs a certain order of goroutines, and how soon go test -race does
+//	go run ./bench recipes      how many failures seeds find in the tests of well-known modules, guided and not
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
 //	go run ./bench clusters     run random schedules of whole servers twice, compare them, and say what they cost
 //	go run ./bench systems      how soon random and guided search find bugs of released versions of servers
+//	go run ./bench long         what a random and a guided campaign find in a server within an hour
 //
 // Rates are compared only within one run, in which they are measured in turn.
 package main
@@ -49,9 +51,9 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "planted": planted, "disks": disks, "clusters": clusters, "systems": systems}
+	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "planted": planted, "disks": disks, "clusters": clusters, "systems": systems, "long": long, "recipes": recipes}
 	if commands[args[0]] == nil {
-		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, planted, disks, clusters and systems)", args[0])
+		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, planted, recipes, disks, clusters, systems and long)", args[0])
 	}
 	return commands[args[0]](ctx, args[1:])
 }

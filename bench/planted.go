@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// planted looks for faults that need a certain order of goroutines, with seeds, with seeds that
-// know what has changed, and, for the CPU time of the first, with go test -race.
+// planted looks for faults that need a certain order of goroutines, with seeds alone, guided,
+// aimed at what has changed, and, for the CPU time of the first, with go test -race.
 func planted(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("planted", flag.ContinueOnError)
 	seeds := fs.Int("seeds", 1000, "seeds for each fault")
@@ -42,9 +42,13 @@ func planted(ctx context.Context, args []string) error {
 	if _, err := command(ctx, module, "go", "test", "-c", "-race", "-o", binary, "."); err != nil {
 		return err
 	}
-	fmt.Printf("| fault | found with seed | CPU s until then | seeds of %d that fail | with -changed | go test -race -count, failures in the CPU time of all seeds |\n|---|---|---|---|---|---|\n", *seeds)
+	fmt.Printf("| fault | found with seed | CPU s until then | seeds of %d that fail | guided | guided, with -changed | go test -race -count, failures in the CPU time of all seeds |\n|---|---|---|---|---|---|---|\n", *seeds)
 	for _, test := range []string{"TestLostUpdate", "TestTwoOwners", "TestMissedWakeUp", "TestBusyLostUpdate", "TestBusyTwoOwners", "TestBusyMissedWakeUp"} {
-		found, err := seek(ctx, ijongo, module, test, *seeds)
+		found, err := seek(ctx, ijongo, module, test, *seeds, "-guided=false")
+		if err != nil {
+			return err
+		}
+		guided, err := seek(ctx, ijongo, module, test, *seeds)
 		if err != nil {
 			return err
 		}
@@ -56,7 +60,7 @@ func planted(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Printf("| %s | %s | %.1f | %d | %d | %d of %d |\n", test, found.seed, found.until().Seconds(), found.failed, aimed.failed, failed, runs)
+		fmt.Printf("| %s | %s | %.1f | %d | %d | %d | %d of %d |\n", test, found.seed, found.until().Seconds(), found.failed, guided.failed, aimed.failed, failed, runs)
 	}
 	return nil
 }

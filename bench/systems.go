@@ -31,9 +31,9 @@ func systems(ctx context.Context, args []string) error {
 	file := flags.String("bugs", "bench/systems.csv", "read the bugs from `FILE`")
 	most := flags.Int("n", 200, "end a search for a bug after `N` runs")
 	seeds := flags.Int("seeds", 10, "or after it has found the bug with `N` seeds")
-	chosen := flags.String("arms", "crashes,random,guided,aimed,fixed,fixed-aimed", "run the searches in `LIST`")
+	chosen := flags.String("arms", "random,crashes,guided,aimed,fixed,fixed-aimed", "run the searches in `LIST`, and compare them with the first")
 	verbose := flags.Bool("v", false, "print how each run fails")
-	dir, which, remove, err := beginClusters(flags, args)
+	dir, which, remove, err := beginSome(flags, args)
 	if err != nil {
 		return err
 	}
@@ -60,9 +60,9 @@ func systems(ctx context.Context, args []string) error {
 		}
 	}
 	fmt.Println()
-	for _, name := range []string{"guided", "aimed"} {
-		if found["random"] != nil && found[name] != nil {
-			fmt.Printf("Runs for a find, random / %s: %v\n", name, compare(found["random"], found[name]))
+	for _, name := range names[1:] {
+		if base, arm := found[names[0]], found[name]; !strings.HasPrefix(name, "fixed") {
+			fmt.Printf("%s / %s, for a find: %v in runs, %v in CPU time\n", names[0], name, compare(base, arm, inRuns), compare(base, arm, inCPU))
 		}
 	}
 	return nil
@@ -71,12 +71,20 @@ func systems(ctx context.Context, args []string) error {
 // searches are the ways to look for a bug. A control must search as hard as what it controls: random
 // schedules pass the fixed version in any case if only an aimed search finds the bug.
 var searches = map[string]func(*hunt, context.Context) (hunted, error){
-	"crashes":     func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, false) },
-	"random":      func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, true) },
-	"fixed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.fixed, true) },
+	"crashes":     func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, false, anyLength) },
+	"random":      func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, true, anyLength) },
+	"random-6":    ofLength(6),
+	"random-25":   ofLength(25),
+	"random-100":  ofLength(100),
+	"fixed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.fixed, true, anyLength) },
 	"guided":      func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, false) },
 	"aimed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, true) },
 	"fixed-aimed": func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.fixed, true) },
+}
+
+// ofLength is the search with random schedules that all have so many events.
+func ofLength(events int) func(*hunt, context.Context) (hunted, error) {
+	return func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.has, true, events) }
 }
 
 // A bug is what some version of a system has and another one does not.
@@ -213,14 +221,17 @@ func (h *hunted) add(runs int, find *wire.Outcome) {
 	}
 }
 
-// compare divides the runs of one search by those of another, for the bugs that either finds. Times
-// say less: each campaign has to start first, and random runs are all made by one process.
-func compare(one, other []hunted) stat.Interval {
+// The prices of a run. That in CPU time includes the start of campaigns, which random runs do not have.
+func inRuns(hunted) float64  { return 1 }
+func inCPU(h hunted) float64 { return h.cpu.Seconds() / float64(h.runs) }
+
+// compare divides what a find costs one search by what it costs another, for the bugs that either finds.
+func compare(one, other []hunted, price func(hunted) float64) stat.Interval {
 	return stat.Bootstrap(func(pick stat.Pick) float64 {
 		var ratios []float64
 		for i := range one {
 			if one[i].runs > 0 && other[i].runs > 0 && len(one[i].finds)+len(other[i].finds) > 0 {
-				mean := func(h hunted) float64 { return stat.MeanOf(h.after, pick(len(h.after))).Value }
+				mean := func(h hunted) float64 { return price(h) * stat.MeanOf(h.after, pick(len(h.after))).Value }
 				ratios = append(ratios, mean(one[i])/mean(other[i]))
 			}
 		}
@@ -238,7 +249,7 @@ func leaveOutSoon(l *wire.Layout) {
 }
 
 // random runs random schedules, with or without faults soon after rare operations.
-func (h *hunt) random(ctx context.Context, version string, soon bool) (r hunted, err error) {
+func (h *hunt) random(ctx context.Context, version string, soon bool, length int) (r hunted, err error) {
 	t, err := h.build(ctx, version, false)
 	if err != nil {
 		return r, err
@@ -253,7 +264,7 @@ func (h *hunt) random(ctx context.Context, version string, soon bool) (r hunted,
 	before := childrenCPU()
 	runner := campaign.NewRunner(t, clusterTimeout)
 	runs := 0
-	for o, err := range runner.Each(ctx, randomSchedules(d.Layout, h.most), false) {
+	for o, err := range runner.Each(ctx, randomSchedules(d.Layout, h.most, length), false) {
 		if err != nil {
 			return r, err
 		}
@@ -306,11 +317,7 @@ func (h *hunt) guided(ctx context.Context, version string, aimed bool) (r hunted
 }
 
 // campaign ends with the first run that shows the bug. What it does after that costs nothing.
-func (h *hunt) campaign(ctx context.Context, c campaign.Config, dir string, r *hunted) (err error) {
-	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
-		return err
-	}
-	defer c.Folder.Close()
+func (h *hunt) campaign(ctx context.Context, c campaign.Config, dir string, r *hunted) error {
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
 	var find *wire.Outcome
@@ -324,13 +331,13 @@ func (h *hunt) campaign(ctx context.Context, c campaign.Config, dir string, r *h
 			stop()
 		}
 	}
-	done, err := campaign.Run(searching, c)
-	if err == nil {
-		err = ctx.Err()
+	done, err := runIn(searching, c, dir)
+	if err != nil {
+		return err
 	}
 	r.add(max(int(done.Runs), 1), find)
 	r.cpu += cpu * time.Duration(c.Workers)
-	return err
+	return ctx.Err()
 }
 
 // replay runs the finds again.

@@ -10,7 +10,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -71,12 +70,11 @@ type survey struct {
 func tests(ctx context.Context, args []string) error {
 	var v survey
 	flags := flag.NewFlagSet("tests", flag.ContinueOnError)
-	only := flags.String("only", "", "leave out modules that do not match `REGEXP`")
 	flags.IntVar(&v.most, "tests", 25, "run `N` tests of each module, drawn at random; 0 is all")
 	flags.DurationVar(&v.limit, "for", 20*time.Second, "look for flaky tests for `D` in each module")
 	flags.IntVar(&v.replays, "replays", 50, "repeat each failing seed `N` times, half of them after the tests are built again")
 	flags.StringVar(&v.keep, "keep", "", "write the result of each module into `DIR`, and do not measure those that are there")
-	dir, remove, err := begin(flags, args)
+	dir, which, remove, err := beginSome(flags, args)
 	if err != nil {
 		return err
 	}
@@ -86,10 +84,6 @@ func tests(ctx context.Context, args []string) error {
 		if err := os.MkdirAll(v.keep, 0o777); err != nil {
 			return err
 		}
-	}
-	which, err := regexp.Compile(*only)
-	if err != nil {
-		return err
 	}
 	var measured []subject
 	results := make(map[string]*result)
@@ -146,7 +140,7 @@ func (v *survey) measure(ctx context.Context, s subject, r *result) (err error) 
 		if err := r.compare(ctx, v.draw(list)); err != nil {
 			return err
 		}
-		trials, err := v.search(ctx, v.draw(list))
+		trials, err := searchTests(ctx, &flake.Search{Seeds: flake.Upto(0), Guided: true, For: v.limit}, v.draw(list))
 		if err != nil {
 			return err
 		}
@@ -276,12 +270,12 @@ func others(ctx context.Context, t *flake.Test) (passed int, err error) {
 	return passed, nil
 }
 
-// search looks for flaky tests.
-func (v *survey) search(ctx context.Context, list []*flake.Test) ([]*flake.Trial, error) {
+// searchTests looks for flaky tests, on all cores.
+func searchTests(ctx context.Context, s *flake.Search, list []*flake.Test) ([]*flake.Trial, error) {
 	all := make(chan []*flake.Test, 1)
 	all <- list
 	close(all)
-	s := flake.Search{Seeds: flake.Upto(0), For: v.limit, Workers: runtime.GOMAXPROCS(0), Found: func(*flake.Flake) {}}
+	s.Workers, s.Found = runtime.GOMAXPROCS(0), func(*flake.Flake) {}
 	return s.Run(ctx, all)
 }
 

@@ -36,6 +36,7 @@ type Config struct {
 
 	AtOnce      bool // guide from the first run on, even if the harness wants random ones first
 	Unmuted     bool // annotations guide even if they are new in most runs
+	Unminimized bool // failures stay as they were found
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
 
 	// These functions are called during the campaign. Each may be nil.

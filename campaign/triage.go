@@ -96,7 +96,9 @@ func (t *triage) work(ctx context.Context) {
 		}
 		found := *f // minimising goes on with a copy of its own
 		t.out <- verdict{suspect: s, failure: &found}
-		err = t.minimise(ctx, f)
+		if !t.Unminimized {
+			err = t.minimise(ctx, f)
+		}
 		t.out <- verdict{suspect: s, failure: f, minimised: true, err: err, last: true}
 	}
 }
