@@ -12,6 +12,10 @@ type Layout struct {
 	Most   int    // events of the longest schedule; 0 is any number
 	Random int    // so many runs are random before anything guides the search: what is easy is found sooner
 
+	// Lengths are those of random schedules, in rising order, and share the time equally. Without
+	// them the search tunes the length by what is new.
+	Lengths []int
+
 	// Nodes is the number of nodes in a run with this header, for the fields
 	// that pick one. Without it the fields mean nothing.
 	Nodes func(header []byte) int

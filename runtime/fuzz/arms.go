@@ -83,13 +83,19 @@ func newArms(guides channels, f floors) *arms {
 	return a
 }
 
-// newLengths is the portfolio of n lengths of random inputs.
-func newLengths(n int) *portfolio {
-	parts := make([]part, n)
-	for i := range parts {
-		parts[i].floor = floorOfLength
+// chooseLengths returns the lengths of random inputs, and their portfolio.
+func (s *search) chooseLengths(l ijon.Layout) ([]int, *portfolio) {
+	sizes, floor := s.maker.Lengths(), floorOfLength
+	if s.config.Length > 0 {
+		sizes = []int{s.config.Length}
+	} else if len(l.Lengths) > 0 {
+		sizes, floor = l.Lengths, 1/float64(len(l.Lengths))
 	}
-	return newPortfolio(parts)
+	parts := make([]part, len(sizes))
+	for i := range parts {
+		parts[i].floor = floor
+	}
+	return sizes, newPortfolio(parts)
 }
 
 // explore makes an input in the way that is next.

@@ -92,10 +92,7 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	}
 	ijon.Run{}.NotePairs(a.paired())
 	s.arms = newArms(guides, shares)
-	if s.sizes = s.maker.Lengths(); config.Length > 0 {
-		s.sizes = []int{config.Length}
-	}
-	s.lengths = newLengths(len(s.sizes))
+	s.sizes, s.lengths = s.chooseLengths(layout)
 	if s.counts, err = config.Which.Counts(); err != nil {
 		return nil, err
 	}

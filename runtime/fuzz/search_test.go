@@ -469,3 +469,15 @@ func TestAGuidedSearchBeginsWithShortRuns(t *testing.T) {
 		}
 	}
 }
+
+func TestLengthsOfAHarnessShareTheTime(t *testing.T) {
+	layout, runs := clusterLayout, map[int]int{}
+	layout.Lengths = []int{20, 140}
+	conduct(t, t, wire.Config{Seed: 1, Execs: 300, MaxLen: 400}, layout, func(_ *testing.T, in []byte) {
+		runs[len(in)/layout.Record]++
+	})
+	// A run costs a hundred events more than it has.
+	if want := map[int]int{20: 200, 140: 100}; !reflect.DeepEqual(runs, want) {
+		t.Errorf("runs of each length: %v, want %v", runs, want)
+	}
+}
