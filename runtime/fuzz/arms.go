@@ -162,9 +162,6 @@ func (s *search) random(c *candidate) {
 // long run in one of them. Random search by itself gains nothing from that.
 func (s *search) affordable() (mask uint) {
 	for i, n := range s.sizes {
-		if i > 0 && n > probedLength && s.probing() {
-			break
-		}
 		if i == 0 || !s.guides.any() || s.notes.aimed || s.begins() || shareOfLength*float64(n) <= s.total {
 			mask |= 1 << uint(i)
 		}

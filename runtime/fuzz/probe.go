@@ -14,11 +14,7 @@ const (
 	probeRivals = 64 // cells that compete for a burst: most are found and never tried otherwise
 	settleEvery = 16 // one of so many probes has the quiet phase
 	verifyEvery = 8  // one of so many bursts at an unverified cell plays the whole way there
-	leastBack   = 3  // events that a burst steps back, or 2 or 4 times as many
-
-	// Random runs of such a search have at most so many events. Probes cannot change the configuration,
-	// so these have to bring many, with short ways.
-	probedLength = 400
+	leastBack   = 3  // events that a burst steps back, or 2, 4 or 8 times as many
 
 	// settleCost is the part of the cost of a run that a probe saves, in events.
 	settleCost = 80
@@ -40,7 +36,7 @@ func (s *search) beginProbes(c *candidate, at *cell) {
 	b.start, b.base = w.start, w.base
 	if s.rng.Intn(2) == 0 {
 		n := s.maker.Units(w.start)
-		b.start = s.maker.Prefix(w.start, n-least(n, leastBack<<uint(s.rng.Intn(3))))
+		b.start = s.maker.Prefix(w.start, n-least(n, leastBack<<uint(s.rng.Intn(4))))
 		b.undone = w.start[len(b.start):]
 	}
 }
