@@ -235,7 +235,7 @@ func (t *target) search() {
 		t.queue, err = corpus.OpenQueue(t.config.Corpus, t.config.Queue)
 	}
 	if err != nil {
-		t.say(wire.Message{Error: err.Error()})
+		t.say(wire.Message{Error: err.Error(), InCorpus: true})
 		return
 	}
 	t.kept = make(map[string]bool)
@@ -299,7 +299,7 @@ func (t *target) keep(input []byte) bool {
 		return true
 	}
 	if _, err := t.queue.Add(input); err != nil {
-		t.say(wire.Message{Error: err.Error()})
+		t.say(wire.Message{Error: err.Error(), InCorpus: true})
 		return false
 	}
 	t.kept[name] = true

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -44,11 +43,11 @@ func (w *worker) exhausted() bool {
 
 // An ending says how a process of a worker ended.
 type ending struct {
-	done    bool   // it reported that it was done
-	stopped bool   // the campaign ended it
-	held    int64  // it ended because it held so many bytes; a new one goes on
-	hung    bool   // it was killed because a run exceeded the timeout
-	problem string // why it cannot go on
+	done    bool  // it reported that it was done
+	stopped bool  // the campaign ended it
+	held    int64 // it ended because it held so many bytes; a new one goes on
+	hung    bool  // it was killed because a run exceeded the timeout
+	problem error // why it cannot go on
 }
 
 func (w *worker) run(ctx context.Context) error {
@@ -77,8 +76,8 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	w.now = wire.Spent{}
 	w.events <- event{worker: w.index, ended: true, runs: runs}
 	switch {
-	case end.problem != "":
-		return true, w.stopped(end.problem)
+	case end.problem != nil:
+		return true, end.problem
 	case err != nil:
 		return true, err
 	case end.done, end.stopped:
@@ -144,8 +143,10 @@ func (w *worker) receive(m wire.Message, end *ending) {
 		m.Spent.CPU += w.spent.CPU
 	}
 	switch {
+	case m.InCorpus:
+		end.problem = fmt.Errorf("%s (%s)", m.Error, resume(w.Folder.Dir))
 	case m.Error != "":
-		end.problem = m.Error
+		end.problem = errors.New(m.Error)
 	case m.Failure != nil:
 		if !w.KeepGoing {
 			end.done = true
@@ -222,14 +223,6 @@ func (w *worker) diedIdle(p *process) error {
 		return nil
 	}
 	return &TargetError{fmt.Sprintf("%d processes in a row died before they ran anything (%v)", w.idle, p.cmd.ProcessState), steady(p.output.String())}
-}
-
-// stopped returns the error for a problem that a target reports. Only one with its corpus may be the disk's.
-func (w *worker) stopped(problem string) error {
-	if !strings.Contains(problem, "corpus: ") {
-		return errors.New(problem)
-	}
-	return fmt.Errorf("%s (%s)", problem, resume(w.Folder.Dir))
 }
 
 // resume says what to do when a campaign could not go on.

@@ -3,6 +3,7 @@ package fuzz
 import (
 	"bufio"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"sync/atomic"
@@ -41,7 +42,9 @@ func (l *link) send(m *wire.Message) {
 }
 
 // fail reports why this process cannot go on.
-func (l *link) fail(err error) { l.send(&wire.Message{Error: err.Error()}) }
+func (l *link) fail(err error) {
+	l.send(&wire.Message{Error: err.Error(), InCorpus: errors.As(err, new(corpusError))})
+}
 
 // request reads the next request; ok is false when there will be none.
 func (l *link) request() (r wire.Request, ok bool, err error) {

@@ -1,8 +1,6 @@
 package fuzz
 
 import (
-	"fmt"
-
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -29,6 +27,11 @@ type pool struct {
 	shelves   [numArms]shelf // of the arms that change entries
 	cellFiles int
 }
+
+// A corpusError is a failure to read or write the corpus.
+type corpusError struct{ err error }
+
+func (e corpusError) Error() string { return "corpus: " + e.err.Error() }
 
 // A shelf is the entries that one arm mutates.
 type shelf struct {
@@ -62,7 +65,7 @@ func newPool(config wire.Config) (pool, error) {
 	}
 	var err error
 	if p.queue, err = corpus.OpenQueue(config.Corpus, config.Queue); err != nil {
-		return p, err
+		return p, corpusError{err}
 	}
 	p.reader = corpus.NewReader(config.Corpus)
 	return p, nil
@@ -82,7 +85,7 @@ func (p *pool) load(config wire.Config) ([]corpus.File, error) {
 func (p *pool) fresh() ([]corpus.File, error) {
 	files, err := p.reader.Next()
 	if err != nil {
-		return nil, fmt.Errorf("corpus: %v", err)
+		return nil, corpusError{err}
 	}
 	for _, f := range files {
 		if f.Dead {
@@ -124,7 +127,7 @@ func (p *pool) add(e *entry, found finds) (name string, err error) {
 	name = corpus.Name(e.Data)
 	if p.queue != nil && !p.known[name] {
 		if _, err := p.queue.Add(e.Data); err != nil {
-			return "", fmt.Errorf("corpus: %v", err)
+			return "", corpusError{err}
 		}
 	}
 	p.known[name] = true

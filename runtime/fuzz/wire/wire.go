@@ -84,7 +84,8 @@ type Message struct {
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
-	Error       string       `json:",omitempty"` // the target cannot go on: a full disk, an unusable corpus folder
+	Error       string       `json:",omitempty"` // the target cannot go on
+	InCorpus    bool         `json:",omitempty"` // with Error: the corpus cannot be read or written, as on a full disk
 }
 
 // Spent is what a search has cost. It is for measurements and decides nothing.
