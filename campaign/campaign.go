@@ -34,7 +34,7 @@ type Config struct {
 	Which     wire.Which    // failures count; the search passes over the others
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
-	AtOnce      bool // guide from the first run on, even if the harness wants random ones first
+	AtOnce      bool // guide from the first run on, even if the harness wants random ones
 	Unmuted     bool // annotations guide even if they are new in most runs
 	Unminimized bool // failures stay as they were found
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
@@ -72,6 +72,10 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	}
 	if err := c.checkGoal(d); err != nil {
 		return nil, err
+	}
+	if d.Random > 0 && c.Goal == "" && !c.AtOnce && c.AFL == nil {
+		c.Feedback = nil
+		c.Logf("the search is random (-changed, -aim and -goal aim it; with -guided it follows coverage and annotations)")
 	}
 	if err := c.Folder.describe(); err != nil {
 		return nil, err

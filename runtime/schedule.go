@@ -10,7 +10,10 @@ type Layout struct {
 	Record int    // bytes of a record; the first one holds the kind, modulo len(Kinds)
 	Kinds  []Kind // the kinds of event
 	Most   int    // events of the longest schedule; 0 is any number
-	Random int    // so many runs are random before anything guides the search: what is easy is found sooner
+
+	// Random is positive if guidance alone does not pay. A search is then random unless the user asks for
+	// more, and one that is aimed at a change begins with so many random runs.
+	Random int
 
 	// Lengths are those of random schedules, in rising order, and share the time equally. Without
 	// them the search tunes the length by what is new.

@@ -35,7 +35,7 @@ type fuzzFlags struct {
 	time, timeout                                                           time.Duration
 	execs, events, seed                                                     uint64
 	workers, length                                                         int
-	keepGoing, json, markdown, ui, why, snapshots                           bool
+	guided, keepGoing, json, markdown, ui, why, snapshots                   bool
 	memLimit                                                                size
 	which                                                                   wire.Which
 	pkg                                                                     string
@@ -97,7 +97,7 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		Folder: folder, Testdata: f.testdata(t), Edges: bin.Manifest.Counters,
 		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: feedback, Goal: f.goal,
 		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: fuzzer,
-		AtOnce:   f.given["-goal"] || f.given["-x feedback"],
+		AtOnce:   f.guided || f.given["-goal"] || f.given["-x feedback"],
 		Progress: out.progress, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
 	}
 	out.start(&c, bin.Manifest)
@@ -125,6 +125,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.goal, "goal", "", "let only annotations with goal `TAG` guide")
 	fs.StringVar(&f.changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
 	aimFlag(fs, &f.aims)
+	fs.BoolVar(&f.guided, "guided", false, "let coverage and annotations guide on whole servers too, where a search without an aim is random")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.memLimit = campaign.DefaultMemLimit
 	fs.Var(&f.memLimit, "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")

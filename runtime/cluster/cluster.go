@@ -37,7 +37,7 @@ type Cluster struct {
 	// xfs: the sync of any file makes earlier names last.
 	Disks Disks
 
-	// Orders makes interleavings guide the search, as the values of three set annotations: which
+	// Orders makes interleavings guide ijongo fuzz -guided, as the values of three set annotations: which
 	// two places in the code come to a lock one after the other, in different goroutines; the same
 	// for a channel; and which of two messages from different machines arrives first, by sender
 	// and size. The same two the other way round are another value.
