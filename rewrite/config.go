@@ -39,6 +39,10 @@ type Config struct {
 
 	Aims []string // functions to aim a search at, as a stack trace names them
 
+	// Atomics tells a simulation of each use of an atomic variable. The copy then builds
+	// only with the overlay of package goroot.
+	Atomics bool
+
 	Dictionaries []string // files with words for the dictionary, in AFL's format
 
 	Skip       []string // packages and files to leave out: import path patterns, and names or globs that end in .go

@@ -117,6 +117,9 @@ func (prog *program) plan(ctx context.Context) error {
 	for _, p := range prog.pkgs {
 		for _, f := range p.files {
 			p.keepImports(f)
+			if prog.cfg.Atomics {
+				p.planAtomics(f)
+			}
 		}
 	}
 	if prog.cfg.Hook {

@@ -124,6 +124,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
 		Target:     ijon.Files,
 		Aims:       o.Aims,
+		Atomics:    p.orders,
 	}
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)

@@ -32,6 +32,8 @@ type Package struct {
 	Programs   []string                          // that its clusters run: import paths of main packages
 
 	TestGoFiles, XTestGoFiles []string
+
+	orders bool // a cluster may ask for interleavings
 }
 
 // Find loads the package that arg names: an import path or a folder, which may be in
@@ -105,6 +107,7 @@ func (p *Package) findTargets() error {
 		if slices.ContainsFunc(file.Imports, isCluster) {
 			p.Simulated = true
 			p.findPrograms(file)
+			p.orders = p.orders || setsOrders(file)
 		}
 		if slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"pgregory.net/rapid"` }) {
 			body = "rapid.MakeFuzz(what rapid.Check gets)"

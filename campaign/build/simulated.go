@@ -48,6 +48,21 @@ func (p *Package) findPrograms(file *ast.File) {
 	})
 }
 
+// setsOrders reports whether a harness assigns to a field called Orders.
+func setsOrders(file *ast.File) bool {
+	for n := range ast.Preorder(file) {
+		if s, ok := n.(*ast.AssignStmt); ok && slices.ContainsFunc(s.Lhs, isOrders) {
+			return true
+		}
+	}
+	return false
+}
+
+func isOrders(e ast.Expr) bool {
+	field, ok := e.(*ast.SelectorExpr)
+	return ok && field.Sel.Name == "Orders"
+}
+
 // ownPrograms are those in the main module, which are instrumented.
 func (p *Package) ownPrograms() (own []string) {
 	for _, path := range p.Programs {

@@ -102,7 +102,7 @@ func agree(key, value uint64) string {
 }
 
 // noteOrders makes the simulation write to a table from now on, which has to be on the heap.
-func noteOrders(first *[1 << 16]uint32) error {
+func noteOrders(first *[1 << 16]uint64) error {
 	_, _, err := syscall.Syscall(call, opOrders, uintptr(unsafe.Pointer(first)), 0)
 	return os.NewSyscallError("orders", orNil(err))
 }

@@ -20,7 +20,7 @@ func who() (int, bool)                  { return 0, false }
 func start([]uint64) error              { return errSystem }
 func boot(int, *program) error          { return errSystem }
 func last(func() func()) error          { return errSystem }
-func noteOrders(*[1 << 16]uint32) error { return errSystem }
+func noteOrders(*[1 << 16]uint64) error { return errSystem }
 func tell(string)                       {}
 func mark(uint64)                       {}
 func agree(uint64, uint64) string       { return "" }

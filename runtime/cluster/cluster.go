@@ -37,10 +37,11 @@ type Cluster struct {
 	// xfs: the sync of any file makes earlier names last.
 	Disks Disks
 
-	// Orders makes interleavings guide ijongo fuzz -guided, as the values of three set annotations: which
+	// Orders makes interleavings guide ijongo fuzz -guided, as the values of four set annotations: which
 	// two places in the code come to a lock one after the other, in different goroutines; the same
-	// for a channel; and which of two messages from different machines arrives first, by sender
-	// and size. The same two the other way round are another value.
+	// for a channel, and for an atomic variable in instrumented code; and which of two messages from
+	// different machines arrives first, by sender and size. The same two the other way round are
+	// another value.
 	Orders bool
 
 	machines []machine

@@ -8,9 +8,9 @@ import (
 )
 
 // orders is where the simulation notes the interleavings of a process ([Cluster.Orders]): for the
-// hash of each when it came first, in µs, and in the lowest two bits its kind.
+// hash of each when it came first, in µs, and in the lowest byte its kind.
 type orders struct {
-	first [1 << 16]uint32
+	first [1 << 16]uint64
 	id    ijon.ID // of the annotation for kind 1; the others follow
 }
 
@@ -24,6 +24,7 @@ const mostOrders = 1 << 13
 func declareOrders() string {
 	id := ijon.DeclareSet("order at a lock", mostOrders)
 	ijon.DeclareSet("order at a channel", mostOrders)
+	ijon.DeclareSet("order at an atomic variable", mostOrders)
 	ijon.DeclareSet("order of messages", mostOrders)
 	return envOrders + "=" + strconv.Itoa(int(id))
 }
@@ -45,8 +46,8 @@ func watchOrders() (*orders, error) {
 // appendTo appends the orders as values of their annotations.
 func (o *orders) appendTo(values []ijon.Touch) []ijon.Touch {
 	for hash, first := range &o.first {
-		if kind := ijon.ID(first & 3); kind != 0 {
-			values = append(values, ijon.Touch{ID: o.id + kind - 1, Event: first >> 2, Element: uint64(hash), Value: 1})
+		if kind := ijon.ID(uint8(first)); kind != 0 {
+			values = append(values, ijon.Touch{ID: o.id + kind - 1, Event: uint32(first >> 8), Element: uint64(hash), Value: 1})
 		}
 	}
 	return values

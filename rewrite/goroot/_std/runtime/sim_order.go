@@ -2,18 +2,19 @@ package runtime
 
 import (
 	"internal/goarch"
+	"internal/runtime/sys"
 	"internal/stringslite"
 	"unsafe"
 )
 
-// An order is a pair of places in the code that have used the same lock or channel one
-// after the other, in different goroutines, or a pair of messages from different machines.
-// The same two the other way round are another order. In a program without data races these
-// decide which of two conflicting accesses comes first, but for atomic ones.
+// An order is a pair of places in the code that have used the same lock, channel or atomic
+// variable one after the other, in different goroutines, or a pair of messages from different
+// machines. The same two the other way round are another order. In a program without data races
+// these decide which of two conflicting accesses comes first.
 var simOrders struct {
-	// first has for the hash of each order when it came first, in µs, and in the lowest two
-	// bits its kind. It is nil unless somebody asks.
-	first *[1 << 16]uint32
+	// first has for the hash of each order when it came first, in µs, and in the lowest
+	// byte its kind. It is nil unless somebody asks.
+	first *[1 << 16]uint64
 
 	// last is by a hash of the address. So an order may be missed, and an object may be
 	// taken for one that had its address before.
@@ -25,6 +26,7 @@ const (
 	simOwnOrder = iota // of the simulation itself
 	simLockOrder
 	simChanOrder
+	simAtomicOrder
 )
 
 type simUse struct {
@@ -34,7 +36,7 @@ type simUse struct {
 }
 
 //go:linkname simWatchOrders
-func simWatchOrders(first *[1 << 16]uint32) { simOrders.first = first }
+func simWatchOrders(first *[1 << 16]uint64) { simOrders.first = first }
 
 // simLocks is called by the methods that take a lock.
 //
@@ -53,6 +55,27 @@ func simUsesChan(c *hchan) {
 	if simOrders.first != nil && c != nil {
 		simUses(simChanOrder, unsafe.Pointer(c), simCaller(getfp()), false)
 	}
+}
+
+// SimLoad returns the address of an atomic variable that is about to be read. Package rewrite
+// writes the calls.
+//
+//go:noinline
+func SimLoad[T any](variable *T) *T {
+	if simOrders.first != nil {
+		simUses(simAtomicOrder, unsafe.Pointer(variable), sys.GetCallerPC(), true)
+	}
+	return variable
+}
+
+// SimStore is the same for one that may be written.
+//
+//go:noinline
+func SimStore[T any](variable *T) *T {
+	if simOrders.first != nil {
+		simUses(simAtomicOrder, unsafe.Pointer(variable), sys.GetCallerPC(), false)
+	}
+	return variable
 }
 
 // simCaller is from where the caller of the function with a frame pointer was called. To unwind
@@ -86,11 +109,11 @@ func simOrder(kind uint32, before, after uint64) {
 		return
 	}
 	if first := simWhen(before, after); *first == 0 {
-		*first = uint32(simClock.now/1000)<<2 | kind
+		*first = uint64(simClock.now/1000)<<8 | uint64(kind)
 	}
 }
 
-func simWhen(before, after uint64) *uint32 {
+func simWhen(before, after uint64) *uint64 {
 	after += simMix(&before)
 	return &simOrders.first[uint16(simMix(&after))]
 }

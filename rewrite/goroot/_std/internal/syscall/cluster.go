@@ -177,7 +177,7 @@ func (m *member) call(a Args) (int, error) {
 	case opNow:
 		return int(simNow()), nil
 	case opOrders:
-		simWatchOrders((*[1 << 16]uint32)(pointer(a.B)))
+		simWatchOrders((*[1 << 16]uint64)(pointer(a.B)))
 		return 0, nil
 	case opAgree:
 		pair := (*[2]uint64)(pointer(a.B))

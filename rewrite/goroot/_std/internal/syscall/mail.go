@@ -62,7 +62,7 @@ type arrival struct {
 }
 
 // messageOrder is a kind of order, after those of the runtime.
-const messageOrder = 3
+const messageOrder = 4
 
 // order notes whether a packet with data arrives before or after the latest one, if that is from
 // another machine.

@@ -60,7 +60,7 @@ func simReports() (report, trace, shared string)
 func simReportPacket(to int32, at int64, data []byte)
 
 //go:linkname simWatchOrders runtime.simWatchOrders
-func simWatchOrders(first *[1 << 16]uint32)
+func simWatchOrders(first *[1 << 16]uint64)
 
 //go:linkname simOrder runtime.simOrder
 func simOrder(kind uint32, before, after uint64)
