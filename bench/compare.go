@@ -56,7 +56,7 @@ const (
 func parseSettings(args []string, to io.Writer) (s settings, err error) {
 	fs := flag.NewFlagSet("bench", flag.ContinueOnError)
 	fs.SetOutput(to)
-	fs.StringVar(&s.mutants, "mutants", "bench/mutants.rules", "read the faults from `FILE`")
+	fs.StringVar(&s.mutants, "mutants", "bench/mutants.rules", "read the faults from the files in `LIST`")
 	fs.IntVar(&s.seeds, "seeds", 10, "run each arm with `N` seeds")
 	fs.Uint64Var(&s.first, "first", 1001, "begin with `SEED`; seeds below 1001 are for tuning")
 	fs.Float64Var(&s.budget, "events", 800_000, "search for a fault for at most `N` events")
@@ -176,14 +176,13 @@ func (s *settings) subjects(stderr io.Writer) (list []trial.Subject, err error) 
 	if !s.measure(measureBugs) {
 		return nil, nil
 	}
-	f, err := os.Open(s.mutants)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	mutants, err := mutant.Parse(s.mutants, f)
-	if err != nil {
-		return nil, err
+	var mutants []mutant.Mutant
+	for file := range strings.SplitSeq(s.mutants, ",") {
+		more, err := readRules(file)
+		if err != nil {
+			return nil, err
+		}
+		mutants = append(mutants, more...)
 	}
 	for i := range mutants {
 		m := &mutants[i]
