@@ -79,7 +79,15 @@ var searches = map[string]func(*hunt, context.Context) (hunted, error){
 	"fixed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.random(ctx, h.fixed, true, anyLength) },
 	"guided":      func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, false) },
 	"aimed":       func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.has, true) },
+	"changed":     (*hunt).changed,
 	"fixed-aimed": func(h *hunt, ctx context.Context) (hunted, error) { return h.guided(ctx, h.fixed, true) },
+}
+
+// changed is aimed at all that differs between the two versions, and is told no function.
+func (h *hunt) changed(ctx context.Context) (hunted, error) {
+	untold := *h
+	untold.aims, untold.work = nil, filepath.Join(h.work, "changed")
+	return untold.guided(ctx, h.has, true)
 }
 
 // ofLength is the search with random schedules that all have so many events.
@@ -148,7 +156,7 @@ func (h *hunt) all(ctx context.Context, names []string, found map[string][]hunte
 	fmt.Printf("| %s | %s | %s |", h.name, h.has, h.fixed)
 	finds, again := 0, 0
 	for _, name := range names {
-		if h.fixed == open && (strings.HasPrefix(name, "fixed") || name == "aimed" && len(h.aims) == 0) {
+		if h.fixed == open && (strings.HasPrefix(name, "fixed") || name == "changed" || name == "aimed" && len(h.aims) == 0) {
 			found[name] = append(found[name], hunted{})
 			fmt.Print(" |")
 			continue
