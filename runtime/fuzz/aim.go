@@ -15,7 +15,9 @@ import (
 // are found by going on from those that are near (docs/benchmark.md).
 //
 // The edges of a function that has changed belong to the aim: inputs that are new there are kept
-// and mutated. Plain bytes have no recipes, so that is most of what helps them.
+// and mutated. Plain bytes have no recipes, so that is most of what helps them. And random bytes
+// hardly get past the checks on the way there, so half of their mutants are of inputs that are far
+// from the aim: new in other edges.
 var (
 	forGoal  = floors{random: 0.75, archive: 0.2, edges: 0.05}
 	forBest  = floors{random: 0.55, archive: 0.2, edges: 0.05, other: 0.2}
@@ -45,13 +47,16 @@ func (c channels) aim(goal string) (channels, floors) {
 		channelEdges:   c[channelEdges] && goal == ijon.ChangeGoal,
 	}
 	switch {
-	case left[channelEdges] && ijon.Declared().Record == 0:
+	case left[channelEdges] && plainBytes():
 		return left, forBytes
 	case left[channelMax]:
 		return left, forBest
 	}
 	return left, forGoal
 }
+
+// plainBytes reports whether the inputs are no schedules.
+func plainBytes() bool { return ijon.Declared().Record == 0 }
 
 // climbs reports whether some annotation of the goal has a best value.
 func climbs(goal string) bool {

@@ -61,6 +61,7 @@ type entry struct {
 	number int32  // among the ancestors
 	base   []byte // the start that its run went on from; nil if all of it is new
 
+	far        bool // it is new in no edge of the aim
 	unverified bool // there was no second run
 	resumed    bool // and the first one went on from a state
 }
@@ -111,6 +112,7 @@ func (s *search) entry(c *candidate, input []byte) *entry {
 		Parent: mutate.Parent{Data: append([]byte(nil), input...), NewAt: c.newAt(), Operands: compared()},
 		number: s.notes.ancestry.current(),
 		base:   c.base,
+		far:    s.seen.edges.far(&c.news[channelEdges]),
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 type edges struct {
 	class []byte // those seen of each counter
 	hit   int
-	aim   map[int]bool // the only ones that guide; nil for all
+	aim   map[int]bool // those of the functions that have changed; nil without a goal
 	notes *notes
 }
 
@@ -30,7 +30,7 @@ func (e *edges) look(f *feedback, n *news) {
 	}
 }
 
-// aimAt lets only some counters guide.
+// aimAt makes some counters the aim.
 func (e *edges) aimAt(counters []int) {
 	e.aim = make(map[int]bool)
 	for _, at := range counters {
@@ -38,11 +38,18 @@ func (e *edges) aimAt(counters []int) {
 	}
 }
 
-// narrow takes what does not guide out of the news, and makes it known.
-func (e *edges) narrow(n *news) {
-	if e.aim == nil {
-		return
+// far reports whether there is an aim, and all of the news is outside of it.
+func (e *edges) far(n *news) bool {
+	for _, t := range n.touches {
+		if e.aim[int(t.Element)] {
+			return false
+		}
 	}
+	return e.aim != nil
+}
+
+// narrow takes what is outside of the aim out of the news, and makes it known.
+func (e *edges) narrow(n *news) {
 	all := n.touches
 	n.clear()
 	for _, t := range all {

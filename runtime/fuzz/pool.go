@@ -25,6 +25,7 @@ type pool struct {
 	all       []*entry
 	kept      int            // bytes of all
 	shelves   [numArms]shelf // of the arms that change entries
+	far       shelf          // in the place of that of edges, for entries that are far from the aim
 	cellFiles int
 }
 
@@ -149,10 +150,27 @@ func (p *pool) keep(e *entry, found finds) {
 		of[k.arm] = of[k.arm] || found[i] > 0
 	}
 	for arm := armEdges; arm <= armSet; arm++ {
-		if of[arm] {
+		switch {
+		case of[arm] && arm == armEdges && e.far:
+			p.far.add(e)
+		case of[arm]:
 			p.shelves[arm].add(e)
 		}
 	}
+}
+
+// has reports whether an arm has an entry to change.
+func (p *pool) has(which arm) bool {
+	return len(p.shelves[which].entries) > 0 || which == armEdges && len(p.far.entries) > 0
+}
+
+// pick is an entry for an arm that has one.
+func (p *pool) pick(r *mutate.RNG, which arm) *entry {
+	near := &p.shelves[which]
+	if which == armEdges && len(p.far.entries) > 0 && (len(near.entries) == 0 || r.Intn(2) == 0) {
+		return p.far.pick(r)
+	}
+	return near.pick(r)
 }
 
 func (p *pool) roomForCells() bool { return p.cellFiles < maxCellFiles }

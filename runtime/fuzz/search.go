@@ -279,7 +279,9 @@ func (s *search) look(c *candidate) (all finds) {
 			n.clear()
 		}
 	}
-	s.seen.edges.narrow(&c.news[channelEdges])
+	if s.notes.aimed && !plainBytes() {
+		s.seen.edges.narrow(&c.news[channelEdges])
+	}
 	return all
 }
 
