@@ -20,11 +20,12 @@ func aimFlag(fs *flag.FlagSet, functions *list) {
 	fs.Var(functions, "aim", "aim at a `FUNCTION` as if all of it had changed; named as in a stack trace, such as example.com/kv.(*Store).Apply; may be repeated")
 }
 
-// aims says at how many places a search with -changed or -aim is aimed. There has to be one. It also
-// returns the annotations there, most of which nobody has written.
-func (t *target) aims(m *rewrite.Manifest) (n int, list []string, err error) {
+// aims says at how many places a search with -changed or -aim is aimed. It also returns the
+// annotations there, most of which nobody has written. None is no error: a pull request may change
+// only a comment, a test or a constant.
+func (t *target) aims(m *rewrite.Manifest) (n int, list []string) {
 	if t.info.Changed == "" && len(t.info.Aims) == 0 {
-		return 0, nil, nil
+		return 0, nil
 	}
 	places := map[string]bool{}
 	for _, a := range m.Annotations {
@@ -36,14 +37,12 @@ func (t *target) aims(m *rewrite.Manifest) (n int, list []string, err error) {
 		}
 	}
 	if len(places) == 0 {
-		return 0, nil, fmt.Errorf("ijongo fuzz: -changed %s: no function of an instrumented package has changed since (name an older revision, or the package with -instrument)", t.info.Changed)
+		t.logf("nothing to aim at: no function of an instrumented package has changed since %s (-instrument adds packages)", t.info.Changed)
+		return 0, nil
 	}
 	t.logf("aimed at %s", plural.Of(len(places), "place"))
-	return len(places), list, nil
+	return len(places), list
 }
-
-// mostMissed is how many places are listed that no run has come to.
-const mostMissed = 10
 
 // differences says where the old code would have decided otherwise, whether or not a check has
 // failed, and which of the places no run has come to.
@@ -67,13 +66,53 @@ func (o *reporter) differences(r *campaign.Result) (lines []string, err error) {
 		}
 		lines = append(lines, line)
 	}
-	for _, pos := range missed[:min(len(missed), mostMissed)] {
-		lines = append(lines, fmt.Sprintf("%s: not reached in %s", pos, plural.Of(r.Runs, "run")))
+	if len(missed) == 0 && r.Why != nil {
+		lines = append(lines, fmt.Sprintf("%d of %s reached", o.places, plural.Of(o.places, "place")))
 	}
-	if more := len(missed) - mostMissed; more > 0 {
-		lines = append(lines, fmt.Sprintf("%d more of %d places: not reached", more, o.places))
+	return append(lines, notReached(missed, r.Runs)...), nil
+}
+
+// notReached has a line for each file, of places that are sorted:
+//
+//	raft.go:99:2: not reached in 2000 runs; other such lines: 100, 269-274
+func notReached(places []string, runs uint64) (lines []string) {
+	for len(places) > 0 {
+		first := places[0]
+		file, line, _ := cover.SplitPos(first)
+		var more []int
+		for ; len(places) > 0; places = places[1:] {
+			other, n, _ := cover.SplitPos(places[0])
+			if other != file {
+				break
+			}
+			if n != line {
+				more = append(more, n)
+			}
+		}
+		text := fmt.Sprintf("%s: not reached in %s", first, plural.Of(runs, "run"))
+		if len(more) > 0 {
+			text += "; other such lines: " + ranges(slices.Compact(more))
+		}
+		lines = append(lines, text)
 	}
-	return lines, nil
+	return lines
+}
+
+// ranges writes rising numbers as 3, 5-7.
+func ranges(numbers []int) string {
+	var list []string
+	for len(numbers) > 0 {
+		last := 0
+		for last+1 < len(numbers) && numbers[last+1] == numbers[last]+1 {
+			last++
+		}
+		text := fmt.Sprint(numbers[0])
+		if last > 0 {
+			text += fmt.Sprint("-", numbers[last])
+		}
+		list, numbers = append(list, text), numbers[last+1:]
+	}
+	return strings.Join(list, ", ")
 }
 
 // missed returns the places at which the search was aimed and that no run has come to.

@@ -86,9 +86,9 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	defer folder.Close() // the process ends soon, and its lock with it
 	describeBinary(t, bin)
-	places, added, err := t.aims(bin.Manifest)
-	if err != nil {
-		return err
+	places, added := t.aims(bin.Manifest)
+	if f.goal == "" && places > 0 {
+		f.goal = ijon.ChangeGoal
 	}
 	t.logf("seed %d, %s%s, campaign folder %s", f.seed, plural.Of(f.workers, "worker"), with(fuzzer.Name()), near(filepath.Join(t.dir, f.name)))
 	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, atOnce: f.keepGoing && !f.ui && !f.markdown}
@@ -186,9 +186,6 @@ func (f *fuzzFlags) take(args []string) error {
 		return fmt.Errorf("-instrument %s (write none without other patterns)", f.instrument)
 	}
 	f.pkg = args[0]
-	if f.goal == "" && (f.changed != "" || len(f.aims) > 0) {
-		f.goal = ijon.ChangeGoal
-	}
 	return nil
 }
 
