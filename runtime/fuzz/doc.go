@@ -60,10 +60,10 @@
 //
 // # Goals
 //
-// A search with a goal is guided by nothing else, and makes most random inputs by the
-// recipes of runs that came near (aim.go). If the goal has holes and the harness saves and
-// loads, its bursts are short probes (probe.go) that prefer events which have led towards
-// such a hole before (moves.go).
+// A search with a goal is guided by nothing else, but for the edges that lead plain bytes
+// to a change. It makes most random inputs by the recipes of runs that came near (aim.go).
+// If the goal has holes and the harness saves and loads, its bursts are short probes
+// (probe.go) that prefer events which have led towards such a hole before (moves.go).
 //
 // # How arms share the time
 //

@@ -8,7 +8,7 @@ type Layout struct {
 	Record int         // bytes of a record; 0 if there are no records
 	Kinds  []ijon.Kind // of event
 	Most   int         `json:",omitempty"` // events of the longest schedule; 0 is any number
-	Random int         `json:",omitempty"` // runs before anything guides
+	Random int         `json:",omitempty"` // see ijon.Layout
 	Nodes  *Nodes      `json:",omitempty"` // nil if it is not known, or no function of one byte
 	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
 }
