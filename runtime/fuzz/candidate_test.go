@@ -11,7 +11,8 @@ import (
 // twice: the second time nothing is new.
 func TestAnEntryKnowsWhereSomethingNewCame(t *testing.T) {
 	ijon.Enable()
-	s := &search{seen: newSeen(0, newNotes(channels{}, "")), guides: channels{true, true, true, true, true}}
+	notes := newNotes(channels{}, "")
+	s := &search{notes: notes, seen: newSeen(0, notes), guides: channels{true, true, true, true, true}}
 	c := new(candidate)
 	play := func() []int {
 		ijon.Begin(1)
