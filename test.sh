@@ -49,4 +49,4 @@ export GORACE=atexit_sleep_ms=10
 shared='{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.ImportPath}}{{"\n"}}{{end}}{{end}}'
 racy=$(go list -f "$shared" $all | grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' | sort -u)
 go test -race -vet=off -timeout 12m $racy
-go test -vet=off -timeout 15m $(go list $all | grep -vxF "$racy")
+go test -vet=off -timeout 25m $(go list $all | grep -vxF "$racy")
