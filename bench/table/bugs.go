@@ -2,6 +2,7 @@ package table
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/stat"
@@ -107,7 +108,21 @@ func (r *Report) sumBugs(of string, subjects []string, arm string) Summary {
 		}
 	}
 	s.Events, s.CPU = bugRatio(pairs, inEvents), bugRatio(pairs, inCPU)
+	s.Worst, s.WorstCPU = r.worst(subjects, arm)
 	return s
+}
+
+// worst returns the fault on which the arm loses most CPU time, by all seeds.
+func (r *Report) worst(subjects []string, arm string) (fault string, least *stat.Interval) {
+	for _, p := range r.pairs(all, arm) {
+		if !slices.Contains(subjects, p.fault) {
+			continue
+		}
+		if i := bugRatio([]pair{p}, inCPU); i != nil && (least == nil || i.Value < least.Value) {
+			fault, least = p.fault, i
+		}
+	}
+	return fault, least
 }
 
 // A pair is the campaigns of the base and of another arm on one fault.
@@ -191,9 +206,10 @@ func (r *Report) bugTables(list []Summary) string {
 	fmt.Fprintf(&b, "\nCost of %s divided by that of the arm: above 1 the arm is better. It is the geometric mean over the faults that either\n"+
 		"has found. In a class, half of the seeds are compared, and the other half decides on the class. An arm that never found a\n"+
 		"fault is credited with half a find.\n\n", r.Base)
-	head(&b, "arm", "faults", "found", "compared", "never found", "in events", "in CPU")
+	head(&b, "arm", "faults", "found", "compared", "never found", "in events", "in CPU", "worst fault in CPU")
 	for _, s := range list {
-		row(&b, s.Arm, s.Of, fmt.Sprintf("%d of %d", s.Found, s.Campaigns), fmt.Sprint(s.Items), fmt.Sprint(s.Unfound), ratio(s.Events), ratio(s.CPU))
+		row(&b, s.Arm, s.Of, fmt.Sprintf("%d of %d", s.Found, s.Campaigns), fmt.Sprint(s.Items), fmt.Sprint(s.Unfound), ratio(s.Events), ratio(s.CPU),
+			strings.TrimSpace(s.Worst+" "+ratio(s.WorstCPU)))
 	}
 	return b.String()
 }

@@ -35,6 +35,9 @@ type Summary struct {
 	Unfound   int `json:",omitempty"` // of these faults, those that the arm never found
 
 	Events, CPU *stat.Interval `json:",omitempty"` // ratios; nil if there is nothing to compare
+
+	Worst    string         `json:",omitempty"` // the fault with the least ratio in CPU time
+	WorstCPU *stat.Interval `json:",omitempty"`
 }
 
 // subjects are the names of the subjects of a measure, in the order of the

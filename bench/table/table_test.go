@@ -115,6 +115,16 @@ func TestClassOfWhatIsNotFound(t *testing.T) {
 	}
 }
 
+func TestWorstFault(t *testing.T) {
+	r := &Report{Base: "swarm", Arms: []string{"swarm", "ours"}}
+	for fault, events := range map[string]float64{"sooner": 10_000, "later": 40_000, "alike": 20_000} {
+		r.Campaigns = append(r.Campaigns, bug(fault, "swarm", 1, 20_000), bug(fault, "ours", 1, events))
+	}
+	if s := r.Bugs().Summaries[2]; s.Arm != "ours" || s.Worst != "later" || s.WorstCPU.Value != 0.5 {
+		t.Errorf("%+v, %s", s, ratio(s.WorstCPU))
+	}
+}
+
 // TestAnotherEngineHasNoEvents: go test -fuzz counts CPU time alone.
 func TestAnotherEngineHasNoEvents(t *testing.T) {
 	r := &Report{Base: "swarm", Arms: []string{"swarm", "go"}}
