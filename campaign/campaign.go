@@ -34,7 +34,7 @@ type Config struct {
 	Which     wire.Which    // failures count; the search passes over the others
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
-	AtOnce      bool // guide from the first run on, even if the harness wants random ones
+	AtOnce      bool // guide from the first run on, without random ones before
 	Unmuted     bool // annotations guide even if they are new in most runs
 	Unminimized bool // failures stay as they were found
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state

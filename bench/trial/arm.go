@@ -22,6 +22,7 @@ type Arm struct {
 	goal        string
 	length      int // of random inputs; 0 lets the search tune it
 	build       variant
+	atOnce      bool
 	unmuted     bool
 	noSnapshots bool
 
@@ -76,11 +77,12 @@ var Arms = []Arm{
 	{Name: "swarm-1600", Is: "the same, 1600 events a run", length: 1600},
 	{Name: "swarm-200", Is: "the same, 200 events a run", length: 200},
 	{Name: "blind-1600", Is: "swarm-1600 on a target that reports nothing, because random search needs no feedback", length: 1600, build: blind},
-	{Name: "edges", Is: "guided by code edges alone (-x feedback=edges)", feedback: []string{"edges"}},
+	{Name: "edges", Is: "guided by code edges alone (-x feedback=edges)", feedback: []string{"edges"}, atOnce: true},
 	{Name: "set", Is: "guided by exact tuples of each node's state alone, as in the IJON paper; nothing is muted", feedback: []string{"set"},
 		goal: fineGoal, build: fineTuples, unmuted: true},
 	{Name: "ours", Is: "ijongo fuzz with its defaults", feedback: all},
-	{Name: "ours-nosnap", Is: "the same with -x snapshots=false", feedback: all, noSnapshots: true},
+	{Name: "ours-guided", Is: "the same with -guided: no random runs first", feedback: all, atOnce: true},
+	{Name: "ours-nosnap", Is: "ours with -x snapshots=false", feedback: all, noSnapshots: true},
 	{Name: goalArm + "election", Is: "ijongo fuzz -goal election; compared by the situations that have this goal", feedback: all, goal: "election"},
 	{Name: goalArm + "recovery", Is: "the same for recovery", feedback: all, goal: "recovery"},
 	{Name: goalArm + "membership", Is: "the same for membership", feedback: all, goal: "membership"},

@@ -47,7 +47,8 @@ func (s *Build) Run(ctx context.Context, t campaign.Target, p Plan) (Campaign, e
 	w.stop = stop
 	r, err := campaign.Run(enough, campaign.Config{
 		Target: t, Folder: folder, Events: uint64(p.Budget), Seed: p.Seed, Workers: 1, Timeout: campaign.DefaultTimeout,
-		Feedback: p.Arm.feedback, Goal: p.Arm.goal, Length: p.Arm.length, Unmuted: p.Arm.unmuted, NoSnapshots: p.Arm.noSnapshots,
+		Feedback: p.Arm.feedback, Goal: p.Arm.goal, Length: p.Arm.length, AtOnce: p.Arm.atOnce,
+		Unmuted: p.Arm.unmuted, NoSnapshots: p.Arm.noSnapshots,
 		KeepGoing: p.Measure == States, Received: w.heard, Failed: w.failed,
 	})
 	if err == nil {

@@ -125,7 +125,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.goal, "goal", "", "let only annotations with goal `TAG` guide")
 	fs.StringVar(&f.changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
 	aimFlag(fs, &f.aims)
-	fs.BoolVar(&f.guided, "guided", false, "let coverage and annotations guide on whole servers too, where a search without an aim is random")
+	fs.BoolVar(&f.guided, "guided", false, "guide from the first run on; without it a search of schedules begins at random, and on whole servers stays so")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.memLimit = campaign.DefaultMemLimit
 	fs.Var(&f.memLimit, "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")

@@ -119,16 +119,10 @@ func (s *search) explore(c *candidate) {
 	}
 }
 
-// begins reports whether the search is still random, and only remembers the situations
-// that it sees.
-func (s *search) begins() bool {
-	return s.guides.any() && !s.config.AtOnce && s.stats.execs < uint64(ijon.Declared().Random)
-}
-
 // ready is the mask of the arms that have something to work on.
 func (s *search) ready() (mask uint) {
 	for i := range s.arms.parts {
-		if which := s.arms.which[i]; which == armRandom || !s.begins() && s.has(which) {
+		if which := s.arms.which[i]; which == armRandom || !s.opening.on && s.has(which) {
 			mask |= 1 << uint(i)
 		}
 	}
@@ -162,7 +156,7 @@ func (s *search) random(c *candidate) {
 // long run in one of them. Random search by itself gains nothing from that.
 func (s *search) affordable() (mask uint) {
 	for i, n := range s.sizes {
-		if i == 0 || !s.guides.any() || s.notes.aimed || s.begins() || shareOfLength*float64(n) <= s.total {
+		if i == 0 || !s.guides.any() || s.notes.aimed || s.opening.on || shareOfLength*float64(n) <= s.total {
 			mask |= 1 << uint(i)
 		}
 	}

@@ -27,7 +27,11 @@ type bin struct {
 }
 
 func newItems(n *notes) *items {
-	l := &items{notes: n}
+	bins := 0
+	for _, i := range ijon.Items() {
+		bins += len(i.Bins)
+	}
+	l := &items{notes: n, bins: make([]bin, 0, bins)}
 	l.load()
 	return l
 }

@@ -59,7 +59,8 @@ type source struct {
 }
 
 func newNotes(guides channels, goal string) *notes {
-	n := &notes{guides: guides, goal: goal, sources: make([]source, itemIDs), differed: make(map[string]int)}
+	n := &notes{guides: guides, goal: goal, differed: make(map[string]int)}
+	n.sources = make([]source, itemIDs, int(itemIDs)+len(ijon.Items()))
 	n.sources[edgesID] = source{verb: "edges"}
 	n.ancestry.init()
 	n.load()

@@ -24,6 +24,7 @@ type search struct {
 	pool    pool
 	queue   []corpus.File // to run
 	states  *states       // nil without
+	opening opening
 	cover   *coverage
 	weights weights
 	arms    *arms
@@ -32,7 +33,7 @@ type search struct {
 	holes   int     // bursts of a hundred that go towards a hole
 	general weights // of an aimed search: of what does not guide it
 
-	total, checking float64 // cost of all runs, and of second ones
+	total, checking float64 // cost of all runs after the opening, and of second ones
 	usual           usualWork
 	counts          func(failure string) bool
 	keys            map[string]bool // of failures that have been reported
@@ -91,6 +92,9 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 		a.rivals = probeRivals
 	}
 	ijon.Run{}.NotePairs(a.paired())
+	if guides.any() {
+		s.opening = newOpening(config, layout, len(r.counters))
+	}
 	s.arms = newArms(guides, shares)
 	s.sizes, s.lengths = s.chooseLengths(layout)
 	if s.counts, err = config.Which.Counts(); err != nil {
@@ -127,6 +131,7 @@ func (s *search) next() ([]byte, bool) {
 			s.notes.ancestry.from(0, anyReason)
 		} else {
 			s.notes.begin()
+			s.endOpening()
 			s.explore(c)
 		}
 	}
@@ -216,8 +221,11 @@ func (s *search) judge(c *candidate, cost float64) {
 		s.charge(c, cost, all)
 	case c.checked:
 		s.keepRead(c)
+	case !c.imported && s.opening.on:
+		s.charge(c, cost, all)
+		s.keepUnverified(c)
 	case !c.imported && !s.mayCheck(c):
-		s.keepUnverified(c, cost)
+		s.charge(c, cost, s.keepUnverified(c))
 	default:
 		s.charge(c, cost, finds{})
 		s.propose(c)
@@ -270,6 +278,12 @@ func (s *search) weigh(c *candidate, units int) float64 {
 // look finds what is new. Channels that do not guide learn it at once, so that
 // their numbers can be compared with those of a guided search.
 func (s *search) look(c *candidate) (all finds) {
+	if s.opening.on {
+		if !c.imported {
+			return s.glance(c)
+		}
+		s.opening.learn(&s.feedback)
+	}
 	for i, ch := range s.seen.channels {
 		n := &c.news[i]
 		ch.look(&s.feedback, n)

@@ -26,7 +26,7 @@ type campaign struct {
 	errors   []string
 }
 
-// conduct runs a whole search.
+// conduct runs a whole search, which is guided from its first run on.
 func conduct(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte)) *campaign {
 	t.Helper()
 	return conductAs(t, host, config, l, fn, func(*search) {})
@@ -34,6 +34,13 @@ func conduct(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, f
 
 // conductAs is conduct of a search that tune changes before it begins.
 func conductAs(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
+	t.Helper()
+	config.AtOnce = true
+	return conductWith(t, host, config, l, fn, tune)
+}
+
+// conductWith leaves the configuration as it is.
+func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
 	t.Helper()
 	ijon.Schedule(l)
 	ijon.Enable()

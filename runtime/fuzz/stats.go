@@ -129,6 +129,7 @@ func (s *search) report() *wire.Stats {
 	for _, c := range s.seen.channels {
 		c.describe(report)
 	}
+	s.opening.describe(report)
 	for c, n := range s.seen.finds {
 		if s.guides[c] {
 			report.Channels = append(report.Channels, wire.Channel{Name: channelKinds[c].name, Finds: uint64(n)})

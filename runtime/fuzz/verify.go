@@ -17,9 +17,6 @@ const early = 1 << 17
 // always is for an edge or a property that no run has reached before: those are few,
 // and may not come again.
 func (s *search) mayCheck(c *candidate) bool {
-	if s.begins() {
-		return false
-	}
 	if s.checking*checkEvery <= s.total || !leads() {
 		return true
 	}
@@ -34,8 +31,8 @@ func leads() bool { return ijon.Declared().Record > 0 && ijon.Event() > 0 }
 // keepUnverified takes up the cells and the best values of a run when there is no time
 // for a second one. The first run that goes back to such a cell is its second run: only
 // then does it enter the corpus. A best value does when a better one is checked. What
-// else was new has to be found again.
-func (s *search) keepUnverified(c *candidate, cost float64) {
+// else was new has to be found again. It returns what counts as found.
+func (s *search) keepUnverified(c *candidate) finds {
 	all := c.finds()
 	found := finds{channelArchive: all[channelArchive]}
 	until := c.until()
@@ -43,13 +40,12 @@ func (s *search) keepUnverified(c *candidate, cost float64) {
 		found[channelMax] = all[channelMax]
 		until = s.maker.Units(c.input)
 	}
-	s.charge(c, cost, found)
 	switch {
 	case until == 0:
-		return
+		return found
 	case s.unsteady():
 		s.bar(c)
-		return
+		return found
 	}
 	s.notes.keep(false)
 	defer s.notes.kept()
@@ -59,6 +55,7 @@ func (s *search) keepUnverified(c *candidate, cost float64) {
 		s.learnIn(channelMax, c, kept)
 	}
 	s.learnIn(channelArchive, c, kept)
+	return found
 }
 
 // verify compares the first run that goes back to an unverified cell with the one

@@ -86,23 +86,3 @@ func TestBytesAreAlwaysChecked(t *testing.T) {
 		t.Errorf("%d of %d equal; %v", c.last.Equal, c.last.Checked, c.last.Unstable)
 	}
 }
-
-// TestRandomRunsFirst: a harness can ask for random runs before anything guides the search.
-// They are made once, and what they came to is known when guidance begins.
-func TestRandomRunsFirst(t *testing.T) {
-	layout := clusterLayout
-	layout.Random = 300
-	config := wire.Config{Seed: 1, Execs: 300, MaxLen: 400, Feedback: everyChannel}
-	first := conduct(t, t, config, layout, guided)
-	if cells := len(first.search.seen.archive.cells); first.last.Checked != 0 || cells == 0 {
-		t.Errorf("%d runs were made twice, and %d situations are known", first.last.Checked, cells)
-	}
-	config.Execs = 600
-	if c := conduct(t, t, config, layout, guided); c.last.Checked == 0 {
-		t.Error("nothing guides the search later")
-	}
-	config.Execs, config.AtOnce = 300, true
-	if c := conduct(t, t, config, layout, guided); c.last.Checked == 0 {
-		t.Error("nothing guides a search that is to be guided at once")
-	}
-}

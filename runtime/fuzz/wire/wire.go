@@ -67,7 +67,7 @@ type Config struct {
 	Goal        string   // objective; empty for everything
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
-	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, whatever the harness declares
+	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
 	KeepOn      bool     // go on after a failure
 	Which       Which    // failures count
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted
