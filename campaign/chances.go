@@ -2,7 +2,9 @@ package campaign
 
 import (
 	"context"
+	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -73,7 +75,7 @@ func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, ke
 	without := func(yield func([]byte) bool) {
 		for n := range size(input, d) {
 			at := d.Header + n*d.Record
-			if !idle(input[at], d) && !yield(append(input[:at:at], input[at+d.Record:]...)) {
+			if !idle(input[at], d) && !yield(leaveOut(input, at, d)) {
 				return
 			}
 		}
@@ -87,4 +89,15 @@ func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, ke
 		}
 	}
 	return spare, nil
+}
+
+// leaveOut returns input without the event that begins at a byte. It does what minimising does: where
+// there is an idle kind, that takes its place, so that the events after it keep their times.
+func leaveOut(input []byte, at int, d *wire.Description) []byte {
+	rest := slices.Clone(input)
+	if kind := slices.IndexFunc(d.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {
+		rest[at] = byte(kind)
+		return rest
+	}
+	return slices.Delete(rest, at, at+d.Record)
 }
