@@ -15,7 +15,7 @@ import (
 //	atomic.AddInt64(&s.n, 1)    atomic.AddInt64(ijongo_sim.SimStore(&s.n), 1)
 //	s.closed.Load()             ijongo_sim.SimLoad(&s.closed).Load()
 //
-// It is planned after all else, so that it is innermost where insertions meet.
+// It is planned after the annotations and counters, so that it is innermost where insertions meet.
 func (p *pkg) planAtomics(f *file) {
 	if f.skipped != "" || f.cgo != nil || !hasGenerics(p.TypesInfo.FileVersions[f.ast]) {
 		return

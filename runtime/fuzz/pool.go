@@ -25,7 +25,6 @@ type pool struct {
 	all       []*entry
 	kept      int            // bytes of all
 	shelves   [numArms]shelf // of the arms that change entries
-	far       shelf          // in the place of that of edges, for entries that are far from the aim
 	cellFiles int
 }
 
@@ -34,18 +33,34 @@ type corpusError struct{ err error }
 
 func (e corpusError) Error() string { return "corpus: " + e.err.Error() }
 
-// A shelf is the entries that one arm mutates.
-type shelf struct {
+// A shelf is the entries that one arm mutates. Those that are far from the aim get half of
+// the picks, however many they are.
+type shelf struct{ near, far row }
+
+func (f *shelf) add(e *entry, far bool) {
+	to := &f.near
+	if far {
+		to = &f.far
+	}
+	to.entries, to.picks = append(to.entries, e), append(to.picks, 0)
+}
+
+func (f *shelf) empty() bool { return len(f.near.entries)+len(f.far.entries) == 0 }
+
+func (f *shelf) pick(r *mutate.RNG) *entry {
+	if len(f.far.entries) > 0 && (len(f.near.entries) == 0 || r.Intn(2) == 0) {
+		return f.far.pick(r)
+	}
+	return f.near.pick(r)
+}
+
+type row struct {
 	entries []*entry
 	picks   []int
 }
 
-func (f *shelf) add(e *entry) {
-	f.entries, f.picks = append(f.entries, e), append(f.picks, 0)
-}
-
 // pick is the entry picked least of four drawn ones; the newest if several are.
-func (f *shelf) pick(r *mutate.RNG) *entry {
+func (f *row) pick(r *mutate.RNG) *entry {
 	best := -1
 	for n := 0; n < 4; n++ {
 		i := r.Intn(len(f.entries))
@@ -150,27 +165,10 @@ func (p *pool) keep(e *entry, found finds) {
 		of[k.arm] = of[k.arm] || found[i] > 0
 	}
 	for arm := armEdges; arm <= armSet; arm++ {
-		switch {
-		case of[arm] && arm == armEdges && e.far:
-			p.far.add(e)
-		case of[arm]:
-			p.shelves[arm].add(e)
+		if of[arm] {
+			p.shelves[arm].add(e, arm == armEdges && e.far)
 		}
 	}
-}
-
-// has reports whether an arm has an entry to change.
-func (p *pool) has(which arm) bool {
-	return len(p.shelves[which].entries) > 0 || which == armEdges && len(p.far.entries) > 0
-}
-
-// pick is an entry for an arm that has one.
-func (p *pool) pick(r *mutate.RNG, which arm) *entry {
-	near := &p.shelves[which]
-	if which == armEdges && len(p.far.entries) > 0 && (len(near.entries) == 0 || r.Intn(2) == 0) {
-		return p.far.pick(r)
-	}
-	return near.pick(r)
 }
 
 func (p *pool) roomForCells() bool { return p.cellFiles < maxCellFiles }
