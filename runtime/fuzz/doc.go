@@ -48,6 +48,8 @@
 //     it goes on in many short steps, each from where the last one got to;
 //     without them in few long ones.
 //
+// A search of schedules without an aim has no arm but random at first, see opening.go.
+//
 // # Holes
 //
 // A declared bin that is not covered yet is a hole. Half of the bursts draw one,
