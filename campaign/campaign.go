@@ -73,6 +73,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.checkGoal(d); err != nil {
 		return nil, err
 	}
+	if d.Note != "" {
+		c.Logf("%s", d.Note)
+	}
 	if d.Random > 0 && c.Goal == "" && !c.AtOnce && c.AFL == nil {
 		c.Feedback = nil
 		c.Logf("the search is random (-changed, -aim and -goal aim it; with -guided it follows coverage and annotations)")

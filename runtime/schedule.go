@@ -19,6 +19,9 @@ type Layout struct {
 	// them the search tunes the length by what is new.
 	Lengths []int
 
+	// Note says how the harness makes its runs. A campaign prints it.
+	Note string
+
 	// Nodes is the number of nodes in a run with this header, for the fields
 	// that pick one. Without it the fields mean nothing.
 	Nodes func(header []byte) int

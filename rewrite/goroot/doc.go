@@ -55,6 +55,10 @@
 // speak to the simulation by a system call that Linux does not have
 // (_std/internal/syscall/cluster.go); package runtime/cluster does it for them.
 //
+// A small cluster can also be in one process, which makes many runs. A machine is then a group
+// of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).
+// All have one clock and one scheduler.
+//
 // # Environment
 //
 //	IJONGO_SEED=N      a decimal number below 2^64

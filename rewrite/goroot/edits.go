@@ -3,7 +3,7 @@ package goroot
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
-	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n",
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimGroup *simGroup\n",
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
@@ -17,7 +17,7 @@ var edits = []edit{
 		why: "what a member starts is a member"},
 	{file: "runtime/proc.go", in: "func newproc1(", replace: "malg(stackMin)", with: "malg(int32(startingStackSize))",
 		why: "a process lives for a second, and spent a tenth of it on moving stacks that grew"},
-	{file: "runtime/proc.go", in: "func gdestroy(gp *g) {", after: "\tgp.bubble = nil\n", add: "\tsimGiveUp(gp)\n\tgp.sim = 0\n",
+	{file: "runtime/proc.go", in: "func gdestroy(gp *g) {", after: "\tgp.bubble = nil\n", add: "\tsimEnded(gp)\n",
 		why: "ending gives up the turn"},
 	{file: "runtime/sigqueue.go", in: "func signal_recv() uint32 {", after: "func signal_recv() uint32 {\n", add: "\tsimLeave()\n",
 		why: "signals come from outside"},
@@ -165,8 +165,22 @@ func runtime_pollSetDeadline(ctx uintptr, d int64, mode int)
 func runtime_pollUnblock(ctx uintptr)
 `, why: "waiting for a simulated socket; what stands in their place is in sim.go"},
 
+	// Machines that share a process.
+	{file: "runtime/time.go", in: "type timer struct {", before: "\tblocked uint32 ", add: "\tsimGroup *simGroup\n\n",
+		why: "a timer ends with its machine"},
+	{file: "runtime/time.go", in: "func (t *timer) modify(", after: "\tt.period = period\n", add: "\tt.simGroup = simCurrent()\n",
+		why: "which is that of who has set it last"},
+	{file: "runtime/time.go", in: "func (t *timer) unlockAndRun(", after: "\tf := t.f\n", add: "\tgetg().simGroup = t.simGroup\n",
+		why: "what it starts belongs there too"},
+	{file: "runtime/mfinal.go", after: "func SetFinalizer(obj any, finalizer any) {\n", add: "\tif simCurrent() != nil {\n\t\treturn\n\t}\n",
+		why: "a finalizer could run after the end of its machine, and close the file of another one"},
+	{file: "runtime/mcleanup.go", in: "func AddCleanup[", before: "\t// The pointer to the object must be valid.\n", add: "\tif simCurrent() != nil {\n\t\treturn Cleanup{}\n\t}\n\n",
+		why: "the same"},
+	{file: "net/http/client.go", in: "func (c *Client) transport(", replace: "return DefaultTransport", with: "return simTransport()",
+		why: "machines share no connections"},
+
 	// The end.
-	{file: "runtime/proc.go", in: "func runExitHooks(code int) {", replace: "\texithook.Run(code)\n", with: "\tcode = simLeft(code)\n\texithook.Run(code)\n\tsimEnds(code, \"exit\")\n",
+	{file: "runtime/proc.go", in: "func runExitHooks(code int) {", replace: "\texithook.Run(code)\n", with: "\tsimExits(code)\n\tcode = simLeft(code)\n\texithook.Run(code)\n\tsimEnds(code, \"exit\")\n",
 		why: "says what the run was like, and what is left of it"},
 	{file: "runtime/panic.go", in: "func gopanic(", before: "\tfatalpanic(&p)   // should not return\n", add: "\tsimPanics()\n",
 		why: "the kernel closes what a program leaves open"},

@@ -23,6 +23,7 @@ const (
 	opNow
 	opAgree
 	opOrders
+	opRun
 )
 
 // who is the number of this machine. It is not simulated in a search, or when the
@@ -43,6 +44,13 @@ func start(plan []uint64) error {
 func boot(machine int, p *program) error {
 	_, _, err := syscall.Syscall(call, opBoot, uintptr(machine), uintptr(unsafe.Pointer(p)))
 	return os.NewSyscallError("boot", orNil(err))
+}
+
+// inside makes a whole run in this process. It returns when harness has exited with code 0, and
+// nothing is left of any machine.
+func inside(seed uint64, harness func()) error {
+	_, _, err := syscall.Syscall(call, opRun, uintptr(unsafe.Pointer(&harness)), uintptr(unsafe.Pointer(&seed)))
+	return os.NewSyscallError("run", orNil(err))
 }
 
 // last makes the process call f when it begins to end, also when its power is cut, and what f returns as

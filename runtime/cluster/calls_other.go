@@ -19,6 +19,7 @@ var errSystem = errors.New("clusters are simulated on Linux only")
 func who() (int, bool)                  { return 0, false }
 func start([]uint64) error              { return errSystem }
 func boot(int, *program) error          { return errSystem }
+func inside(uint64, func()) error       { return errSystem }
 func last(func() func()) error          { return errSystem }
 func noteOrders(*[1 << 16]uint64) error { return errSystem }
 func tell(string)                       {}

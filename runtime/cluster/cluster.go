@@ -44,6 +44,13 @@ type Cluster struct {
 	// another value.
 	Orders bool
 
+	// OneProcess runs all machines, clients and checks in one process, which is much faster for
+	// small systems. Each machine still has its own goroutines, timers, address, disk and clock, and a
+	// crash, panic or os.Exit ends it alone. But all share their package variables, environment and
+	// working directory, and finalizers do not run. The function for [Fuzz] is called once for each run, so machines
+	// may keep things in its variables, such as a store that outlasts their crashes.
+	OneProcess bool
+
 	machines []machine
 	env      []variable
 	clients  []func()
@@ -52,11 +59,11 @@ type Cluster struct {
 	finally  []check
 	heard    map[string][]Message
 	known    *regexp.Regexp // failures that do not end the run
+	planned  *plan          // of the run, in the process of the harness
 }
 
 type machine struct {
 	name string
-	main func() // nil if it has another program
 	program
 }
 
@@ -65,6 +72,7 @@ type machine struct {
 type program struct {
 	file           string   // "": this one
 	arguments, env []string // of another one; variables that this process does not have
+	main           func()   // nil for another one
 }
 
 // A variable is one in the environment of a machine.
@@ -102,9 +110,12 @@ const (
 
 // Machine adds a machine. Others reach it by its name, which has up to 31 letters,
 // digits and hyphens. main is what main would be in a program for it. It is called
-// again after each crash, in a new process.
+// again after each crash, in a new process unless there is only one ([Cluster.OneProcess]).
 func (c *Cluster) Machine(name string, main func()) {
-	c.machines = append(c.machines, machine{name: name, main: main})
+	c.machines = append(c.machines, machine{name: name, program: program{main: func() {
+		main()
+		fmt.Fprintln(os.Stderr, "main returns")
+	}}})
 }
 
 // Program adds a machine that runs another program than this test: the main package with an
@@ -137,8 +148,8 @@ func (c *Cluster) Finally(name string, holds func() error) {
 	c.add(&c.finally, name, holds)
 }
 
-// Violated ends the run: a client has noticed that something does not hold. The name says what
-// should, as that of a check does.
+// Violated ends the run: a client or a machine has noticed that something does not hold. The name
+// says what should, as that of a check does.
 func (c *Cluster) Violated(name, format string, args ...interface{}) {
 	c.fail(name, fmt.Sprintf(format, args...))
 }
@@ -182,25 +193,32 @@ func Say(topic string, values ...interface{}) {
 // run, so it should do nothing else.
 func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	f.Helper()
-	c := &Cluster{heard: make(map[string][]Message)}
-	if known := os.Getenv(wire.EnvKnown); known != "" {
-		var err error
-		if c.known, err = regexp.Compile(known); err != nil {
-			f.Fatalf("cluster.Fuzz: %s: %v", wire.EnvKnown, err)
-		}
-	}
-	describe(c)
-	if err := c.complete(); err != nil {
+	c, err := newCluster(describe)
+	if err != nil {
 		f.Fatalf("cluster.Fuzz: %v", err)
 	}
 	switch number, simulated := who(); {
 	case !simulated:
 		c.search(f)
+	case c.OneProcess:
+		repeat(describe)
 	case number == 0:
 		c.lead()
 	default:
 		c.serve(number)
 	}
+}
+
+func newCluster(describe func(c *Cluster)) (*Cluster, error) {
+	c := &Cluster{heard: make(map[string][]Message)}
+	if known := os.Getenv(wire.EnvKnown); known != "" {
+		var err error
+		if c.known, err = regexp.Compile(known); err != nil {
+			return nil, fmt.Errorf("%s: %v", wire.EnvKnown, err)
+		}
+	}
+	describe(c)
+	return c, c.complete()
 }
 
 const (
@@ -240,7 +258,26 @@ func (c *Cluster) complete() error {
 		}
 		there[m.name] = true
 	}
+	if what := c.needsProcesses(); c.OneProcess && what != "" {
+		return fmt.Errorf("%s needs a process for each machine (leave out OneProcess)", what)
+	}
 	return c.environ()
+}
+
+// needsProcesses names something that the harness uses, and that machines in one process cannot have.
+func (c *Cluster) needsProcesses() string {
+	for _, m := range c.machines {
+		if m.main == nil {
+			return "Program"
+		}
+	}
+	switch {
+	case len(c.env) > 0:
+		return "Setenv"
+	case c.Orders:
+		return "Orders"
+	}
+	return ""
 }
 
 // environ gives each machine what its environment has more than that of the harness.

@@ -26,6 +26,8 @@
 // one more process, on a machine that no fault touches. They may share variables. One
 // of them runs at a time, until it waits for something, so they need no locks.
 //
+// With [Cluster.OneProcess] all of that is in one process, which makes run after run (reuse.go).
+//
 // # A run
 //
 // All machines start. Clients work, and faults happen, as the input says. A machine that

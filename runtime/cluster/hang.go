@@ -38,8 +38,12 @@ func (r *runner) explainHang() {
 	if machine > 0 {
 		name = r.machines[machine-1].name
 	}
+	who := "machine " + name + " computes, and does not wait for anything"
+	if r.OneProcess { // which machine that is, nobody sees from outside
+		who = "this goroutine has the turn"
+	}
 	syscall.Kill(pid, syscall.SIGQUIT) // an error means that it has ended: it says nothing then
-	fmt.Fprintf(os.Stderr, "machine %s computes, and does not wait for anything:\n%s\n", name, stackIn(output))
+	fmt.Fprintf(os.Stderr, "%s:\n%s\n", who, stackIn(output))
 	os.Exit(2)
 }
 

@@ -28,13 +28,14 @@ type harness struct {
 	returned bool       // some client has done something
 }
 
-// lead is the run. It ends the process.
+// lead is the run. It ends with os.Exit.
 func (c *Cluster) lead() {
 	f := ownFolder()
 	input, err := f.schedule()
 	must(err)
 	s := c.read(input)
 	h := &harness{Cluster: c, plan: c.plan(s), began: make([]time.Duration, 1+len(c.machines))}
+	c.planned = h.plan
 	must(start(h.plan.words()))
 	must(observe(f))
 	for m := range c.machines {
@@ -200,6 +201,9 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 		fmt.Fprintln(os.Stderr, h.names[m], "is down")
 	} else {
 		fmt.Fprintf(os.Stderr, "%s has ended: %s\n", h.names[m], cause)
+		if cause == "exit 1" && ownFolder().failed() { // by Violated
+			os.Exit(1)
+		}
 		if !h.MayExit && !h.brokenDisk(m, h.began[m], at) {
 			h.fail(exitCheck, h.names[m]+": "+cause+whyExit(cause))
 		}
@@ -239,7 +243,6 @@ func (c *Cluster) serve(number int) {
 	}
 	must(observe(ownFolder()))
 	c.machines[number-1].main()
-	fmt.Fprintln(os.Stderr, "main returns")
 	os.Exit(0)
 }
 
@@ -264,6 +267,12 @@ func (f folder) schedule() ([]byte, error) {
 		err = nil
 	}
 	return data[:n], err
+}
+
+// failed reports whether somebody has found a check that does not hold.
+func (f folder) failed() bool {
+	_, err := os.Stat(f.result())
+	return err == nil
 }
 
 func (f folder) file(name string) string { return string(f) + "/" + name }

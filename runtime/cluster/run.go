@@ -23,6 +23,11 @@ type runner struct {
 	*Cluster
 	test   string
 	folder folder
+
+	// Of a cluster in one process:
+	host     *host // nil between two runs, unless it searches
+	searches bool  // its runs need not be the same in a new process
+	alone    bool  // each run has a new one
 }
 
 // run is one run: it starts the harness, waits for its end, and takes over what the
@@ -30,8 +35,8 @@ type runner struct {
 func (r *runner) run(t *testing.T, input []byte) {
 	t.Helper()
 	v, err := r.play(input)
-	if removed := os.RemoveAll(string(r.folder)); err == nil {
-		err = removed
+	if err == nil && (r.host == nil || !r.searches) {
+		err = r.clear()
 	}
 	if err != nil {
 		t.Fatalf("cluster.Fuzz: %v", err)
@@ -79,9 +84,6 @@ func (r *runner) trace(s *schedule, input []byte, v *violation, output []byte) e
 		return err
 	}
 	if len(ijon.Annotations()) > 0 {
-		if err := os.RemoveAll(string(r.folder)); err != nil {
-			return err
-		}
 		again, annotated, err := r.once(s, input, true)
 		if err != nil {
 			return err
@@ -104,7 +106,14 @@ func (r *runner) trace(s *schedule, input []byte, v *violation, output []byte) e
 
 // once makes a run.
 func (r *runner) once(s *schedule, input []byte, annotated bool) (v *violation, output []byte, err error) {
-	ended, err := r.start(s, input, annotated)
+	if r.OneProcess {
+		return r.inOne(s, input, annotated)
+	}
+	return r.verdict(r.start(s, input, annotated))
+}
+
+// verdict reads what has come of a run that could be made.
+func (r *runner) verdict(ended *os.ProcessState, err error) (v *violation, output []byte, _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
@@ -117,28 +126,54 @@ func (r *runner) once(s *schedule, input []byte, annotated bool) (v *violation, 
 
 // start starts the harness and waits for its end.
 func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessState, error) {
-	if err := os.Mkdir(string(r.folder), 0o700); err != nil {
-		return nil, err
-	}
-	if err := os.WriteFile(r.folder.input(), input, 0o600); err != nil {
-		return nil, err
-	}
-	if err := makeSparse(r.folder.machines()); err != nil {
-		return nil, err
-	}
-	if err := os.WriteFile(r.folder.annotated(), []byte(strconv.FormatBool(annotated)[:1]), 0o600); err != nil {
-		return nil, err
-	}
-	output, err := os.OpenFile(r.folder.output(), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	cmd, output, err := r.harness(s.seed)
 	if err != nil {
 		return nil, err
 	}
 	defer output.Close()
+	if err := r.folder.prepare(input, annotated); err != nil {
+		return nil, err
+	}
+	var exit *exec.ExitError
+	if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
+		return nil, err
+	}
+	return cmd.ProcessState, nil
+}
+
+// prepare writes what a run needs, and removes what the one before has left.
+func (f folder) prepare(input []byte, annotated bool) error {
+	left, _ := filepath.Glob(f.file("disk-*")) // the pattern is right
+	for _, name := range append(left, f.touched()) {
+		if err := os.RemoveAll(name); err != nil {
+			return err
+		}
+	}
+	if err := os.Truncate(f.output(), 0); err != nil {
+		return err
+	}
+	if err := os.WriteFile(f.input(), input, 0o600); err != nil {
+		return err
+	}
+	return os.WriteFile(f.annotated(), []byte(strconv.FormatBool(annotated)[:1]), 0o600)
+}
+
+// harness makes a new folder, and returns the command of the harness and the file for its output.
+func (r *runner) harness(seed uint64) (*exec.Cmd, *os.File, error) {
+	if err := r.clear(); err != nil {
+		return nil, nil, err
+	}
+	if err := os.Mkdir(string(r.folder), 0o700); err != nil {
+		return nil, nil, err
+	}
+	if err := makeSparse(r.folder.machines()); err != nil {
+		return nil, nil, err
+	}
 	packets := "/" // a name of the same length, so that the processes have the same memory
 	if ijon.Tracing() {
 		packets = "+"
 	}
-	env := []string{fmt.Sprintf("IJONGO_SEED=%020d", s.seed), "IJONGO_MACHINE=0:" + r.folder.machines(),
+	env := []string{fmt.Sprintf("IJONGO_SEED=%020d", seed), "IJONGO_MACHINE=0:" + r.folder.machines(),
 		"IJONGO_REPORT=" + packets + r.folder.report(), envFolder + "=" + string(r.folder),
 		fmt.Sprintf("%s=%020dns", envRecovery, r.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
 	if turns := os.Getenv(envTurns); turns != "" {
@@ -146,14 +181,11 @@ func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessSt
 	}
 	cmd, err := command("^"+r.test+"$", env...)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
+	output, err := os.OpenFile(r.folder.output(), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	cmd.Stdout, cmd.Stderr = output, output
-	var exit *exec.ExitError
-	if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
-		return nil, err
-	}
-	return cmd.ProcessState, nil
+	return cmd, output, err
 }
 
 // envRecovery is the longest time that the cluster has to recover.
@@ -207,19 +239,20 @@ func (f folder) summary() (sum summary, err error) {
 //
 //	1.250301 a->b| GET /register HTTP/1.1
 func (f folder) packets(names []string) (lines []byte, err error) {
-	err = f.reports("packet", func(machine string, fields []string) {
-		if len(fields) < 4 { // half of a line, by a process that has crashed
+	err = f.reports("packet", func(_ string, fields []string) {
+		if len(fields) < 5 { // half of a line, by a process that has crashed
 			return
 		}
-		to, _ := strconv.Atoi(fields[0])
-		at, _ := strconv.ParseInt(fields[1], 10, 64)
-		text := strings.TrimRight(fields[3], " ")
+		from, _ := strconv.Atoi(fields[0])
+		to, _ := strconv.Atoi(fields[1])
+		at, _ := strconv.ParseInt(fields[2], 10, 64)
+		text := strings.TrimRight(fields[4], " ")
 		if text == "" {
-			text = fields[2] + " bytes"
+			text = fields[3] + " bytes"
 		} else if text[0] == ' ' { // names among them
-			text = fields[2] + " bytes:" + text
+			text = fields[3] + " bytes:" + text
 		}
-		lines = append(lines, fmt.Sprintf("%.6f %s->%s| %s\n", time.Duration(at).Seconds(), machine, names[to], text)...)
+		lines = append(lines, fmt.Sprintf("%.6f %s->%s| %s\n", time.Duration(at).Seconds(), names[from], names[to], text)...)
 	})
 	return lines, err
 }
@@ -264,11 +297,12 @@ func (v *violation) key() string {
 	return v.check + " " + v.state
 }
 
-// judge returns the check that did not hold, or nil.
+// judge returns the check that did not hold, or nil. The one process of a cluster ends only
+// if something is wrong.
 func (r *runner) judge(ended *os.ProcessState, output []byte) (*violation, error) {
 	text, err := os.ReadFile(r.folder.result())
 	if errors.Is(err, fs.ErrNotExist) {
-		if ended.Success() {
+		if ended == nil || ended.Success() && !r.OneProcess {
 			return nil, nil
 		}
 		text, err = []byte(harnessCheck+"\n"+ended.String()), nil

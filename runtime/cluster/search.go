@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -23,9 +24,12 @@ func (c *Cluster) search(f *testing.F) {
 	}
 	r := &runner{Cluster: c, test: f.Name(), folder: folder(fmt.Sprintf("%s%08d", folders(), os.Getpid()))}
 	tidy()
-	if _, engine := os.LookupEnv(wire.EnvConfig); !engine && !r.simulates() {
+	text, engine := os.LookupEnv(wire.EnvConfig)
+	if !engine && !r.simulates() {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
 	}
+	var config wire.Config
+	r.searches = json.Unmarshal([]byte(text), &config) == nil && config.Mode == wire.Search || os.Getenv(envReuse) != ""
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {
 		if m.file == "" {
@@ -37,7 +41,17 @@ func (c *Cluster) search(f *testing.F) {
 		cacheInHugePages(m.file)
 	}
 	go r.explainHang()
-	ijon.Schedule(c.layout())
+	f.Cleanup(func() {
+		if err := r.clear(); err != nil {
+			f.Errorf("cluster.Fuzz: %v", err)
+		}
+	})
+	layout := c.layout()
+	var err error
+	if layout.Note, err = r.pick(); err != nil {
+		f.Fatalf("cluster.Fuzz: %v", err)
+	}
+	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
 	fuzz.Hook(f)(r.run)
 }

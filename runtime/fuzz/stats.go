@@ -107,6 +107,20 @@ func (s *search) finish() {
 	s.link.send(&wire.Message{Stats: report, Spent: s.stats.spent()})
 }
 
+// unstable is what the harness has seen to differ in second runs of its own.
+var unstable []string
+
+// Unstable is for a harness that makes some runs twice by itself. It names something that
+// was not the same the second time, and reports list it. Call it during a run.
+func Unstable(what string) {
+	for _, known := range unstable {
+		if known == what {
+			return
+		}
+	}
+	unstable = append(unstable, what)
+}
+
 func (s *search) report() *wire.Stats {
 	report := &wire.Stats{
 		Execs:     s.stats.execs,
@@ -126,6 +140,7 @@ func (s *search) report() *wire.Stats {
 	if (ijon.Run{}).CtxAmbiguous() {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
 	}
+	report.Unstable = append(report.Unstable, unstable...)
 	for _, c := range s.seen.channels {
 		c.describe(report)
 	}

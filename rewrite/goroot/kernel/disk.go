@@ -11,15 +11,14 @@ import (
 // program sees them, ahead of what is on the disk: it remembers how to take back
 // what was not synced. A nil disk never loses anything.
 type disk struct {
-	f        *files
-	lost     string // folder for files that may get their names back
-	saved    int    // files there
-	count    int    // operations so far
-	dirty    []*inode
-	changes  []change // of names, not on the disk yet
-	mappings []mapping
-	synced   instant // the latest sync
-	rare     bool    // an operation was one after which faults do more harm than after others
+	f       *files
+	lost    string // folder for files that may get their names back
+	saved   int    // files there
+	count   int    // operations so far
+	dirty   []*inode
+	changes []change // of names, not on the disk yet
+	synced  instant  // the latest sync
+	rare    bool     // an operation was one after which faults do more harm than after others
 
 	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
 	idle  bool   // a sync does nothing

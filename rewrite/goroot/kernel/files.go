@@ -24,7 +24,8 @@ type files struct {
 	stat   syscall.Stat_t // for calls of the kernel itself
 	dir    [4096]byte     // likewise
 
-	printed lines
+	mappings []mapping
+	printed  lines
 }
 
 // A file is what an open descriptor refers to.

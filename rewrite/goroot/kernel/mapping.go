@@ -21,14 +21,14 @@ type extent struct {
 func (k *Kernel) callMmap(a Args) (int, error) {
 	a.D &^= syscall.MAP_POPULATE // a short run needs few of the pages, and the program cannot tell
 	o, d := k.files.open[int(a.E)], k.files.disk
-	if d == nil || o == nil || !o.own || a.C&syscall.PROT_WRITE == 0 || a.D&syscall.MAP_SHARED == 0 {
-		return raw(a)
-	}
 	at, err := raw(a)
-	if err != nil {
-		return 0, err
+	if err != nil || o == nil {
+		return at, err
 	}
-	d.mappings = append(d.mappings, mapping{uintptr(at), uintptr(at) + a.B, o.inode})
+	k.files.mappings = append(k.files.mappings, mapping{uintptr(at), uintptr(at) + a.B, o.inode})
+	if d == nil || !o.own || a.C&syscall.PROT_WRITE == 0 || a.D&syscall.MAP_SHARED == 0 {
+		return at, nil
+	}
 	if i := o.inode; !i.mapped {
 		// What was written before is as good as synced, which is simple.
 		i.last(d.count)
@@ -40,20 +40,16 @@ func (k *Kernel) callMmap(a Args) (int, error) {
 }
 
 func (k *Kernel) callMunmap(a Args) (int, error) {
-	if d := k.files.disk; d != nil {
-		d.mappings = slices.DeleteFunc(d.mappings, func(m mapping) bool { return m.from == a.A })
-	}
+	k.files.mappings = slices.DeleteFunc(k.files.mappings, func(m mapping) bool { return m.from == a.A })
 	return 0, errPass
 }
 
 // callMremap gives a mapping another place, or another size.
 func (k *Kernel) callMremap(a Args) (int, error) {
 	at, err := raw(a)
-	if d := k.files.disk; d != nil && err == nil {
-		for i := range d.mappings {
-			if m := &d.mappings[i]; m.from == a.A {
-				m.from, m.to = uintptr(at), uintptr(at)+a.C
-			}
+	for i := range k.files.mappings {
+		if m := &k.files.mappings[i]; err == nil && m.from == a.A {
+			m.from, m.to = uintptr(at), uintptr(at)+a.C
 		}
 	}
 	return at, err
@@ -65,8 +61,8 @@ func (k *Kernel) callMsync(a Args) (int, error) {
 	if d == nil || a.C&syscall.MS_SYNC == 0 {
 		return 0, errPass
 	}
-	for _, m := range d.mappings {
-		if m.from <= a.A && a.A < m.to {
+	for _, m := range k.files.mappings {
+		if m.inode.mapped && m.from <= a.A && a.A < m.to {
 			return 0, d.sync(&file{inode: m.inode})
 		}
 	}

@@ -9,6 +9,7 @@ type Layout struct {
 	Kinds  []ijon.Kind // of event
 	Most   int         `json:",omitempty"` // events of the longest schedule; 0 is any number
 	Random int         `json:",omitempty"` // see ijon.Layout
+	Note   string      `json:",omitempty"` // likewise
 	Nodes  *Nodes      `json:",omitempty"` // nil if it is not known, or no function of one byte
 	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
 }

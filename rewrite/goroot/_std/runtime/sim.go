@@ -75,7 +75,7 @@ func simJoin(newg, parent *g) {
 		return
 	}
 	sim.members++
-	newg.sim = sim.members
+	newg.sim, newg.simGroup = sim.members, parent.simGroup
 	newg.simStep = parent.simStep.start()
 	newg.simRank = simRankOf(newg.simStep.name)
 	simTested(newg)
@@ -124,6 +124,9 @@ func simCause(how string) string {
 // the real machine has.
 const simCPUs = 4
 
+// simStack is the size with which a stack begins.
+const simStack = 16 << 10
+
 // simProcs is GOMAXPROCS: one goroutine runs at a time.
 func simProcs(n int32) int32 {
 	if !sim.asked {
@@ -131,7 +134,7 @@ func simProcs(n int32) int32 {
 	}
 	sched.customGOMAXPROCS = true // it is never adapted
 	numCPUStartup = simCPUs
-	startingStackSize = 16 << 10
+	startingStackSize = simStack
 	return 1
 }
 

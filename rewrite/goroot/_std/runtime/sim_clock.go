@@ -9,10 +9,10 @@ import (
 // every look at it, and jumps to the next timer when nobody can run.
 var simClock struct {
 	now     int64 // nanoseconds since the start
+	begin   int64 // of the run, if the process makes several
 	timers  timers
 	step    simStep  // that of whoever runs the timers
 	turn    int64    // what a turn costs
-	skew    int64    // by how much the clock on the wall is off
 	latency int64    // the most that a packet takes; -1: the simulated network decides
 	looks   int      // operations of this turn that could have blocked
 	tired   guintptr // who did too many of them last
@@ -42,14 +42,14 @@ func simWall() (sec int64, nsec int32, mono int64) {
 		return time_now()
 	}
 	t := simNano()
-	wall := simEpoch*1_000_000_000 + t + simClock.skew
+	wall := simEpoch*1_000_000_000 + t - simClock.begin + getg().simOwn().skew
 	return wall / 1e9, int32(wall % 1e9), t
 }
 
 // simSkew sets by how much the clock on the wall is off.
 //
 //go:linkname simSkew
-func simSkew(ns int64) { simClock.skew = ns }
+func simSkew(ns int64) { getg().simOwn().skew = ns }
 
 // simTimers returns the timers that belong to the clock of the calling
 // goroutine: if it is a member, those of the simulation.
@@ -88,6 +88,9 @@ func simPoll() {
 	list, delta := netpoll(0)
 	for !list.empty() {
 		gp := list.pop()
+		if gp.simOwn().ended {
+			continue
+		}
 		casgstatus(gp, _Gwaiting, _Grunnable)
 		simTurn.ready.add(gp, 0)
 	}

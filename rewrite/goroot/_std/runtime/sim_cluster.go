@@ -16,10 +16,10 @@ var simCluster struct {
 	name    string // of the file with the shared memory
 	until   int64  // others come first when the clock says this
 
-	mailman *g   // takes what others have sent
-	idle    bool // and there is nothing
-	still   simStill
-	held    simQueue // those who could run, but stand still
+	mailman  *g       // takes what others have sent
+	idle     bool     // and there is nothing
+	standing int      // machines on which not all run
+	held     simQueue // those who could run, but stand still
 }
 
 // A simStill says who runs on a machine.
@@ -240,7 +240,7 @@ func simLeaveCluster(code int, cause string) {
 	for i := range c.shared.state {
 		c.shared.hash = c.shared.hash*0x100000001b3 ^ c.shared.state[i].hash
 	}
-	c.shared.now = simClock.now
+	c.shared.now = simNow()
 }
 
 // simFirst returns the machine that has something to do first. It is 0 if none has.
@@ -319,15 +319,25 @@ func simMailman() *g {
 //go:linkname simKeeps
 func simKeeps() { getg().simKeeps = true }
 
-// simStands says who runs from now on.
+// simStands says who runs from now on, on the machine of the caller.
 //
 //go:linkname simStands
-func simStands(still simStill) {
+func simStands(still simStill) { simSetStill(getg().simOwn(), still) }
+
+func simSetStill(group *simGroup, still simStill) {
 	c := &simCluster
-	c.still = still
-	if still == simAllRun {
-		for c.held.len() > 0 {
-			simTurn.ready.add(c.held.take(0), 0)
+	if group.still != simAllRun {
+		c.standing--
+	}
+	if group.still = still; still != simAllRun {
+		c.standing++
+		return
+	}
+	for i := 0; i < c.held.len(); {
+		if c.held.at(i).gp.ptr().simOwn() == group {
+			simTurn.ready.add(c.held.take(i), 0)
+		} else {
+			i++
 		}
 	}
 }
@@ -337,14 +347,16 @@ func simHold() {
 	c := &simCluster
 	ready := &simTurn.ready
 	for i := 0; i < ready.len(); {
-		if ready.at(i).gp.ptr().simKeeps {
+		if gp := ready.at(i).gp.ptr(); gp.simKeeps || gp.simOwn().still == simAllRun {
 			i++
 			continue
 		}
 		c.held.add(ready.take(i), 0)
 	}
-	if ready.len() == 0 && c.still == simIsDying {
-		simStands(simAllRun) // somebody has a lock that is needed
+	for i := 0; i < c.held.len() && ready.len() == 0; i++ {
+		if group := c.held.at(i).gp.ptr().simOwn(); group.still == simIsDying {
+			simSetStill(group, simAllRun) // somebody has a lock that is needed
+		}
 	}
 }
 
@@ -392,10 +404,10 @@ func simReports() (report, trace, shared string) {
 	return simReport.name, simTrace.name, simCluster.name
 }
 
-// simNow is the time of the simulation.
+// simNow is the time since the run began.
 //
 //go:linkname simNow
-func simNow() int64 { return simClock.now }
+func simNow() int64 { return simClock.now - simClock.begin }
 
 // simAtPanic is called when a panic is about to end the process of a machine.
 var simAtPanic func()
@@ -404,6 +416,9 @@ var simAtPanic func()
 func simSetAtPanic(f func()) { simAtPanic = f }
 
 func simPanics() {
+	if group := simCurrent(); group != nil {
+		simGroupPanics(group)
+	}
 	if f := simAtPanic; f != nil && getg().sim != 0 {
 		simAtPanic = nil
 		f()

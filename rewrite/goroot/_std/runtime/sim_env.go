@@ -39,9 +39,7 @@ func simConfigure() {
 	simClock.latency = -1
 	simDisturb.delayMax = 268_000_000
 	simDisturb.all = true
-	simReseed(sim.seed)
-	x := sim.seed
-	simTurn.random = [...]uint32{16, 64, 256}[simMix(&x)%3]
+	simChooseAnew(sim.seed)
 	depth, length := uint64(0), uint64(10_000)
 	rest := gogetenv("IJONGO_WORLD")
 	for rest != "" {

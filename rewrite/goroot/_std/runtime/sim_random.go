@@ -33,6 +33,14 @@ func simReseed(seed uint64) {
 	simStreams.step = simStep{}
 }
 
+// simChooseAnew is simReseed at the beginning of a run. It also draws how often the order of
+// goroutines is a surprise.
+func simChooseAnew(seed uint64) {
+	simReseed(seed)
+	x := sim.seed
+	simTurn.random = [...]uint32{16, 64, 256}[simMix(&x)%3]
+}
+
 // simNext draws a number for the calling goroutine, which is a member.
 //
 //go:nosplit

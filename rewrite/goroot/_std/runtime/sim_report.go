@@ -149,12 +149,14 @@ func simLeak(what string) {
 // has the body. Of other protocols it notes the names in the bytes, such as a key.
 //
 //go:linkname simReportPacket
-func simReportPacket(to int32, at int64, data []byte) {
+func simReportPacket(from, to int32, at int64, data []byte) {
 	f := &simReport
 	if !f.more {
 		return
 	}
 	f.string("packet\t")
+	f.number(uint64(from))
+	f.string("\t")
 	f.number(uint64(to))
 	f.string("\t")
 	f.number(uint64(at))
@@ -268,7 +270,7 @@ func simTraceTurn(gp *g) {
 	f.string("\t")
 	f.number(uint64(gp.sim))
 	f.string("\t")
-	f.number(uint64(simClock.now))
+	f.number(uint64(simNow()))
 	f.string("\t")
 	f.stack(gp, 4)
 	f.string("\n")
@@ -283,7 +285,7 @@ func simTraceGC() {
 	}
 	f.number(simTurn.n)
 	f.string("\t0\t")
-	f.number(uint64(simClock.now))
+	f.number(uint64(simNow()))
 	f.string("\truntime.GC after ")
 	f.number(uint64(simAllocated()))
 	f.string(" bytes\n")

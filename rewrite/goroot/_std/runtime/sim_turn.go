@@ -56,7 +56,7 @@ func simPick(pp *p) *g {
 		}
 		simPoll()
 		simFireTimers(pp)
-		if simCluster.still != simAllRun {
+		if simCluster.standing > 0 {
 			simHold()
 		}
 		if t.ready.len() == 0 {
@@ -78,7 +78,7 @@ func simPick(pp *p) *g {
 		}
 		t.holder.set(gp)
 		t.last.set(gp)
-		sim.hash = (sim.hash ^ uint64(gp.sim)<<40 ^ uint64(simClock.now)) * 0x100000001b3
+		sim.hash = (sim.hash ^ uint64(gp.sim)<<40 ^ uint64(simNow())) * 0x100000001b3
 		simTraceTurn(gp)
 		simClock.looks = 0
 		return gp

@@ -69,7 +69,7 @@ func runtime_pollClose(ctx uintptr) {
 func runtime_pollReset(ctx uintptr, mode int) int {
 	if simulated(ctx) {
 		defer kernel.Leave(kernel.Enter())
-		return result(kernel.Machine.Given(int(ctx), modeOf(mode)))
+		return result(kernel.Machine().Given(int(ctx), modeOf(mode)))
 	}
 	return realPollReset(ctx, mode)
 }
@@ -78,10 +78,10 @@ func runtime_pollReset(ctx uintptr, mode int) int {
 func runtime_pollWait(ctx uintptr, mode int) int {
 	if simulated(ctx) {
 		defer kernel.Leave(kernel.Enter())
-		return result(kernel.Machine.Wait(int(ctx), modeOf(mode)))
+		return result(kernel.Machine().Wait(int(ctx), modeOf(mode)))
 	}
-	if kernel.Machine != nil {
-		kernel.Machine.Waits()
+	if kernel.Machine() != nil {
+		kernel.Machine().Waits()
 	}
 	return realPollWait(ctx, mode)
 }
@@ -101,10 +101,10 @@ func runtime_pollSetDeadline(ctx uintptr, d int64, mode int) {
 	}
 	defer kernel.Leave(kernel.Enter())
 	if mode != 'w' {
-		kernel.Machine.SetDeadline(int(ctx), kernel.Read, time.Duration(d))
+		kernel.Machine().SetDeadline(int(ctx), kernel.Read, time.Duration(d))
 	}
 	if mode != 'r' {
-		kernel.Machine.SetDeadline(int(ctx), kernel.Write, time.Duration(d))
+		kernel.Machine().SetDeadline(int(ctx), kernel.Write, time.Duration(d))
 	}
 }
 
@@ -112,7 +112,7 @@ func runtime_pollSetDeadline(ctx uintptr, d int64, mode int) {
 func runtime_pollUnblock(ctx uintptr) {
 	if simulated(ctx) {
 		defer kernel.Leave(kernel.Enter())
-		kernel.Machine.Unblock(int(ctx))
+		kernel.Machine().Unblock(int(ctx))
 		return
 	}
 	realPollUnblock(ctx)

@@ -22,6 +22,7 @@ const (
 	opNow           // nanoseconds since the world began
 	opAgree         // whether all machines have the same value for a key: both are at a; if not, b gets where another one was
 	opOrders        // note interleavings in the table at a
+	opRun           // a whole run in this process: the func() at a is the harness, the uint64 at b the seed
 )
 
 // whereBytes is the room for where and when another value was.
@@ -44,24 +45,26 @@ type member struct {
 	early  []notice // packets that the network has, and that arrive later
 	latest arrival  // the packet with data that it got last
 
-	pids [32]int // of the machines, which machine 0 has started
+	pids [maxMachines]int // of the machines, which machine 0 has started
+
+	// Both are nil if the machine is a process.
+	run   *run
+	group unsafe.Pointer
 }
 
+const maxMachines = 32
+
+// self is the machine that this process is. Without a cluster it has nothing but its kernel.
 var self member
 
-// joinCluster returns this machine as one of a cluster, or nil if there is none.
-func joinCluster(n *Network) *Kernel {
-	number, plan := simPlan()
-	if number < 0 {
-		return nil
-	}
-	m := &self
-	m.number, m.plan, m.more = int(number), plan, make(chan struct{}, 1)
+// join makes this a machine of a cluster.
+func (m *member) join(n *Network, number int, plan []uint64) {
+	m.number, m.plan, m.more = number, plan, make(chan struct{}, 1)
 	n.Number, n.Least, n.Label = m.number, least, true
 	n.Start = time.Now().Add(-time.Duration(simNow()))
 	n.Wire = func(to int, at time.Duration, message []byte) {
 		if p := parsePacket(message); p.kind == packetData || p.kind == packetDatagram {
-			simReportPacket(int32(to), int64(at), p.data)
+			simReportPacket(int32(number), int32(to), int64(at), p.data)
 		}
 		m.post(to, at, kindNet, message)
 	}
@@ -73,8 +76,6 @@ func joinCluster(n *Network) *Kernel {
 		m.root()
 	}
 	go m.takeMail()
-	simSetAtPanic(m.exit)
-	return m.k
 }
 
 // root gives the machine a folder for its files, in that of the run.
@@ -146,7 +147,7 @@ func (m *member) know() {
 
 // call is what a program asks of the simulation itself.
 func (m *member) call(a Args) (int, error) {
-	if m.k == nil {
+	if m.plan == nil {
 		return 0, nil
 	}
 	switch a.A {
@@ -179,6 +180,9 @@ func (m *member) call(a Args) (int, error) {
 	case opOrders:
 		simWatchOrders((*[1 << 16]uint64)(pointer(a.B)))
 		return 0, nil
+	case opRun:
+		play(*(*uint64)(pointer(a.C)), *(*func())(pointer(a.B)))
+		return 0, nil
 	case opAgree:
 		pair := (*[2]uint64)(pointer(a.B))
 		return m.agree(pair[0], pair[1], memory(a.C, whereBytes)), nil
@@ -190,6 +194,9 @@ func (m *member) call(a Args) (int, error) {
 // where and when that came, and returns the length of the text.
 func (m *member) agree(key, value uint64, b []byte) int {
 	table := simAgreed()
+	if m.run != nil {
+		m.run.agreed = true
+	}
 	for n := range 256 {
 		switch e := &table[(key+uint64(n))%uint64(len(table))]; {
 		case e[0] == 0:
@@ -209,6 +216,7 @@ func (m *member) agree(key, value uint64, b []byte) int {
 type program struct {
 	file           string   // "": this one
 	arguments, env []string // of another one; variables that this process does not have
+	main           func()   // if all machines share this process
 }
 
 // boot starts the process of a machine: this one once more, with other names for what
@@ -216,6 +224,9 @@ type program struct {
 func (m *member) boot(machine int, p *program) error {
 	if m.number != 0 || machine < 1 || machine > m.machines() || simAlive(int32(machine)) {
 		return syscall.EINVAL
+	}
+	if m.run != nil {
+		return m.run.boot(machine, p)
 	}
 	if err := reap(m.pids[machine]); err != nil {
 		return err

@@ -20,7 +20,7 @@ func (m *member) suffer() {
 		case Kill, PowerCut:
 			m.crash(f)
 		case Pause:
-			simStands(pauses)
+			m.stand(pauses)
 			m.paused = f.Until
 		case ClockSkew:
 			simSkew(int64(f.Arg))
@@ -96,8 +96,20 @@ func (m *member) over(i int) {
 	m.planned(i).Until = now
 }
 
+// stand makes the program stand still.
+func (m *member) stand(how int) {
+	if m.run != nil {
+		simDrain(m.group)
+	}
+	simStands(how)
+}
+
 // die ends this machine. Nothing of the program runs any more.
 func (m *member) die(cause string, how func()) {
+	if m.run != nil {
+		m.dieAlone(cause, 0, how)
+		return
+	}
 	simStands(isDying)
 	if m.ending {
 		return
@@ -113,7 +125,7 @@ func (m *member) die(cause string, how func()) {
 
 // exit is called when the program ends by itself. With machine 0 the run ends.
 func (m *member) exit() {
-	if m.k == nil || m.ending {
+	if m.plan == nil || m.ending {
 		return
 	}
 	last := m.end()

@@ -27,10 +27,27 @@ const gone = 1 << 63
 
 func (m *member) post(to int, at time.Duration, kind byte, message []byte) {
 	m.packed = append(append(m.packed[:0], kind), message...)
-	if !simPost(int32(m.number), int32(to), int64(at), m.packed) {
+	if !m.send(m.number, to, at, m.packed) {
 		println("ijongo: more than 16 MB are on the way to machine", to)
 		syscall.Exit(2)
 	}
+}
+
+// send reports false if too much is on the way.
+func (m *member) send(from, to int, at time.Duration, message []byte) bool {
+	if m.run == nil {
+		return simPost(int32(from), int32(to), int64(at), message)
+	}
+	m.run.mail[to].post(from, at, message)
+	return true
+}
+
+// take waits for the next message.
+func (m *member) take() (from int32, at int64, message []byte) {
+	if m.run == nil {
+		return simTake()
+	}
+	return m.run.mail[m.number].take()
 }
 
 // takeMail is a goroutine that takes what other machines have sent.
@@ -38,7 +55,7 @@ func (m *member) takeMail() {
 	simKeeps()
 	var copied []byte
 	for {
-		from, at, message := simTake()
+		from, at, message := m.take()
 		copied = append(copied[:0], message...) // others may run before the network is free
 		switch kind, message := copied[0], copied[1:]; kind {
 		case kindNet:
@@ -98,7 +115,7 @@ func (m *member) remember(from int32, at int64, packet []byte) {
 func (m *member) leaveMail() {
 	for _, p := range m.early {
 		if p.at > simNow() {
-			simPost(int32(p.from), int32(m.number), p.at, p.text)
+			m.send(int(p.from), m.number, time.Duration(p.at), p.text)
 		}
 	}
 }

@@ -2,7 +2,7 @@ package kernel
 
 import (
 	"syscall"
-	_ "unsafe"
+	"unsafe"
 )
 
 //go:linkname simPlan runtime.simPlan
@@ -57,13 +57,31 @@ func simSetAtPanic(f func())
 func simReports() (report, trace, shared string)
 
 //go:linkname simReportPacket runtime.simReportPacket
-func simReportPacket(to int32, at int64, data []byte)
+func simReportPacket(from, to int32, at int64, data []byte)
 
 //go:linkname simWatchOrders runtime.simWatchOrders
 func simWatchOrders(first *[1 << 16]uint64)
 
 //go:linkname simOrder runtime.simOrder
 func simOrder(kind uint32, before, after uint64)
+
+//go:linkname simNewGroup runtime.simNewGroup
+func simNewGroup(machine unsafe.Pointer, exit func(cause string, code int)) (group unsafe.Pointer)
+
+//go:linkname simMachine runtime.simMachine
+func simMachine() unsafe.Pointer
+
+//go:linkname simDrain runtime.simDrain
+func simDrain(group unsafe.Pointer)
+
+//go:linkname simEndGroup runtime.simEndGroup
+func simEndGroup(group unsafe.Pointer)
+
+//go:linkname simBeginRun runtime.simBeginRun
+func simBeginRun(seed uint64)
+
+//go:linkname simEndRun runtime.simEndRun
+func simEndRun()
 
 //go:linkname simStart syscall.simStart
 func simStart(argv0 string, argv []string, attr *syscall.ProcAttr) (pid int, err error)

@@ -36,39 +36,67 @@ func simSetKernel(
 	start func(string, []string, *syscall.ProcAttr, func(string, []string, *syscall.ProcAttr) (int, error)) (int, error),
 )
 
-// Machine is the one on which this process runs, if it is simulated.
-var Machine *Kernel
+// Machine is the one on which the calling goroutine runs, or nil if it is not simulated.
+func Machine() *Kernel { return current().k }
+
+func current() *member {
+	if m := (*member)(simMachine()); m != nil {
+		return m
+	}
+	return &self
+}
 
 func init() {
-	seed, latency, on := simNetwork()
+	seed, _, on := simNetwork()
 	if !on {
 		return
 	}
 	Locate = simLocate
+	n := newNetwork(seed)
+	if number, plan := simPlan(); number >= 0 {
+		self.join(n, int(number), plan)
+		simSetAtPanic(self.exit)
+	} else {
+		self.k = n.Machine("machine", netip.AddrFrom4([4]byte{10, 0, 0, 1}))
+	}
+	if words, ok := syscall.Getenv("IJONGO_DISK"); ok {
+		setDisk(self.k, words)
+	}
+	simSetKernel(call, self.k.Start)
+	exithook.Add(exithook.Hook{F: self.k.Exit, RunOnFailure: true})
+	exithook.Add(exithook.Hook{F: self.exit, RunOnFailure: true}) // runs first
+}
+
+func newNetwork(seed uint64) *Network {
 	n := NewNetwork(seed)
-	if n.Latency = time.Duration(latency); latency < 0 {
-		n.Latency = 200 * time.Microsecond
+	n.Latency = 200 * time.Microsecond
+	if _, latency, _ := simNetwork(); latency >= 0 {
+		n.Latency = time.Duration(latency)
 	}
 	n.Spend = func(d time.Duration) { simSpend(int64(d)) }
 	n.Leak = simLeak
 	n.Refuse = func(what string) { println("ijongo: the simulation has no " + what) }
-	if Machine = joinCluster(n); Machine == nil {
-		Machine = n.Machine("machine", netip.AddrFrom4([4]byte{10, 0, 0, 1}))
+	return n
+}
+
+func setDisk(k *Kernel, words string) {
+	if err := k.Disk(words); err != nil {
+		println("ijongo: IJONGO_DISK:", err.Error())
+		syscall.Exit(2)
 	}
-	if words, ok := syscall.Getenv("IJONGO_DISK"); ok {
-		if err := Machine.Disk(words); err != nil {
-			println("ijongo: IJONGO_DISK:", err.Error())
-			syscall.Exit(2)
-		}
+}
+
+// call is a system call of the program.
+func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
+	defer Leave(Enter())
+	m, a := current(), Args{trap, a1, a2, a3, a4, a5, a6}
+	switch {
+	case trap == Cluster:
+		n, err := m.call(a)
+		return uintptr(n), errno(err), true
+	case m.run != nil && (trap == syscall.SYS_CHDIR || trap == syscall.SYS_FCHDIR):
+		m.k.net.refuse("working directory for each machine in one process")
+		return ^uintptr(0), syscall.ENOSYS, true
 	}
-	simSetKernel(func(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
-		defer Leave(Enter())
-		if trap == Cluster {
-			n, err := self.call(Args{trap, a1, a2, a3, a4, a5, a6})
-			return uintptr(n), errno(err), true
-		}
-		return Machine.Call(Args{trap, a1, a2, a3, a4, a5, a6})
-	}, Machine.Start)
-	exithook.Add(exithook.Hook{F: Machine.Exit, RunOnFailure: true})
-	exithook.Add(exithook.Hook{F: self.exit, RunOnFailure: true}) // runs first
+	return m.k.Call(a)
 }

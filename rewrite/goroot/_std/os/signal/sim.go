@@ -8,8 +8,8 @@ import (
 // A signal that a simulated program sends to itself comes at once, and not by way
 // of the real kernel, which chooses the moment.
 func init() {
-	if kernel.Machine != nil {
-		kernel.Machine.Signal = simSignal
+	if kernel.Machine() != nil {
+		kernel.Machine().Signal = simSignal
 	}
 }
 

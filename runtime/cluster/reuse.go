@@ -1,0 +1,213 @@
+package cluster
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz"
+)
+
+// A cluster with [Cluster.OneProcess] can make many runs in that process. They are alike only
+// as far as packages keep nothing from one run for the next, and most keep caches. So
+//
+//   - a trial decides whether the process is used again at all ([runner.pick]);
+//   - a search makes its runs one after the other;
+//   - every other run, and each one that has failed in a search, is made in a new process, again
+//     and again until its caches are warm ([runner.settle]). That is a function of the input alone,
+//     so what is reported replays.
+
+// envReuse makes all runs be made as those of a search are. It is for measurements.
+const envReuse = "IJONGO_REUSE"
+
+// The pipes of such a process: it reads the seed of each run, and writes a byte when that is over.
+const askFD, answerFD = 3, 4
+
+// repeat is the process. It ends when a run fails, or nobody asks for another one.
+func repeat(describe func(*Cluster)) {
+	ask, answer := os.NewFile(askFD, "ask"), os.NewFile(answerFD, "answer")
+	for seed := make([]byte, 8); ; {
+		if _, err := io.ReadFull(ask, seed); err != nil {
+			os.Exit(0)
+		}
+		must(inside(binary.LittleEndian.Uint64(seed), func() {
+			c, err := newCluster(describe)
+			must(err)
+			c.lead()
+		}))
+		_, err := answer.Write(seed[:1])
+		must(err)
+	}
+}
+
+// A host is a process that makes runs for a runner.
+type host struct {
+	cmd         *exec.Cmd
+	ask, answer *os.File
+	runs        int
+}
+
+const (
+	mostAttempts = 5       // of a schedule in a new process
+	mostTurns    = 20000   // of a run without faults. Beyond them a new process costs nothing that counts
+	mostRuns     = 200000  // of a process: its clock would overflow
+	mostMemory   = 1 << 29 // of a process between two runs
+	weighEvery   = 64      // runs
+)
+
+// pick decides whether runs share a process, by the schedule without faults, and says so.
+func (r *runner) pick() (string, error) {
+	if !r.OneProcess {
+		return "each machine is a process of its own", nil
+	}
+	t, err := r.settle(r.read(nil), nil, false, mostTurns)
+	v, _, err := r.verdict(t.ended, err)
+	if err != nil {
+		return "", err
+	}
+	const left = "what the one before has left in package variables"
+	why := ""
+	switch {
+	case v != nil && t.attempts == 1:
+		why = "even one without faults fails"
+	case v != nil:
+		why = fmt.Sprintf("one fails because of %s (%s: %s)", left, v.check, strings.SplitN(v.detail, "\n", 2)[0])
+	case t.Turns > mostTurns:
+		why = "they are so long that a start does not count"
+	case !t.settled:
+		why = "one depends on " + left
+	default:
+		return "all machines share a process, and so do the runs", r.clear()
+	}
+	r.alone = true
+	return "all machines share a process, and each run has a new one: " + why, r.clear()
+}
+
+// inOne is once for a cluster in one process.
+func (r *runner) inOne(s *schedule, input []byte, annotated bool) (v *violation, output []byte, err error) {
+	var first *violation
+	if r.searches && !r.alone {
+		if first, output, err = r.verdict(r.next(s, input, annotated)); first == nil {
+			return nil, output, err
+		}
+	}
+	t, err := r.settle(s, input, annotated, 1<<63)
+	if v, output, err = r.verdict(t.ended, err); first != nil && v == nil {
+		fuzz.Unstable(fmt.Sprintf("the failure %q, which came only after other runs in its process", first.check))
+	}
+	return v, output, err
+}
+
+// A trial is what has come of the runs of one schedule in a new process.
+type trial struct {
+	summary  // of the last one
+	attempts int
+	settled  bool             // the last two were the same
+	ended    *os.ProcessState // if the last one has failed
+}
+
+// settle runs a schedule in a new process until it fails, or is the same as the time before. A
+// run with too many turns is not made again.
+func (r *runner) settle(s *schedule, input []byte, annotated bool, turns uint64) (t trial, err error) {
+	if err := r.clear(); err != nil {
+		return t, err
+	}
+	for t.attempts = 1; ; t.attempts++ {
+		before := t.summary
+		if t.ended, err = r.next(s, input, annotated); t.ended != nil || err != nil {
+			return t, err
+		}
+		t.summary, err = r.folder.summary()
+		if t.settled = t.summary == before; err != nil || t.settled || r.alone || t.Turns > turns || t.attempts == mostAttempts {
+			return t, err
+		}
+	}
+}
+
+// next makes a run in the process that there is, or else in a new one. It returns how the
+// process has ended, or nil if it goes on.
+func (r *runner) next(s *schedule, input []byte, annotated bool) (*os.ProcessState, error) {
+	if r.host == nil || r.host.worn() {
+		if err := r.renew(); err != nil {
+			return nil, err
+		}
+	}
+	if err := r.folder.prepare(input, annotated); err != nil {
+		return nil, err
+	}
+	p, seed := r.host, make([]byte, 8)
+	p.runs++
+	binary.LittleEndian.PutUint64(seed, s.seed)
+	if _, err := p.ask.Write(seed); err == nil {
+		if _, err := p.answer.Read(seed); err == nil {
+			return nil, nil
+		}
+	}
+	r.host = nil // a pipe breaks only when it ends
+	return p.wait()
+}
+
+// renew starts a process in a new folder.
+func (r *runner) renew() error {
+	cmd, output, err := r.harness(1) // keys of hash functions are the same in all runs
+	if err != nil {
+		return err
+	}
+	defer output.Close()
+	asked, ask, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	defer asked.Close()
+	answer, answers, err := os.Pipe()
+	if err != nil {
+		ask.Close()
+		return err
+	}
+	defer answers.Close()
+	cmd.ExtraFiles = []*os.File{asked, answers}
+	if err := cmd.Start(); err != nil {
+		ask.Close()
+		answer.Close()
+		return err
+	}
+	r.host = &host{cmd: cmd, ask: ask, answer: answer}
+	return nil
+}
+
+// clear ends the process if there is one, and removes the folder.
+func (r *runner) clear() error {
+	if p := r.host; p != nil {
+		r.host = nil
+		p.cmd.Process.Kill() // an error means that it has ended
+		if _, err := p.wait(); err != nil {
+			return err
+		}
+	}
+	return os.RemoveAll(string(r.folder))
+}
+
+func (p *host) wait() (*os.ProcessState, error) {
+	defer p.ask.Close()
+	defer p.answer.Close()
+	var exit *exec.ExitError
+	if err := p.cmd.Wait(); err != nil && !errors.As(err, &exit) {
+		return nil, err
+	}
+	return p.cmd.ProcessState, nil
+}
+
+// worn reports whether the process has made too many runs, or has kept too much of them.
+func (p *host) worn() bool {
+	if p.runs%weighEvery != 0 {
+		return false
+	}
+	var size, resident int
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/statm", p.cmd.Process.Pid)) // if it has ended, the next run shows that
+	fmt.Sscan(string(text), &size, &resident)
+	return p.runs >= mostRuns || resident*os.Getpagesize() > mostMemory
+}
