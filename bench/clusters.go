@@ -25,6 +25,7 @@ import (
 var clusterExamples = []struct{ dir, target string }{
 	{"examples/register", "FuzzRepaired"},
 	{"examples/hashicorp-raft", "FuzzServers"},
+	{"examples/hashicorp-raft/inmemory", "FuzzRaft"},
 	{"examples/nats", "FuzzStream"},
 	{"examples/etcd", "FuzzEtcd"},
 	{"examples/etcd", "FuzzMembers"},
@@ -84,16 +85,7 @@ const timedRuns = 40
 
 // compareRuns builds an example and runs n random schedules, each several times.
 func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbose bool) (r compared, err error) {
-	p, err := build.Find(ctx, dir)
-	if err != nil {
-		return r, err
-	}
-	b, err := build.Build(ctx, p, build.Options{Target: name, Annotations: []string{}}, out, func(string, ...any) {})
-	if err != nil {
-		return r, err
-	}
-	t := campaign.Target{Binary: b.Path, Dir: p.Dir, Name: name}
-	d, err := campaign.Describe(ctx, t, time.Minute)
+	t, d, err := buildCluster(ctx, dir, name, out)
 	if err != nil {
 		return r, err
 	}
@@ -135,6 +127,21 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	runner.Fresh()
 	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns), anyLength))
 	return r, err
+}
+
+// buildCluster builds an example without the annotations of its files.
+func buildCluster(ctx context.Context, dir, name, out string) (t campaign.Target, d *wire.Description, err error) {
+	p, err := build.Find(ctx, dir)
+	if err != nil {
+		return t, nil, err
+	}
+	b, err := build.Build(ctx, p, build.Options{Target: name, Annotations: []string{}}, out, func(string, ...any) {})
+	if err != nil {
+		return t, nil, err
+	}
+	t = campaign.Target{Binary: b.Path, Dir: p.Dir, Name: name}
+	d, err = campaign.Describe(ctx, t, time.Minute)
+	return t, d, err
 }
 
 // timeRuns is the processor time of runs as a search makes them, without a timeline.
