@@ -51,12 +51,15 @@ func (c *Copy) putAll(at string, files []Source) {
 	}
 }
 
-// addedGoMod is the go.mod of an added module. What it requires is replaced, and no version is
-// lower: go mod tidy writes it for a module that has none.
+// lowest is what go mod tidy writes for a module that has no version. Other modules than the main
+// one require that, or the go command would want to raise it there.
+const lowest = "v0.0.0-00010101000000-000000000000"
+
+// addedGoMod is the go.mod of an added module. What it requires is replaced.
 func (c *Copy) addedGoMod(module string, requires ...string) []byte {
 	text := "module " + module + "\n\ngo " + c.runtimeGo() + "\n"
 	for _, r := range requires {
-		text += "\nrequire " + r + " v0.0.0-00010101000000-000000000000\n"
+		text += "\nrequire " + r + " " + lowest + "\n"
 	}
 	return []byte(text)
 }
@@ -82,7 +85,7 @@ func (c *Copy) mainGoMod() (*modfile.File, error) {
 			return nil, err
 		}
 	}
-	c.addRequires(f)
+	c.addRequires(f, "v0.0.0")
 	for _, m := range slices.Concat(c.added, c.deps) {
 		if leadsTo(f, m) {
 			continue
@@ -108,10 +111,10 @@ func leadsTo(f *modfile.File, m *Module) bool {
 	})
 }
 
-func (c *Copy) addRequires(f *modfile.File) {
+func (c *Copy) addRequires(f *modfile.File, version string) {
 	for _, m := range c.added {
 		if !slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == m.Path }) {
-			f.AddNewRequire(m.Path, "v0.0.0", false)
+			f.AddNewRequire(m.Path, version, false)
 		}
 	}
 }
@@ -147,7 +150,7 @@ func (c *Copy) requireIn(m *Module) error {
 			return err
 		}
 	}
-	c.addRequires(f)
+	c.addRequires(f, lowest)
 	for _, a := range c.added {
 		if err := f.AddReplace(a.Path, "", a.seenFrom(m.at), ""); err != nil {
 			return err
