@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 )
@@ -59,16 +60,28 @@ const (
 	weighEvery   = 64      // runs
 )
 
-// pick decides whether runs share a process, by the schedule without faults, and says so.
-func (r *runner) pick() (string, error) {
+// note says how runs are made. It does not wait long for that: if the trial hangs, so does the
+// first run, and that is reported better.
+func (r *runner) note() (string, error) {
 	if !r.OneProcess {
 		return "each machine is a process of its own", nil
 	}
+	r.deadline = time.Now().Add(5 * time.Second)
+	text, err := r.pick()
+	if r.deadline = (time.Time{}); errors.Is(err, os.ErrDeadlineExceeded) {
+		return "all machines share a process", r.clear()
+	}
+	return text, err
+}
+
+// pick decides whether runs share a process, by the schedule without faults, and says so.
+func (r *runner) pick() (string, error) {
 	t, err := r.settle(r.read(nil), nil, false, mostTurns)
 	v, _, err := r.verdict(t.ended, err)
 	if err != nil {
 		return "", err
 	}
+	r.picked = true
 	const left = "what the one before has left in package variables"
 	why := ""
 	switch {
@@ -89,6 +102,11 @@ func (r *runner) pick() (string, error) {
 
 // inOne is once for a cluster in one process.
 func (r *runner) inOne(s *schedule, input []byte, annotated bool) (v *violation, output []byte, err error) {
+	if !r.picked {
+		if _, err := r.pick(); err != nil {
+			return nil, nil, err
+		}
+	}
 	var first *violation
 	if r.searches && !r.alone {
 		if first, output, err = r.verdict(r.next(s, input, annotated)); first == nil {
@@ -142,9 +160,12 @@ func (r *runner) next(s *schedule, input []byte, annotated bool) (*os.ProcessSta
 	p, seed := r.host, make([]byte, 8)
 	p.runs++
 	binary.LittleEndian.PutUint64(seed, s.seed)
+	if err := p.answer.SetReadDeadline(r.deadline); err != nil {
+		return nil, err
+	}
 	if _, err := p.ask.Write(seed); err == nil {
-		if _, err := p.answer.Read(seed); err == nil {
-			return nil, nil
+		if _, err := p.answer.Read(seed); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
+			return nil, err
 		}
 	}
 	r.host = nil // a pipe breaks only when it ends

@@ -25,9 +25,11 @@ type runner struct {
 	folder folder
 
 	// Of a cluster in one process:
-	host     *host // nil between two runs, unless it searches
-	searches bool  // its runs need not be the same in a new process
-	alone    bool  // each run has a new one
+	host     *host     // nil between two runs, unless it searches
+	searches bool      // its runs need not be the same in a new process
+	picked   bool      // it is known whether
+	alone    bool      // each run has a new one
+	deadline time.Time // for runs; mostly there is none
 }
 
 // run is one run: it starts the harness, waits for its end, and takes over what the

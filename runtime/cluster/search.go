@@ -29,7 +29,8 @@ func (c *Cluster) search(f *testing.F) {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
 	}
 	var config wire.Config
-	r.searches = json.Unmarshal([]byte(text), &config) == nil && config.Mode == wire.Search || os.Getenv(envReuse) != ""
+	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
+	r.searches = config.Mode == wire.Search || os.Getenv(envReuse) != ""
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {
 		if m.file == "" {
@@ -47,9 +48,11 @@ func (c *Cluster) search(f *testing.F) {
 		}
 	})
 	layout := c.layout()
-	var err error
-	if layout.Note, err = r.pick(); err != nil {
-		f.Fatalf("cluster.Fuzz: %v", err)
+	if config.Mode == wire.Describe {
+		var err error
+		if layout.Note, err = r.note(); err != nil {
+			f.Fatalf("cluster.Fuzz: %v", err)
+		}
 	}
 	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
