@@ -131,15 +131,10 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 
 // buildCluster builds an example without the annotations of its files.
 func buildCluster(ctx context.Context, dir, name, out string) (t campaign.Target, d *wire.Description, err error) {
-	p, err := build.Find(ctx, dir)
+	t, err = makeTarget(ctx, dir, "^"+name+"$", build.Options{Target: name, Annotations: []string{}}, out)
 	if err != nil {
 		return t, nil, err
 	}
-	b, err := build.Build(ctx, p, build.Options{Target: name, Annotations: []string{}}, out, func(string, ...any) {})
-	if err != nil {
-		return t, nil, err
-	}
-	t = campaign.Target{Binary: b.Path, Dir: p.Dir, Name: name}
 	d, err = campaign.Describe(ctx, t, time.Minute)
 	return t, d, err
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -100,11 +101,9 @@ func describeHost(program string) string {
 		if file != program || !bytes.Contains(env, []byte("IJONGO_RUN=")) {
 			continue
 		}
-		var size, resident int
-		pages, _ := os.ReadFile(dir + "/statm")
-		fmt.Sscan(string(pages), &size, &resident)
+		pid, _ := strconv.Atoi(filepath.Base(dir))
 		open, _ := os.ReadDir(dir + "/fd")
-		return fmt.Sprintf("%s | %d | %d", filepath.Base(dir), resident*os.Getpagesize()>>20, len(open))
+		return fmt.Sprintf("%d | %d | %d", pid, resident(pid)>>10, len(open))
 	}
 	return "none | | "
 }
