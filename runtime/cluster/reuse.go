@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -22,7 +23,7 @@ import (
 //     and again until its caches are warm ([runner.settle]). That is a function of the input alone,
 //     so what is reported replays.
 
-// envReuse makes all runs be made as those of a search are. It is for measurements.
+// With envReuse set, all runs share a process, as those of a search do. It is for measurements.
 const envReuse = "IJONGO_REUSE"
 
 // The pipes of such a process: it reads the seed of each run, and writes a byte when that is over.
@@ -149,10 +150,12 @@ func (r *runner) settle(s *schedule, input []byte, annotated bool, turns uint64)
 // next makes a run in the process that there is, or else in a new one. It returns how the
 // process has ended, or nil if it goes on.
 func (r *runner) next(s *schedule, input []byte, annotated bool) (*os.ProcessState, error) {
+	ready := r.folder.sweep
 	if r.host == nil || r.host.worn() {
-		if err := r.renew(); err != nil {
-			return nil, err
-		}
+		ready = r.renew
+	}
+	if err := ready(); err != nil {
+		return nil, err
 	}
 	if err := r.folder.prepare(input, annotated); err != nil {
 		return nil, err
@@ -170,6 +173,17 @@ func (r *runner) next(s *schedule, input []byte, annotated bool) (*os.ProcessSta
 	}
 	r.host = nil // a pipe breaks only when it ends
 	return p.wait()
+}
+
+// sweep removes what the run before has left.
+func (f folder) sweep() error {
+	left, _ := filepath.Glob(f.file("disk-*")) // the pattern is right
+	for _, name := range append(left, f.touched()) {
+		if err := os.RemoveAll(name); err != nil {
+			return err
+		}
+	}
+	return os.Truncate(f.output(), 0)
 }
 
 // renew starts a process in a new folder.

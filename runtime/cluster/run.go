@@ -27,9 +27,9 @@ type runner struct {
 	// Of a cluster in one process:
 	host     *host     // nil between two runs, unless it searches
 	searches bool      // its runs need not be the same in a new process
-	picked   bool      // it is known whether
+	picked   bool      // the trial is over
 	alone    bool      // each run has a new one
-	deadline time.Time // for runs; mostly there is none
+	deadline time.Time // for runs; zero is no limit
 }
 
 // run is one run: it starts the harness, waits for its end, and takes over what the
@@ -143,17 +143,8 @@ func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessSt
 	return cmd.ProcessState, nil
 }
 
-// prepare writes what a run needs, and removes what the one before has left.
+// prepare writes what a run needs.
 func (f folder) prepare(input []byte, annotated bool) error {
-	left, _ := filepath.Glob(f.file("disk-*")) // the pattern is right
-	for _, name := range append(left, f.touched()) {
-		if err := os.RemoveAll(name); err != nil {
-			return err
-		}
-	}
-	if err := os.Truncate(f.output(), 0); err != nil {
-		return err
-	}
 	if err := os.WriteFile(f.input(), input, 0o600); err != nil {
 		return err
 	}
