@@ -34,6 +34,15 @@ func TestTheOpeningIsARandomSearch(t *testing.T) {
 	}
 }
 
+func TestRunsThatAHarnessAsksForAreRemembered(t *testing.T) {
+	layout := clusterLayout
+	layout.Random = 300
+	c, _ := inputsOf(t, wire.Config{Execs: 300, Feedback: everyChannel}, layout)
+	if cells := len(c.search.seen.archive.cells); c.last.Checked != 0 || cells == 0 {
+		t.Errorf("%d runs were made twice, and %d situations are known", c.last.Checked, cells)
+	}
+}
+
 func TestReportsHaveWhatTheOpeningHasReached(t *testing.T) {
 	config := wire.Config{Seed: 1, Execs: 30, MaxLen: 400}
 	random := conduct(t, t, config, clusterLayout, paired).last
