@@ -9,7 +9,7 @@ import (
 // twice, and only remembers the ways to the situations that it sees.
 //
 // Most faults are easy, and random runs are the cheapest way to those. Without an aim the
-// opening has the very runs of a random search with the same seed, so it finds what that one
+// opening has the same runs as a random search with the same seed, so it finds what that one
 // finds, and with the same run.
 type opening struct {
 	on           bool

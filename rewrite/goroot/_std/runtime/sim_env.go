@@ -39,7 +39,7 @@ func simConfigure() {
 	simClock.latency = -1
 	simDisturb.delayMax = 268_000_000
 	simDisturb.all = true
-	simChooseAnew(sim.seed)
+	simSeedRun(sim.seed)
 	depth, length := uint64(0), uint64(10_000)
 	rest := gogetenv("IJONGO_WORLD")
 	for rest != "" {

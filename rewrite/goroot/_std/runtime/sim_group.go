@@ -244,7 +244,7 @@ func simBeginRun(seed uint64) {
 	c.now, c.step, c.looks, c.tired = c.begin+1, simStep{}, 0, 0
 	getg().simStep = simStep{name: 1}
 	sim.members, sim.hash = 1<<16, 0 // those outside of runs have smaller numbers
-	simChooseAnew(seed)
+	simSeedRun(seed)
 	shared.hash, shared.turns = 0, -simTurn.n
 	debug.adaptivestackstart, startingStackSize = 0, simStack // few goroutines are left to learn from
 	if f := &simReport; f.open {

@@ -33,9 +33,9 @@ func simReseed(seed uint64) {
 	simStreams.step = simStep{}
 }
 
-// simChooseAnew is simReseed at the beginning of a run. It also draws how often the order of
+// simSeedRun is simReseed at the beginning of a run. It also draws how often the order of
 // goroutines is a surprise.
-func simChooseAnew(seed uint64) {
+func simSeedRun(seed uint64) {
 	simReseed(seed)
 	x := sim.seed
 	simTurn.random = [...]uint32{16, 64, 256}[simMix(&x)%3]
