@@ -15,7 +15,7 @@
 //	}
 //
 // Run it with ijongo fuzz, which builds it with an edited copy of Go's standard
-// library (package rewrite/goroot). Plain go test skips it.
+// library (package simulator). Plain go test skips it.
 //
 // # One function, many processes
 //
@@ -42,7 +42,7 @@
 //
 // # What is sound and what is not
 //
-// What package rewrite/goroot says of a simulated process goes for each machine. The
+// What package simulator says of a simulated process goes for each machine. The
 // network loses, delays and reorders, and never corrupts. A run in which a machine
 // uses C, or starts a process, may not come again.
 //
