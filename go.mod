@@ -11,7 +11,7 @@ require (
 	github.com/chromedp/chromedp v0.23.1
 	github.com/creack/pty v1.1.24
 	github.com/go-json-experiment/json v1.27.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20261226010804-b4a9dbfd38e3
+	github.com/ijongo/ijongo/runtime v0.0.0-20261226040124-15635c533516
 	github.com/rogpeppe/go-internal v1.16.0
 	golang.org/x/mod v0.42.0
 	golang.org/x/sys v0.50.0

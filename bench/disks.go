@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/goroot"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // disks cuts the power of databases at random operations of their disk and counts in how many trials
@@ -56,7 +56,7 @@ func buildDisks(ctx context.Context, dir string) (program string, err error) {
 	if err := os.CopyFS(module, os.DirFS("bench/testdata/disks")); err != nil {
 		return "", err
 	}
-	overlay, err := goroot.Overlay(ctx, module)
+	overlay, err := simulator.Overlay(ctx, module)
 	if err != nil {
 		return "", err
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/rewrite/goroot"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // A subject is a module whose tests are run, and which of them.
@@ -89,7 +89,7 @@ func alone(ctx context.Context, dir string) error {
 
 // build builds the tests as ijongo test -seeds does, and lists them.
 func (s subject) build(ctx context.Context, dir string, scratch *flake.Scratch) (list []*flake.Test, err error) {
-	overlay, err := goroot.Overlay(ctx, dir)
+	overlay, err := simulator.Overlay(ctx, dir)
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,7 @@
 // Package flake runs ordinary tests, each as a function of a seed, and finds
 // out why one fails for some seeds only.
 //
-// A test binary that was built with the overlay of rewrite/goroot and has
+// A test binary that was built with the overlay of simulator and has
 // IJONGO_SEED in its environment is a world: the order of its goroutines, its
 // clock, its network and everything random come from the seed. A seed also
 // disturbs the run, as a busy machine does. A goroutine is late, or gives up

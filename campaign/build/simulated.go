@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/goroot"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // pureGo makes all go commands build without C, which cannot be simulated, unless the
@@ -98,7 +98,7 @@ func (p *Package) simulation(ctx context.Context) ([]string, error) {
 	if !p.Simulated {
 		return nil, nil
 	}
-	overlay, err := goroot.Overlay(ctx, p.Dir)
+	overlay, err := simulator.Overlay(ctx, p.Dir)
 	return []string{"-overlay=" + overlay}, err
 }
 

@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/ijongo/ijongo/rewrite/goroot"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -19,7 +19,7 @@ func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return fmt.Errorf("ijongo overlay: unexpected argument %q", fs.Arg(0))
 	}
 	before := os.Getenv("GOROOT")
-	file, err := goroot.Overlay(ctx, ".")
+	file, err := simulator.Overlay(ctx, ".")
 	if err != nil {
 		return fmt.Errorf("ijongo overlay: %w", err)
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/rewrite/goroot"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // A seeding is ijongo test with seeds: each test is a function of a seed, and
@@ -168,7 +168,7 @@ func (s *seeding) choose() (flake.Seeds, error) {
 
 // suite says how the tests are built.
 func (s *seeding) suite(ctx context.Context, scratch *flake.Scratch) (*suite.Config, error) {
-	overlay, err := goroot.Overlay(ctx, ".")
+	overlay, err := simulator.Overlay(ctx, ".")
 	if err != nil {
 		return nil, err
 	}

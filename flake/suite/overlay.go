@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/rewrite/change"
-	"github.com/ijongo/ijongo/rewrite/preempt"
+	"github.com/ijongo/ijongo/simulator/preempt"
 )
 
 // preemptible writes an overlay that has what c.Overlay has, and the Go files

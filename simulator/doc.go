@@ -1,0 +1,73 @@
+// Package simulator makes an ordinary Go program a function of a seed, without a
+// line of it changed and with the ordinary go command.
+//
+// It edits copies of some files of the user's own GOROOT and writes an overlay
+// that puts them in place of the originals:
+//
+//	go test -c -overlay FILE
+//
+// Without IJONGO_SEED in its environment the binary is an ordinary one. With it
+// the whole process is a simulation, from the first init function on: one
+// goroutine runs at a time, who is next follows from the seed, and so do the
+// time and all random numbers. A sleep takes no time.
+//
+// Nothing of Go is kept here but the anchors of the edits (edits.go), texts that
+// must occur exactly once. What the edits call is in _std, which has the layout of
+// GOROOT/src; _std/runtime/sim.go is where to begin.
+//
+// # What follows from the seed
+//
+// Who runs next, wherever a goroutine blocks, and at some of the places where it
+// could be preempted; select; time and timers; math/rand, crypto/rand and seeds of
+// hashes; the addresses of objects, and with them the order of maps that have
+// pointers as keys; when the collector runs, and so when pools are empty, weak
+// pointers are nil and finalizers run. Files, the network and children are those of
+// package kernel.
+//
+// The runtime of Go allocates for itself, too: a change that makes it do so when
+// the machine is busy moves all objects after it. IJONGO_TRACE has a line for each
+// collection with the number of bytes that were allocated so far. Two runs of one
+// seed have to agree on it.
+//
+// Another release of Go is another program, so a seed has another hash there. It still
+// chooses among goroutines in the same way. But packages of the standard library look at
+// the clock and allocate at other times, even before main: with Go 1.26 a program that
+// imports crypto/rand is 50 ns later than with Go 1.27 when it begins. And keys of hash
+// functions are drawn in another order, which changes that of maps.
+//
+// What does not follow from the seed: code that links to runtime.nanotime, work in C that
+// takes its time, and goroutines that wait for each other without blocking for more than
+// three seconds. The report says so where it can.
+//
+// # Clusters
+//
+// The machines of a cluster are processes, each a simulation like that above. So package
+// variables, arguments, os.Exit and a crash of the runtime belong to a machine by
+// themselves. They share a file in memory, and one of them runs at a time: the one that has
+// something to do first, until its clock is 100 µs after that of the next one
+// (_std/runtime/sim_cluster.go). No packet takes less than that, so none arrives in the past
+// of a machine, and who runs when has no influence.
+//
+//	machine 0 (harness)      plans faults, starts the others, is told what they say
+//	machine 1, machine 2 ... suffer what the plan says
+//
+// All faults are known when a run begins. A machine looks up itself when it will die. Programs
+// speak to the simulation by a system call that Linux does not have
+// (_std/internal/syscall/cluster.go); package runtime/cluster does it for them.
+//
+// A small cluster can also be in one process, which makes many runs. A machine is then a group
+// of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).
+// All have one clock and one scheduler.
+//
+// # Environment
+//
+//	IJONGO_SEED=N      a decimal number below 2^64
+//	IJONGO_WORLD=...   what disturbs the run: delays=1000,switches=500 (see sim_env.go)
+//	IJONGO_DISK=...    a folder for the files of the process, and what its disk loses:
+//	                   root=DIR,cut=100 (see kernel/diskenv.go)
+//	IJONGO_REPORT=F    a file for what happened: disturbances, and how it ended;
+//	                   +F: and what each machine has sent to others
+//	IJONGO_TRACE=F     a file with a line for each turn
+//	IJONGO_MACHINE=0:F the process is the harness of a cluster whose machines share F,
+//	                   a sparse file of ClusterSize bytes
+package simulator

@@ -1,0 +1,91 @@
+//go:build linux
+
+package kernel
+
+import (
+	"encoding/binary"
+	"net/netip"
+	"syscall"
+)
+
+// An Addr says where a socket is: an IP address and a port, or the name of a unix socket.
+type Addr struct {
+	IP   netip.Addr
+	Port uint16
+	Path string
+	file identity // of a unix socket that has one
+}
+
+// Inet is the address that s says, such as 127.0.0.1:80 or [::1]:0.
+func Inet(s string) Addr {
+	a := netip.MustParseAddrPort(s)
+	return Addr{IP: a.Addr(), Port: a.Port()}
+}
+
+// Unix is the address of a unix socket.
+func Unix(path string) Addr { return Addr{Path: path} }
+
+func (a Addr) String() string {
+	if a.Path != "" {
+		return a.Path
+	}
+	return netip.AddrPortFrom(a.IP, a.Port).String()
+}
+
+// parseAddr reads a struct sockaddr.
+func parseAddr(b []byte) (Addr, error) {
+	if len(b) < 2 {
+		return Addr{}, syscall.EINVAL
+	}
+	switch family := binary.LittleEndian.Uint16(b); {
+	case family == syscall.AF_INET && len(b) >= 8:
+		ip, _ := netip.AddrFromSlice(b[4:8])
+		return Addr{IP: ip, Port: binary.BigEndian.Uint16(b[2:])}, nil
+	case family == syscall.AF_INET6 && len(b) >= 24:
+		ip, _ := netip.AddrFromSlice(b[8:24])
+		return Addr{IP: ip.Unmap(), Port: binary.BigEndian.Uint16(b[2:])}, nil
+	case family == syscall.AF_NETLINK:
+		return Addr{}, nil
+	case family == syscall.AF_UNIX:
+		name := b[2:]
+		for i, c := range name {
+			if c == 0 && i > 0 { // a name that begins with a zero byte is an abstract one
+				name = name[:i]
+				break
+			}
+		}
+		return Addr{Path: string(name)}, nil
+	}
+	return Addr{}, syscall.EAFNOSUPPORT
+}
+
+// sockaddr is a as a struct sockaddr of a family.
+func (a Addr) sockaddr(family int) []byte {
+	var b []byte
+	switch family {
+	case syscall.AF_INET:
+		b = make([]byte, syscall.SizeofSockaddrInet4)
+		if a.IP.Is4() {
+			ip := a.IP.As4()
+			copy(b[4:], ip[:])
+		}
+		binary.BigEndian.PutUint16(b[2:], a.Port)
+	case syscall.AF_INET6:
+		b = make([]byte, syscall.SizeofSockaddrInet6)
+		if a.IP.IsValid() {
+			ip := a.IP.As16()
+			copy(b[8:], ip[:])
+		}
+		binary.BigEndian.PutUint16(b[2:], a.Port)
+	case syscall.AF_NETLINK:
+		b = make([]byte, syscall.SizeofSockaddrNetlink)
+		binary.LittleEndian.PutUint32(b[4:], netlinkID)
+	default:
+		b = make([]byte, 2, 3+len(a.Path))
+		if a.Path != "" {
+			b = append(append(b, a.Path...), 0)
+		}
+	}
+	binary.LittleEndian.PutUint16(b, uint16(family))
+	return b
+}

@@ -1,0 +1,219 @@
+//go:build linux
+
+package kernel
+
+import (
+	"path"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// A disk is that of a machine with a folder of its own. The files there are as the
+// program sees them, ahead of what is on the disk: it remembers how to take back
+// what was not synced. A nil disk never loses anything.
+type disk struct {
+	f       *files
+	lost    string // folder for files that may get their names back
+	saved   int    // files there
+	count   int    // operations so far
+	dirty   []*inode
+	changes []change // of names, not on the disk yet
+	synced  instant  // the latest sync
+	rare    bool     // an operation was one after which faults do more harm than after others
+
+	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
+	idle  bool   // a sync does nothing
+	cutAt int    // the operation at which the power fails, or 0
+}
+
+// A change of names, such as a new one, and how to take it back.
+type change struct {
+	number   int
+	from, to string // from is "" if nothing was renamed
+	undo     func()
+	last     func() // called when it lasts; nil if the change has made a file
+}
+
+// in reports whether the change is one of names in a folder.
+func (c change) in(folder string) bool { return path.Dir(c.to) == folder }
+
+// of reports whether a file has the changed name, had it, or lies below it.
+func (c change) of(file string) bool {
+	return c.to == file || c.from == file || strings.HasPrefix(file, c.to+"/")
+}
+
+// quiet is how long nothing was synced before a sync is rare.
+const quiet = instant(time.Second)
+
+// Root gives the machine a folder of its own. Whatever the program makes or changes
+// lies there, also for the next process of this machine. All else it sees as it is.
+// Files below the folders real are changed in place, and never lost.
+func (k *Kernel) Root(dir string, real ...string) error {
+	t := k.files.tree
+	t.top, t.own, t.real, t.hidden, t.folders = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}, map[string]place{}
+	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
+	k.files.disk = d
+	removeAll(d.lost)
+	for _, dir := range []string{dir, t.own, d.lost} {
+		if err := mkdir(dir, 0o700); err != nil && err != syscall.EEXIST {
+			return err
+		}
+	}
+	t.readHidden()
+	return nil
+}
+
+// next begins an operation and returns its number.
+func (d *disk) next() int {
+	d.count++
+	if d.count == d.cutAt {
+		d.f.k.PowerCut(d.f.k.random)
+		raw(Args{Trap: syscall.SYS_KILL, A: uintptr(sure(raw(Args{Trap: syscall.SYS_GETPID}))), B: uintptr(syscall.SIGKILL)})
+	}
+	return d.count
+}
+
+func sure(n int, err error) int {
+	if err != nil {
+		panic("kernel: " + err.Error())
+	}
+	return n
+}
+
+// suffers returns the fault of a kind that the machine has now, or nil.
+func (d *disk) suffers(kind FaultKind) *Fault {
+	if d == nil || len(d.f.k.net.Faults) == 0 {
+		return nil
+	}
+	n, now := d.f.k.net, d.f.k.net.now()
+	for i := range n.Faults {
+		if f := &n.Faults[i]; f.strikes(kind, n.Number, now) {
+			return f
+		}
+	}
+	return nil
+}
+
+// room reports an error if there is none for a new file.
+func (d *disk) room(p place) error {
+	if !p.outside && d.suffers(DiskFull) != nil {
+		return syscall.ENOSPC
+	}
+	return nil
+}
+
+// save keeps what is at a place before it goes: back puts it there again, and last
+// lets it go for good.
+func (d *disk) save(p place) (back, last func()) {
+	switch {
+	case d == nil || !p.own:
+	case p.is(syscall.S_IFDIR):
+		return func() { mkdir(p.real, p.mode&0o7777) }, func() {}
+	default:
+		d.saved++
+		at := d.lost + "/" + decimal(d.saved)
+		if link(p.real, at) == nil {
+			return func() { rename(at, p.real) }, func() { remove(at, 0) }
+		}
+	}
+	return func() {}, func() {}
+}
+
+// renamed notes a change of the name of a place.
+func (d *disk) renamed(p place, c change) {
+	if d == nil || p.outside {
+		return
+	}
+	c.number, c.to = d.count+1, p.name
+	d.changes = append(d.changes, c)
+	d.next()
+	d.rare = d.rare || c.last != nil
+	if len(d.changes) > 1000 { // the disk does not wait for ever
+		d.last(d.changes[500].number, nil)
+	}
+}
+
+// last is called when names are on the disk: all up to an operation, or only some of these.
+func (d *disk) last(upto int, some func(change) bool) {
+	left := d.changes[:0]
+	for _, c := range d.changes {
+		if c.number > upto || some != nil && !some(c) {
+			left = append(left, c)
+		} else if c.last != nil {
+			c.last()
+		}
+	}
+	for i := len(left); i < len(d.changes); i++ {
+		d.changes[i] = change{}
+	}
+	d.changes = left
+}
+
+// sync waits until a file or folder is on the disk. Others run meanwhile.
+func (d *disk) sync(o *file) error {
+	upto := d.next()
+	takes := d.f.latency()
+	if f := d.suffers(DiskSlow); f != nil {
+		takes += time.Duration(f.Arg)
+	}
+	d.f.sleep(takes)
+	now := d.f.k.net.now()
+	d.rare = d.rare || o.is(syscall.S_IFDIR) || now-d.synced > quiet
+	d.synced = now
+	if d.suffers(DiskError) != nil {
+		o.inode.drop(&d.f.k.random)
+		return syscall.EIO
+	}
+	if d.idle {
+		return nil
+	}
+	o.inode.last(upto)
+	name := or(o.name, "/")
+	switch d.names {
+	case "":
+		d.last(upto, nil)
+	case "btrfs":
+		d.last(upto, func(c change) bool { return c.in(name) || c.of(name) })
+	case "strict":
+		d.last(upto, func(c change) bool { return c.in(name) })
+	}
+	return nil
+}
+
+// syncAll is sync for all files and folders.
+func (d *disk) syncAll() {
+	upto := d.next()
+	d.f.sleep(d.f.latency())
+	if d.idle {
+		return
+	}
+	for _, i := range d.dirty {
+		i.last(upto)
+	}
+	d.last(upto, nil)
+}
+
+// PowerCut leaves in the folder of the machine what a disk may have kept: of what
+// was not synced all, a part, or nothing, and that follows from the seed. It is for
+// a moment when nobody else runs, and nothing may run after it.
+func (k *Kernel) PowerCut(seed uint64) {
+	d := k.files.disk
+	if d == nil {
+		return
+	}
+	k.files.stamp()
+	for _, i := range d.dirty {
+		if i.unsure() {
+			i.lose(&seed)
+			i.stamp(i.held)
+		}
+	}
+	kept := len(d.changes) // names may last before what is in the files
+	if draw(&seed)%2 == 0 {
+		kept = int(draw(&seed) % uint64(len(d.changes)+1))
+	}
+	for n := len(d.changes) - 1; n >= kept; n-- {
+		d.changes[n].undo()
+	}
+}

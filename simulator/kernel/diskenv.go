@@ -1,0 +1,45 @@
+//go:build linux
+
+package kernel
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+)
+
+// Disk gives the machine a folder of its own and says what its disk is like, in the
+// words of IJONGO_DISK:
+//
+//	root=DIR       the folder; the other words need it
+//	cut=N          the power fails at the N-th operation of the disk, and the process ends
+//	names=btrfs    a name lasts once its file or its folder was synced; else once any file was
+//	names=strict   a name lasts once its folder was synced
+//	sync=never     a sync does nothing
+func (k *Kernel) Disk(words string) error {
+	for _, word := range strings.Split(words, ",") {
+		key, value, _ := strings.Cut(word, "=")
+		d := k.files.disk
+		switch {
+		case key == "root" && value != "":
+			if err := k.Root(value); err != nil {
+				return errors.New("root=" + value + ": " + err.Error())
+			}
+		case d == nil:
+			return errors.New("IJONGO_DISK has to begin with root=DIR")
+		case key == "cut":
+			n, err := strconv.Atoi(value)
+			if err != nil || n < 1 {
+				return errors.New("what is " + word + "? (cut=N, the power fails at the N-th operation)")
+			}
+			d.cutAt = n
+		case word == "names=btrfs", word == "names=strict":
+			d.names = value
+		case word == "sync=never":
+			d.idle = true
+		default:
+			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict and sync=never)")
+		}
+	}
+	return nil
+}

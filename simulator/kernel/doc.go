@@ -1,0 +1,54 @@
+// Package kernel is the part of an operating system that a Go program needs,
+// simulated: sockets and pipes in memory, and the real files with what would
+// differ between two runs taken out. System calls go in, results come out:
+//
+//	n := kernel.NewNetwork(seed)
+//	k := n.Machine("a", netip.MustParseAddr("10.0.0.1"))
+//	fd, err := k.Socket(syscall.AF_INET, syscall.SOCK_STREAM)
+//	err = k.Connect(fd, kernel.Inet("10.0.0.2:80")) // EINPROGRESS
+//	err = k.Wait(fd, kernel.Write)
+//
+// Nothing in it runs by itself. A packet carries the instant when it arrives,
+// and a goroutine that waits for it sleeps until then: with a simulated clock a
+// run is a function of the seed and of what the program does.
+//
+// A machine may run in another process ([Network.Remote]). The two kernels send
+// each other packets, by a function that the process provides ([Network.Wire]).
+//
+// Programs do not call these functions. Package syscall does, from sources that
+// are edited for it: there [Kernel.Call] gets each call of a program as a number
+// and six arguments. So package net, and all that stands on it, runs as it is.
+//
+// # What is sound and what is not
+//
+// Streams behave as on Linux: buffers of its sizes, a backlog that does not
+// answer when it is full, half-close, a reset for who closes without reading or
+// writes to what is closed. Datagrams may overtake each other. Between processes
+// packets are lost where a [Fault] says so. A stream sends them again, and breaks after a
+// quarter of an hour in vain, or when TCP_USER_TIMEOUT says so. A connection between two
+// machines has a gigabit a second for itself: there is no congestion.
+//
+// Files are the real ones. Their inode numbers, times, and the order in which a
+// directory lists them are the simulation's. Temporary files lie apart, so that
+// two processes can use one name. Writes through a mapping do not change times.
+//
+// A machine of a cluster has all that it changes in a folder of its own
+// ([Kernel.Root]). There a power cut ([Kernel.PowerCut]) takes back what was not
+// synced: writes, any part of them, and names. A file that is synced makes earlier
+// names last, as on ext4 and xfs. Folders that the machine has not made cannot be
+// renamed.
+//
+// A child process is real. The simulation waits for it, and sees the same each
+// time if the child does the same.
+//
+// What cannot be the same in the next run is reported ([Network.Leak]): a child
+// that talks with the program, C, files below /proc, standard input, unknown
+// system calls. What the simulation does not have fails, and says so
+// ([Network.Refuse]): other kinds of sockets, open files sent over a socket, and
+// polling a socket by epoll without package net. The real network is out of reach.
+//
+// # Restrictions
+//
+// The package is compiled into the standard library, below internal/poll: Go
+// 1.17 syntax, and it imports neither os nor fmt.
+package kernel

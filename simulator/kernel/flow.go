@@ -1,0 +1,121 @@
+//go:build linux
+
+package kernel
+
+// A flow is one direction of a stream: what is written at one end can be read
+// at the other once it has arrived. Nothing moves the bytes: each knows the
+// instant when it arrives, and whoever waits for it sleeps until then.
+type flow struct {
+	line     line
+	segments []segment
+	spare    []byte // the memory of one that was read
+	size     int    // bytes that nobody has read yet
+	limit    int    // how many the buffers at both ends hold
+
+	fin   instant // when the reader learns that nothing follows
+	reset instant // when it learns that the connection is broken
+	told  bool    // and that a call has reported it
+	late  bool    // because nothing has arrived at the other end for too long
+	deaf  bool    // nobody will read
+}
+
+type segment struct {
+	data []byte
+	read int // how much of it was read
+	at   instant
+}
+
+// What the buffers of Linux hold, send and receive together, as measured: for
+// TCP on loopback they grow to that while nobody reads.
+const (
+	tcpReceive  = 64 << 10
+	tcpSend     = 3840 << 10
+	unixBuffers = 208 << 10
+	pipeBuffer  = 64 << 10
+)
+
+// write takes as much of p as there is room for.
+func (f *flow) write(p []byte, now instant) int {
+	if room := f.limit - f.size; len(p) > room {
+		p = p[:room]
+	}
+	for rest := p; len(rest) > 0; { // much data arrives bit by bit
+		part := rest
+		if len(part) > slowBytes {
+			part = part[:slowBytes]
+		}
+		f.add(part, f.line.arrival(f.line.sent(len(part), now)))
+		rest = rest[len(part):]
+	}
+	return len(p)
+}
+
+// add lets p arrive at an instant.
+func (f *flow) add(p []byte, at instant) {
+	f.segments = append(f.segments, segment{data: append(f.spare, p...), at: at})
+	f.spare = nil
+	f.size += len(p)
+}
+
+// read moves to p what has arrived. With peek it stays there too.
+func (f *flow) read(p []byte, now instant, peek bool) (n int) {
+	done := 0
+	for i := range f.segments {
+		g := &f.segments[i]
+		if g.at > now || n == len(p) {
+			break
+		}
+		c := copy(p[n:], g.data[g.read:])
+		n += c
+		if peek {
+			continue
+		}
+		if g.read += c; g.read == len(g.data) {
+			f.drop(g)
+			done++
+		}
+	}
+	if peek {
+		return n
+	}
+	f.size -= n
+	if done == len(f.segments) {
+		f.segments = f.segments[:0] // the next ones use the same memory
+	} else {
+		f.segments = f.segments[done:]
+	}
+	return n
+}
+
+// drop forgets the data of a segment. The next one may use its memory.
+func (f *flow) drop(g *segment) {
+	if cap(g.data) <= pipeBuffer {
+		f.spare = g.data[:0]
+	}
+	g.data = nil
+}
+
+// unread reports whether something has arrived that nobody has read.
+func (f *flow) unread(now instant) bool {
+	return len(f.segments) > 0 && f.segments[0].at <= now
+}
+
+// next is when the reader has something to notice.
+func (f *flow) next() instant {
+	switch {
+	case len(f.segments) > 0:
+		return f.segments[0].at
+	case f.fin == 0 || f.reset != 0 && f.reset < f.fin:
+		return f.reset
+	}
+	return f.fin
+}
+
+// roomy reports whether a writer who waits is to go on: Linux lets him when a
+// third of the buffer is free.
+func (f *flow) roomy() bool { return f.size <= f.limit/3*2 }
+
+// ignore drops what is on the way. Nobody will read.
+func (f *flow) ignore() {
+	f.deaf, f.segments, f.size = true, nil, 0
+}

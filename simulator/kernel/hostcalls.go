@@ -1,0 +1,80 @@
+//go:build linux
+
+package kernel
+
+import (
+	"syscall"
+	"time"
+)
+
+// callStatfs answers with a disk of 100 GiB that is half full: programs decide by how much is free.
+func (k *Kernel) callStatfs(a Args) (int, error) {
+	call := raw
+	if a.Trap == syscall.SYS_STATFS {
+		call = k.callPath
+	}
+	if _, err := call(a); err != nil {
+		return 0, err
+	}
+	st := (*syscall.Statfs_t)(pointer(a.B))
+	st.Bsize, st.Frsize = 4096, 4096
+	st.Blocks = 100 << 30 / 4096
+	if k.files.disk.suffers(DiskFull) == nil {
+		st.Bfree, st.Bavail = st.Blocks/2, st.Blocks/2
+	} else {
+		st.Bfree, st.Bavail = 0, 0
+	}
+	st.Files, st.Ffree = 1<<24, 1<<23
+	return 0, nil
+}
+
+func (k *Kernel) callUname(a Args) (int, error) {
+	_, err := raw(a)
+	if err != nil {
+		return 0, err
+	}
+	node := (*syscall.Utsname)(pointer(a.A)).Nodename[:]
+	for i := range node {
+		node[i] = 0
+		if i < len(k.name) {
+			node[i] = int8(k.name[i])
+		}
+	}
+	return 0, nil
+}
+
+// callSysinfo answers with 8 GiB of memory, half of them free.
+func (k *Kernel) callSysinfo(a Args) (int, error) {
+	*(*syscall.Sysinfo_t)(pointer(a.A)) = syscall.Sysinfo_t{
+		Uptime: int64(time.Duration(k.net.now()) / time.Second), Totalram: 8 << 30, Freeram: 4 << 30, Procs: 100, Unit: 1,
+	}
+	return 0, nil
+}
+
+// callGetrusage answers as if the program had worked all the time.
+func (k *Kernel) callGetrusage(a Args) (int, error) {
+	*(*syscall.Rusage)(pointer(a.B)) = syscall.Rusage{Utime: syscall.NsecToTimeval(int64(k.net.now())), Maxrss: 50 << 10}
+	return 0, nil
+}
+
+func (k *Kernel) callClockGettime(a Args) (int, error) {
+	now := clock()
+	if a.A != 0 { // any but that of the day
+		now = syscall.NsecToTimespec(int64(k.net.now()))
+	}
+	*(*syscall.Timespec)(pointer(a.B)) = now
+	return 0, nil
+}
+
+func (k *Kernel) callNanosleep(a Args) (int, error) {
+	k.files.sleep(time.Duration((*syscall.Timespec)(pointer(a.A)).Nano()))
+	return 0, nil
+}
+
+func (k *Kernel) callGetrandom(a Args) (int, error) {
+	b := memory(a.A, a.B)
+	for i := range b {
+		b[i] = byte(draw(&k.random) >> 32)
+	}
+	return len(b), nil
+}

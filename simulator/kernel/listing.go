@@ -1,0 +1,120 @@
+//go:build linux
+
+package kernel
+
+import (
+	"encoding/binary"
+	"sort"
+	"strings"
+	"syscall"
+	"unsafe"
+)
+
+// A listing has the entries of a directory in the form of getdents64, ordered by
+// name: a real one depends on the file system and on what was deleted before.
+//
+//	number of the inode 8, position 8, length 2, type 1, name, 0
+type listing struct {
+	entries [][]byte
+	next    int
+}
+
+// list reads all entries of an open directory, and of the one that is behind it or
+// was put in front of it.
+func (f *files) list(fd int, p place) (*listing, error) {
+	l, t := &listing{}, f.tree
+	if err := l.read(fd); err != nil {
+		return nil, err
+	}
+	if p.name == t.temp && !t.whole() {
+		f.k.net.leak("lists " + p.name)
+	}
+	if p.name == t.temp && !t.whole() || t.whole() && !p.outside && !p.alone {
+		var err error
+		if l.entries, err = t.mix(l.entries, p); err != nil {
+			return nil, err
+		}
+	}
+	sort.Slice(l.entries, func(i, j int) bool { return entryName(l.entries[i]) < entryName(l.entries[j]) })
+	for _, e := range l.entries {
+		dev, ino := binary.LittleEndian.Uint64(e[8:]), binary.LittleEndian.Uint64(e)
+		binary.LittleEndian.PutUint64(e, f.inode(&syscall.Stat_t{Dev: dev, Ino: ino}).number)
+	}
+	return l, nil
+}
+
+// mix adds to the entries of a directory those of the other one with its name: the
+// real one, or that of the machine, whose files are in front.
+func (t *tree) mix(entries [][]byte, p place) ([][]byte, error) {
+	name := t.place(p.name)
+	if p.own {
+		name = or(p.name, "/")
+	}
+	other := &listing{}
+	if fd, err := open(name, syscall.O_DIRECTORY, 0); err == nil {
+		err = other.read(fd)
+		closeRaw(fd)
+		if err != nil {
+			return nil, err
+		}
+	}
+	own, real := entries, other.entries
+	if !p.own {
+		own, real = real, own
+	}
+	names := map[string]bool{}
+	for _, e := range own {
+		names[entryName(e)] = true
+	}
+	for _, e := range real {
+		if n := entryName(e); !names[n] && !t.hidden[p.name+"/"+n] && !(p.name == t.temp && (t.whole() || strings.HasPrefix(n, "ijongo-"))) {
+			own = append(own, e)
+		}
+	}
+	return own, nil
+}
+
+// read reads all entries. Instead of its position each says on which device it is.
+// A signal may divide the answer, which must not change what is allocated.
+func (l *listing) read(fd int) error {
+	st := new(syscall.Stat_t)
+	if _, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: address((*byte)(unsafe.Pointer(st)))}); err != nil {
+		return err
+	}
+	all := make([]byte, 32<<10)
+	for {
+		n, err := raw(Args{Trap: syscall.SYS_GETDENTS64, A: uintptr(fd), B: address(&all[0]), C: uintptr(len(all))})
+		if err != nil || n == 0 {
+			return err
+		}
+		for b := all[:n]; len(b) > 0; {
+			size := binary.LittleEndian.Uint16(b[16:])
+			binary.LittleEndian.PutUint64(b[8:], uint64(st.Dev))
+			l.entries = append(l.entries, append([]byte(nil), b[:size]...))
+			b = b[size:]
+		}
+	}
+}
+
+func entryName(e []byte) string {
+	name := e[19:]
+	return string(name[:strings.IndexByte(string(name), 0)])
+}
+
+// take moves as many entries to p as fit.
+func (l *listing) take(p []byte) (int, error) {
+	n := 0
+	for l.next < len(l.entries) {
+		e := l.entries[l.next]
+		if n+len(e) > len(p) {
+			if n == 0 {
+				return 0, syscall.EINVAL
+			}
+			break
+		}
+		l.next++
+		binary.LittleEndian.PutUint64(e[8:], uint64(l.next))
+		n += copy(p[n:], e)
+	}
+	return n, nil
+}

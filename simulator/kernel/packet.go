@@ -1,0 +1,86 @@
+//go:build linux
+
+package kernel
+
+import "encoding/binary"
+
+// A packet is what the kernels of two machines in different processes say to
+// each other. The numbers lie in the first 24 bytes, and data follows:
+//
+//	kind 1, nothing 3, from 2, to 2, stream 8, n 8
+type packet struct {
+	kind     packetKind
+	from, to uint16 // ports
+	stream   uint64 // its number, which both machines use
+	n        uint64
+	data     []byte
+}
+
+// A packetKind is what a packet says. "read" is how many bytes of the stream the
+// sender has read so far, which makes room for more.
+//
+//	kind         says                                 n                    if nobody is there
+//	connect      may I have a stream to this port?    sizes of buffers     refuse
+//	accept       yes                                  sizes of buffers     reset
+//	refuse       nobody listens
+//	data         the next bytes of a stream           read                 reset
+//	ack          only n                               read
+//	finish       no data follows                      read                 reset
+//	reset        the stream is broken
+//	datagram     one datagram                                              unreachable
+//	unreachable  nobody has got the datagram
+//	up           the machine has started              when it started
+//	down         its program has ended                when it ended
+//
+// A listener without room does not answer, and neither does a machine that is
+// off: who wants to connect asks again.
+type packetKind byte
+
+const (
+	packetConnect packetKind = 1 + iota
+	packetAccept
+	packetRefuse
+	packetData
+	packetAck
+	packetFinish
+	packetReset
+	packetDatagram
+	packetUnreachable
+	packetUp
+	packetDown
+)
+
+// answers are what a kernel says if nobody is there for a packet.
+var answers = [...]packetKind{
+	packetConnect:  packetRefuse,
+	packetAccept:   packetReset,
+	packetData:     packetReset,
+	packetFinish:   packetReset,
+	packetDatagram: packetUnreachable,
+	packetDown:     0, // the last one
+}
+
+// What a packet holds at most, and its numbers alone. A datagram fits.
+const (
+	packetSize = 64 << 10
+	packetHead = 24
+)
+
+func (p *packet) appendTo(b []byte) []byte {
+	b = append(b, byte(p.kind), 0, 0, 0)
+	b = binary.LittleEndian.AppendUint16(b, p.from)
+	b = binary.LittleEndian.AppendUint16(b, p.to)
+	b = binary.LittleEndian.AppendUint64(b, p.stream)
+	b = binary.LittleEndian.AppendUint64(b, p.n)
+	return append(b, p.data...)
+}
+
+func parsePacket(b []byte) packet {
+	le := binary.LittleEndian
+	return packet{
+		kind: packetKind(b[0]),
+		from: le.Uint16(b[4:]), to: le.Uint16(b[6:]),
+		stream: le.Uint64(b[8:]), n: le.Uint64(b[16:]),
+		data: b[packetHead:],
+	}
+}

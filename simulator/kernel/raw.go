@@ -1,0 +1,55 @@
+//go:build linux
+
+package kernel
+
+import (
+	"runtime"
+	"sync/atomic"
+	"syscall"
+	"unsafe"
+)
+
+// raw makes the real system call. Nobody else runs meanwhile.
+func raw(a Args) (int, error) {
+	r, _, e := syscall.RawSyscall6(a.Trap, Locate(a.A), Locate(a.B), Locate(a.C), Locate(a.D), Locate(a.E), Locate(a.F))
+	if e != 0 {
+		return 0, e
+	}
+	return int(r), nil
+}
+
+// atCWD stands for the working directory in calls that take a directory and a name.
+const atCWD = ^uintptr(99)
+
+// rawPath makes a real call that begins with a directory and a name, for another name.
+func rawPath(trap uintptr, name string, c, d, e uintptr) (int, error) {
+	p := cstring(name)
+	n, err := raw(Args{trap, atCWD, address(&p[0]), c, d, e, 0})
+	runtime.KeepAlive(p)
+	return n, err
+}
+
+// rawTwo makes a real call that has two directories and two names, for others.
+func rawTwo(a Args, from, to string) (int, error) {
+	p, q := cstring(from), cstring(to)
+	a.B, a.D = address(&p[0]), address(&q[0])
+	n, err := raw(a)
+	runtime.KeepAlive(p)
+	runtime.KeepAlive(q)
+	return n, err
+}
+
+// cstring is s with a zero byte at its end.
+func cstring(s string) []byte {
+	b := make([]byte, len(s)+1)
+	copy(b, s)
+	return b
+}
+
+// address is that of p, which is on the heap from now on: there nothing moves.
+func address(p *byte) uintptr {
+	atomic.StorePointer(&heap, unsafe.Pointer(p))
+	return uintptr(unsafe.Pointer(p))
+}
+
+var heap unsafe.Pointer

@@ -1,0 +1,189 @@
+//go:build linux
+
+package kernel
+
+import (
+	"slices"
+	"sort"
+	"syscall"
+	"unsafe"
+)
+
+// A write is a change of a file that is not on the disk yet.
+type write struct {
+	number   int
+	at, size int64  // size is 0 if the length of the file was changed
+	old      []byte // what lay there
+	from, to int64  // length of the file
+}
+
+// Linux writes by itself what has waited for long or is much.
+const (
+	mostUnsynced = 16 << 20 // bytes of a file that are kept, to take writes back
+	mostDirty    = 200      // files that have such
+)
+
+// before is called before a change of an open file: a write of size bytes, or
+// another length, if that is 0.
+func (d *disk) before(i *inode, fd int, at, size, to int64) {
+	if i.mapped { // the image says what was there
+		d.next()
+		i.length = to
+		return
+	}
+	w := write{number: d.next(), at: at, size: size, from: i.length, to: to}
+	end := i.length
+	if size > 0 {
+		end = min(end, at+size)
+	}
+	if i.unsynced += max(0, end-at) + 100; i.unsynced > mostUnsynced {
+		i.last(w.number)
+		i.length = to
+		return
+	}
+	i.hold(fd)
+	if at < end {
+		if n := len(i.writes); n < cap(i.writes) {
+			w.old = i.writes[:n+1][n].old // the memory of a write that is on the disk
+		}
+		w.old = slices.Grow(w.old[:0], int(end-at))[:end-at]
+		readAt(i.held, w.old, at)
+	}
+	i.writes, i.length = append(i.writes, w), to
+	d.note(i)
+}
+
+// note remembers a file with writes that are not on the disk. If there are too many
+// such files, the oldest writes last.
+func (d *disk) note(i *inode) {
+	if !i.dirty {
+		i.dirty = true
+		d.dirty = append(d.dirty, i)
+	}
+	if len(d.dirty) <= mostDirty {
+		return
+	}
+	left := d.dirty[:0]
+	for n, i := range d.dirty {
+		if n < mostDirty/2 {
+			i.last(d.count)
+		}
+		if i.dirty = i.unsure(); i.dirty {
+			left = append(left, i)
+		}
+	}
+	d.dirty = left
+}
+
+// unsure reports whether a power cut could change the file.
+func (i *inode) unsure() bool { return len(i.writes) > 0 || i.mapped }
+
+// last is called when the writes up to an operation are on the disk.
+func (i *inode) last(upto int) {
+	if i.mapped {
+		i.image = extents(i.held)
+	}
+	n := sort.Search(len(i.writes), func(n int) bool { return i.writes[n].number > upto })
+	if n < len(i.writes) {
+		i.writes = i.writes[n:]
+		return
+	}
+	i.writes, i.unsynced = i.writes[:0], 0
+	i.release()
+}
+
+// hold opens the file once more, for reading and writing, as the program may have
+// it open for less, or close it before its writes are on the disk.
+func (i *inode) hold(fd int) {
+	if i.held != 0 {
+		return
+	}
+	name := "/proc/self/fd/" + decimal(fd)
+	i.held, _ = open(name, syscall.O_RDWR, 0)
+	if i.held == 0 { // a file may forbid that to its owner
+		mode := new(syscall.Stat_t)
+		sure(rawPath(sysFstatat, name, address((*byte)(unsafe.Pointer(mode))), 0, 0))
+		sure(rawPath(syscall.SYS_FCHMODAT, name, 0o600, 0, 0))
+		i.held = sure(open(name, syscall.O_RDWR, 0))
+		sure(rawPath(syscall.SYS_FCHMODAT, name, uintptr(mode.Mode&0o7777), 0, 0))
+	}
+}
+
+// release closes it when nobody needs it.
+func (i *inode) release() {
+	if i.held != 0 && i.opened == 0 && !i.unsure() {
+		closeRaw(i.held)
+		i.held, i.writes = 0, nil
+	}
+}
+
+// lose is what a power cut does to a file: its writes are undone, and all of them, the
+// first ones, or any are done again, some only in part.
+func (i *inode) lose(seed *uint64) {
+	if i.mapped {
+		i.writes = i.differences()
+	}
+	if len(i.writes) == 0 {
+		return
+	}
+	done := make([][]byte, len(i.writes))
+	for n := len(i.writes) - 1; n >= 0; n-- {
+		w := &i.writes[n]
+		done[n] = make([]byte, w.size)
+		done[n] = done[n][:readAt(i.held, done[n], w.at)]
+		writeAt(i.held, w.old, w.at)
+		resize(i.held, w.from)
+	}
+	how, count := fate(draw(seed)%4), int(draw(seed)%uint64(len(i.writes)))
+	for n := range i.writes {
+		each := how
+		switch {
+		case how == mixed:
+			each = fate(draw(seed) % 3)
+		case how == first && n < count:
+			each = whole
+		case how == first && n > count:
+			each = missing
+		}
+		i.writes[n].redo(i.held, done[n], each, seed)
+	}
+	i.writes = nil
+}
+
+// A fate is how much of a write, or of all writes of a file, gets to the disk.
+type fate int
+
+const (
+	missing fate = iota
+	whole
+	torn         // of a write: some of its sectors
+	mixed        // of a file: each write has a fate of its own
+	first = torn // of a file: the first ones, and of the next one a part
+)
+
+// redo does a write again.
+func (w *write) redo(fd int, b []byte, how fate, seed *uint64) {
+	gets := func() bool { return how == whole || how != missing && draw(seed)&1 == 0 }
+	if w.size == 0 && gets() {
+		resize(fd, w.to)
+	}
+	const sector = 512
+	for at := w.at; len(b) > 0; {
+		n := min(len(b), sector-int(at%sector))
+		if gets() {
+			writeAt(fd, b[:n], at)
+		}
+		b, at = b[n:], at+int64(n)
+	}
+}
+
+// drop is what a sync does that fails: Linux forgets what it could not write, and the
+// next sync does not try again.
+func (i *inode) drop(seed *uint64) {
+	if !i.unsure() {
+		return
+	}
+	i.lose(seed)
+	resize(i.held, i.length)
+	i.last(0)
+}

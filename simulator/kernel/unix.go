@@ -1,0 +1,94 @@
+//go:build linux
+
+package kernel
+
+import (
+	"syscall"
+	"unsafe"
+)
+
+// A unix socket whose name does not begin with a zero byte is a file too. It is
+// known by its inode, as several names may lead there, and one name to another
+// socket later. The file is held open so that nobody else gets the number.
+
+// create makes the file of a socket and returns a descriptor that holds it.
+func (f *files) create(a *Addr) (hold int, err error) {
+	f.Lock()
+	defer f.Unlock()
+	p, err := f.lead(atCWD, a.Path, false)
+	if err != nil {
+		return 0, err
+	}
+	name := or(p.real, a.Path)
+	if _, err := f.make(p, func() (int, error) { return rawPath(syscall.SYS_MKNODAT, name, syscall.S_IFSOCK|0o755, 0, 0) }); err != nil {
+		if err == syscall.EEXIST {
+			err = syscall.EADDRINUSE
+		}
+		return 0, err
+	}
+	const pathOnly = 0x200000 // O_PATH
+	hold, err = open(name, pathOnly, 0)
+	if err == nil {
+		err = f.locate(a)
+	}
+	return hold, err
+}
+
+// locate finds the inode of a socket by its name.
+func (f *files) locate(a *Addr) error {
+	p, err := f.lead(atCWD, a.Path, true)
+	if err != nil {
+		return err
+	}
+	if _, err := rawPath(sysFstatat, or(p.real, a.Path), uintptr(unsafe.Pointer(&f.stat)), 0, 0); err != nil {
+		return err
+	}
+	a.file = identity{uint64(f.stat.Dev), f.stat.Ino}
+	return nil
+}
+
+// named reports whether a is that of a unix socket with a file.
+func (a Addr) named() bool { return a.Path != "" && a.Path[0] != 0 }
+
+func (k *Kernel) callBind(a Args) (int, error) {
+	to, err := parseAddr(memory(a.B, a.C))
+	if err != nil {
+		return 0, err
+	}
+	if !to.named() {
+		return 0, k.Bind(int(a.A), to)
+	}
+	hold, err := k.files.create(&to)
+	if err != nil {
+		return 0, err
+	}
+	if err := k.Bind(int(a.A), to); err != nil {
+		raw(Args{Trap: syscall.SYS_CLOSE, A: uintptr(hold)})
+		return 0, err
+	}
+	d, err := k.get(int(a.A))
+	defer k.net.mu.Unlock()
+	if err == nil {
+		d.hold = hold
+	}
+	return 0, err
+}
+
+// destination reads the address of another socket.
+func (k *Kernel) destination(b []byte) (Addr, error) {
+	to, err := parseAddr(b)
+	if err == nil && to.named() {
+		k.files.Lock()
+		defer k.files.Unlock()
+		err = k.files.locate(&to)
+	}
+	return to, err
+}
+
+func (k *Kernel) callConnect(a Args) (int, error) {
+	to, err := k.destination(memory(a.B, a.C))
+	if err != nil {
+		return 0, err
+	}
+	return 0, k.Connect(int(a.A), to)
+}

@@ -1,0 +1,258 @@
+//go:build linux
+
+package kernel
+
+import (
+	"net/netip"
+	"sort"
+	"syscall"
+	"time"
+)
+
+// A remote machine runs in another process. Here a Kernel stands in for it that
+// has no program, only the far ends of our connections. What we do to a far end
+// goes out as a packet, and what a packet says is done by the far end:
+//
+//	process of machine 1                           process of machine 2
+//	our socket <-> its far end  <--- packets --->  its far end <-> our socket
+//
+// So a stream is the same within a process and between two.
+type remote struct {
+	k      *Kernel // that stands in
+	number int
+	line   line    // for packets of no stream
+	mail   *socket // gets the datagrams that are for the machine
+	since  instant // when it was started, or has ended
+	down   bool    // its program has ended
+}
+
+// wire is what a Network needs for remote machines.
+type wire struct {
+	streams map[uint64]*socket // the far ends, by number
+	last    uint64             // number of a stream
+	packet  []byte             // memory for one
+}
+
+// Remote adds a machine that runs in another process. Before it comes
+// [Network.Machine], for the one that runs in this process.
+func (n *Network) Remote(number int, name string, ip netip.Addr) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	own := n.machines[0]
+	if n.wire.streams == nil {
+		n.wire.streams = map[uint64]*socket{}
+		n.wire.last = uint64(n.Number)<<56 | uint64(own.since) // greater than all before the machine was started
+	}
+	r := &remote{number: number}
+	r.k = &Kernel{net: n, remote: r, name: name, ip: ip}
+	r.mail = &socket{k: r.k, family: syscall.AF_INET, kind: syscall.SOCK_DGRAM, far: &far{remote: r}}
+	n.machines = append(n.machines, r.k)
+	r.line = n.line(Addr{IP: own.ip}, Addr{IP: ip})
+	r.greet(n.now())
+}
+
+// greet tells the machine since when this one is up.
+func (r *remote) greet(now instant) {
+	r.post(packet{kind: packetUp, n: uint64(r.k.net.machines[0].since)}, r.arrival(now))
+}
+
+// remote finds the remote machine with an address, or nil.
+func (n *Network) remote(ip netip.Addr) *remote {
+	if k := n.at(ip); k != nil {
+		return k.remote
+	}
+	return nil
+}
+
+// Deliver takes a packet from a machine in another process. It may be called
+// before the time at which the packet arrives. Packets with the same time come in
+// the order in which they were sent.
+func (n *Network) Deliver(from int, at time.Duration, b []byte) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	p, arrives, now := parsePacket(b), instant(at), n.now()
+	on, calls := n.machines[0].since, p.kind == packetConnect || p.kind == packetDatagram
+	switch {
+	case calls && arrives < on: // the machine was off
+		return
+	case calls && arrives > now+instant(n.Latency+n.Least): // until then somebody may listen
+		b = append([]byte(nil), b...)
+		time.AfterFunc(time.Duration(arrives-now), func() { n.Deliver(from, at, b) })
+		return
+	case p.stream != 0 && arrives < on: // it was sent again until now
+		arrives = again(arrives, func(at instant) bool { return at < on })
+	}
+	if arrives < now {
+		arrives = now
+	}
+	for _, k := range n.machines {
+		if k.remote != nil && k.remote.number == from {
+			k.remote.receive(p, arrives)
+		}
+	}
+}
+
+// post sends a packet that arrives at an instant. A machine without a program
+// answers from here.
+func (r *remote) post(p packet, at instant) {
+	n := r.k.net
+	switch {
+	case at >= never:
+	case r.down:
+		if a := answers[p.kind]; a != 0 {
+			r.receive(packet{kind: a, from: p.to, to: p.from, stream: p.stream}, at+r.line.takes(at))
+		}
+	default:
+		n.wire.packet = p.appendTo(n.wire.packet[:0])
+		n.Wire(r.number, time.Duration(at), n.wire.packet)
+	}
+}
+
+// arrival is when a packet that belongs to no stream arrives.
+func (r *remote) arrival(now instant) instant {
+	now = r.line.through(now)
+	return now + r.line.takes(now)
+}
+
+// receive does what a packet says, or answers that nobody is there.
+func (r *remote) receive(p packet, at instant) {
+	if a := answers[p.kind]; !r.take(p, at) && a != 0 {
+		r.post(packet{kind: a, from: p.to, to: p.from, stream: p.stream}, r.arrival(at))
+	}
+}
+
+// take reports whether somebody is there for whom a packet is.
+func (r *remote) take(p packet, at instant) bool {
+	o := r.k.net.wire.streams[p.stream]
+	switch p.kind {
+	case packetConnect:
+		return r.asked(o, p, at)
+	case packetDatagram:
+		return r.letter(p, at)
+	case packetUnreachable:
+		r.unreachable(p, at)
+	case packetUp:
+		r.up(instant(p.n), at)
+	case packetDown:
+		r.ended(instant(p.n), at)
+	case packetAccept:
+		return o != nil && o.accepted(p.n, at)
+	case packetRefuse:
+		if o != nil {
+			o.refused(at)
+		}
+	default:
+		return o != nil && o.in != nil && o.act(p, at)
+	}
+	return true
+}
+
+// up is called when the machine has started again. It knows no stream from before.
+func (r *remote) up(since, at instant) {
+	if since <= r.since { // it has ended already
+		return
+	}
+	r.since, r.down = since, false
+	r.greet(at) // it may hear later that an earlier program of ours has ended
+	for _, o := range r.streams() {
+		if s := o.other; s.in != nil && s.connected < since {
+			o.breaks(s.probes(at))
+		}
+	}
+}
+
+// ended is called when the program of the machine has ended. Its kernel has closed
+// all sockets, and what arrives there since then finds nobody.
+func (r *remote) ended(ended, at instant) {
+	if ended < r.since { // it is up again
+		return
+	}
+	r.since, r.down = ended, true
+	for _, o := range r.streams() {
+		if o.in != nil {
+			o.settle(at)
+		} else if o.connected > ended {
+			o.refused(at)
+		}
+	}
+}
+
+// streams are the far ends on the machine, in the order of their numbers.
+func (r *remote) streams() []*socket {
+	var all []*socket
+	for _, o := range r.k.net.wire.streams {
+		if o.far.remote == r {
+			all = append(all, o)
+		}
+	}
+	sort.Slice(all, func(i, j int) bool { return all[i].far.stream < all[j].far.stream })
+	return all
+}
+
+// CloseAll is what a kernel does when the program ends: it closes all sockets.
+// Other machines learn that nobody is there until the machine starts again.
+func (k *Kernel) CloseAll() {
+	for i, d := range k.open {
+		if d != nil {
+			k.Close(firstFD + i)
+		}
+	}
+	n := k.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, o := range n.machines {
+		if r := o.remote; r != nil {
+			now := n.now()
+			after := r.arrival(now) + instant(n.Latency) // the last packets of streams
+			r.post(packet{kind: packetDown, n: uint64(now)}, after)
+		}
+	}
+}
+
+// mailbox is a socket of the machine that gets datagrams for an address.
+func (r *remote) mailbox(to Addr) *socket {
+	r.mail.local = to
+	return r.mail
+}
+
+// forwardMail sends the datagrams that have come for a remote machine.
+func (o *socket) forwardMail() {
+	r, m := o.far.remote, &o.mail
+	now := r.k.net.now()
+	for _, l := range m.letters {
+		if r.line.loses(now) {
+			continue
+		}
+		p := packet{kind: packetDatagram, from: l.from.Port, to: o.local.Port, data: l.data}
+		r.post(p, l.at)
+		if r.line.loses(now) { // as many come twice
+			r.post(p, l.at+r.line.takes(now))
+		}
+	}
+	m.letters, m.size = m.letters[:0], 0
+}
+
+// letter gives a datagram to the socket that it is for, if it has room.
+func (r *remote) letter(p packet, at instant) bool {
+	s, from := r.addressee(p)
+	if s != nil && (s.peer == Addr{} || s.peer == from) && s.mail.size <= s.mailLimit() {
+		s.mail.add(letter{append([]byte(nil), p.data...), from, at})
+		s.wake(Read, s.mail.next())
+	}
+	return s != nil
+}
+
+// unreachable says to who is connected by datagrams that the last one has not arrived.
+func (r *remote) unreachable(p packet, at instant) {
+	if s, from := r.addressee(p); s != nil && s.peer == from {
+		s.err = syscall.ECONNREFUSED
+		s.wake(Read, at)
+	}
+}
+
+// addressee is the socket here that a datagram is for.
+func (r *remote) addressee(p packet) (s *socket, from Addr) {
+	k := r.k.net.machines[0]
+	from = Addr{IP: r.k.ip, Port: p.from}
+	return k.receiver(syscall.SOCK_DGRAM, Addr{IP: k.ip, Port: p.to}, from), from
+}

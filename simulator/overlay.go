@@ -1,0 +1,198 @@
+package simulator
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// added are the files that are new in the standard library.
+//
+//go:embed _std kernel/*.go
+var added embed.FS
+
+// A toolchain is the Go that builds what is in a folder.
+type toolchain struct {
+	GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string
+}
+
+// Overlay writes the overlay for the Go that the go command uses in dir, if it
+// is not there yet, and returns the name of its file: what go build -overlay
+// wants.
+//
+// The go command refuses overlays for a Go that it has downloaded itself. Then
+// Overlay changes PATH, GOROOT and GOTOOLCHAIN, so that this process and its
+// children find the same Go elsewhere.
+func Overlay(ctx context.Context, dir string) (string, error) {
+	tc, err := toolchainOf(ctx, dir)
+	if err != nil {
+		return "", err
+	}
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", fmt.Errorf("a folder for edited Go sources: %w", err)
+	}
+	cache = filepath.Join(cache, "ijongo", "goroot")
+	if err := os.MkdirAll(cache, 0o777); err != nil {
+		return "", err
+	}
+	if tc.downloaded() {
+		if err := tc.link(filepath.Join(cache, tc.GOVERSION)); err != nil {
+			return "", err
+		}
+	}
+	files, err := tc.files()
+	if err != nil {
+		return "", err
+	}
+	return tc.write(cache, files)
+}
+
+// downloaded reports whether the Go lies in the module cache.
+func (tc *toolchain) downloaded() bool {
+	rel, err := filepath.Rel(tc.GOMODCACHE, tc.GOROOT)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+// link makes a link to the Go, and uses it.
+func (tc *toolchain) link(name string) error {
+	if to, err := os.Readlink(name); err != nil || to != tc.GOROOT {
+		tmp := fmt.Sprintf("%s.%d", name, os.Getpid())
+		if err := os.Symlink(tc.GOROOT, tmp); err != nil {
+			return err
+		}
+		if err := os.Rename(tmp, name); err != nil {
+			return errors.Join(err, os.Remove(tmp))
+		}
+	}
+	tc.GOROOT = name
+	path := filepath.Join(name, "bin") + string(filepath.ListSeparator) + os.Getenv("PATH")
+	return errors.Join(os.Setenv("GOROOT", name), os.Setenv("PATH", path), os.Setenv("GOTOOLCHAIN", "local"))
+}
+
+func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
+	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE")
+	cmd.Dir = dir
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go env: %w\n%s", err, &stderr)
+	}
+	tc := new(toolchain)
+	if err := json.Unmarshal(out, tc); err != nil {
+		return nil, fmt.Errorf("go env: %w", err)
+	}
+	if tc.GOOS != "linux" || tc.GOARCH != "amd64" && tc.GOARCH != "arm64" {
+		return nil, fmt.Errorf("a process can be simulated on linux/amd64 and linux/arm64, not on %s/%s", tc.GOOS, tc.GOARCH)
+	}
+	return tc, nil
+}
+
+// files returns all that the overlay has, by name below GOROOT/src.
+func (tc *toolchain) files() (map[string]string, error) {
+	files := map[string]string{}
+	var moved []error
+	for _, e := range edits {
+		text, ok := files[e.file]
+		if !ok {
+			b, err := os.ReadFile(filepath.Join(tc.GOROOT, "src", e.file))
+			if err != nil {
+				return nil, err
+			}
+			text = string(b)
+		}
+		edited, err := e.apply(text)
+		if err != nil {
+			moved = append(moved, err)
+			continue
+		}
+		files[e.file] = edited
+	}
+	if moved != nil {
+		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (use one of these: GOTOOLCHAIN=go1.26.0)\n%w", tc.GOVERSION, errors.Join(moved...))
+	}
+	err := fs.WalkDir(added, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") {
+			return err
+		}
+		place := placeOf(name)
+		if _, taken := files[place]; taken {
+			return fmt.Errorf("two files for %s: %s is one", place, name)
+		}
+		b, err := added.ReadFile(name)
+		files[place] = string(b)
+		return err
+	})
+	return files, err
+}
+
+// placeOf is where a file of ours lies below GOROOT/src. Package kernel becomes
+// internal/syscall, a folder without sources: go test runs vet there, so it has to exist.
+func placeOf(name string) string {
+	if kernel := strings.TrimPrefix(name, "kernel/"); kernel != name {
+		return "internal/syscall/" + kernel
+	}
+	return strings.TrimPrefix(name, "_std/")
+}
+
+// write puts the files and the overlay into a folder of cache that is named after
+// the Go version and what is in them.
+func (tc *toolchain) write(cache string, files map[string]string) (string, error) {
+	hash := sha256.New()
+	list, err := json.Marshal(files) // sorted
+	if err != nil {
+		return "", err
+	}
+	fmt.Fprintf(hash, "%s\n%s", tc.GOROOT, list)
+	dir := filepath.Join(cache, fmt.Sprintf("%s-%.8x", tc.GOVERSION, hash.Sum(nil)))
+	overlay := filepath.Join(dir, "overlay.json")
+	if _, err := os.Stat(overlay); err == nil {
+		return overlay, nil
+	}
+	tmp, err := os.MkdirTemp(cache, ".new-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(tmp)
+	replace := map[string]string{}
+	for name, text := range files {
+		file := filepath.Join(tmp, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+			return "", err
+		}
+		if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
+			return "", err
+		}
+		replace[filepath.Join(tc.GOROOT, "src", name)] = filepath.Join(dir, name)
+	}
+	b, err := json.MarshalIndent(map[string]any{"Replace": replace}, "", "\t")
+	if err != nil {
+		return "", err
+	}
+	if err := os.WriteFile(filepath.Join(tmp, "overlay.json"), b, 0o666); err != nil {
+		return "", err
+	}
+	if err := os.Chmod(tmp, 0o777); err != nil {
+		return "", err
+	}
+	// Somebody else may have made the same folder meanwhile.
+	if err := os.Rename(tmp, dir); err != nil {
+		if _, there := os.Stat(overlay); there != nil {
+			return "", err
+		}
+	}
+	return overlay, nil
+}
+
+// ClusterSize is how long the file is that the machines of a cluster share.
+const ClusterSize = 512 << 20
