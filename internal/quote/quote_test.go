@@ -1,0 +1,82 @@
+package quote
+
+import (
+	"encoding/json"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var awkward = []string{
+	"", "plain", "my results", "it's", `"q"`, `back\slash`, "$(echo no)", "`echo no`", "$HOME", "~", "*", "a;b|c&d", "#", "{a,b}", "!",
+	"=ls", "line\nbreak\n", "tab\t", "\x1b[2J", "cr\r\n", "\xff\xc3", "\u009b\u202e\x7f", "Größe/試験", "no\u00a0break", "%s\x01%d",
+}
+
+func TestShellRoundTrip(t *testing.T) {
+	line := `printf '%s\0' ` + Shell(awkward...)
+	if Terminal(line) != line {
+		t.Errorf("printing changes %q", line)
+	}
+	for _, shell := range []string{"sh", "bash", "zsh"} {
+		if _, err := exec.LookPath(shell); err != nil && shell != "sh" {
+			continue
+		}
+		out, err := exec.Command(shell, "-c", line).Output()
+		if err != nil {
+			t.Fatalf("%s: %v", shell, err)
+		}
+		if got := strings.Split(strings.TrimSuffix(string(out), "\x00"), "\x00"); !slices.Equal(got, awkward) {
+			t.Errorf("%s reads\n%q, want\n%q", shell, got, awkward)
+		}
+	}
+}
+
+func TestSpelling(t *testing.T) {
+	for _, c := range [][2]string{
+		{Shell("go", "test", "-run=FuzzGröße/a-1", "./p"), "go test -run=FuzzGröße/a-1 ./p"},
+		{Shell("my results", "it's", ""), `'my results' 'it'\''s' ''`},
+		{Terminal("a\tb\nü\ufffd"), "a\tb\nü\ufffd"},
+		{Terminal("\x1b]0;title\a\x00\r\xff\u009b\u202e"), `\x1b]0;title\x07\x00\r\xff\u009b\u202e`},
+		{Line("a\tb\nc\x1b"), `a\tb\nc\x1b`},
+		{Code("<img src=x> *a*\n# b"), "`<img src=x> *a*\\n# b`"},
+		{Code("a ``b`` c"), "```a ``b`` c```"},
+		{Code("`a"), "`` `a ``"},
+		{Code(" a "), "`  a  `"},
+		{Code(""), "` `"},
+		{Fence("text", "a\n"), "```text\na\n```"},
+		{Fence("", "a\n````\r# b"), "`````\na\n````\\r# b\n`````"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("got %q, want %q", c[0], c[1])
+		}
+	}
+}
+
+func TestTerminalKeepsJSON(t *testing.T) {
+	const want = "\x00\x1b\x7f\u0085\u009b\u202e\\ü"
+	text, err := json.Marshal(want)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got string
+	if err := json.Unmarshal([]byte(Terminal(string(text))), &got); err != nil || got != want {
+		t.Errorf("got %q, %v, want %q", got, err, want)
+	}
+}
+
+func TestWriterJoinsCharacters(t *testing.T) {
+	text := strings.Join(awkward, "") + "😀\xf0\x9f"
+	for size := 1; size <= 5; size++ {
+		var got strings.Builder
+		w := NewWriter(&got)
+		for chunk := range slices.Chunk([]byte(text), size) {
+			if n, err := w.Write(chunk); n != len(chunk) || err != nil {
+				t.Fatalf("Write(%q) = %d, %v", chunk, n, err)
+			}
+		}
+		if err := w.Flush(); err != nil || got.String() != Terminal(text) {
+			t.Errorf("in writes of %d bytes: %q, %v, want %q", size, got.String(), err, Terminal(text))
+		}
+	}
+}

@@ -1,0 +1,48 @@
+package quote
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+)
+
+// Shell returns a command line that a POSIX shell splits into exactly these
+// words. Words that need no quotes get none. [Terminal] leaves the result
+// unchanged, so it can be printed and pasted.
+func Shell(words ...string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = shellWord(word)
+	}
+	return strings.Join(quoted, " ")
+}
+
+func shellWord(s string) string {
+	if s == "" {
+		return "''"
+	}
+	if s[0] != '=' && !strings.ContainsFunc(s, special) { // zsh expands =word
+		return s
+	}
+	var b strings.Builder
+	for s != "" {
+		at, size := indexControl(s)
+		if at > 0 {
+			b.WriteString("'" + strings.ReplaceAll(s[:at], "'", `'\''`) + "'")
+		}
+		if size > 0 { // not $'…', which dash lacks
+			b.WriteString(`"$(printf '`)
+			for _, c := range []byte(s[at : at+size]) {
+				fmt.Fprintf(&b, `\%03o`, c)
+			}
+			b.WriteString(`')"`)
+		}
+		s = s[at+size:]
+	}
+	return b.String()
+}
+
+// special reports whether a shell may treat r as other than part of a word.
+func special(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_./:=@%+,-", r)
+}
