@@ -3,12 +3,11 @@ package campaign
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/plural"
@@ -42,13 +41,14 @@ type Failure struct {
 	Found    int // the same before it was minimised
 	Events   bool
 	Near     Neighborhood
-	Text     string   `json:"-"`
-	Timeline []string `json:"-"` // of a failing run; may be empty
-	Input    []byte   `json:"-"`
-	Original []byte   `json:"-"`
-	Dir      string   `json:"-"` // its folder
-	GoFile   string   `json:"-"` // where plain go test finds the input, or ""
-	Known    bool     `json:"-"` // recorded by an earlier campaign
+	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
+	Text     string    `json:"-"`
+	Timeline []string  `json:"-"` // of a failing run; may be empty
+	Input    []byte    `json:"-"`
+	Original []byte    `json:"-"`
+	Dir      string    `json:"-"` // its folder
+	GoFile   string    `json:"-"` // where plain go test finds the input, or ""
+	Known    bool      `json:"-"` // recorded by an earlier campaign
 	Setting
 }
 
@@ -141,29 +141,23 @@ func slug(s string) string {
 // save writes the failure into its folder under failures.
 func (f *Failure) save(failures string, d *wire.Description) error {
 	f.Dir = filepath.Join(failures, f.Name)
-	if err := os.MkdirAll(f.Dir, 0o755); err != nil {
-		return err
+	files := map[string][]byte{
+		originalFile: f.Original,
+		inputFile:    f.Input,
+		goFile:       args.Signature(d.Args).GoFile(f.Input),
+		textFile:     []byte(f.Text + "\n"),
+		timelineFile: timelineText(f.Timeline),
 	}
-	rest, err := json.MarshalIndent(f, "", "\t")
-	if err != nil {
-		return err
-	}
-	for _, file := range []struct {
-		name string
-		data []byte
-	}{
-		{originalFile, f.Original},
-		{inputFile, f.Input},
-		{goFile, args.Signature(d.Args).GoFile(f.Input)},
-		{textFile, []byte(f.Text + "\n")},
-		{timelineFile, timelineText(f.Timeline)},
-		{failureFile, append(rest, '\n')},
-	} {
-		if err := wholefile.Write(filepath.Join(f.Dir, file.name), file.data, 0o644); err != nil {
-			return err
+	return replaceFailure(f.Dir, func() error {
+		r := failureRecord{Failure: f, Files: make(map[string]digest)}
+		for _, name := range slices.Sorted(maps.Keys(files)) {
+			if err := wholefile.Write(filepath.Join(f.Dir, name), files[name], 0o644); err != nil {
+				return err
+			}
+			r.Files[name] = digestOf(files[name])
 		}
-	}
-	return nil
+		return r.write(f.Dir)
+	})
 }
 
 func timelineText(lines []string) (text []byte) {
@@ -181,46 +175,4 @@ func (f *Failure) publish(dir string, d *wire.Description) error {
 	}
 	f.GoFile = filepath.Join(dir, f.Name)
 	return wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644)
-}
-
-// LoadFailures reads the failures in a campaign folder, sorted by name.
-func LoadFailures(dir string) (all []*Failure, err error) {
-	folders, err := os.ReadDir(filepath.Join(dir, "failures"))
-	if err != nil {
-		return nil, err
-	}
-	for _, e := range folders {
-		f, err := LoadFailure(filepath.Join(dir, "failures", e.Name()))
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // its writer was killed; the search finds it again
-		}
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, f)
-	}
-	return all, nil
-}
-
-// LoadFailure reads the failure in a folder.
-func LoadFailure(dir string) (*Failure, error) {
-	text, err := os.ReadFile(filepath.Join(dir, failureFile))
-	if err != nil {
-		return nil, err
-	}
-	f := &Failure{Dir: dir, Known: true}
-	if err := json.Unmarshal(text, f); err != nil {
-		return nil, fmt.Errorf("%s: %w (restore it, or delete the folder)", filepath.Join(dir, failureFile), err)
-	}
-	var words, lines []byte
-	for name, to := range map[string]*[]byte{inputFile: &f.Input, originalFile: &f.Original, textFile: &words, timelineFile: &lines} {
-		if *to, err = os.ReadFile(filepath.Join(dir, name)); err != nil {
-			return nil, err
-		}
-	}
-	f.Text = strings.TrimSuffix(string(words), "\n")
-	if len(lines) > 0 {
-		f.Timeline = strings.Split(strings.TrimSuffix(string(lines), "\n"), "\n")
-	}
-	return f, nil
 }

@@ -81,7 +81,7 @@ func (m *Merged) take(in *intake, data []byte) error {
 func (f *Folder) mergeFailures(from string, m *Merged) error {
 	theirs, err := LoadFailures(from)
 	if err != nil {
-		return ignoreMissing(err)
+		return err
 	}
 	ours, err := LoadFailures(f.Dir)
 	if err != nil {
@@ -92,21 +92,25 @@ func (f *Folder) mergeFailures(from string, m *Merged) error {
 		known[o.Name] = o
 	}
 	for _, t := range theirs {
-		if o := known[t.Name]; o != nil && !t.improves(o) {
+		for _, d := range t.Damaged {
+			m.Bad = append(m.Bad, &corpus.BadEntry{Path: d.Path, Err: errors.New(d.Problem)})
+		}
+		if o := known[t.Name]; len(t.Damaged) > 0 || o != nil && !t.improves(o) {
 			continue
 		}
 		m.Failures++
-		if err := copyFiles(filepath.Join(f.failures(), t.Name), t.Dir, failureFile); err != nil {
+		to := filepath.Join(f.failures(), t.Name)
+		if err := replaceFailure(to, func() error { return copyFiles(to, t.Dir, failureFile) }); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// improves reports whether f is a better record of a failure than old: smaller, and
-// not less likely to fail.
+// improves reports whether f is a better record of a failure than old: smaller and
+// not less likely to fail, or old is damaged.
 func (f *Failure) improves(old *Failure) bool {
-	return f.Hits*old.Runs >= old.Hits*f.Runs && f.Size < old.Size
+	return len(old.Damaged) > 0 || f.Hits*old.Runs >= old.Hits*f.Runs && f.Size < old.Size
 }
 
 func (f *Folder) mergeSuspects(from string, m *Merged) error {

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 )
@@ -26,6 +27,7 @@ type Status struct {
 	Ended    bool       // in order; if neither Running nor Ended is set, it was killed
 	Failures []*Failure `json:",omitempty"`
 	Why      *Why       `json:",omitempty"`
+	Damaged  []*Damage  `json:",omitempty"` // files of failures that are missing or have changed
 }
 
 // A Sum adds up several campaigns.
@@ -60,7 +62,7 @@ func ReadStatus(dir string) ([]*Status, error) {
 	if err != nil {
 		return nil, err
 	}
-	failures, err := LoadFailures(dir)
+	failures, damaged, err := loadFailures(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -84,6 +86,15 @@ func ReadStatus(dir string) ([]*Status, error) {
 		if i > 0 || s.State() != "not begun" || len(homes) == 1 {
 			all = append(all, s)
 		}
+	}
+	if slices.ContainsFunc(all, func(s *Status) bool { return s.Running }) {
+		damaged = nil // a failure without its failure.json is being written
+	}
+	for _, f := range failures {
+		damaged = append(damaged, f.Damaged...)
+	}
+	for _, s := range all {
+		s.Damaged = damaged
 	}
 	return all, nil
 }

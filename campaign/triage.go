@@ -81,6 +81,9 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	}
 	for _, f := range failures {
 		t.known[f.Key] = f
+		for _, d := range f.Damaged {
+			c.Logf("%v", d)
+		}
 	}
 	return t, nil
 }
@@ -208,7 +211,7 @@ func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
 // does it.
 func (t *triage) prefer(ctx context.Context, f *Failure) error {
 	old := t.known[f.Key]
-	if old == nil || len(old.Input) > len(f.Input) || old.Hits*f.Runs < f.Hits*old.Runs {
+	if old == nil || len(old.Damaged) > 0 || len(old.Input) > len(f.Input) || old.Hits*f.Runs < f.Hits*old.Runs {
 		return nil
 	}
 	o, err := t.runner.Run(ctx, old.Input, false)

@@ -216,12 +216,15 @@ func (s *schedule) read(file string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s: no input there (name a file, such as .ijongo/FuzzXxx/failures/NAME/input or testdata/fuzz/FuzzXxx/NAME)", file)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return campaign.CheckInput(abs, s.text)
 }
 
 // decode is the flat input of a file in either format.
 func (s *schedule) decode(text []byte) ([]byte, error) {
-	s.goFile = bytes.HasPrefix(text, []byte("go test fuzz v1\n"))
+	s.goFile = campaign.IsGoFile(text)
 	flat := text
 	if s.goFile {
 		signature, data, err := args.ParseGoFile(text)
