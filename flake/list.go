@@ -53,7 +53,7 @@ func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, er
 	return tests, nil
 }
 
-var isTest = regexp.MustCompile(`^(Test|Example|Fuzz)\w*$`)
+var isTest = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\p{Nd}_]*$`)
 
 // cutPattern cuts the pattern of -run or -skip before that for subtests: at the
 // first slash that is not in brackets.

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -188,9 +189,9 @@ func (b *bisection) judge(ctx context.Context, s *schedule) (fails bool, said st
 	}
 	switch {
 	case o.FailsWith(b.key):
-		return true, "fails: " + o.Key, nil
+		return true, "fails: " + quote.Line(o.Key), nil
 	case o.Fault != wire.OK:
-		return false, "fails in another way: " + o.Key, nil
+		return false, "fails in another way: " + quote.Line(o.Key), nil
 	}
 	for _, others := range []struct {
 		one  string

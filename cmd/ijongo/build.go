@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
@@ -97,6 +98,6 @@ func (f *buildFlags) usage(w io.Writer) error {
 	if !strings.ContainsRune(path, filepath.Separator) {
 		path = "." + string(filepath.Separator) + path
 	}
-	_, err := fmt.Fprintf(w, "afl-fuzz -i %s -o FINDINGS -m none -t 10000 -- %s\n", cmp.Or(f.seeds, "SEEDS"), path)
+	_, err := fmt.Fprintln(w, quote.Shell("afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path))
 	return err
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -44,7 +45,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	if o.FailsWith(before.Key) {
-		fmt.Fprintf(stdout, "not fixed: %s fails as before: %s\n", near(s.path), o.Key)
+		fmt.Fprintf(stdout, "not fixed: %s fails as before: %s\n", near(s.path), quote.Line(o.Key))
 		return errFound
 	}
 	return s.confirm(ctx, before, *n, stdout)
@@ -79,7 +80,7 @@ func (s *schedule) confirm(ctx context.Context, before *campaign.Failure, n int,
 		if err := s.save(o.Input, path); err != nil {
 			return err
 		}
-		fmt.Fprintf(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s replay %s\n", tried, o.Key, self(), near(path))
+		fmt.Fprintf(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", tried, quote.Line(o.Key), selfCommand("replay", pathArg(path)))
 		return errFound
 	}
 	least := before.Near.Least()

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // coverCommands are the subcommands of ijongo cover.
@@ -85,26 +86,8 @@ func printHoles(w io.Writer, p *cover.Profile, args []string) error {
 	if s.Holes() == 0 {
 		return nil
 	}
-	_, err := fmt.Fprintf(w, "\n%s: %s cover gaps %s\n", plural.Of(s.Holes(), "hole"), self(), shellWords(args))
+	_, err := fmt.Fprintf(w, "\n%s: %s\n", plural.Of(s.Holes(), "hole"), selfCommand(append([]string{"cover", "gaps"}, args...)...))
 	return err
-}
-
-// shellWords quotes words for a shell.
-func shellWords(words []string) string {
-	quoted := make([]string, len(words))
-	for k, word := range words {
-		quoted[k] = shellWord(word)
-	}
-	return strings.Join(quoted, " ")
-}
-
-var needsNoQuotes = regexp.MustCompile(`^[\w./:=@%+,-]+$`)
-
-func shellWord(s string) string {
-	if needsNoQuotes.MatchString(s) {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
 func printJSON(w io.Writer, what any) error {
@@ -118,11 +101,6 @@ func printJSON(w io.Writer, what any) error {
 func profileArgs(fs *flag.FlagSet) error {
 	if fs.NArg() == 0 {
 		return fmt.Errorf("ijongo %s: no profile named (write the folder of a campaign, such as .ijongo/FuzzXxx, that of ijongo test, .ijongo/test, or a file)", fs.Name())
-	}
-	for _, arg := range fs.Args() {
-		if strings.HasPrefix(arg, "-") && arg != "-" {
-			return fmt.Errorf("ijongo %s: flag %s after the profiles (write flags first)", fs.Name(), arg)
-		}
 	}
 	return nil
 }
@@ -147,7 +125,7 @@ func printNotes(w io.Writer, notes []string) {
 }
 
 // testName matches a test as the runtime names it: PACKAGE.TestXxx.
-var testName = regexp.MustCompile(`^(.+)\.((?:Test|Fuzz|Example|Benchmark)\w*)$`)
+var testName = regexp.MustCompile(`^(.+)\.((?:Test|Fuzz|Example|Benchmark)[\pL\p{Nd}_]*)$`)
 
 // again is the command that repeats the first hit of a bin: a test, or an input in one of
 // the folders. It is empty if neither is known.
@@ -158,7 +136,7 @@ func again(paths []string, first string) string {
 		for _, home := range append(homes, dir) {
 			file := filepath.Join(home, cover.InputsDir, first)
 			if _, err := os.Stat(file); err == nil {
-				return fmt.Sprintf("%s replay %s", self(), shellWord(near(file)))
+				return selfCommand("replay", pathArg(file))
 			}
 		}
 	}
@@ -167,7 +145,7 @@ func again(paths []string, first string) string {
 		return ""
 	}
 	if strings.HasPrefix(m[2], "Benchmark") {
-		return fmt.Sprintf("go test -run '^$' -bench '^%s$' %s", m[2], m[1])
+		return quote.Shell("go", "test", "-run", "^$", "-bench", "^"+m[2]+"$", m[1])
 	}
-	return fmt.Sprintf("go test -run '^%s$' %s", m[2], m[1])
+	return quote.Shell("go", "test", "-run", "^"+m[2]+"$", m[1])
 }

@@ -35,7 +35,7 @@ func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer)
 // writeOutput writes a file; - is standard output.
 func writeOutput(path string, data []byte, stdout io.Writer) error {
 	if path == "-" {
-		_, err := stdout.Write(data)
+		_, err := verbatim(stdout).Write(data)
 		return err
 	}
 	return wholefile.Write(path, data, 0o644)

@@ -63,7 +63,7 @@ func addCampaign(d *page.Data, dir string) error {
 		d.Failures = append(d.Failures, page.Failure{
 			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline,
 			Note:    fmt.Sprintf("fails in %s runs, %d %s, %d before it was minimised", f.Rate(), f.Size, f.Unit(), f.Found),
-			Command: fmt.Sprintf("%s replay %s", self(), shellWord(near(filepath.Join(f.Dir, "input")))),
+			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})
 	}
 	return nil

@@ -21,13 +21,13 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		return err
 	}
 	if fs.NArg() != 1 {
-		return errors.New("ijongo expand: no file, or several (name one after the flags, such as ./raft.go, or go.etcd.io/raft/v3/raft.go of a dependency)")
+		return errors.New("ijongo expand: no file, or several (name one, such as ./raft.go, or go.etcd.io/raft/v3/raft.go of a dependency)")
 	}
 	src, err := rewrite.Expand(ctx, c, fs.Arg(0))
 	if err != nil {
 		return err
 	}
-	if _, err := stdout.Write(src); err != nil {
+	if _, err := verbatim(stdout).Write(src); err != nil {
 		return fmt.Errorf("ijongo expand: %w", err)
 	}
 	return nil

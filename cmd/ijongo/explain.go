@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
@@ -49,7 +50,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		told = told.Brief(firstRows, lastRows)
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n%s\n\n", s.target.name, o.Key, indent(o.Text))
+	fmt.Fprintf(&b, "%s: %s\n%s\n\n", s.target.name, quote.Line(o.Key), indent(o.Text))
 	if err := told.Write(&b, e.margin); err != nil {
 		return err
 	}

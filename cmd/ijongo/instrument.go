@@ -56,7 +56,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 // carryOut writes the copy, or prints what it would be.
 func carryOut(ctx context.Context, p *rewrite.Plan, write, diff, dry bool, stdout io.Writer) error {
 	if diff {
-		if err := p.Diff(stdout); err != nil {
+		if err := p.Diff(verbatim(stdout)); err != nil {
 			return err
 		}
 	} else if dry {
@@ -100,11 +100,6 @@ func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string, stdout io
 func packageArgs(fs *flag.FlagSet, c *rewrite.Config) error {
 	if fs.NArg() == 0 {
 		return fmt.Errorf("ijongo %s: no packages (write ./... for the whole module)", fs.Name())
-	}
-	for _, arg := range fs.Args() {
-		if strings.HasPrefix(arg, "-") {
-			return fmt.Errorf("ijongo %s: flag %s after the packages (write flags first)", fs.Name(), arg)
-		}
 	}
 	c.Patterns = fs.Args()
 	return nil

@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // A command is one subcommand. Its run function gets the arguments after
@@ -80,8 +82,14 @@ func main() {
 		vetTool()
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
+	// Much of what commands print comes from the code under test.
+	stdout, stderr := quote.NewWriter(os.Stdout), quote.NewWriter(os.Stderr)
+	code := run(ctx, os.Args[1:], stdout, stderr)
 	stop()
+	if err := errors.Join(stdout.Flush(), stderr.Flush()); err != nil {
+		fmt.Fprintln(os.Stderr, "ijongo:", err)
+		code = 2
+	}
 	os.Exit(code)
 }
 
@@ -143,7 +151,7 @@ func usage(w io.Writer) {
 // flag.ErrHelp.
 func parseFlags(fs *flag.FlagSet, args []string, synopsis string, stdout io.Writer) error {
 	fs.SetOutput(io.Discard)
-	err := fs.Parse(args)
+	err := fs.Parse(flagsFirst(fs, args))
 	switch {
 	case err == nil:
 		return nil

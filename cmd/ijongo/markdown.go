@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -38,21 +39,24 @@ func (o *reporter) markdown(r *campaign.Result) error {
 		return err
 	}
 	if len(lines) > 0 {
-		b.WriteString("\nAt these places:\n\n- " + strings.Join(lines, "\n- ") + "\n")
+		b.WriteString("\nAt these places:\n\n")
+	}
+	for _, line := range lines {
+		fmt.Fprintf(&b, "- %s\n", quote.Markdown(line))
 	}
 	_, err = o.stdout.Write([]byte(b.String()))
 	return err
 }
 
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {
-	fmt.Fprintf(b, "\n### %s\n\n%s\n", f.Key, fence("text", f.Text))
+	fmt.Fprintf(b, "\n### %s\n\n%s\n", quote.Markdown(f.Key), quote.Fence("text", f.Text))
 	if len(f.Timeline) > 0 {
 		fmt.Fprintf(b, "\n<details><summary>What happens, in %s</summary>\n\n", f.Length())
 		var drawn strings.Builder
 		if err := story.Read(f.Timeline).Brief(firstRows, lastRows).Write(&drawn, func(int) string { return "" }); err != nil {
 			return err
 		}
-		fmt.Fprintf(b, "%s\n\n</details>\n", fence("text", drawn.String()))
+		fmt.Fprintf(b, "%s\n\n</details>\n", quote.Fence("text", drawn.String()))
 	}
 	input, err := os.ReadFile(filepath.Join(f.Dir, "input.go-fuzz"))
 	if err != nil {
@@ -62,15 +66,11 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 		return nil
 	}
 	file := "testdata/fuzz/" + o.target.name + "/" + f.Name
-	how := fmt.Sprintf("go test -run='%s/%s'", o.target.name, f.Name)
+	how := quote.Shell("go", "test", "-run="+o.target.name+"/"+f.Name)
 	if !o.plain(f) {
-		how = "ijongo replay " + file
+		how = quote.Shell("ijongo", "replay", file)
 	}
-	fmt.Fprintf(b, "\nTo repeat it, write this to `%s` in `%s`, and run `%s` there:\n\n%s\n", file, o.target.pkg.ImportPath, how, fence("", string(input)))
+	fmt.Fprintf(b, "\nTo repeat it, write this to %s in %s, and run %s there:\n\n%s\n",
+		quote.Code(file), quote.Code(o.target.pkg.ImportPath), quote.Code(how), quote.Fence("", string(input)))
 	return nil
-}
-
-// fence returns text as a block of code.
-func fence(language, text string) string {
-	return "```" + language + "\n" + strings.TrimRight(text, "\n") + "\n```"
 }

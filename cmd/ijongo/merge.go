@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error {
@@ -22,7 +23,7 @@ func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error 
 	from := flags.Args()
 	if *out == "" && len(from) > 1 {
 		if _, err := campaign.ReadInfo(from[0]); errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("ijongo merge: %s: no campaign folder to merge into (write -o %s to make one)", from[0], from[0])
+			return fmt.Errorf("ijongo merge: %s: no campaign folder to merge into (write -o %s to make one)", from[0], quote.Shell(from[0]))
 		}
 		*out, from = from[0], from[1:]
 	}

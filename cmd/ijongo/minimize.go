@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 )
@@ -35,7 +36,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		return fmt.Errorf("ijongo minimize: %s does not fail (in %d runs)", file, rateRuns)
 	}
 	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Hits: all.Hits, Runs: rateRuns, Input: s.input}
-	s.target.logf("minimising %s, which fails in %s runs", f.Key, f.Rate())
+	s.target.logf("minimising %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
 	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, nil, func(size int) { s.target.logf("%d left", size) })
 	if err != nil && ctx.Err() == nil {
 		return err

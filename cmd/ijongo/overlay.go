@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -24,8 +25,8 @@ func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return fmt.Errorf("ijongo overlay: %w", err)
 	}
 	if now := os.Getenv("GOROOT"); now != before {
-		fmt.Fprintf(stderr, "ijongo overlay: the go command accepts it with\nexport GOROOT=%s GOTOOLCHAIN=local PATH=%s/bin:$PATH\n", now, now)
+		fmt.Fprintf(stderr, "ijongo overlay: the go command accepts it with\nexport GOROOT=%s GOTOOLCHAIN=local PATH=%s/bin:$PATH\n", quote.Shell(now), quote.Shell(now))
 	}
-	_, err = fmt.Fprintln(stdout, file)
+	_, err = fmt.Fprintln(verbatim(stdout), file)
 	return err
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -119,7 +120,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	if f.Shrinks() {
 		then = fmt.Sprintf("; minimising %d %s", f.Size, f.Unit())
 	}
-	o.target.logf("%s: %s (again in %s runs)%s", what, f.Key, f.Rate(), then)
+	o.target.logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 }
 
 func (o *reporter) minimized(f *campaign.Failure) {
@@ -144,7 +145,7 @@ func (o *reporter) show(f *campaign.Failure) {
 		o.failure("failure", f)
 		return
 	}
-	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.name, f.Key, indent(f.Text))
+	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.name, quote.Line(f.Key), indent(f.Text))
 	what := "input:   "
 	if f.Events {
 		what = "schedule:"
@@ -155,11 +156,11 @@ func (o *reporter) show(f *campaign.Failure) {
 	}
 	fmt.Fprintf(o.stdout, "    file:     %s\n", near(file))
 	if f.GoFile != "" && o.plain(f) {
-		fmt.Fprintf(o.stdout, "    go test:  %s -run=%s/%s\n", goTest(o.target.pkg.Dir), o.target.name, f.Name)
+		fmt.Fprintf(o.stdout, "    go test:  %s %s\n", goTest(o.target.pkg.Dir), quote.Shell("-run="+o.target.name+"/"+f.Name))
 	}
-	fmt.Fprintf(o.stdout, "    replay:   %s replay %s\n", self(), near(file))
+	fmt.Fprintf(o.stdout, "    replay:   %s\n", selfCommand("replay", pathArg(file)))
 	if f.Events {
-		fmt.Fprintf(o.stdout, "    why:      %s explain %s\n", self(), near(file))
+		fmt.Fprintf(o.stdout, "    why:      %s\n", selfCommand("explain", pathArg(file)))
 	}
 }
 
@@ -171,7 +172,7 @@ func goTest(dir string) string {
 	if wd, err := os.Getwd(); err == nil && wd == dir {
 		return "go test"
 	}
-	return "go -C " + near(dir) + " test"
+	return quote.Shell("go", "-C", pathArg(dir), "test")
 }
 
 func indent(text string) string {

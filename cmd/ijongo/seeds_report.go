@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // totals are what a search has done, as the last line of -json.
@@ -122,7 +123,7 @@ func (s *seeding) again(f *flake.Flake) string {
 	if !filepath.IsAbs(dir) && dir != "." {
 		dir = "./" + dir
 	}
-	return shellWords(append(append(words, dir), s.args.Rest...))
+	return quote.Shell(append(append(words, dir), s.args.Rest...)...)
 }
 
 // keep copies the binary of the one test that was run out of the folder that is
@@ -144,7 +145,7 @@ func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 		w = f.World
 	}
 	w.Leaks = s.leaks
-	_, err = fmt.Fprintf(s.stdout, "by hand: cd %s && %s %s\n", shellWord(t.Binary.Dir), shellWords(w.Environment()), shellWords(append([]string{path}, t.Binary.Arguments(t.Name)...)))
+	_, err = fmt.Fprintf(s.stdout, "by hand: cd %s && %s %s\n", quote.Shell(t.Binary.Dir), quote.Assignments(w.Environment()...), quote.Shell(append([]string{path}, t.Binary.Arguments(t.Name)...)...))
 	return err
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -118,7 +119,7 @@ func printFailures(w io.Writer, failures []*campaign.Failure) error {
 		if f.Fault == wire.Violated {
 			what = "violated"
 		}
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", what, f.Key, "again in "+f.Rate(), f.Length(), near(filepath.Join(f.Dir, "input")))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", what, quote.Line(f.Key), "again in "+f.Rate(), f.Length(), near(filepath.Join(f.Dir, "input")))
 	}
 	return t.Flush()
 }

@@ -47,6 +47,6 @@ func stripOne(ctx context.Context, f *rewrite.Stripped, write, dry bool, stdout 
 	case write:
 		return f.Write()
 	}
-	_, err := stdout.Write(diff.Diff("a/"+name, f.Old, "b/"+name, f.New))
+	_, err := verbatim(stdout).Write(diff.Diff("a/"+name, f.Old, "b/"+name, f.New))
 	return err
 }

@@ -50,7 +50,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		}
 		return wholefile.Write(*out, []byte(suggest.Sidecar(list)), 0o644)
 	}
-	_, err = io.WriteString(stdout, suggest.Sidecar(list))
+	_, err = io.WriteString(verbatim(stdout), suggest.Sidecar(list))
 	return err
 }
 

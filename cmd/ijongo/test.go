@@ -53,7 +53,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if seeds {
 		return f.seeding.run(ctx, a, stdout, stderr)
 	}
-	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Stdout: stdout, Stderr: stderr,
+	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: func(format string, args ...any) { fmt.Fprintf(stderr, "ijongo: "+format+"\n", args...) },
 		Warn: func(m *rewrite.Manifest) {
 			for _, w := range m.Warnings {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"time"
 
@@ -17,7 +16,7 @@ import (
 
 // isScreen returns an error if standard output is not a terminal.
 func isScreen(stdout io.Writer) error {
-	if f, ok := stdout.(*os.File); ok && screen.IsTerminal(f) {
+	if isTerminal(stdout) {
 		return nil
 	}
 	return errors.New("-ui: standard output is not a terminal (leave -ui out, or use -json)")
@@ -29,7 +28,7 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	place := fmt.Sprintf("seed %d, %s, campaign folder %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.dir))
-	s := screen.New(o.stdout, o.target.name+" of "+o.target.pkg.ImportPath, place, stop)
+	s := screen.New(unescaped(o.stdout), o.target.name+" of "+o.target.pkg.ImportPath, place, stop)
 	var notes bytes.Buffer
 	stderr := o.target.stderr
 	o.target.stderr = io.MultiWriter(s, &notes)
@@ -66,7 +65,7 @@ func follow(ctx context.Context, stdout io.Writer, dir string) error {
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	s := screen.New(stdout, status.Target+" of "+status.Package, near(dir), stop)
+	s := screen.New(unescaped(stdout), status.Target+" of "+status.Package, near(dir), stop)
 	failed := make(chan error, 1)
 	go func() {
 		failed <- feed(ctx, s, dir)

@@ -1,10 +1,25 @@
 package quote
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
-// Code returns s as a Markdown code span on one line. It is the form for
-// text within a heading, a list item or a paragraph: unlike backslashes it
-// also keeps a forge from linking @names, #numbers and URLs.
+// Markdown returns s for a heading, a list item or a paragraph: unchanged if
+// it has nothing that could be markup, and as a code span otherwise.
+func Markdown(s string) string {
+	if prose.MatchString(s) && !strings.Contains(s, "://") && !strings.Contains(s, "www.") {
+		return s
+	}
+	return Code(s)
+}
+
+// prose matches text that begins with a letter and has underscores only
+// within words, where they are no emphasis.
+var prose = regexp.MustCompile(`^\pL(?:_*[\pL\pN]|[ .,:;/()'"=%+?-]+[\pL\pN])*[.:)'"?]*$`)
+
+// Code returns s as a Markdown code span on one line. Unlike backslashes,
+// that also keeps a forge from linking @names, #numbers and URLs.
 func Code(s string) string {
 	s = Line(s)
 	if s == "" {

@@ -17,6 +17,17 @@ func Shell(words ...string) string {
 	return strings.Join(quoted, " ")
 }
 
+// Assignments is like [Shell] for the NAME=value words in front of a command,
+// in which only the value may be quoted.
+func Assignments(env ...string) string {
+	quoted := make([]string, len(env))
+	for i, assignment := range env {
+		name, value, _ := strings.Cut(assignment, "=")
+		quoted[i] = name + "=" + shellWord(value)
+	}
+	return strings.Join(quoted, " ")
+}
+
 func shellWord(s string) string {
 	if s == "" {
 		return "''"

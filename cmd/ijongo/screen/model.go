@@ -6,6 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // A Note is a line of the log.
@@ -41,7 +42,7 @@ type model struct {
 }
 
 func newModel(title, place string, stop func()) *model {
-	return &model{title: title, place: place, stop: stop, width: 80, height: 24, every: 1, state: "running"}
+	return &model{title: quote.Line(title), place: place, stop: stop, width: 80, height: 24, every: 1, state: "running"}
 }
 
 func (m *model) Init() tea.Cmd { return nil }

@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 var (
@@ -66,12 +67,12 @@ func (m *model) head() []string {
 		state = "stopping, q ends at once"
 	}
 	first := bold.Render("ijongo "+m.title) + "  " + state + " " + clock(m.now.Elapsed)
-	return []string{first, dim.Render(m.place)}
+	return []string{first, dim.Render(quote.Line(m.place))}
 }
 
 func (m *model) foot() string {
 	if m.note != "" {
-		return dim.Render("q stops  ") + string(m.note)
+		return dim.Render("q stops  ") + quote.Line(string(m.note))
 	}
 	return dim.Render("q stops")
 }
@@ -123,7 +124,7 @@ func beside(a, b []string, width int) (lines []string) {
 }
 
 func row(name, format string, args ...any) string {
-	return fmt.Sprintf(" %-11s ", name) + fmt.Sprintf(format, args...)
+	return fmt.Sprintf(" %-11s ", quote.Line(name)) + fmt.Sprintf(format, args...)
 }
 
 // sparkWidth is the width of the plots.
@@ -207,7 +208,7 @@ func (m *model) holes() block {
 func (m *model) best() block {
 	b := block{title: "best values", elastic: true}
 	for _, v := range m.now.Best {
-		b.rows = append(b.rows, fmt.Sprintf(" %-28s %s", v.Verb+" "+v.Name, v.Value))
+		b.rows = append(b.rows, fmt.Sprintf(" %-28s %s", quote.Line(v.Verb+" "+v.Name), quote.Line(v.Value)))
 	}
 	return b
 }
@@ -220,7 +221,7 @@ func (m *model) finds() block {
 		if len(f.For) > 0 {
 			why = strings.Join(f.For, ", ")
 		}
-		b.rows = append(b.rows, row(clock(f.When), "%s", why))
+		b.rows = append(b.rows, row(clock(f.When), "%s", quote.Line(why)))
 	}
 	return b
 }
@@ -228,7 +229,7 @@ func (m *model) finds() block {
 func (m *model) failed() block {
 	b := block{title: fmt.Sprintf("failures: %d", len(m.failures)), elastic: true}
 	for i := len(m.failures) - 1; i >= 0; i-- {
-		b.rows = append(b.rows, " "+bad.Render(m.failures[i].Key)+" "+detail(m.failures[i]))
+		b.rows = append(b.rows, " "+bad.Render(quote.Line(m.failures[i].Key))+" "+detail(m.failures[i]))
 	}
 	return b
 }

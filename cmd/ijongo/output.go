@@ -1,0 +1,45 @@
+package main
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/ijongo/screen"
+	"github.com/ijongo/ijongo/internal/quote"
+)
+
+// unescaped returns the writer below a command's stdout or stderr, which
+// escape control characters. It is for the full-screen view and for go test.
+func unescaped(w io.Writer) io.Writer {
+	if q, ok := w.(*quote.Writer); ok {
+		return q.Unwrap()
+	}
+	return w
+}
+
+// verbatim returns the writer for output that another program reads, such as
+// source or a diff. It is byte for byte unless it goes to a terminal.
+func verbatim(w io.Writer) io.Writer {
+	if isTerminal(w) {
+		return w
+	}
+	return unescaped(w)
+}
+
+func isTerminal(w io.Writer) bool {
+	f, ok := unescaped(w).(*os.File)
+	return ok && screen.IsTerminal(f)
+}
+
+// selfCommand returns the shell command that runs this program with args.
+func selfCommand(args ...string) string { return self() + " " + quote.Shell(args...) }
+
+// pathArg is like near, but the result cannot be taken for a flag.
+func pathArg(path string) string {
+	if path = near(path); strings.HasPrefix(path, "-") {
+		return "." + string(filepath.Separator) + path
+	}
+	return path
+}
