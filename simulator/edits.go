@@ -1,5 +1,7 @@
 package simulator
 
+const sixArguments = "(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {\n"
+
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
@@ -138,9 +140,21 @@ var edits = []edit{
 	{file: "syscall/syscall_linux.go", after: "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {\n",
 		add: "\tif simMember() {\n\t\treturn simSyscall(trap, simPin(a1), simPin(a2), simPin(a3), simPin(a4), simPin(a5), simPin(a6))\n\t}\n",
 		why: "system calls"},
-	{file: "syscall/syscall_linux.go", after: "func RawSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
-		add: "\tif simMember() && !simForking {\n\t\treturn simSyscall(trap, simPin(a1), simPin(a2), simPin(a3), 0, 0, 0)\n\t}\n",
-		why: "socket and pipe2 are made this way"},
+	{file: "syscall/syscall_linux.go", after: "func RawSyscall6" + sixArguments,
+		add: "\tif simIntercepts() {\n\t\treturn simSyscall(trap, simPin(a1), simPin(a2), simPin(a3), simPin(a4), simPin(a5), simPin(a6))\n\t}\n" +
+			"\treturn simRealCall(trap, a1, a2, a3, a4, a5, a6)\n}\n\n" +
+			"//go:nosplit\n//go:norace\n//go:linkname simRealCall\nfunc simRealCall" + sixArguments,
+		why: "raw calls too; what was the body is the one way to the real kernel"},
+	{file: "syscall/syscall_linux.go", replace: "func rawSyscallNoError(", with: "func simRealNoError(",
+		why: "and calls that cannot fail; what stands in its place is in sim.go"},
+	{file: "syscall/asm_linux_amd64.s", replace: "TEXT ·rawSyscallNoError(", with: "TEXT ·simRealNoError(", why: "the same"},
+	{file: "syscall/asm_linux_arm64.s", replace: "TEXT ·rawSyscallNoError(", with: "TEXT ·simRealNoError(", why: "the same"},
+	{file: "syscall/syscall_linux.go", after: "func AllThreadsSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
+		add: "\tif simIntercepts() {\n\t\treturn RawSyscall(trap, a1, a2, a3)\n\t}\n",
+		why: "and calls for all threads, such as setuid"},
+	{file: "syscall/syscall_linux.go", after: "func AllThreadsSyscall6" + sixArguments,
+		add: "\tif simIntercepts() {\n\t\treturn RawSyscall6(trap, a1, a2, a3, a4, a5, a6)\n\t}\n",
+		why: "the same"},
 	{file: "syscall/exec_unix.go", after: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n",
 		add: "\tif simMember() && simKernel.start != nil && !simForking {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
 		why: "child processes are real"},

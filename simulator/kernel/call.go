@@ -3,33 +3,82 @@
 package kernel
 
 import (
+	"errors"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
 	"syscall"
 	"time"
 )
 
-// Call makes a system call. Done is false if the kernel has no part in it and
-// the real one is to be made.
-func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
-	if a.Trap >= uintptr(len(costs)) || costs[a.Trap] == 0 {
-		k.net.leak("system call " + decimal(int(a.Trap)))
-		return 0, 0, false
-	}
-	k.net.spend(costs[a.Trap])
-	var n int
-	var err error
-	if Simulated(int(a.A)) {
-		n, err = k.socketCall(a)
-	} else if call := hostCalls[a.Trap]; call != nil {
-		k.files.Lock()
-		n, err = call(k, a)
-		k.files.Unlock()
-		if d := k.files.disk; d != nil && d.rare {
-			if d.rare = false; k.Rare != nil {
-				k.Rare()
+// A row says what becomes of one system call. A call without a row is refused.
+type row struct {
+	name    string // as in Linux; a row for a call that this architecture lacks is unused
+	support support
+
+	// cost is the simulated time that the call takes, roughly as measured on an idle
+	// machine: without it, programs that work for a fixed time do far too much.
+	cost time.Duration
+
+	call   handler // runs with the files locked; only a simulated call has one
+	socket handler // runs instead, with no lock, if the first argument is a simulated descriptor
+
+	errno  syscall.Errno // of a refused call, if not ENOSYS
+	varies bool          // the real answer may differ in the next run, which is reported
+}
+
+type support uint8
+
+const (
+	refused   support = iota // fails, with a message that names the call and the caller
+	harmless                 // goes to the real kernel: it changes nothing outside the process
+	simulated                // goes to a handler
+)
+
+// A handler makes a system call. Its error is a syscall.Errno or errPass.
+type handler = func(*Kernel, Args) (int, error)
+
+// errPass is how a handler says that the real call is right as it is.
+var errPass = errors.New("kernel: make the real call")
+
+// table has the row of each system call, by number.
+var table [512]*row
+
+// allRows are the rows of all architectures.
+func allRows() [][]row { return [][]row{descriptorRows, fileRows, socketRows, processRows} }
+
+func init() {
+	for _, rows := range allRows() {
+		for i := range rows {
+			if trap, ok := callNumber(rows[i].name); ok {
+				table[trap] = &rows[i]
 			}
 		}
-	} else {
+	}
+}
+
+// Call makes a system call. Done is false if the real one is to be made instead.
+func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
+	if a.Trap >= uintptr(len(table)) || table[a.Trap] == nil {
+		return ^uintptr(0), k.refuseCall(a.Trap, 0), true
+	}
+	var n int
+	var err error
+	row := table[a.Trap]
+	k.net.spend(row.cost)
+	switch {
+	case row.socket != nil && Simulated(int(a.A)):
+		n, err = row.socket(k, a)
+	case row.support == simulated:
+		n, err = k.callLocked(row.call, a)
+	case row.support == harmless:
+		if row.varies {
+			k.net.leak("system call " + row.name)
+		}
 		return 0, 0, false
+	default:
+		err = k.refuseCall(a.Trap, row.errno)
 	}
 	switch err {
 	case nil:
@@ -40,13 +89,73 @@ func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
 	return ^uintptr(0), err.(syscall.Errno), true
 }
 
-func (k *Kernel) socketCall(a Args) (int, error) {
-	call := socketCalls[a.Trap]
-	if call == nil {
-		k.net.refuse("system call " + decimal(int(a.Trap)) + " on a socket or pipe")
-		return 0, syscall.ENOSYS
+// callLocked runs a handler with the files locked.
+func (k *Kernel) callLocked(call handler, a Args) (int, error) {
+	k.files.Lock()
+	n, err := call(k, a)
+	k.files.Unlock()
+	if d := k.files.disk; d != nil && d.rare {
+		if d.rare = false; k.Rare != nil {
+			k.Rare()
+		}
 	}
-	return call(k, a)
+	return n, err
+}
+
+// fails is the handler of a call that always has the same error.
+func fails(err error) handler {
+	return func(*Kernel, Args) (int, error) { return 0, err }
+}
+
+// refuseCall reports a call that the simulation does not have, and returns its error.
+func (k *Kernel) refuseCall(trap uintptr, errno syscall.Errno) syscall.Errno {
+	k.net.refuse("system call " + callName(trap) + caller())
+	if errno == 0 {
+		return syscall.ENOSYS
+	}
+	return errno
+}
+
+// wrappers are packages that make system calls on behalf of others.
+var wrappers = []string{"runtime.", "syscall.", "internal/", "os.", "os/", "net.", "golang.org/x/sys/"}
+
+// caller says where the program has asked for the current call: " (called at file:line)".
+func caller() string {
+	var pcs [32]uintptr
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(2, pcs[:])])
+	for more := true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		wraps := slices.ContainsFunc(wrappers, func(p string) bool { return strings.HasPrefix(f.Function, p) })
+		if !wraps && !strings.Contains(f.Function, "simulator/kernel.(") {
+			return " (called at " + f.File + ":" + decimal(f.Line) + ")"
+		}
+	}
+	return ""
+}
+
+// A namedCall is a system call of this architecture.
+type namedCall struct {
+	name string
+	trap uintptr
+}
+
+func callNumber(name string) (trap uintptr, ok bool) {
+	at, ok := slices.BinarySearchFunc(linuxCalls[:], name, func(c namedCall, name string) int { return strings.Compare(c.name, name) })
+	if !ok {
+		return 0, false
+	}
+	return linuxCalls[at].trap, true
+}
+
+// callName is the name of a call, or its number if Linux has no such call.
+func callName(trap uintptr) string {
+	for _, c := range linuxCalls {
+		if c.trap == trap {
+			return c.name
+		}
+	}
+	return strconv.Itoa(int(trap))
 }
 
 // sleep lets others run for d. The files are locked, except meanwhile.

@@ -4,49 +4,62 @@ package kernel
 
 import "syscall"
 
-// socketCalls are the system calls for simulated descriptors, by number.
-var socketCalls = [512]func(*Kernel, Args) (int, error){
-	syscall.SYS_BIND:        (*Kernel).callBind,
-	syscall.SYS_LISTEN:      func(k *Kernel, a Args) (int, error) { return 0, k.Listen(int(a.A), int(int32(a.B))) },
-	syscall.SYS_CONNECT:     (*Kernel).callConnect,
-	syscall.SYS_ACCEPT:      func(k *Kernel, a Args) (int, error) { return k.accept(a, 0) },
-	syscall.SYS_ACCEPT4:     func(k *Kernel, a Args) (int, error) { return k.accept(a, int(a.D)) },
-	syscall.SYS_GETSOCKNAME: (*Kernel).callGetsockname,
-	syscall.SYS_GETPEERNAME: (*Kernel).callGetpeername,
-	syscall.SYS_GETSOCKOPT:  (*Kernel).callGetsockopt,
-	syscall.SYS_SETSOCKOPT:  (*Kernel).callSetsockopt,
-	syscall.SYS_READ:        func(k *Kernel, a Args) (int, error) { return k.Read(int(a.A), memory(a.B, a.C)) },
-	syscall.SYS_WRITE:       func(k *Kernel, a Args) (int, error) { return k.Write(int(a.A), memory(a.B, a.C)) },
-	syscall.SYS_READV:       (*Kernel).callReadv,
-	syscall.SYS_WRITEV: func(k *Kernel, a Args) (int, error) {
-		return k.Write(int(a.A), gather((*syscall.Iovec)(pointer(a.B)), int(a.C)))
-	},
-	syscall.SYS_RECVFROM: (*Kernel).callRecvfrom,
-	syscall.SYS_SENDTO:   (*Kernel).callSendto,
-	syscall.SYS_RECVMSG: func(k *Kernel, a Args) (int, error) {
-		return k.receiveMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
-	},
-	syscall.SYS_SENDMSG: func(k *Kernel, a Args) (int, error) {
-		return k.sendMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
-	},
-	syscall.SYS_RECVMMSG: func(k *Kernel, a Args) (int, error) { return k.messages(a, k.receiveMessage) },
-	sysSendmmsg:          func(k *Kernel, a Args) (int, error) { return k.messages(a, k.sendMessage) },
-	syscall.SYS_SHUTDOWN: func(k *Kernel, a Args) (int, error) { return 0, k.Shutdown(int(a.A), int(a.B)) },
-	syscall.SYS_CLOSE:    func(k *Kernel, a Args) (int, error) { return 0, k.Close(int(a.A)) },
-	syscall.SYS_DUP:      func(k *Kernel, a Args) (int, error) { return k.Dup(int(a.A)) },
-	syscall.SYS_FCNTL:    (*Kernel).callFcntl,
-	syscall.SYS_FSTAT:    (*Kernel).callFstat,
-	syscall.SYS_IOCTL:    fails(syscall.ENOTTY),
-	syscall.SYS_LSEEK:    fails(syscall.ESPIPE),
-	syscall.SYS_PREAD64:  fails(syscall.ESPIPE),
-	syscall.SYS_PWRITE64: fails(syscall.ESPIPE),
-	syscall.SYS_FSYNC:    fails(syscall.EINVAL),
-	syscall.SYS_SENDFILE: fails(syscall.EINVAL), // package net then copies by itself
-	syscall.SYS_SPLICE:   fails(syscall.EINVAL),
+// Handlers of system calls for simulated descriptors.
+
+func (k *Kernel) callReadSocket(a Args) (int, error) {
+	return k.Read(int(a.A), memory(a.B, a.C))
 }
 
-func fails(err error) func(*Kernel, Args) (int, error) {
-	return func(*Kernel, Args) (int, error) { return 0, err }
+func (k *Kernel) callWriteSocket(a Args) (int, error) {
+	return k.Write(int(a.A), memory(a.B, a.C))
+}
+
+func (k *Kernel) callWritev(a Args) (int, error) {
+	return k.Write(int(a.A), gather((*syscall.Iovec)(pointer(a.B)), int(a.C)))
+}
+
+func (k *Kernel) callCloseSocket(a Args) (int, error) {
+	return 0, k.Close(int(a.A))
+}
+
+func (k *Kernel) callDupSocket(a Args) (int, error) {
+	return k.Dup(int(a.A))
+}
+
+func (k *Kernel) callIoctl(a Args) (int, error) {
+	return 0, syscall.ENOTTY
+}
+
+func (k *Kernel) callListen(a Args) (int, error) {
+	return 0, k.Listen(int(a.A), int(int32(a.B)))
+}
+
+func (k *Kernel) callAccept(a Args) (int, error) {
+	return k.accept(a, 0)
+}
+
+func (k *Kernel) callAccept4(a Args) (int, error) {
+	return k.accept(a, int(a.D))
+}
+
+func (k *Kernel) callShutdown(a Args) (int, error) {
+	return 0, k.Shutdown(int(a.A), int(a.B))
+}
+
+func (k *Kernel) callRecvmsg(a Args) (int, error) {
+	return k.receiveMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
+}
+
+func (k *Kernel) callSendmsg(a Args) (int, error) {
+	return k.sendMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
+}
+
+func (k *Kernel) callRecvmmsg(a Args) (int, error) {
+	return k.messages(a, k.receiveMessage)
+}
+
+func (k *Kernel) callSendmmsg(a Args) (int, error) {
+	return k.messages(a, k.sendMessage)
 }
 
 func (k *Kernel) callSocket(a Args) (int, error) {

@@ -217,3 +217,9 @@ func (k *Kernel) PowerCut(seed uint64) {
 		d.changes[n].undo()
 	}
 }
+
+// latency draws how long it takes until data is on the disk: mostly less than a
+// millisecond, now and then some.
+func (f *files) latency() time.Duration {
+	return 100*time.Microsecond + time.Duration(draw(&f.k.random)%uint64(400*time.Microsecond))<<(draw(&f.k.random)%4)
+}

@@ -3,79 +3,9 @@
 package kernel
 
 import (
-	"errors"
 	"syscall"
 	"time"
 )
-
-// errPass says that the real call is right as it is.
-var errPass = errors.New("kernel: make the real call")
-
-// hostCalls are the system calls that are not for a simulated descriptor, where
-// the program has to see something else than the real one says.
-var hostCalls = [512]func(*Kernel, Args) (int, error){
-	syscall.SYS_SOCKET:     (*Kernel).callSocket,
-	syscall.SYS_SOCKETPAIR: (*Kernel).callSocketpair,
-	syscall.SYS_PIPE2:      (*Kernel).callPipe2,
-
-	syscall.SYS_CLOSE:      (*Kernel).callCloseFile,
-	syscall.SYS_DUP:        (*Kernel).callDup,
-	syscall.SYS_DUP3:       (*Kernel).callDup,
-	syscall.SYS_READ:       (*Kernel).callReadFile,
-	syscall.SYS_WRITE:      (*Kernel).callWrite,
-	syscall.SYS_WRITEV:     (*Kernel).callChange,
-	syscall.SYS_PWRITE64:   (*Kernel).callChange,
-	syscall.SYS_PWRITEV:    (*Kernel).callChange,
-	syscall.SYS_FTRUNCATE:  (*Kernel).callFtruncate,
-	syscall.SYS_FALLOCATE:  (*Kernel).callFallocate,
-	sysCopyFileRange:       (*Kernel).callCopyRange,
-	syscall.SYS_MMAP:       (*Kernel).callMmap,
-	syscall.SYS_MUNMAP:     (*Kernel).callMunmap,
-	syscall.SYS_MREMAP:     (*Kernel).callMremap,
-	syscall.SYS_MSYNC:      (*Kernel).callMsync,
-	syscall.SYS_FSYNC:      (*Kernel).callSync,
-	syscall.SYS_FDATASYNC:  (*Kernel).callSync,
-	syscall.SYS_SYNC:       (*Kernel).callSyncAll,
-	sysSyncfs:              (*Kernel).callSyncAll,
-	syscall.SYS_FSTAT:      (*Kernel).callFstatFile,
-	syscall.SYS_GETDENTS64: (*Kernel).callGetdents,
-	syscall.SYS_LSEEK:      (*Kernel).callLseek,
-	syscall.SYS_FLOCK:      (*Kernel).callFlock,
-	syscall.SYS_FCNTL:      (*Kernel).callFcntlFile,
-
-	syscall.SYS_OPENAT:     (*Kernel).callOpenat,
-	sysFstatat:             (*Kernel).callFstatat,
-	syscall.SYS_FACCESSAT:  looks(none),
-	sysFaccessat2:          looks(fourth),
-	syscall.SYS_READLINKAT: (*Kernel).callReadlinkat,
-	syscall.SYS_CHDIR:      (*Kernel).callPath,
-	syscall.SYS_STATFS:     (*Kernel).callStatfs,
-	syscall.SYS_FSTATFS:    (*Kernel).callStatfs,
-	syscall.SYS_GETCWD:     (*Kernel).callGetcwd,
-	syscall.SYS_FCHMODAT:   changes(none),
-	syscall.SYS_FCHOWNAT:   changes(fifth),
-	syscall.SYS_UTIMENSAT:  (*Kernel).callUtimensat,
-	syscall.SYS_TRUNCATE:   (*Kernel).callTruncate,
-	syscall.SYS_MKDIRAT:    (*Kernel).callMake,
-	syscall.SYS_MKNODAT:    (*Kernel).callMake,
-	syscall.SYS_SYMLINKAT:  (*Kernel).callSymlinkat,
-	syscall.SYS_LINKAT:     (*Kernel).callLinkat,
-	syscall.SYS_UNLINKAT:   (*Kernel).callUnlinkat,
-	syscall.SYS_RENAMEAT:   (*Kernel).callRenameat,
-	sysRenameat2:           (*Kernel).callRenameat,
-
-	syscall.SYS_UNAME:         (*Kernel).callUname,
-	syscall.SYS_SYSINFO:       (*Kernel).callSysinfo,
-	syscall.SYS_GETRUSAGE:     (*Kernel).callGetrusage,
-	syscall.SYS_CLOCK_GETTIME: (*Kernel).callClockGettime,
-	syscall.SYS_NANOSLEEP:     (*Kernel).callNanosleep,
-	sysGetrandom:              (*Kernel).callGetrandom,
-
-	syscall.SYS_KILL:   (*Kernel).callKill,
-	syscall.SYS_WAIT4:  (*Kernel).callWait4,
-	syscall.SYS_WAITID: (*Kernel).callWaitid,
-	sysPidfdOpen:       func(*Kernel, Args) (int, error) { return 0, syscall.ENOSYS }, // package os can do without
-}
 
 func (k *Kernel) callOpenat(a Args) (int, error) {
 	f := k.files

@@ -9,9 +9,13 @@ import (
 	"unsafe"
 )
 
+// realCall goes to the real kernel. In a simulated program syscall.RawSyscall6 comes back
+// here, so there it is replaced.
+var realCall = syscall.RawSyscall6
+
 // raw makes the real system call. Nobody else runs meanwhile.
 func raw(a Args) (int, error) {
-	r, _, e := syscall.RawSyscall6(a.Trap, Locate(a.A), Locate(a.B), Locate(a.C), Locate(a.D), Locate(a.E), Locate(a.F))
+	r, _, e := realCall(a.Trap, Locate(a.A), Locate(a.B), Locate(a.C), Locate(a.D), Locate(a.E), Locate(a.F))
 	if e != 0 {
 		return 0, e
 	}

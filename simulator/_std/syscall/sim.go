@@ -39,6 +39,23 @@ func simSetKernel(
 // those that the child makes in our memory.
 var simForking bool
 
+// simIntercepts reports whether a raw call of this goroutine goes to the simulated kernel.
+// After a fork it must not: there the stack cannot grow.
+//
+//go:nosplit
+//go:norace
+func simIntercepts() bool { return simMember() && !simForking && simKernel.call != nil }
+
+//go:nosplit
+//go:norace
+func rawSyscallNoError(trap, a1, a2, a3 uintptr) (r1, r2 uintptr) {
+	if simIntercepts() {
+		r1, r2, _ = simSyscall(trap, simPin(a1), simPin(a2), simPin(a3), 0, 0, 0)
+		return r1, r2
+	}
+	return simRealNoError(trap, a1, a2, a3)
+}
+
 func simSyscall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
 	if simKernel.call != nil && !simForking {
 		if r, err, done := simKernel.call(trap, a1, a2, a3, a4, a5, a6); done {
@@ -48,7 +65,7 @@ func simSyscall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno
 			return r, r2, err
 		}
 	}
-	return RawSyscall6(trap, simLocate(a1), simLocate(a2), simLocate(a3), simLocate(a4), simLocate(a5), simLocate(a6))
+	return simRealCall(trap, simLocate(a1), simLocate(a2), simLocate(a3), simLocate(a4), simLocate(a5), simLocate(a6))
 }
 
 // simSecond is the second result of a system call: what was in that register before, as Linux leaves
