@@ -3,6 +3,8 @@ package cluster
 import (
 	"math/rand"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // Carry is for transports in memory, which no fault of the network touches by itself. It waits
@@ -25,9 +27,9 @@ func (p *plan) carry(from, to uint64, at time.Duration) (takes time.Duration, ar
 	for i := range p.faults {
 		switch f := &p.faults[i]; {
 		case f.from&from == 0 || f.to&to == 0 || at < f.at || f.until <= at:
-		case f.kind == slow:
+		case f.kind == abi.Slow:
 			takes += time.Duration(f.arg)
-		case f.kind == cut, f.kind == lossy && uint64(rand.Intn(256)) < f.arg:
+		case f.kind == abi.Cut, f.kind == abi.Lossy && uint64(rand.Intn(256)) < f.arg:
 			arrives = false
 		}
 	}

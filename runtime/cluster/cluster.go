@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // A Cluster is what there is in a run: machines, clients and checks. Set its fields
@@ -64,15 +65,7 @@ type Cluster struct {
 
 type machine struct {
 	name string
-	program
-}
-
-// A program is what the process of a machine is started with. The simulation knows this
-// type as well.
-type program struct {
-	file           string   // "": this one
-	arguments, env []string // of another one; variables that this process does not have
-	main           func()   // nil for another one
+	abi.Program
 }
 
 // A variable is one in the environment of a machine.
@@ -112,7 +105,7 @@ const (
 // digits and hyphens. main is what main would be in a program for it. It is called
 // again after each crash, in a new process unless there is only one ([Cluster.OneProcess]).
 func (c *Cluster) Machine(name string, main func()) {
-	c.machines = append(c.machines, machine{name: name, program: program{main: func() {
+	c.machines = append(c.machines, machine{name: name, Program: abi.Program{Main: func() {
 		main()
 		fmt.Fprintln(os.Stderr, "main returns")
 	}}})
@@ -122,7 +115,7 @@ func (c *Cluster) Machine(name string, main func()) {
 // import path, such as example.com/kv/cmd/server, and arguments. The path has to be a
 // string literal, as ijongo fuzz builds the program before the harness runs.
 func (c *Cluster) Program(name, path string, arguments ...string) {
-	c.machines = append(c.machines, machine{name: name, program: program{file: path, arguments: arguments}})
+	c.machines = append(c.machines, machine{name: name, Program: abi.Program{File: path, Args: arguments}})
 }
 
 // Setenv sets a variable in the environment of a machine, which is there before its program
@@ -200,6 +193,8 @@ func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	switch number, simulated := who(); {
 	case !simulated:
 		c.search(f)
+	case simulatorVersion() != abi.Version:
+		f.Fatal(errVersion)
 	case c.OneProcess:
 		repeat(describe)
 	case number == 0:
@@ -208,6 +203,10 @@ func Fuzz(f *testing.F, describe func(c *Cluster)) {
 		c.serve(number)
 	}
 }
+
+// errVersion is for a program that was built with the overlay of another release.
+const errVersion = "cluster.Fuzz: module runtime and the overlay of ijongo are of different versions " +
+	"(run it with ijongo fuzz, or go get github.com/ijongo/ijongo/runtime at the version that ijongo version prints)"
 
 func newCluster(describe func(c *Cluster)) (*Cluster, error) {
 	c := &Cluster{heard: make(map[string][]Message)}
@@ -223,7 +222,7 @@ func newCluster(describe func(c *Cluster)) (*Cluster, error) {
 
 const (
 	maxMachines = 16 // a schedule picks them by a bit
-	maxName     = 31
+	maxName     = abi.NameSize - 1
 )
 
 // complete sets what was left open, and says what is wrong.
@@ -234,7 +233,7 @@ func (c *Cluster) complete() error {
 	if c.Recovery == 0 {
 		c.Recovery = 30 * time.Second
 	}
-	if d, err := time.ParseDuration(os.Getenv(envRecovery)); err == nil && d < c.Recovery { // while a schedule is made smaller
+	if d, err := time.ParseDuration(os.Getenv(abi.EnvRecovery)); err == nil && d < c.Recovery { // while a schedule is made smaller
 		c.Recovery = d
 	}
 	switch c.Disks {
@@ -267,7 +266,7 @@ func (c *Cluster) complete() error {
 // needsProcesses names something that the harness uses, and that machines in one process cannot have.
 func (c *Cluster) needsProcesses() string {
 	for _, m := range c.machines {
-		if m.main == nil {
+		if m.Main == nil {
 			return "Program"
 		}
 	}
@@ -282,19 +281,19 @@ func (c *Cluster) needsProcesses() string {
 
 // environ gives each machine what its environment has more than that of the harness.
 func (c *Cluster) environ() error {
-	there := map[string]*program{}
+	there := map[string]*abi.Program{}
 	for i := range c.machines {
 		m := &c.machines[i]
-		there[m.name] = &m.program
+		there[m.name] = &m.Program
 		if c.Disks != "" {
-			m.env = append(m.env, "IJONGO_DISK="+string(c.Disks))
+			m.Env = append(m.Env, abi.EnvDisk+"="+string(c.Disks))
 		}
 		if c.Orders {
-			m.env = append(m.env, declareOrders())
+			m.Env = append(m.Env, declareOrders())
 		}
-		if m.file != "" {
-			m.file = built(m.file)
-			m.env = append(m.env, envProgram+"=1")
+		if m.File != "" {
+			m.File = built(m.File)
+			m.Env = append(m.Env, abi.EnvProgram+"=1")
 		}
 	}
 	for _, v := range c.env {
@@ -302,7 +301,7 @@ func (c *Cluster) environ() error {
 		if p == nil {
 			return fmt.Errorf("a variable for machine %q, which is not there (name one that was added)", v.machine)
 		}
-		p.env = append(p.env, v.text)
+		p.Env = append(p.Env, v.text)
 	}
 	return nil
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // explainHang waits until a campaign asks for the goroutines of this process, as a run takes
@@ -56,13 +58,8 @@ func (f folder) busy() (machine, pid int, err error) {
 	}
 	defer file.Close()
 	var shared struct {
-		_     [64]byte
-		State [1 + maxMachines]struct {
-			Turn uint32
-			_    [28]byte
-			PID  uint32
-			_    [20]byte
-		}
+		Summary abi.Summary
+		State   [abi.Machines]abi.State
 	}
 	if err := binary.Read(file, binary.LittleEndian, &shared); err != nil {
 		return 0, 0, err

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // patience is for checks that do not return.
@@ -36,10 +38,10 @@ func (c *Cluster) lead() {
 	s := c.read(input)
 	h := &harness{Cluster: c, plan: c.plan(s), began: make([]time.Duration, 1+len(c.machines))}
 	c.planned = h.plan
-	must(start(h.plan.words()))
+	must(start(h.plan.shared()))
 	must(observe(f))
 	for m := range c.machines {
-		must(boot(1+m, &c.machines[m].program))
+		must(boot(1+m, &c.machines[m].Program))
 	}
 	go h.listen()
 	for _, do := range c.clients {
@@ -78,7 +80,7 @@ func (c *Cluster) lead() {
 func (h *harness) start(m int) {
 	fmt.Fprintln(os.Stderr, "start", h.names[m])
 	h.began[m] = now()
-	must(boot(m, &h.machines[m-1].program))
+	must(boot(m, &h.machines[m-1].Program))
 }
 
 // await makes a check until it holds, or until the cluster had all the time that it has
@@ -172,11 +174,12 @@ func ownStacks() string {
 
 // listen receives what machines say, and that they have ended.
 func (h *harness) listen() {
-	buf := new([16 + maxMessage]byte)
+	l := new(letter)
 	for {
-		from, ended, at, text, err := hear(buf)
+		text, err := hear(l)
 		must(err)
-		if ended {
+		from, at := int(l.From), time.Duration(l.At)
+		if l.Kind == abi.MailGone {
 			h.ended(from, at, text)
 			continue
 		}
@@ -227,11 +230,8 @@ func whyExit(cause string) string {
 	return " (its main has returned: make it log the error of what should go on, as log.Fatal does)"
 }
 
-// envProgram is set in the environment of a program that is not this one.
-const envProgram = "IJONGO_PROGRAM"
-
 func init() {
-	if os.Getenv(envProgram) != "" {
+	if os.Getenv(abi.EnvProgram) != "" {
 		must(observe(ownFolder()))
 	}
 }
@@ -242,17 +242,14 @@ func (c *Cluster) serve(number int) {
 		panic("cluster.Fuzz: its function describes other machines each time (it may not use what changes, such as random numbers)")
 	}
 	must(observe(ownFolder()))
-	c.machines[number-1].main()
+	c.machines[number-1].Main()
 	os.Exit(0)
 }
 
 // A folder has the files of a run. They are real for all machines.
 type folder string
 
-// envFolder names the environment variable with the folder of the run.
-const envFolder = "IJONGO_RUN"
-
-func ownFolder() folder { return folder(os.Getenv(envFolder)) }
+func ownFolder() folder { return folder(os.Getenv(abi.EnvRun)) }
 
 // schedule is the input of the run, in the memory that the longest one needs.
 func (f folder) schedule() ([]byte, error) {

@@ -5,17 +5,15 @@ import (
 	"strconv"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // orders is where the simulation notes the interleavings of a process ([Cluster.Orders]): for the
 // hash of each when it came first, in µs, and in the lowest byte its kind.
 type orders struct {
-	first [1 << 16]uint64
+	first abi.Orders
 	id    ijon.ID // of the annotation for kind 1; the others follow
 }
-
-// envOrders has that ID. The program of a machine may not declare what the harness does.
-const envOrders = "IJONGO_ORDERS"
 
 // mostOrders of a kind guide a search. With more they would hide the values of other annotations.
 const mostOrders = 1 << 13
@@ -26,12 +24,12 @@ func declareOrders() string {
 	ijon.DeclareSet("order at a channel", mostOrders)
 	ijon.DeclareSet("order at an atomic variable", mostOrders)
 	ijon.DeclareSet("order of messages", mostOrders)
-	return envOrders + "=" + strconv.Itoa(int(id))
+	return abi.EnvOrders + "=" + strconv.Itoa(int(id))
 }
 
 // watchOrders begins to note them. It returns nil if the harness does not ask for that.
 func watchOrders() (*orders, error) {
-	text, asked := os.LookupEnv(envOrders)
+	text, asked := os.LookupEnv(abi.EnvOrders)
 	if !asked {
 		return nil, nil
 	}

@@ -7,36 +7,18 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // A fault as the simulation knows it. From and to are sets of machines, as bits: bit 0
 // is the harness, bit k is machine k.
 type fault struct {
-	kind      int
+	kind      abi.FaultKind
 	from, to  uint64
 	at, until time.Duration
 	arg       uint64
 	lasts     time.Duration // as the schedule says
 }
-
-// The kinds of fault that the simulation has.
-const (
-	cut       = 1 + iota // packets are lost
-	slow                 // packets take arg longer
-	kill                 // the process ends
-	power                // and what was not synced may be lost, by the seed arg
-	pause                // the program stands still
-	wrong                // the clock on the wall is off by arg
-	broken               // writes fail
-	full                 // the disk is full
-	slowDisk             // a sync takes arg longer
-	reseed               // all that is random follows from arg
-	killSoon             // kill, arg after the next rare operation, or after code that the search is aimed at, which to chooses
-	powerSoon            // power, likewise
-	lossy                // arg of 256 packets are lost
-	reset                // connections break
-	late                 // a goroutine that has done such a thing goes on arg later
-)
 
 // kinds are the kinds of event. What a crash breaks is mostly what was done just before
 // it, so that those soon after a rare operation find most. Their names end in "soon".
@@ -46,21 +28,21 @@ var kinds = []struct {
 	plan  func(p *plan, e event)
 }{
 	{ijon.Kind{Name: "wait", Weight: 1, Idle: true}, everything, func(*plan, event) {}},
-	{onMachine("kill", 3), Kill, func(p *plan, e event) { p.down(kill, e, 0) }},
-	{onMachine("kill soon", 4), Kill, func(p *plan, e event) { p.down(killSoon, e, soon(e)) }},
-	{onMachine("power", 3), Power, func(p *plan, e event) { p.down(power, e, e.seed) }},
-	{onMachine("power soon", 4), Power, func(p *plan, e event) { p.down(powerSoon, e, soon(e)) }},
-	{onMachine("pause", 2), Pause, func(p *plan, e event) { p.down(pause, e, 0) }},
+	{onMachine("kill", 3), Kill, func(p *plan, e event) { p.down(abi.Kill, e, 0) }},
+	{onMachine("kill soon", 4), Kill, func(p *plan, e event) { p.down(abi.RareKill, e, soon(e)) }},
+	{onMachine("power", 3), Power, func(p *plan, e event) { p.down(abi.PowerCut, e, e.seed) }},
+	{onMachine("power soon", 4), Power, func(p *plan, e event) { p.down(abi.RarePower, e, soon(e)) }},
+	{onMachine("pause", 2), Pause, func(p *plan, e event) { p.down(abi.Pause, e, 0) }},
 	{onMachine("late soon", 4), Pause, (*plan).late},
 	{onMachine("isolate", 3), Cut, (*plan).isolate},
 	{onLink("cut", 3), Cut, (*plan).cutLink},
 	{ijon.Kind{Name: "split", Weight: 2}, Cut, (*plan).split},
-	{onMachine("lossy", 1), Cut, func(p *plan, e event) { p.add(lossy, e, p.machine(e.a), p.all(), 1+uint64(e.b)/4) }},
+	{onMachine("lossy", 1), Cut, func(p *plan, e event) { p.add(abi.Lossy, e, p.machine(e.a), p.all(), 1+uint64(e.b)/4) }},
 	{onMachine("reset", 2), Cut, (*plan).resets},
-	{onMachine("slow", 2), Slow, func(p *plan, e event) { p.add(slow, e, p.machine(e.a), p.all(), uint64(little(e.b))) }},
-	{onMachine("slow disk", 1), Slow, func(p *plan, e event) { p.add(slowDisk, e, p.machine(e.a), 0, uint64(little(e.b))) }},
-	{onMachine("broken disk", 1), Disk, func(p *plan, e event) { p.down(broken, e, 0) }},
-	{onMachine("full disk", 1), Disk, func(p *plan, e event) { p.down(full, e, 0) }},
+	{onMachine("slow", 2), Slow, func(p *plan, e event) { p.add(abi.Slow, e, p.machine(e.a), p.all(), uint64(little(e.b))) }},
+	{onMachine("slow disk", 1), Slow, func(p *plan, e event) { p.add(abi.DiskSlow, e, p.machine(e.a), 0, uint64(little(e.b))) }},
+	{onMachine("broken disk", 1), Disk, func(p *plan, e event) { p.down(abi.DiskError, e, 0) }},
+	{onMachine("full disk", 1), Disk, func(p *plan, e event) { p.down(abi.DiskFull, e, 0) }},
 	{onMachine("clock", 1), Clock, (*plan).clock},
 }
 
@@ -105,14 +87,14 @@ const leastTime = 2 * time.Second
 func (c *Cluster) plan(s *schedule) *plan {
 	p := &plan{
 		names: []string{harnessName}, most: c.MostDown, up: make([]time.Duration, 1+len(c.machines)),
-		faults: make([]fault, 0, 3*maxEvents+1), end: s.begin + leastTime,
+		faults: make([]fault, 0, abi.MaxFaults), end: s.begin + leastTime,
 		aimed: len(aims()) > 0, lose: len(c.without) > 0 && s.seed%4 == 0,
 	}
 	for _, m := range c.machines {
 		p.names = append(p.names, m.name)
 	}
 	for _, e := range s.events {
-		p.faults = append(p.faults, fault{kind: reseed, from: 1 | p.all(), at: e.at, until: e.at, arg: e.seed})
+		p.faults = append(p.faults, fault{kind: abi.Reseed, from: 1 | p.all(), at: e.at, until: e.at, arg: e.seed})
 		if k := kinds[e.kind]; c.Faults&k.fault != 0 {
 			k.plan(p, e)
 		}
@@ -121,7 +103,7 @@ func (c *Cluster) plan(s *schedule) *plan {
 		}
 	}
 	// What another event would begin with: up to here the run is the same with one.
-	p.faults = append(p.faults, fault{kind: reseed, from: 1 | p.all(), at: s.next, until: s.next, arg: s.seed})
+	p.faults = append(p.faults, fault{kind: abi.Reseed, from: 1 | p.all(), at: s.next, until: s.next, arg: s.seed})
 	if s.next > p.end {
 		p.end = s.next
 	}
@@ -143,7 +125,7 @@ func (p *plan) wait() {
 			continue
 		}
 		k := bits.Len64(f.from) - 1
-		if f.kind == late {
+		if f.kind == abi.Late {
 			k += len(p.names)
 		}
 		f.until, next[k] = next[k], f.at
@@ -156,7 +138,7 @@ func (p *plan) wait() {
 // waits reports whether a fault waits for code, however long that takes. If there is a limit for the
 // machines that are down, one goes down when the schedule says, or not at all.
 func (p *plan) waits(f *fault) bool {
-	return f.to != 0 && (f.kind == late || p.most == 0 && (f.kind == killSoon || f.kind == powerSoon))
+	return f.to != 0 && (f.kind == abi.Late || p.most == 0 && (f.kind == abi.RareKill || f.kind == abi.RarePower))
 }
 
 // all is the machines without the harness.
@@ -166,8 +148,8 @@ func (p *plan) number(b byte) int { return 1 + int(b)%(len(p.names)-1) }
 
 func (p *plan) machine(b byte) uint64 { return 1 << uint(p.number(b)) }
 
-func (p *plan) add(kind int, e event, from, to, arg uint64) {
-	if p.aimed && (kind == late || e.seed&3 != 0 && (kind == killSoon || kind == powerSoon)) {
+func (p *plan) add(kind abi.FaultKind, e event, from, to, arg uint64) {
+	if p.aimed && (kind == abi.Late || e.seed&3 != 0 && (kind == abi.RareKill || kind == abi.RarePower)) {
 		to = e.seed | 1
 	}
 	p.faults = append(p.faults, fault{kind, from, to, e.at, e.at + e.lasts, arg, e.lasts})
@@ -175,7 +157,7 @@ func (p *plan) add(kind int, e event, from, to, arg uint64) {
 
 // down plans a fault during which a machine does no work, unless it is down already or
 // too many others are.
-func (p *plan) down(kind int, e event, arg uint64) {
+func (p *plan) down(kind abi.FaultKind, e event, arg uint64) {
 	m, others := p.number(e.a), 0
 	for k, until := range p.up {
 		if until <= e.at {
@@ -190,7 +172,7 @@ func (p *plan) down(kind int, e event, arg uint64) {
 	}
 	p.add(kind, e, 1<<uint(m), 0, arg)
 	f := &p.faults[len(p.faults)-1]
-	if p.lose && (kind == kill || kind == power) {
+	if p.lose && (kind == abi.Kill || kind == abi.PowerCut) {
 		p.lose, f.until = false, forever
 	}
 	p.up[m] = f.until + f.delay()
@@ -202,7 +184,7 @@ func (p *plan) late(e event) {
 	if p.aimed {
 		e.b = 128 + e.b/2
 	}
-	p.add(late, e, p.machine(e.a), 0, uint64(scale(e.b, 32*time.Microsecond)))
+	p.add(abi.Late, e, p.machine(e.a), 0, uint64(scale(e.b, 32*time.Microsecond)))
 }
 
 // isolate cuts one machine off from the others: both ways, or one. Clients may still
@@ -214,10 +196,10 @@ func (p *plan) isolate(e event) {
 		others |= 1
 	}
 	if e.b%3 != 1 {
-		p.add(cut, e, one, others, 0)
+		p.add(abi.Cut, e, one, others, 0)
 	}
 	if e.b%3 != 2 {
-		p.add(cut, e, others, one, 0)
+		p.add(abi.Cut, e, others, one, 0)
 	}
 }
 
@@ -227,15 +209,15 @@ func (p *plan) cutLink(e event) {
 	if from == to {
 		to = 1
 	}
-	p.add(cut, e, from, to, 0)
+	p.add(abi.Cut, e, from, to, 0)
 }
 
 // split makes two halves that do not hear of each other. Clients reach both.
 func (p *plan) split(e event) {
 	half := (uint64(e.a) | uint64(e.b)<<8) << 1 & p.all()
 	if other := p.all() &^ half; half != 0 && other != 0 {
-		p.add(cut, e, half, other, 0)
-		p.add(cut, e, other, half, 0)
+		p.add(abi.Cut, e, half, other, 0)
+		p.add(abi.Cut, e, other, half, 0)
 	}
 }
 
@@ -248,7 +230,7 @@ func (p *plan) resets(e event) {
 		others = (p.all() | 1) &^ one
 	}
 	e.lasts = 0
-	p.add(reset, e, one, others, 0)
+	p.add(abi.Disconnect, e, one, others, 0)
 }
 
 // clock makes a clock wrong, by up to 8 seconds.
@@ -257,7 +239,7 @@ func (p *plan) clock(e event) {
 	if e.b&1 == 1 {
 		off = -off
 	}
-	p.add(wrong, e, p.machine(e.a), 0, uint64(off))
+	p.add(abi.ClockSkew, e, p.machine(e.a), 0, uint64(off))
 }
 
 // back is when a machine that has ended at some time can start again: when what has
@@ -269,7 +251,7 @@ func (p *plan) back(machine int, at time.Duration) time.Duration {
 		if p.waits(&f) {
 			until = at + f.lasts
 		}
-		if f.kind != pause && until > back {
+		if f.kind != abi.Pause && until > back {
 			back = until
 		}
 	}
@@ -279,7 +261,7 @@ func (p *plan) back(machine int, at time.Duration) time.Duration {
 // brokenDisk reports whether the disk of a machine did not work at some time.
 func (p *plan) brokenDisk(machine int, since, until time.Duration) bool {
 	for _, f := range p.on(machine, since, until) {
-		if f.kind == broken || f.kind == full {
+		if f.kind == abi.DiskError || f.kind == abi.DiskFull {
 			return true
 		}
 	}
@@ -299,7 +281,7 @@ func (p *plan) on(machine int, since, until time.Duration) (list []fault) {
 // stops reports whether a machine does no work during the fault.
 func (f *fault) stops() bool {
 	switch f.kind {
-	case kill, power, pause, broken, full, killSoon, powerSoon:
+	case abi.Kill, abi.PowerCut, abi.Pause, abi.DiskError, abi.DiskFull, abi.RareKill, abi.RarePower:
 		return true
 	}
 	return false
@@ -307,32 +289,22 @@ func (f *fault) stops() bool {
 
 // delay is how long after the fault a machine may die of it.
 func (f *fault) delay() time.Duration {
-	if f.kind == killSoon || f.kind == powerSoon {
+	if f.kind == abi.RareKill || f.kind == abi.RarePower {
 		return time.Duration(f.arg)
 	}
 	return 0
 }
 
-const (
-	nameWords  = 4
-	faultWords = 6
-)
-
-// words is the plan as the simulation reads it. It is made in the size of the longest one.
-func (p *plan) words() []uint64 {
-	words := make([]uint64, 0, 1+nameWords*(1+maxMachines)+faultWords*(3*maxEvents+1))
-	words = append(words, uint64(len(p.names)-1))
-	for _, name := range p.names[1:] {
-		var word [nameWords]uint64
-		for i := 0; i < len(name); i++ {
-			word[i/8] |= uint64(name[i]) << uint(i%8*8)
-		}
-		words = append(words, word[:]...)
+// shared returns the plan as the simulator reads it.
+func (p *plan) shared() *abi.Plan {
+	s := &abi.Plan{Machines: uint64(len(p.names) - 1), Planned: uint64(len(p.faults))}
+	for k, name := range p.names {
+		copy(s.Names[k][:], name)
 	}
-	for _, f := range p.faults {
-		words = append(words, uint64(f.kind), f.from, f.to, uint64(f.at), uint64(f.until), f.arg)
+	for i, f := range p.faults {
+		s.Faults[i] = abi.Fault{Kind: f.kind, From: f.from, To: f.to, At: int64(f.at), Until: int64(f.until), Arg: f.arg}
 	}
-	return words
+	return s
 }
 
 // describe is the fault for a reader; "" if there is nothing to see.
@@ -340,33 +312,33 @@ func (p *plan) describe(f fault) string {
 	from, arg := p.list(f.from), short(time.Duration(f.arg))
 	what := ""
 	switch f.kind {
-	case cut:
+	case abi.Cut:
 		what = "cut " + from + " -> " + p.list(f.to)
-	case slow:
+	case abi.Slow:
 		what = "packets from " + from + " take " + arg + " longer"
-	case kill:
+	case abi.Kill:
 		what = "kill " + from
-	case power:
+	case abi.PowerCut:
 		what = "cut the power of " + from
-	case pause:
+	case abi.Pause:
 		what = "pause " + from
-	case wrong:
+	case abi.ClockSkew:
 		what = "clock of " + from + " is off by " + arg
-	case broken:
+	case abi.DiskError:
 		what = "disk of " + from + " fails"
-	case full:
+	case abi.DiskFull:
 		what = "disk of " + from + " is full"
-	case slowDisk:
+	case abi.DiskSlow:
 		what = "disk of " + from + " takes " + arg + " longer"
-	case killSoon:
+	case abi.RareKill:
 		what = "kill " + from + ", " + f.soon()
-	case powerSoon:
+	case abi.RarePower:
 		what = "cut the power of " + from + ", " + f.soon()
-	case reset:
+	case abi.Disconnect:
 		what = "break connections of " + from + " with " + p.list(f.to)
-	case late:
+	case abi.Late:
 		what = "goroutines of " + from + " go on " + f.soon()
-	case lossy:
+	case abi.Lossy:
 		what = fmt.Sprintf("%d of 256 packets from %s are lost", f.arg, from)
 	default:
 		return ""

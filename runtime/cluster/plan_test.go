@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -157,13 +158,13 @@ func TestMostDown(t *testing.T) {
 func TestFaultsThatAreNotWanted(t *testing.T) {
 	c := three()
 	c.Faults = Pause | Clock
-	there := map[int]bool{}
+	there := map[abi.FaultKind]bool{}
 	schedules(c, func(_ []byte, p *plan) {
 		for _, f := range p.faults {
 			there[f.kind] = true
 		}
 	})
-	if want := map[int]bool{reseed: true, pause: true, late: true, wrong: true}; !reflect.DeepEqual(there, want) {
+	if want := map[abi.FaultKind]bool{abi.Reseed: true, abi.Pause: true, abi.Late: true, abi.ClockSkew: true}; !reflect.DeepEqual(there, want) {
 		t.Errorf("there are faults of the kinds %v, want %v", there, want)
 	}
 }
@@ -188,11 +189,11 @@ func TestWait(t *testing.T) {
 	p := three().plan(new(Cluster).read(nil))
 	p.end = 9
 	p.faults = []fault{
-		{kind: killSoon, from: a, to: 1, at: 2, until: 3, lasts: 1},
-		{kind: late, from: a, to: 1, at: 3, until: 4, lasts: 1},
-		{kind: powerSoon, from: b, to: 1, at: 4, until: 5, lasts: 1},
-		{kind: powerSoon, from: a, to: 1, at: 5, until: 7, lasts: 2},
-		{kind: killSoon, from: a, at: 6, until: 7, lasts: 1}, // for a rare operation
+		{kind: abi.RareKill, from: a, to: 1, at: 2, until: 3, lasts: 1},
+		{kind: abi.Late, from: a, to: 1, at: 3, until: 4, lasts: 1},
+		{kind: abi.RarePower, from: b, to: 1, at: 4, until: 5, lasts: 1},
+		{kind: abi.RarePower, from: a, to: 1, at: 5, until: 7, lasts: 2},
+		{kind: abi.RareKill, from: a, at: 6, until: 7, lasts: 1}, // for a rare operation
 	}
 	p.wait()
 	var got [][2]time.Duration
@@ -207,17 +208,19 @@ func TestWait(t *testing.T) {
 	}
 }
 
-func TestWords(t *testing.T) {
+func TestShared(t *testing.T) {
 	p := three().plan(new(Cluster).read(input("kill", 1, 0, 0, 32)))
-	seed := p.faults[0].arg
-	want := []uint64{
-		3, 'a', 0, 0, 0, 'b', 0, 0, 0, 'c', 0, 0, 0,
-		reseed, 0xf, 0, 0, 0, seed,
-		kill, 1 << 2, 0, 0, 1024000, 0,
-		reseed, 0xf, 0, 0, 0, 0,
+	want := &abi.Plan{Machines: 3, Planned: 3}
+	for k, name := range []string{"harness", "a", "b", "c"} {
+		copy(want.Names[k][:], name)
 	}
-	if got := p.words(); !reflect.DeepEqual(got, want) {
-		t.Errorf("got  %x\nwant %x", got, want)
+	copy(want.Faults[:], []abi.Fault{
+		{Kind: abi.Reseed, From: 0xf, Arg: p.faults[0].arg},
+		{Kind: abi.Kill, From: 1 << 2, Until: 1024000},
+		{Kind: abi.Reseed, From: 0xf},
+	})
+	if got := p.shared(); *got != *want {
+		t.Errorf("got %q and %+v", got.Names[:4], got.Faults[:got.Planned])
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // A cluster with [Cluster.OneProcess] can make many runs in that process. They are alike only
@@ -22,9 +23,6 @@ import (
 //   - every other run, and each one that has failed in a search, is made in a new process, again
 //     and again until its caches are warm ([runner.settle]). That is a function of the input alone,
 //     so what is reported replays.
-
-// With envReuse set, all runs share a process, as those of a search do. It is for measurements.
-const envReuse = "IJONGO_REUSE"
 
 // The pipes of such a process: it reads the seed of each run, and writes a byte when that is over.
 const askFD, answerFD = 3, 4
@@ -123,10 +121,10 @@ func (r *runner) inOne(s *schedule, input []byte, annotated bool) (v *violation,
 
 // A trial is what has come of the runs of one schedule in a new process.
 type trial struct {
-	summary  // of the last one
-	attempts int
-	settled  bool             // the last two were the same
-	ended    *os.ProcessState // if the last one has failed
+	abi.Summary // of the last one
+	attempts    int
+	settled     bool             // the last two were the same
+	ended       *os.ProcessState // if the last one has failed
 }
 
 // settle runs a schedule in a new process until it fails, or is the same as the time before. A
@@ -136,12 +134,12 @@ func (r *runner) settle(s *schedule, input []byte, annotated bool, turns uint64)
 		return t, err
 	}
 	for t.attempts = 1; ; t.attempts++ {
-		before := t.summary
+		before := t.Summary
 		if t.ended, err = r.next(s, input, annotated); t.ended != nil || err != nil {
 			return t, err
 		}
-		t.summary, err = r.folder.summary()
-		if t.settled = t.summary == before; err != nil || t.settled || r.alone || t.Turns > turns || t.attempts == mostAttempts {
+		t.Summary, err = r.folder.summary()
+		if t.settled = t.Summary == before; err != nil || t.settled || r.alone || t.Turns > turns || t.attempts == mostAttempts {
 			return t, err
 		}
 	}

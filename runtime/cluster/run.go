@@ -16,6 +16,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // A runner makes runs, one after the other.
@@ -166,11 +167,11 @@ func (r *runner) harness(seed uint64) (*exec.Cmd, *os.File, error) {
 	if ijon.Tracing() {
 		packets = "+"
 	}
-	env := []string{fmt.Sprintf("IJONGO_SEED=%020d", seed), "IJONGO_MACHINE=0:" + r.folder.machines(),
-		"IJONGO_REPORT=" + packets + r.folder.report(), envFolder + "=" + string(r.folder),
-		fmt.Sprintf("%s=%020dns", envRecovery, r.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
-	if turns := os.Getenv(envTurns); turns != "" {
-		env = append(env, "IJONGO_TRACE="+turns)
+	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + r.folder.machines(),
+		abi.EnvReport + "=" + packets + r.folder.report(), abi.EnvRun + "=" + string(r.folder),
+		fmt.Sprintf("%s=%020dns", abi.EnvRecovery, r.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
+	if turns := os.Getenv(abi.EnvTurns); turns != "" {
+		env = append(env, abi.EnvTrace+"="+turns)
 	}
 	cmd, err := command("^"+r.test+"$", env...)
 	if err != nil {
@@ -181,21 +182,11 @@ func (r *runner) harness(seed uint64) (*exec.Cmd, *os.File, error) {
 	return cmd, output, err
 }
 
-// envRecovery is the longest time that the cluster has to recover.
-const envRecovery = "IJONGO_RECOVERY"
-
-// envTurns names the file for who had the turn when, for ijongo replay -diff. Those of the
-// machines have names that begin with it.
-const envTurns = "IJONGO_TURNS"
-
-// sharedBytes is the room for what all machines share. Only what is used takes memory.
-const sharedBytes = 512 << 20
-
 func makeSparse(name string) error {
 	if err := os.WriteFile(name, nil, 0o600); err != nil {
 		return err
 	}
-	return os.Truncate(name, sharedBytes)
+	return os.Truncate(name, abi.SharedSize)
 }
 
 // end returns the last lines of the timeline: what may be another one in the next run, and
@@ -208,17 +199,10 @@ func (f folder) end() (lines []string, err error) {
 		return nil, err
 	}
 	sum, err := f.summary()
-	return append(lines, fmt.Sprintf("%.6f end of run %016x", sum.Now.Seconds(), sum.Hash)), err
+	return append(lines, fmt.Sprintf("%.6f end of run %016x", time.Duration(sum.Now).Seconds(), sum.Hash)), err
 }
 
-// A summary of a run is what the simulation leaves at the beginning of the shared file.
-type summary struct {
-	Hash  uint64 // of all decisions
-	Now   time.Duration
-	Turns uint64 // of all goroutines
-}
-
-func (f folder) summary() (sum summary, err error) {
+func (f folder) summary() (sum abi.Summary, err error) {
 	file, err := os.Open(f.machines())
 	if err != nil {
 		return sum, err

@@ -14,12 +14,13 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // search lets an engine, or plain go test, make runs.
 func (c *Cluster) search(f *testing.F) {
 	f.Helper()
-	if os.Getenv(envFolder) != "" {
+	if os.Getenv(abi.EnvRun) != "" {
 		f.Fatal("cluster.Fuzz: the simulation has not begun")
 	}
 	r := &runner{Cluster: c, test: f.Name(), folder: folder(fmt.Sprintf("%s%08d", folders(), os.Getpid()))}
@@ -30,16 +31,16 @@ func (c *Cluster) search(f *testing.F) {
 	}
 	var config wire.Config
 	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
-	r.searches = config.Mode == wire.Search || os.Getenv(envReuse) != ""
+	r.searches = config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != ""
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {
-		if m.file == "" {
+		if m.File == "" {
 			continue
 		}
-		if _, err := os.Stat(m.file); err != nil {
+		if _, err := os.Stat(m.File); err != nil {
 			f.Fatalf("cluster.Fuzz: machine %s: %v (ijongo fuzz builds programs whose path is a string literal)", m.name, err)
 		}
-		cacheInHugePages(m.file)
+		cacheInHugePages(m.File)
 	}
 	go r.explainHang()
 	f.Cleanup(func() {
@@ -88,7 +89,7 @@ func (r *runner) simulates() bool {
 	}
 	defer os.RemoveAll(string(r.folder))
 	report := r.folder.file("report")
-	cmd, err := command("^$", "IJONGO_SEED=1", "IJONGO_REPORT="+report)
+	cmd, err := command("^$", abi.EnvSeed+"=1", abi.EnvReport+"="+report)
 	if err != nil || cmd.Run() != nil {
 		return false
 	}
@@ -112,7 +113,7 @@ func command(test string, env ...string) (*exec.Cmd, error) {
 	}
 	cmd := exec.Command(self, "-test.run="+test, "-test.timeout=0")
 	for _, v := range os.Environ() {
-		if !strings.HasPrefix(v, "IJONGO_") && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
+		if !strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
 			cmd.Env = append(cmd.Env, v)
 		}
 	}
