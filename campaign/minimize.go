@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 const (
@@ -130,7 +131,7 @@ func (m *minimizing) fails(ctx context.Context, r *Runner, input []byte) bool {
 // several times less then, and mostly would not have recovered anyway.
 func (r *Runner) hasty() *Runner {
 	t := r.target
-	t.Env = append(slices.Clone(t.Env), "IJONGO_RECOVERY=4s")
+	t.Env = append(slices.Clone(t.Env), abi.EnvRecovery+"=4s")
 	return NewRunner(t, r.Timeout)
 }
 

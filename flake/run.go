@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A Binary is the test binary of a package.
@@ -74,10 +76,10 @@ func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (
 	}
 	env := []string{"TMPDIR=" + tmp, "PWD=" + b.Dir}
 	if w != nil {
-		env = append(append(env, r.World.Environment()...), "IJONGO_REPORT="+report)
+		env = append(append(env, r.World.Environment()...), abi.EnvReport+"="+report)
 	}
 	if trace != "" {
-		env = append(env, "IJONGO_TRACE="+trace)
+		env = append(env, abi.EnvTrace+"="+trace)
 	}
 	if err := p.run(ctx, b.Arguments(test), env); err != nil {
 		return nil, fmt.Errorf("%s: %w", test, err)
@@ -220,7 +222,7 @@ func (p *process) wait(ctx context.Context, running *os.Process, ended <-chan st
 func outside(env []string) []string {
 	var out []string
 	for _, v := range env {
-		if !strings.HasPrefix(v, "IJONGO_") {
+		if !strings.HasPrefix(v, abi.EnvPrefix) {
 			out = append(out, v)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A World has the settings of a run. A field that is zero is not set, and the
@@ -96,7 +98,7 @@ func (w World) MarshalText() ([]byte, error) { return []byte(w.String()), nil }
 
 // Environment is what makes a process this world.
 func (w World) Environment() []string {
-	return []string{"IJONGO_SEED=" + strconv.FormatUint(w.Seed, 10), "IJONGO_WORLD=" + w.String()}
+	return []string{abi.EnvSeed + "=" + strconv.FormatUint(w.Seed, 10), abi.EnvWorld + "=" + w.String()}
 }
 
 // A Set is a set of disturbances by number, in the order in which they happen.

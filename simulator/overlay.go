@@ -13,11 +13,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // added are the files that are new in the standard library.
 //
-//go:embed _std kernel/*.go
+//go:embed _std abi/abi.go kernel/*.go
 var added embed.FS
 
 // A toolchain is the Go that builds what is in a folder.
@@ -130,15 +132,25 @@ func (tc *toolchain) files() (map[string]string, error) {
 			return fmt.Errorf("two files for %s: %s is one", place, name)
 		}
 		b, err := added.ReadFile(name)
-		files[place] = string(b)
+		files[place] = strings.Replace(string(b), abiImport, abiInStd, 1)
 		return err
 	})
 	return files, err
 }
 
-// placeOf is where a file of ours lies below GOROOT/src. Package kernel becomes
-// internal/syscall, a folder without sources: go test runs vet there, so it has to exist.
+// Package kernel imports package abi, which has another path in the standard library.
+const (
+	abiImport = `"github.com/ijongo/ijongo/simulator/abi"`
+	abiInStd  = `abi "internal/runtime"`
+)
+
+// placeOf returns where one of the added files lies below GOROOT/src. Packages kernel and
+// abi become internal/syscall and internal/runtime, directories without sources: go test
+// runs vet in them, so they have to exist.
 func placeOf(name string) string {
+	if name == "abi/abi.go" {
+		return "internal/runtime/abi.go"
+	}
 	if kernel := strings.TrimPrefix(name, "kernel/"); kernel != name {
 		return "internal/syscall/" + kernel
 	}
@@ -195,4 +207,4 @@ func (tc *toolchain) write(cache string, files map[string]string) (string, error
 }
 
 // ClusterSize is how long the file is that the machines of a cluster share.
-const ClusterSize = 512 << 20
+const ClusterSize = abi.SharedSize

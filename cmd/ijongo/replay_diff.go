@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // diff runs the schedule twice and prints the first decision that differs.
@@ -25,7 +26,7 @@ func (s *schedule) diff(ctx context.Context, stdout io.Writer) error {
 	var runs [2]string
 	for i := range runs {
 		runs[i] = filepath.Join(dir, strconv.Itoa(i))
-		if err := errors.Join(os.Mkdir(runs[i], 0o700), os.Setenv("IJONGO_TURNS", filepath.Join(runs[i], "turns"))); err != nil {
+		if err := errors.Join(os.Mkdir(runs[i], 0o700), os.Setenv(abi.EnvTurns, filepath.Join(runs[i], "turns"))); err != nil {
 			return err
 		}
 		s.runner.Fresh()

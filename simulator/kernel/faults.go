@@ -2,10 +2,13 @@
 
 package kernel
 
-import "time"
+import (
+	"time"
 
-// A Fault is something that goes wrong on purpose. All are known when a world
-// begins. One is six words long, as it lies in the memory that machines share.
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// A Fault is something that goes wrong on purpose.
 type Fault struct {
 	Kind      FaultKind
 	From, To  uint64        // sets of machines: bit 3 is machine 3
@@ -16,22 +19,23 @@ type Fault struct {
 // A FaultKind says what goes wrong with the machines From, or on their way to those in To.
 type FaultKind uint64
 
+// The kinds of fault, which package abi describes.
 const (
-	Cut        FaultKind = 1 + iota // packets are lost
-	Slow                            // packets take Arg nanoseconds longer
-	Kill                            // the program ends, and the kernel closes its sockets
-	PowerCut                        // all ends, and the disk may lose what was not synced; Arg: the seed of what
-	Pause                           // the program stands still
-	ClockSkew                       // the clock on the wall is off by Arg nanoseconds, which may be negative
-	DiskError                       // writes and fsync fail with EIO
-	DiskFull                        // writes fail with ENOSPC
-	DiskSlow                        // fsync takes Arg nanoseconds longer
-	Reseed                          // what is random from At on follows from Arg
-	RareKill                        // as Kill, but Arg nanoseconds after the next rare operation
-	RarePower                       // as PowerCut, likewise
-	Lossy                           // Arg of 256 packets are lost, and as many datagrams come twice
-	Disconnect                      // streams break, as when a firewall forgets them
-	Late                            // a goroutine that does something rare goes on Arg nanoseconds later
+	Cut        = FaultKind(abi.Cut)
+	Slow       = FaultKind(abi.Slow)
+	Kill       = FaultKind(abi.Kill)
+	PowerCut   = FaultKind(abi.PowerCut)
+	Pause      = FaultKind(abi.Pause)
+	ClockSkew  = FaultKind(abi.ClockSkew)
+	DiskError  = FaultKind(abi.DiskError)
+	DiskFull   = FaultKind(abi.DiskFull)
+	DiskSlow   = FaultKind(abi.DiskSlow)
+	Reseed     = FaultKind(abi.Reseed)
+	RareKill   = FaultKind(abi.RareKill)
+	RarePower  = FaultKind(abi.RarePower)
+	Lossy      = FaultKind(abi.Lossy)
+	Disconnect = FaultKind(abi.Disconnect)
+	Late       = FaultKind(abi.Late)
 )
 
 // WaitsFor reports whether a fault that comes soon after something waits for this: a rare operation

@@ -8,6 +8,7 @@
 package runtime
 
 import (
+	simabi "internal/runtime"
 	"internal/stringslite"
 	"unsafe"
 )
@@ -26,7 +27,7 @@ var sim struct {
 // simSeed looks for IJONGO_SEED when the process starts, long before the
 // environment can be read as usual: the keys of hash functions are drawn now.
 func simSeed(random *[32]byte) {
-	const name = "IJONGO_SEED="
+	const name = simabi.EnvSeed + "="
 	for i := argc + 1; argv_index(argv, i) != nil; i++ {
 		p := argv_index(argv, i)
 		s := unsafe.String(p, findnull(p))
@@ -35,7 +36,7 @@ func simSeed(random *[32]byte) {
 		}
 		n, ok := simNumber(s[len(name):])
 		if !ok {
-			simBadEnv("IJONGO_SEED", "want a decimal number")
+			simBadEnv(simabi.EnvSeed, "want a decimal number")
 		}
 		sim.asked = true
 		sim.seed = simMix(&n)

@@ -1,18 +1,19 @@
 package runtime
 
 import (
+	simabi "internal/runtime"
 	"internal/runtime/atomic"
 	"unsafe"
 )
 
 // simCluster is the part that this process has in a cluster. Each machine is a
 // process with a clock of its own, and one of them runs at a time: the one that has
-// something to do first. It runs until its clock is simLeast after that of the next
+// something to do first. It runs until its clock is simabi.MinLatency after that of the next
 // one. What it sends takes at least as long, so nothing arrives in anybody's past.
 var simCluster struct {
 	on      bool
 	machine int32
-	shared  *simShared
+	shared  *simabi.Shared
 	name    string // of the file with the shared memory
 	until   int64  // others come first when the clock says this
 
@@ -31,46 +32,10 @@ const (
 	simIsDying          // the same, but if they wait for somebody all run
 )
 
-const (
-	simMachines = 32
-	simLeast    = 100_000     // the least that a packet takes from machine to machine
-	simNever    = 1<<63 - 1   // when somebody has something to do who waits for others
-	simMailSize = 16<<20 - 64 // what can be on the way to a machine
-	simPlanSize = (1<<20 - 64 - simMachines*64) / 8
-)
+// simNever is the wake-up time of a machine that waits for others.
+const simNever = 1<<63 - 1
 
-// simShared is what the processes share: a file of 512 MiB, of which little is used.
-type simShared struct {
-	hash  uint64 // of all decisions of the run; machine 0 writes both at its end
-	now   int64
-	turns uint64 // of all processes that have ended
-	_     [40]byte
-	state [simMachines]simMachineState
-	plan  [simPlanSize]uint64 // machines and faults, see package kernel
-	mail  [simMachines - 1]simMail
-
-	agreed [1 << 16][4]uint64 // what machines agree on: key, value, who had it first, and when
-}
-
-type simMachineState struct {
-	turn  uint32 // it runs; a futex
-	there uint32 // the process has started; a futex
-	alive bool
-	boots uint32
-	next  int64  // when it has something to do
-	hash  uint64 // of all that its processes have decided
-	pid   uint32 // of its process, for whoever looks from outside
-	_     [20]byte
-}
-
-// simMail is what has been sent to a machine and not been taken: messages, each
-// after its length, when it arrives, and who has sent it.
-type simMail struct {
-	from, to uint32 // where in text they are
-	_        [56]byte
-	text     [simMailSize]byte
-}
-
+// A simStamp precedes each message in a machine's mail.
 type simStamp struct {
 	size uint32 // of the message
 	from int32
@@ -88,29 +53,29 @@ func simJoinCluster() {
 	}
 	number, name, _ := simCut(c.name, ':')
 	k, ok := simNumber(number)
-	if !ok || k >= simMachines-1 {
-		simBadEnv("IJONGO_MACHINE", "want NUMBER:FILE")
+	if !ok || k >= simabi.Machines-1 {
+		simBadEnv(simabi.EnvMachine, "want NUMBER:FILE")
 	}
 	fd := open(unsafe.StringData(name), 2, 0) // O_RDWR; the name ends in a zero byte
 	if fd < 0 {
-		simBadEnv("IJONGO_MACHINE", "cannot open "+name)
+		simBadEnv(simabi.EnvMachine, "cannot open "+name)
 	}
-	p, err := mmap(nil, unsafe.Sizeof(simShared{}), _PROT_READ|_PROT_WRITE, 1, fd, 0) // MAP_SHARED
+	p, err := mmap(nil, unsafe.Sizeof(simabi.Shared{}), _PROT_READ|_PROT_WRITE, 1, fd, 0) // MAP_SHARED
 	if err != 0 {
-		simBadEnv("IJONGO_MACHINE", "cannot map "+name)
+		simBadEnv(simabi.EnvMachine, "cannot map "+name)
 	}
 	closefd(fd)
-	c.on, c.machine, c.name, c.shared = true, int32(k), name, (*simShared)(p)
+	c.on, c.machine, c.name, c.shared = true, int32(k), name, (*simabi.Shared)(p)
 	MemProfileRate = 0 // nobody looks, and samples take a hundredth of the time
-	s := &c.shared.state[k]
-	s.pid = uint32(getpid())
+	s := &c.shared.State[k]
+	s.PID = uint32(getpid())
 	if k == 0 {
-		s.alive, s.turn = true, 1
-		s.next = simClock.now
+		s.Alive, s.Turn = true, 1
+		s.Next = simClock.now
 	} else {
-		simClock.now = s.next
-		atomic.Store(&s.there, 1)
-		simFutexWake(&s.there)
+		simClock.now = s.Next
+		atomic.Store(&s.Started, 1)
+		simFutexWake(&s.Started)
 		simAwaitTurn()
 	}
 	simHorizon()
@@ -120,9 +85,9 @@ func simJoinCluster() {
 func simHorizon() {
 	c := &simCluster
 	c.until = simNever
-	for i := range c.shared.state {
-		if s := &c.shared.state[i]; s.alive && int32(i) != c.machine && s.next < c.until-simLeast {
-			c.until = s.next + simLeast
+	for i := range c.shared.State {
+		if s := &c.shared.State[i]; s.Alive && int32(i) != c.machine && s.Next < c.until-simabi.MinLatency {
+			c.until = s.Next + simabi.MinLatency
 		}
 	}
 }
@@ -132,36 +97,36 @@ func simHorizon() {
 // false if no machine has anything to do, ever.
 func simPassTo(next int64) bool {
 	c := &simCluster
-	self := &c.shared.state[c.machine]
-	self.next = next
+	self := &c.shared.State[c.machine]
+	self.Next = next
 	for {
 		simAwaitBoots()
 		first := simFirst()
 		if first == c.machine {
 			simHorizon()
-			if self.next >= simNever-1 {
-				return self.next != simNever
+			if self.Next >= simNever-1 {
+				return self.Next != simNever
 			}
-			simClock.now = max(simClock.now, self.next) // something may have been sent meanwhile
+			simClock.now = max(simClock.now, self.Next) // something may have been sent meanwhile
 			return true
 		}
-		self.turn = 0
+		self.Turn = 0
 		simGiveTurn(first)
 		simAwaitTurn()
 	}
 }
 
 func simGiveTurn(machine int32) {
-	s := &simCluster.shared.state[machine]
-	atomic.Store(&s.turn, 1)
-	simFutexWake(&s.turn)
+	s := &simCluster.shared.State[machine]
+	atomic.Store(&s.Turn, 1)
+	simFutexWake(&s.Turn)
 }
 
 func simAwaitTurn() {
 	c := &simCluster
-	s := &c.shared.state[c.machine]
-	for atomic.Load(&s.turn) == 0 {
-		simFutexWait(&s.turn, 0)
+	s := &c.shared.State[c.machine]
+	for atomic.Load(&s.Turn) == 0 {
+		simFutexWait(&s.Turn, 0)
 	}
 }
 
@@ -170,9 +135,9 @@ func simAwaitBoots() {
 	if simCluster.machine != 0 {
 		return
 	}
-	for i := range simCluster.shared.state {
-		for s := &simCluster.shared.state[i]; s.alive && i != 0 && atomic.Load(&s.there) == 0; {
-			simFutexWait(&s.there, 0)
+	for i := range simCluster.shared.State {
+		for s := &simCluster.shared.State[i]; s.Alive && i != 0 && atomic.Load(&s.Started) == 0; {
+			simFutexWait(&s.Started, 0)
 		}
 	}
 }
@@ -187,23 +152,23 @@ func simFutexWake(p *uint32)               { futex(unsafe.Pointer(p), 1, 1<<30, 
 //
 //go:linkname simStarts
 func simStarts(machine int32) (boots uint32) {
-	s := &simCluster.shared.state[machine]
-	s.alive, s.there, s.turn = true, 0, 0
-	s.next = simClock.now
-	s.boots++
-	simCluster.until = min(simCluster.until, simClock.now+simLeast)
-	return s.boots
+	s := &simCluster.shared.State[machine]
+	s.Alive, s.Started, s.Turn = true, 0, 0
+	s.Next = simClock.now
+	s.Boots++
+	simCluster.until = min(simCluster.until, simClock.now+simabi.MinLatency)
+	return s.Boots
 }
 
 // simStartFails takes back what simStarts has said.
 //
 //go:linkname simStartFails
-func simStartFails(machine int32) { simCluster.shared.state[machine].alive = false }
+func simStartFails(machine int32) { simCluster.shared.State[machine].Alive = false }
 
 // simAlive reports whether a machine is on.
 //
 //go:linkname simAlive
-func simAlive(machine int32) bool { return simCluster.shared.state[machine].alive }
+func simAlive(machine int32) bool { return simCluster.shared.State[machine].Alive }
 
 // simLeaveCluster ends the part of this process, and says so to machine 0. The others go on.
 func simLeaveCluster(code int, cause string) {
@@ -211,12 +176,12 @@ func simLeaveCluster(code int, cause string) {
 	if !c.on {
 		return
 	}
-	s := &c.shared.state[c.machine]
-	s.hash = s.hash*0x100000001b3 ^ sim.hash
-	c.shared.turns += simTurn.n
+	s := &c.shared.State[c.machine]
+	s.Hash = s.Hash*0x100000001b3 ^ sim.hash
+	c.shared.Summary.Turns += simTurn.n
 	if c.machine != 0 {
 		var text [40]byte
-		text[0] = 3 // kindGone of package kernel
+		text[0] = simabi.MailGone
 		n := 1 + copy(text[1:], cause)
 		text[n] = ' '
 		n++
@@ -229,26 +194,26 @@ func simLeaveCluster(code int, cause string) {
 			n++
 		}
 		text[n] = '0' + byte(code%10)
-		simPost(c.machine, 0, simClock.now+simLeast, text[:n+1])
+		simPost(c.machine, 0, simClock.now+simabi.MinLatency, text[:n+1])
 	}
-	s.alive, s.turn, s.next = false, 0, simNever
+	s.Alive, s.Turn, s.Next = false, 0, simNever
 	c.on = false
 	if c.machine != 0 {
 		simGiveTurn(simFirst())
 		return
 	}
-	for i := range c.shared.state {
-		c.shared.hash = c.shared.hash*0x100000001b3 ^ c.shared.state[i].hash
+	for i := range c.shared.State {
+		c.shared.Summary.Hash = c.shared.Summary.Hash*0x100000001b3 ^ c.shared.State[i].Hash
 	}
-	c.shared.now = simNow()
+	c.shared.Summary.Now = simNow()
 }
 
 // simFirst returns the machine that has something to do first. It is 0 if none has.
 func simFirst() int32 {
-	states := &simCluster.shared.state
+	states := &simCluster.shared.State
 	first := 0
 	for i := range states {
-		if s := &states[i]; s.alive && s.next < states[first].next {
+		if s := &states[i]; s.Alive && s.Next < states[first].Next {
 			first = i
 		}
 	}
@@ -261,22 +226,22 @@ func simFirst() int32 {
 //go:linkname simPost
 func simPost(from, to int32, at int64, message []byte) bool {
 	c := &simCluster
-	box := &c.shared.mail[to]
+	box := &c.shared.Mail[to]
 	size := simPadded(uint32(len(message)))
-	if box.to+size > simMailSize {
-		memmove(unsafe.Pointer(&box.text[0]), unsafe.Pointer(&box.text[box.from]), uintptr(box.to-box.from))
-		box.from, box.to = 0, box.to-box.from
-		if box.to+size > simMailSize {
+	if box.To+size > simabi.MailSize {
+		memmove(unsafe.Pointer(&box.Text[0]), unsafe.Pointer(&box.Text[box.From]), uintptr(box.To-box.From))
+		box.From, box.To = 0, box.To-box.From
+		if box.To+size > simabi.MailSize {
 			return false
 		}
 	}
-	stamp := (*simStamp)(unsafe.Pointer(&box.text[box.to]))
+	stamp := (*simStamp)(unsafe.Pointer(&box.Text[box.To]))
 	*stamp = simStamp{uint32(len(message)), from, at}
-	copy(box.text[box.to+simPadded(0):], message)
-	box.to += size
-	if s := &c.shared.state[to]; s.alive {
-		s.next = min(s.next, at)
-		c.until = min(c.until, at+simLeast)
+	copy(box.Text[box.To+simPadded(0):], message)
+	box.To += size
+	if s := &c.shared.State[to]; s.Alive {
+		s.Next = min(s.Next, at)
+		c.until = min(c.until, at+simabi.MinLatency)
 	}
 	return true
 }
@@ -286,17 +251,17 @@ func simPost(from, to int32, at int64, message []byte) bool {
 //go:linkname simTake
 func simTake() (from int32, at int64, message []byte) {
 	c := &simCluster
-	box := &c.shared.mail[c.machine]
-	for box.from == box.to {
+	box := &c.shared.Mail[c.machine]
+	for box.From == box.To {
 		c.mailman, c.idle = getg(), true
 		gopark(nil, nil, waitReasonIOWait, traceBlockNet, 0)
 	}
-	stamp := (*simStamp)(unsafe.Pointer(&box.text[box.from]))
-	start := box.from + simPadded(0)
-	if box.from += simPadded(stamp.size); box.from == box.to {
-		box.from, box.to = 0, 0 // nobody else runs before the message was read
+	stamp := (*simStamp)(unsafe.Pointer(&box.Text[box.From]))
+	start := box.From + simPadded(0)
+	if box.From += simPadded(stamp.size); box.From == box.To {
+		box.From, box.To = 0, 0 // nobody else runs before the message was read
 	}
-	return stamp.from, stamp.at, box.text[start : start+stamp.size : start+stamp.size]
+	return stamp.from, stamp.at, box.Text[start : start+stamp.size : start+stamp.size]
 }
 
 // simMailman returns who takes messages, if there is one.
@@ -305,7 +270,7 @@ func simMailman() *g {
 	if !c.idle {
 		return nil
 	}
-	if box := &c.shared.mail[c.machine]; box.from == box.to {
+	if box := &c.shared.Mail[c.machine]; box.From == box.To {
 		return nil
 	}
 	c.idle = false
@@ -379,18 +344,18 @@ func simLast() {
 // simPlan is where the plan of the run lies, which machine 0 writes.
 //
 //go:linkname simPlan
-func simPlan() (machine int32, plan []uint64) {
+func simPlan() (machine int32, plan *simabi.Plan) {
 	c := &simCluster
 	if !c.on {
 		return -1, nil
 	}
-	return c.machine, c.shared.plan[:]
+	return c.machine, &c.shared.Plan
 }
 
 // simAgreed is a table that all machines share.
 //
 //go:linkname simAgreed
-func simAgreed() [][4]uint64 { return simCluster.shared.agreed[:] }
+func simAgreed() []simabi.Agreed { return simCluster.shared.Agreed[:] }
 
 // simArguments is how the process was called.
 //

@@ -2,6 +2,7 @@ package runtime
 
 import (
 	"internal/bytealg"
+	simabi "internal/runtime"
 	"internal/stringslite"
 )
 
@@ -20,11 +21,11 @@ func simEnvironment() bool {
 	envs = make([]string, 0, (n+64)&^63)
 	for i := range n {
 		s := gostringnocopy(argv_index(argv, argc+1+i))
-		if name, ok := stringslite.CutPrefix(s, "IJONGO_REPORT="); ok {
+		if name, ok := stringslite.CutPrefix(s, simabi.EnvReport+"="); ok {
 			simReport.name = name
-		} else if name, ok := stringslite.CutPrefix(s, "IJONGO_TRACE="); ok {
+		} else if name, ok := stringslite.CutPrefix(s, simabi.EnvTrace+"="); ok {
 			simTrace.name = name
-		} else if name, ok := stringslite.CutPrefix(s, "IJONGO_MACHINE="); ok {
+		} else if name, ok := stringslite.CutPrefix(s, simabi.EnvMachine+"="); ok {
 			simCluster.name = name
 		} else {
 			envs = append(envs, s)
@@ -41,7 +42,7 @@ func simConfigure() {
 	simDisturb.all = true
 	simSeedRun(sim.seed)
 	depth, length := uint64(0), uint64(10_000)
-	rest := gogetenv("IJONGO_WORLD")
+	rest := gogetenv(simabi.EnvWorld)
 	for rest != "" {
 		var item string
 		item, rest, _ = simCut(rest, ',')
@@ -58,7 +59,7 @@ func simConfigure() {
 			ok = simSet(key, value)
 		}
 		if !ok {
-			simBadEnv("IJONGO_WORLD", "what is "+item+"?")
+			simBadEnv(simabi.EnvWorld, "what is "+item+"?")
 		}
 	}
 	if depth > 0 {

@@ -245,7 +245,7 @@ func simBeginRun(seed uint64) {
 	getg().simStep = simStep{name: 1}
 	sim.members, sim.hash = 1<<16, 0 // those outside of runs have smaller numbers
 	simSeedRun(seed)
-	shared.hash, shared.turns = 0, -simTurn.n
+	shared.Summary.Hash, shared.Summary.Turns = 0, -simTurn.n
 	debug.adaptivestackstart, startingStackSize = 0, simStack // few goroutines are left to learn from
 	if f := &simReport; f.open {
 		closefd(f.fd)
@@ -259,8 +259,8 @@ func simBeginRun(seed uint64) {
 //go:linkname simEndRun
 func simEndRun() {
 	shared := simCluster.shared
-	shared.hash, shared.now = sim.hash, simNow()
-	shared.turns += simTurn.n
+	shared.Summary.Hash, shared.Summary.Now = sim.hash, simNow()
+	shared.Summary.Turns += simTurn.n
 	for _, f := range [...]*simFile{&simReport, &simTrace} {
 		if f.open {
 			f.flush()

@@ -3,27 +3,17 @@
 package main
 
 import (
-	"encoding/binary"
 	"fmt"
 	"os"
 	"syscall"
 	"time"
 	"unsafe"
-)
 
-// The calls of package internal/syscall, see its cluster.go.
-const (
-	who = iota
-	plan
-	boot
-	last
-	tell
-	hear
-	mark
+	"example.com/cluster/abi"
 )
 
 func call(op, a, b uintptr) int {
-	r, _, err := syscall.Syscall(0x696a, op, a, b)
+	r, _, err := syscall.Syscall(abi.Trap, op, a, b)
 	if err != 0 {
 		fmt.Fprintln(os.Stderr, "call", op, err)
 		os.Exit(1)
@@ -32,7 +22,7 @@ func call(op, a, b uintptr) int {
 }
 
 func main() {
-	if call(who, 0, 0) == 1 {
+	if call(abi.OpWho, 0, 0) == 1 {
 		harness()
 	} else {
 		machine()
@@ -40,31 +30,35 @@ func main() {
 }
 
 func harness() {
-	const kill, pause, reseed, late, all, ms = 3, 5, 10, 15, 0xf, 1_000_000
-	words := []uint64{3, 'a', 0, 0, 0, 'b', 0, 0, 0, 'c', 0, 0, 0,
-		kill, 1 << 1, 0, 25 * ms, 0, 0,
-		pause, 1 << 2, 0, 15 * ms, 45 * ms, 0,
-		late, 1 << 3, 0, 15 * ms, 25 * ms, 20 * ms,
-		reseed, all, 0, 60 * ms, 60 * ms, 0,
-	}
+	const all, ms = 0xf, 1_000_000
+	plan := &abi.Plan{Machines: 3, Names: [abi.Machines][abi.NameSize]byte{1: {'a'}, 2: {'b'}, 3: {'c'}}}
+	faults := append(plan.Faults[:0],
+		abi.Fault{Kind: abi.Kill, From: 1 << 1, At: 25 * ms},
+		abi.Fault{Kind: abi.Pause, From: 1 << 2, At: 15 * ms, Until: 45 * ms},
+		abi.Fault{Kind: abi.Late, From: 1 << 3, At: 15 * ms, Until: 25 * ms, Arg: 20 * ms},
+		abi.Fault{Kind: abi.Reseed, From: all, At: 60 * ms, Until: 60 * ms},
+	)
 	if os.Getenv("LATE") != "" {
-		words = append(words, pause, all, 0, 60*ms, 65*ms, 0)
+		faults = append(faults, abi.Fault{Kind: abi.Pause, From: all, At: 60 * ms, Until: 65 * ms})
 	}
-	call(plan, uintptr(unsafe.Pointer(&words[0])), uintptr(len(words)))
+	plan.Planned = uint64(len(faults))
+	call(abi.OpPlan, uintptr(unsafe.Pointer(plan)), 0)
 	for i := uintptr(1); i <= 3; i++ {
-		call(boot, i, 0)
+		call(abi.OpBoot, i, 0)
 	}
-	notice := make([]byte, 100)
+	notice := new(struct {
+		abi.Notice
+		text [100]byte
+	})
 	for at := time.Duration(0); at < 80*time.Millisecond; {
-		n := call(hear, uintptr(unsafe.Pointer(&notice[0])), uintptr(len(notice)))
-		from := binary.LittleEndian.Uint64(notice)
-		at = time.Duration(binary.LittleEndian.Uint64(notice[8:]))
-		if from>>63 == 1 {
-			fmt.Printf("%s gone\n", string(rune('a'-1+from&63)))
-			call(boot, 1, 0)
+		n := call(abi.OpHear, uintptr(unsafe.Pointer(notice)), unsafe.Sizeof(*notice)) - int(unsafe.Sizeof(notice.Notice))
+		at = time.Duration(notice.At)
+		if notice.Kind == abi.MailGone {
+			fmt.Printf("%s gone\n", string(rune('a'-1+notice.From)))
+			call(abi.OpBoot, 1, 0)
 			continue
 		}
-		fmt.Println(string(notice[16:n]), at.Milliseconds()/10)
+		fmt.Println(string(notice.text[:n]), at.Milliseconds()/10)
 	}
 }
 
@@ -78,8 +72,8 @@ func machine() {
 		panic(err)
 	}
 	for {
-		call(tell, uintptr(unsafe.Pointer(&text[0])), uintptr(len(text)))
-		call(mark, 0, 0)
+		call(abi.OpTell, uintptr(unsafe.Pointer(&text[0])), uintptr(len(text)))
+		call(abi.OpMark, 0, 0)
 		time.Sleep(10 * time.Millisecond)
 	}
 }

@@ -15,17 +15,12 @@ import (
 	"syscall"
 	"time"
 	"unsafe"
-)
 
-// The calls of package internal/syscall, see its cluster.go.
-const (
-	who = iota
-	plan
-	boot
+	"example.com/servers/abi"
 )
 
 func call(op, a, b uintptr) int {
-	r, _, err := syscall.Syscall(0x696a, op, a, b)
+	r, _, err := syscall.Syscall(abi.Trap, op, a, b)
 	if err != 0 {
 		fmt.Fprintln(os.Stderr, "call", op, err)
 		os.Exit(1)
@@ -34,7 +29,7 @@ func call(op, a, b uintptr) int {
 }
 
 func main() {
-	if call(who, 0, 0) == 1 {
+	if call(abi.OpWho, 0, 0) == 1 {
 		harness()
 		return
 	}
@@ -109,16 +104,16 @@ func countWith() {
 }
 
 func harness() {
-	const cut, kill, power = 1, 3, 4
-	const a, b, s = 1 << 1, 1 << 2, uint64(time.Second)
-	words := []uint64{3, 'a', 0, 0, 0, 'b', 0, 0, 0, 'c', 0, 0, 0,
-		cut, a, 1, 2 * s, 5 * s, 0, // from a to the harness
-		kill, a, 0, 10 * s, 0, 0,
-		power, b, 0, 10 * s, 0, 0,
-	}
-	call(plan, uintptr(unsafe.Pointer(&words[0])), uintptr(len(words)))
-	call(boot, 1, 0)
-	call(boot, 2, 0)
+	const a, b, s = 1 << 1, 1 << 2, int64(time.Second)
+	plan := &abi.Plan{Machines: 3, Names: [abi.Machines][abi.NameSize]byte{1: {'a'}, 2: {'b'}, 3: {'c'}}}
+	plan.Planned = uint64(copy(plan.Faults[:], []abi.Fault{
+		{Kind: abi.Cut, From: a, To: 1, At: 2 * s, Until: 5 * s}, // to the harness
+		{Kind: abi.Kill, From: a, At: 10 * s},
+		{Kind: abi.PowerCut, From: b, At: 10 * s},
+	}))
+	call(abi.OpPlan, uintptr(unsafe.Pointer(plan)), 0)
+	call(abi.OpBoot, 1, 0)
+	call(abi.OpBoot, 2, 0)
 	http.DefaultTransport.(*http.Transport).DialContext = (&net.Dialer{KeepAlive: 2 * time.Second}).DialContext
 	start := time.Now()
 	at := func(second int) { time.Sleep(time.Duration(second)*time.Second - time.Since(start)) }
@@ -138,8 +133,8 @@ func harness() {
 	at(11)
 	post("http://a/", 10)
 	at(12)
-	call(boot, 1, 0)
-	call(boot, 2, 0)
+	call(abi.OpBoot, 1, 0)
+	call(abi.OpBoot, 2, 0)
 	<-lost
 	post("http://a/", 10)
 }

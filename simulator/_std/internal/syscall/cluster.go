@@ -1,38 +1,21 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"net/netip"
 	"path"
+	"slices"
+	"strings"
 	"syscall"
 	"time"
 	"unsafe"
 )
 
-// The calls with which a program speaks to the simulation: syscall.Syscall(Cluster, op, a, b).
-const Cluster = 0x696a
-
-const (
-	opWho    = iota // 1 + number of this machine; 0: there is no cluster
-	opPlan          // a []uint64 at a with b words: machines and faults
-	opBoot          // machine a, with the program at b, or 0
-	opLast          // a func() func() at a is called when the process is to end; what it returns is the last thing that runs
-	opTell          // a message at a with b bytes to machine 0
-	opHear          // the next message on machine 0, to a buffer at a with b bytes
-	opMark          // something rare happens here, or code runs at which the search is aimed, at place a
-	opNow           // nanoseconds since the world began
-	opAgree         // whether all machines have the same value for a key: both are at a; if not, b gets where another one was
-	opOrders        // note interleavings in the table at a
-	opRun           // a whole run in this process: the func() at a is the harness, the uint64 at b the seed
-)
-
-// whereBytes is the room for where and when another value was.
-const whereBytes = 64
-
 // A member is this machine as one of a cluster.
 type member struct {
 	k      *Kernel
 	number int
-	plan   []uint64
+	plan   *abi.Plan
 	last   func() func()
 	ending bool
 
@@ -45,20 +28,18 @@ type member struct {
 	early  []notice // packets that the network has, and that arrive later
 	latest arrival  // the packet with data that it got last
 
-	pids [maxMachines]int // of the machines, which machine 0 has started
+	pids [abi.Machines]int // of the machines, which machine 0 has started
 
 	// Both are nil if the machine is a process.
 	run   *run
 	group unsafe.Pointer
 }
 
-const maxMachines = 32
-
 // self is the machine that this process is. Without a cluster it has nothing but its kernel.
 var self member
 
 // join makes this a machine of a cluster.
-func (m *member) join(n *Network, number int, plan []uint64) {
+func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	m.number, m.plan, m.more = number, plan, make(chan struct{}, 1)
 	n.Number, n.Least, n.Label = m.number, least, true
 	n.Start = time.Now().Add(-time.Duration(simNow()))
@@ -66,7 +47,7 @@ func (m *member) join(n *Network, number int, plan []uint64) {
 		if p := parsePacket(message); p.kind == packetData || p.kind == packetDatagram {
 			simReportPacket(int32(number), int32(to), int64(at), p.data)
 		}
-		m.post(to, at, kindNet, message)
+		m.post(to, at, abi.MailPacket, message)
 	}
 	n.Faults = m.faults()
 	m.k = n.Machine(m.name(m.number), machineAddr(m.number))
@@ -88,8 +69,8 @@ func (m *member) root() {
 	}
 }
 
-// least is the least that a packet takes from machine to machine, as the runtime has it.
-const least = 100 * time.Microsecond
+// least is the minimum latency between two machines.
+const least = abi.MinLatency * time.Nanosecond
 
 func machineAddr(machine int) netip.Addr {
 	if machine == 0 {
@@ -98,40 +79,28 @@ func machineAddr(machine int) netip.Addr {
 	return netip.AddrFrom4([4]byte{10, 0, 0, byte(machine)})
 }
 
-// The plan: the number of machines, four words for the name of each, and six for each fault.
-const nameWords, faultWords = 4, 6
-
-// mostFaults is how many there are usually at most.
-const mostFaults = 1201
-
 func (m *member) name(machine int) string {
 	if machine == 0 {
 		return "harness"
 	}
-	b := (*[8 * nameWords]byte)(unsafe.Pointer(&m.plan[1+(machine-1)*nameWords]))[:]
-	for i, c := range b {
-		if c == 0 {
-			return string(b[:i])
-		}
-	}
-	return string(b)
+	name := m.plan.Names[machine][:]
+	return string(name[:slices.Index(name, 0)])
 }
 
-func (m *member) machines() int { return int(m.plan[0]) }
+func (m *member) machines() int { return int(m.plan.Machines) }
 
-// faults returns all faults. It takes the same memory for each plan, as what comes late in it
-// may change nothing before.
+// faults returns all faults. It allocates the same for each plan, so that a later fault
+// changes no address before its time.
 func (m *member) faults() []Fault {
-	all := make([]Fault, 0, mostFaults)
-	for i := 0; m.planned(i).Kind != 0; i++ {
-		all = append(all, *m.planned(i))
+	all := make([]Fault, 0, abi.MaxFaults)
+	for _, f := range m.plan.Faults[:m.plan.Planned] {
+		all = append(all, faultOf(f))
 	}
 	return all
 }
 
-// planned is a fault where the machines share it.
-func (m *member) planned(i int) *Fault {
-	return (*Fault)(unsafe.Pointer(&m.plan[1+m.machines()*nameWords+i*faultWords]))
+func faultOf(f abi.Fault) Fault {
+	return Fault{FaultKind(f.Kind), f.From, f.To, time.Duration(f.At), time.Duration(f.Until), f.Arg}
 }
 
 // know makes this machine know the others, and what will happen to it.
@@ -151,41 +120,42 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	}
 	switch a.A {
-	case opWho:
+	case abi.OpWho:
 		return 1 + m.number, nil
-	case opPlan:
-		words := unsafe.Slice((*uint64)(pointer(a.B)), int(a.C))
-		if m.number != 0 || len(words)+faultWords > len(m.plan) {
+	case abi.OpVersion:
+		return abi.Version, nil
+	case abi.OpPlan:
+		if m.number != 0 {
 			return 0, syscall.EINVAL
 		}
-		copy(m.plan, words)
+		*m.plan = *(*abi.Plan)(pointer(a.B))
 		m.k.net.Faults = m.faults()
 		m.know()
 		return 0, nil
-	case opBoot:
-		return 0, m.boot(int(a.B), (*program)(pointer(a.C)))
-	case opLast:
+	case abi.OpBoot:
+		return 0, m.boot(int(a.B), (*abi.Program)(pointer(a.C)))
+	case abi.OpLast:
 		m.last = *(*func() func())(pointer(a.B))
 		return 0, nil
-	case opTell:
-		m.post(0, time.Duration(simNow())+least, kindTell, memory(a.B, a.C))
+	case abi.OpTell:
+		m.post(0, time.Duration(simNow())+least, abi.MailTell, memory(a.B, a.C))
 		return 0, nil
-	case opHear:
+	case abi.OpHear:
 		return m.hear(memory(a.B, a.C)), nil
-	case opMark:
+	case abi.OpMark:
 		m.rare(uint64(a.B))
 		return 0, nil
-	case opNow:
+	case abi.OpNow:
 		return int(simNow()), nil
-	case opOrders:
-		simWatchOrders((*[1 << 16]uint64)(pointer(a.B)))
+	case abi.OpOrders:
+		simWatchOrders((*abi.Orders)(pointer(a.B)))
 		return 0, nil
-	case opRun:
+	case abi.OpRun:
 		play(*(*uint64)(pointer(a.C)), *(*func())(pointer(a.B)))
 		return 0, nil
-	case opAgree:
+	case abi.OpAgree:
 		pair := (*[2]uint64)(pointer(a.B))
-		return m.agree(pair[0], pair[1], memory(a.C, whereBytes)), nil
+		return m.agree(pair[0], pair[1], memory(a.C, abi.WhereSize)), nil
 	}
 	return 0, syscall.EINVAL
 }
@@ -199,29 +169,21 @@ func (m *member) agree(key, value uint64, b []byte) int {
 	}
 	for n := range 256 {
 		switch e := &table[(key+uint64(n))%uint64(len(table))]; {
-		case e[0] == 0:
-			*e = [4]uint64{key, value, uint64(m.number), uint64(simNow())}
+		case e.Key == 0:
+			*e = abi.Agreed{Key: key, Value: value, Machine: uint64(m.number), At: simNow()}
 			return 0
-		case e[0] == key && e[1] == value:
+		case e.Key == key && e.Value == value:
 			return 0
-		case e[0] == key:
-			return copy(b, "on "+m.name(int(e[2]))+" at "+time.Duration(e[3]).Round(time.Microsecond).String())
+		case e.Key == key:
+			return copy(b, "on "+m.name(int(e.Machine))+" at "+time.Duration(e.At).Round(time.Microsecond).String())
 		}
 	}
 	return 0 // there are so many that this one is not remembered
 }
 
-// A program is what the process of a machine is started with. Package runtime/cluster has
-// the same type.
-type program struct {
-	file           string   // "": this one
-	arguments, env []string // of another one; variables that this process does not have
-	main           func()   // if all machines share this process
-}
-
 // boot starts the process of a machine: this one once more, with other names for what
 // it writes, and a seed of its own, or another program.
-func (m *member) boot(machine int, p *program) error {
+func (m *member) boot(machine int, p *abi.Program) error {
 	if m.number != 0 || machine < 1 || machine > m.machines() || simAlive(int32(machine)) {
 		return syscall.EINVAL
 	}
@@ -237,22 +199,22 @@ func (m *member) boot(machine int, p *program) error {
 	seed, _, _ := simNetwork()
 	seed ^= uint64(machine)<<32 | uint64(boots)
 	suffix := "." + m.name(machine) + "." + decimal(int(boots))
-	env := []string{"IJONGO_SEED=" + decimal(int(draw(&seed)>>1)), "IJONGO_MACHINE=" + decimal(machine) + ":" + shared}
+	env := []string{abi.EnvSeed + "=" + decimal(int(draw(&seed)>>1)), abi.EnvMachine + "=" + decimal(machine) + ":" + shared}
 	if report != "" {
-		env = append(env, "IJONGO_REPORT="+report+suffix)
+		env = append(env, abi.EnvReport+"="+report+suffix)
 	}
 	if trace != "" {
-		env = append(env, "IJONGO_TRACE="+trace+suffix)
+		env = append(env, abi.EnvTrace+"="+trace+suffix)
 	}
 	file, arguments := "/proc/self/exe", simArguments()
 	if p != nil {
-		env = append(env, p.env...)
-		if p.file != "" {
-			file, arguments = p.file, append([]string{path.Base(p.file)}, p.arguments...)
+		env = append(env, p.Env...)
+		if p.File != "" {
+			file, arguments = p.File, append([]string{path.Base(p.File)}, p.Args...)
 		}
 	}
 	for _, v := range syscall.Environ() {
-		if len(v) < 12 || v[:12] != "IJONGO_SEED=" {
+		if !strings.HasPrefix(v, abi.EnvSeed+"=") {
 			env = append(env, v)
 		}
 	}

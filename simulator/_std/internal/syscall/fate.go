@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"syscall"
 	"time"
 )
@@ -93,7 +94,7 @@ func (m *member) rare(place uint64) {
 func (m *member) over(i int) {
 	now := time.Duration(simNow())
 	m.k.net.Faults[i].Until = now
-	m.planned(i).Until = now
+	m.plan.Faults[i].Until = int64(now)
 }
 
 // stand makes the program stand still.
@@ -133,7 +134,7 @@ func (m *member) exit() {
 	if m.number == 0 && m.machines() > 0 {
 		for i := 1; i <= m.machines(); i++ {
 			if simAlive(int32(i)) {
-				m.post(i, time.Duration(simNow()), kindEnd, nil)
+				m.post(i, time.Duration(simNow()), abi.MailEnd, nil)
 			}
 		}
 		simLast()

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"math/bits"
 	"syscall"
 	"time"
@@ -9,21 +10,13 @@ import (
 
 // A notice is what a machine tells the harness, or a packet.
 type notice struct {
-	from uint64
-	at   int64
+	abi.Notice
 	text []byte
 }
 
-// A message begins with a byte that says whose it is.
-const (
-	kindNet  = iota // of the simulated network
-	kindTell        // for the harness
-	kindEnd         // the run is over
-	kindGone        // for the harness: a process has ended; the runtime sends it
-)
-
-// gone is set in the number of a machine whose process has ended.
-const gone = 1 << 63
+func noticeOf(kind byte, from int32, at int64, text []byte) notice {
+	return notice{abi.Notice{Kind: uint32(kind), From: uint32(from), At: at}, append([]byte(nil), text...)}
+}
 
 func (m *member) post(to int, at time.Duration, kind byte, message []byte) {
 	m.packed = append(append(m.packed[:0], kind), message...)
@@ -58,15 +51,13 @@ func (m *member) takeMail() {
 		from, at, message := m.take()
 		copied = append(copied[:0], message...) // others may run before the network is free
 		switch kind, message := copied[0], copied[1:]; kind {
-		case kindNet:
+		case abi.MailPacket:
 			m.remember(from, at, message)
 			m.order(from, at, len(parsePacket(message).data))
 			m.k.net.Deliver(int(from), time.Duration(at), message)
-		case kindTell:
-			m.keep(notice{uint64(from), at, append([]byte(nil), message...)})
-		case kindGone:
-			m.keep(notice{uint64(from) | gone, at, append([]byte(nil), message...)})
-		case kindEnd:
+		case abi.MailTell, abi.MailGone:
+			m.keep(noticeOf(kind, from, at, message))
+		case abi.MailEnd:
 			m.die("end", nil)
 		}
 	}
@@ -102,20 +93,20 @@ func (m *member) order(from int32, at int64, bytes int) {
 func (m *member) remember(from int32, at int64, packet []byte) {
 	now, left := simNow(), m.early[:0]
 	for _, p := range m.early {
-		if p.at > now {
+		if p.At > now {
 			left = append(left, p)
 		}
 	}
 	if m.early = left; at > now {
-		m.early = append(m.early, notice{uint64(from), at, append([]byte{kindNet}, packet...)})
+		m.early = append(m.early, notice{abi.Notice{From: uint32(from), At: at}, append([]byte{abi.MailPacket}, packet...)})
 	}
 }
 
 // leaveMail gives back what has not arrived.
 func (m *member) leaveMail() {
 	for _, p := range m.early {
-		if p.at > simNow() {
-			m.send(int(p.from), m.number, time.Duration(p.at), p.text)
+		if p.At > simNow() {
+			m.send(int(p.From), m.number, time.Duration(p.At), p.text)
 		}
 	}
 }
@@ -123,7 +114,7 @@ func (m *member) leaveMail() {
 // keep puts a notice among those that have not come yet.
 func (m *member) keep(l notice) {
 	i := len(m.notices)
-	for i > 0 && m.notices[i-1].at > l.at {
+	for i > 0 && m.notices[i-1].At > l.At {
 		i--
 	}
 	m.notices = append(m.notices, notice{})
@@ -137,19 +128,18 @@ func (m *member) keep(l notice) {
 
 // hear waits for the next notice, and copies it to b after who has sent it, and when it came.
 func (m *member) hear(b []byte) int {
-	for len(m.notices) == 0 || m.notices[0].at > simNow() {
+	for len(m.notices) == 0 || m.notices[0].At > simNow() {
 		if len(m.notices) == 0 {
 			<-m.more
 			continue
 		}
 		select {
 		case <-m.more:
-		case <-time.After(time.Duration(m.notices[0].at - simNow())):
+		case <-time.After(time.Duration(m.notices[0].At - simNow())):
 		}
 	}
 	l := m.notices[0]
 	m.notices = m.notices[1:]
-	head := [2]uint64{l.from, uint64(l.at)}
-	n := copy(b, (*[16]byte)(unsafe.Pointer(&head))[:])
+	n := copy(b, (*[unsafe.Sizeof(l.Notice)]byte)(unsafe.Pointer(&l.Notice))[:])
 	return n + copy(b[n:], l.text)
 }

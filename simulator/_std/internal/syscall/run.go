@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -12,9 +13,9 @@ import (
 // of them, and another run may follow.
 type run struct {
 	seed    uint64
-	members [maxMachines]*member // nil while a machine is off
-	boots   [maxMachines]uint64
-	mail    [maxMachines]inbox
+	members [abi.Machines]*member // nil while a machine is off
+	boots   [abi.Machines]uint64
+	mail    [abi.Machines]inbox
 	agreed  bool // the table was used
 	over    chan struct{}
 }
@@ -27,13 +28,13 @@ type inbox struct {
 
 // play makes a run, in which machine 0 runs a function. It returns when that exits with code 0.
 func play(seed uint64, harness func()) {
-	clear(self.plan[:1+maxMachines*nameWords+(mostFaults+1)*faultWords])
+	self.plan.Machines, self.plan.Planned = 0, 0
 	r := &run{seed: seed, over: make(chan struct{})}
 	for i := range r.mail {
 		r.mail[i].more = make(chan struct{}, 1)
 	}
 	simBeginRun(seed)
-	r.boot(0, &program{main: harness})
+	r.boot(0, &abi.Program{Main: harness})
 	<-r.over
 	if r.agreed {
 		clear(simAgreed())
@@ -41,8 +42,8 @@ func play(seed uint64, harness func()) {
 }
 
 // boot starts a machine.
-func (r *run) boot(machine int, p *program) error {
-	if r.members[machine] != nil || p == nil || p.main == nil {
+func (r *run) boot(machine int, p *abi.Program) error {
+	if r.members[machine] != nil || p == nil || p.Main == nil {
 		return syscall.EINVAL
 	}
 	m := &member{run: r}
@@ -52,19 +53,19 @@ func (r *run) boot(machine int, p *program) error {
 	go func() {
 		m.group = simNewGroup(unsafe.Pointer(m), m.exitGroup)
 		m.join(newNetwork(draw(&seed)), machine, self.plan)
-		for _, v := range p.env {
-			if words, ok := strings.CutPrefix(v, "IJONGO_DISK="); ok {
+		for _, v := range p.Env {
+			if words, ok := strings.CutPrefix(v, abi.EnvDisk+"="); ok {
 				setDisk(m.k, words)
 			}
 		}
-		p.main()
+		p.Main()
 		m.exitGroup("exit", 0)
 	}()
 	return nil
 }
 
 func (b *inbox) post(from int, at time.Duration, message []byte) {
-	b.letters = append(b.letters, notice{uint64(from), int64(at), append([]byte(nil), message...)})
+	b.letters = append(b.letters, noticeOf(0, int32(from), int64(at), message))
 	select {
 	case b.more <- struct{}{}:
 	default:
@@ -78,7 +79,7 @@ func (b *inbox) take() (from int32, at int64, message []byte) {
 	}
 	l := b.letters[0]
 	b.letters = b.letters[1:]
-	return int32(l.from), l.at, l.text
+	return int32(l.From), l.At, l.text
 }
 
 // exitGroup is called when the program ends by itself. It returns if the harness has failed:
@@ -108,7 +109,7 @@ func (m *member) dieAlone(cause string, code int, how func()) {
 	m.stand(isDying)
 	how()
 	m.leaveMail()
-	m.post(0, time.Duration(simNow())+least, kindGone, []byte(cause+" "+decimal(code)))
+	m.post(0, time.Duration(simNow())+least, abi.MailGone, []byte(cause+" "+decimal(code)))
 	m.switchOff()
 }
 

@@ -1,15 +1,16 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"syscall"
 	"unsafe"
 )
 
 //go:linkname simPlan runtime.simPlan
-func simPlan() (machine int32, plan []uint64)
+func simPlan() (machine int32, plan *abi.Plan)
 
 //go:linkname simAgreed runtime.simAgreed
-func simAgreed() [][4]uint64
+func simAgreed() []abi.Agreed
 
 //go:linkname simStarts runtime.simStarts
 func simStarts(machine int32) (boots uint32)
@@ -60,7 +61,7 @@ func simReports() (report, trace, shared string)
 func simReportPacket(from, to int32, at int64, data []byte)
 
 //go:linkname simWatchOrders runtime.simWatchOrders
-func simWatchOrders(first *[1 << 16]uint64)
+func simWatchOrders(first *abi.Orders)
 
 //go:linkname simOrder runtime.simOrder
 func simOrder(kind uint32, before, after uint64)

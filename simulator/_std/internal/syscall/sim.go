@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"internal/runtime/exithook"
 	"net/netip"
 	"syscall"
@@ -59,7 +60,7 @@ func init() {
 	} else {
 		self.k = n.Machine("machine", netip.AddrFrom4([4]byte{10, 0, 0, 1}))
 	}
-	if words, ok := syscall.Getenv("IJONGO_DISK"); ok {
+	if words, ok := syscall.Getenv(abi.EnvDisk); ok {
 		setDisk(self.k, words)
 	}
 	simSetKernel(call, self.k.Start)
@@ -91,7 +92,7 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 	defer Leave(Enter())
 	m, a := current(), Args{trap, a1, a2, a3, a4, a5, a6}
 	switch {
-	case trap == Cluster:
+	case trap == abi.Trap:
 		n, err := m.call(a)
 		return uintptr(n), errno(err), true
 	case m.run != nil && (trap == syscall.SYS_CHDIR || trap == syscall.SYS_FCHDIR):

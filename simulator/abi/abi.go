@@ -1,0 +1,173 @@
+package abi
+
+// The environment of a simulated process. Package simulator describes the values.
+const (
+	EnvPrefix  = "IJONGO_"
+	EnvSeed    = EnvPrefix + "SEED"
+	EnvWorld   = EnvPrefix + "WORLD"
+	EnvDisk    = EnvPrefix + "DISK"
+	EnvReport  = EnvPrefix + "REPORT"
+	EnvTrace   = EnvPrefix + "TRACE"
+	EnvMachine = EnvPrefix + "MACHINE"
+)
+
+// The environment of a cluster, which package cluster reads.
+const (
+	EnvRun      = EnvPrefix + "RUN"      // the directory of the run
+	EnvProgram  = EnvPrefix + "PROGRAM"  // set for a machine that is not the test binary
+	EnvOrders   = EnvPrefix + "ORDERS"   // the first annotation for interleavings
+	EnvRecovery = EnvPrefix + "RECOVERY" // an upper bound on the time to recover
+	EnvTurns    = EnvPrefix + "TURNS"    // the prefix of each process's EnvTrace
+	EnvReuse    = EnvPrefix + "REUSE"    // all runs share a process, as in a search; for measurements
+)
+
+// Version is that of the calls and layouts below.
+const Version = 2
+
+// Trap is a system call that Linux does not have. A program calls the simulator with
+// syscall.Syscall(Trap, op, a, b).
+const Trap = 0x696a
+
+// The operations of Trap.
+const (
+	OpWho     = iota // returns 1 + the number of this machine, or 0 outside a cluster
+	OpPlan           // a *Plan: the machines, and the faults known in advance
+	OpBoot           // starts machine a with the *Program b, which may be nil
+	OpLast           // a *func() func(): called when the process begins to end; its result runs last
+	OpTell           // sends the b bytes at a to the harness
+	OpHear           // waits for a Notice and its text, in the b bytes at a; returns the size
+	OpMark           // a rare operation (a is 0), or the place a that the search is aimed at
+	OpNow            // returns the nanoseconds since the run began
+	OpAgree          // a *[2]uint64, key and value; if the value differs, *[WhereSize]byte b gets where
+	OpOrders         // a *Orders: record interleavings there
+	OpRun            // plays a run in this process: a *func(), the harness, and b *uint64, the seed
+	OpVersion        // returns Version
+)
+
+// Limits of a cluster. Machine 0 is the harness.
+const (
+	Machines   = 32      // slots for machines
+	NameSize   = 32      // of a machine's name, with a zero byte after it
+	MaxFaults  = 1201    // of a run
+	MaxMessage = 1 << 16 // bytes of OpTell
+	WhereSize  = 64      // see OpAgree
+
+	// MinLatency is the least time from one machine to another, in nanoseconds. Their
+	// clocks never differ by more.
+	MinLatency = 100_000
+
+	// SharedSize is the size of the sparse file that holds Shared.
+	SharedSize = 512 << 20
+
+	// MailSize is how many bytes can be on the way to one machine.
+	MailSize = 16<<20 - 64
+)
+
+// A FaultKind says what goes wrong on the machines From, or on the way from them to the
+// machines To.
+type FaultKind uint64
+
+// The kinds of fault. Durations are in nanoseconds.
+const (
+	Cut        FaultKind = 1 + iota // packets are lost
+	Slow                            // packets are delayed by Arg
+	Kill                            // the process ends, and the kernel closes its sockets
+	PowerCut                        // the machine stops, and may lose unsynced writes, by the seed Arg
+	Pause                           // the process does not run
+	ClockSkew                       // the wall clock is off by Arg, which may be negative
+	DiskError                       // writes and fsync fail with EIO
+	DiskFull                        // writes fail with ENOSPC
+	DiskSlow                        // fsync is delayed by Arg
+	Reseed                          // what is random from At on follows from Arg
+	RareKill                        // Kill, Arg after the next rare operation, or aimed place that To selects
+	RarePower                       // PowerCut, likewise
+	Lossy                           // Arg of 256 packets are lost, and as many datagrams duplicated
+	Disconnect                      // streams are reset, as when a firewall forgets them
+	Late                            // a goroutine is delayed by Arg after each such operation or place
+)
+
+// A Fault is injected from At until Until, in nanoseconds since the run began.
+type Fault struct {
+	Kind      FaultKind
+	From, To  uint64 // sets of machines: bit 3 is machine 3
+	At, Until int64
+	Arg       uint64
+}
+
+// A Plan is the machines of a run and its faults.
+type Plan struct {
+	Machines uint64 // without the harness
+	Planned  uint64 // how many of Faults are in use
+	Names    [Machines][NameSize]byte
+	Faults   [MaxFaults]Fault
+}
+
+// A Program is what a machine runs.
+type Program struct {
+	File string   // "" is the program of the harness
+	Args []string // for File
+	Env  []string // added to the environment of the harness
+	Main func()   // if all machines share a process
+}
+
+// Orders has, for the hash of each interleaving, the microsecond of its first occurrence,
+// shifted left by 8, and its kind.
+type Orders [1 << 16]uint64
+
+// The first byte of a message between machines.
+const (
+	MailPacket = iota // of the simulated network
+	MailTell          // to the harness, from OpTell
+	MailEnd           // from the harness: the run is over
+	MailGone          // to the harness: the process has ended; the cause, a space and the exit code
+)
+
+// A Notice precedes the text of a message that OpHear returns.
+type Notice struct {
+	Kind uint32 // MailTell or MailGone
+	From uint32
+	At   int64 // when it arrived
+}
+
+// Shared is the memory that the processes of a cluster share.
+type Shared struct {
+	Summary Summary
+	State   [Machines]State
+	Plan    Plan
+	Mail    [Machines - 1]Mail
+	Agreed  [1 << 16]Agreed
+}
+
+// A Summary is complete when the harness has ended.
+type Summary struct {
+	Hash  uint64 // of all decisions of the run
+	Now   int64  // its length
+	Turns uint64 // scheduling steps of all processes that have ended
+	_     [40]byte
+}
+
+// State is what decides when the process of a machine runs.
+type State struct {
+	Turn    uint32 // it runs; a futex
+	Started uint32 // a futex
+	Alive   bool
+	_       [3]byte
+	Boots   uint32
+	Next    int64  // when it has work
+	Hash    uint64 // of the decisions of its processes
+	PID     uint32
+	_       [28]byte
+}
+
+// Mail is what has been sent to a machine and not taken yet.
+type Mail struct {
+	From, To uint32 // the part of Text in use
+	_        [56]byte
+	Text     [MailSize]byte
+}
+
+// Agreed is the first value that a key had, and where and when.
+type Agreed struct {
+	Key, Value, Machine uint64
+	At                  int64
+}
