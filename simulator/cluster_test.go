@@ -124,7 +124,7 @@ func TestServers(t *testing.T) {
 		"http://a/ 3s <nil>", // sent again
 		`http://a/slow 1s Post "http://a/slow": EOF`,
 		`http://a/ 0s Post "http://a/": dial tcp 10.0.0.1:80: connect: connection refused`,
-		`http://b/slow 4s Post "http://b/slow": read tcp 10.0.0.100:32771->10.0.0.2:80: read: connection reset by peer`,
+		`http://b/slow 17s Post "http://b/slow": read tcp 10.0.0.100:32771->10.0.0.2:80: read: connection reset by peer`, // the second keep-alive probe is answered
 		"http://a/ 0s <nil>",
 	} {
 		if i >= len(got) || got[i] != want {

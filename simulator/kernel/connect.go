@@ -295,7 +295,7 @@ func (s *socket) knock(times int) {
 	} else {
 		there, back := n.line(s.local, s.peer), n.line(s.peer, s.local)
 		arrives := there.arrival(now)
-		s.connected = arrives + back.takes(arrives)
+		s.connected = arrives + back.takes()
 		if s.err = to.admit(s, arrives); s.err == syscall.EAGAIN {
 			s.wait(times)
 		}

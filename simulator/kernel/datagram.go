@@ -81,7 +81,7 @@ func (s *socket) send(p []byte, to Addr) (int, error) {
 		l := n.line(from, to)
 		s.sent++
 		l.state += s.sent * s.sent
-		o.mail.add(letter{append([]byte(nil), p...), from, now + l.takes(now)})
+		o.mail.add(letter{append([]byte(nil), p...), from, now + l.takes()})
 		o.wake(Read, o.mail.next())
 	}
 	return len(p), nil

@@ -198,6 +198,7 @@ func (d *disk) syncAll() {
 // was not synced all, a part, or nothing, and that follows from the seed. It is for
 // a moment when nobody else runs, and nothing may run after it.
 func (k *Kernel) PowerCut(seed uint64) {
+	k.net.powerOff()
 	d := k.files.disk
 	if d == nil {
 		return

@@ -2,10 +2,7 @@
 
 package kernel
 
-import (
-	"syscall"
-	"time"
-)
+import "syscall"
 
 // A far is what is known of a socket of a remote machine: the far end of a
 // stream. Its flows are as if it were here, except that what we write does not
@@ -16,21 +13,31 @@ type far struct {
 	sent, received uint64 // bytes, by us
 	acked          uint64 // how many the other machine knows that we have read
 	finished       bool   // it knows that no data follows
-	hopeless       bool   // it will break, as nothing arrives there
 	over           bool   // there is nothing more to say
+
+	outbound, inbound sender
+
+	heard     instant // when a packet of the stream last got through
+	probes    int     // unanswered since then
+	probeAt   instant
+	stopProbe func() // nil if there is no keep-alive timer
 }
 
 // newFar makes the far end of a new stream.
 func (r *remote) newFar(stream uint64, local, peer Addr) *socket {
 	o := &socket{k: r.k, family: syscall.AF_INET, kind: syscall.SOCK_STREAM, local: local, peer: peer}
 	o.far = &far{remote: r, stream: stream}
+	o.far.inbound = sender{line: &r.line, owner: o, inbound: true}
 	r.k.net.wire.streams[stream] = o
+	r.open = append(r.open, o)
 	return o
 }
 
 // forget ends what is said of a stream.
 func (o *socket) forget() {
 	o.far.over = true
+	o.far.unwatch()
+	o.far.open = without(o.far.open, o)
 	delete(o.k.net.wire.streams, o.far.stream)
 }
 
@@ -46,16 +53,20 @@ func (r *remote) ask(s *socket, first bool) {
 		s.other.other = s
 	}
 	now := n.now()
-	if !r.line.loses(now) {
+	if !r.line.loses() {
 		l, o := n.line(s.local, s.peer), s.other
-		o.connected = now + l.takes(now)
-		r.post(packet{packetConnect, s.local.Port, s.peer.Port, o.far.stream, s.buffers(), nil}, o.connected)
+		o.connected = now + l.takes()
+		r.post(packet{kind: packetConnect, from: s.local.Port, to: s.peer.Port, stream: o.far.stream, n: s.buffers()}, o.connected)
 	}
 }
 
 // asked lets a far socket connect to one that listens here. O is its end if it asks once more.
 func (r *remote) asked(o *socket, p packet, at instant) bool {
+	if started(p.stream) > r.since { // it has overtaken the news
+		r.down, r.off = false, false
+	}
 	if o == nil {
+		r.supersede(p, at)
 		k := r.k.net.machines[0]
 		o = r.newFar(p.stream, Addr{IP: r.k.ip, Port: p.from}, Addr{IP: k.ip, Port: p.to})
 		o.setBuffers(p.n)
@@ -63,9 +74,27 @@ func (r *remote) asked(o *socket, p packet, at instant) bool {
 			o.forget()
 			return err == syscall.EAGAIN
 		}
+		o.establish()
 	}
-	r.post(packet{kind: packetAccept, stream: p.stream, n: o.other.buffers()}, o.in.line.arrival(at))
+	o.far.outbound.send(packet{kind: packetAccept, stream: p.stream, n: o.other.buffers()}, at)
 	return true
+}
+
+// supersede resets the stream that has the same ports as a new one: the other machine has
+// forgotten it, and says so when our kernel challenges its SYN (RFC 5961, section 4).
+func (r *remote) supersede(p packet, at instant) {
+	for _, o := range r.open {
+		if o.in != nil && o.local.Port == p.from && o.peer.Port == p.to {
+			o.gone(at)
+			return
+		}
+	}
+}
+
+// establish is called when a far end has been joined with our socket.
+func (o *socket) establish() {
+	o.far.outbound = sender{line: &o.in.line, owner: o}
+	o.other.watch()
 }
 
 // accepted ends the wait of who has asked, unless it has given up.
@@ -81,6 +110,7 @@ func (o *socket) accepted(buffers uint64, at instant) bool {
 	o.setBuffers(buffers)
 	s.join(o)
 	s.answered(nil, at)
+	o.establish()
 	return true
 }
 
@@ -123,6 +153,9 @@ func (o *socket) act(p packet, at instant) bool {
 		o.gone(at)
 		return true
 	}
+	if o.far.heard = max(o.far.heard, at); p.kind == packetProbe {
+		return true
+	}
 	if o.in.size = int(o.far.sent - p.n); o.in.roomy() {
 		s.wake(Write, at)
 	}
@@ -154,14 +187,9 @@ func (o *socket) forward() {
 	f, c := o.in, o.far
 	for i := range f.segments {
 		g := &f.segments[i]
-		for data := g.data; len(data) > 0 && !c.over; {
-			n := len(data)
-			if most := packetSize - packetHead; n > most {
-				n = most
-			}
-			c.sent += uint64(n)
-			o.post(packetData, data[:n], g.at)
-			data = data[n:]
+		if !c.over {
+			c.sent += uint64(len(g.data))
+			o.post(packetData, g.data, g.at)
 		}
 		f.drop(g)
 	}
@@ -178,14 +206,14 @@ func (o *socket) forward() {
 			o.forget()
 		}
 	case o.read()-c.acked > uint64(o.out.limit/8), c.finished && o.out.deaf && o.read() != c.acked:
-		o.post(packetAck, nil, f.line.arrival(o.k.net.now()))
+		o.post(packetAck, nil, o.k.net.now())
 	}
 }
 
-// post sends a packet of the stream.
-func (o *socket) post(kind packetKind, data []byte, at instant) {
+// post sends a packet of the stream that leaves at an instant.
+func (o *socket) post(kind packetKind, data []byte, leaves instant) {
 	o.far.acked = o.read()
-	o.far.remote.post(packet{kind: kind, stream: o.far.stream, n: o.far.acked, data: data}, at)
+	o.far.outbound.send(packet{kind: kind, stream: o.far.stream, n: o.far.acked, data: data}, leaves)
 }
 
 // read is how many bytes we have read of what came from o.
@@ -193,7 +221,7 @@ func (o *socket) read() uint64 { return o.far.received - uint64(o.out.size) }
 
 // breaks is how we learn that the other machine does not know the stream any more.
 func (o *socket) breaks(at instant) {
-	if at < never && (o.out.reset == 0 || at < o.out.reset) {
+	if o.out.reset == 0 || at < o.out.reset {
 		o.out.reset = at
 		o.other.wake(Read, o.out.next())
 		o.other.wake(Write, at)
@@ -202,41 +230,11 @@ func (o *socket) breaks(at instant) {
 
 // gone breaks the stream, of which nothing more is said.
 func (o *socket) gone(at instant) {
+	o.far.outbound.discard()
+	o.far.inbound.discard()
 	o.breaks(at)
 	o.forget()
 }
-
-// expect gives up a stream if what has just been written arrives too late.
-func (s *socket) expect(now instant) {
-	longest := unacknowledged
-	if v := s.options[option{syscall.IPPROTO_TCP, tcpUserTimeout}]; v != 0 {
-		longest = time.Duration(v) * time.Millisecond
-	}
-	o, lost := s.other, false
-	for i := range s.out.segments {
-		if g := &s.out.segments[i]; g.at > now+instant(longest) {
-			g.at, lost = never, true
-		}
-	}
-	if !lost || o.far.hopeless {
-		return
-	}
-	o.far.hopeless = true
-	n := s.k.net
-	time.AfterFunc(longest, func() {
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		if !o.far.over {
-			s.in.late = true
-			o.gone(n.now())
-		}
-	})
-}
-
-const (
-	unacknowledged = 924600 * time.Millisecond // after so long, and 15 attempts, Linux gives up
-	tcpUserTimeout = 18                        // is not in package syscall
-)
 
 // Disconnect breaks the streams with a set of machines. Both ends are told.
 func (n *Network) Disconnect(machines uint64) {
@@ -250,7 +248,7 @@ func (n *Network) Disconnect(machines uint64) {
 		}
 		for _, o := range r.streams() {
 			if o.in != nil {
-				o.post(packetReset, nil, r.arrival(now))
+				r.reset(o.far.stream, now)
 				o.gone(now)
 			}
 		}
@@ -263,29 +261,4 @@ func (o *socket) settle(at instant) {
 	if o.far.down && o.out.fin != 0 && o.in.size > 0 {
 		o.breaks(at)
 	}
-}
-
-// probes is when s notices that the other machine has forgotten the stream: when
-// the last data arrives there, at once if it waits for room, or else when it asks
-// whether anybody is there.
-func (s *socket) probes(at instant) instant {
-	next := s.out.line.last
-	switch {
-	case next > at:
-		return next
-	case !s.out.roomy():
-		return at
-	case s.options[option{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}] == 0:
-		return never
-	case next < s.connected:
-		next = s.connected
-	}
-	idle := 2 * time.Hour
-	if v := s.options[option{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}]; v != 0 {
-		idle = time.Duration(v) * time.Second
-	}
-	for next < at {
-		next += instant(idle)
-	}
-	return next
 }

@@ -5,6 +5,7 @@ package kernel
 import (
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
@@ -22,7 +23,8 @@ type Network struct {
 	// Number is by which machines in other processes know the first one here.
 	Number int
 
-	// Faults are all that will happen to machines, also to others.
+	// Faults happen to machines, also to others. Each is looked at only while it is in force:
+	// during a run faults may be appended, and Until changed as long as it has not passed.
 	Faults []Fault
 
 	// Wire carries a packet to a machine in another process, where [Network.Deliver]
@@ -47,6 +49,7 @@ type Network struct {
 
 	mu       sync.Mutex
 	seed     uint64
+	latest   atomic.Int64 // reading of the clock
 	machines []*Kernel
 	wire     wire
 	telling  sync.Mutex      // may be locked while mu is
@@ -64,7 +67,15 @@ type instant time.Duration
 // passed reports whether something has happened by now.
 func (at instant) passed(now instant) bool { return at != 0 && at <= now }
 
-func (n *Network) now() instant { return instant(time.Since(n.Start)) + 1 }
+func (n *Network) now() instant {
+	now := time.Since(n.Start) + 1
+	n.latest.Store(int64(now))
+	return instant(now)
+}
+
+// present is what now has returned last, for code that runs in the same call: each
+// reading of the clock costs simulated time.
+func (n *Network) present() instant { return instant(n.latest.Load()) }
 
 // leak notes that the next run may differ.
 func (n *Network) leak(what string) { n.tell(n.Leak, what) }
@@ -115,72 +126,6 @@ func (n *Network) at(ip netip.Addr) *Kernel {
 		}
 	}
 	return nil
-}
-
-// A line is one direction of one connection. It draws its own latencies, so
-// that one packet more on one line changes nothing on the others.
-type line struct {
-	net          *Network
-	base, spread time.Duration
-	state        uint64
-	last         instant // when the latest packet arrives
-	to           *remote // that it leads to, or nil
-	again        instant // when what was lost is sent again, with success
-	free         instant // when all that was written before is on the wire
-}
-
-func (n *Network) line(from, to Addr) line {
-	l := line{net: n, state: n.seed ^ uint64(from.Port)<<32 ^ uint64(to.Port)<<16, spread: 1}
-	if from.Path != "" || to.Path != "" || n.remote(from.IP) != nil { // what comes from there has an instant already
-		return l
-	}
-	if n.Latency > 0 {
-		most := n.Latency / 2
-		l.base = 1 + time.Duration((draw(&l.state)^n.salt())%uint64(most))
-		l.spread = 1 + l.base/4
-	}
-	if l.to = n.remote(to.IP); l.to != nil {
-		l.base += n.Least
-	}
-	return l
-}
-
-// takes draws how long a packet is on its way that is sent now.
-func (l *line) takes(now instant) instant {
-	if l.base == 0 {
-		return 0
-	}
-	return instant(l.base) + instant((draw(&l.state)^l.net.salt())%uint64(l.spread)) + l.slower(now)
-}
-
-// arrival is when a packet of a stream arrives that is sent now: in order with
-// those before it, and sent again if it is lost.
-func (l *line) arrival(now instant) instant {
-	now = l.through(now)
-	if at := now + l.takes(now); at > l.last {
-		l.last = at
-	}
-	return l.last
-}
-
-// Between two machines a connection has a gigabit a second. One that is slower by some time
-// needs that for each slowBytes too.
-const (
-	perByte   = 8
-	slowBytes = 64 << 10
-)
-
-// sent is when so many bytes are on the wire that are written now. A connection does not share
-// its wire with others: one packet more on one changes nothing on the others.
-func (l *line) sent(bytes int, now instant) instant {
-	if l.to == nil {
-		return now
-	}
-	if l.free < now {
-		l.free = now
-	}
-	l.free += instant(bytes) * (perByte + l.slower(now)/slowBytes)
-	return l.free
 }
 
 // draw is the next number of a splitmix64 generator.

@@ -7,9 +7,10 @@ import "encoding/binary"
 // A packet is what the kernels of two machines in different processes say to
 // each other. The numbers lie in the first 24 bytes, and data follows:
 //
-//	kind 1, nothing 3, from 2, to 2, stream 8, n 8
+//	kind 1, orphan 1, nothing 2, from 2, to 2, stream 8, n 8
 type packet struct {
 	kind     packetKind
+	orphan   byte   // if it has not left yet and its program has ended: 1 + how often it was lost
 	from, to uint16 // ports
 	stream   uint64 // its number, which both machines use
 	n        uint64
@@ -31,6 +32,11 @@ type packet struct {
 //	unreachable  nobody has got the datagram
 //	up           the machine has started              when it started
 //	down         its program has ended                when it ended
+//	off          it has lost power                    when it did
+//	probe        is the stream still known?                                reset
+//
+// Up, down and off are bookkeeping, and no fault affects them: with their help a machine
+// acts for the kernel of another one that has no process.
 //
 // A listener without room does not answer, and neither does a machine that is
 // off: who wants to connect asks again.
@@ -48,6 +54,8 @@ const (
 	packetUnreachable
 	packetUp
 	packetDown
+	packetOff
+	packetProbe
 )
 
 // answers are what a kernel says if nobody is there for a packet.
@@ -57,17 +65,19 @@ var answers = [...]packetKind{
 	packetData:     packetReset,
 	packetFinish:   packetReset,
 	packetDatagram: packetUnreachable,
-	packetDown:     0, // the last one
+	packetProbe:    packetReset,
 }
 
-// What a packet holds at most, and its numbers alone. A datagram fits.
-const (
-	packetSize = 64 << 10
-	packetHead = 24
-)
+// answer is what a kernel says if nobody is there for p. Its kind may be 0.
+func (p *packet) answer() packet {
+	return packet{kind: answers[p.kind], from: p.to, to: p.from, stream: p.stream}
+}
+
+// packetHead is the size of a packet's numbers. At most slowBytes of data follow.
+const packetHead = 24
 
 func (p *packet) appendTo(b []byte) []byte {
-	b = append(b, byte(p.kind), 0, 0, 0)
+	b = append(b, byte(p.kind), p.orphan, 0, 0)
 	b = binary.LittleEndian.AppendUint16(b, p.from)
 	b = binary.LittleEndian.AppendUint16(b, p.to)
 	b = binary.LittleEndian.AppendUint64(b, p.stream)
@@ -78,7 +88,7 @@ func (p *packet) appendTo(b []byte) []byte {
 func parsePacket(b []byte) packet {
 	le := binary.LittleEndian
 	return packet{
-		kind: packetKind(b[0]),
+		kind: packetKind(b[0]), orphan: b[1],
 		from: le.Uint16(b[4:]), to: le.Uint16(b[6:]),
 		stream: le.Uint64(b[8:]), n: le.Uint64(b[16:]),
 		data: b[packetHead:],

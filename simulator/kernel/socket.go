@@ -194,6 +194,7 @@ func (k *Kernel) SetOption(fd, level, name, value int) error {
 		value *= 2 // as Linux does, for its own records
 	}
 	d.setOption(option{level, name}, value)
+	d.watch()
 	return nil
 }
 

@@ -65,9 +65,6 @@ func (s *socket) writeStream(p []byte) (int, error) {
 	if n == 0 && len(p) > 0 {
 		return 0, syscall.EAGAIN
 	}
-	if s.other.far != nil {
-		s.expect(now)
-	}
 	s.other.wake(Read, s.out.next())
 	return n, nil
 }

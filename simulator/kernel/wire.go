@@ -20,16 +20,19 @@ import (
 type remote struct {
 	k      *Kernel // that stands in
 	number int
-	line   line    // for packets of no stream
-	mail   *socket // gets the datagrams that are for the machine
-	since  instant // when it was started, or has ended
-	down   bool    // its program has ended
+	line   line      // for packets of no stream
+	mail   *socket   // gets the datagrams that are for the machine
+	open   []*socket // the far ends of its streams
+	since  instant   // when it was started, or has ended
+	down   bool      // its program has ended
+	off    bool      // it has lost power
 }
 
 // wire is what a Network needs for remote machines.
 type wire struct {
 	streams map[uint64]*socket // the far ends, by number
 	last    uint64             // number of a stream
+	waiting []*sender          // those with a queue
 	packet  []byte             // memory for one
 }
 
@@ -51,9 +54,16 @@ func (n *Network) Remote(number int, name string, ip netip.Addr) {
 	r.greet(n.now())
 }
 
+// started is when the machine was started that has numbered a stream, give or take
+// a nanosecond for each stream before it.
+func started(stream uint64) instant { return instant(stream & (1<<56 - 1)) }
+
 // greet tells the machine since when this one is up.
-func (r *remote) greet(now instant) {
-	r.post(packet{kind: packetUp, n: uint64(r.k.net.machines[0].since)}, r.arrival(now))
+func (r *remote) greet(now instant) { r.notify(packetUp, r.k.net.machines[0].since, now) }
+
+// notify tells the machine what has happened to this one, and when.
+func (r *remote) notify(kind packetKind, when, leaves instant) {
+	r.wire(packet{kind: kind, n: uint64(when)}, leaves+r.line.healthy())
 }
 
 // remote finds the remote machine with an address, or nil.
@@ -77,17 +87,21 @@ func (n *Network) Deliver(from int, at time.Duration, b []byte) {
 		return
 	case calls && arrives > now+instant(n.Latency+n.Least): // until then somebody may listen
 		b = append([]byte(nil), b...)
-		time.AfterFunc(time.Duration(arrives-now), func() { n.Deliver(from, at, b) })
+		startAlarm(n, arrives, func() { n.Deliver(from, at, b) })
 		return
-	case p.stream != 0 && arrives < on: // it was sent again until now
-		arrives = again(arrives, func(at instant) bool { return at < on })
+	case p.stream != 0 && arrives < on: // it was retransmitted until now
+		arrives = reaches(arrives, on)
 	}
 	if arrives < now {
 		arrives = now
 	}
 	for _, k := range n.machines {
-		if k.remote != nil && k.remote.number == from {
-			k.remote.receive(p, arrives)
+		switch r := k.remote; {
+		case r == nil || r.number != from:
+		case p.orphan != 0:
+			r.inherit(p, arrives)
+		default:
+			r.receive(p, arrives)
 		}
 	}
 }
@@ -95,30 +109,43 @@ func (n *Network) Deliver(from int, at time.Duration, b []byte) {
 // post sends a packet that arrives at an instant. A machine without a program
 // answers from here.
 func (r *remote) post(p packet, at instant) {
-	n := r.k.net
+	if !r.down {
+		r.wire(p, at)
+		return
+	}
+	o, a := r.k.net.wire.streams[p.stream], p.answer()
 	switch {
-	case at >= never:
-	case r.down:
-		if a := answers[p.kind]; a != 0 {
-			r.receive(packet{kind: a, from: p.to, to: p.from, stream: p.stream}, at+r.line.takes(at))
-		}
-	default:
-		n.wire.packet = p.appendTo(n.wire.packet[:0])
-		n.Wire(r.number, time.Duration(at), n.wire.packet)
+	case a.kind == 0 || p.orphan != 0:
+	case a.kind == packetReset && o != nil:
+		o.far.inbound.send(a, at)
+	case !r.line.losesBack():
+		r.receive(a, at+r.line.takes())
 	}
 }
 
-// arrival is when a packet that belongs to no stream arrives.
-func (r *remote) arrival(now instant) instant {
-	now = r.line.through(now)
-	return now + r.line.takes(now)
+// wire hands a packet to the process of the machine.
+func (r *remote) wire(p packet, at instant) {
+	n := r.k.net
+	n.wire.packet = p.appendTo(n.wire.packet[:0])
+	n.Wire(r.number, time.Duration(at), n.wire.packet)
 }
 
 // receive does what a packet says, or answers that nobody is there.
 func (r *remote) receive(p packet, at instant) {
-	if a := answers[p.kind]; !r.take(p, at) && a != 0 {
-		r.post(packet{kind: a, from: p.to, to: p.from, stream: p.stream}, r.arrival(at))
+	switch a := p.answer(); {
+	case r.take(p, at) || a.kind == 0:
+	case a.kind == packetReset:
+		r.reset(p.stream, at)
+	case !r.line.loses():
+		r.post(a, at+r.line.takes())
 	}
+}
+
+// reset tells the machine that a stream is not known here. Linux does not retransmit a reset,
+// but sends another one for each retransmission of the other side, which comes to the same.
+func (r *remote) reset(stream uint64, leaves instant) {
+	t := &sender{line: &r.line}
+	t.send(packet{kind: packetReset, stream: stream}, leaves)
 }
 
 // take reports whether somebody is there for whom a packet is.
@@ -135,6 +162,8 @@ func (r *remote) take(p packet, at instant) bool {
 		r.up(instant(p.n), at)
 	case packetDown:
 		r.ended(instant(p.n), at)
+	case packetOff:
+		r.lostPower(instant(p.n), at)
 	case packetAccept:
 		return o != nil && o.accepted(p.n, at)
 	case packetRefuse:
@@ -152,11 +181,25 @@ func (r *remote) up(since, at instant) {
 	if since <= r.since { // it has ended already
 		return
 	}
-	r.since, r.down = since, false
+	r.since, r.down, r.off = since, false, false
 	r.greet(at) // it may hear later that an earlier program of ours has ended
+	r.probeWindows(at)
+}
+
+// lostPower is called when the machine is off. Until it is up again all packets are lost.
+func (r *remote) lostPower(when, at instant) {
+	if when >= r.since {
+		r.since, r.off = when, true
+		r.probeWindows(at)
+	}
+}
+
+// probeWindows sends a probe on each stream whose writer waits for room. Linux does so
+// periodically, but it matters only when the other machine has forgotten the stream.
+func (r *remote) probeWindows(at instant) {
 	for _, o := range r.streams() {
-		if s := o.other; s.in != nil && s.connected < since {
-			o.breaks(s.probes(at))
+		if o.in != nil && !o.in.roomy() {
+			o.far.outbound.send(packet{kind: packetProbe, stream: o.far.stream}, at)
 		}
 	}
 }
@@ -171,7 +214,7 @@ func (r *remote) ended(ended, at instant) {
 	for _, o := range r.streams() {
 		if o.in != nil {
 			o.settle(at)
-		} else if o.connected > ended {
+		} else if o.connected > ended && !r.line.losesBack() {
 			o.refused(at)
 		}
 	}
@@ -179,12 +222,7 @@ func (r *remote) ended(ended, at instant) {
 
 // streams are the far ends on the machine, in the order of their numbers.
 func (r *remote) streams() []*socket {
-	var all []*socket
-	for _, o := range r.k.net.wire.streams {
-		if o.far.remote == r {
-			all = append(all, o)
-		}
-	}
+	all := append([]*socket(nil), r.open...)
 	sort.Slice(all, func(i, j int) bool { return all[i].far.stream < all[j].far.stream })
 	return all
 }
@@ -200,11 +238,28 @@ func (k *Kernel) CloseAll() {
 	n := k.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	for len(n.wire.waiting) > 0 {
+		n.wire.waiting[0].bequeath(n.now())
+	}
+	n.farewell(packetDown, instant(n.Latency)) // after the last packets of streams
+}
+
+// powerOff is what the network sees of a power cut: what has not left is lost.
+func (n *Network) powerOff() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for len(n.wire.waiting) > 0 {
+		n.wire.waiting[0].discard()
+	}
+	n.farewell(packetOff, 0)
+}
+
+// farewell tells all remote machines, after a delay, how this one has ended.
+func (n *Network) farewell(kind packetKind, delay instant) {
 	for _, o := range n.machines {
 		if r := o.remote; r != nil {
 			now := n.now()
-			after := r.arrival(now) + instant(n.Latency) // the last packets of streams
-			r.post(packet{kind: packetDown, n: uint64(now)}, after)
+			r.notify(kind, now, now+delay)
 		}
 	}
 }
@@ -218,15 +273,14 @@ func (r *remote) mailbox(to Addr) *socket {
 // forwardMail sends the datagrams that have come for a remote machine.
 func (o *socket) forwardMail() {
 	r, m := o.far.remote, &o.mail
-	now := r.k.net.now()
 	for _, l := range m.letters {
-		if r.line.loses(now) {
+		if r.line.loses() {
 			continue
 		}
 		p := packet{kind: packetDatagram, from: l.from.Port, to: o.local.Port, data: l.data}
 		r.post(p, l.at)
-		if r.line.loses(now) { // as many come twice
-			r.post(p, l.at+r.line.takes(now))
+		if r.line.loses() { // as many come twice
+			r.post(p, l.at+r.line.takes())
 		}
 	}
 	m.letters, m.size = m.letters[:0], 0

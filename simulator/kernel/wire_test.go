@@ -444,7 +444,7 @@ func TestMachineEnds(t *testing.T) {
 func TestLateEnd(t *testing.T) {
 	wired(t, "", []Fault{{Kind: Cut, From: 2, To: 1, At: time.Second, Until: 1100 * time.Millisecond}}, func(t *testing.T, c *cluster, _, b *Kernel) {
 		time.Sleep(1050 * time.Millisecond)
-		b.CloseAll() // which the other one is told again 200 ms later
+		b.CloseAll()
 		c.off(1)
 		time.Sleep(60 * time.Millisecond)
 		b = c.boot(1)
