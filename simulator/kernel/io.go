@@ -23,9 +23,13 @@ func (k *Kernel) Receive(fd int, p []byte, flags int) (n, whole int, from Addr, 
 	}
 	peek := flags&syscall.MSG_PEEK != 0
 	for {
-		if d.kind == syscall.SOCK_DGRAM {
+		switch {
+		case d.device != nil:
+			n, err = d.device.read(p)
+			whole = n
+		case d.kind == syscall.SOCK_DGRAM:
 			n, whole, from, err = d.receive(p, peek)
-		} else {
+		default:
 			n, err = d.readStream(p, peek)
 			whole = n
 		}
@@ -50,7 +54,12 @@ func (k *Kernel) Send(fd int, p []byte, to Addr) (n int, err error) {
 		return d.send(p, to)
 	}
 	for {
-		c, err := d.writeStream(p[n:])
+		var c int
+		if d.device != nil {
+			c, err = d.device.write(p[n:])
+		} else {
+			c, err = d.writeStream(p[n:])
+		}
 		n += c
 		if n < len(p) && !d.nonblock && (err == nil || d.block(Write, err)) {
 			continue

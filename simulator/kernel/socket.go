@@ -15,6 +15,7 @@ type socket struct {
 	nonblock     bool
 	refs         int // descriptors
 	queues       [2]queue
+	device       device // if it is one, only the fields above are used
 
 	local, peer Addr
 	bound       bool
@@ -92,6 +93,8 @@ func (s *socket) inet() bool { return s.family == syscall.AF_INET || s.family ==
 // when that changes by itself; zero is never.
 func (s *socket) ready(m Mode, now instant) (ready bool, next instant) {
 	switch {
+	case s.device != nil:
+		return s.device.ready(m, now)
 	case m == Read && s.shut:
 		next = now
 	case s.listener != nil:
@@ -159,6 +162,10 @@ func (k *Kernel) Close(fd int) error {
 }
 
 func (s *socket) close(now instant) {
+	if s.device != nil {
+		s.device.close(now)
+		return
+	}
 	if s.bound {
 		s.k.release(s)
 	}
