@@ -110,7 +110,7 @@ func (c *Cluster) layout() ijon.Layout {
 	l := ijon.Layout{Header: headerBytes, Record: recordBytes, Most: maxEvents, Random: randomRuns, Nodes: func([]byte) int { return len(c.machines) }}
 	aimed := len(aims()) > 0
 	if !aimed {
-		// Some bugs come three times sooner with the one, and some with the other (docs/benchmark.md).
+		// Some bugs come three times sooner with the one, and some with the other (docs/results.md).
 		l.Lengths = []int{25, 100}
 	}
 	for _, k := range kinds {

@@ -22,7 +22,7 @@ type opening struct {
 	news     news
 }
 
-// openingEvents are enough for the easy faults of etcd/raft (docs/benchmark.md).
+// openingEvents are enough for the easy faults of etcd/raft (docs/results.md).
 const openingEvents = 200000
 
 // newOpening returns one that is over if the search is guided at once. So is a process that
