@@ -82,7 +82,7 @@ func TestTablesOfCoverageLanguage(t *testing.T) {
 			}
 		}
 	}
-	if rows < 40 {
+	if rows < 18 {
 		t.Errorf("only %d rows", rows)
 	}
 }

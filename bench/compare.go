@@ -22,7 +22,7 @@ const usage = `usage: go run ./bench [flags]          compare ways of searching 
 
 Each arm searches for each fault with each seed. Such a campaign has one worker and ends at its first failure, or after -events
 events. Replayed events count too, so that long and short runs are comparable; events loaded from a snapshot only cost CPU time.
-With the defaults everything takes about an hour on two cores. docs/benchmark.md says what is measured and how. The exit code is 0
+With the defaults everything takes about an hour on two cores. bench/README.md says what is measured and how. The exit code is 0
 whatever was found, and 2 after an error.
 
 `

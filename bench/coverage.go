@@ -17,7 +17,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// coverage prints the tables of docs/raft-coverage.md: which bins of the example's
+// coverage prints tables of which bins of the example's
 // groups the test suite of etcd/raft covers, and which a campaign adds.
 func coverage(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("coverage", flag.ContinueOnError)

@@ -1,7 +1,7 @@
 // Bench measures what ijongo finds and what it costs. The numbers in the README and
 // in docs come from it.
 //
-//	go run ./bench              compare random, guided and other searches on etcd/raft: docs/benchmark.md
+//	go run ./bench              compare random, guided and other searches on etcd/raft: docs/results.md
 //	go run ./bench find         how long it takes to find the stale read of etcd/raft, guided and random
 //	go run ./bench speed        the hot paths; etcd/raft with and without instrumentation; an empty target, also with go test -fuzz
 //	go run ./bench instrument   the cost of instrumenting etcd/raft, also with go build -cover and another instrumentor

@@ -4,21 +4,20 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// TestDocs runs the examples of three pages. A fenced block
+// TestDocs runs the examples of two pages. A fenced block
 // whose info string is a language and a file name is that file. A block of console has
 // commands after $, each with everything that it prints.
 func TestDocs(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds targets")
 	}
-	for name, least := range map[string]int{"commands.md": 7, "coverage.md": 7, "stories.md": 1} {
+	for name, least := range map[string]int{"commands.md": 7, "coverage.md": 7} {
 		page, err := os.ReadFile(filepath.Join("../../docs", name))
 		if err != nil {
 			t.Fatal(err)
@@ -35,16 +34,11 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-const clusterPackage = `"github.com/ijongo/ijongo/runtime/cluster"`
-
 // docScript turns a page into a script for testscript. What a command should
 // print is kept out of the module, where it would be copied.
 func docScript(page string) (script string, commands int) {
 	var run, files strings.Builder
 	run.WriteString("env GOFLAGS=$PLAINFLAGS\ncd m\n") // vet prints paths
-	if strings.Contains(page, "require github.com/ijongo/ijongo/runtime ") {
-		run.WriteString("env CGO_ENABLED=\nexec go work init . $ROOT/runtime\n")
-	}
 	for i, part := range strings.Split(page, "\n```") {
 		if i%2 == 0 {
 			continue
@@ -63,11 +57,6 @@ func docScript(page string) (script string, commands int) {
 			want := fmt.Sprintf("want/%d", commands)
 			commands++
 			fmt.Fprintf(&run, "exec sh -c '{ %s; } 2>&1'\n", strings.ReplaceAll(command, "'", "''"))
-			if strings.Contains(page, clusterPackage) { // which runs otherwise with another release of Go
-				first, _, _ := strings.Cut(output, "\n")
-				fmt.Fprintf(&run, "stdout '^%s$'\n", regexp.QuoteMeta(first))
-				continue
-			}
 			fmt.Fprintf(&run, "cmp stdout $WORK/%s\n", want)
 			fmt.Fprintf(&files, "-- %s --\n%s\n", want, output)
 		}

@@ -7,6 +7,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,7 +18,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "docs/*.md", "examples/*/README.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "bench/README.md", "examples/*/README.md"} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -147,28 +148,74 @@ func TestFuzzCommands(t *testing.T) {
 	}
 }
 
-// TestHarnesses: the code on pages that explain a harness is that of the example.
-func TestHarnesses(t *testing.T) {
+// TestExcerpts checks that the code and diagrams that pages quote are those of the examples.
+func TestExcerpts(t *testing.T) {
 	for _, c := range []struct {
-		page, example string
-		blocks        int
+		page, language string
+		blocks         int
+		examples       []string
 	}{
-		{"first-harness.md", "register/register_test.go", 4},
-		{"library.md", "small-raft/raft_test.go", 3},
-		{"linearizable.md", "hashicorp-raft/linearizable_test.go", 3},
+		{"servers.md", "go", 5, []string{"register/register_test.go", "hashicorp-raft/linearizable_test.go"}},
+		{"library.md", "go", 3, []string{"small-raft/raft_test.go"}},
+		{"failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
-		harness, err := os.ReadFile("../../examples/" + c.example)
-		if err != nil {
-			t.Fatal(err)
+		var source strings.Builder
+		for _, name := range c.examples {
+			data, err := os.ReadFile("../../examples/" + name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			source.Write(data)
 		}
-		blocks := strings.Split(pages(t)["docs/"+c.page], "```go\n")[1:]
+		blocks := strings.Split(pages(t)["docs/"+c.page], "```"+c.language+"\n")[1:]
 		for _, block := range blocks {
-			if block, _, _ = strings.Cut(block, "```"); !strings.Contains(string(harness), block) {
-				t.Errorf("%s: not in the example:\n%s", c.page, block)
+			if block, _, _ = strings.Cut(block, "```"); !strings.Contains(source.String(), block) {
+				t.Errorf("%s: not in %s:\n%s", c.page, strings.Join(c.examples, " or "), block)
 			}
 		}
 		if len(blocks) < c.blocks {
-			t.Errorf("%s: %d blocks", c.page, len(blocks))
+			t.Errorf("%s: %d blocks, want at least %d", c.page, len(blocks), c.blocks)
+		}
+	}
+}
+
+// TestManualIsShort bounds the README and docs/*.md, counting words as wc -w does.
+func TestManualIsShort(t *testing.T) {
+	const limit = 24000
+	words := 0
+	for name, page := range pages(t) {
+		if name == "README.md" || path.Dir(name) == "docs" {
+			words += len(strings.Fields(page))
+		}
+	}
+	if words > limit {
+		t.Errorf("the manual has %d words, want at most %d", words, limit)
+	}
+}
+
+// hexWord matches a word of 7 to 40 hex digits that is not part of a path or a version.
+var hexWord = regexp.MustCompile(`(?:^|[^\w./-])([0-9a-f]{7,40})\b`)
+
+// commitHashes returns the words of text that look like commit hashes: those with both digits and letters.
+func commitHashes(text string) (hashes []string) {
+	for _, m := range hexWord.FindAllStringSubmatch(text, -1) {
+		if strings.ContainsAny(m[1], "0123456789") && strings.ContainsAny(m[1], "abcdef") {
+			hashes = append(hashes, m[1])
+		}
+	}
+	return hashes
+}
+
+// TestNoCommitHashes checks that pages describe the present. Only the page on
+// compatibility names commits.
+func TestNoCommitHashes(t *testing.T) {
+	const sample = "commit 6af1f14 (`c21abd8`), -events 3000000, defaced, failures/stale-d968c703/input"
+	if got, want := commitHashes(sample), []string{"6af1f14", "c21abd8"}; !slices.Equal(got, want) {
+		t.Fatalf("commitHashes(%q) = %q, want %q", sample, got, want)
+	}
+	for name, page := range pages(t) {
+		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/compatibility.md" {
+			t.Errorf("%s names commits %q", name, hashes)
 		}
 	}
 }
@@ -179,7 +226,7 @@ var (
 )
 
 // TestMap: every path that docs/internals.md names exists, and it names every
-// package that has a doc.go. A path begins with a folder of the repository.
+// package that has a doc.go. A path begins with a directory of the repository.
 func TestMap(t *testing.T) {
 	root := os.DirFS("../..")
 	page := pages(t)["docs/internals.md"]
