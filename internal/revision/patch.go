@@ -1,102 +1,182 @@
 package revision
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
+
+	"github.com/bluekeyes/go-gitdiff/gitdiff"
 )
 
-// isPatch reports whether a revision is the name of a file with a patch.
-func isPatch(revision string) bool {
-	extension := filepath.Ext(revision)
+// IsPatch reports whether a revision is the name of a file with a patch.
+func IsPatch(revision string) bool {
+	extension := strings.ToLower(filepath.Ext(revision))
 	return extension == ".patch" || extension == ".diff"
 }
 
-// sincePatch is Since for a patch. It has been applied, so git takes it back in a copy of the
-// files that it changes.
-func sincePatch(ctx context.Context, dir, patch string) (*Base, error) {
-	patch, err := filepath.Abs(patch)
+// sincePatch is Since for a patch that has been applied. Only Go files are
+// reverted: of the others it is enough to know that they have changed.
+func sincePatch(dir, name string) (*Base, error) {
+	data, err := os.ReadFile(name)
 	if err != nil {
 		return nil, err
 	}
-	was, err := os.MkdirTemp("", "ijongo-patch-")
+	p, err := parsePatch(name, data)
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(was)
-	list, err := apply(ctx, was, "--numstat", "-z", patch)
+	roots, err := p.roots(dir)
 	if err != nil {
 		return nil, err
 	}
-	var names []string
-	for line := range strings.SplitSeq(strings.TrimSuffix(list, "\x00"), "\x00") {
-		names = append(names, line[strings.LastIndex(line, "\t")+1:])
-	}
-	top, err := topOf(dir, names)
-	if err != nil {
-		return nil, err
-	}
-	for _, name := range names {
-		if err := copyFile(filepath.Join(top, name), filepath.Join(was, name)); err != nil {
-			return nil, err
+	var first error
+	for _, r := range roots {
+		old, err := p.revert(r)
+		if err == nil {
+			return newBase(dir, r.dir, slices.Collect(maps.Keys(old)), func(_ context.Context, path string) ([]byte, error) { return old[path], nil })
 		}
+		first = cmp.Or(first, err)
 	}
-	if _, err := apply(ctx, was, "-R", patch); err != nil {
-		return nil, fmt.Errorf("%w (apply the patch first)", err)
-	}
-	old := map[string][]byte{}
-	for _, name := range names {
-		if old[name], err = os.ReadFile(filepath.Join(was, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, err
-		}
-	}
-	return newBase(dir, top, names, func(_ context.Context, path string) ([]byte, error) { return old[path], nil })
+	return nil, first
 }
 
-// topOf is the folder, at dir or above it, from which a patch names its files.
-func topOf(dir string, names []string) (string, error) {
+// A root says what the names in a patch mean, like -d and -p of patch(1).
+type root struct {
+	dir   string
+	strip int
+	found int // files of the patch that exist
+}
+
+// local returns a name of the patch relative to r.dir, or "" if it is outside.
+func (r root) local(name string) string {
+	parts := strings.Split(name, "/")
+	name = path.Join(parts[min(r.strip, len(parts)):]...)
+	if !filepath.IsLocal(name) {
+		return ""
+	}
+	return name
+}
+
+// roots returns the roots at or above dir in which files of the patch exist,
+// the likeliest first. If there are none it returns dir itself.
+func (p *patch) roots(dir string) ([]root, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	if dir, err = filepath.EvalSymlinks(dir); err != nil {
-		return "", err
+		return nil, err
 	}
-	for at := dir; at != filepath.Dir(at); at = filepath.Dir(at) {
-		for _, name := range names {
-			if _, err := os.Stat(filepath.Join(at, name)); err == nil {
-				return at, nil
+	names := slices.Clone(p.named)
+	for _, f := range p.files {
+		names = append(names, cmp.Or(f.NewName, f.OldName))
+	}
+	strips := 0
+	for _, name := range names {
+		if !p.exact {
+			strips = max(strips, strings.Count(name, "/"))
+		}
+	}
+	var list []root
+	for strip := range strips + 1 {
+		if p.twoTrees { // dir may be in a third one beside them
+			strip = strips - strip
+		}
+		for at := dir; at != filepath.Dir(at); at = filepath.Dir(at) {
+			r := root{dir: at, strip: strip}
+			for _, name := range names {
+				if _, err := os.Lstat(filepath.Join(at, r.local(name))); err == nil && r.local(name) != "" {
+					r.found++
+				}
+			}
+			if r.found > 0 {
+				list = append(list, r)
 			}
 		}
 	}
-	return dir, nil
+	if len(list) == 0 {
+		return []root{{dir: dir}}, nil
+	}
+	slices.SortStableFunc(list, func(a, b root) int { return b.found - a.found })
+	return list, nil
 }
 
-// copyFile copies a file, if it is there: a patch may have removed it.
-func copyFile(from, to string) error {
-	text, err := os.ReadFile(from)
-	if errors.Is(err, fs.ErrNotExist) {
+// revert returns the files that the patch changes, each with the text it had:
+// nil if it is new or not Go, and that of its old name if it was renamed.
+func (p *patch) revert(r root) (map[string][]byte, error) {
+	old := map[string][]byte{}
+	for _, name := range p.named {
+		old[r.local(name)] = nil
+	}
+	t := tree{root: r, text: map[string][]byte{}, now: map[string]string{}}
+	for _, f := range slices.Backward(p.files) { // a series may change a file again
+		if err := t.revert(f); err != nil {
+			return nil, err
+		}
+		old[r.local(f.OldName)], old[r.local(f.NewName)] = nil, nil
+	}
+	for was, is := range t.now {
+		old[is] = t.text[was]
+	}
+	return old, nil
+}
+
+// A tree is the Go files below a root while a patch is being reverted.
+type tree struct {
+	root
+	text map[string][]byte // by the name at this point of the series; nil if there is no such file
+	now  map[string]string // from that name to the one on disk
+}
+
+func (t *tree) revert(f *gitdiff.File) error {
+	named := cmp.Or(f.NewName, f.OldName)
+	if path.Ext(named) != ".go" || f.IsBinary {
 		return nil
 	}
-	if err != nil {
+	name := t.local(named)
+	text, err := t.read(name)
+	switch {
+	case err != nil:
+		return err
+	case text == nil && !f.IsDelete:
+		return fmt.Errorf("%s: no such file in %s or above (apply the patch first)", named, t.dir)
+	case text != nil && f.IsDelete:
+		return fmt.Errorf("%s: the patch deletes it (apply the patch first)", name)
+	}
+	if text, err = revert(name, text, f.TextFragments); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
-		return err
+	is, onDisk := t.now[name]
+	t.text[name] = nil
+	delete(t.now, name)
+	if f.IsNew || f.IsCopy { // a copy is new code too
+		return nil
 	}
-	return os.WriteFile(to, text, 0o644)
+	was := t.local(f.OldName)
+	t.text[was] = text
+	if onDisk {
+		t.now[was] = is
+	}
+	return nil
 }
 
-// apply runs git apply as if there were no repository. What it says first is enough.
-func apply(ctx context.Context, dir string, args ...string) (string, error) {
-	out, said, err := run(ctx, dir, append([]string{"--git-dir=/nowhere", "apply"}, args...)...)
-	if err != nil && said != "" {
-		line, _, _ := strings.Cut(said, "\n")
-		err = errors.New("git apply: " + strings.TrimPrefix(line, "error: "))
+// read returns the text of a file, or nil if there is none.
+func (t *tree) read(name string) ([]byte, error) {
+	if text, ok := t.text[name]; ok || name == "" {
+		return text, nil
 	}
-	return out, err
+	text, err := os.ReadFile(filepath.Join(t.dir, name))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	t.now[name] = name
+	return text, err
 }

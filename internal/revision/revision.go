@@ -3,6 +3,7 @@ package revision
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os/exec"
@@ -22,7 +23,7 @@ type Base struct {
 // Resolve finds the newest commit that the work tree around dir has in common with a revision. Of
 // a patch it returns the whole path.
 func Resolve(ctx context.Context, dir, revision string) (string, error) {
-	if isPatch(revision) {
+	if IsPatch(revision) {
 		return filepath.Abs(revision)
 	}
 	commit, err := git(ctx, dir, "merge-base", "HEAD", revision)
@@ -32,8 +33,8 @@ func Resolve(ctx context.Context, dir, revision string) (string, error) {
 // Since finds the base of the work tree around dir, and what has changed there. Files are
 // called what the go command calls them.
 func Since(ctx context.Context, dir, revision string) (*Base, error) {
-	if isPatch(revision) {
-		return sincePatch(ctx, dir, revision)
+	if IsPatch(revision) {
+		return sincePatch(dir, revision)
 	}
 	top, err := git(ctx, dir, "rev-parse", "--show-toplevel")
 	if err != nil {
@@ -44,7 +45,7 @@ func Since(ctx context.Context, dir, revision string) (*Base, error) {
 	if err != nil {
 		return nil, err
 	}
-	differ, err := git(ctx, top, "diff", "--name-only", "-z", commit)
+	differ, err := git(ctx, top, "diff", "--name-status", "--find-renames", "-z", commit, "--")
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +53,9 @@ func Since(ctx context.Context, dir, revision string) (*Base, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newBase(dir, top, strings.Split(differ+fresh, "\x00"), func(ctx context.Context, path string) ([]byte, error) {
+	names, oldName := parseStatus(differ)
+	return newBase(dir, top, append(names, strings.Split(fresh, "\x00")...), func(ctx context.Context, path string) ([]byte, error) {
+		path = cmp.Or(oldName[path], path)
 		there, err := git(ctx, top, "ls-tree", "--name-only", commit, path)
 		if err != nil || there == "" {
 			return nil, err
@@ -60,6 +63,20 @@ func Since(ctx context.Context, dir, revision string) (*Base, error) {
 		text, err := git(ctx, top, "show", commit+":"+path)
 		return []byte(text), err
 	})
+}
+
+// parseStatus parses the output of git diff --name-status -z. A renamed file
+// is listed under both names.
+func parseStatus(out string) (names []string, oldName map[string]string) {
+	oldName = map[string]string{}
+	for fields := strings.Split(out, "\x00"); len(fields) > 2; fields = fields[2:] {
+		names = append(names, fields[1])
+		if strings.HasPrefix(fields[0], "R") {
+			names, oldName[fields[2]] = append(names, fields[2]), fields[1]
+			fields = fields[1:]
+		}
+	}
+	return names, oldName
 }
 
 func newBase(dir, top string, changed []string, read func(context.Context, string) ([]byte, error)) (*Base, error) {
@@ -92,25 +109,18 @@ func seenFrom(dir string) (func(file string) string, error) {
 	}, err
 }
 
-// Read returns a changed file as it was, or nil if it was not there.
+// Read returns a changed Go file as it was, perhaps under another name, or nil if it is new.
 func (b *Base) Read(ctx context.Context, name string) ([]byte, error) {
 	return b.read(ctx, b.Changed[name])
 }
 
 func git(ctx context.Context, dir string, args ...string) (string, error) {
-	out, said, err := run(ctx, dir, args...)
-	if err != nil {
-		err = fmt.Errorf("git %s: %w: %s", strings.Join(args, " "), err, said)
-	}
-	return out, err
-}
-
-// run runs git, and returns what it printed and what it said about errors.
-func run(ctx context.Context, dir string, args ...string) (out, said string, err error) {
 	cmd := exec.CommandContext(ctx, "git", args...)
 	cmd.Dir = dir
-	var printed, errors bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &printed, &errors
-	err = cmd.Run()
-	return printed.String(), strings.TrimSpace(errors.String()), err
+	var stdout, stderr bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	if err := cmd.Run(); err != nil {
+		return "", fmt.Errorf("git %s: %w: %s", strings.Join(args, " "), err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return stdout.String(), nil
 }

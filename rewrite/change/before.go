@@ -33,7 +33,7 @@ func Resolve(ctx context.Context, dir, what string) (string, error) {
 // Module is the path in MODULE@VERSION, and empty for a revision of git.
 func Module(what string) string {
 	path, version, _ := strings.Cut(what, "@")
-	if version == "" || version[0] == '{' { // main@{yesterday}
+	if version == "" || version[0] == '{' || revision.IsPatch(what) { // main@{yesterday}, a@b/fix.diff
 		return ""
 	}
 	return path
