@@ -1,0 +1,188 @@
+package scenario
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// A setting is a line of a scenario that is not a step.
+type setting struct {
+	key     string
+	example string
+	result  bool                           // it is written after the steps
+	field   func(s *Scenario) interface{}  // a *string, *[]string, *time.Duration, or a value
+	check   func(text string) (err string) // of each string; may be nil
+}
+
+// A value is a setting with a syntax of its own.
+type value interface {
+	read(l *line, example string)
+	String() string // "" leaves the line out
+}
+
+var settings = []setting{
+	{key: "test", example: "test FuzzServers", field: func(s *Scenario) interface{} { return &s.Test }},
+	{key: "machines", example: "machines a b c", field: func(s *Scenario) interface{} { return (*names)(&s.Machines) }},
+	{key: "with", example: "with example.com/kv@v1.2.3", field: func(s *Scenario) interface{} { return &s.Build.With }},
+	{key: "tags", example: "tags purego", field: func(s *Scenario) interface{} { return &s.Build.Tags }},
+	{key: "instrument", example: "instrument example.com/kv/...", field: func(s *Scenario) interface{} { return &s.Build.Instrument }},
+	{key: "annotations", example: "annotations kv.ijon", field: func(s *Scenario) interface{} { return &s.Build.Annotations }},
+	{key: "aim", example: "aim example.com/kv.(*Log).Append", field: func(s *Scenario) interface{} { return &s.Build.Aims }},
+	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) interface{} { return &s.Build.Changed }},
+	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) interface{} { return &s.Build.Known }, check: checkRegexp},
+	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) interface{} { return &s.Build.Env }, check: checkVariable},
+	{key: "date", example: "date 2030-01-31", field: func(s *Scenario) interface{} { return &s.Date }, check: checkDate},
+	{key: "seed", example: "seed 4711", field: func(s *Scenario) interface{} { return (*decimal)(&s.Seed) }},
+	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
+	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
+	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
+	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
+	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
+	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},
+}
+
+// repeats reports whether a scenario may have several lines of the setting.
+func (k *setting) repeats() bool {
+	_, list := k.field(new(Scenario)).(*[]string)
+	return list
+}
+
+func (k *setting) read(l *line, s *Scenario) {
+	switch field := k.field(s).(type) {
+	case *string:
+		*field = k.text(l)
+	case *[]string:
+		*field = append(*field, k.text(l))
+	case *time.Duration:
+		*field = l.duration(k.example)
+	case value:
+		field.read(l, k.example)
+	}
+}
+
+// text reads a string. Marks need no quotes here: KEY=value is one.
+func (k *setting) text(l *line) string {
+	at := l.pos()
+	plain := l.word() != ""
+	text := l.text("a value", k.example)
+	for plain && l.word() != "" && l.pos().Col == at.Col+len(text) {
+		text += l.word()
+		l.take(l.word())
+	}
+	if k.check != nil && l.err == nil {
+		if wrong := k.check(text); wrong != "" {
+			l.fail(at, "%s (write, for example: %s)", wrong, k.example)
+		}
+	}
+	return text
+}
+
+// lines returns what follows the key, for each line of the setting.
+func (k *setting) lines(s *Scenario) (lines []string) {
+	switch field := k.field(s).(type) {
+	case *string:
+		if *field != "" {
+			return []string{quote(*field)}
+		}
+	case *[]string:
+		for _, text := range *field {
+			lines = append(lines, quote(text))
+		}
+	case *time.Duration:
+		if *field != 0 {
+			return []string{formatDuration(*field)}
+		}
+	case value:
+		if text := field.String(); text != "" {
+			return []string{text}
+		}
+	}
+	return lines
+}
+
+func checkRegexp(text string) string {
+	if _, err := regexp.Compile(text); err != nil {
+		return err.Error()
+	}
+	return ""
+}
+
+func checkVariable(text string) string {
+	if strings.Index(text, "=") < 1 || strings.Contains(text, "\x00") {
+		return "not a variable with its value"
+	}
+	return ""
+}
+
+func checkDate(text string) string {
+	for _, layout := range []string{"2006-01-02", time.RFC3339} {
+		if _, err := time.Parse(layout, text); err == nil {
+			return ""
+		}
+	}
+	return "not a date"
+}
+
+type names []string
+
+func (n *names) read(l *line, example string) {
+	for more := true; more; more = l.take(",") || l.atText() {
+		*n = append(*n, l.text("a name", example))
+	}
+}
+
+func (n *names) String() string {
+	quoted := make([]string, len(*n))
+	for i, name := range *n {
+		quoted[i] = quote(name)
+	}
+	return strings.Join(quoted, " ")
+}
+
+type decimal uint64
+
+func (d *decimal) read(l *line, example string) { *d = decimal(l.number(10, example)) }
+func (d *decimal) String() string               { return fmt.Sprint(uint64(*d)) }
+
+type rate struct{ s *Scenario }
+
+func (r rate) read(l *line, example string) {
+	at, fails := l.pos(), l.number(10, example)
+	l.expect("of", example)
+	seeds := l.number(10, example)
+	if fails > seeds || seeds == 0 || seeds > 1e9 {
+		l.fail(at, "%d of %d seeds (write, for example: %s)", fails, seeds, example)
+	}
+	r.s.Fails, r.s.Seeds = int(fails), int(seeds)
+}
+
+func (r rate) String() string {
+	if r.s.Seeds == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d of %d", r.s.Fails, r.s.Seeds)
+}
+
+type recorded struct{ s *Scenario }
+
+func (r recorded) read(l *line, example string) {
+	if r.s.Run = l.number(16, example); r.s.Run == 0 {
+		l.fail(l.pos(), "no run has the hash 0 (leave out the line)")
+	}
+	if l.atText() {
+		r.s.Go = l.text("the version of Go", example)
+		r.s.Tool = l.text("the version of ijongo", example)
+	}
+}
+
+func (r recorded) String() string {
+	switch {
+	case r.s.Run == 0:
+		return ""
+	case r.s.Go == "" || r.s.Tool == "":
+		return fmt.Sprintf("%016x", r.s.Run)
+	}
+	return fmt.Sprintf("%016x %s %s", r.s.Run, quote(r.s.Go), quote(r.s.Tool))
+}

@@ -1,0 +1,323 @@
+package scenario
+
+import (
+	"bytes"
+	"math"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+)
+
+const magic = "ijongo scenario"
+
+// Is reports whether text claims to be a scenario: its first line that is not blank or a
+// comment begins with "ijongo scenario".
+func Is(text []byte) bool {
+	if !bytes.Contains(text, []byte("ijongo")) && !isUTF16(text) { // most inputs of a search
+		return false
+	}
+	for _, s := range splitLines(text) {
+		if l := lex(s, 1); len(l.tokens) > 0 || l.err != nil {
+			return l.take("ijongo") && l.take("scenario")
+		}
+	}
+	return false
+}
+
+func isUTF16(text []byte) bool {
+	return bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff"))
+}
+
+// splitLines accepts the byte order marks and line endings that editors write.
+func splitLines(text []byte) []string {
+	s := string(text)
+	if isUTF16(text) {
+		low := int(^text[0] & 1)
+		units := make([]uint16, len(text)/2)
+		for i := range units {
+			units[i] = uint16(text[2*i+low]) | uint16(text[2*i+1-low])<<8
+		}
+		s = string(utf16.Decode(units))
+	}
+	s = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(s, "\ufeff"))
+	return strings.Split(s, "\n")
+}
+
+// A parser reads a scenario line by line.
+type parser struct {
+	*line
+	s         *Scenario
+	begun     bool           // the first line has been read
+	seen      map[string]int // the line of each setting
+	triggered bool           // there is a machine for "it"
+}
+
+// Parse reads a scenario. The error is an *Error, for the first mistake.
+func Parse(text []byte) (*Scenario, error) {
+	if len(text) > MaxSize {
+		return nil, Pos{1, 1}.Errorf("%d bytes (a scenario has at most %d)", len(text), MaxSize)
+	}
+	p := &parser{s: new(Scenario), seen: map[string]int{}}
+	for i, s := range splitLines(text) {
+		if p.line = lex(s, i+1); len(p.tokens) > 0 {
+			p.statement()
+		}
+		if len(p.tokens) > 0 {
+			p.fail(p.pos(), "unexpected %q (end the line here, or quote text that has spaces)", shorten(p.tokens[0].text))
+		}
+		if p.err != nil {
+			return nil, p.err
+		}
+	}
+	if !p.begun {
+		return nil, Pos{1, 1}.Errorf("empty scenario (begin with %s %d)", magic, Version)
+	}
+	return p.s, nil
+}
+
+func (p *parser) statement() {
+	switch word := p.word(); {
+	case !p.begun:
+		p.first()
+	case word == "at" || word == "after" || word == "when" || word == "from":
+		p.step()
+	default:
+		p.setting()
+	}
+}
+
+func (p *parser) first() {
+	const example = magic + " 1"
+	p.begun = true
+	p.expect("ijongo", example)
+	p.expect("scenario", example)
+	if at, v := p.pos(), p.number(10, example); v != Version {
+		p.fail(at, "scenario of version %d (this ijongo reads version %d: install a later one)", v, Version)
+	}
+}
+
+func (p *parser) setting() {
+	at := p.pos()
+	var keys []string
+	for i := range settings {
+		k := &settings[i]
+		if keys = append(keys, k.key); !p.take(k.key) {
+			continue
+		}
+		if before := p.seen[k.key]; before != 0 && !k.repeats() {
+			p.fail(at, "a second %s (the first is in line %d: keep one)", k.key, before)
+		}
+		p.seen[k.key] = at.Line
+		k.read(p.line, p.s)
+		return
+	}
+	p.fail(at, "unknown word %q (a step begins with at, after, when or from; the settings are %s)", shorten(p.tokens[0].text), strings.Join(keys, ", "))
+}
+
+func (p *parser) step() {
+	s := Step{Pos: p.pos(), Seed: DefaultSeed(len(p.s.Steps))}
+	if len(p.s.Steps) == MaxSteps {
+		p.fail(s.Pos, "too many steps (write at most %d)", MaxSteps)
+	}
+	p.cue(&s)
+	p.expect(":", "at 1s: kill a for 1s")
+	if s.When != nil && p.take("after") {
+		const example = "when elected: after 3ms, kill it"
+		s.Delay = p.duration(example)
+		p.expect(",", example)
+	}
+	at := p.pos()
+	p.action(&s.Action)
+	if p.take(",") {
+		const example = "at 1s: kill a, seed 7"
+		p.expect("seed", example)
+		s.Seed = p.number(10, example)
+	}
+	if wrong := p.misfit(&s); wrong != "" {
+		p.fail(at, "%s", wrong)
+	}
+	p.triggered = p.triggered || s.When != nil && !s.When.Window()
+	p.s.Steps = append(p.s.Steps, s)
+}
+
+// DefaultSeed returns the seed of step i, from 0, if the step names none.
+func DefaultSeed(i int) uint64 { return 256 + uint64(i) }
+
+// misfit says why an action cannot follow its cue, or returns "".
+func (p *parser) misfit(s *Step) string {
+	switch window := s.When.Window(); {
+	case window && (s.Verb != Kill && s.Verb != PowerCut && s.Verb != Delay || s.Target.Kind != It):
+		return "a window takes only kill it, powercut it or delay it (write a trigger without from)"
+	case window && s.For == Ever:
+		return "a crash in a window cannot last for ever (write a duration)"
+	case s.Verb == Delay && (s.When == nil || s.Target.Kind != It || s.Delay != 0):
+		return "only the goroutine of a trigger can be delayed, at once (write, for example: when elected: delay it by 20ms)"
+	case s.Verb == Join && s.Target.Kind != Named:
+		return "who joins has to be known from the start (write its name)"
+	case s.When == nil && !p.triggered && (s.Target.Kind == It || s.Target.Kind == Peers || s.Target.Kind == Peer || s.Other.Kind == It):
+		return "it and its peers need a trigger, in this step or an earlier one (write the name of a machine)"
+	}
+	return ""
+}
+
+// cue reads what a step waits for.
+func (p *parser) cue(s *Step) {
+	const window = "from 1s to 2s when rare on a: kill it"
+	switch {
+	case p.take("at"):
+		s.At = p.duration("at 1.5s: kill a")
+	case p.take("after"):
+		s.At, s.Relative = p.duration("after 20ms: kill a"), true
+	case p.take("when"):
+		if s.When = p.trigger(); s.When.Window() {
+			p.fail(s.When.Pos, "rare and aimed need a window (write, for example: %s)", window)
+		}
+	case p.take("from"):
+		s.At = p.duration(window)
+		p.expect("to", window)
+		at, until := p.pos(), p.duration(window)
+		if until < s.At {
+			p.fail(at, "the window ends before it begins (write, for example: %s)", window)
+		}
+		p.expect("when", window)
+		s.When = p.trigger()
+		if t := s.When; !t.Window() || t.On.Kind != Named || len(t.On.Names) != 1 || t.Nth != 1 {
+			p.fail(t.Pos, "a window is for the first rare or aimed on one machine (write, for example: %s)", window)
+		}
+		s.When.Until = until
+	}
+}
+
+func (p *parser) trigger() *Trigger {
+	const example = "when role becomes Leader on a, 2nd time: kill it"
+	t := &Trigger{Nth: 1}
+	t.State = p.state(example)
+	if t.Kind == Annotation && t.Value == "" && p.take("becomes") {
+		t.Becomes, t.Value = true, p.text("a value", example)
+	}
+	if p.take("on") {
+		if t.On = p.target(example); !p.triggered && (t.On.Kind == It || t.On.Kind == Peers || t.On.Kind == Peer) {
+			p.fail(t.On.Pos, "it and its peers need an earlier trigger (write the name of a machine)")
+		}
+	}
+	if p.take(",") {
+		n, err := strconv.Atoi(strings.TrimRight(p.word(), "stndrh"))
+		if err != nil || n < 1 || n > 1e6 {
+			p.missing("a count from 1st to 1000000th", example)
+		}
+		p.take(p.word())
+		p.expect("time", example)
+		t.Nth = n
+	}
+	return t
+}
+
+func (p *parser) state(example string) State {
+	s := State{Pos: p.pos(), Kind: stateWords[p.word()]}
+	if s.Kind != Annotation {
+		p.take(p.word())
+	}
+	switch s.Kind {
+	case Annotation:
+		if s.Name = p.name("a state", example); p.take("=") {
+			s.Value = p.text("a value", example)
+		}
+	case Func:
+		const example = "when func example.com/kv.(*Log).Append after `l.n++`: kill it"
+		if s.Name = p.text("a function", example); p.take("after") {
+			s.Value = p.text("a statement", example)
+		}
+	case Syscall:
+		s.Name = p.name("a system call", "when syscall rename: kill it")
+	}
+	return s
+}
+
+func (p *parser) target(example string) Target {
+	t := Target{Pos: p.pos(), Kind: targetWords[p.word()]}
+	switch {
+	case t.Kind != None:
+		p.take(p.word())
+	case p.take("whoever"):
+		const example = "kill whoever role = Leader"
+		if t.Kind, t.State = Holder, p.state(example); t.State.Kind != Annotation || t.State.Value == "" {
+			p.fail(t.State.Pos, "only an annotation with a value can be held (write, for example: %s)", example)
+		}
+	default:
+		t.Kind = Named
+		for more := true; more; more = p.atName() {
+			t.Names = append(t.Names, p.name("a machine, it, peers, peer, all or whoever", example))
+		}
+	}
+	return t
+}
+
+func (p *parser) action(a *Action) {
+	f := p.verb(a)
+	if a.Verb == Do {
+		a.Name = p.name("an operation", f.example)
+		p.expect("on", f.example)
+	}
+	if !f.bare {
+		a.Target = p.target(f.example)
+	}
+	if f.link != "" {
+		p.expect(f.link, f.example)
+		a.Other = p.target(f.example)
+	}
+	if p.part(f.named, f) {
+		a.Name = p.text("a name", f.example)
+	}
+	if p.part(f.by, f) {
+		p.amount(a, f.example)
+	}
+	switch a.For = Open; {
+	case !p.take(f.lasts):
+	case (a.Verb == Kill || a.Verb == PowerCut) && p.take("ever"):
+		a.For = Ever
+	default:
+		a.For = p.duration(f.example)
+	}
+}
+
+func (p *parser) verb(a *Action) *form {
+	if p.take("downgrade") {
+		a.Verb = Upgrade
+		return &forms[Upgrade]
+	}
+	verbs := make([]string, len(forms))
+	for v := range forms {
+		if verbs[v] = forms[v].verb; p.take(verbs[v]) {
+			a.Verb = Verb(v)
+			return &forms[v]
+		}
+	}
+	p.missing("one of "+strings.Join(verbs, ", "), forms[Kill].example)
+	return &forms[Wait]
+}
+
+// part reads the word that introduces a part of an action, and reports whether it is there.
+func (p *parser) part(word string, f *form) bool {
+	if word == "" || f.optional {
+		return p.take(word)
+	}
+	p.expect(word, f.example)
+	return true
+}
+
+func (p *parser) amount(a *Action, example string) {
+	switch a.Verb {
+	case Skew:
+		a.By = p.signed(example)
+	case Drop:
+		word := p.word()
+		percent, err := strconv.ParseFloat(strings.TrimSuffix(word, "%"), 64)
+		if err != nil || !strings.HasSuffix(word, "%") || !(0.2 <= percent && percent <= 100) {
+			p.missing("a share from 0.2% to 100%", example)
+		}
+		p.take(word)
+		a.Loss = int(math.Round(percent * 256 / 100))
+	default:
+		a.By = p.duration(example)
+	}
+}

@@ -1,0 +1,202 @@
+package scenario
+
+import (
+	"fmt"
+	"hash/fnv"
+	"io"
+	"strings"
+	"time"
+)
+
+// Version is that of the format, in the first line of a file.
+const Version = 1
+
+// Limits of a scenario.
+const (
+	MaxSteps    = 401
+	MaxDuration = 24 * time.Hour // of any one time in it
+	MaxSize     = 1 << 20        // of the text, in bytes
+)
+
+// A Scenario is all that a run of a cluster depends on, but for the code.
+type Scenario struct {
+	Test     string   // the fuzz function
+	Machines []string // that the harness had when the scenario was recorded
+	Seed     uint64
+	Date     string        // when the simulated clock starts; "" is the simulator's fixed date
+	Think    time.Duration // the mean pause between two operations of a client; 0 is the default
+	Until    time.Duration // clients work at least until then
+	Timeout  time.Duration // how long a step waits for its trigger; 0 is the default
+
+	Build Build
+	Steps []Step
+
+	// What happened when it was recorded.
+	Expect       string // the key of the failure, or a part of its text
+	Fails, Seeds int    // it failed with Fails of Seeds other seeds
+	Run          uint64 // the hash of the run with Seed; 0 is unknown
+	Go, Tool     string // the versions of Go and ijongo
+}
+
+// Build is how the target is built and started: the flags of ijongo fuzz of the same names.
+type Build struct {
+	Aims        []string
+	Changed     string
+	With        []string
+	Instrument  string
+	Annotations []string // sidecars, relative to the package
+	Tags        string
+	Known       string
+	Env         []string // KEY=VALUE
+}
+
+// A Step waits for something, and then takes an action.
+type Step struct {
+	Pos Pos
+
+	// Without a trigger a step happens at the time At since the run began or, if it is
+	// Relative, At after the step before it.
+	At       time.Duration
+	Relative bool
+
+	When  *Trigger
+	Delay time.Duration // from the trigger to the action
+
+	Action
+	Seed uint64 // mixed with that of the scenario, it seeds the cluster from here on
+}
+
+// A Trigger is the nth visit of a state after the step before.
+type Trigger struct {
+	State
+	Becomes bool   // only visits that change the value count
+	On      Target // the machines whose visits count; the zero value is all
+	Nth     int    // from 1
+
+	// A trigger for Rare or Aimed has a window, from the step's At until Until. It does not
+	// hold up later steps, and need not come.
+	Until time.Duration
+}
+
+// Window reports whether the trigger has a window.
+func (t *Trigger) Window() bool { return t != nil && (t.Kind == Rare || t.Kind == Aimed) }
+
+// A State is something that a machine can visit.
+type State struct {
+	Pos   Pos
+	Kind  StateKind
+	Name  string
+	Value string // "" is any; for a Func the statement after which it is visited, "" is its entry
+}
+
+// A StateKind says what a state's name refers to.
+type StateKind int
+
+// The kinds of state.
+const (
+	Annotation StateKind = iota // an annotation, or a point, cross, transition or sequence
+	Func                        // a function, as IMPORTPATH.F or IMPORTPATH.(*T).M
+	Syscall                     // a rare system call, such as rename
+	Rare                        // any rare system call, or annotation not visited for a second
+	Aimed                       // some of the places that the search is aimed at, by the seed
+)
+
+// An Action is a fault, or what an operator does.
+type Action struct {
+	Verb   Verb
+	Target Target
+	Other  Target        // the other end of a link
+	Name   string        // the version of Upgrade, the operation of Do, the file pattern of Corrupt
+	By     time.Duration // a delay, skew or deadline
+	Loss   int           // of Drop: packets of 256
+	For    time.Duration // how long it lasts, or Open or Ever
+}
+
+// Faults that have no duration.
+const (
+	Open time.Duration = -1 // until Heal or Start, or the end of the scenario
+	Ever time.Duration = -2 // until the checks of cluster.WithoutOne have been made
+)
+
+// A Target is some machines.
+type Target struct {
+	Pos   Pos
+	Kind  TargetKind
+	Names []string // of Named
+	State State    // of Holder
+}
+
+// A TargetKind says how machines are chosen.
+type TargetKind int
+
+// The kinds of target.
+const (
+	None   TargetKind = iota
+	Named             // by name; Clients is the machine of the harness
+	It                // the machine of the latest trigger
+	Peers             // all servers but It; as the other end of a link, all but the first end
+	Peer              // one of these, by the seed
+	All               // all servers
+	Holder            // the machine that took a state last and still has it
+)
+
+// Clients names the machine on which the clients and checks of a harness run.
+const Clients = "harness"
+
+// Machines returns the target for machines with these names.
+func Machines(names ...string) Target { return Target{Kind: Named, Names: names} }
+
+// A Pos is a place in the text of a scenario. It is zero in one that was not parsed.
+type Pos struct{ Line, Col int }
+
+// An Error is a mistake in a scenario.
+type Error struct {
+	Pos
+	Msg string
+}
+
+// Error returns line:col: message. The caller knows the name of the file.
+func (e *Error) Error() string { return fmt.Sprintf("%d:%d: %s", e.Line, e.Col, e.Msg) }
+
+// Errorf returns an *Error at p.
+func (p Pos) Errorf(format string, args ...interface{}) *Error {
+	return &Error{p, fmt.Sprintf(format, args...)}
+}
+
+// Clone returns a copy whose steps and triggers can be changed.
+func (s *Scenario) Clone() *Scenario {
+	c := *s
+	c.Steps = append([]Step(nil), s.Steps...)
+	for i := range c.Steps {
+		if t := c.Steps[i].When; t != nil {
+			copied := *t
+			c.Steps[i].When = &copied
+		}
+	}
+	return &c
+}
+
+// States returns the states that the steps name, in order.
+func (s *Scenario) States() (all []State) {
+	for _, step := range s.Steps {
+		targets := []Target{step.Target, step.Other}
+		if t := step.When; t != nil {
+			all = append(all, t.State)
+			targets = append(targets, t.On)
+		}
+		for _, t := range targets {
+			if t.Kind == Holder {
+				all = append(all, t.State)
+			}
+		}
+	}
+	return all
+}
+
+// Place returns the name of the cover annotation that stands for a state of kind Func.
+// The command adds that annotation to the build.
+func (s State) Place() string {
+	h := fnv.New32a()
+	io.WriteString(h, s.Name+"\x00"+s.Value)
+	return fmt.Sprintf("%s_%08x", s.Name[strings.LastIndexByte(s.Name, '.')+1:], h.Sum32())
+}

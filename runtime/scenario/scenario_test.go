@@ -1,0 +1,170 @@
+package scenario
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand"
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf16"
+)
+
+func fixture(t *testing.T) []byte {
+	text, err := os.ReadFile("testdata/version1.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return text
+}
+
+func mustParse(t *testing.T, text string) *Scenario {
+	t.Helper()
+	s, err := Parse([]byte(text))
+	if err != nil {
+		t.Fatalf("%v in\n%s", err, text)
+	}
+	return s
+}
+
+// The fixture has every setting and every verb of version 1.
+func TestVersion1(t *testing.T) {
+	text := string(fixture(t))
+	s := mustParse(t, text)
+	if got := string(s.Format()); got != text {
+		t.Errorf("formatted as\n%s", got)
+	}
+	verbs := map[Verb]bool{}
+	for _, step := range s.Steps {
+		verbs[step.Verb] = true
+	}
+	if len(verbs) != len(forms) {
+		t.Errorf("the fixture has %d of %d verbs", len(verbs), len(forms))
+	}
+	want := Step{
+		Pos: Pos{25, 1}, Delay: 3 * time.Millisecond, Seed: DefaultSeed(6),
+		When: &Trigger{
+			State: State{Pos: Pos{25, 6}, Name: "installs"}, Nth: 11,
+			On: Target{Pos: Pos{25, 18}, Kind: Holder, State: State{Pos: Pos{25, 26}, Name: "node.role", Value: "Follower"}},
+		},
+		Action: Action{Verb: PowerCut, Target: Target{Pos: Pos{25, 79}, Kind: It}, For: time.Second},
+	}
+	if got := s.Steps[6]; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %#v, %#v", got, got.When)
+	}
+}
+
+func TestFilesAsEditorsSaveThem(t *testing.T) {
+	text := string(fixture(t))
+	var wide []byte
+	for _, u := range utf16.Encode([]rune("\ufeff" + text)) {
+		wide = append(wide, byte(u), byte(u>>8))
+	}
+	for name, variant := range map[string]string{
+		"CRLF":             strings.ReplaceAll(text, "\n", "\r\n"),
+		"BOM":              "\ufeff" + text,
+		"UTF-16":           string(wide),
+		"comments":         "# why\n\n" + strings.ReplaceAll(text, "\n", " # so\n"),
+		"indented":         strings.ReplaceAll(text, "\n", "\n\t"),
+		"no final newline": strings.TrimSpace(text),
+		"other spellings":  strings.NewReplacer("250us", "250µs", "upgrade", "downgrade", `"KV=wal,nosnapshots"`, "KV=wal,nosnapshots", "role = ", "role=", "machines a b", "machines a, b").Replace(text),
+	} {
+		if !Is([]byte(variant)) {
+			t.Errorf("%s: not recognized", name)
+		}
+		if got := string(mustParse(t, variant).Format()); got != text {
+			t.Errorf("%s: read as\n%s", name, got)
+		}
+	}
+}
+
+func TestMistakes(t *testing.T) {
+	for text, want := range map[string]string{
+		"at 1: kill a":                           `2:4: want a duration with its unit, found "1" (write, for example: at 1.5s: kill a)`,
+		"at 1s kill a":                           `2:7: want ":", found "kill"`,
+		"at -1s: kill a":                         "2:4: negative duration",
+		"at 25h: kill a":                         "2:4: duration 25h is too long",
+		"at 1s: crash a":                         "2:8: want one of wait, kill, powercut,",
+		"at 1s: kill":                            "2:12: want a machine, it, peers, peer, all or whoever, found the end of the line",
+		"at 1s: kill it":                         "2:8: it and its peers need a trigger",
+		"at 1s: kill a for 1s 2s":                `2:22: unexpected "2s"`,
+		"at 1s: partition a":                     `2:19: want "from"`,
+		"at 1s: delay a by 1s":                   "2:8: only the goroutine of a trigger can be delayed",
+		"at 1s: drop a to b by 25":               "2:23: want a share from 0.2% to 100%",
+		"at 1s: kill whoever leads":              "2:21: only an annotation with a value can be held",
+		"when x on it: kill it":                  "2:11: it and its peers need an earlier trigger",
+		"when x, 0th time: kill it":              "2:9: want a count",
+		"when x: join it":                        "2:9: who joins has to be known",
+		"when rare: kill it":                     "2:6: rare and aimed need a window",
+		"from 2s to 1s when rare on a: kill it":  "2:12: the window ends before it begins",
+		"from 1s to 2s when x on a: kill it":     "2:20: a window is for the first rare or aimed on one machine",
+		"from 1s to 2s when rare on a: pause it": "2:31: a window takes only",
+		"expect “x”":                             `2:8: quote “ (write ")`,
+		`expect "x`:                              "2:8: malformed string",
+		"expect two words":                       `2:12: unexpected "words"`,
+		"seed 1\nseed 2":                         "3:1: a second seed (the first is in line 2",
+		"sead 1":                                 `2:1: unknown word "sead"`,
+		"known (":                                "2:7: error parsing regexp",
+		"date 31.1.2030":                         "2:6: not a date",
+		"env KV":                                 "2:5: not a variable",
+		"fails 3 of 2":                           "2:7: 3 of 2 seeds",
+		strings.Repeat("at 1s: wait\n", 402):     "403:1: too many steps",
+	} {
+		if _, err := Parse([]byte("ijongo scenario 1\n" + text)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%.50s:\n got %v\nwant %s", text, err, want)
+		}
+	}
+	for text, want := range map[string]string{
+		"":                  "1:1: empty scenario",
+		"seed 1":            `1:1: want "ijongo"`,
+		"ijongo scenario 2": "1:17: scenario of version 2",
+	} {
+		if _, err := Parse([]byte(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestEveryLossSurvivesItsText(t *testing.T) {
+	for loss := 1; loss <= 256; loss++ {
+		a := Action{Verb: Drop, Target: Machines("a"), Other: Machines("b"), Loss: loss}
+		if got := mustParse(t, fmt.Sprint("ijongo scenario 1\nat 0s: ", a)).Steps[0].Loss; got != loss {
+			t.Errorf("%v is %d of 256, want %d", a, got, loss)
+		}
+	}
+}
+
+// Whatever Parse accepts of a damaged file is formatted as text that means the same.
+func TestDamagedFiles(t *testing.T) {
+	text, rng := fixture(t), rand.New(rand.NewSource(1))
+	for n := 0; n < 5000; n++ {
+		damaged := append([]byte(nil), text...)
+		const alphabet = " \n\"`#:,=-0a\xff\x00"
+		damaged[rng.Intn(len(text))] = alphabet[rng.Intn(len(alphabet))]
+		s, err := Parse(damaged)
+		if err != nil {
+			continue
+		}
+		if once := s.Format(); !bytes.Equal(mustParse(t, string(once)).Format(), once) {
+			t.Fatalf("formatted differently the second time:\n%s", damaged)
+		}
+	}
+}
+
+func ExampleParse() {
+	s, err := Parse([]byte(`ijongo scenario 1
+when role becomes Leader, 2nd time: partition it from peers for 1200ms
+after 300ms: powercut peer for 1s`))
+	if err != nil {
+		fmt.Println(err)
+		return
+	}
+	for _, step := range s.Steps {
+		fmt.Println(step)
+	}
+	// Output:
+	// when role becomes Leader, 2nd time: partition it from peers for 1.2s
+	// after 300ms: powercut peer for 1s
+}
