@@ -1,30 +1,29 @@
-// Package flake runs ordinary tests, each as a function of a seed, and finds
-// out why one fails for some seeds only.
+// Package flake runs ordinary tests deterministically under many seeds, and explains
+// why one fails only under some.
 //
-// A test binary that was built with the overlay of simulator and has
-// IJONGO_SEED in its environment is a world: the order of its goroutines, its
-// clock, its network and everything random come from the seed. A seed also
-// disturbs the run, as a busy machine does. A goroutine is late, or gives up
-// its turn between two statements.
+// A test binary built with the overlay of package simulator and started with
+// IJONGO_SEED in its environment is a world: its goroutine schedule, clock, network
+// and random numbers are determined by the seed. The seed also injects disturbances,
+// as a loaded machine would: a goroutine is delayed, or preempted between two
+// statements. A turn is one scheduling step.
 //
-//	World       the settings of a run, of which the seed is one
-//	Binary.Run  one test in one world, in a process of its own
-//	Run         what came of it: outcome, log, disturbances, hash
-//	Search      many tests over many seeds; finds
-//	Flake       a test that fails, and why
+//	World       the settings of a run, including the seed
+//	Binary.Run  runs one test in one world, in its own process
+//	Run         the result: outcome, log, disturbances, hash
+//	Search      runs many tests under many seeds
+//	Flake       a failing test and its cause
 //
 // # Recipes
 //
-// Each run reports the statements that its goroutines have come to. A guided search
-// adds a [Recipe] to every second seed, which holds a goroutine at one of them (guide.go).
+// Each run reports the statements that its goroutines reached. A guided search adds a
+// [Recipe] to every second seed, which delays a goroutine at one of them (guide.go).
 //
-// # Why a test fails
+// # Explaining a failure
 //
-// A failing run is run again first: a failure that does not come back has a
-// cause outside of the world. Then disturbances are left out. A run with the
-// first n of them is the same run as the failing one until disturbance n+1, so
-// the smallest n that fails names the last disturbance that matters. Of those
-// before it, as few are kept as still make the test fail in the same place.
-// What is left is shown, beside the log of the passing run that is the same
-// up to the last of them.
+// A failing run is first repeated: a failure that does not reproduce has a cause
+// outside the simulation. Then its disturbances are shrunk. A run with only the first
+// n of them is identical to the failing run until disturbance n+1, so the smallest
+// failing n identifies the last one that matters. Of the earlier ones, only those
+// needed to fail in the same place are kept. They are shown beside the log of the
+// passing run that lacks the last of them.
 package flake

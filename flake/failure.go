@@ -13,20 +13,20 @@ type Outcome string
 const (
 	Pass     Outcome = "pass"
 	Skip     Outcome = "skip"
-	Fail     Outcome = "fail"     // the test says so
-	Panic    Outcome = "panic"    // or another error that ends the process
+	Fail     Outcome = "fail"     // reported by the test
+	Panic    Outcome = "panic"    // or a fatal error
 	Race     Outcome = "race"     // found by the race detector
-	Deadlock Outcome = "deadlock" // nobody can run, and nobody waits for a timer
+	Deadlock Outcome = "deadlock" // all goroutines are blocked and no timer is pending
 	Timeout  Outcome = "timeout"  // in simulated time
-	Leak     Outcome = "leak"     // goroutines are left when it is over
-	Killed   Outcome = "killed"   // it did not end in real time, or somebody else ended it
+	Leak     Outcome = "leak"     // goroutines outlive the test
+	Killed   Outcome = "killed"   // it exceeded the real-time limit, or was killed from outside
 )
 
-// A Failure is what is wrong with a run. Two failures are the same if Outcome
-// and Pos are.
+// A Failure describes what is wrong with a run. Failures with equal Outcome and Pos
+// are the same.
 type Failure struct {
 	Outcome Outcome
-	Pos     string // file:line; empty if nothing says it
+	Pos     string // file:line; empty if unknown
 	Message string // one line
 }
 
@@ -36,7 +36,7 @@ func (f Failure) Failed() bool { return f.Outcome != Pass && f.Outcome != Skip }
 // Same reports whether two failures are the same one.
 func (f Failure) Same(g Failure) bool { return f.Outcome == g.Outcome && f.Pos == g.Pos }
 
-// String is what is shown of a failure.
+// String formats the failure on one line.
 func (f Failure) String() string {
 	text := f.Message
 	if f.Outcome != Fail && !strings.HasPrefix(text, string(f.Outcome)) {
@@ -56,11 +56,11 @@ func (b *Binary) judge(r *Run, p *process) Failure {
 	case p.killed:
 		return Failure{Killed, b.blocked(r.Log), fmt.Sprintf("still running after %v of real time", b.Wall)}
 	case r.Cause == "deadlock":
-		return Failure{Deadlock, b.blocked(r.Log), "all goroutines wait, and no timer is set"}
+		return Failure{Deadlock, b.blocked(r.Log), "all goroutines are blocked and no timer is pending"}
 	case r.Cause == "leaks":
 		return b.leaked(r.Log)
 	case r.Cause == "turns":
-		return Failure{Killed, b.blocked(r.Log), fmt.Sprintf("still running after %d turns", r.Turns)}
+		return Failure{Killed, b.blocked(r.Log), fmt.Sprintf("still running after %d scheduling steps", r.Turns)}
 	case code == 0 && strings.Contains(r.Log, "--- SKIP: "+r.Test+" ("):
 		return Failure{Outcome: Skip}
 	case code == 0:

@@ -60,7 +60,7 @@ func TestLeaked(t *testing.T) {
 		"goroutine 10 [select (no cases)]:\nexample.com/m.TestX.func1(...)\n\t/home/me/m_test.go:3\nsync.(*WaitGroup).Go.func1()\n\t/go/src/sync/waitgroup.go:1 +0x1\n" +
 		"created by sync.(*WaitGroup).Go in goroutine 7\n\t/go/src/sync/waitgroup.go:2 +0x1\n"
 	f := (&Binary{GOROOT: "/go"}).judge(&Run{Test: "TestX", Log: log, Report: Report{Cause: "leaks"}}, ended(t, "1"))
-	if got, want := f.String(), "m.go:5: leak: goroutines are left: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
+	if got, want := f.String(), "m.go:5: leak: goroutines still running: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -113,7 +113,7 @@ func TestTests(t *testing.T) {
 	}
 }
 
-// Seeds have folders of their own, however large they are.
+// Seeds have directories of their own, however large they are.
 func TestFolders(t *testing.T) {
 	s := fakes(t, "")[0].Binary.Scratch
 	for _, seed := range []uint64{1, 0xd800, 0xd801, 1 << 40, 1<<40 + 1} {
@@ -123,7 +123,7 @@ func TestFolders(t *testing.T) {
 	}
 }
 
-// The folder of a test has the same name in each run, and is gone afterwards.
+// The directory of a test has the same name in each run, and is gone afterwards.
 func TestScratch(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	first, err := NewScratch()

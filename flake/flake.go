@@ -6,18 +6,18 @@ import (
 	"time"
 )
 
-// A Kind says on what it depends whether a test fails.
+// A Kind classifies what a test's failure depends on.
 type Kind string
 
 const (
-	Flaky  Kind = "FLAKY"  // a goroutine must be late, or lose its turn
-	Racy   Kind = "RACY"   // the order of goroutines is enough: nothing need be late
+	Flaky  Kind = "FLAKY"  // a goroutine must be delayed or preempted
+	Racy   Kind = "RACY"   // some goroutine order fails without injected delays
 	Broken Kind = "FAILS"  // it fails with every seed, and in plain go test
 	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test
-	Loose  Kind = "UNSURE" // the same seed does not give the same run
+	Loose  Kind = "UNSURE" // the seed does not reproduce the run
 )
 
-// A Flake is a test that fails, and why.
+// A Flake is a failing test and its cause.
 type Flake struct {
 	Kind         Kind
 	Package      string // import path
@@ -31,11 +31,11 @@ type Flake struct {
 	World  World  // with the fewest disturbances that make it fail
 	Hash   string // of that run
 	Needed []Disturbance
-	Rough  bool     // there was no time to leave out more of them
+	Rough  bool     // shrinking ran out of time
 	Plain  *Failure // of one that fails with every seed: how it ends in plain go test
-	Split  *Split   // who has the turn where the nearest run that passes goes another way; of a loose one, another run
-	Parts  *Parting // and where its log does
-	Leaks  []string // what came from outside of the world
+	Split  *Split   // where the nearest passing run diverges; for Loose, where a repetition does
+	Parts  *Parting // where its log diverges
+	Leaks  []string // nondeterministic inputs from outside the simulation
 	Log    string   // of the failing run with the fewest disturbances
 }
 
@@ -145,7 +145,7 @@ func (f *Flake) simpler(g *Flake) bool {
 	return cmp.Or(cmp.Compare(len(f.Needed), len(g.Needed)), cmp.Compare(f.Late(), g.Late())) < 0
 }
 
-// Late is how late the goroutines have to be, all together.
+// Late returns the sum of the delays that the failure needs.
 func (f *Flake) Late() time.Duration { return late(f.Needed) }
 
 func late(list []Disturbance) (sum time.Duration) {

@@ -23,7 +23,7 @@ func (b *Binary) leaked(log string) Failure {
 		}
 	}
 	slices.Sort(list)
-	return Failure{Leak, pos, "goroutines are left: " + strings.Join(list, ", ")}
+	return Failure{Leak, pos, "goroutines still running: " + strings.Join(list, ", ")}
 }
 
 // starter is the call that has started a goroutine, the last one of its stack. If that is

@@ -41,7 +41,7 @@ func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, er
 		return nil, err
 	}
 	if !p.state.Success() {
-		return nil, fmt.Errorf("%s: the tests cannot be listed: %v\n%s", b.Package, p.state, log)
+		return nil, fmt.Errorf("%s: cannot list the tests: %v\n%s", b.Package, p.state, log)
 	}
 	names := strings.Fields(log)
 	slices.Sort(names)

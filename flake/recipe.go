@@ -6,14 +6,15 @@ import (
 	"time"
 )
 
-// A Spot is a statement of the tested module, in the goroutines that began in one function.
+// A Spot is a statement of the tested module, as run by goroutines with the same start
+// function.
 type Spot struct {
 	Name    uint32 // a hash of the functions and the line
 	Visits  uint32 // in a run
 	Changed bool   // its function has
 }
 
-// A Hold makes the goroutine late that makes a certain visit of a spot.
+// A Hold delays the goroutine that makes a given visit to a spot.
 type Hold struct {
 	Spot, Visit uint32
 	For         time.Duration // whole microseconds
@@ -24,10 +25,10 @@ func (h Hold) String() string {
 	return fmt.Sprintf("%d:%d:%dus", h.Spot, h.Visit, h.For.Microseconds())
 }
 
-// A Recipe says which goroutines are late, and where, beside those that the seed makes late.
+// A Recipe lists delays to inject in addition to those of the seed.
 type Recipe []Hold
 
-// These are the runtime's, in sim_spot.go of package goroot.
+// These match the simulator's, in _std/runtime/sim_spot.go.
 const (
 	maxHolds  = 8
 	firstHold = 1 << 32 // its number as a disturbance
@@ -56,7 +57,7 @@ func (r *Recipe) Set(text string) error {
 		*r = append(*r, h)
 	}
 	if len(*r) > maxHolds {
-		return fmt.Errorf("%d holds (at most %d)", len(*r), maxHolds)
+		return fmt.Errorf("%d delays (at most %d)", len(*r), maxHolds)
 	}
 	return nil
 }

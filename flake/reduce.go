@@ -95,7 +95,7 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 	return r.thin(ctx, all[:last-1], all[last-1])
 }
 
-// shorten tries shorter delays. What is left says how late somebody must be.
+// shorten looks for the shortest delays that still fail.
 func (r *reduction) shorten(ctx context.Context, needed Set) error {
 	for most := r.world.DelayMax / 2; most >= time.Millisecond && r.more(); most /= 2 {
 		before, shortest := r.world, r.failing

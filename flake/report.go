@@ -14,23 +14,23 @@ import (
 type Report struct {
 	Disturbances []Disturbance
 	Spots        []Spot
-	Leaks        []string // what came from outside, so that the run may not be reproducible
+	Leaks        []string // nondeterministic inputs from outside the simulation
 
 	Cause     string // exit, panic, deadlock, timeout, turns or leaks; empty if the process was killed
 	Hash      string // of all decisions
 	Turns     int
 	Simulated time.Duration
 	Drawn     int // disturbances drawn, also those that were left out
-	Points    int // places passed where a goroutine can lose its turn
+	Points    int // preemption points passed
 }
 
-// A Disturbance is a goroutine that was late, or lost its turn.
+// A Disturbance is an injected delay or preemption of a goroutine.
 type Disturbance struct {
 	Number int
 	At     time.Duration // in simulated time
-	For    time.Duration // 0: it gave up its turn
+	For    time.Duration // 0 for a preemption
 	Start  Frame         // the function that the goroutine runs
-	Stack  []Frame       // where it goes on, innermost first
+	Stack  []Frame       // where it resumes, innermost first
 	Where  Frame         // the innermost of these in the tested module, or else outside of the standard library, or Start
 }
 

@@ -48,7 +48,7 @@ func (b *Binary) Plain(ctx context.Context, test string) (*Run, error) {
 	return b.run(ctx, test, nil, "")
 }
 
-// run runs a test in a process, with a temporary folder that has the same name
+// run runs a test in a process, with a temporary directory that has the same name
 // in every run of the same seed. The trace is written if it has a name.
 func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (r *Run, err error) {
 	r = &Run{Test: test}
@@ -152,7 +152,7 @@ func readLog(path string) (string, error) {
 	if _, err := f.ReadAt(tail, info.Size()-half); err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("%s\n[%d bytes left out]\n%s", head, info.Size()-2*half, tail), nil
+	return fmt.Sprintf("%s\n[%d bytes omitted]\n%s", head, info.Size()-2*half, tail), nil
 }
 
 // A process is one run of a test binary.

@@ -10,17 +10,17 @@ import (
 	"syscall"
 )
 
-// A Scratch is a folder for test binaries and for what tests write. Tests see
+// A Scratch is a directory for test binaries and for what tests write. Tests see
 // its path, and may sort or hash it. So it is the same one each time, unless
 // another ijongo test is running: then it is the next one. What a process that
 // was killed has left in it is removed by the next.
 type Scratch struct {
 	Dir  string
 	lock *os.File
-	lent sync.Map // name of a folder → a channel that is closed when it is free
+	lent sync.Map // name of a directory → a channel that is closed when it is free
 }
 
-// NewScratch takes the first folder that is free.
+// NewScratch takes the first directory that is free.
 func NewScratch() (*Scratch, error) {
 	const most = 100
 	for i := range most {
@@ -29,10 +29,10 @@ func NewScratch() (*Scratch, error) {
 			return s, err
 		}
 	}
-	return nil, fmt.Errorf("%s: all folders from ijongo-00 to ijongo-%d are in use (remove those that are left over)", os.TempDir(), most-1)
+	return nil, fmt.Errorf("%s: all directories from ijongo-00 to ijongo-%d are in use (remove stale ones)", os.TempDir(), most-1)
 }
 
-// take reports whether the folder is ours now. One of another user is not
+// take reports whether the directory is ours now. One of another user is not
 // touched.
 func (s *Scratch) take() (ok bool, err error) {
 	if err := os.Mkdir(s.Dir, 0o700); err != nil && !os.IsExist(err) {
@@ -53,7 +53,7 @@ func (s *Scratch) take() (ok bool, err error) {
 	return true, s.clear()
 }
 
-// is reports whether f is still the folder of that name.
+// is reports whether f is still the directory of that name.
 func (s *Scratch) is(f *os.File) bool {
 	a, err := f.Stat()
 	if err != nil {
@@ -76,13 +76,13 @@ func (s *Scratch) clear() error {
 	return nil
 }
 
-// Remove removes the folder.
+// Remove removes the directory.
 func (s *Scratch) Remove() error {
 	defer s.lock.Close() // it was only read
 	return removeAll(s.Dir)
 }
 
-// Folder makes a new folder, whose name depends on the key alone. It is short,
+// Folder makes a new directory, whose name depends on the key alone. It is short,
 // because tests make sockets in it, whose paths may have 108 bytes.
 func (s *Scratch) Folder(key ...any) (string, error) {
 	dir := s.name(key)
@@ -95,7 +95,7 @@ func (s *Scratch) name(key []any) string {
 	return filepath.Join(s.Dir, fmt.Sprintf("%08x", h.Sum32()))
 }
 
-// reserve waits until no other run has the folder of a key. Call free after it is removed.
+// reserve waits until no other run has the directory of a key. Call free after it is removed.
 func (s *Scratch) reserve(key []any) (free func()) {
 	dir, mine := s.name(key), make(chan struct{})
 	for {
@@ -110,7 +110,7 @@ func (s *Scratch) reserve(key []any) (free func()) {
 	}
 }
 
-// removeAll removes a folder, also when a test has made parts of it read-only.
+// removeAll removes a directory, also when a test has made parts of it read-only.
 func removeAll(dir string) error {
 	if os.RemoveAll(dir) == nil {
 		return nil

@@ -66,7 +66,7 @@ func TestWhy(t *testing.T) {
 		{"TestWorld", "WORLD TestWorld, 0 needed: m_test.go:13: no such thing in a world\n"},
 		{"TestBusy", "WORLD TestBusy, 0 needed: m_test.go:14: no such thing in a world\n"},
 		{"TestBroken", "FAILS TestBroken, 0 needed: m_test.go:15: broken\n"},
-		{"TestDeadlock", "FAILS TestDeadlock, 0 needed: m_test.go:19: deadlock: all goroutines wait, and no timer is set\n"},
+		{"TestDeadlock", "FAILS TestDeadlock, 0 needed: m_test.go:19: deadlock: all goroutines are blocked and no timer is pending\n"},
 	} {
 		if got, _ := search(t, 60, fakes(t, c.test)...); got != c.want {
 			t.Errorf("got %swant %s", got, c.want)

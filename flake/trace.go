@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// A Turn is one line of a trace: a goroutine goes on.
+// A Turn is one line of a trace: a scheduling step in which a goroutine resumes.
 type Turn struct {
 	Number    int
 	Goroutine string        `json:"-"`

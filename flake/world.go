@@ -15,9 +15,9 @@ import (
 // world has its own default.
 type World struct {
 	Seed     uint64
-	Delays   int           // of a million turns, so many begin late
+	Delays   int           // delayed turns per million
 	DelayMax time.Duration // the longest delay
-	Switches int           // of a million places where a goroutine can lose its turn, it does at so many
+	Switches int           // preemptions per million preemption points
 	Depth    int           // instead of the above: random ranks, of which Depth-1 change
 	Length   int           // the points among which they do
 	Turn     time.Duration // what a turn costs
@@ -34,7 +34,7 @@ type Fork struct {
 	Seed uint64
 }
 
-// Calm is a world in which nothing is disturbed.
+// Calm returns a world without disturbances.
 func Calm(seed uint64) World { return World{Seed: seed} }
 
 // Draw returns the world of a seed for a test that goes like calm when nothing

@@ -18,8 +18,8 @@ import (
 	"github.com/ijongo/ijongo/simulator"
 )
 
-// A seeding is ijongo test with seeds: each test is a function of a seed, and
-// runs with many of them.
+// A seeding is ijongo test with seeds: each test runs deterministically under many of
+// them.
 type seeding struct {
 	seeds   int
 	seed    string // one seed to run again; empty is none
@@ -42,18 +42,18 @@ type seeding struct {
 }
 
 func (s *seeding) flags(fs *flag.FlagSet) {
-	fs.IntVar(&s.seeds, "seeds", 0, "run each test with `N` seeds, and say why it fails with some of them")
-	fs.StringVar(&s.seed, "seed", "", "run again with seed `N`")
-	fs.Var(&s.recipe, "recipe", "with -seed, also hold goroutines as in `LIST`, which a search has printed")
-	fs.BoolVar(&s.guided, "guided", true, "let every second seed hold a goroutine where few were held yet")
-	fs.DurationVar(&s.time, "for", 0, "run as many seeds as there is time for: `DURATION`")
+	fs.IntVar(&s.seeds, "seeds", 0, "run each test in the simulator with `N` seeds, and explain its failures")
+	fs.StringVar(&s.seed, "seed", "", "reproduce the run with seed `N`")
+	fs.Var(&s.recipe, "recipe", "with -seed, also inject the delays in `LIST`, as printed by a search")
+	fs.BoolVar(&s.guided, "guided", true, "in every second run, also inject a delay at a rarely delayed statement")
+	fs.DurationVar(&s.time, "for", 0, "run as many seeds as fit in `DURATION`")
 	fs.StringVar(&s.shard, "shard", "", "run part `I/N` of the seeds, on one of N machines")
-	fs.StringVar(&s.changed, "changed", "", "run only tests that a change since `REVISION` of git, or with a patch FILE.diff, can reach, and disturb mostly the functions that changed")
-	fs.BoolVar(&s.slack, "slack", false, "say how much slower the machine may be before each test fails")
-	fs.BoolVar(&s.leaks, "leaks", false, "with seeds, fail tests that leave goroutines behind")
-	fs.StringVar(&s.junit, "junit", "", "write the result of the seeds to `FILE`, as JUnit does")
+	fs.StringVar(&s.changed, "changed", "", "run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and preempt mostly in changed functions")
+	fs.BoolVar(&s.slack, "slack", false, "report how much slower the machine may be before each test fails")
+	fs.BoolVar(&s.leaks, "leaks", false, "with seeds, fail tests that leak goroutines")
+	fs.StringVar(&s.junit, "junit", "", "with seeds, write JUnit XML to `FILE`")
 	fs.StringVar(&s.binary, "o", "", "with -seed, keep the test binary as `FILE`, and print how to run it by hand")
-	fs.DurationVar(&s.wall, "wall", time.Minute, "end a run with a seed that takes longer than `DURATION` in real time")
+	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `DURATION` in real time")
 }
 
 // wanted reports whether the flags ask for seeds, and not for coverage. It is an

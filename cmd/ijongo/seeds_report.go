@@ -66,7 +66,7 @@ func (s *seeding) print(trials []*flake.Trial) error {
 			}
 		}
 	}
-	_, err := fmt.Fprintf(s.stdout, "%s, %s: %.0f s simulated in %.1f s, %.1f s of processor time\n",
+	_, err := fmt.Fprintf(s.stdout, "%s, %s: %.0f s simulated in %.1f s, %.1f s of CPU time\n",
 		plural.Of(total.Tests, "test"), plural.Of(total.Runs, "run"), total.Simulated.Seconds(), total.Elapsed.Seconds(), total.CPU.Seconds())
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (s *seeding) writeJUnit(trials []*flake.Trial) error {
 	return errors.Join(format.JUnit(f, trials, s.again), f.Close())
 }
 
-// again is the command that runs a flake again from the current folder.
+// again is the command that runs a flake again from the current directory.
 func (s *seeding) again(f *flake.Flake) string {
 	words := append(strings.Fields(self()), "test", "-seed", fmt.Sprint(f.Seed))
 	if f.Recipe != nil {
@@ -126,7 +126,7 @@ func (s *seeding) again(f *flake.Flake) string {
 	return quote.Shell(append(append(words, dir), s.args.Rest...)...)
 }
 
-// keep copies the binary of the one test that was run out of the folder that is
+// keep copies the binary of the one test that was run out of the directory that is
 // removed, and says how to run it with the same seed.
 func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 	if len(trials) != 1 {

@@ -1,3 +1,3 @@
-// Package format writes what a search over seeds has found: as text, as a
-// stream of JSON, and as the XML of JUnit that build servers read.
+// Package format writes the results of a search over seeds as text, JSON lines and
+// JUnit XML.
 package format

@@ -36,26 +36,26 @@ func TestFlakes(t *testing.T) {
 	}
 	const want = `
 RACY   TestOrder  40 of 120  m_test.go:5: got 1, want 2
-       nobody need be late: it is lost when (*conn).read (conn.go:12) goes on at 1.000 s, and not send (send.go:3)
+       fails without injected delays: the race is lost when (*conn).read (conn.go:12) resumes at 1.000 s, before send (send.go:3)
        again: ijongo test -seed 7 -run '^TestOrder$' .
 FLAKY  TestLate  1 of 120  m_test.go:5: got 1, want 2
-       one is enough: (*conn).read (conn.go:12), 125ms late at 0.225 s
+       cause: (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
        again: ijongo test -seed 7 -run '^TestLate$' .
 FLAKY  TestBoth  2 of 120  m_test.go:5: got 1, want 2
-       2 are needed together:
-         (*conn).read (conn.go:12), 125ms late at 0.225 s
-         send (send.go:3) loses its turn at 0.226 s
+       2 causes, all needed:
+         (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
+         send (send.go:3) is preempted at 0.226 s
        again: ijongo test -seed 7 -run '^TestBoth$' .
 FLAKY  TestRough  2 of 120  m_test.go:5: got 1, want 2
-       2 together, of which there was no time to leave out more:
-         (*conn).read (conn.go:12), 125ms late at 0.225 s
-         (*conn).read (conn.go:12), 125ms late at 0.225 s
+       2 causes, not fully shrunk in the time allowed:
+         (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
+         (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
        again: ijongo test -seed 7 -run '^TestRough$' .
 UNSURE TestChild  3 of 120  m_test.go:5: got 1, want 2
-       another run with this seed was not the same: a child process
+       this seed does not reproduce the run: a child process
        again: ijongo test -seed 7 -run '^TestChild$' .
 WORLD  TestWorld  10 of 10  m_test.go:5: got 1, want 2
-       fails with every seed, and passes in plain go test: the simulation is at fault until shown otherwise
+       fails with every seed, but passes in plain go test: suspect the simulator
        again: ijongo test -seed 7 -run '^TestWorld$' .
 `
 	if got := "\n" + b.String(); got != want {
@@ -72,13 +72,13 @@ func TestDetails(t *testing.T) {
 	}
 	const want = `=== RUN   TestLate
 
-(*conn).read (conn.go:12), 125ms late at 0.225 s
+(*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
 	example.com/m.(*conn).read
 		/home/me/m/conn.go:12
 	example.com/m.send
 		/home/me/m/send.go:3
 
-The log of the nearest run that passes goes another way here:
+The log of the nearest passing run diverges here:
   before
 - good
 + bad
@@ -110,7 +110,7 @@ func TestJUnit(t *testing.T) {
 			<skipped></skipped>
 		</testcase>
 		<testcase classname="example.com/m" name="TestLate" time="0.000">
-			<failure type="FLAKY" message="m_test.go:5: got 1, want 2">one is enough: (*conn).read (conn.go:12), 125ms late at 0.225 s&#xA;again: ijongo test -seed 7 -run &#39;^TestLate$&#39; .&#xA;&#xA;--- FAIL: TestLate</failure>
+			<failure type="FLAKY" message="m_test.go:5: got 1, want 2">cause: (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s&#xA;again: ijongo test -seed 7 -run &#39;^TestLate$&#39; .&#xA;&#xA;--- FAIL: TestLate</failure>
 		</testcase>
 	</testsuite>
 </testsuites>`

@@ -18,9 +18,9 @@ type Text struct {
 	Again func(*flake.Flake) string // the command that runs the seed again
 }
 
-// Flakes writes a paragraph for each. The command that runs it again is the
-// last line. Tests that fail although nobody is late come first, and then those
-// that bear the least delay.
+// Flakes writes a paragraph for each flake, ending with the command that reproduces
+// it. Tests that fail without injected delays come first, then the others by shortest
+// failing delay.
 func (t *Text) Flakes(list []*flake.Flake) error {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b *flake.Flake) int {
@@ -45,27 +45,27 @@ var rank = map[flake.Kind]int{flake.Racy: 0, flake.Flaky: 1, flake.Loose: 2, fla
 func Why(f *flake.Flake) []string {
 	switch f.Kind {
 	case flake.Racy:
-		return []string{"nobody need be late: " + order(f.Split)}
+		return []string{"fails without injected delays: " + order(f.Split)}
 	case flake.Broken:
 		if f.Plain == nil {
 			return []string{"fails with every seed"}
 		}
 		return []string{"fails with every seed, and in plain go test: " + f.Plain.String()}
 	case flake.Limit:
-		return []string{"fails with every seed, and passes in plain go test: the simulation is at fault until shown otherwise"}
+		return []string{"fails with every seed, but passes in plain go test: suspect the simulator"}
 	case flake.Loose:
-		return []string{"another run with this seed was not the same: " + loose(f)}
+		return []string{"this seed does not reproduce the run: " + loose(f)}
 	}
 	switch len(f.Needed) {
 	case 0:
 		return nil // it was not run again
 	case 1:
-		return []string{"one is enough: " + Disturbance(f.Needed[0])}
+		return []string{"cause: " + Disturbance(f.Needed[0])}
 	}
 	const most = 5
-	lines := []string{fmt.Sprintf("%d are needed together:", len(f.Needed))}
+	lines := []string{fmt.Sprintf("%d causes, all needed:", len(f.Needed))}
 	if f.Rough {
-		lines[0] = fmt.Sprintf("%d together, of which there was no time to leave out more:", len(f.Needed))
+		lines[0] = fmt.Sprintf("%d causes, not fully shrunk in the time allowed:", len(f.Needed))
 	}
 	for _, d := range f.Needed[:min(len(f.Needed), most)] {
 		lines = append(lines, "  "+Disturbance(d))
@@ -80,11 +80,11 @@ func Why(f *flake.Flake) []string {
 func order(s *flake.Split) string {
 	switch {
 	case s == nil || s.One == nil:
-		return "it also fails when nothing is disturbed"
+		return "no decisive scheduling step was found"
 	case s.Other == nil || s.Other.Where == s.One.Where:
-		return fmt.Sprintf("it is lost when %s goes on at %s", s.One.Where, at(s.One.At))
+		return fmt.Sprintf("the race is lost when %s resumes at %s", s.One.Where, at(s.One.At))
 	}
-	return fmt.Sprintf("it is lost when %s goes on at %s, and not %s", s.One.Where, at(s.One.At), s.Other.Where)
+	return fmt.Sprintf("the race is lost when %s resumes at %s, before %s", s.One.Where, at(s.One.At), s.Other.Where)
 }
 
 // loose says what makes two runs with one seed differ.
@@ -93,17 +93,17 @@ func loose(f *flake.Flake) string {
 		return strings.Join(f.Leaks, ", ")
 	}
 	if s := f.Split; s != nil && s.One != nil && s.Other != nil {
-		return fmt.Sprintf("turn %d went to %s, and then to %s", s.One.Number, s.One.Where, s.Other.Where)
+		return fmt.Sprintf("scheduling step %d ran %s the first time and %s the second", s.One.Number, s.One.Where, s.Other.Where)
 	}
-	return "later ones were"
+	return "later runs were identical"
 }
 
-// Disturbance says who was late, where, when and for how long.
+// Disturbance describes where, when and for how long a goroutine was delayed.
 func Disturbance(d flake.Disturbance) string {
 	if d.For == 0 {
-		return fmt.Sprintf("%s loses its turn at %s", d.Where, at(d.At))
+		return fmt.Sprintf("%s is preempted at %s", d.Where, at(d.At))
 	}
-	return fmt.Sprintf("%s, %v late at %s", d.Where, short(d.For), at(d.At))
+	return fmt.Sprintf("%s is delayed by %v at %s", d.Where, short(d.For), at(d.At))
 }
 
 func at(d time.Duration) string {
@@ -132,7 +132,7 @@ func short(d time.Duration) time.Duration {
 }
 
 // Details writes what a flake's paragraph leaves out: the whole log, the stack
-// of who was late, and where a run that passes goes another way.
+// of each delayed goroutine, and where a passing run diverges.
 func (t *Text) Details(f *flake.Flake) error {
 	var b strings.Builder
 	b.WriteString(f.Log)
@@ -143,7 +143,7 @@ func (t *Text) Details(f *flake.Flake) error {
 		}
 	}
 	if p := f.Parts; p != nil {
-		b.WriteString("\nThe log of the nearest run that passes goes another way here:\n")
+		b.WriteString("\nThe log of the nearest passing run diverges here:\n")
 		for _, part := range []struct {
 			sign  string
 			lines []string
