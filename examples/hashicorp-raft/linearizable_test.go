@@ -58,8 +58,11 @@ func (h *history) check() error {
 		key := o.Input.(input).key
 		keys[key] = append(keys[key], o)
 	}
+	proven := 0
 	for key, h := range keys {
 		switch porcupine.CheckOperationsTimeout(register, h.until(never), limit) {
+		case porcupine.Ok:
+			proven++
 		case porcupine.Unknown:
 			fmt.Println("not decided: are the answers on", key, "linearizable?")
 		case porcupine.Illegal:
@@ -69,6 +72,9 @@ func (h *history) check() error {
 			})]
 			return fmt.Errorf("no order of the writes explains why %s was %q", key, first.Output)
 		}
+	}
+	if proven == len(keys) {
+		fmt.Println("the histories of all", proven, "keys are linearizable")
 	}
 	return nil
 }
