@@ -339,7 +339,7 @@ func TestCorruptCorpusFile(t *testing.T) {
 func TestFolderErrors(t *testing.T) {
 	for _, tt := range []struct{ what, info, want string }{
 		{"of another target", `{"Format": 2, "Target": "FuzzOther", "Package": "example.com/q"}`, "campaign of FuzzOther in example.com/q (use another -dir)"},
-		{"of a newer format", `{"Format": 99}`, "format 99, this ijongo reads 2"},
+		{"of a newer format", `{"Format": 99}`, "format 99, this ijongo reads 1 to 2"},
 		{"garbage", `{"Form`, "campaign.json: unexpected end of JSON input (restore it, or delete it"},
 	} {
 		t.Run(tt.what, func(t *testing.T) {

@@ -82,7 +82,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 // resume reads what earlier campaigns in the folder covered. If the program has
 // changed since, it keeps the items and bins that still exist.
 func (v *coverage) resume(logf func(string, ...any)) error {
-	old, err := cover.Read(v.folder.coverage())
+	old, err := cover.Read(cover.ProfileIn(v.folder.home()))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -121,7 +121,7 @@ func (v *coverage) resume(logf func(string, ...any)) error {
 }
 
 func (v *coverage) resumeInputs() error {
-	manifest, inputs, err := cover.ReadInputs(v.folder.covering(), len(v.bins))
+	manifest, inputs, err := cover.ReadInputs(cover.InputsIn(v.folder.home()), len(v.bins))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}

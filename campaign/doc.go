@@ -54,6 +54,9 @@
 //	campaign.json          what a replay needs to build the target again
 //	lock                   held while a process works in the folder
 //
+// campaign.json has the version of this layout, [Format]. failure.json has the size and
+// hash of each file beside it.
+//
 // Several campaigns of one target can share a folder, on one machine or over a shared
 // file system, if each has a name. The campaign NAME has the queues NAME-w0/queue and
 // so on, and keeps build, coverage, stats.jsonl and lock in NAME/. The campaigns share

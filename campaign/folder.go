@@ -74,8 +74,8 @@ func ReadInfo(dir string) (*Info, error) {
 	if err := json.Unmarshal(text, &i); err != nil {
 		return nil, fmt.Errorf("%s: %w (restore it, or delete it: the next campaign writes a new one)", path, err)
 	}
-	if i.Format != Format {
-		return nil, fmt.Errorf("%s: format %d, this ijongo reads %d (use the ijongo that wrote it, or another -dir)", path, i.Format, Format)
+	if i.Format < oldestFormat || i.Format > Format {
+		return nil, fmt.Errorf("%s: format %d, this ijongo reads %d to %d (use the ijongo that wrote it, or another -dir)", path, i.Format, oldestFormat, Format)
 	}
 	return &i, nil
 }
@@ -216,6 +216,9 @@ func (f *Folder) sweep() error {
 
 // describe writes campaign.json.
 func (f *Folder) describe() error {
+	if err := f.keepOldInfo(); err != nil {
+		return err
+	}
 	i := f.info
 	i.Format = Format
 	i.Dir = beneath(f.Dir, i.Dir)

@@ -134,13 +134,27 @@ func (f *Folder) mergeCoverage(from string, m *Merged) error {
 		}
 	}
 	if len(homes) == 1 {
-		for path, to := range map[string]string{cover.InputsName: f.covering(), statsFile: f.statistics()} {
-			if err := copyFile(to, filepath.Join(homes[0], path)); err != nil {
-				return err
-			}
+		if err := errors.Join(f.copyCovering(homes[0], p), copyFile(f.statistics(), filepath.Join(homes[0], statsFile))); err != nil {
+			return err
 		}
 	}
 	return p.WriteFile(f.coverage())
+}
+
+// copyCovering copies the list of inputs of the campaign in home, whose profile is p, and
+// writes it in the current format.
+func (f *Folder) copyCovering(home string, p *cover.Profile) error {
+	manifest, inputs, err := cover.ReadInputs(cover.InputsIn(home), p.Bins())
+	if manifest != "" && manifest != p.Manifest {
+		return nil // a killed campaign of another program left it; the next campaign writes a new one
+	}
+	if err != nil {
+		return ignoreMissing(err)
+	}
+	if err := os.MkdirAll(filepath.Dir(f.covering()), 0o755); err != nil {
+		return err
+	}
+	return cover.WriteInputs(f.covering(), manifest, inputs)
 }
 
 // copyFiles copies the files of a folder, if it exists. The file named last is copied

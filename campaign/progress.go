@@ -46,6 +46,11 @@ type Progress struct {
 	AFL        *Instances    `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	LastFind   time.Duration // elapsed at the last find
 	LastFail   time.Duration // elapsed at the last failure, or 0
+
+	// Deprecated: These are earlier names of Wanted and Cells.
+	Goals, Pairs int
+	// Deprecated: These are earlier names of Unstable and Forgotten.
+	Wobbling, Crowded []string `json:",omitempty"`
 }
 
 // Instances sums up the statistics of the instances of AFL++ in a campaign.
@@ -81,6 +86,9 @@ type Find struct {
 type Group struct {
 	Name            string `json:",omitempty"`
 	Covered, Wanted int
+
+	// Deprecated: Goals is the earlier name of Wanted.
+	Goals int
 }
 
 // Title returns what a report calls the group.

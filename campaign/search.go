@@ -365,6 +365,8 @@ type line struct {
 	Why      *Why      `json:",omitempty"`
 
 	Interrupted bool `json:",omitempty"` // of an end
+
+	Format int
 }
 
 // A Start is how a campaign began.
@@ -382,6 +384,7 @@ func (s *search) report() Progress {
 	p.Minimising = int(s.triage.left.Load())
 	s.cover.show(&p)
 	s.locate(p.Unstable)
+	p.setDeprecated()
 	if s.lines < statsDense || s.lines%statsEvery == 0 || s.tally.alive == 0 {
 		s.write(line{Type: "progress", Progress: p.brief()})
 	}
@@ -402,6 +405,7 @@ func (s *search) writeWhy() *Why {
 		return nil
 	}
 	why := s.tally.sumWhy()
+	why.setDeprecated()
 	s.write(line{Type: "why", Why: why})
 	return why
 }
@@ -417,6 +421,7 @@ func (s *search) locate(names []string) {
 }
 
 func (s *search) write(l line) {
+	l.Format = statsFormat
 	text, err := json.Marshal(l)
 	if err == nil {
 		_, err = s.log.Write(append(text, '\n'))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -118,11 +119,18 @@ func (s *Status) load(home string) (err error) {
 // readLog reads stats.jsonl. It skips lines that were cut off.
 func readLog(path string) (rows []line, err error) {
 	text, err := os.ReadFile(path)
-	for _, row := range bytes.Split(text, []byte("\n")) {
+	for n, row := range bytes.Split(text, []byte("\n")) {
 		var l line
-		if json.Unmarshal(row, &l) == nil {
-			rows = append(rows, l)
+		err := json.Unmarshal(row, &l)
+		switch {
+		case l.Format > statsFormat:
+			return nil, fmt.Errorf("%s:%d: format %d, this ijongo reads up to %d (upgrade ijongo)", path, n+1, l.Format, statsFormat)
+		case err != nil:
+			continue
+		case l.Format == 0:
+			l.upgrade(row)
 		}
+		rows = append(rows, l)
 	}
 	return rows, err
 }

@@ -27,6 +27,9 @@ type Yield struct {
 	PerRun float64 // visits in a run; 0 for max and similar ones, which are not counted
 	Advice Advice
 	Reason string
+
+	// Deprecated: Wobbles is the earlier name of Unstable.
+	Wobbles uint64 `json:",omitempty"`
 }
 
 // Title returns the verb and the name of the annotation.

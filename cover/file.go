@@ -34,13 +34,15 @@ func Read(path string) (*Profile, error) {
 		p, _, err := ReadAll(profilesOf(homes)...)
 		return p, err
 	}
-	p, err := readFile(filepath.Join(path, FileName))
+	p, err := readFile(ProfileIn(path))
 	if !errors.Is(err, fs.ErrNotExist) {
 		return p, err
 	}
-	raw, err := rawFiles(path)
-	if err != nil {
-		return nil, err
+	var raw []string
+	if !exists(filepath.Join(path, campaignName)) { // which is not the description of a process
+		if raw, err = rawFiles(path); err != nil {
+			return nil, err
+		}
 	}
 	if len(raw) == 0 {
 		return nil, fmt.Errorf("%s: no coverage in this folder (name that of a campaign or of ijongo test, one that was IJONGO_COVERDIR, or a profile)", path)
@@ -61,7 +63,7 @@ func Homes(dir string) (homes []string, err error) {
 	if _, err := os.Stat(filepath.Join(dir, campaignName)); err != nil {
 		return nil, nil // if dir cannot be read, the caller notices
 	}
-	if _, err := os.Stat(filepath.Join(dir, FileName)); err == nil {
+	if exists(ProfileIn(dir)) {
 		homes = append(homes, dir)
 	}
 	entries, err := os.ReadDir(dir)
@@ -70,7 +72,7 @@ func Homes(dir string) (homes []string, err error) {
 	}
 	for _, e := range entries {
 		home := filepath.Join(dir, e.Name())
-		if _, err := os.Stat(filepath.Join(home, FileName)); e.IsDir() && err == nil {
+		if e.IsDir() && exists(ProfileIn(home)) {
 			homes = append(homes, home)
 		}
 	}
@@ -79,7 +81,7 @@ func Homes(dir string) (homes []string, err error) {
 
 func profilesOf(homes []string) (paths []string) {
 	for _, h := range homes {
-		paths = append(paths, filepath.Join(h, FileName))
+		paths = append(paths, ProfileIn(h))
 	}
 	return paths
 }

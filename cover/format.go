@@ -32,8 +32,12 @@ func (p *Profile) Encode() ([]byte, error) {
 	return encode(profileFile{profileFormat, p})
 }
 
-// Parse reads what Encode has written. Errors name the file as name.
+// Parse reads what Encode has written, and the text and JSON of earlier versions.
+// Errors name the file as name.
 func Parse(name string, text []byte) (*Profile, error) {
+	if bytes.HasPrefix(text, []byte(textProfileHeader+"\n")) {
+		return parseTextProfile(name, string(text))
+	}
 	r := readers.Get().(*reader)
 	defer readers.Put(r)
 	f, err := r.read(text)
@@ -41,7 +45,11 @@ func Parse(name string, text []byte) (*Profile, error) {
 		return f.Profile, nil
 	}
 	f = profileFile{Profile: new(Profile)}
-	if err := decode(name, text, profileFormat, &f.Format, &f); err != nil {
+	err = decode(name, text, profileFormat, &f.Format, &f)
+	if f.Format == textProfileHeader {
+		return parseExport(name, text)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if err := f.check(); err != nil {
@@ -101,7 +109,7 @@ func breakLines(text []byte) []byte {
 func decode(name string, text []byte, want string, format *string, v any) error {
 	err := json.Unmarshal(text, v, options)
 	if *format != want {
-		return fmt.Errorf("%s:1: the Format is not %q (files of another version are not read: run the campaign or the tests again)", name, want)
+		return fmt.Errorf("%s:1: the Format is not %q (the file is damaged, is something else, or needs a newer ijongo)", name, want)
 	}
 	at := 0
 	if semantic := new(json.SemanticError); errors.As(err, &semantic) {

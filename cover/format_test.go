@@ -99,7 +99,7 @@ func TestParseErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"", `x:1: the Format is not "ijongo profile 1"`},
 		{"mode: set\n", `x:1: the Format is not "ijongo profile 1"`},
-		{"ijongo coverage 1\nmodule m\n", `x:1: the Format is not "ijongo profile 1" (files of another version are not read: run the campaign or the tests again)`},
+		{"ijongo coverage 1\nmodule m\n", `x:2: truncated: the last line, end, is missing`},
 		{"{}", `x:1: the Format is not "ijongo profile 1"`},
 		{`{"Format":"ijongo profile 2","Colour":1}`, `x:1: the Format is not "ijongo profile 1"`},
 		{begin, "x:2:1: jsontext: unexpected EOF"},

@@ -1,6 +1,7 @@
 package cover
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 
@@ -42,15 +43,20 @@ func WriteInputs(path, manifest string, inputs []Input) error {
 	return wholefile.Write(path, text, 0o644)
 }
 
-// ReadInputs reads what WriteInputs wrote, for a program with n bins. It returns
-// the manifest even if the rest does not fit that program.
+// ReadInputs reads what WriteInputs or an earlier version wrote, for a program with
+// n bins. It returns the manifest even if the rest does not fit that program.
 func ReadInputs(path string, n int) (manifest string, inputs []Input, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return "", nil, err
 	}
 	var f inputsFile
-	if err := decode(path, text, inputsFormat, &f.Format, &f); err != nil {
+	if bytes.HasPrefix(text, []byte(textInputsHeader)) {
+		f, err = parseTextInputs(path, string(text), n)
+	} else {
+		err = decode(path, text, inputsFormat, &f.Format, &f)
+	}
+	if err != nil {
 		return f.Manifest, nil, err
 	}
 	for _, in := range f.Inputs {

@@ -189,9 +189,13 @@ func (r *rawReader) describe(path string) error {
 		return fmt.Errorf("%s: format %q, and this ijongo reads %q", path, d.Format, ijon.CoverageFormat)
 	}
 	n := 0
+	items := make([]*Item, len(d.Items))
 	for k := range d.Items {
-		i := (*Item)(&d.Items[k])
+		items[k] = (*Item)(&d.Items[k])
+	}
+	for _, i := range items {
 		n += len(i.Bins)
+		i.addAxes(items)
 		if err := i.check(); err != nil {
 			return fmt.Errorf("%s: %s: %w", path, i.Title(), err)
 		}

@@ -38,7 +38,10 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return fmt.Errorf("ijongo confirm: %s: %w", file, err)
 	}
 	if *n == 0 {
-		*n = max(before.Near.Enough(), campaign.Others(s.desc))
+		*n = campaign.Others(s.desc)
+		if before.Near.Hits > 0 {
+			*n = max(*n, before.Near.Enough())
+		}
 	}
 	o, err := s.runner.Run(ctx, s.input, false)
 	if err != nil {
@@ -60,7 +63,7 @@ func (s *schedule) recorded() (*campaign.Failure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.Near.Hits == 0 {
+	if f.Near.Hits == 0 && f.Near.Runs > 0 {
 		return nil, fmt.Errorf("none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", plural.Of(f.Near.Runs, "input"))
 	}
 	return f, nil
@@ -82,6 +85,12 @@ func (s *schedule) confirm(ctx context.Context, before *campaign.Failure, n int,
 		}
 		fmt.Fprintf(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", tried, quote.Line(o.Key), selfCommand("replay", pathArg(path)))
 		return errFound
+	}
+	if before.Near.Runs == 0 {
+		_, err := fmt.Fprintf(stdout, `fixed, as far as %s like it can tell: all pass
+The failure does not record how many of them failed before the fix, so this may prove little.
+`, plural.Of(n, "input"))
+		return err
 	}
 	least := before.Near.Least()
 	_, err := fmt.Fprintf(stdout, `fixed, as far as %s like it can tell: all pass

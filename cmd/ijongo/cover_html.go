@@ -33,8 +33,8 @@ func writeHTML(ctx context.Context, w io.Writer, p *cover.Profile, paths []strin
 
 // campaignDir returns the folder of a profile, which may be named by its file.
 func campaignDir(path string) string {
-	if filepath.Base(path) == cover.FileName {
-		return filepath.Dir(path)
+	if dir := filepath.Dir(path); filepath.Clean(path) == cover.ProfileIn(dir) {
+		return dir
 	}
 	return path
 }
@@ -60,9 +60,12 @@ func addCampaign(d *page.Data, dir string) error {
 	}
 	for _, f := range failures {
 		title, _, _ := strings.Cut(f.Text, "\n")
+		note := fmt.Sprintf("fails in %s runs, %d %s, %d before it was minimised", f.Rate(), f.Size, f.Unit(), f.Found)
+		for _, damage := range f.Damaged {
+			note += "; " + damage.Error()
+		}
 		d.Failures = append(d.Failures, page.Failure{
-			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline,
-			Note:    fmt.Sprintf("fails in %s runs, %d %s, %d before it was minimised", f.Rate(), f.Size, f.Unit(), f.Found),
+			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline, Note: note,
 			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})
 	}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
@@ -107,14 +106,19 @@ func inputSets(dir string) ([]cover.Input, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(homes) > 1 || len(homes) == 1 && homes[0] != dir {
+	if len(homes) > 0 {
 		return inputSetsOf(homes)
 	}
 	p, err := cover.Read(dir)
 	if err != nil {
 		return nil, err
 	}
-	path := filepath.Join(dir, filepath.FromSlash(cover.InputsName))
+	return inputSetsIn(dir, p)
+}
+
+// inputSetsIn does so for the one campaign that keeps its profile, p, in dir.
+func inputSetsIn(dir string, p *cover.Profile) ([]cover.Input, error) {
+	path := cover.InputsIn(dir)
 	manifest, inputs, err := cover.ReadInputs(path, p.Bins())
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, fmt.Errorf("ijongo cover rank: %s has no %s (name the folder of a campaign, or several profiles)", dir, cover.InputsName)
@@ -134,7 +138,7 @@ func inputSetsOf(homes []string) (all []cover.Input, err error) {
 	there := make(map[string]bool)
 	manifest := ""
 	for _, home := range homes {
-		p, err := cover.Read(home)
+		p, err := cover.Read(cover.ProfileIn(home))
 		if err != nil {
 			return nil, err
 		}
@@ -142,7 +146,7 @@ func inputSetsOf(homes []string) (all []cover.Input, err error) {
 			return nil, fmt.Errorf("ijongo cover rank: %s belongs to another program than %s (run its campaign again)", home, homes[0])
 		}
 		manifest = p.Manifest
-		inputs, err := inputSets(home)
+		inputs, err := inputSetsIn(home, p)
 		if err != nil {
 			return nil, err
 		}

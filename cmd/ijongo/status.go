@@ -44,6 +44,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		}
 		return nil
 	}
+	var damaged []error
 	for _, dir := range flags.Args() {
 		all, err := campaign.ReadStatus(dir)
 		if err != nil {
@@ -69,8 +70,11 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 				return err
 			}
 		}
+		for _, d := range all[0].Damaged {
+			damaged = append(damaged, d)
+		}
 	}
-	return nil
+	return errors.Join(damaged...)
 }
 
 // printStatus prints a summary of a campaign.

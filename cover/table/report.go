@@ -15,6 +15,9 @@ type Part struct {
 	Percent                           float64
 	Wanted, Covered, Excused, Vacuous int
 	Edges, EdgesTaken                 int
+
+	// Deprecated: Goals is the earlier name of Wanted.
+	Goals int
 }
 
 // A PackageReport is the summary of a package.
@@ -40,7 +43,7 @@ type ItemReport struct {
 
 func partOf(items []*cover.Item, edges []*cover.Edge) Part {
 	s, e := cover.ScoreOf(items), cover.EdgeScore(edges)
-	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered}
+	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered, s.Wanted}
 }
 
 // NewReport sums up a profile.

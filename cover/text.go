@@ -1,0 +1,204 @@
+package cover
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// The first lines of the text formats, which are read but no longer written.
+const (
+	textProfileHeader = "ijongo coverage 1"
+	textInputsHeader  = "ijongo inputs 1 " // the manifest follows
+)
+
+// parseTextProfile reads a profile in the text format:
+//
+//	File     = "ijongo coverage 1" { Setting } { Item } { Function } End .
+//	Setting  = "module" Word | "manifest" Word | "runs" Number | "time" Duration .
+//	Item     = "item" Kind Name { Field "=" Word | Flag } { Axis } { Bin } .
+//	Axis     = "axis" Name { Word } .
+//	Bin      = "bin" Name Hits { Field "=" Word } .
+//	Function = "func" Package Name { Edge } .
+//	Edge     = "edge" Kind Position Hits .
+//	End      = "end" "items=" Number "bins=" Number "edges=" Number "crc32=" Hex .
+//
+// Each of these is a line. A Word is bare or a Go string literal. The checksum covers
+// all bytes before the last line.
+func parseTextProfile(name, text string) (*Profile, error) {
+	last := strings.LastIndexByte(strings.TrimSuffix(text, "\n"), '\n') + 1
+	body, end := text[:last], strings.TrimSuffix(text[last:], "\n")
+	lines := strings.Split(body, "\n")
+	if !strings.HasPrefix(end, "end ") {
+		return nil, fmt.Errorf("%s:%d: truncated: the last line, end, is missing (restore the file)", name, len(lines))
+	}
+	t := textProfile{Profile: new(Profile)}
+	for n := 1; n < len(lines); n++ {
+		if err := t.line(lines[n]); err != nil {
+			return nil, fmt.Errorf("%s:%d: %w", name, n+1, err)
+		}
+	}
+	if want := fmt.Sprintf("end items=%d bins=%d edges=%d crc32=%08x", len(t.Items), t.Bins(), len(t.Edges), crc32.ChecksumIEEE([]byte(body))); end != want {
+		return nil, fmt.Errorf("%s:%d: damaged: the last line should be %q (restore the file)", name, len(lines), want)
+	}
+	return t.upgraded(name)
+}
+
+// A textProfile is a profile that is being read from text.
+type textProfile struct {
+	*Profile
+	item *Item // that axes and bins belong to
+	fn   *Edge // the package and function of edges
+}
+
+func (t *textProfile) line(text string) error {
+	words, err := splitWords(text)
+	if err != nil || len(words) == 0 {
+		return err
+	}
+	switch keyword, rest := words[0], words[1:]; {
+	case keyword == "item":
+		i := new(Item)
+		t.item, t.Items = i, append(t.Items, i)
+		return scan(rest, []any{&i.Kind, &i.Name}, map[string]any{
+			"group": &i.Group, "package": &i.Package, "pos": &i.Pos, "expr": &i.Expr, "key": &i.Key, "goal": &i.Goal, "doc": &i.Doc,
+			"atleast": &i.AtLeast, "weight": &i.Weight, "rare": &i.Rare, "observe": &i.Observe, "crowded": &i.Forgotten,
+		})
+	case keyword == "axis" && t.item != nil && len(rest) > 0:
+		t.item.Axes = append(t.item.Axes, Axis{Name: rest[0], Bins: rest[1:]})
+		return nil
+	case keyword == "bin" && t.item != nil:
+		var b Bin
+		err := scan(rest, []any{&b.Name, &b.Hits}, map[string]any{"kind": &b.Kind, "at": &b.At, "first": &b.First, "when": &b.When, "only": &b.Only})
+		t.item.Bins = append(t.item.Bins, b)
+		return err
+	case keyword == "func":
+		t.fn = new(Edge)
+		return scan(rest, []any{&t.fn.Package, &t.fn.Func}, nil)
+	case keyword == "edge" && t.fn != nil:
+		e := *t.fn
+		t.Edges = append(t.Edges, &e)
+		return scan(rest, []any{&e.Kind, &e.Pos, &e.Hits}, nil)
+	}
+	settings := map[string]any{"module": &t.Module, "manifest": &t.Manifest, "runs": &t.Runs, "time": &t.Time}
+	if to, ok := settings[words[0]]; ok {
+		return scan(words[1:], []any{to}, nil)
+	}
+	return fmt.Errorf("unexpected %q", words[0])
+}
+
+// splitWords splits a line at spaces, and unquotes the string literals in it.
+func splitWords(line string) (words []string, err error) {
+	for line = strings.TrimLeft(line, " \t"); line != ""; line = strings.TrimLeft(line, " ") {
+		end := strings.IndexAny(line, ` "`)
+		if end < 0 {
+			return append(words, line), nil
+		}
+		word := line[:end]
+		if line = line[end:]; line[0] == '"' {
+			literal, err := strconv.QuotedPrefix(line)
+			if err != nil {
+				return nil, fmt.Errorf("bad string literal %s", line)
+			}
+			value, _ := strconv.Unquote(literal) // QuotedPrefix has checked it
+			word, line = word+value, line[len(literal):]
+		}
+		words = append(words, word)
+	}
+	return words, nil
+}
+
+// scan stores the first words in the positional variables. The others are NAME=VALUE,
+// or NAME for a flag, and go to the named ones.
+func scan(words []string, positional []any, named map[string]any) error {
+	if len(words) < len(positional) {
+		return errors.New("the line ends too early")
+	}
+	for k, word := range words {
+		name, value, _ := strings.Cut(word, "=")
+		to := named[name]
+		if k < len(positional) {
+			to, value = positional[k], word
+		}
+		if !store(to, value) {
+			return fmt.Errorf("unexpected %q", word)
+		}
+	}
+	return nil
+}
+
+// store parses text into the variable that to points to, and reports whether it could.
+func store(to any, text string) bool {
+	var err error
+	switch to := to.(type) {
+	case *string:
+		*to = text
+	case *bool:
+		*to = true
+	case *int:
+		*to, err = strconv.Atoi(text)
+	case *uint64:
+		*to, err = strconv.ParseUint(text, 10, 64)
+	case *time.Duration:
+		*to, err = time.ParseDuration(text)
+	case *[]int:
+		for digits := range strings.SplitSeq(text, ",") {
+			var n int
+			if !store(&n, digits) {
+				return false
+			}
+			*to = append(*to, n)
+		}
+	default:
+		return false
+	}
+	return err == nil
+}
+
+// parseTextInputs reads a list of inputs in the text format, for a program with n bins:
+//
+//	File  = "ijongo inputs 1" Manifest { Input } "end" Number .
+//	Input = Name { Number | Number "-" Number } .
+//
+// Each of these is a line. A range includes both ends; the last number counts the inputs.
+func parseTextInputs(name, text string, n int) (f inputsFile, err error) {
+	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	last := len(lines) - 1
+	if last == 0 || lines[last] != "end "+strconv.Itoa(last-1) {
+		return f, fmt.Errorf("%s:%d: truncated: the last line is not end and the number of inputs", name, len(lines))
+	}
+	f.Manifest = strings.TrimPrefix(lines[0], textInputsHeader)
+	for k := 1; k < last; k++ {
+		in, err := parseTextInput(lines[k], n)
+		if err != nil {
+			return f, fmt.Errorf("%s:%d: %w", name, k+1, err)
+		}
+		f.Inputs = append(f.Inputs, in)
+	}
+	return f, nil
+}
+
+func parseTextInput(line string, n int) (in Input, err error) {
+	words, err := splitWords(line)
+	if err != nil || len(words) == 0 {
+		return in, errors.Join(errors.New("no name of an input"), err)
+	}
+	in.Name = words[0]
+	for _, word := range words[1:] {
+		low, high, isRange := strings.Cut(word, "-")
+		if !isRange {
+			high = low
+		}
+		var from, to int
+		if !store(&from, low) || !store(&to, high) || to < from || to >= n {
+			return in, fmt.Errorf("%q is not a bin or a range of bins under %d", word, n)
+		}
+		for bin := from; bin <= to; bin++ {
+			in.Bins = append(in.Bins, bin)
+		}
+	}
+	return in, nil
+}
