@@ -47,8 +47,12 @@ var edits = []edit{
 		why: "one goroutine runs at a time"},
 	{file: "runtime/mheap.go", in: "func (h *mheap) grow(", after: "\tsysMap(unsafe.Pointer(v), nBase-v, &gcController.heapReleased, \"heap\")\n", add: "\tif sim.asked {\n\t\tsysHugePageOS(unsafe.Pointer(v), nBase-v)\n\t}\n",
 		why: "a process lives for a second, and spent a tenth of it on faults of small pages"},
-	{file: "runtime/debug.go", in: "func GOMAXPROCS(n int) int {", after: "func GOMAXPROCS(n int) int {\n", add: "\tif sim.on {\n\t\treturn simCPUs\n\t}\n",
-		why: "and programs see the same number of processors everywhere"},
+	{file: "runtime/debug.go", in: "func GOMAXPROCS(n int) int {", after: "func GOMAXPROCS(n int) int {\n", add: "\tif sim.on {\n\t\treturn simMaxProcs(n)\n\t}\n",
+		why: "and programs see the same number of processors everywhere, until they set it"},
+	{file: "runtime/debug.go", after: "func SetDefaultGOMAXPROCS() {\n", add: "\tif sim.on {\n\t\tsimMaxProcs(simCPUs)\n\t\treturn\n\t}\n",
+		why: "the same"},
+	{file: "runtime/metrics.go", after: "out.scalar = uint64(gomaxprocs)\n", add: "\t\t\t\tif sim.on {\n\t\t\t\t\tout.scalar = uint64(simMaxProcs(0))\n\t\t\t\t}\n",
+		why: "the same"},
 
 	{file: "runtime/proc.go", in: "func retake(now int64) uint32 {", after: "func retake(now int64) uint32 {\n", add: "\tif simPatient() {\n\t\treturn 0\n\t}\n",
 		why: "nobody is preempted because the machine is busy"},
@@ -78,6 +82,9 @@ var edits = []edit{
 		why: "deadlines of pipes and real sockets"},
 	{file: "runtime/sema.go", in: "func internal_sync_nanotime() int64 {", replace: "return nanotime()", with: "return simNano()",
 		why: "a sync.Mutex that is waited for too long changes its mode"},
+	{file: "syscall/syscall_linux_amd64.go", replace: "func gettimeofday(", with: "func simRealTimeofday(",
+		why: "gettimeofday goes past the kernel, to the vDSO; what stands in its place is in sim_linux_amd64.go"},
+	{file: "syscall/asm_linux_amd64.s", replace: "TEXT ·gettimeofday(", with: "TEXT ·simRealTimeofday(", why: "the same"},
 
 	// Random numbers.
 	{file: "runtime/rand.go", in: "func randinit() {", before: "\tglobalRand.state.Init(*seed)\n", add: "\tsimSeed(seed)\n",

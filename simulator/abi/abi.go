@@ -9,6 +9,8 @@ const (
 	EnvReport  = EnvPrefix + "REPORT"
 	EnvTrace   = EnvPrefix + "TRACE"
 	EnvMachine = EnvPrefix + "MACHINE"
+	EnvDate    = EnvPrefix + "DATE"
+	EnvGuard   = EnvPrefix + "GUARD" // set for the process that kills children after a crash
 )
 
 // The environment of a cluster, which package cluster reads.
@@ -170,4 +172,79 @@ type Mail struct {
 type Agreed struct {
 	Key, Value, Machine uint64
 	At                  int64
+}
+
+// FixedDate is when a run starts without EnvDate. Inputs that were stored without a date
+// depend on it.
+const FixedDate = "2026-12-17"
+
+// DateForms tells a user what ParseDate accepts.
+const DateForms = "write YYYY-MM-DD or RFC 3339, such as 2030-01-31T12:00:00Z, in the years 1971 to 2099"
+
+// ParseDate returns the value of EnvDate in nanoseconds since 1970, and reports whether it
+// is valid. A day without a time is midnight in UTC.
+func ParseDate(s string) (ns int64, ok bool) {
+	r := dateReader{rest: s, ok: true}
+	year, month := r.field("", 4, 1971, 2099), r.field("-", 2, 1, 12)
+	days := 365*(year-1970) + (year-1969)/4 // 2000 was a leap year
+	for m := int64(1); m < month; m++ {
+		days += daysIn(m, year)
+	}
+	sec := (days + r.field("-", 2, 1, daysIn(month, year)) - 1) * 86400
+	if r.rest == "" {
+		return sec * 1e9, r.ok
+	}
+	sec += r.field("T", 2, 0, 23)*3600 + r.field(":", 2, 0, 59)*60 + r.field(":", 2, 0, 59)
+	if r.skip(".") {
+		ns = r.field("", 1, 0, 9) * 1e8
+		for unit := int64(1e7); r.rest != "" && '0' <= r.rest[0] && r.rest[0] <= '9'; unit /= 10 {
+			ns += r.field("", 1, 0, 9) * unit
+		}
+	}
+	if r.skip("+") {
+		sec -= r.field("", 2, 0, 23)*3600 + r.field(":", 2, 0, 59)*60
+	} else if !r.skip("Z") {
+		sec += r.field("-", 2, 0, 23)*3600 + r.field(":", 2, 0, 59)*60
+	}
+	return sec*1e9 + ns, r.ok && r.rest == ""
+}
+
+func daysIn(month, year int64) int64 {
+	switch {
+	case month == 2 && year%4 == 0:
+		return 29
+	case month == 2:
+		return 28
+	}
+	return 30 + (month+month/8)%2
+}
+
+// A dateReader takes a date apart where package time is not available.
+type dateReader struct {
+	rest string
+	ok   bool
+}
+
+// skip reports whether the rest begins with prefix, and then consumes it.
+func (r *dateReader) skip(prefix string) bool {
+	if len(r.rest) < len(prefix) || r.rest[:len(prefix)] != prefix {
+		return false
+	}
+	r.rest = r.rest[len(prefix):]
+	return true
+}
+
+// field consumes a separator and a number of so many digits between two bounds.
+func (r *dateReader) field(separator string, digits int, least, most int64) (n int64) {
+	if !r.skip(separator) || len(r.rest) < digits {
+		r.ok = false
+		return least
+	}
+	for i := 0; i < digits; i++ {
+		r.ok = r.ok && '0' <= r.rest[i] && r.rest[i] <= '9'
+		n = 10*n + int64(r.rest[i]-'0')
+	}
+	r.rest = r.rest[digits:]
+	r.ok = r.ok && least <= n && n <= most
+	return n
 }

@@ -46,7 +46,7 @@ var errPass = errors.New("kernel: make the real call")
 var table [512]*row
 
 // allRows are the rows of all architectures.
-func allRows() [][]row { return [][]row{descriptorRows, fileRows, socketRows, processRows} }
+func allRows() [][]row { return [][]row{descriptorRows, fileRows, socketRows, processRows, clockRows} }
 
 func init() {
 	for _, rows := range allRows() {

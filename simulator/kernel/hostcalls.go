@@ -57,20 +57,6 @@ func (k *Kernel) callGetrusage(a Args) (int, error) {
 	return 0, nil
 }
 
-func (k *Kernel) callClockGettime(a Args) (int, error) {
-	now := clock()
-	if a.A != 0 { // any but that of the day
-		now = syscall.NsecToTimespec(int64(k.net.now()))
-	}
-	*(*syscall.Timespec)(pointer(a.B)) = now
-	return 0, nil
-}
-
-func (k *Kernel) callNanosleep(a Args) (int, error) {
-	k.files.sleep(time.Duration((*syscall.Timespec)(pointer(a.A)).Nano()))
-	return 0, nil
-}
-
 func (k *Kernel) callGetrandom(a Args) (int, error) {
 	b := memory(a.A, a.B)
 	for i := range b {

@@ -4,14 +4,12 @@ package kernel
 
 import "syscall"
 
-// processRows are the calls for processes, signals, clocks and the machine.
+// processRows are the calls for processes, signals and the machine.
 var processRows = []row{
 	{name: "uname", support: simulated, cost: 200, call: (*Kernel).callUname},
 	{name: "sysinfo", support: simulated, cost: 300, call: (*Kernel).callSysinfo},
 	{name: "getrusage", support: simulated, cost: 300, call: (*Kernel).callGetrusage},
 	{name: "getrandom", support: simulated, cost: 300, call: (*Kernel).callGetrandom},
-	{name: "clock_gettime", support: simulated, cost: 50, call: (*Kernel).callClockGettime},
-	{name: "nanosleep", support: simulated, cost: 500, call: (*Kernel).callNanosleep},
 
 	{name: "kill", support: simulated, cost: 1000, call: (*Kernel).callKill},
 	{name: "wait4", support: simulated, cost: 1000, call: (*Kernel).callWait4},

@@ -125,6 +125,20 @@ func simCause(how string) string {
 // the real machine has.
 const simCPUs = 4
 
+// simMaxProcs is runtime.GOMAXPROCS. A program gets back what it has set, but still only one of
+// its goroutines runs at a time.
+func simMaxProcs(n int) int {
+	own := getg().simOwn()
+	before := own.procs
+	if n > 0 {
+		own.procs = n
+	}
+	if before == 0 {
+		return simCPUs
+	}
+	return before
+}
+
 // simStack is the size with which a stack begins.
 const simStack = 16 << 10
 

@@ -2,14 +2,17 @@ package runtime
 
 import (
 	"internal/abi"
+	simabi "internal/runtime"
 	_ "unsafe"
 )
 
 // simClock is the time of the simulation. It moves a little with every turn and
 // every look at it, and jumps to the next timer when nobody can run.
 var simClock struct {
-	now     int64 // nanoseconds since the start
-	begin   int64 // of the run, if the process makes several
+	now     int64  // nanoseconds since the start
+	begin   int64  // of the run, if the process makes several
+	date    string // IJONGO_DATE
+	epoch   int64  // the same, in nanoseconds since 1970
 	timers  timers
 	step    simStep  // that of whoever runs the timers
 	turn    int64    // what a turn costs
@@ -20,10 +23,9 @@ var simClock struct {
 }
 
 const (
-	simEpoch = 1797465600 // 2026-12-17, in seconds: certificates are valid
-	simLook  = 50         // what a look at the clock costs, in nanoseconds
-	simWork  = 10         // what is done between two points where a goroutine could be preempted
-	simSpin  = 1000       // who does so many operations in a turn lets others run
+	simLook = 50   // what a look at the clock costs, in nanoseconds
+	simWork = 10   // what is done between two points where a goroutine could be preempted
+	simSpin = 1000 // who does so many operations in a turn lets others run
 )
 
 // simNano is nanotime, by the clock of the calling goroutine.
@@ -38,13 +40,37 @@ func simNano() int64 {
 
 // simWall is time.now.
 func simWall() (sec int64, nsec int32, mono int64) {
-	if getg().sim == 0 {
+	gp := getg()
+	switch user := gp.m.curg; {
+	case gp.sim != 0:
+		mono = simNano()
+	case gp == gp.m.g0 && user != nil && user.sim != 0:
+		// A member reads the channel of a timer that has expired. It has just paid for a
+		// look at the clock, and fills the channel on the system stack.
+		mono = simClock.now
+	default:
 		return time_now()
 	}
-	t := simNano()
-	wall := simEpoch*1_000_000_000 + t - simClock.begin + getg().simOwn().skew
-	return wall / 1e9, int32(wall % 1e9), t
+	wall := simClock.epoch + mono - simClock.begin + gp.simOwn().skew
+	return wall / 1e9, int32(wall % 1e9), mono
 }
+
+// simSetDate sets the wall clock from IJONGO_DATE.
+func simSetDate() {
+	c := &simClock
+	if c.date == "" {
+		c.date = simabi.FixedDate
+	}
+	var ok bool
+	if c.epoch, ok = simabi.ParseDate(c.date); !ok {
+		simBadEnv(simabi.EnvDate, c.date+" is no date ("+simabi.DateForms+")")
+	}
+}
+
+// simEpoch is the wall clock at the start of a run, in nanoseconds since 1970.
+//
+//go:linkname simEpoch
+func simEpoch() int64 { return simClock.epoch }
 
 // simSkew sets by how much the clock on the wall is off.
 //

@@ -6,36 +6,49 @@ import (
 	"internal/stringslite"
 )
 
-// simEnvironment reads the environment of the process, and keeps the names of the
-// reports to itself. It allocates the same for any values, so that a run which is
-// repeated with a report has its objects where they were. It reports false if the
-// process is an ordinary one.
+// simEnvironment reads the environment of the process, and keeps some variables to itself.
+// It allocates the same whether they are set and whatever their values, so that a run which is
+// repeated with a report or on another date has its objects where they were. It reports false
+// if the process is an ordinary one.
 func simEnvironment() bool {
 	if !sim.asked {
 		return false
 	}
-	n := int32(0)
-	for argv_index(argv, argc+1+n) != nil {
-		n++
+	n := 0
+	for i := argc + 1; argv_index(argv, i) != nil; i++ {
+		if !simTakeVariable(gostringnocopy(argv_index(argv, i))) {
+			n++
+		}
 	}
 	envs = make([]string, 0, (n+64)&^63)
-	for i := range n {
-		s := gostringnocopy(argv_index(argv, argc+1+i))
-		if name, ok := stringslite.CutPrefix(s, simabi.EnvReport+"="); ok {
-			simReport.name = name
-		} else if name, ok := stringslite.CutPrefix(s, simabi.EnvTrace+"="); ok {
-			simTrace.name = name
-		} else if name, ok := stringslite.CutPrefix(s, simabi.EnvMachine+"="); ok {
-			simCluster.name = name
-		} else {
+	for i := argc + 1; argv_index(argv, i) != nil; i++ {
+		if s := gostringnocopy(argv_index(argv, i)); !simTakeVariable(s) {
 			envs = append(envs, s)
 		}
 	}
 	return true
 }
 
+// simTakeVariable reports whether NAME=VALUE is hidden from the program, and then keeps the value.
+func simTakeVariable(s string) bool {
+	switch name, value, _ := simCut(s, '='); name {
+	case simabi.EnvReport:
+		simReport.name = value
+	case simabi.EnvTrace:
+		simTrace.name = value
+	case simabi.EnvMachine:
+		simCluster.name = value
+	case simabi.EnvDate:
+		simClock.date = value
+	default:
+		return false
+	}
+	return true
+}
+
 // simConfigure reads IJONGO_WORLD, key=value,key=value, and opens the reports.
 func simConfigure() {
+	simSetDate()
 	simClock.turn = 1000
 	simClock.latency = -1
 	simDisturb.delayMax = 268_000_000

@@ -15,6 +15,7 @@ type simGroup struct {
 
 	still simStill
 	skew  int64 // by how much its clock on the wall is off
+	procs int   // what it has set GOMAXPROCS to, or 0
 	ended bool
 }
 

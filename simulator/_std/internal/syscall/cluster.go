@@ -199,7 +199,7 @@ func (m *member) boot(machine int, p *abi.Program) error {
 	seed, _, _ := simNetwork()
 	seed ^= uint64(machine)<<32 | uint64(boots)
 	suffix := "." + m.name(machine) + "." + decimal(int(boots))
-	env := []string{abi.EnvSeed + "=" + decimal(int(draw(&seed)>>1)), abi.EnvMachine + "=" + decimal(machine) + ":" + shared}
+	env := []string{abi.EnvSeed + "=" + decimal(int(draw(&seed)>>1)), abi.EnvMachine + "=" + decimal(machine) + ":" + shared, dateVariable()}
 	if report != "" {
 		env = append(env, abi.EnvReport+"="+report+suffix)
 	}

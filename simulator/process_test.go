@@ -1,0 +1,47 @@
+package simulator
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// TestProcess runs the tests of testdata/process, which are about clocks and children.
+func TestProcess(t *testing.T) {
+	binary := build(t, "process", true, "test", "-c")
+	t.Run("clocks", func(t *testing.T) { testClocks(t, binary) })
+	t.Run("date", func(t *testing.T) { testDate(t, binary) })
+}
+
+func testClocks(t *testing.T, binary string) {
+	t.Setenv(abi.EnvDate, "2001-02-03") // far from the real clock
+	for _, seed := range []string{"", "1", "2"} {
+		if r := run(t, binary, seed, "", "-test.run=Clock|GOMAXPROCS"); r.code != 0 {
+			t.Errorf("seed %q:\n%s", seed, r.out)
+		}
+	}
+}
+
+func testDate(t *testing.T, binary string) {
+	object := regexp.MustCompile(`object 0x\w+`)
+	first := run(t, binary, "1", "", "-test.run=TestDate", "-test.v")
+	if want := "date " + abi.FixedDate + " 00:00:00"; !strings.Contains(first.out, want) {
+		t.Errorf("want %s:\n%s", want, first.out)
+	}
+	for date, want := range map[string]string{
+		"2031-05-06":                       "date 2031-05-06 00:00:00",
+		"2031-05-06T07:08:09.123456+02:00": "date 2031-05-06 05:08:09",
+	} {
+		t.Setenv(abi.EnvDate, date)
+		r := run(t, binary, "1", "", "-test.run=TestDate", "-test.v")
+		if !strings.Contains(r.out, want) || r.report != first.report || object.FindString(r.out) != object.FindString(first.out) {
+			t.Errorf("want %s, and otherwise the same run:\n%s%s\nwithout a date:\n%s%s", want, r.out, r.report, first.out, first.report)
+		}
+	}
+	t.Setenv(abi.EnvDate, "2031-02-30")
+	if r := run(t, binary, "1", ""); r.code != 2 || !strings.HasPrefix(r.out, "ijongo: IJONGO_DATE: 2031-02-30 is no date (write ") {
+		t.Errorf("exit code %d: %s", r.code, r.out)
+	}
+}
