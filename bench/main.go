@@ -13,6 +13,7 @@
 //	go run ./bench afl mutator  our mutator and those of AFL++
 //	go run ./bench witness      check that the schedule written for each fault of bench/mutants.rules detects it
 //	go run ./bench tests        run the tests of well-known modules with seeds, and with plain go test
+//	go run ./bench std          run the tests of the standard library under a seed, and with plain go test
 //	go run ./bench planted      how soon seeds show a fault that needs a certain order of goroutines, and how soon go test -race does
 //	go run ./bench recipes      how many failures seeds find in the tests of well-known modules, guided and not
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
@@ -52,9 +53,9 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "planted": planted, "disks": disks, "clusters": clusters, "reuse": reuse, "systems": systems, "long": long, "recipes": recipes}
+	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "reuse": reuse, "systems": systems, "long": long, "recipes": recipes}
 	if commands[args[0]] == nil {
-		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, planted, recipes, disks, clusters, reuse, systems and long)", args[0])
+		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, std, planted, recipes, disks, clusters, reuse, systems and long)", args[0])
 	}
 	return commands[args[0]](ctx, args[1:])
 }
