@@ -3,8 +3,10 @@
 //
 // An expression is checked by go/types in the scope where it will stand. It may
 // call conversions, the builtins that only read, and functions of instrumented
-// packages that are seen only to read. A call through a variable or an interface
-// is not seen through. The clause pure vouches for others.
+// packages that are seen only to read. A call through a variable is not followed.
+// One through an interface is, if every type that it can hold is instrumented: in a
+// main package, or if other packages cannot name or cannot implement the interface.
+// The clause pure vouches for others.
 //
 // An expression that can panic is evaluated under a guard that skips the visit,
 // so that an annotation never changes what the program does:

@@ -18,6 +18,8 @@ type Program struct {
 	Fset     *token.FileSet
 	Packages []*Package // that are instrumented
 	Alone    bool       // whether only one package could be loaded
+
+	reads map[*types.Func]bool // whether all implementations of a method only read
 }
 
 // A Package is one that text is inserted into.
