@@ -118,15 +118,37 @@ func Fuzz(f *testing.F, format *Format, h Harness) {
 	fuzz.Hook(f)(func(t *testing.T, data []byte) { run(t, p, data) })
 }
 
-// run plays an input and fails the test if an oracle is violated.
+// T is the part of testing.TB that Run needs.
+type T interface {
+	Helper()
+	Fatalf(format string, args ...interface{})
+}
+
+// Run plays an input and fails the test if an oracle is violated. It is for a fuzz
+// function that calls ijon.Schedule and f.Fuzz itself; [Fuzz] does all three.
+func Run(t T, p *Player, data []byte) {
+	if v := p.verdict(data); v != nil {
+		t.Helper()
+		t.Fatalf("%v", v)
+	}
+}
+
+// run is Run without a position in this package before the message.
 func run(t testing.TB, p *Player, data []byte) {
+	if v := p.verdict(data); v != nil {
+		fuzz.Fatal(t, v.Error())
+	}
+}
+
+// verdict plays an input, and reports a violation to the engine.
+func (p *Player) verdict(data []byte) *Violation {
 	v := p.Play(data)
 	if v == nil {
-		return
+		return nil
 	}
 	ijon.ViolatedIn(v.Oracle, v.State)
 	if ijon.Tracing() {
 		ijon.Logf("violated: %v", v)
 	}
-	fuzz.Fatal(t, v.Error())
+	return v
 }
