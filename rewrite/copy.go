@@ -135,6 +135,7 @@ func (prog *program) manifest() *Manifest {
 		m.Causes = prog.causes()
 	}
 	m.Warnings = append(annot.Errors{}, prog.faults...)
+	m.Dictionary = prog.words.Escaped()
 	return m
 }
 
@@ -148,6 +149,15 @@ func (prog *program) encode(m *Manifest) ([]byte, error) {
 		shown.Pos.Filename = prog.Show(w.Pos.Filename)
 		written.Warnings = append(written.Warnings, &shown)
 	}
-	b, err := json.MarshalIndent(&written, "", "\t")
+	var v any = &written
+	if prog.cfg.Share {
+		// The hash of this manifest tells whether stored coverage is of the same program,
+		// which does not depend on these fields.
+		v = struct {
+			*Manifest
+			Dictionary, Race any `json:",omitempty"`
+		}{Manifest: &written}
+	}
+	b, err := json.MarshalIndent(v, "", "\t")
 	return append(b, '\n'), err
 }

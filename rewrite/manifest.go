@@ -26,6 +26,11 @@ type Manifest struct {
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
+
+	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
+
+	// Deprecated: Race repeats the flag -race, which has no effect.
+	Race bool
 }
 
 // An Annotation is one annotation of the program.
