@@ -5,10 +5,10 @@ import (
 	"sync/atomic"
 )
 
-// Agree reports a value that has to be the same whenever the key is, in the whole run: who
-// leads in a term, or what stands at an index. If it is another one, the run has failed, as
-// with [Always]. Only an engine compares them, as each test of a package may have a cluster
-// of its own.
+// Agree reports a value that must be the same for the same key throughout the run,
+// such as the leader of a term or the entry at an index. A different value fails the
+// run, as [Always] does. Values are compared only under an engine, because each test
+// of a package may have its own cluster.
 func Agree(id ID, by, hash uint64) {
 	if counting {
 		hitBin(propertyBin[id])
@@ -54,6 +54,6 @@ func differs(id ID, by, value uint64) (where string) {
 // elsewhere compares the value of a key with what all processes of the run have.
 var elsewhere func(key, value uint64) (where string)
 
-// OnAgree makes a function compare values between the processes of a run. It returns where
-// a key has had another value, such as "on b at 5.2s", or "".
+// OnAgree registers a function that compares values across the processes of a run. The
+// function returns where the key had a different value, such as "on b at 5.2s", or "".
 func OnAgree(f func(key, value uint64) (where string)) { elsewhere = f }

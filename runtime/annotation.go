@@ -104,7 +104,8 @@ func Declare(verb Verb, name string, kind ...NumKind) ID {
 	return id
 }
 
-// DeclareSet is Declare for a set with a cap of its own: it guides until it has had so many values.
+// DeclareSet is like [Declare] for a set that guides until it has had the given number
+// of distinct values.
 func DeclareSet(name string, most int) ID {
 	id := Declare(VerbSet, name)
 	declared.Lock()

@@ -11,8 +11,8 @@ type Counter = uint32
 // touching a neighbour.
 const CovBase = 4096
 
-// Counters is empty: the counters of this copy are for coverage, and an
-// engine that wants bytes is not guided by edges.
+// Counters returns no counters: those of this copy measure coverage and do not guide
+// an engine.
 func Counters() []byte { return nil }
 
 const counterSize = 4 // bytes

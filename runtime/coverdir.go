@@ -179,10 +179,9 @@ func (c *coverDir) noteForgotten(items []int) {
 	}
 }
 
-// StartTest is called when a test starts: what is covered for the first time from
-// now on is credited to it, and the instances of all groups are forgotten.
-// Instrumented tests call it at their entry. It does nothing but in a process
-// that writes coverage.
+// StartTest marks the start of a test: bins first hit from now on are attributed to
+// it, and all groups forget their instances. Instrumented tests call it on entry. It
+// is a no-op unless the process writes coverage.
 func StartTest(name string) {
 	if c := coverage; c != nil {
 		if err := c.startTest(name); err != nil {

@@ -1,89 +1,80 @@
-// Package ijon is what instrumented code calls and what an engine reads.
+// Package ijon is the API that instrumented code and harnesses call, and that a
+// fuzzing engine reads.
 //
-// A rewritten program counts edges in [Cov], at a constant index, and reports
-// protocol state through the annotation calls: [MaxInt], [Set], [Cover],
-// [Always], [SampleGroup] and their siblings. A harness uses the same calls for
-// what only it can see; [Declare] gives it an [ID] to call them with, and
-// [DeclareGroup] a [Group] to sample.
+// Most users write //ijon: comments and never import it. Instrumented code counts
+// edges in [Cov] and reports protocol state through [MaxInt], [Set], [Cover],
+// [Always], [SampleGroup] and similar calls. A harness makes the same calls for state
+// that only it can see: [Declare] gives it an [ID] to pass, and [DeclareGroup] a
+// [Group] to sample.
 //
-// A run leaves feedback in separate maps, because one queue for all of them
-// would let the loud ones starve the quiet ones. An engine reads the edge counters
-// with [Counters] and the maps with [Run.Touched]:
+// A run leaves its feedback in separate maps, so that noisy feedback cannot starve the
+// rest. An engine reads the edge counters with [Counters] and the maps with
+// [Run.Touched]: [Values] for set, inc and state, [Pairs] for two sets at the same
+// event, [Slots] for the best value of max and the like, and [Bins] for functional
+// coverage. maps.go lists them.
 //
-//   - [Values] of set and inc, hashed, and steps of state;
-//   - [Pairs] of values that two set annotations hold at the same event;
-//   - [Slots] with the best value of each annotation like max, for each key;
-//   - [Bins] of functional coverage.
-//
-// maps.go is the table of all that a run leaves behind.
-//
-// Without an engine every call is inert: one load and one branch. The
-// exceptions are [Always], which panics on a false condition in any program,
-// [Unreachable], and what IJONGO_COVERDIR asks for.
+// Without an engine every call is a no-op that costs one load and one branch. The
+// exceptions are [Always] and [Unreachable], which panic in any program, and coverage
+// requested by IJONGO_COVERDIR.
 //
 // # Functional coverage
 //
 // Everything with bins is an [Item]: the properties (cover, always, agree, sometimes,
-// maybe, reachable, unreachable), and the points, crosses, transitions and
-// sequences of covergroups. [Items] lists them before the first run, so that
-// what is never hit is visible as a hole; all bins of the program are numbered
-// in that order, and each has one counter.
+// maybe, reachable, unreachable), and the points, crosses, transitions and sequences
+// of covergroups. [Items] lists them before the first run, so a bin that is never hit
+// is visible as a hole. Bins are numbered in that order, and each has one counter.
 //
-// What a group does with a sample is decided when it is declared: points and
-// crosses are tables, so are transitions between two bins, and longer ones and
-// sequences are nondeterministic automata in the bits of a word. A group that
-// has any of the latter, or a cross of two instances, remembers the state of
-// at most 256 instances; one more takes the place of one that was not sampled
-// for long. If that one comes back, it starts from the beginning. All of that is
-// allocated at the declaration.
+// A group is compiled when it is declared. Points, crosses and two-step transitions
+// become tables; longer transitions and sequences become nondeterministic automata in
+// the bits of a word. A group with transitions, sequences or a cross of two instances
+// keeps the state of at most 256 instances. Beyond that it evicts one that has not
+// been sampled recently, which starts afresh if it returns. All memory is allocated at
+// the declaration.
 //
 // # Coverage without an engine
 //
-// With IJONGO_COVERDIR=D in its environment, and no engine, a process counts in
-// files in D, PID-RANDOM with these suffixes:
+// With IJONGO_COVERDIR=D and no engine, a process counts in files named D/PID-RANDOM
+// with these suffixes:
 //
-//	.json   a [Description]: all items and what was instrumented, written again
-//	        when something is declared
-//	.bins   hits of each bin, uint64
-//	.first  for each bin uint32: the test, counting from 1, during which it was
-//	        hit first; 0 before the first test, or never
-//	.tests  the names of the tests in the order in which they started, a line each
-//	.edges  how often each edge was taken, uint32, from byte EdgesAt of the
-//	        description on; only of a copy that is made to count (cov_counts.go)
+//	.json   a [Description] of all items, rewritten after each declaration
+//	.bins   the hits of each bin, uint64
+//	.first  for each bin, uint32: the test, counting from 1, that hit it first;
+//	        0 if it was hit before the first test, or never
+//	.tests  the names of the tests in starting order, one per line
+//	.edges  the count of each edge, uint32, from byte EdgesAt of the description;
+//	        only in a copy built to measure coverage (cov_counts.go)
 //
-// All numbers are little-endian. The files are memory of the process, so that
-// they are right whatever ends it, a kill included. A process that cannot write
-// them says so and ends with code 2. The folder must exist. This works on linux
-// and darwin, on 64-bit machines of which a page of memory has at most 16 KiB.
+// All numbers are little-endian. The files are memory-mapped, so they are complete
+// even if the process is killed. The directory must exist; a process that cannot write
+// to it reports the error and exits with code 2. This works on 64-bit linux and darwin
+// with pages of at most 16 KiB.
 //
 // # Concurrency
 //
-// Annotation calls may come from any goroutine; they do not allocate, and but
-// for those of ctx, of groups with instances, under an engine of any group, and
-// of comparisons whose operands an engine wants ([Run.NoteOperands]), take no lock.
-// A ctx, xor or action holds for the whole run,
-// on every goroutine. Edge counters are plain increments: two goroutines may lose a
-// count to each other, never more than that; bins lose none. [Begin], [Step], [Node] and [Seed] belong to the
-// goroutine that drives the run.
+// Annotation calls are safe from any goroutine and do not allocate. They take no lock,
+// except for ctx, groups with instances, any group under an engine, and comparisons
+// whose operands the engine records ([Run.NoteOperands]). A ctx, xor or action applies
+// to the whole run, on every goroutine. Edge counters are plain increments, so
+// concurrent goroutines may lose counts; bins lose none. [Begin], [Step], [Node] and
+// [Seed] must be called by the goroutine that drives the run.
 //
-// # What is not sound
+// # Limitations
 //
-// Successive samples of an instance are in the order in which they get to its
-// group. If several goroutines sample one instance, transitions and sequences
-// that this order makes up are counted.
+// The samples of an instance are ordered by their arrival at the group. If several
+// goroutines sample one instance, transitions and sequences that arise only from their
+// interleaving are counted.
 //
-// [StartTest] makes all groups forget their instances. With tests that run in
-// parallel it does so in the middle of others: transitions, sequences and
-// crosses of two instances are then missed, and instances with the same key in
-// two tests are one, so that transitions may be counted that no instance made.
-// A first hit is put down to the test that started last. Hits of points, crosses
-// of one instance and properties are right even so. Run tests with -parallel 1
-// where it matters. What a test that is over leaves running counts for the next
-// one, as what a run leaves running does.
+// [StartTest] makes all groups forget their instances. With parallel tests this
+// happens in the middle of other tests, so transitions, sequences and crosses of two
+// instances may be missed. Instances with the same key in two tests are merged, so
+// spurious transitions may be counted. A first hit is attributed to the test that
+// started last. Points, single-instance crosses and properties are unaffected. Use
+// -parallel 1 where it matters. Goroutines that outlive a test or a run count towards
+// the next one.
 //
 // # Restrictions
 //
-// The package is copied into instrumented modules with their own, possibly
-// old, go directive: it uses Go 1.17 syntax, imports std only, and nothing
-// that it imports can be instrumented.
+// The package is copied into instrumented modules, whose go directive may be old. It
+// uses Go 1.17 syntax and imports only the standard library, and nothing that it
+// imports can be instrumented.
 package ijon

@@ -2,11 +2,11 @@ package ijon
 
 import "sync"
 
-// A Violation is what a failed Always panics with.
+// A Violation is the value with which a failed [Always] panics.
 type Violation struct {
 	Oracle string // what was violated, such as "always r.Term >= 0"
 	Pos    string // file:line:col of the annotation, if it has one
-	Detail string // what else there is to say, or ""
+	Detail string // further information, or ""
 }
 
 func (v *Violation) Error() string {
@@ -35,16 +35,16 @@ func (f *violated) clear() {
 	f.Unlock()
 }
 
-// Violated names the oracle that the failure which follows violates, so that
-// failures are grouped by what went wrong and not by where it was noticed. A
-// harness calls it before t.Fatalf. The first name of a run counts.
+// Violated names the oracle that the harness is about to fail, so that failures are
+// grouped by what went wrong rather than where it was noticed. Call it before
+// t.Fatalf. Only the first call in a run counts.
 func Violated(oracle string) { ViolatedIn(oracle, "") }
 
-// ViolatedIn is Violated with the state of the system in which it is: two ways
-// to violate an oracle are then two failures. The state should have few values
-// that describe how it happened, such as "in a joint configuration", and none that
-// differ between two runs of the same kind, such as a term or an index. Of one
-// oracle a search reports at most sixteen.
+// ViolatedIn is like [Violated], but also names the state of the system, so that
+// different ways of violating an oracle are separate failures. The state should be one
+// of a few descriptions, such as "in a joint configuration", without terms, indexes or
+// other values that vary between runs. A search reports at most sixteen states per
+// oracle.
 func ViolatedIn(oracle, state string) {
 	failure.Lock()
 	defer failure.Unlock()
@@ -53,7 +53,7 @@ func ViolatedIn(oracle, state string) {
 	}
 }
 
-// ViolationKey is what violations are grouped by.
+// ViolationKey returns the key by which violations are grouped.
 func ViolationKey(oracle, state string) string {
 	if state == "" {
 		return oracle
@@ -61,14 +61,14 @@ func ViolationKey(oracle, state string) string {
 	return oracle + ", " + state
 }
 
-// Oracle is the oracle that the run has violated, or "".
+// Oracle returns the oracle that the run violated, or "".
 func (Run) Oracle() string {
 	failure.Lock()
 	defer failure.Unlock()
 	return failure.oracle
 }
 
-// State is the state in which the run has violated its oracle, or "".
+// State returns the state in which the run violated its oracle, or "".
 func (Run) State() string {
 	failure.Lock()
 	defer failure.Unlock()
@@ -85,6 +85,6 @@ func fail(v *Violation) {
 
 var failing func(v *Violation)
 
-// OnFail makes a function hear of a violated annotation before the program does, which may recover from
-// the panic, or wait in a deferred call for a lock that nobody unlocks.
+// OnFail registers a function that is called before a violated annotation panics. The
+// program might otherwise recover from the panic, or deadlock in a deferred call.
 func OnFail(f func(v *Violation)) { failing = f }

@@ -1,20 +1,19 @@
 package ijon
 
-// Observed reports whether anybody counts what groups sample. Instrumented code
-// evaluates the points of a sample only if so.
+// Observed reports whether samples of groups are being recorded. Instrumented code
+// evaluates points only if so.
 func Observed() bool { return counting }
 
-// Recover, deferred round the evaluation of a point or an event, keeps a
-// panic of its expression from the program.
+// Recover, deferred around the evaluation of a point or an event, recovers from a
+// panic in its expression.
 func Recover() {
 	if v, ok := recover().(*Violation); ok {
 		panic(v)
 	}
 }
 
-// GuardGroup, deferred round a sample of the i-th group that the rewriter
-// injected, keeps a panic of its key or its guard from the program. The sample
-// is left out, and counted at every point as skipped.
+// GuardGroup, deferred around a sample of the i-th injected group, recovers from a
+// panic in its key or guard. The sample is counted as skipped at every point.
 func GuardGroup(i int) {
 	r := recover()
 	if r == nil {

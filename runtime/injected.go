@@ -2,8 +2,8 @@ package ijon
 
 import _ "unsafe" // for go:linkname
 
-// MaxCounters is how many edge counters a program may have. Memory that none of
-// them is in is never touched, and costs nothing.
+// MaxCounters is the maximum number of edge counters. Unused ones are never touched
+// and cost no memory.
 const MaxCounters = 1 << 22
 
 // Injected is what the rewriter knows of the program. Generated code alone uses it.

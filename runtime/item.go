@@ -40,18 +40,18 @@ type Item struct {
 	First int `json:"-"` // number of Bins[0] in the program
 }
 
-// Clauses are what any annotation or item may be declared with.
+// Clauses are the options of any annotation or item.
 type Clauses struct {
 	Observe bool   `json:",omitempty"` // it reports and never guides
-	Rare    bool   `json:",omitempty"` // it may stay cold
+	Rare    bool   `json:",omitempty"` // it may stay uncovered
 	AtLeast int    `json:",omitempty"` // hits for a bin to count; 0 is 1
 	Weight  int    `json:",omitempty"` // of a bin; 0 is 1
 	Goal    string `json:",omitempty"` // objective that it belongs to
 	Doc     string `json:",omitempty"`
 }
 
-// ChangeGoal is the goal of annotations that stand where the code has changed, or at which a search
-// is aimed in another way.
+// ChangeGoal is the goal of annotations in changed code, or in code at which a search
+// is aimed.
 const ChangeGoal = "changed"
 
 // An Axis is one point of a cross, at one instance, or one end of transitions.
@@ -60,7 +60,7 @@ type Axis struct {
 	Bins []string // all bins of the point, in order; a never bin is in no tuple
 }
 
-// A Bin is one situation that is counted.
+// A Bin is one class of values whose hits are counted.
 type Bin struct {
 	Name string
 	Kind string `json:",omitempty"` // Wanted, Never or Info
@@ -80,8 +80,8 @@ const (
 	Info   = "info"  // hits are counted, and are no goal
 )
 
-// Items lists everything that has bins, in the order of the bins. It grows
-// when a harness declares something; what it has returned must not be changed.
+// Items returns everything that has bins, in bin order. The list grows when a harness
+// declares something. The caller must not modify it.
 func Items() []Item {
 	program.Lock()
 	defer program.Unlock()
@@ -111,7 +111,7 @@ func (c Clauses) or(d Clauses) Clauses {
 	return c
 }
 
-// Title is the item for a reader: its group and its name.
+// Title returns the item's group and name, for display.
 func (i *Item) Title() string {
 	if i.Group == "" {
 		return i.Name

@@ -8,10 +8,10 @@ var offers struct {
 	values map[string]interface{}
 }
 
-// Offer makes a value known by a name, of which the last one counts. A file
-// that a sidecar adds to a package of the system under test offers what only
-// code in that package can do, and a harness asks for it with Offered: neither
-// imports the other, and the harness builds where the file is not there.
+// Offer publishes a value under a name, replacing any earlier one. A file that a
+// sidecar adds to the system under test uses it to expose unexported functionality,
+// and the harness fetches it with [Offered]. Neither imports the other, so the harness
+// also builds without that file.
 func Offer(name string, v interface{}) {
 	offers.Lock()
 	defer offers.Unlock()
@@ -21,8 +21,8 @@ func Offer(name string, v interface{}) {
 	offers.values[name] = v
 }
 
-// Offered is what was offered by that name; nil if nothing was, as in a build
-// without instrumentation.
+// Offered returns the value published under the name, or nil, as in an uninstrumented
+// build.
 func Offered(name string) interface{} {
 	offers.Lock()
 	defer offers.Unlock()

@@ -39,8 +39,7 @@ var operands struct {
 	list [maxOperands]Operands
 }
 
-// NoteOperands sets whether the runs that follow note what annotations
-// compare.
+// NoteOperands sets whether subsequent runs record the operands of comparisons.
 func (Run) NoteOperands(wanted bool) {
 	var word uint32
 	if wanted {
@@ -57,14 +56,14 @@ func clearOperands() {
 	operands.Unlock()
 }
 
-// Operands appends what the run has compared, if that was noted.
+// Operands appends the operands that the run recorded.
 func (Run) Operands(buf []Operands) []Operands {
 	operands.Lock()
 	defer operands.Unlock()
 	return append(buf, operands.list[:operands.n]...)
 }
 
-// Compared notes that an annotation compares two integers.
+// Compared records that an annotation compares two integers.
 func Compared(id ID, a, b uint64) {
 	if on && a != b && comparing() {
 		noteOperands(&Operands{ID: id, A: a, B: b})

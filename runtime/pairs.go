@@ -109,8 +109,8 @@ func hold(id ID, hash uint64) {
 // pairing reports whether anybody reads the pairs.
 var pairing = true
 
-// NotePairs sets whether runs note pairs. An engine that is guided by the bins of
-// declared crosses saves the time.
+// NotePairs sets whether runs record pairs. An engine guided by declared crosses does
+// not need them.
 func (Run) NotePairs(on bool) { pairing = on }
 
 // pairUp notes the pairs that the values changed in this event form with all

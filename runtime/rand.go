@@ -14,15 +14,15 @@ var random struct {
 	draws [maxNodes]uint64
 }
 
-// Seed restarts all random streams of the run from a seed of the input.
+// Seed reseeds all random streams of the run, usually from the input.
 func Seed(seed uint64) {
 	random.seed = seed
 	random.node = 0
 	random.draws = [maxNodes]uint64{}
 }
 
-// Node is called when what follows happens on node n of the system under test.
-// Rand then draws from its stream; nodes above 63 share streams.
+// Node declares that what follows happens on node n of the system under test. [Rand]
+// then draws from that node's stream; nodes above 63 share streams.
 func Node(n int) { random.node = uint64(n) % maxNodes }
 
 // Rand draws from the stream of the current node.

@@ -2,9 +2,8 @@ package ijon
 
 import "sync/atomic"
 
-// Run is what an engine asks for: what the run that ended last has done, and what
-// the next ones are to record. A harness needs none of it. Methods with a buf append to
-// it, so that they do not allocate once it has grown.
+// Run is the engine's view: the feedback of the last run, and what later runs should
+// record. Harnesses do not need it. Methods that take a buf append to it.
 type Run struct{}
 
 // Enable switches the annotation calls on, for the life of the process. An
@@ -47,19 +46,19 @@ func End() {
 // Touched appends what the run has touched of a map.
 func (Run) Touched(m Map, buf []Touch) []Touch { return maps[m].read(buf) }
 
-// Add makes what another process has touched a part of the run: a system under test
-// may have several. The first one to add an element decides on its event. What only
-// the other process has declared is left out.
+// Add merges feedback from another process of the system under test into the run. The
+// first addition of an element determines its event. Annotations that only the other
+// process declared are ignored.
 func (Run) Add(m Map, t Touch) { maps[m].add(t) }
 
 // work is what SetWork has said of the run.
 var work uint64
 
-// SetWork says how much the run had to do, if its events say little of that. Any unit will do that is the
-// same on every machine.
+// SetWork reports the cost of the run when its number of events is a poor measure. The
+// unit is arbitrary but must be deterministic.
 func (Run) SetWork(n uint64) { work = n }
 
-// Work is what SetWork has said, or 0.
+// Work returns the value set by SetWork, or 0.
 func (Run) Work() uint64 { return work }
 
 // skips counts the visits of each annotation that a panic skipped.
@@ -68,6 +67,6 @@ var skips [maxIDs]uint32
 // Skip counts a visit of an annotation that is not evaluated, because it would panic.
 func Skip(id ID) { atomic.AddUint32(&skips[id], 1) }
 
-// Skipped is how many visits of an annotation were skipped, in the life of
-// the process, because its expression panicked.
+// Skipped returns how many visits to an annotation were skipped in this process
+// because its expression panicked.
 func (Run) Skipped(id ID) uint32 { return atomic.LoadUint32(&skips[id]) }

@@ -2,21 +2,20 @@ package ijon
 
 import "sync/atomic"
 
-// A System is what a harness simulates, as one that can be copied. An engine
-// that has it goes back to a situation without playing again what led there.
+// A System is a system under test that supports snapshots. The engine restores a
+// snapshot instead of replaying the events that led to it.
 //
-// Save and Load are called between events, by Step and by Resume. They must
-// copy all that later events depend on, and share nothing with the system that
-// either may write to. They should not run code under test, and must not
-// touch the feedback by the calls of this package.
+// Save and Load are called between events, by [Step] and [Resume]. They must copy
+// everything that later events depend on, and share no mutable memory with the system.
+// They should not run code under test, and must not call the feedback functions of
+// this package.
 type System interface {
-	// Save copies the state of the system. It may use the memory of old, a
-	// state that is no longer needed, or nil.
+	// Save returns a snapshot of the system. It may reuse the memory of old, which is a
+	// discarded snapshot or nil.
 	Save(old interface{}) interface{}
 
-	// Load brings the system into a state that was saved in this or another
-	// run, any number of times; the state stays as it is. If it replaces an object
-	// that covergroups are sampled by, it calls Moved.
+	// Load restores a snapshot from this or another run, without modifying it. If it
+	// replaces an object that identifies a covergroup instance, it calls Moved.
 	Load(state interface{})
 }
 
@@ -34,16 +33,15 @@ var snapshots struct {
 
 type move struct{ from, to interface{} }
 
-// Snapshots declares that the harness can save and load its system. Call it
-// before f.Fuzz. A harness that does calls Resume at the beginning of each run.
+// Snapshots declares that the harness supports snapshots of its system. Call it before
+// f.Fuzz, and call [Resume] at the start of each run.
 func Snapshots(s System) { snapshots.system = s }
 
-// CanSave reports whether the harness saves and loads.
+// CanSave reports whether the harness supports snapshots.
 func CanSave() bool { return snapshots.system != nil }
 
-// Resume begins a run. It loads the state from which the run goes on and
-// returns how many events have been played, which the harness leaves out; 0
-// when the run begins at the beginning.
+// Resume starts a run. It restores the snapshot that the engine chose, if any, and
+// returns the number of events that the harness must skip.
 func Resume() (events int) {
 	s := snapshots.from
 	if s == nil {
@@ -55,20 +53,20 @@ func Resume() (events int) {
 	return int(s.event)
 }
 
-// Hasty reports whether the run may end with its last event. An engine that tries many short
-// runs from one state does not want the system to come to rest after each.
+// Hasty reports whether the run may skip its quiet phase. The engine requests this for
+// short runs from a snapshot.
 func Hasty() bool { return snapshots.hasty }
 
-// Moved is called by Load when the object that from points to, in the saved state,
-// is now the object that to points to.
+// Moved is called by Load to report that the object at from in the snapshot is now at
+// to.
 func Moved(from, to interface{}) {
 	if address(from) != address(to) {
 		snapshots.moved = append(snapshots.moved, move{from, to})
 	}
 }
 
-// A Saved is a run up to the end of an event: the system, the feedback and the
-// random streams. The memory of one is used again when it is saved to again.
+// A Saved is a snapshot of a run after an event: the system, the feedback and the
+// random streams. Saving to it again reuses its memory.
 type Saved struct {
 	ready  bool
 	system interface{}
@@ -106,8 +104,8 @@ func (Run) SaveAt(events int, s *Saved) {
 	snapshots.at, snapshots.into = uint32(events), s
 }
 
-// ResumeFrom makes the next run go on from a state; nil makes it start at the
-// beginning.
+// ResumeFrom makes the next run continue from a snapshot, or from the start if it is
+// nil.
 func (Run) ResumeFrom(s *Saved) { snapshots.from = s }
 
 // Hurry sets what [Hasty] reports in the next run.

@@ -101,5 +101,5 @@ type SeqStep struct {
 const (
 	NotSampled = -1 // its guard was false, or its value is taken out
 	Outside    = -2 // the value is in no bin
-	Panicked   = -3 // to evaluate it panicked
+	Panicked   = -3 // its expression panicked
 )

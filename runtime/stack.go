@@ -12,9 +12,8 @@ const maxFrames = 64
 // loaded elsewhere every time.
 var stackBase = reflect.ValueOf(Enable).Pointer()
 
-// Stack is a key for the call stack, of at most 64 frames, that is the same
-// in every run of the program: MaxInt(id, Stack(), v) has a slot for each
-// way in which the program got here.
+// Stack returns a deterministic hash of the top 64 frames of the call stack.
+// MaxInt(id, Stack(), v) has one slot per call path.
 func Stack() uint64 {
 	if !on {
 		return 0

@@ -6,9 +6,8 @@ import (
 	"testing"
 )
 
-// Fatal ends a test with a text. It is for harnesses that are libraries: the line that
-// t.Fatal adds would be one of them and say nothing, so it is left out where testing can do
-// that, from Go 1.25 on.
+// Fatal fails a test with a message. It is for harness libraries: from Go 1.25 on it
+// omits the file and line that t.Fatal would add, which would point into the library.
 func Fatal(t testing.TB, text string) {
 	out, ok := t.(interface{ Output() io.Writer })
 	if !ok {

@@ -110,8 +110,8 @@ func (s *search) finish() {
 // unstable is what the harness has seen to differ in second runs of its own.
 var unstable []string
 
-// Unstable is for a harness that makes some runs twice by itself. It names something that
-// was not the same the second time, and reports list it. Call it during a run.
+// Unstable lets a harness that repeats runs itself name something that differed
+// between them. Reports list it. Call it during a run.
 func Unstable(what string) {
 	for _, known := range unstable {
 		if known == what {

@@ -1,9 +1,9 @@
-// Package history checks the answers of a key-value store that numbers its changes, as
-// etcd does.
+// Package history checks the responses of a key-value store with revisions, such as
+// etcd.
 //
-// Such a store promises that all changes have one order. A watch gets them in that order,
-// and each answer says at which revision it was true. So there is no need to search for
-// an order, as a checker of linearizability does: the watches tell it.
+// Such a store totally orders its changes. A watch receives them in that order, and
+// each response carries its revision. So, unlike a general linearizability checker,
+// the package need not search for an order: the watches reveal it.
 //
 //	h := history.New(1, c.Violated)
 //	c.Client(func() {
@@ -20,11 +20,11 @@
 //	})
 //	c.Finally("the history explains every answer", h.Explain)
 //
-// # What is sound and what is not
+// # Limitations
 //
-// Revisions must rise by one, and a watch must be on all keys. An operation without an
-// answer may have happened or not, so nothing is noted of it. A change that nobody has asked
-// for is not noticed. A History has no lock: the clients of a cluster run one at a time.
+// Revisions must increase by one, and a watch must cover all keys. An operation without
+// a response is not recorded, and a change that no client requested is not detected. A
+// History is not safe for concurrent use; the clients of a cluster run one at a time.
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package history

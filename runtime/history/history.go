@@ -2,7 +2,7 @@ package history
 
 import "fmt"
 
-// A Change says that a key has a value at a revision. A key that is gone has the value "".
+// A Change records the value of a key at a revision. A deleted key has the value "".
 type Change struct {
 	Revision   int64
 	Key, Value string
@@ -10,7 +10,8 @@ type Change struct {
 
 func (c Change) String() string { return fmt.Sprintf("%s=%q", c.Key, c.Value) }
 
-// A History is the changes that watches have got, and the answers that have to fit them.
+// A History holds the changes that watches received and the responses that must match
+// them.
 type History struct {
 	violated func(check, format string, args ...interface{})
 	changes  map[int64][]Change
@@ -21,8 +22,8 @@ type History struct {
 	newest   int64 // the highest one that any client has heard of
 }
 
-// New returns the history of a store that is empty at a revision. It calls violated as soon
-// as a promise is broken.
+// New returns the history of a store that is empty at the given revision. It calls
+// violated as soon as a guarantee is broken.
 func New(empty int64, violated func(check, format string, args ...interface{})) *History {
 	return &History{violated: violated, changes: map[int64][]Change{}, empty: empty, complete: empty, newest: empty}
 }
@@ -30,14 +31,15 @@ func New(empty int64, violated func(check, format string, args ...interface{})) 
 // Complete returns the revision up to which all changes are known. The store may compact those.
 func (h *History) Complete() int64 { return h.complete }
 
-// Was notes that an answer says which value a key had at a revision. It prints that for
-// the timeline.
+// Was records a response that gives the value of a key at a revision, and prints it
+// for the timeline.
 func (h *History) Was(revision int64, key, value string) {
 	fmt.Printf("at revision %d %s is %q\n", revision, key, value)
 	h.answers = append(h.answers, Change{revision, key, value})
 }
 
-// Explain checks all answers. It also fails while the watches have not got every change.
+// Explain checks all responses against the history. It also returns an error while the
+// watches have not yet received every change.
 func (h *History) Explain() error {
 	if h.complete < h.newest {
 		return fmt.Errorf("watches have seen revisions up to %d, and not yet %d", h.complete, h.newest)
@@ -69,20 +71,20 @@ func (h *History) hear(revision int64) {
 	}
 }
 
-// An Operation is a request to the store. Its answer must not be older than anything that a
-// client knew when it began.
+// An Operation is a request to the store. Its response must not be older than anything
+// a client had seen when it began.
 type Operation struct {
 	h     *History
 	known int64
 }
 
-// Begin is called before a request is sent.
+// Begin starts an operation. Call it before sending the request.
 func (h *History) Begin() Operation { return Operation{h, h.newest} }
 
-// Read notes the answer to an operation that has changed nothing.
+// Read records the response to a read-only operation.
 func (o Operation) Read(revision int64, key, value string) { o.end(o.known, revision, key, value) }
 
-// Wrote notes the answer to an operation that has made a new revision.
+// Wrote records the response to an operation that created a revision.
 func (o Operation) Wrote(revision int64, key, value string) { o.end(o.known+1, revision, key, value) }
 
 func (o Operation) end(least, revision int64, key, value string) {

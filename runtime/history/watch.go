@@ -2,16 +2,16 @@ package history
 
 import "reflect"
 
-// A Watch has to get each revision from some revision on: whole, once, and in order.
+// A Watch must receive every revision from its start: complete, once and in order.
 type Watch struct {
 	h          *History
 	from, next int64
 }
 
-// Watch is called when a watch on all keys begins at a revision.
+// Watch records the start of a watch on all keys at a revision.
 func (h *History) Watch(from int64) *Watch { return &Watch{h, from, from} }
 
-// Got notes the changes in one response.
+// Got records the changes in one watch response.
 func (w *Watch) Got(changes ...Change) {
 	for len(changes) > 0 {
 		revision, n := changes[0].Revision, 1
@@ -24,7 +24,7 @@ func (w *Watch) Got(changes ...Change) {
 	}
 }
 
-// Progress notes that the store says that it has sent all changes up to a revision.
+// Progress records the store's claim that it has sent all changes up to a revision.
 func (w *Watch) Progress(revision int64) {
 	if revision >= w.next {
 		w.h.violated("a watch hears that a revision is over when it has got it", "a watch is told that revision %d is over, and has not got %d", revision, w.next)

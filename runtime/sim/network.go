@@ -3,7 +3,7 @@ package sim
 // MaxNodes bounds the nodes of a network.
 const MaxNodes = 16
 
-// MaxQueue bounds the messages that wait on one link; more are lost.
+// MaxQueue is the capacity of a link. Further messages are dropped.
 const MaxQueue = 64
 
 // A Network carries messages between nodes 0..n-1. Links are numbered
@@ -30,8 +30,7 @@ func (w *Network) size(n int) {
 	}
 }
 
-// CopyFrom makes w equal to src, with a clone of each message. It keeps the
-// memory that it has.
+// CopyFrom makes w a copy of src, cloning each message and reusing w's memory.
 func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
 	w.Clear()
 	w.size(src.n)
@@ -44,8 +43,8 @@ func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
 	}
 }
 
-// Send puts a message on the link. It is lost, and Send reports that, if the link
-// is cut or its queue full.
+// Send queues a message on a link and reports whether it was accepted. It drops the
+// message if the link is partitioned or full.
 func (w *Network) Send(from, to int, msg interface{}) bool {
 	if !w.Accepts(from, to) {
 		return false
@@ -55,19 +54,19 @@ func (w *Network) Send(from, to int, msg interface{}) bool {
 	return true
 }
 
-// Accepts reports whether Send would not lose a message on the link, so that a
-// harness need not copy one that is lost.
+// Accepts reports whether Send would accept a message, so that a harness need not copy
+// one that would be dropped.
 func (w *Network) Accepts(from, to int) bool {
 	return !w.Cut(from, to) && w.queues[from*w.n+to].len() < MaxQueue
 }
 
-// InFlight is the number of messages that wait.
+// InFlight returns the number of queued messages.
 func (w *Network) InFlight() int { return w.inFlight }
 
-// Waiting is the number of messages that wait on a link.
+// Waiting returns the number of messages queued on a link.
 func (w *Network) Waiting(from, to int) int { return w.queues[from*w.n+to].len() }
 
-// Visit shows every message that waits, link by link, the oldest first.
+// Visit calls f for each queued message, link by link, oldest first.
 func (w *Network) Visit(f func(from, to int, msg interface{})) {
 	for l := 0; l < w.n*w.n; l++ {
 		q := &w.queues[l]
@@ -77,12 +76,11 @@ func (w *Network) Visit(f func(from, to int, msg interface{})) {
 	}
 }
 
-// Open returns the first link from number a on, cyclically, that has a
-// message and is not cut; -1 if there is none.
+// Open returns the first link at or after a, cyclically, that has a message and is not
+// partitioned, or -1.
 func (w *Network) Open(a int) int { return w.find(a, true) }
 
-// Busy returns the first link from number a on, cyclically, that has a
-// message; -1 if there is none.
+// Busy returns the first link at or after a, cyclically, that has a message, or -1.
 func (w *Network) Busy(a int) int { return w.find(a, false) }
 
 func (w *Network) find(a int, open bool) int {
@@ -101,7 +99,7 @@ func (w *Network) find(a int, open bool) int {
 	return -1
 }
 
-// Link is the two ends of a link.
+// Link returns the two ends of a link.
 func (w *Network) Link(link int) (from, to int) { return link / w.n, link % w.n }
 
 // Take removes the first message of a link, to be delivered or dropped. It
@@ -143,13 +141,13 @@ func (w *Network) Partition(from, to uint32) {
 	}
 }
 
-// Heal mends every cut link.
+// Heal removes all partitions.
 func (w *Network) Heal() { w.cut = [MaxNodes]uint32{} }
 
-// Cut reports whether a link is cut.
+// Cut reports whether a link is partitioned.
 func (w *Network) Cut(from, to int) bool { return w.cut[from]>>uint(to)&1 != 0 }
 
-// Clear loses every message that waits.
+// Clear drops all queued messages.
 func (w *Network) Clear() {
 	for l := 0; l < w.n*w.n; l++ {
 		w.queues[l].clear()

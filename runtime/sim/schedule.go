@@ -22,13 +22,12 @@ type Format struct {
 	Config int         // configuration bytes in the header, after the seed
 	Kinds  []ijon.Kind // the kinds of event; at most 256
 
-	// Nodes is the number of nodes in a run with these configuration bytes, for
-	// an engine that changes which nodes events happen to; nil if the kinds do
-	// not say which of their fields pick one.
+	// Nodes returns the number of nodes in a run with the given configuration, so that the
+	// engine can retarget events. It is nil if the kinds declare no Fields.
 	Nodes func(config []byte) int
 }
 
-// Layout is the format as an engine sees it.
+// Layout returns the format as the engine sees it.
 func (f *Format) Layout() ijon.Layout {
 	l := ijon.Layout{Header: f.header(), Record: recordBytes, Kinds: f.Kinds}
 	if f.Nodes != nil {
@@ -39,7 +38,7 @@ func (f *Format) Layout() ijon.Layout {
 
 func (f *Format) header() int { return seedBytes + f.Config }
 
-// Seed is the seed in the header of data.
+// Seed returns the seed in the header of data.
 func (f *Format) Seed(data []byte) uint64 {
 	var b [seedBytes]byte
 	copy(b[:], data)
@@ -58,7 +57,7 @@ func (f *Format) Configuration(data, buf []byte) {
 	}
 }
 
-// Events is the number of whole records in data.
+// Events returns the number of complete records in data.
 func (f *Format) Events(data []byte) int {
 	if len(data) < f.header() {
 		return 0
