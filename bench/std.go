@@ -122,7 +122,7 @@ func (s *stdSurvey) build(ctx context.Context, pkg string) ([]*flake.Test, error
 	}
 	b := &flake.Binary{
 		Package: pkg, Path: filepath.Join(dir, filepath.Base(pkg)+".test"), Dir: filepath.Join(s.goroot, "src", pkg),
-		Args: []string{"-test.short"}, Wall: s.wall, Scratch: s.scratch,
+		Args: []string{"-test.short"}, Wall: s.wall, Date: simulator.Today(), Scratch: s.scratch,
 		GOROOT: filepath.Join(s.goroot, "src", "testing"), // all else counts as the code under test
 	}
 	if _, err := command(ctx, ".", "go", "test", "-c", "-vet=off", "-overlay", s.overlay, "-o", b.Path, pkg); err != nil {

@@ -23,8 +23,9 @@ type Flake struct {
 	Package      string // import path
 	Dir          string // of the package
 	Test         string
-	Seed         uint64 // fails with it
-	Recipe       Recipe `json:",omitempty"` // and with this
+	Seed         uint64    // fails with it
+	Recipe       Recipe    `json:",omitempty"` // and with this
+	Date         time.Time `json:",omitzero"`  // at which the clock has started
 	Failure      Failure
 	Failed, Runs int // of so many seeds, so many have failed in this way
 
@@ -46,7 +47,7 @@ func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
 		return nil, err
 	}
 	f := &Flake{Kind: Flaky, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed, Recipe: failed.World.Recipe,
-		Failure: failed.Failure, World: failed.World, Hash: failed.Hash, Needed: failed.Disturbances, Leaks: failed.Leaks, Log: failed.Log}
+		Failure: failed.Failure, World: failed.World, Date: failed.World.Date, Hash: failed.Hash, Needed: failed.Disturbances, Leaks: failed.Leaks, Log: failed.Log}
 	if failed.Outcome == Killed {
 		return f, nil // it takes too long to be run again and again
 	}
@@ -113,7 +114,7 @@ func (t *Test) differs(ctx context.Context, w World) (*Split, error) {
 // go test, the world is to blame until somebody shows that it is not.
 func (t *Test) always(ctx context.Context, failed *Run) (*Flake, error) {
 	f := &Flake{Kind: Broken, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed,
-		Failure: failed.Failure, World: failed.World, Hash: failed.Hash, Log: failed.Log}
+		Failure: failed.Failure, World: failed.World, Date: failed.World.Date, Hash: failed.Hash, Log: failed.Log}
 	if failed.Outcome == Leak {
 		return f, nil // plain go test does not look
 	}

@@ -32,7 +32,7 @@ func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, er
 	if pattern == "" {
 		pattern = "."
 	}
-	env := append(Calm(0).Environment(), "TMPDIR="+dir, "PWD="+b.Dir)
+	env := append(World{Date: b.Date}.Environment(), "TMPDIR="+dir, "PWD="+b.Dir)
 	if err := p.run(ctx, []string{"-test.list=" + pattern}, env); err != nil {
 		return nil, err
 	}

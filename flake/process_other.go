@@ -12,3 +12,7 @@ func attributes() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: tr
 
 // waited is not known.
 func waited(int) time.Duration { return 0 }
+
+// tagProcess and killTagged do nothing: only the process group of a test is killed.
+func tagProcess(int) uint64 { return 0 }
+func killTagged(uint64)     {}

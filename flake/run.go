@@ -25,6 +25,7 @@ type Binary struct {
 	Wall    time.Duration // a process that takes longer in real time is ended
 	Leaks   bool          // each test fails that leaves goroutines behind
 	Scratch *Scratch
+	Date    time.Time // when the clock starts in a world that has no date; zero is the simulator's fixed date
 }
 
 // A Run is what came of one test in one world.
@@ -55,6 +56,9 @@ func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (
 	if w != nil {
 		r.World = *w
 		r.World.Leaks = b.Leaks
+		if w.Date.IsZero() {
+			r.World.Date = b.Date
+		}
 	}
 	key := []any{b.Package, test, r.World.Seed}
 	for _, h := range r.World.Recipe { // so that the recipes of one seed seldom wait for each other
@@ -69,7 +73,7 @@ func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, removeAll(dir)) }()
-	p := process{binary: b, log: filepath.Join(dir, "log")}
+	p := process{binary: b, log: filepath.Join(dir, "log"), simulated: w != nil}
 	tmp, report := filepath.Join(dir, "t"), filepath.Join(dir, "report")
 	if err := os.Mkdir(tmp, 0o700); err != nil {
 		return nil, err
@@ -157,8 +161,9 @@ func readLog(path string) (string, error) {
 
 // A process is one run of a test binary.
 type process struct {
-	binary *Binary
-	log    string // file
+	binary    *Binary
+	log       string // file
+	simulated bool   // it kills its descendants itself, if it exits in order
 
 	state  *os.ProcessState
 	wall   time.Duration
@@ -182,6 +187,7 @@ func (p *process) run(ctx context.Context, args, env []string) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+	tag := tagProcess(cmd.Process.Pid)
 	ended := make(chan struct{})
 	go func() {
 		cmd.Wait() // the state says more than the error
@@ -191,6 +197,9 @@ func (p *process) run(ctx context.Context, args, env []string) error {
 	syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // an error means that nobody is left
 	<-ended
 	p.state, p.wall = cmd.ProcessState, time.Since(begin)
+	if !p.simulated || !p.state.Success() {
+		killTagged(tag) // those that have left the group
+	}
 	return ctx.Err()
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/simulator"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -22,6 +23,7 @@ type World struct {
 	Length   int           // the points among which they do
 	Turn     time.Duration // what a turn costs
 	Leaks    bool          // fail a test that leaves goroutines behind
+	Date     time.Time     // when the clock starts
 	Recipe   Recipe
 	Keep     *Set  // the disturbances to make; nil is all
 	Fork     *Fork // nil is none
@@ -98,7 +100,11 @@ func (w World) MarshalText() ([]byte, error) { return []byte(w.String()), nil }
 
 // Environment is what makes a process this world.
 func (w World) Environment() []string {
-	return []string{abi.EnvSeed + "=" + strconv.FormatUint(w.Seed, 10), abi.EnvWorld + "=" + w.String()}
+	env := []string{abi.EnvSeed + "=" + strconv.FormatUint(w.Seed, 10), abi.EnvWorld + "=" + w.String()}
+	if !w.Date.IsZero() {
+		env = append(env, abi.EnvDate+"="+simulator.FormatDate(w.Date))
+	}
+	return env
 }
 
 // A Set is a set of disturbances by number, in the order in which they happen.

@@ -30,6 +30,7 @@ type seeding struct {
 	changed string
 	slack   bool
 	leaks   bool
+	date    time.Time
 	junit   string
 	wall    time.Duration
 	binary  string
@@ -51,6 +52,11 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.StringVar(&s.changed, "changed", "", "run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and preempt mostly in changed functions")
 	fs.BoolVar(&s.slack, "slack", false, "report how much slower the machine may be before each test fails")
 	fs.BoolVar(&s.leaks, "leaks", false, "with seeds, fail tests that leak goroutines")
+	s.date = simulator.Today()
+	fs.Func("date", "with seeds, start the clock at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) (err error) {
+		s.date, err = simulator.ParseDate(text)
+		return err
+	})
 	fs.StringVar(&s.junit, "junit", "", "with seeds, write JUnit XML to `FILE`")
 	fs.StringVar(&s.binary, "o", "", "with -seed, keep the test binary as `FILE`, and print how to run it by hand")
 	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `DURATION` in real time")
@@ -72,7 +78,7 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
 			}
-		case "guided", "shard", "changed", "junit", "wall", "leaks":
+		case "guided", "shard", "changed", "junit", "wall", "leaks", "date":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -175,7 +181,7 @@ func (s *seeding) suite(ctx context.Context, scratch *flake.Scratch) (*suite.Con
 	return &suite.Config{
 		Patterns: s.args.Packages, Flags: s.build, Overlay: overlay, Changed: s.changed,
 		Run: s.args.Value("run"), Skip: s.args.Value("skip"),
-		Args: append(s.test, s.args.Rest...), Wall: s.wall, Leaks: s.leaks, Scratch: scratch,
+		Args: append(s.test, s.args.Rest...), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
 	}, nil
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // totals are what a search has done, as the last line of -json.
@@ -108,6 +109,7 @@ func (s *seeding) again(f *flake.Flake) string {
 	if s.leaks {
 		words = append(words, "-leaks")
 	}
+	words = append(words, "-date", simulator.FormatDate(s.date))
 	if s.changed != "" {
 		words = append(words, "-changed", s.changed)
 	}
@@ -144,7 +146,7 @@ func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 	for _, f := range t.Flakes {
 		w = f.World
 	}
-	w.Leaks = s.leaks
+	w.Leaks, w.Date = s.leaks, s.date
 	_, err = fmt.Fprintf(s.stdout, "by hand: cd %s && %s %s\n", quote.Shell(t.Binary.Dir), quote.Assignments(w.Environment()...), quote.Shell(append([]string{path}, t.Binary.Arguments(t.Name)...)...))
 	return err
 }

@@ -28,6 +28,7 @@ type Config struct {
 	Wall      time.Duration // a run may take in real time
 	Leaks     bool          // tests fail that leave goroutines behind
 	Scratch   *flake.Scratch
+	Date      time.Time // when the clock starts; zero is the simulator's fixed date
 
 	goroot  string
 	sources []string       // the Go files of the main module
@@ -98,7 +99,7 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 	}
 	b := &flake.Binary{
 		Package: p.ImportPath, Dir: p.Dir, Path: filepath.Join(dir, path.Base(p.ImportPath)+".test"),
-		Args: slices.Clone(c.Args), GOROOT: c.goroot, Wall: c.Wall, Leaks: c.Leaks, Scratch: c.Scratch,
+		Args: slices.Clone(c.Args), GOROOT: c.goroot, Wall: c.Wall, Leaks: c.Leaks, Date: c.Date, Scratch: c.Scratch,
 	}
 	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
 	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", b.Path}, c.Flags...)
