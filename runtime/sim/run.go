@@ -8,46 +8,43 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz"
 )
 
-// A Harness is a simulated cluster of the system under test. It calls
-// ijon.Node before anything happens on a node, so that the node draws from
-// its own random stream.
+// A Harness drives the nodes of the system under test. It calls [ijon.Node] before
+// acting on a node, so that each node draws from its own random stream.
 type Harness interface {
-	// Begin starts a fresh cluster from the configuration bytes of an input.
-	// It may reuse everything that the run before it left.
+	// Begin starts a fresh cluster from the configuration bytes of an input. It may reuse
+	// the memory of the previous run.
 	Begin(config []byte)
 
-	// Play plays one event and checks the oracles. It returns nil, or the
-	// oracle that is violated, which ends the run.
+	// Play applies one event and checks the oracles. A non-nil result ends the run.
 	Play(e Event) *Violation
 
-	// Settle is the quiet phase after the last event: it heals every fault
-	// and returns nil if the cluster then gets on with its work within a
-	// bound, or is entitled not to. A search with a goal leaves it out of most
-	// runs that go on from a saved state.
+	// Settle runs the quiet phase after the last event. It heals all faults and returns
+	// nil if the cluster then makes progress within a bound, or is not required to. A
+	// search with a goal skips it in most runs that start from a snapshot.
 	Settle() *Violation
 }
 
-// A Saver is a Harness that can copy its whole state, all that later events
-// and oracles depend on.
+// A Saver is a Harness that can snapshot all state that later events and oracles
+// depend on.
 type Saver interface {
 	Harness
 
 	// CanSave reports whether Save and Load work in this build.
 	CanSave() bool
 
-	// Save copies the state between two events. It may use the memory of old,
-	// a state that is no longer needed, or nil.
+	// Save returns a snapshot between two events. It may reuse the memory of old, which is
+	// a discarded snapshot or nil.
 	Save(old interface{}) interface{}
 
-	// Load goes back to a saved state, of this or another run, any number of
-	// times; the state stays as it is. See ijon.System.
+	// Load restores a snapshot from this or another run, without modifying it. See
+	// [ijon.System].
 	Load(state interface{})
 }
 
 // A Violation is an oracle that did not hold.
 type Violation struct {
 	Oracle string // its name, by which failures are grouped
-	State  string // in which it was violated, if that makes another failure of it; see ijon.ViolatedIn
+	State  string // optional; distinguishes failures of one oracle, see ijon.ViolatedIn
 	Detail string // what was seen
 	Event  int    // number of the event; the number of events for the quiet phase
 }
@@ -56,7 +53,7 @@ func (v *Violation) Error() string {
 	return fmt.Sprintf("event %d: %s: %s", v.Event, v.Key(), v.Detail)
 }
 
-// Key is what failures are grouped by.
+// Key returns the key by which failures are grouped.
 func (v *Violation) Key() string { return ijon.ViolationKey(v.Oracle, v.State) }
 
 // A Player plays inputs on a harness.
@@ -66,8 +63,8 @@ type Player struct {
 	config  []byte
 }
 
-// NewPlayer returns a player of inputs of the given format. A harness that can
-// save its state is made known to the engine.
+// NewPlayer returns a player for inputs of the given format. If the harness is a
+// [Saver], it is registered with the engine.
 func NewPlayer(f *Format, h Harness) *Player {
 	if s, ok := h.(Saver); ok && s.CanSave() {
 		ijon.Snapshots(s)
@@ -75,8 +72,8 @@ func NewPlayer(f *Format, h Harness) *Player {
 	return &Player{format: f, harness: h, config: make([]byte, f.Config)}
 }
 
-// Play plays an input to its end, or to the first violation. It begins where
-// the engine says, if that has saved a state in an earlier run.
+// Play plays an input to its end or its first violation, starting from a snapshot if
+// the engine chose one.
 func (p *Player) Play(data []byte) *Violation {
 	first := ijon.Resume()
 	if first == 0 {
@@ -110,8 +107,8 @@ func (p *Player) Play(data []byte) *Violation {
 	return v
 }
 
-// Fuzz searches for a schedule that violates an oracle. It is all that a fuzz
-// function does, after it has added inputs of its own.
+// Fuzz searches for a schedule that violates an oracle. A fuzz function calls it after
+// adding any seed inputs.
 func Fuzz(f *testing.F, format *Format, h Harness) {
 	ijon.Schedule(format.Layout())
 	p := NewPlayer(format, h)
