@@ -105,7 +105,7 @@ func (s *settings) check() error {
 	case s.budget < 1 || s.states < 1:
 		return errors.New("-events and -states are at least 1")
 	case s.out != "" && !isFolder(filepath.Dir(s.out)):
-		return fmt.Errorf("-o %s: there is no such folder", s.out)
+		return fmt.Errorf("-o %s: there is no such directory", s.out)
 	case len(names) > 1 && !slices.Contains(names, s.base):
 		return fmt.Errorf("-base %s is not in -arms %s (add it, or name another)", s.base, strings.Join(names, ","))
 	case slices.Contains(names, "go") && !slices.Contains(names, "swarm"):

@@ -38,7 +38,7 @@ func TestSettings(t *testing.T) {
 		"-measure bugs,speed":       "-measure: no measure \"speed\" (there are bugs, bins, depth)",
 		"-seeds 0":                  "-seeds 0 (at least 1)",
 		"-j 0":                      "-j 0 (at least 1)",
-		"-o none/table.md":          "-o none/table.md: there is no such folder",
+		"-o none/table.md":          "-o none/table.md: there is no such directory",
 		"-events 0":                 "-events and -states are at least 1",
 		"-seeds 1 swarm":            "swarm: unexpected argument",
 		"-mutants none.rules -only": "flag needs an argument",

@@ -23,7 +23,7 @@ func coverage(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("coverage", flag.ContinueOnError)
 	limit := fs.Duration("time", 10*time.Minute, "length of the campaign, of one worker")
 	seed := fs.Uint64("seed", 1, "of the campaign")
-	keep := fs.String("dir", "", "keep the profiles in this folder, as suite and campaign")
+	keep := fs.String("dir", "", "keep the profiles in this directory, as suite and campaign")
 	dir, remove, err := begin(fs, args)
 	if err != nil {
 		return err

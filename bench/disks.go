@@ -35,7 +35,7 @@ func disks(ctx context.Context, args []string) error {
 		t.dir = dir
 	}
 	defer os.RemoveAll(t.dir)
-	fmt.Printf("| of %d trials | names last with any sync | with that of their file or folder | of their folder only | syncs do nothing |\n|---|---|---|---|---|\n", t.count)
+	fmt.Printf("| of %d trials | default | Btrfs | Strict | Careless |\n|---|---|---|---|---|\n", t.count)
 	for _, engine := range []string{"bbolt", "pebble", "goleveldb", "badger", "raft-wal", "tidwall/wal"} {
 		fmt.Printf("| %s |", engine)
 		for _, disk := range []string{"", ",names=btrfs", ",names=strict", ",sync=never"} {

@@ -48,7 +48,7 @@ func systems(ctx context.Context, args []string) error {
 			return fmt.Errorf("-arms %s: no search %s (there are %s)", *chosen, name, strings.Join(slices.Sorted(maps.Keys(searches)), ", "))
 		}
 	}
-	fmt.Printf("| bug | version | mended in | %s | that replay |\n|---|---|---|%s---|\n", strings.Join(names, " | "), strings.Repeat("---|", len(names)))
+	fmt.Printf("| bug | version | fixed in | %s | that replay |\n|---|---|---|%s---|\n", strings.Join(names, " | "), strings.Repeat("---|", len(names)))
 	found := map[string][]hunted{}
 	for i, b := range bugs {
 		if !which.MatchString(b.name) {
@@ -124,11 +124,11 @@ func readBugs(file string) (bugs []bug, err error) {
 			return bugs, nil
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w (write bug, folder and function, modules, version, fixed version, what fails, functions to aim at)", file, err)
+			return nil, fmt.Errorf("%s: %w (write bug, directory and function, modules, version, fixed version, what fails, functions to aim at)", file, err)
 		}
 		harness := strings.Fields(fields[1])
 		if line, column := r.FieldPos(1); len(harness) < 2 {
-			return nil, fmt.Errorf("%s:%d:%d: no harness (write folder and function)", file, line, column)
+			return nil, fmt.Errorf("%s:%d:%d: no harness (write directory and function)", file, line, column)
 		}
 		failure, err := regexp.Compile(fields[5])
 		if err != nil {

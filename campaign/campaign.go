@@ -162,7 +162,7 @@ func (c *Config) seed(d *wire.Description) error {
 		return err
 	}
 	for _, b := range append(bad, more...) {
-		c.Logf("%v; the search goes on without it", b)
+		c.Logf("%v; the search continues without it", b)
 	}
 	if n > 0 {
 		c.Logf("resuming: %d corpus entries are run first", n)

@@ -330,7 +330,7 @@ func TestCorruptCorpusFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	mustRun(t, c)
-	contains(t, "news", n.text.String(), bad+": the content does not match the name", "goes on without it")
+	contains(t, "news", n.text.String(), bad+": the content does not match the name", "continues without it")
 	if data, err := os.ReadFile(bad); err != nil || string(data) != "rotten" {
 		t.Errorf("the bad file is now %q, %v", data, err)
 	}

@@ -113,7 +113,7 @@ func CheckName(name string) error {
 	case name[0] == '.' || strings.Trim(name, letters) != "":
 		return fmt.Errorf("name %q (letters, digits, and _.- but no dot first)", name)
 	case slices.Contains(taken, name) || queueName.MatchString(name):
-		return fmt.Errorf("name %s is reserved in the folder (choose another)", name)
+		return fmt.Errorf("name %s is reserved in the directory (choose another)", name)
 	}
 	return nil
 }

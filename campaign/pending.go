@@ -57,7 +57,7 @@ func (p *pending) next() (*suspect, error) {
 		switch {
 		case err != nil: // it has been cleared
 		case !p.judged[name]:
-			return newPending(input, wire.Crash, "an earlier campaign has set it aside"), nil
+			return newPending(input, wire.Crash, "an earlier campaign left it unconfirmed"), nil
 		default: // it did no harm then, so that its place is in the corpus, if it had one
 			if err := p.folder.restore(input); err != nil {
 				return nil, err

@@ -64,14 +64,14 @@ func TestAnInputThatWasSetAsideComesBack(t *testing.T) {
 	c.Execs = 0
 	c.Logf = func(format string, args ...any) {
 		n.add(format, args...)
-		if strings.Contains(n.String(), "set it aside") {
+		if strings.Contains(n.String(), "left it unconfirmed") {
 			time.AfterFunc(200*time.Millisecond, cancel)
 		}
 	}
 	if _, err := Run(ctx, c); err != nil {
 		t.Fatal(err)
 	}
-	contains(t, "news", n.String(), "does no harm (an earlier campaign has set it aside)")
+	contains(t, "news", n.String(), "does no harm (an earlier campaign left it unconfirmed)")
 	if data, err := f.Read(); err != nil || string(data) != "innocent" {
 		t.Errorf("%q, %v", data, err)
 	}

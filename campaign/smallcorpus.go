@@ -219,7 +219,7 @@ func (m *Minimum) WriteTo(dir string, info Info) error {
 	}
 	there, err := corpus.AllFiles(f.Dir)
 	if err == nil && len(there) > 0 {
-		err = fmt.Errorf("%s: there is a corpus already (name a new folder)", dir)
+		err = fmt.Errorf("%s: there is a corpus already (name a new directory)", dir)
 	}
 	if err == nil {
 		err = m.write(f.Dir, f.writer(0))

@@ -202,7 +202,7 @@ func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
 	case s.Fault == wire.Memory:
 		return fmt.Sprintf("a target ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
 	case killed(s.Outcome):
-		return fmt.Sprintf("a target was killed from outside (is the memory short?): its run does not end it when it runs alone; no failure, the input is %s", file), nil
+		return fmt.Sprintf("a target was killed from outside (is memory low?): its run does not end it when it runs alone; no failure, the input is %s", file), nil
 	}
 	return "", nil
 }

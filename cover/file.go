@@ -45,7 +45,7 @@ func Read(path string) (*Profile, error) {
 		}
 	}
 	if len(raw) == 0 {
-		return nil, fmt.Errorf("%s: no coverage in this folder (name that of a campaign or of ijongo test, one that was IJONGO_COVERDIR, or a profile)", path)
+		return nil, fmt.Errorf("%s: no coverage in this directory (name that of a campaign or of ijongo test, one that was IJONGO_COVERDIR, or a profile)", path)
 	}
 	manifest := filepath.Join(path, manifestName)
 	if _, err := os.Stat(manifest); err != nil {

@@ -183,7 +183,7 @@ func (r *rawReader) describe(path string) error {
 	}
 	var d ijon.Description
 	if err := json.Unmarshal(text, &d); err != nil {
-		return fmt.Errorf("%s: %w (it was cut off, or is no coverage)", path, err)
+		return fmt.Errorf("%s: %w (it is truncated, or is no coverage)", path, err)
 	}
 	if d.Format != ijon.CoverageFormat {
 		return fmt.Errorf("%s: format %q, and this ijongo reads %q", path, d.Format, ijon.CoverageFormat)
@@ -218,7 +218,7 @@ func (r *rawReader) readEdges(path string) ([]*Edge, error) {
 	}
 	hits := make([]uint32, r.desc.Edges)
 	if from := r.desc.EdgesAt; from < 0 || from > len(data) || len(data)-from < binary.Size(hits) {
-		return nil, fmt.Errorf("%s: %d bytes are too few for %d counters (it was cut off)", path, len(data), len(hits))
+		return nil, fmt.Errorf("%s: %d bytes are too few for %d counters (it is truncated)", path, len(data), len(hits))
 	}
 	if _, err := binary.Decode(data[r.desc.EdgesAt:], binary.LittleEndian, hits); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
@@ -243,7 +243,7 @@ func readWords[T uint32 | uint64](path string, n int) ([]T, error) {
 	words := make([]T, n)
 	want := binary.Size(words)
 	if len(data) < want {
-		return nil, fmt.Errorf("%s: %d bytes, not %d (it was cut off)", path, len(data), want)
+		return nil, fmt.Errorf("%s: %d bytes, not %d (it is truncated)", path, len(data), want)
 	}
 	if !zero(data[want:]) {
 		return nil, fmt.Errorf("%s: %d bytes, not %d (it belongs to another program)", path, len(data), want)
@@ -262,7 +262,7 @@ func readTests(path string) ([]string, error) {
 	}
 	lines := strings.Split(string(text), "\n")
 	if last := len(lines) - 1; lines[last] != "" {
-		return nil, fmt.Errorf("%s: the last line was cut off", path)
+		return nil, fmt.Errorf("%s: the last line is truncated", path)
 	}
 	return lines[:len(lines)-1], nil
 }

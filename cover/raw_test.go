@@ -175,7 +175,7 @@ func TestReadRawForeign(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := Read(t.TempDir()); err == nil || !strings.Contains(err.Error(), "no coverage in this folder") {
+	if _, err := Read(t.TempDir()); err == nil || !strings.Contains(err.Error(), "no coverage in this directory") {
 		t.Errorf("empty folder: %v", err)
 	}
 }

@@ -88,7 +88,7 @@ func Advice(text string) string {
 		{"shm_open() failed", "there is no shared memory left: see what is in /dev/shm"},
 		{"No more free CPU cores", "set AFL_NO_AFFINITY=1, or name fewer -workers"},
 		{"core_pattern", "set AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1: the target reports its own crashes"},
-		{"is in use", "another afl-fuzz of this name works in the folder: end it, or give this campaign a -name"},
+		{"is in use", "another afl-fuzz of this name is running in the directory: stop it, or give this campaign a -name"},
 		{"At-risk data", "AFL_AUTORESUME=1 goes on from there"},
 		{"No space left on device", "the disk is full"},
 		{"o instrumentation detected", "is the target of another system, or older than this ijongo?"},

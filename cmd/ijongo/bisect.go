@@ -28,8 +28,8 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	flags := flag.NewFlagSet("bisect", flag.ContinueOnError)
 	b := bisection{stdout: stdout, stderr: stderr, gowork: os.Getenv("GOWORK")}
 	flags.StringVar(&b.module, "module", "", "try the versions of `MODULE`")
-	flags.IntVar(&b.around, "around", 100, "before a version passes, try `N` schedules like this one and N random ones as well")
-	flags.Func("versions", "leave out versions that are not in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
+	flags.IntVar(&b.around, "around", 100, "before a version passes, also try `N` similar schedules and N random ones")
+	flags.Func("versions", "try only the versions in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
 		b.among, err = annot.ParseVersionRange(text)
 		return err
 	})

@@ -36,7 +36,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		f.out = t.name + ".afl"
 	}
 	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
-		return fmt.Errorf("ijongo build: -o %s is a folder (name a file)", f.out)
+		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
 	bin, remove, err := t.aside(ctx)
 	if err != nil {
@@ -51,7 +51,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 
 func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 	fs := flag.NewFlagSet("build", flag.ContinueOnError)
-	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current folder)")
+	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "seeds", "", "write seeds to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
 	f.targetFlags(fs)

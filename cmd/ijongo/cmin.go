@@ -23,7 +23,7 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	if fs.NArg() != 1 {
-		return fmt.Errorf("ijongo cmin: %d folders (name one campaign folder, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
+		return fmt.Errorf("ijongo cmin: %d directories (name one campaign folder, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
 	}
 	t, err := campaignOf(ctx, fs.Arg(0), *run, stderr)
 	if err != nil {
@@ -58,7 +58,7 @@ func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target
 	dir = filepath.Join(pkg.Dir, results.Home, name)
 	t, err := targetOf(ctx, dir, stderr)
 	if t == nil && err == nil {
-		err = fmt.Errorf("ijongo cmin: %s: no campaign folder (run ijongo fuzz first, or name the folder)", dir)
+		err = fmt.Errorf("ijongo cmin: %s: no campaign folder (run ijongo fuzz first, or name the directory)", dir)
 	}
 	return t, err
 }

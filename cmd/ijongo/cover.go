@@ -72,7 +72,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 
 func coverUsage(w io.Writer) {
 	fmt.Fprintln(w)
-	fmt.Fprintln(w, "A DIR is the folder of a campaign or of ijongo test, or one that")
+	fmt.Fprintln(w, "A DIR is the directory of a campaign or of ijongo test, or one that")
 	fmt.Fprintln(w, "IJONGO_COVERDIR named. A FILE is a profile. Several are merged.")
 	fmt.Fprintln(w)
 	for _, c := range coverCommands {

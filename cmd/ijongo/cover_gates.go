@@ -17,7 +17,7 @@ type gates struct {
 
 func (g *gates) flags(fs *flag.FlagSet) {
 	fs.Float64Var(&g.under, "fail-under", 0, "exit with 1 if less than `PERCENT` is covered; rare items are exempt")
-	fs.StringVar(&g.lost, "fail-lost", "", "exit with 1 if a bin is no longer covered that `BASE`, a profile or folder, covers; rare items are exempt")
+	fs.StringVar(&g.lost, "fail-lost", "", "exit with 1 if a bin is no longer covered that `BASE`, a profile or directory, covers; rare items are exempt")
 }
 
 func (g *gates) check() error {

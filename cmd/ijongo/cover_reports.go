@@ -68,7 +68,7 @@ func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	r := table.Ranking{What: "profile", Names: fs.Args()}
 	if fs.NArg() == 1 {
 		if *edges {
-			return errors.New("ijongo cover rank: -edges with one folder (for inputs, only bins are known)")
+			return errors.New("ijongo cover rank: -edges with one directory (for inputs, only bins are known)")
 		}
 		inputs, err := inputSets(fs.Arg(0))
 		if err != nil {
@@ -100,7 +100,7 @@ func inputSets(dir string) ([]cover.Input, error) {
 	if info, err := os.Stat(dir); err != nil {
 		return nil, err
 	} else if !info.IsDir() {
-		return nil, fmt.Errorf("ijongo cover rank: one profile, %s (name several, or the folder of a campaign to rank its inputs)", dir)
+		return nil, fmt.Errorf("ijongo cover rank: one profile, %s (name several, or the directory of a campaign to rank its inputs)", dir)
 	}
 	homes, err := cover.Homes(dir)
 	if err != nil {

@@ -29,7 +29,7 @@ func (s *sources) read(name string) ([]byte, error) {
 	}
 	if path == "" {
 		if s.root == "" {
-			return nil, fmt.Errorf("the folder of module %s is not known: run the command in it", s.module)
+			return nil, fmt.Errorf("the directory of module %s is not known: run the command in it", s.module)
 		}
 		path = filepath.Join(s.root, filepath.FromSlash(name))
 	}

@@ -17,7 +17,7 @@ func newExperiments(f *fuzzFlags) experiments {
 	x.Uint64Var(&f.events, "events", 0, "stop after `N` events, at the end of a run")
 	x.StringVar(&f.feedback, "feedback", strings.Join(channels, ","), "let `LIST` guide the search: "+strings.Join(channels, ", ")+" and "+allPairs+", or none for random search")
 	x.IntVar(&f.length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
-	x.BoolVar(&f.snapshots, "snapshots", true, "play again what led to a saved state, instead of loading it: `false`")
+	x.BoolVar(&f.snapshots, "snapshots", true, "replay prefixes instead of restoring snapshots: `false`")
 	return experiments{x}
 }
 

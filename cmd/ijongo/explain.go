@@ -19,8 +19,8 @@ const firstRows, lastRows = 8, 30
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("explain", flag.ContinueOnError)
-	runs := flags.Int("n", 0, "try `N` other ways to go on after an event (default 200, or 20 for a simulated cluster)")
-	all := flags.Bool("all", false, fmt.Sprintf("print all that happens, not only what is new, %d lines after each event, and the last %d", firstRows, lastRows))
+	runs := flags.Int("n", 0, "try `N` random continuations after each event (default 200, or 20 for a simulated cluster)")
+	all := flags.Bool("all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", firstRows, lastRows))
 	timeout := timeoutFlag(flags)
 	file, err := oneFile(flags, argv, stdout)
 	if err != nil {
@@ -98,7 +98,7 @@ func (e *explanation) conclusion() string {
 	if len(e.chances) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("\nBeside each event: how many of %d other schedules fail in the same way that are equal up to there.\n", e.runs)
+	text := fmt.Sprintf("\nBeside each event: the failure rate of %d random continuations of the schedule up to there.\n", e.runs)
 	sure := len(e.chances)
 	for sure > 0 && e.chances[sure-1] == e.runs {
 		sure--
@@ -107,7 +107,7 @@ func (e *explanation) conclusion() string {
 	case sure == 0:
 		text += "They fail whatever the events are.\n"
 	case sure < len(e.chances):
-		text += fmt.Sprintf("After event %d all of them do.\n", sure-1)
+		text += fmt.Sprintf("After event %d all of them fail.\n", sure-1)
 	}
 	switch {
 	case e.events == 0:
@@ -117,7 +117,7 @@ func (e *explanation) conclusion() string {
 	case e.spare == 0:
 		text += fmt.Sprintf("It takes %s: without any one of them this schedule passes.\n", plural.Of(e.events, "event"))
 	case e.spare > 0:
-		text += fmt.Sprintf("It takes %d of its %s: the others can be left out, each alone (ijongo minimize does it).\n", e.events-e.spare, plural.Of(e.events, "event"))
+		text += fmt.Sprintf("It takes %d of its %s: each of the others can be removed (ijongo minimize does it).\n", e.events-e.spare, plural.Of(e.events, "event"))
 	}
 	return text
 }

@@ -70,7 +70,7 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 	if !o.plain(f) {
 		how = quote.Shell("ijongo", "replay", file)
 	}
-	fmt.Fprintf(b, "\nTo repeat it, write this to %s in %s, and run %s there:\n\n%s\n",
+	fmt.Fprintf(b, "\nTo reproduce it, write this to %s in %s, and run %s there:\n\n%s\n",
 		quote.Code(file), quote.Code(o.target.pkg.ImportPath), quote.Code(how), quote.Fence("", string(input)))
 	return nil
 }

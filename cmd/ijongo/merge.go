@@ -16,7 +16,7 @@ import (
 
 func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("merge", flag.ContinueOnError)
-	out := flags.String("o", "", "merge into the campaign folder `DIR`, which may be new (default the first folder)")
+	out := flags.String("o", "", "merge into the campaign folder `DIR`, which may be new (default the first directory)")
 	if err := parseFlags(flags, args, "[-o DIR] DIR…", stdout); err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error 
 		*out, from = from[0], from[1:]
 	}
 	if *out == "" || len(from) == 0 {
-		return fmt.Errorf("ijongo merge: %d campaign folders (name several, or one and -o DIR)", flags.NArg())
+		return fmt.Errorf("ijongo merge: %d campaign directories (name several, or one and -o DIR)", flags.NArg())
 	}
 	for _, dir := range from {
 		if same(dir, *out) {

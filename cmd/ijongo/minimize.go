@@ -17,7 +17,7 @@ const rateRuns = 20
 
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("minimize", flag.ContinueOnError)
-	out := flags.String("o", "", "write the smaller schedule to `FILE` (default FILE.min beside it)")
+	out := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
 	timeout := timeoutFlag(flags)
 	file, err := oneFile(flags, argv, stdout)
 	if err != nil {
@@ -36,7 +36,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		return fmt.Errorf("ijongo minimize: %s does not fail (in %d runs)", file, rateRuns)
 	}
 	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Hits: all.Hits, Runs: rateRuns, Input: s.input}
-	s.target.logf("minimising %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
+	s.target.logf("shrinking %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
 	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, nil, func(size int) { s.target.logf("%d left", size) })
 	if err != nil && ctx.Err() == nil {
 		return err

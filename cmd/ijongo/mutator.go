@@ -14,7 +14,7 @@ import (
 func runMutator(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var f fuzzFlags
 	fs := flag.NewFlagSet("mutator", flag.ContinueOnError)
-	out := fs.String("o", "", "write the shared object to `FILE` (default FuzzXxx.so in the current folder)")
+	out := fs.String("o", "", "write the shared object to `FILE` (default FuzzXxx.so in the current directory)")
 	f.targetFlags(fs)
 	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
 		return err

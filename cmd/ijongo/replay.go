@@ -25,7 +25,7 @@ import (
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("replay", flag.ContinueOnError)
 	n := flags.Int("n", 1, "run it `N` times and print how often it fails, and whether all runs are the same")
-	diff := flags.Bool("diff", false, "run it twice and print where the two runs part, if they do (simulated clusters only)")
+	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
 	var v variant
 	withFlag(flags, &v.with)
 	aimFlag(flags, &v.aims)

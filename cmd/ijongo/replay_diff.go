@@ -39,7 +39,7 @@ func (s *schedule) diff(ctx context.Context, stdout io.Writer) error {
 	case err != nil:
 		return err
 	case turns == 0:
-		return fmt.Errorf("ijongo replay: -diff: %s is no simulated cluster (see package cluster)", s.target.name)
+		return fmt.Errorf("ijongo replay: -diff: %s is not a simulated cluster (see package cluster)", s.target.name)
 	case first == nil:
 		_, err = fmt.Fprintf(stdout, "ok: both runs are the same, all %d turns\n", turns)
 		return err
@@ -66,15 +66,15 @@ func (p *parting) at() (at time.Duration) {
 }
 
 func (p *parting) String() string {
-	return fmt.Sprintf("the runs part on machine %s. In the last turn that both have,\n%sthen in one run\n%sand in the other\n%s",
+	return fmt.Sprintf("the runs diverge on machine %s. In their last common scheduling step,\n%sthen in one run\n%sand in the other\n%s",
 		p.process, describeTurn(p.Last), describeTurn(p.One), describeTurn(p.Other))
 }
 
 func describeTurn(t *flake.Turn) string {
 	if t == nil {
-		return "  it has no turn\n"
+		return "  it does not run\n"
 	}
-	text := fmt.Sprintf("  at %.6f s goroutine %s goes on in\n", t.At.Seconds(), t.Goroutine)
+	text := fmt.Sprintf("  at %.6f s goroutine %s resumes in\n", t.At.Seconds(), t.Goroutine)
 	for _, f := range t.Stack {
 		text += "    " + f.Func + " " + f.Pos + "\n"
 	}

@@ -22,18 +22,18 @@ import (
 
 func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	flags := flag.NewFlagSet("status", flag.ContinueOnError)
-	asJSON := flags.Bool("json", false, "print a JSON object for each folder")
+	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
 	why := flags.Bool("why", false, "print which annotations helped instead")
 	if err := parseFlags(flags, args, "[flags] DIR…", stdout); err != nil {
 		return err
 	}
 	if flags.NArg() == 0 {
-		return errors.New("ijongo status: no folder (name that of a campaign, such as .ijongo/FuzzXxx)")
+		return errors.New("ijongo status: no directory (name that of a campaign, such as .ijongo/FuzzXxx)")
 	}
 	if *ui {
 		if flags.NArg() > 1 {
-			return errors.New("ijongo status: -ui shows one folder")
+			return errors.New("ijongo status: -ui shows one directory")
 		}
 		err := isScreen(stdout)
 		if err == nil {

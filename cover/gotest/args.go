@@ -29,7 +29,7 @@ var outputs = []string{"coverprofile", "cpuprofile", "memprofile", "blockprofile
 
 // refused are flags that ijongo test cannot pass on, each with what to do.
 var refused = map[string]string{
-	"C":       "change to the folder first",
+	"C":       "change to the directory first",
 	"c":       "write ijongo instrument, and go test -c in the copy",
 	"o":       "write ijongo instrument, and go test -o in the copy",
 	"i":       "leave it out",

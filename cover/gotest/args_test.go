@@ -49,7 +49,7 @@ func TestParseArgsErrors(t *testing.T) {
 		{"-run", "flag needs an argument: -run"},
 		{"-dir", "flag needs an argument: -dir"},
 		{"-fuzz=. ./a", "-fuzz=. is not possible here (write ijongo fuzz)"},
-		{"-C dir", "-C is not possible here (change to the folder first)"},
+		{"-C dir", "-C is not possible here (change to the directory first)"},
 	} {
 		if _, _, err := ParseArgs(strings.Fields(c.args), own); err == nil || err.Error() != c.want {
 			t.Errorf("%s: got %v, want %s", c.args, err, c.want)
