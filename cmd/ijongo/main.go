@@ -62,6 +62,10 @@ var commandGroups = []struct {
 		{"mutator", "[flags] PACKAGE", "build a library with which afl-fuzz makes schedules", runMutator},
 		{"overlay", "", "print the overlay that makes a process a function of a seed", runOverlay},
 	}},
+	{"Maintenance:", []command{
+		{"clean", "[-n] [DIR…]", "remove caches and built targets, never failures or corpora", runClean},
+		{"version", "", "print the version", runVersion},
+	}},
 }
 
 // exitError ends the program with Code. Msg is empty if everything has been
@@ -124,6 +128,8 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 			return nil
 		}
 		name, rest = rest[0], []string{"-h"}
+	case "-version", "--version":
+		name = "version"
 	}
 	for _, g := range commandGroups {
 		for _, c := range g.commands {

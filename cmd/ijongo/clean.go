@@ -1,0 +1,56 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/clean"
+)
+
+func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
+	fs := flag.NewFlagSet("clean", flag.ContinueOnError)
+	dryRun := fs.Bool("n", false, "print what would be removed, and remove nothing")
+	if err := parseFlags(fs, args, "[-n] [DIR…]", stdout); err != nil {
+		return err
+	}
+	var roots []string
+	for _, arg := range fs.Args() {
+		root := strings.TrimSuffix(arg, "/...")
+		if info, err := os.Stat(root); err != nil || !info.IsDir() {
+			return fmt.Errorf("ijongo clean: %s: no such directory (name one that has campaigns in or below it)", root)
+		}
+		roots = append(roots, root)
+	}
+
+	verb, found := "removed", false
+	if *dryRun {
+		verb = "would remove"
+	}
+	var errs []error
+	c := clean.Cleaner{DryRun: *dryRun, Report: func(path string, size int64) {
+		_, err := fmt.Fprintf(stdout, "%s %s (%.1f MB)\n", verb, near(path), float64(size)/(1<<20))
+		errs, found = append(errs, err), true
+	}}
+	if len(roots) == 0 {
+		roots = []string{"."}
+		err := c.Caches(ctx)
+		errs = append(errs, err)
+	}
+	for _, root := range roots {
+		err := c.Builds(ctx, root)
+		errs = append(errs, err)
+	}
+	if err := errors.Join(errs...); err != nil {
+		return fmt.Errorf("ijongo clean: %w", err)
+	}
+	if found {
+		return nil
+	}
+	_, err := fmt.Fprintln(stdout, "nothing to remove")
+	return err
+}
