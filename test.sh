@@ -1,16 +1,11 @@
 #!/usr/bin/env bash
-# Builds, vets and tests every module of the repository. Packages that use
-# package sync are tested with the race detector. All others are one goroutine,
-# and so are the rewriter, the engine and the command, whose tests start programs
-# that the detector would not see.
+# Builds, vets and tests every module of the repository, and prints how long each
+# stage takes. With arguments it runs only those stages: ./test.sh api platforms
 set -euo pipefail
 cd "$(dirname "$0")"
 
-unformatted=$(gofmt -l $(git ls-files '*.go'))
-if [ -n "$unformatted" ]; then
-	printf 'not gofmt-ed:\n%s\n' "$unformatted"
-	exit 1
-fi
+stages=(format pin workspace api platforms examples simulator race tests)
+all=(./... ./runtime/... ./bench/...)
 
 # The standard library is compiled as the scripts need it, and so only once. Programs that are
 # built like that learn from the environment where it is.
@@ -18,35 +13,99 @@ GOROOT=$(go env GOROOT)
 GOFLAGS="$(go env GOFLAGS) -trimpath"
 export GOROOT GOFLAGS
 
-# check looks at packages of the module in this folder, and of the workspace.
+# By default the race detector keeps every process for a second at its end, and
+# tests of campaigns start hundreds.
+export GORACE=atexit_sleep_ms=10
+
+stage_format() {
+	unformatted=$(git ls-files -z '*.go' | xargs -0 gofmt -l)
+	if [ -n "$unformatted" ]; then
+		printf 'not gofmt-ed:\n%s\n' "$unformatted"
+		exit 1
+	fi
+}
+
+# go install builds the command with the runtime that go.mod requires.
+stage_pin() { go run ./internal/cmd/pin -check; }
+
 check() {
-	echo "== $*"
 	go build "$@"
 	go vet "$@"
 	go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 "$@"
 }
-all='./... ./runtime/... ./bench/...'
-check $all
-for module in examples/*/go.mod; do
-	cd "$(dirname "$module")"
-	check ./...
-	# Not the fuzz functions: a search leaves what it has found in raft beside it,
-	# where plain go test fails with it.
-	if grep -q '^func Test' ./*_test.go; then
-		go test -vet=off -run '^Test' ./...
-	fi
-	cd ../..
-done
+
+stage_workspace() { check "${all[@]}"; }
+
+# Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
+stage_api() {
+	for release in api/go/*.txt; do
+		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/...
+	done
+}
+
+stage_platforms() {
+	export CGO_ENABLED=0
+	GOOS=darwin GOARCH=arm64 go build "${all[@]}"
+	GOOS=linux GOARCH=arm64 go build "${all[@]}"
+	# Only the overlay compiles simulator/_std.
+	overlay=$(go run -exec 'env GOOS=linux GOARCH=arm64' ./cmd/ijongo overlay)
+	GOOS=linux GOARCH=arm64 go build -overlay="$overlay" crypto/rand net os/exec testing
+}
+
+stage_examples() {
+	for module in examples/*/go.mod; do
+		(
+			cd "$(dirname "$module")"
+			echo "$module"
+			check ./...
+			# Not the fuzz functions: a search leaves what it has found in raft beside it,
+			# where plain go test fails with it.
+			if grep -q '^func Test' ./*_test.go; then
+				go test -vet=off -run '^Test' ./...
+			fi
+		)
+	done
+	# It shares the harness of examples/etcd, which has to compile with both releases.
+	go -C examples/etcd/v3.5 vet ./...
+}
 
 # Tests that begin at the same time would each compile the simulated standard library.
-overlay=$(go run ./cmd/ijongo overlay)
-CGO_ENABLED=0 go build -overlay="$overlay" net/http testing
-go build -trimpath=false -overlay="$overlay" net/http testing
+stage_simulator() {
+	overlay=$(go run ./cmd/ijongo overlay)
+	CGO_ENABLED=0 go build -overlay="$overlay" net/http testing
+	go build -trimpath=false -overlay="$overlay" net/http testing
+}
 
-# By itself the detector keeps every process for a second at its end, and tests
-# of campaigns start hundreds.
-export GORACE=atexit_sleep_ms=10
-shared='{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.ImportPath}}{{"\n"}}{{end}}{{end}}'
-racy=$(go list -f "$shared" $all | grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' | sort -u)
-go test -race -vet=off -timeout 12m $racy
-go test -vet=off -timeout 25m $(go list $all | grep -vxF "$racy")
+# racy lists the packages that are tested with the race detector: those that use
+# package sync. All others are one goroutine, and so are the rewriter, the engine and
+# the command, whose tests start programs that the detector would not see.
+racy() {
+	go list -f '{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.ImportPath}}{{"\n"}}{{end}}{{end}}' "${all[@]}" |
+		grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' | sort -u
+}
+
+stage_race() {
+	packages=$(racy)
+	go test -race -vet=off -timeout 12m $packages
+}
+
+stage_tests() {
+	raced=$(racy)
+	packages=$(go list "${all[@]}" | grep -vxF "$raced")
+	go test -vet=off -timeout 25m $packages
+}
+
+for stage; do
+	if ! declare -F "stage_$stage" >/dev/null; then
+		echo "test.sh: no stage $stage (there are: ${stages[*]})" >&2
+		exit 2
+	fi
+done
+[ $# -gt 0 ] || set -- "${stages[@]}"
+for stage; do
+	echo "== $stage"
+	began=$SECONDS
+	("stage_$stage")
+	echo "== $stage: ok, $((SECONDS - began)) s"
+done
+echo "== total: $SECONDS s"
