@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"bytes"
 	"encoding/binary"
 	"net/netip"
 	"syscall"
@@ -48,13 +49,12 @@ func parseAddr(b []byte) (Addr, error) {
 		return Addr{}, nil
 	case family == syscall.AF_UNIX:
 		name := b[2:]
-		for i, c := range name {
-			if c == 0 && i > 0 { // a name that begins with a zero byte is an abstract one
-				name = name[:i]
-				break
-			}
+		if end := bytes.IndexByte(name, 0); end > 0 { // one that begins with a zero byte is abstract, and may have more
+			name = name[:end]
 		}
 		return Addr{Path: string(name)}, nil
+	case family == syscall.AF_INET || family == syscall.AF_INET6:
+		return Addr{}, syscall.EINVAL
 	}
 	return Addr{}, syscall.EAFNOSUPPORT
 }
@@ -82,8 +82,8 @@ func (a Addr) sockaddr(family int) []byte {
 		binary.LittleEndian.PutUint32(b[4:], netlinkID)
 	default:
 		b = make([]byte, 2, 3+len(a.Path))
-		if a.Path != "" {
-			b = append(append(b, a.Path...), 0)
+		if b = append(b, a.Path...); a.named() {
+			b = append(b, 0)
 		}
 	}
 	binary.LittleEndian.PutUint16(b, uint16(family))

@@ -14,6 +14,14 @@ func (k *Kernel) callWriteSocket(a Args) (int, error) {
 	return k.Write(int(a.A), memory(a.B, a.C))
 }
 
+func (k *Kernel) callReadv(a Args) (int, error) {
+	v, count := (*syscall.Iovec)(pointer(a.B)), int(a.C)
+	b := make([]byte, capacity(v, count))
+	n, err := k.Read(int(a.A), b)
+	scatter(b[:n], v, count)
+	return n, err
+}
+
 func (k *Kernel) callWritev(a Args) (int, error) {
 	return k.Write(int(a.A), gather((*syscall.Iovec)(pointer(a.B)), int(a.C)))
 }
@@ -26,78 +34,59 @@ func (k *Kernel) callDupSocket(a Args) (int, error) {
 	return k.Dup(int(a.A))
 }
 
-func (k *Kernel) callIoctl(a Args) (int, error) {
-	return 0, syscall.ENOTTY
-}
-
 func (k *Kernel) callListen(a Args) (int, error) {
 	return 0, k.Listen(int(a.A), int(int32(a.B)))
 }
 
-func (k *Kernel) callAccept(a Args) (int, error) {
-	return k.accept(a, 0)
-}
-
-func (k *Kernel) callAccept4(a Args) (int, error) {
-	return k.accept(a, int(a.D))
-}
-
 func (k *Kernel) callShutdown(a Args) (int, error) {
-	return 0, k.Shutdown(int(a.A), int(a.B))
+	return 0, k.Shutdown(int(a.A), int(int32(a.B)))
 }
 
-func (k *Kernel) callRecvmsg(a Args) (int, error) {
-	return k.receiveMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
-}
-
-func (k *Kernel) callSendmsg(a Args) (int, error) {
-	return k.sendMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
-}
-
-func (k *Kernel) callRecvmmsg(a Args) (int, error) {
-	return k.messages(a, k.receiveMessage)
-}
-
-func (k *Kernel) callSendmmsg(a Args) (int, error) {
-	return k.messages(a, k.sendMessage)
-}
+// socketFlags may be added to the type of a socket.
+const socketFlags = syscall.SOCK_NONBLOCK | syscall.SOCK_CLOEXEC
 
 func (k *Kernel) callSocket(a Args) (int, error) {
-	fd, err := k.Socket(int(a.A), int(a.B)&0xf)
-	if err == nil {
-		err = k.SetNonblock(fd, a.B&syscall.SOCK_NONBLOCK != 0)
+	fd, err := k.socket(int(a.A), int(a.B&^socketFlags), int(a.C))
+	if err != nil {
+		return 0, err
 	}
-	return fd, err
+	return fd, k.setFlags(fd, a.B)
 }
 
 func (k *Kernel) callSocketpair(a Args) (int, error) {
-	fd1, fd2, err := k.Pair(int(a.B) & 0xf)
-	return 0, k.giveTwo(a.D, fd1, fd2, a.B&syscall.SOCK_NONBLOCK != 0, err)
-}
-
-func (k *Kernel) callPipe2(a Args) (int, error) {
-	fd1, fd2, err := k.Pipe()
-	return 0, k.giveTwo(a.A, fd1, fd2, a.B&syscall.O_NONBLOCK != 0, err)
-}
-
-// giveTwo stores two new descriptors.
-func (k *Kernel) giveTwo(p uintptr, fd1, fd2 int, nonblock bool, err error) error {
+	if a.A != syscall.AF_UNIX {
+		return 0, syscall.EOPNOTSUPP
+	}
+	fd1, fd2, err := k.Pair(int(a.B &^ socketFlags))
 	if err != nil {
-		return err
+		return 0, err
 	}
-	*(*[2]int32)(pointer(p)) = [2]int32{int32(fd1), int32(fd2)}
-	if err := k.SetNonblock(fd1, nonblock); err != nil {
-		return err
-	}
-	return k.SetNonblock(fd2, nonblock)
+	return 0, k.giveTwo(a.D, fd1, fd2, a.B)
 }
 
-func (k *Kernel) accept(a Args, flags int) (int, error) {
+// giveTwo stores two new descriptors, and applies O_NONBLOCK and O_CLOEXEC to them.
+func (k *Kernel) giveTwo(p uintptr, fd1, fd2 int, flags uintptr) error {
+	*(*[2]int32)(pointer(p)) = [2]int32{int32(fd1), int32(fd2)}
+	if err := k.setFlags(fd1, flags); err != nil {
+		return err
+	}
+	return k.setFlags(fd2, flags)
+}
+
+func (k *Kernel) callAccept(a Args) (int, error) {
+	a.D = 0
+	return k.callAccept4(a)
+}
+
+func (k *Kernel) callAccept4(a Args) (int, error) {
+	if a.D&^socketFlags != 0 {
+		return 0, syscall.EINVAL
+	}
 	fd, from, err := k.Accept(int(a.A))
 	if err != nil {
 		return 0, err
 	}
-	if err := k.SetNonblock(fd, flags&syscall.SOCK_NONBLOCK != 0); err != nil {
+	if err := k.setFlags(fd, a.D); err != nil {
 		return 0, err
 	}
 	return fd, k.giveName(fd, from, a.B, a.C)
@@ -122,95 +111,93 @@ func (k *Kernel) callGetpeername(a Args) (int, error) {
 // giveName stores an address in the form of the socket's family.
 func (k *Kernel) giveName(fd int, name Addr, p, size uintptr) error {
 	family, err := k.Option(fd, syscall.SOL_SOCKET, syscall.SO_DOMAIN)
-	if err == nil && p != 0 && size != 0 {
+	if err == nil {
 		giveAddr(name, family, (*byte)(pointer(p)), (*uint32)(pointer(size)))
 	}
 	return err
 }
 
-func (k *Kernel) callGetsockopt(a Args) (int, error) {
-	v, err := k.Option(int(a.A), int(a.B), int(a.C))
-	if size := (*uint32)(pointer(a.E)); err == nil && *size >= 4 {
-		*(*int32)(pointer(a.D)), *size = int32(v), 4
-	}
-	return 0, err
-}
-
-// callSetsockopt keeps the first number of an option. SO_LINGER has two: whether
-// to linger, and how long.
-func (k *Kernel) callSetsockopt(a Args) (int, error) {
-	v := 1
-	if a.E >= 4 {
-		v = int(*(*int32)(pointer(a.D)))
-	}
-	if a.B == syscall.SOL_SOCKET && a.C == syscall.SO_LINGER && a.E >= 8 {
-		if l := (*syscall.Linger)(pointer(a.D)); l.Onoff == 0 {
-			v = -1
-		} else {
-			v = int(l.Linger)
-		}
-	}
-	return 0, k.SetOption(int(a.A), int(a.B), int(a.C), v)
-}
-
-func (k *Kernel) callReadv(a Args) (int, error) {
-	v, count := (*syscall.Iovec)(pointer(a.B)), int(a.C)
-	b := make([]byte, capacity(v, count))
-	n, err := k.Read(int(a.A), b)
-	scatter(b[:n], v, count)
-	return n, err
-}
-
-func (k *Kernel) callRecvfrom(a Args) (int, error) {
-	n, whole, from, err := k.Receive(int(a.A), memory(a.B, a.C), int(a.D))
+func (k *Kernel) callFcntl(a Args) (int, error) {
+	d, err := k.get(int(a.A))
+	defer k.net.mu.Unlock()
 	if err != nil {
 		return 0, err
 	}
-	if a.D&syscall.MSG_TRUNC != 0 {
-		n = whole
-	}
-	return n, k.giveName(int(a.A), from, a.E, a.F)
-}
-
-func (k *Kernel) callSendto(a Args) (int, error) {
-	var to Addr
-	if a.E != 0 {
-		var err error
-		if to, err = k.destination(memory(a.E, a.F)); err != nil {
-			return 0, err
-		}
-	}
-	return k.Send(int(a.A), memory(a.B, a.C), to)
-}
-
-func (k *Kernel) callFcntl(a Args) (int, error) {
-	fd := int(a.A)
 	switch a.B {
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
-		return k.Dup(fd)
+		fd := k.add(d.socket)
+		k.descriptor(fd).cloexec = a.B == syscall.F_DUPFD_CLOEXEC
+		return fd, nil
+	case syscall.F_GETFD:
+		return bitIf(d.cloexec, syscall.FD_CLOEXEC), nil
+	case syscall.F_SETFD:
+		d.cloexec = a.C&syscall.FD_CLOEXEC != 0
+		return 0, nil
 	case syscall.F_SETFL:
-		return 0, k.SetNonblock(fd, a.C&syscall.O_NONBLOCK != 0)
-	case syscall.F_GETFL:
-		nonblock, err := k.Nonblock(fd)
-		if nonblock {
-			return syscall.O_RDWR | syscall.O_NONBLOCK, err
-		}
-		return syscall.O_RDWR, err
-	case syscall.F_GETFD, syscall.F_SETFD:
+		d.nonblock = a.C&syscall.O_NONBLOCK != 0
 		return 0, nil
 	}
-	return 0, syscall.EINVAL
+	n, err := 0, error(syscall.EINVAL)
+	if c, ok := d.device.(interface {
+		fcntl(cmd, arg int) (int, error)
+	}); ok {
+		n, err = c.fcntl(int(a.B), int(a.C))
+	} else if a.B == syscall.F_GETFL {
+		n, err = syscall.O_RDWR, nil
+	}
+	return n | bitIf(a.B == syscall.F_GETFL && d.nonblock, syscall.O_NONBLOCK), err
 }
 
-func (k *Kernel) callFstat(a Args) (int, error) {
-	family, err := k.Option(int(a.A), syscall.SOL_SOCKET, syscall.SO_DOMAIN)
+func bitIf(on bool, bit int) int {
+	if on {
+		return bit
+	}
+	return 0
+}
+
+func (k *Kernel) callIoctl(a Args) (int, error) {
+	const fionread, fionbio, socketRequests = syscall.TIOCINQ, 0x5421, 0x89
+	d, err := k.get(int(a.A))
+	defer k.net.mu.Unlock()
 	if err != nil {
 		return 0, err
 	}
-	mode := uint32(syscall.S_IFSOCK)
-	if family == 0 {
-		mode = syscall.S_IFIFO
+	counter, counts := d.device.(interface{ buffered() int })
+	switch arg := (*int32)(pointer(a.C)); {
+	case a.B == fionbio:
+		d.nonblock = *arg != 0
+	case a.B == fionread && counts:
+		*arg = int32(counter.buffered())
+	case d.device != nil:
+		return 0, syscall.ENOTTY
+	case a.B == fionread && d.listener != nil:
+		return 0, syscall.EINVAL
+	case a.B == fionread:
+		*arg = int32(d.buffered(k.net.now()))
+	case a.B>>8 == socketRequests || a.B == syscall.TIOCOUTQ:
+		k.net.refuse("ioctl " + decimal(int(a.B)) + " on a socket" + caller())
+		fallthrough
+	default: // such as the question whether it is a terminal
+		return 0, syscall.ENOTTY
 	}
-	giveStat(a.B, mode)
+	return 0, nil
+}
+
+// callFstat gives the status of a simulated descriptor: its type, and a number that tells it from others.
+func (k *Kernel) callFstat(a Args) (int, error) {
+	d, err := k.get(int(a.A))
+	defer k.net.mu.Unlock()
+	if err != nil {
+		return 0, err
+	}
+	mode := uint32(syscall.S_IFSOCK | 0o777)
+	if m, ok := d.device.(interface{ mode() uint32 }); ok {
+		mode = m.mode() | 0o600
+	} else if d.device != nil {
+		mode = 0o600
+	} else if (d.in == nil) != (d.out == nil) {
+		mode = syscall.S_IFIFO | 0o600
+	}
+	*(*syscall.Stat_t)(pointer(a.B)) = syscall.Stat_t{Ino: d.inode, Mode: mode, Nlink: 1, Blksize: 4096}
 	return 0, nil
 }

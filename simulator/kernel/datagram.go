@@ -2,26 +2,29 @@
 
 package kernel
 
-import "syscall"
+import (
+	"slices"
+	"syscall"
+)
 
 // A mailbox holds the datagrams that are for a socket, in the order in which
-// they arrive: on different lines a later one may be faster.
+// they arrive: from another machine a later one may be faster.
 type mailbox struct {
 	letters []letter
 	size    int
+	last    instant // when the latest one from this machine arrives
 }
 
 type letter struct {
-	data []byte
-	from Addr
-	at   instant
+	data   []byte
+	from   Addr
+	at     instant
+	sender *socket // if it is a unix socket, whose send buffer it takes up
+	rights rights
 }
 
-// What the receive buffer of Linux holds, with the least that a datagram takes there.
-const (
-	mailLimit  = 212992
-	letterCost = 768
-)
+// cost is how much of a buffer a datagram takes up. Linux counts its own records too.
+func (l *letter) cost() int { return len(l.data) + 768 }
 
 func (m *mailbox) next() instant {
 	if len(m.letters) == 0 {
@@ -30,115 +33,128 @@ func (m *mailbox) next() instant {
 	return m.letters[0].at
 }
 
-func (m *mailbox) add(l letter) {
-	m.size += len(l.data) + letterCost
+// deliver puts a datagram in the mailbox of s.
+func (s *socket) deliver(l letter) {
+	m := &s.mail
 	i := len(m.letters)
 	for i > 0 && m.letters[i-1].at > l.at {
 		i--
 	}
-	m.letters = append(m.letters, letter{})
-	copy(m.letters[i+1:], m.letters[i:])
-	m.letters[i] = l
+	m.letters, m.size = slices.Insert(m.letters, i, l), m.size+l.cost()
+	s.wake(Read, m.next())
 }
 
-// take moves the first datagram to p, which may be too short for it. With peek it stays.
-func (m *mailbox) take(p []byte, peek bool) (n, whole int, from Addr) {
+// offer delivers a copy of a UDP datagram, if s has room for it.
+func (s *socket) offer(p []byte, from Addr, at instant) {
+	if s.mail.size <= s.option(receiveBuffer) {
+		s.deliver(letter{data: slices.Clone(p), from: from, at: at})
+	}
+}
+
+// takeLetter removes the first datagram.
+func (s *socket) takeLetter(now instant) letter {
+	m := &s.mail
 	l := m.letters[0]
-	if !peek {
-		m.letters = m.letters[1:]
-		m.size -= len(l.data) + letterCost
+	m.letters[0], m.letters, m.size = letter{}, m.letters[1:], m.size-l.cost()
+	if l.sender != nil {
+		l.sender.charged -= l.cost()
+		l.sender.wake(Write, now)
+		s.wakeWaiting(now)
 	}
-	return copy(p, l.data), len(l.data), l.from
+	return l
 }
 
-// send sends one datagram. Who has no room for it, or does not exist, does not get it.
-func (s *socket) send(p []byte, to Addr) (int, error) {
-	if len(p) > 65507 && s.inet() {
-		return 0, syscall.EMSGSIZE
+// receiveMail takes one datagram, of which p gets what fits.
+func (s *socket) receiveMail(p []byte, flags int, now instant) (r received, err error) {
+	waits := !s.nonblock && flags&syscall.MSG_DONTWAIT == 0
+	switch {
+	case s.connects() && s.other == nil:
+		return r, syscall.ENOTCONN
+	case s.err != nil:
+		return r, s.takeError(now)
+	case s.mail.next().passed(now):
+	case s.shut[Read] && (waits || s.connects()):
+		return r, nil
+	default:
+		return r, syscall.EAGAIN
 	}
-	if s.family == syscall.AF_NETLINK {
-		return s.answer(p)
+	l := s.mail.letters[0]
+	if flags&syscall.MSG_PEEK == 0 {
+		r.rights = s.takeLetter(now).rights
 	}
-	n := s.k.net
-	now := n.now()
-	if err := s.takeError(now); err != nil {
+	r.n, r.whole, r.from = copy(p, l.data), len(l.data), l.from
+	return r, nil
+}
+
+// The most that a UDP datagram holds.
+const (
+	longestUDP4 = 65507
+	longestUDP6 = 65527
+)
+
+// sendUDP sends one datagram. Who has no room for it, or does not exist, does not get it.
+func (s *socket) sendUDP(p []byte, to Addr, now instant) (int, error) {
+	if !s.bound && s.bind(Addr{IP: s.localIP()}) != nil {
+		return 0, syscall.EAGAIN
+	}
+	switch {
+	case to.IP.IsValid() && to.Port == 0:
+		return 0, syscall.EINVAL
+	case to.IP.IsValid():
+	case s.peer.IP.IsValid():
+		to = s.peer
+	default:
+		return 0, syscall.EDESTADDRREQ
+	}
+	from, to, k, err := s.route(to)
+	switch {
+	case err != nil:
 		return 0, err
-	}
-	o := s.other
-	if o == nil {
-		var err error
-		if o, err = s.addressee(to); o == nil || err != nil {
-			return len(p), err
-		}
-	}
-	from := s.local
-	if s.inet() && from.IP.IsUnspecified() {
-		if from.IP = s.k.ip; to.IP.IsLoopback() || to.IP.IsUnspecified() {
-			from.IP = loopback(to.IP)
-		}
-	}
-	if o.mail.size <= o.mailLimit() {
-		l := n.line(from, to)
-		s.sent++
-		l.state += s.sent * s.sent
-		o.mail.add(letter{append([]byte(nil), p...), from, now + l.takes()})
-		o.wake(Read, o.mail.next())
+	case len(p) > longestUDP6 || len(p) > longestUDP4 && to.IP.Is4():
+		return 0, syscall.EMSGSIZE
+	case s.err != nil:
+		return 0, s.takeError(now)
+	case s.shut[Write]:
+		return 0, syscall.EPIPE
+	case k == nil:
+		s.sendToMany(p, from, to, now)
+	case k.remote != nil:
+		s.transfer(k.remote.mailbox(to), p, from, to, now)
+	default:
+		s.sendWithin(k, p, from, to, now)
 	}
 	return len(p), nil
 }
 
-func (s *socket) mailLimit() int {
-	if v := s.options[receiveBuffer]; v != 0 {
-		return v
+// sendWithin sends a datagram to a machine of this process.
+func (s *socket) sendWithin(k *Kernel, p []byte, from, to Addr, now instant) {
+	if o := k.receiver(syscall.SOCK_DGRAM, to, from); o != nil {
+		s.transfer(o, p, from, to, now)
+	} else if to == nameServer {
+		s.askNameServer(p, now)
+	} else {
+		s.k.bounce(from, to, now)
 	}
-	return mailLimit
 }
 
-// addressee finds who gets a datagram, or nil.
-func (s *socket) addressee(to Addr) (*socket, error) {
-	if (to == Addr{}) {
-		return nil, syscall.EDESTADDRREQ
+// transfer draws when a datagram of s arrives at o. Within a machine none overtakes another.
+func (s *socket) transfer(o *socket, p []byte, from, to Addr, now instant) {
+	l := s.k.net.line(from, to)
+	s.sent++
+	l.state += s.sent * s.sent
+	at := now + l.takes()
+	if o.k == s.k {
+		at = max(at, o.mail.last)
+		o.mail.last = at
 	}
-	if s.inet() && !s.bound {
-		if err := s.bind(s.any()); err != nil {
-			return nil, err
-		}
-	}
-	k := s.k.net.to(s.k, to)
-	if k == nil {
-		return nil, s.k.net.unreachable(to)
-	}
-	if k.remote != nil {
-		return k.remote.mailbox(to), nil
-	}
-	if to.IP.IsUnspecified() {
-		to.IP = loopback(to.IP)
-	}
-	o := k.receiver(syscall.SOCK_DGRAM, to, s.local)
-	switch {
-	case o == nil && !s.inet():
-		return nil, syscall.ECONNREFUSED
-	case o == nil && s.peer == to:
-		s.err = syscall.ECONNREFUSED // a message of ICMP says so: the next call will fail
-		s.wake(Read, s.k.net.now())
-	case o != nil && (o.peer != Addr{}) && o.peer != s.local && !s.local.IP.IsUnspecified():
-		return nil, nil // it hears only whom it is connected to
-	}
-	return o, nil
+	o.offer(p, from, at)
 }
 
-// receive takes one datagram.
-func (s *socket) receive(p []byte, peek bool) (n, whole int, from Addr, err error) {
-	now := s.k.net.now()
-	if err := s.takeError(now); err != nil {
-		return 0, 0, Addr{}, err
+// bounce is the ICMP message that nobody has got a datagram. Only a socket that is
+// connected hears of it, by its next call.
+func (k *Kernel) bounce(from, to Addr, at instant) {
+	if s := k.receiver(syscall.SOCK_DGRAM, from, to); s != nil && s.peer == to {
+		s.err = syscall.ECONNREFUSED
+		s.wake(Read, at)
 	}
-	if !s.mail.next().passed(now) {
-		if s.shut {
-			return 0, 0, Addr{}, nil
-		}
-		return 0, 0, Addr{}, syscall.EAGAIN
-	}
-	n, whole, from = s.mail.take(p, peek)
-	return n, whole, from, nil
 }

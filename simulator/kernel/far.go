@@ -141,11 +141,6 @@ func (s *socket) setBuffers(sizes uint64) {
 	}
 }
 
-var (
-	sendBuffer    = option{syscall.SOL_SOCKET, syscall.SO_SNDBUF}
-	receiveBuffer = option{syscall.SOL_SOCKET, syscall.SO_RCVBUF}
-)
-
 // act does with a stream what its far end has done.
 func (o *socket) act(p packet, at instant) bool {
 	s := o.other
@@ -156,17 +151,22 @@ func (o *socket) act(p packet, at instant) bool {
 	if o.far.heard = max(o.far.heard, at); p.kind == packetProbe {
 		return true
 	}
+	if p.kind == packetBuffers {
+		o.setBuffers(p.n)
+		o.resize(at)
+		return true
+	}
 	if o.in.size = int(o.far.sent - p.n); o.in.roomy() {
 		s.wake(Write, at)
 	}
 	switch p.kind {
 	case packetData:
 		o.far.received += uint64(len(p.data))
-		if s.in.deaf {
-			s.hangUp(at)
+		if s.refuses() {
+			s.reject(at)
 			break
 		}
-		o.out.add(p.data, at)
+		o.out.add(p.data, o.out.line.arrival(at))
 		s.wake(Read, o.out.next())
 	case packetFinish:
 		o.finish(at)
@@ -221,7 +221,8 @@ func (o *socket) read() uint64 { return o.far.received - uint64(o.out.size) }
 
 // breaks is how we learn that the other machine does not know the stream any more.
 func (o *socket) breaks(at instant) {
-	if o.out.reset == 0 || at < o.out.reset {
+	ended := o.out.finished(at) && o.other.shut[Write] // by both ends
+	if !ended && (o.out.reset == 0 || at < o.out.reset) {
 		o.out.reset = at
 		o.other.wake(Read, o.out.next())
 		o.other.wake(Write, at)

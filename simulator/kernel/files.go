@@ -168,10 +168,10 @@ func (k *Kernel) own(name string) string {
 			text += m.ip.String() + " " + m.name + "\n"
 		}
 		return text
-	case "/etc/resolv.conf": // nobody answers there
-		return "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n"
-	case "/etc/nsswitch.conf": // so that a name which is not in /etc/hosts is unknown, and no server is blamed
-		return "hosts: files\n"
+	case "/etc/resolv.conf":
+		return "nameserver " + nameServer.IP.String() + "\n"
+	case "/etc/nsswitch.conf":
+		return "hosts: files dns\n"
 	case "/etc/hostname", "/proc/sys/kernel/hostname":
 		return k.name + "\n"
 	case "/proc/sys/net/core/somaxconn": // the longest backlog

@@ -2,6 +2,8 @@
 
 package kernel
 
+import "syscall"
+
 // A flow is one direction of a stream: what is written at one end can be read
 // at the other once it has arrived. Nothing moves the bytes: each knows the
 // instant when it arrives, and whoever waits for it sleeps until then.
@@ -20,23 +22,22 @@ type flow struct {
 }
 
 type segment struct {
-	data []byte
-	read int // how much of it was read
-	at   instant
+	data   []byte
+	read   int // how much of it was read
+	at     instant
+	rights rights
 }
 
 // What the buffers of Linux hold, send and receive together, as measured: for
 // TCP on loopback they grow to that while nobody reads.
 const (
-	tcpReceive  = 64 << 10
-	tcpSend     = 3840 << 10
-	unixBuffers = 208 << 10
-	pipeBuffer  = 64 << 10
+	tcpReceive = 64 << 10
+	tcpSend    = 3840 << 10
 )
 
 // write takes as much of p as there is room for.
 func (f *flow) write(p []byte, now instant) int {
-	if room := f.limit - f.size; len(p) > room {
+	if room := max(f.limit-f.size, 0); len(p) > room {
 		p = p[:room]
 	}
 	for rest := p; len(rest) > 0; { // much data arrives bit by bit
@@ -57,26 +58,27 @@ func (f *flow) add(p []byte, at instant) {
 	f.size += len(p)
 }
 
-// read moves to p what has arrived. With peek it stays there too.
-func (f *flow) read(p []byte, now instant, peek bool) (n int) {
-	done := 0
+// read moves to p what has arrived, up to and including the first segment that carries
+// files. With peek it stays there too.
+func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
+	done, carries := 0, false
 	for i := range f.segments {
 		g := &f.segments[i]
-		if g.at > now || n == len(p) {
+		if g.at > now || n == len(p) || carries {
 			break
 		}
 		c := copy(p[n:], g.data[g.read:])
-		n += c
-		if peek {
+		if n, carries = n+c, g.rights != nil; peek {
 			continue
 		}
+		files = g.rights.take()
 		if g.read += c; g.read == len(g.data) {
 			f.drop(g)
 			done++
 		}
 	}
 	if peek {
-		return n
+		return n, nil
 	}
 	f.size -= n
 	if done == len(f.segments) {
@@ -84,12 +86,12 @@ func (f *flow) read(p []byte, now instant, peek bool) (n int) {
 	} else {
 		f.segments = f.segments[done:]
 	}
-	return n
+	return n, files
 }
 
 // drop forgets the data of a segment. The next one may use its memory.
 func (f *flow) drop(g *segment) {
-	if cap(g.data) <= pipeBuffer {
+	if cap(g.data) <= slowBytes {
 		f.spare = g.data[:0]
 	}
 	g.data = nil
@@ -98,6 +100,32 @@ func (f *flow) drop(g *segment) {
 // unread reports whether something has arrived that nobody has read.
 func (f *flow) unread(now instant) bool {
 	return len(f.segments) > 0 && f.segments[0].at <= now
+}
+
+// arriving is when the next data arrives after now. Zero: none is on its way.
+func (f *flow) arriving(now instant) (at instant) {
+	for i := len(f.segments) - 1; i >= 0 && f.segments[i].at > now; i-- {
+		at = f.segments[i].at
+	}
+	return at
+}
+
+// finished reports whether a FIN has arrived, and no reset before it.
+func (f *flow) finished(now instant) bool {
+	return f.fin.passed(now) && (f.reset == 0 || f.fin <= f.reset)
+}
+
+// failure is the error of a connection that is broken, until a call has reported it.
+func (f *flow) failure(now instant) error {
+	switch {
+	case !f.reset.passed(now) || f.told:
+		return nil
+	case f.late:
+		return syscall.ETIMEDOUT
+	case f.finished(now):
+		return syscall.EPIPE
+	}
+	return syscall.ECONNRESET
 }
 
 // next is when the reader has something to notice.
@@ -111,7 +139,7 @@ func (f *flow) next() instant {
 	return f.fin
 }
 
-// roomy reports whether a writer who waits is to go on: Linux lets him when a
+// roomy reports whether a writer who waits is to go on: Linux wakes it when a
 // third of the buffer is free.
 func (f *flow) roomy() bool { return f.size <= f.limit/3*2 }
 

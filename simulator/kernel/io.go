@@ -6,62 +6,108 @@ import "syscall"
 
 // Read reads from a stream, or takes one datagram.
 func (k *Kernel) Read(fd int, p []byte) (int, error) {
-	n, _, _, err := k.Receive(fd, p, 0)
-	return n, err
+	d, err := k.get(fd)
+	defer k.unlock()
+	if err != nil || len(p) == 0 && d.device == nil {
+		return 0, err
+	}
+	r, err := d.receive(p, 0)
+	k.discard(r.rights)
+	return r.n, err
 }
 
 // Write writes to a stream, or sends one datagram to whom the socket is connected with.
-func (k *Kernel) Write(fd int, p []byte) (int, error) { return k.Send(fd, p, Addr{}) }
-
-// Receive reads, with the flags MSG_PEEK, MSG_DONTWAIT and MSG_TRUNC. Whole is
-// the length of a datagram that was longer than p.
-func (k *Kernel) Receive(fd int, p []byte, flags int) (n, whole int, from Addr, err error) {
+func (k *Kernel) Write(fd int, p []byte) (int, error) {
 	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
-	if err != nil {
-		return 0, 0, Addr{}, err
-	}
-	peek := flags&syscall.MSG_PEEK != 0
-	for {
-		switch {
-		case d.device != nil:
-			n, err = d.device.read(p)
-			whole = n
-		case d.kind == syscall.SOCK_DGRAM:
-			n, whole, from, err = d.receive(p, peek)
-		default:
-			n, err = d.readStream(p, peek)
-			whole = n
-		}
-		if flags&syscall.MSG_DONTWAIT != 0 || !d.block(Read, err) {
-			return n, whole, from, err
-		}
-	}
-}
-
-// Send writes. A datagram goes to an address, or if that is zero to whom the
-// socket is connected with.
-func (k *Kernel) Send(fd int, p []byte, to Addr) (n int, err error) {
-	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
+	defer k.unlock()
 	if err != nil {
 		return 0, err
 	}
-	if d.kind == syscall.SOCK_DGRAM {
-		if (to == Addr{}) {
-			to = d.peer
-		}
-		return d.send(p, to)
+	return d.send(p, Addr{}, 0, nil)
+}
+
+// Receive reads from a socket, with the flags MSG_PEEK, MSG_DONTWAIT and MSG_WAITALL. Whole is
+// the length of a datagram that was longer than p.
+func (k *Kernel) Receive(fd int, p []byte, flags int) (n, whole int, from Addr, err error) {
+	d, err := k.get(fd)
+	defer k.unlock()
+	if err != nil {
+		return 0, 0, Addr{}, err
 	}
-	for {
-		var c int
-		if d.device != nil {
-			c, err = d.device.write(p[n:])
-		} else {
-			c, err = d.writeStream(p[n:])
+	r, err := d.receive(p, flags)
+	k.discard(r.rights)
+	return r.n, r.whole, r.from, err
+}
+
+// Send writes to a socket. A datagram goes to an address, or if that is zero to whom the
+// socket is connected with.
+func (k *Kernel) Send(fd int, p []byte, to Addr) (n int, err error) {
+	d, err := k.get(fd)
+	defer k.unlock()
+	if err != nil {
+		return 0, err
+	}
+	return d.send(p, to, 0, nil)
+}
+
+// received is what a read has got.
+type received struct {
+	n, whole int
+	from     Addr
+	rights   rights
+}
+
+// receive reads, and waits if the descriptor and the flags say so.
+func (d *descriptor) receive(p []byte, flags int) (r received, err error) {
+	switch {
+	case flags&syscall.MSG_ERRQUEUE != 0 && d.inet(): // nothing is queued there
+		return r, syscall.EAGAIN
+	case flags&syscall.MSG_OOB != 0:
+		return r, d.k.noUrgentData()
+	}
+	all := d.stream() && flags&(syscall.MSG_WAITALL|syscall.MSG_PEEK) == syscall.MSG_WAITALL
+	for got := 0; ; {
+		if got > 0 && d.pendingError(d.k.net.present()) != nil && !d.in.unread(d.k.net.present()) {
+			return received{n: got, whole: got}, nil // the error is for the next call
 		}
-		n += c
-		if n < len(p) && !d.nonblock && (err == nil || d.block(Write, err)) {
+		r, err = d.receiveOnce(p[got:], flags)
+		more := all && r.n > 0 && got+r.n < len(p) && r.rights == nil
+		if got += r.n; more || flags&syscall.MSG_DONTWAIT == 0 && d.block(Read, err) {
+			continue
+		}
+		if all && got > 0 {
+			r.n, r.whole, err = got, got, nil
+		}
+		return r, err
+	}
+}
+
+func (s *socket) receiveOnce(p []byte, flags int) (r received, err error) {
+	peek := flags&syscall.MSG_PEEK != 0
+	switch {
+	case s.device != nil:
+		r.n, err = s.device.read(p)
+	case !s.stream():
+		return s.receiveMail(p, flags, s.k.net.now())
+	case s.unix():
+		return s.readUnix(p, peek, s.k.net.now())
+	default:
+		r.n, err = s.readTCP(p, peek, s.k.net.now())
+	}
+	r.whole = r.n
+	return r, err
+}
+
+// send writes, and waits until all is written if the descriptor and the flags say so.
+// It takes the files if it sends them.
+func (d *descriptor) send(p []byte, to Addr, flags int, files *rights) (n int, err error) {
+	if flags&syscall.MSG_OOB != 0 {
+		return 0, d.k.noUrgentData()
+	}
+	waits := !d.nonblock && flags&syscall.MSG_DONTWAIT == 0
+	for {
+		c, err := d.sendOnce(p[n:], to, files)
+		if n += c; waits && (err == nil && n < len(p) || d.block(Write, err)) {
 			continue
 		}
 		if n > 0 {
@@ -69,4 +115,33 @@ func (k *Kernel) Send(fd int, p []byte, to Addr) (n int, err error) {
 		}
 		return n, err
 	}
+}
+
+func (s *socket) sendOnce(p []byte, to Addr, files *rights) (int, error) {
+	switch {
+	case s.device != nil:
+		return s.device.write(p)
+	case s.tcp():
+		return s.writeTCP(p, s.k.net.now())
+	case s.family == syscall.AF_NETLINK:
+		return s.answer(p)
+	}
+	if (to != Addr{}) {
+		if err := s.checkFamily(to); err != nil {
+			return 0, err
+		}
+	}
+	switch now := s.k.net.now(); {
+	case s.inet():
+		return s.sendUDP(p, to, now)
+	case s.stream():
+		return s.writeUnix(p, to, files, now)
+	default:
+		return s.sendUnix(p, to, files, now)
+	}
+}
+
+func (k *Kernel) noUrgentData() error {
+	k.net.refuse("out-of-band data (MSG_OOB)" + caller())
+	return syscall.EOPNOTSUPP
 }

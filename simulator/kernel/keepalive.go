@@ -2,37 +2,17 @@
 
 package kernel
 
-import (
-	"syscall"
-	"time"
-)
+import "time"
 
 // Keep-alive, as in tcp(7). Only streams to remote machines need it: within a process
 // nothing is lost, and no machine forgets a connection.
 
-const tcpUserTimeout = 18 // is not in package syscall
-
-var (
-	keepAlive    = option{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
-	keepIdle     = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
-	keepInterval = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL}
-	keepCount    = option{syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT}
-)
-
-// optionOr is the value of an option, or its default if it is not set.
-func (s *socket) optionOr(o option, value int) int {
-	if v := s.options[o]; v != 0 {
-		return v
-	}
-	return value
-}
-
 func (s *socket) userTimeout() instant {
-	return instant(s.options[option{syscall.IPPROTO_TCP, tcpUserTimeout}]) * instant(time.Millisecond)
+	return instant(s.options[userTimeout]) * instant(time.Millisecond)
 }
 
 func (s *socket) idleTime() instant {
-	return instant(s.optionOr(keepIdle, 7200)) * instant(time.Second)
+	return instant(s.option(keepIdle)) * instant(time.Second)
 }
 
 // watch starts the keep-alive timer when s is connected, or its options have changed.
@@ -78,7 +58,7 @@ func (o *socket) probe(now instant) {
 		o.timeOut(now)
 	case l.loses() || l.losesBack():
 		c.probes++
-		o.probeAt(now + instant(s.optionOr(keepInterval, 75))*instant(time.Second))
+		o.probeAt(now + instant(s.option(keepInterval))*instant(time.Second))
 	default:
 		c.probes = 0
 		o.probeAt(now + idle)
@@ -91,7 +71,7 @@ func (o *socket) unanswered(now instant) bool {
 	if d := o.other.userTimeout(); d != 0 {
 		return o.far.probes > 0 && now >= o.far.heard+d
 	}
-	return o.far.probes >= o.other.optionOr(keepCount, 9)
+	return o.far.probes >= o.other.option(keepCount)
 }
 
 // timeOut breaks a stream because its far end does not answer.

@@ -77,8 +77,3 @@ func giveAddr(a Addr, family int, p *byte, size *uint32) {
 		*size = uint32(len(b))
 	}
 }
-
-// giveStat stores the status of a simulated descriptor: there is only its type.
-func giveStat(p uintptr, mode uint32) {
-	*(*syscall.Stat_t)(pointer(p)) = syscall.Stat_t{Mode: mode | 0o600, Nlink: 1, Blksize: 4096}
-}

@@ -7,40 +7,115 @@ import (
 	"unsafe"
 )
 
-func (k *Kernel) receiveMessage(fd int, m *syscall.Msghdr, flags int) (int, error) {
-	b := make([]byte, capacity(m.Iov, int(m.Iovlen)))
-	n, whole, from, err := k.Receive(fd, b, flags)
+// Handlers of the calls that send and receive with an address, flags or control messages.
+
+func (k *Kernel) callRecvfrom(a Args) (int, error) {
+	r, family, _, err := k.receive(int(a.A), memory(a.B, a.C), int(a.D))
 	if err != nil {
 		return 0, err
 	}
-	scatter(b[:n], m.Iov, int(m.Iovlen))
-	if m.Controllen, m.Flags = 0, 0; whole > n {
-		m.Flags = syscall.MSG_TRUNC
-	}
-	family, err := k.Option(fd, syscall.SOL_SOCKET, syscall.SO_DOMAIN)
-	giveAddr(from, family, m.Name, &m.Namelen)
-	return n, err
+	k.closeRights(r.rights)
+	r.giveSender(family, (*byte)(pointer(a.E)), (*uint32)(pointer(a.F)))
+	return r.length(int(a.D)), nil
 }
 
-// sendMessage sends one without what is beside its data, which may be missing,
-// unless that is open files.
-func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, _ int) (int, error) {
-	if m.Controllen >= syscall.SizeofCmsghdr {
-		c := (*syscall.Cmsghdr)(unsafe.Pointer(m.Control))
-		if c.Level == syscall.SOL_SOCKET && c.Type == syscall.SCM_RIGHTS {
-			k.net.refuse("open files in messages")
-			return 0, syscall.EOPNOTSUPP
-		}
+// receive reads from a socket. It also returns its family, and whether it wants credentials.
+func (k *Kernel) receive(fd int, p []byte, flags int) (r received, family int, credentials bool, err error) {
+	d, err := k.getSocket(fd)
+	defer k.unlock()
+	if err != nil {
+		return r, 0, false, err
 	}
+	r, err = d.receive(p, flags)
+	return r, d.family, d.unix() && d.options[passCredentials] != 0, err
+}
+
+// length is what a call returns: with MSG_TRUNC the length that the datagram had.
+func (r *received) length(flags int) int {
+	if flags&syscall.MSG_TRUNC != 0 {
+		return r.whole
+	}
+	return r.n
+}
+
+// giveSender stores who has sent the data. TCP and a unix socket without a name leave it empty.
+func (r *received) giveSender(family int, p *byte, size *uint32) {
+	if r.from != (Addr{}) || family == syscall.AF_NETLINK {
+		giveAddr(r.from, family, p, size)
+	} else if size != nil {
+		*size = 0
+	}
+}
+
+func (k *Kernel) callSendto(a Args) (int, error) {
+	var name []byte
+	if a.E != 0 {
+		name = memory(a.E, a.F)
+	}
+	return k.send(int(a.A), memory(a.B, a.C), name, int(a.D), nil)
+}
+
+// send writes to a socket. The name is a struct sockaddr, or empty.
+func (k *Kernel) send(fd int, p, name []byte, flags int, files *rights) (n int, err error) {
 	var to Addr
-	if m.Name != nil && m.Namelen > 0 {
-		var err error
-		if to, err = k.destination(unsafe.Slice(m.Name, int(m.Namelen))); err != nil {
+	if len(name) > 0 {
+		if to, err = k.destination(name); err != nil {
 			return 0, err
 		}
 	}
-	return k.Send(fd, gather(m.Iov, int(m.Iovlen)), to)
+	d, err := k.getSocket(fd)
+	defer k.unlock()
+	if err != nil {
+		return 0, err
+	}
+	return d.send(p, to, flags, files)
 }
+
+func (k *Kernel) callRecvmsg(a Args) (int, error) {
+	return k.receiveMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
+}
+
+func (k *Kernel) receiveMessage(fd int, m *syscall.Msghdr, flags int) (int, error) {
+	b := make([]byte, capacity(m.Iov, int(m.Iovlen)))
+	r, family, credentials, err := k.receive(fd, b, flags)
+	if err != nil {
+		return 0, err
+	}
+	scatter(b[:r.n], m.Iov, int(m.Iovlen))
+	if m.Flags = int32(flags & syscall.MSG_CMSG_CLOEXEC); r.whole > r.n {
+		m.Flags |= syscall.MSG_TRUNC
+	}
+	r.giveSender(family, m.Name, &m.Namelen)
+	return r.length(flags), k.giveControl(m, credentials, r.rights)
+}
+
+func (k *Kernel) callSendmsg(a Args) (int, error) {
+	return k.sendMessage(int(a.A), (*syscall.Msghdr)(pointer(a.B)), int(a.C))
+}
+
+func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, flags int) (int, error) {
+	files, err := k.takeControl(unsafe.Slice(m.Control, m.Controllen))
+	defer func() { k.closeRights(files) }() // unless they were sent
+	if err != nil {
+		return 0, err
+	}
+	var name []byte
+	if m.Name != nil {
+		name = unsafe.Slice(m.Name, m.Namelen)
+	}
+	return k.send(fd, gather(m.Iov, int(m.Iovlen)), name, flags, &files)
+}
+
+func (k *Kernel) callRecvmmsg(a Args) (int, error) {
+	const waitForOne = 0x10000 // MSG_WAITFORONE
+	later := 0
+	if a.D&waitForOne != 0 {
+		later = syscall.MSG_DONTWAIT
+	}
+	return messages(a, later, k.receiveMessage)
+}
+
+func (k *Kernel) callSendmmsg(a Args) (int, error) { return messages(a, 0, k.sendMessage) }
 
 // A multiMessage is one of several that a call receives or sends.
 type multiMessage struct {
@@ -48,21 +123,19 @@ type multiMessage struct {
 	size   uint32
 }
 
-// messages makes a call for several messages. It waits for the first one only.
-func (k *Kernel) messages(a Args, one func(int, *syscall.Msghdr, int) (int, error)) (int, error) {
-	m, flags := pointer(a.B), int(a.D)
-	for i := 0; i < int(a.C); i++ {
-		v := (*multiMessage)(m)
-		n, err := one(int(a.A), &v.header, flags)
-		if i > 0 && err != nil {
+// messages makes a call for each of several messages, with more flags after the first.
+func messages(a Args, later int, one func(int, *syscall.Msghdr, int) (int, error)) (int, error) {
+	flags := int(a.D)
+	all := unsafe.Slice((*multiMessage)(pointer(a.B)), a.C)
+	for i := range all {
+		n, err := one(int(a.A), &all[i].header, flags)
+		switch {
+		case err != nil && i > 0:
 			return i, nil
-		}
-		if err != nil {
+		case err != nil:
 			return 0, err
 		}
-		v.size = uint32(n)
-		m = unsafe.Add(m, unsafe.Sizeof(*v))
-		flags |= syscall.MSG_DONTWAIT
+		all[i].size, flags = uint32(n), flags|later
 	}
 	return int(a.C), nil
 }

@@ -56,9 +56,7 @@ func (s *socket) answer(request []byte) (int, error) {
 		}
 	}
 	b = append(b, message(syscall.NLMSG_DONE, seq, make([]byte, 4))...)
-	now := s.k.net.now()
-	s.mail.add(letter{b, Addr{}, now})
-	s.wake(Read, now)
+	s.deliver(letter{data: b, at: s.k.net.now()})
 	return len(request), nil
 }
 

@@ -104,7 +104,8 @@ func (n *Network) tell(f func(string), what string) {
 func (n *Network) Machine(name string, ip netip.Addr) *Kernel {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	k := &Kernel{net: n, since: n.now(), name: name, ip: ip, bound: map[port][]*socket{}, nextPort: firstEphemeral, random: n.seed ^ uint64(len(n.machines))}
+	k := &Kernel{net: n, since: n.now(), name: name, ip: ip, bound: map[port][]*socket{}, random: n.seed ^ uint64(len(n.machines))}
+	k.ports = newEphemeralPorts(n, k.since)
 	k.files = newFiles(k)
 	n.machines = append(n.machines, k)
 	return k
@@ -146,45 +147,63 @@ type Kernel struct {
 	// Rare is called after an operation of the disk that is rare, such as a rename. It may be nil.
 	Rare func()
 
-	net      *Network
-	remote   *remote // if this one only stands in for it
-	since    instant // when it was started
-	name     string
-	ip       netip.Addr
-	open     []*descriptor // less firstFD
-	bound    map[port][]*socket
-	nextPort uint16
-	files    *files
-	children []*child
-	random   uint64 // for calls that draw
+	net       *Network
+	remote    *remote // if this one only stands in for it
+	since     instant // when it was started
+	name      string
+	ip        netip.Addr
+	open      []*descriptor // less firstFD
+	bound     map[port][]*socket
+	taken     int    // so many at the beginning of open are in use
+	inodes    uint64 // of sockets and devices so far
+	ports     ephemeralPorts
+	names     int          // that unix sockets were given
+	groups    []netip.Addr // that sockets have joined, once for each
+	discarded rights
+	files     *files
+	children  []*child
+	random    uint64 // for calls that draw
 }
 
 // firstFD is the first descriptor of simulated sockets and pipes. Those below are files.
 const firstFD = 1 << 20
 
+const mostDescriptors = 1 << 20
+
 // Simulated reports whether a descriptor is one of a socket or pipe of a Kernel.
-func Simulated(fd int) bool { return uint(fd)-firstFD < 1<<20 }
+func Simulated(fd int) bool { return uint(fd)-firstFD < mostDescriptors }
 
 // add gives s the lowest free descriptor.
 func (k *Kernel) add(s *socket) int {
-	s.refs++
-	for i, d := range k.open {
-		if d == nil {
-			k.open[i] = &descriptor{socket: s}
-			return firstFD + i
-		}
+	if s.refs++; s.inode == 0 {
+		k.inodes++
+		s.inode = k.inodes
 	}
-	k.open = append(k.open, &descriptor{socket: s})
-	return firstFD + len(k.open) - 1
+	for k.taken < len(k.open) && k.open[k.taken] != nil {
+		k.taken++
+	}
+	if k.taken == len(k.open) {
+		k.open = append(k.open, nil)
+	}
+	k.open[k.taken] = &descriptor{socket: s}
+	return firstFD + k.taken
 }
 
 // get locks the network and finds a descriptor. The caller unlocks, also after an error.
 func (k *Kernel) get(fd int) (*descriptor, error) {
 	k.net.mu.Lock()
-	if i := fd - firstFD; i >= 0 && i < len(k.open) && k.open[i] != nil {
-		return k.open[i], nil
+	if d := k.descriptor(fd); d != nil {
+		return d, nil
 	}
 	return nil, syscall.EBADF
+}
+
+// descriptor finds one that is open, or nil. The network is locked.
+func (k *Kernel) descriptor(fd int) *descriptor {
+	if i := fd - firstFD; i >= 0 && i < len(k.open) {
+		return k.open[i]
+	}
+	return nil
 }
 
 // has reports whether ip is an address of this machine.

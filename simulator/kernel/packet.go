@@ -28,12 +28,13 @@ type packet struct {
 //	ack          only n                               read
 //	finish       no data follows                      read                 reset
 //	reset        the stream is broken
-//	datagram     one datagram                                              unreachable
+//	datagram     one datagram                         address, if many    unreachable
 //	unreachable  nobody has got the datagram
 //	up           the machine has started              when it started
 //	down         its program has ended                when it ended
 //	off          it has lost power                    when it did
 //	probe        is the stream still known?                                reset
+//	buffers      their sizes have changed             sizes of buffers
 //
 // Up, down and off are bookkeeping, and no fault affects them: with their help a machine
 // acts for the kernel of another one that has no process.
@@ -56,6 +57,7 @@ const (
 	packetDown
 	packetOff
 	packetProbe
+	packetBuffers
 )
 
 // answers are what a kernel says if nobody is there for a packet.
@@ -65,6 +67,7 @@ var answers = [...]packetKind{
 	packetData:     packetReset,
 	packetFinish:   packetReset,
 	packetDatagram: packetUnreachable,
+	packetBuffers:  0, // the last one
 	packetProbe:    packetReset,
 }
 

@@ -31,8 +31,8 @@ var socketRows = []row{
 	{name: "epoll_wait", support: harmless, varies: true},
 	{name: "epoll_pwait", support: harmless, varies: true},
 	{name: "eventfd2", support: harmless, varies: true},
-	{name: "poll", support: harmless, varies: true},
-	{name: "ppoll", support: harmless, varies: true},
+	{name: "poll", support: simulated, cost: 500, call: (*Kernel).callPoll},
+	{name: "ppoll", support: simulated, cost: 500, call: (*Kernel).callPpoll},
 	{name: "select", support: harmless, varies: true},
 	{name: "pselect6", support: harmless, varies: true},
 }

@@ -3,37 +3,46 @@
 package kernel
 
 import (
+	"net/netip"
 	"syscall"
 	"time"
 )
 
-// A socket is what a simulated descriptor refers to: a socket, or one end of a pipe.
+// A socket is what a simulated descriptor refers to.
 type socket struct {
-	k            *Kernel
-	family, kind int
-	options      map[option]int
-	nonblock     bool
-	refs         int // descriptors
-	queues       [2]queue
-	device       device // if it is one, only the fields above are used
+	k        *Kernel
+	nonblock bool
+	refs     int // descriptors
+	inode    uint64
+	queues   [2]queue
+	device   device // if it is one, only the fields above are used
 
-	local, peer Addr
-	bound       bool
-	hold        int // real descriptor of the file of a unix socket, or 0
-	listener    *listener
-	connected   instant     // when the outcome of a connect is known
-	again       *time.Timer // knocks once more
-	err         error       // a call will report it, once
+	family, kind, protocol int
+	options                map[option]int
+	err                    error   // a call will report it, once
+	shut                   [2]bool // by Mode
+	closed                 bool
 
-	in, out *flow   // of a stream that is connected; a pipe has one of them
-	other   *socket // its far end, also of a pair of datagram sockets
-	far     *far    // what is known of s if it is one of a remote machine
-	shut    bool    // for reading
-	mail    mailbox // of a datagram socket
-	sent    uint64  // datagrams
+	local, peer    Addr // a unix socket has other instead of a peer
+	bound          bool
+	ownIP, ownPort bool // the program has chosen it, so it stays when a datagram socket disconnects
+	hold           int  // real descriptor of the file of a unix socket, or 0
+
+	listener   *listener
+	connecting bool        // connect has not reported its outcome
+	connected  instant     // when that is known
+	again      *time.Timer // retransmits the SYN
+	other      *socket     // the other end of a stream, or what a unix socket is connected to
+	in, out    *flow       // of a stream that is connected
+	far        *far        // what is known of s if it is one of a remote machine
+
+	mail    mailbox      // unless it is a stream
+	sent    uint64       // datagrams
+	groups  []netip.Addr // that it has joined
+	charged int          // for unix datagrams that it has sent and nobody has read
+	awaits  *socket      // a unix socket that had no room for it
+	waiting []*socket    // those that await this one
 }
-
-type option struct{ level, name int }
 
 // A descriptor is a number by which a program knows a socket. A socket may
 // have several after a dup, each with deadlines of its own.
@@ -41,83 +50,87 @@ type descriptor struct {
 	*socket
 	deadline  [2]instant
 	unblocked bool
+	cloexec   bool
+}
+
+func (s *socket) inet() bool   { return s.family == syscall.AF_INET || s.family == syscall.AF_INET6 }
+func (s *socket) unix() bool   { return s.family == syscall.AF_UNIX }
+func (s *socket) stream() bool { return s.kind == syscall.SOCK_STREAM }
+func (s *socket) tcp() bool    { return s.inet() && s.stream() }
+
+// connects reports whether s is of a kind that listens and accepts.
+func (s *socket) connects() bool { return s.stream() || s.kind == syscall.SOCK_SEQPACKET }
+
+const ipprotoMPTCP = 262 // behaves as TCP with one path
+
+// socketKinds are the sockets that the simulation has. Protocol 0 stands for the first that fits.
+var socketKinds = []struct{ family, kind, protocol int }{
+	{syscall.AF_INET, syscall.SOCK_STREAM, syscall.IPPROTO_TCP},
+	{syscall.AF_INET, syscall.SOCK_STREAM, ipprotoMPTCP},
+	{syscall.AF_INET, syscall.SOCK_DGRAM, syscall.IPPROTO_UDP},
+	{syscall.AF_INET6, syscall.SOCK_STREAM, syscall.IPPROTO_TCP},
+	{syscall.AF_INET6, syscall.SOCK_STREAM, ipprotoMPTCP},
+	{syscall.AF_INET6, syscall.SOCK_DGRAM, syscall.IPPROTO_UDP},
+	{syscall.AF_UNIX, syscall.SOCK_STREAM, 0},
+	{syscall.AF_UNIX, syscall.SOCK_DGRAM, 0},
+	{syscall.AF_UNIX, syscall.SOCK_SEQPACKET, 0},
+	{syscall.AF_NETLINK, syscall.SOCK_DGRAM, syscall.NETLINK_ROUTE},
+	{syscall.AF_NETLINK, syscall.SOCK_RAW, syscall.NETLINK_ROUTE},
+}
+
+// newSocket makes a socket that does not block, or says that there is no such kind.
+func (k *Kernel) newSocket(family, kind, protocol int) (*socket, error) {
+	err := syscall.EAFNOSUPPORT
+	for _, c := range socketKinds {
+		switch {
+		case c.family != family:
+		case c.kind == kind && (protocol == 0 || protocol == c.protocol):
+			return &socket{k: k, family: family, kind: kind, protocol: c.protocol, nonblock: true}, nil
+		default:
+			err = syscall.EPROTONOSUPPORT
+		}
+	}
+	if kind == syscall.SOCK_RAW && (family == syscall.AF_INET || family == syscall.AF_INET6) {
+		k.net.refuse("raw IP sockets" + caller())
+		return nil, syscall.EPERM // as for a user without CAP_NET_RAW
+	}
+	k.net.refuse("socket of family " + decimal(family) + ", type " + decimal(kind) + " and protocol " + decimal(protocol) + caller())
+	return nil, err
 }
 
 // Socket makes one that does not block.
-func (k *Kernel) Socket(family, kind int) (fd int, err error) {
-	switch family {
-	case syscall.AF_INET, syscall.AF_INET6, syscall.AF_UNIX:
-	case syscall.AF_NETLINK:
-		kind = syscall.SOCK_DGRAM
-	default:
-		k.net.refuse("socket of family " + decimal(family))
-		return -1, syscall.EAFNOSUPPORT
-	}
-	if kind != syscall.SOCK_STREAM && kind != syscall.SOCK_DGRAM {
-		return -1, syscall.EPROTONOSUPPORT
+func (k *Kernel) Socket(family, kind int) (fd int, err error) { return k.socket(family, kind, 0) }
+
+func (k *Kernel) socket(family, kind, protocol int) (fd int, err error) {
+	s, err := k.newSocket(family, kind, protocol)
+	if err != nil {
+		return -1, err
 	}
 	k.net.mu.Lock()
 	defer k.net.mu.Unlock()
-	return k.add(&socket{k: k, family: family, kind: kind, nonblock: true}), nil
+	return k.add(s), nil
 }
 
 // Pair makes two unix sockets that are connected with each other.
 func (k *Kernel) Pair(kind int) (fd1, fd2 int, err error) {
-	if kind != syscall.SOCK_STREAM && kind != syscall.SOCK_DGRAM {
-		return -1, -1, syscall.EPROTONOSUPPORT
+	a, err := k.newSocket(syscall.AF_UNIX, kind, 0)
+	if err != nil {
+		return -1, -1, err
 	}
+	b := *a
 	k.net.mu.Lock()
 	defer k.net.mu.Unlock()
-	a := &socket{k: k, family: syscall.AF_UNIX, kind: kind, nonblock: true}
-	b := &socket{k: k, family: syscall.AF_UNIX, kind: kind, nonblock: true}
-	if a.other, b.other = b, a; kind == syscall.SOCK_STREAM {
-		a.join(b)
-	}
-	return k.add(a), k.add(b), nil
+	a.join(&b)
+	return k.add(a), k.add(&b), nil
 }
 
-// Pipe makes one. What is written to w can be read from r.
-func (k *Kernel) Pipe() (r, w int, err error) {
-	k.net.mu.Lock()
-	defer k.net.mu.Unlock()
-	f := &flow{limit: pipeBuffer}
-	from := &socket{k: k, kind: syscall.SOCK_STREAM, nonblock: true, in: f}
-	to := &socket{k: k, kind: syscall.SOCK_STREAM, nonblock: true, out: f, other: from}
-	from.other = to
-	return k.add(from), k.add(to), nil
-}
-
-func (s *socket) inet() bool { return s.family == syscall.AF_INET || s.family == syscall.AF_INET6 }
-
-// ready reports whether a call would not answer EAGAIN. If it would, next is
-// when that changes by itself; zero is never.
-func (s *socket) ready(m Mode, now instant) (ready bool, next instant) {
-	switch {
-	case s.device != nil:
-		return s.device.ready(m, now)
-	case m == Read && s.shut:
-		next = now
-	case s.listener != nil:
-		next = s.listener.next()
-	case s.connected > now:
-		if s.connected != unanswered {
-			next = s.connected
-		}
-	case s.kind == syscall.SOCK_DGRAM:
-		next = now
-		if m == Read && s.err == nil {
-			next = s.mail.next()
-		}
-	case m == Read && s.in != nil:
-		next = s.in.next()
-	case m == Write && s.out != nil && s.out.fin == 0 && !s.out.deaf && !s.out.roomy():
-		if s.in != nil {
-			next = s.in.reset
-		}
-	default:
-		next = now // the call will say what is wrong
+// getSocket is get for the calls that only sockets have.
+func (k *Kernel) getSocket(fd int) (*descriptor, error) {
+	d, err := k.get(fd)
+	if err == nil && d.device != nil {
+		return nil, syscall.ENOTSOCK
 	}
-	return next.passed(now), next
+	return d, err
 }
 
 // SetNonblock says whether calls answer EAGAIN where they would have to wait.
@@ -137,6 +150,16 @@ func (k *Kernel) Nonblock(fd int) (bool, error) {
 	return err == nil && d.nonblock, err
 }
 
+// setFlags applies O_NONBLOCK and O_CLOEXEC to a new descriptor.
+func (k *Kernel) setFlags(fd int, flags uintptr) error {
+	d, err := k.get(fd)
+	defer k.net.mu.Unlock()
+	if err == nil {
+		d.nonblock, d.cloexec = flags&syscall.O_NONBLOCK != 0, flags&syscall.O_CLOEXEC != 0
+	}
+	return err
+}
+
 // Dup makes another descriptor of the same socket.
 func (k *Kernel) Dup(fd int) (int, error) {
 	d, err := k.get(fd)
@@ -150,11 +173,12 @@ func (k *Kernel) Dup(fd int) (int, error) {
 // Close forgets a descriptor. The socket ends with its last one.
 func (k *Kernel) Close(fd int) error {
 	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
+	defer k.unlock()
 	if err != nil {
 		return err
 	}
 	k.open[fd-firstFD] = nil
+	k.taken = min(k.taken, fd-firstFD)
 	if d.refs--; d.refs == 0 {
 		d.socket.close(k.net.now())
 	}
@@ -166,88 +190,104 @@ func (s *socket) close(now instant) {
 		s.device.close(now)
 		return
 	}
+	s.closed = true
 	if s.bound {
 		s.k.release(s)
+		s.k.ports.closed(s)
 	}
-	if s.hold != 0 {
-		raw(Args{Trap: syscall.SYS_CLOSE, A: uintptr(s.hold)})
-	}
-	if s.listener != nil {
-		for _, o := range s.listener.pending {
-			o.in.ignore()
-			o.hangUp(now)
-		}
-	}
-	if s.in != nil || s.out != nil {
-		s.leave(now)
-		return
-	}
-	if s.again != nil {
-		s.again.Stop()
-	}
-	if s.other != nil && s.other.far != nil {
-		s.other.forget()
+	closeOnce(&s.hold)
+	s.stopListening(now)
+	switch {
+	case s.unix():
+		s.leaveUnix(now)
+	case s.in != nil:
+		s.leaveTCP(now)
+	case s.stream():
+		s.stopConnecting()
+	default:
+		s.leaveGroups()
 	}
 }
 
-// SetOption sets an option of a socket. All are accepted, some have an effect.
-func (k *Kernel) SetOption(fd, level, name, value int) error {
-	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
-	if err != nil {
+// Shutdown ends one direction of a connection, or both.
+func (k *Kernel) Shutdown(fd, how int) error {
+	d, err := k.getSocket(fd)
+	defer k.unlock()
+	switch {
+	case err != nil:
 		return err
+	case how < syscall.SHUT_RD || how > syscall.SHUT_RDWR:
+		return syscall.EINVAL
 	}
-	if level == syscall.SOL_SOCKET && (name == syscall.SO_SNDBUF || name == syscall.SO_RCVBUF) {
-		value *= 2 // as Linux does, for its own records
+	now, read, write := k.net.now(), how != syscall.SHUT_WR, how != syscall.SHUT_RD
+	if d.tcp() {
+		return d.shutdownTCP(read, write, now)
 	}
-	d.setOption(option{level, name}, value)
-	d.watch()
+	d.shutdown(read, write, now)
+	switch {
+	case d.unix() && d.connects() && d.other != nil:
+		d.other.shutdown(write, read, now)
+	case d.inet() && !d.peer.IP.IsValid():
+		return syscall.ENOTCONN // and it takes effect all the same
+	}
 	return nil
 }
 
-func (s *socket) setOption(o option, value int) {
-	if s.options == nil {
-		s.options = map[option]int{}
+// shutdown marks directions as ended, and wakes who waits for them.
+func (s *socket) shutdown(read, write bool, now instant) {
+	if read {
+		s.shut[Read] = true
+		s.wake(Read, now)
+		s.wakeWaiting(now)
 	}
-	s.options[o] = value
+	if write {
+		s.shut[Write] = true
+		s.wake(Write, now)
+	}
 }
 
-// Option is the value of an option, 0 if nobody has set it. SO_ERROR is how a
-// connect has failed, or that the connection was reset.
-func (k *Kernel) Option(fd, level, name int) (int, error) {
-	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
+// pendingError is what has gone wrong since a call last reported an error.
+func (s *socket) pendingError(now instant) error {
 	switch {
-	case err != nil:
-		return 0, err
-	case level != syscall.SOL_SOCKET:
-	case name == syscall.SO_ERROR:
-		err := d.takeError(k.net.now())
-		if err == nil && d.in != nil && d.in.reset.passed(k.net.now()) {
-			err = d.broken(nil)
-		}
-		return int(errno(err)), nil
-	case name == syscall.SO_TYPE:
-		return d.kind, nil
-	case name == syscall.SO_DOMAIN:
-		return d.family, nil
-	case name == syscall.SO_ACCEPTCONN && d.listener != nil:
-		return 1, nil
+	case s.connected > now:
+		return nil
+	case s.err == nil && s.in != nil:
+		return s.in.failure(now)
 	}
-	return d.options[option{level, name}], nil
+	return s.err
 }
 
-// takeError is what has gone wrong since the last call, if that is known yet.
+// takeError reports the pending error, which is then no longer pending.
 func (s *socket) takeError(now instant) error {
-	if s.connected > now {
-		return nil
+	err := s.pendingError(now)
+	if err != nil {
+		if s.err = nil; s.tcp() && s.in != nil {
+			s.in.told = true
+		}
 	}
-	err := s.err
-	s.err = nil
 	return err
 }
 
 func errno(err error) syscall.Errno {
 	e, _ := err.(syscall.Errno)
 	return e
+}
+
+// Pipe makes one. What is written to w can be read from r.
+func (k *Kernel) Pipe() (r, w int, err error) {
+	k.net.mu.Lock()
+	defer k.net.mu.Unlock()
+	f := &flow{limit: 64 << 10}
+	from := &socket{k: k, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, nonblock: true, in: f, shut: [2]bool{Write: true}}
+	to := &socket{k: k, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, nonblock: true, out: f, other: from}
+	from.other = to
+	return k.add(from), k.add(to), nil
+}
+
+func (k *Kernel) callPipe2(a Args) (int, error) {
+	r, w, err := k.Pipe()
+	if err != nil {
+		return 0, err
+	}
+	return 0, k.giveTwo(a.A, r, w, a.B)
 }

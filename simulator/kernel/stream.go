@@ -4,82 +4,102 @@ package kernel
 
 import "syscall"
 
-// join connects two ends of a stream.
+// join connects two sockets. A stream gets its flows.
 func (s *socket) join(o *socket) {
-	n := s.k.net
-	s.other, o.other = o, s
-	s.out = &flow{line: n.line(s.local, s.peer), limit: s.room(o)}
-	o.out = &flow{line: n.line(o.local, o.peer), limit: o.room(s)}
+	if s.other, o.other = o, s; !s.stream() {
+		return
+	}
+	s.out, o.out = &flow{limit: s.room()}, &flow{limit: o.room()}
 	s.in, o.in = o.out, s.out
+	if n := s.k.net; s.inet() {
+		s.out.line, o.out.line = n.line(s.local, s.peer), n.line(o.local, o.peer)
+	}
 }
 
-// room is how much can be written to o before somebody reads there.
-func (s *socket) room(o *socket) int {
-	if !s.inet() {
-		return unixBuffers
+// room is how much s can write before the other end reads.
+func (s *socket) room() int {
+	if s.unix() {
+		return s.option(sendBuffer)
 	}
-	send, receive := tcpSend, tcpReceive
-	if v := s.options[sendBuffer]; v != 0 {
-		send = v
-	}
-	if v := o.options[receiveBuffer]; v != 0 {
-		receive = v
-	}
-	return send + receive
+	return s.optionOr(sendBuffer, tcpSend) + s.other.optionOr(receiveBuffer, tcpReceive)
 }
 
-func (s *socket) readStream(p []byte, peek bool) (int, error) {
-	now := s.k.net.now()
+// resize is called when the size of a buffer of s has changed.
+func (s *socket) resize(now instant) {
 	if s.in == nil {
-		return 0, syscall.ENOTCONN
+		return
 	}
-	if n := s.in.read(p, now, peek); n > 0 || len(p) == 0 {
+	s.out.limit, s.in.limit = s.room(), s.other.room()
+	s.wake(Write, now)
+	s.other.wake(Write, now)
+}
+
+// The rest is about TCP. Its state follows from the flows.
+
+// established reports whether s has a connection that is neither reset nor finished by both ends.
+func (s *socket) established(now instant) bool {
+	return s.in != nil && s.connected <= now && !s.in.reset.passed(now) && !(s.in.finished(now) && s.shut[Write])
+}
+
+// over reports whether s has no connection, and is not waiting for one: Linux's TCP_CLOSE.
+func (s *socket) over(now instant) bool {
+	return s.listener == nil && s.connected <= now && !s.established(now)
+}
+
+// refuses reports whether data that arrives for s is answered by a reset.
+func (s *socket) refuses() bool { return s.in.deaf || s.shut[Read] && s.shut[Write] }
+
+func (s *socket) readTCP(p []byte, peek bool, now instant) (int, error) {
+	switch {
+	case s.connected > now:
+		return 0, syscall.EAGAIN
+	case s.in == nil && !s.connecting:
+		return 0, syscall.ENOTCONN
+	case s.in == nil:
+		return 0, s.takeError(now)
+	case s.in.unread(now):
+		n, _ := s.in.read(p, now, peek)
 		if s.in.roomy() {
 			s.other.wake(Write, now)
 		}
 		return n, nil
-	}
-	switch {
-	case s.in.fin.passed(now) || s.shut:
+	case s.in.finished(now):
 		return 0, nil
-	case s.in.reset.passed(now):
-		return 0, s.broken(nil)
+	case s.in.reset.passed(now) || s.shut[Read]:
+		return 0, s.takeError(now)
 	}
 	return 0, syscall.EAGAIN
 }
 
-func (s *socket) writeStream(p []byte) (int, error) {
-	now := s.k.net.now()
-	switch {
-	case s.out == nil:
-		return 0, syscall.ENOTCONN
-	case s.in != nil && s.in.reset.passed(now):
-		return 0, s.broken(syscall.EPIPE)
-	case s.out.fin != 0 || s.out.deaf && !s.inet():
+func (s *socket) writeTCP(p []byte, now instant) (int, error) {
+	if err := s.takeError(now); err != nil {
+		return 0, err
+	}
+	switch o := s.other; {
+	case s.connected > now:
+		return 0, syscall.EAGAIN
+	case !s.established(now) || s.shut[Write]:
 		return 0, syscall.EPIPE
-	case s.out.deaf: // what arrives there is answered by a reset
-		s.other.hangUp(s.out.line.arrival(now))
+	case len(p) == 0:
+		return 0, nil
+	case o.refuses():
+		o.reject(s.out.line.arrival(now))
 		return len(p), nil
 	}
 	n := s.out.write(p, now)
-	if n == 0 && len(p) > 0 {
+	if n == 0 {
 		return 0, syscall.EAGAIN
 	}
 	s.other.wake(Read, s.out.next())
 	return n, nil
 }
 
-// broken is how a call fails after a reset: the first is told, later ones get
-// err, as all do who knew that the other end had finished.
-func (s *socket) broken(err error) error {
-	if s.in.fin != 0 || s.in.told {
-		return err
+// reject resets the connection at both ends, as data has arrived that nobody will read.
+func (s *socket) reject(at instant) {
+	s.hangUp(at)
+	if !s.in.deaf && s.in.reset == 0 {
+		s.in.reset = at
 	}
-	s.in.told = true
-	if s.in.late {
-		return syscall.ETIMEDOUT
-	}
-	return syscall.ECONNRESET
 }
 
 // finish tells the other end that no more data comes.
@@ -99,56 +119,40 @@ func (s *socket) hangUp(now instant) {
 	}
 }
 
-// leave is what closing does to a connection. Who closes without having read
-// everything breaks it.
-func (s *socket) leave(now instant) {
-	rude, late := false, instant(0)
-	if s.in != nil {
-		if len(s.in.segments) > 0 {
-			late = s.in.segments[0].at
-		}
-		rude = s.in.unread(now)
-		s.in.ignore()
-		s.other.wake(Write, now)
-	}
-	if s.out == nil {
-		return
-	}
-	if linger, ok := s.options[option{syscall.SOL_SOCKET, syscall.SO_LINGER}]; ok && linger == 0 {
-		rude = true
-	}
-	if rude {
+// leaveTCP is what closing does to a connection. Closing without having read
+// everything resets it, and so does SO_LINGER with a time of zero.
+func (s *socket) leaveTCP(now instant) {
+	seconds, set := s.options[linger]
+	abort := !s.over(now) && (s.in.unread(now) || set && seconds == 0)
+	inFlight := s.in.arriving(now)
+	s.in.ignore()
+	if s.other.wake(Write, now); abort {
 		s.hangUp(now)
 		return
 	}
-	s.finish(now)
-	if late != 0 {
-		s.hangUp(late)
+	if s.finish(now); inFlight != 0 {
+		s.hangUp(inFlight)
 	}
 }
 
-// Shutdown ends one direction of a connection, or both.
-func (k *Kernel) Shutdown(fd, how int) error {
-	d, err := k.get(fd)
-	defer k.net.mu.Unlock()
-	if err != nil {
-		return err
-	}
-	now := k.net.now()
+func (s *socket) shutdownTCP(read, write bool, now instant) error {
 	switch {
-	case d.listener != nil && how != syscall.SHUT_WR: // whoever accepts hears of it
-		d.shut = true
-		d.wake(Read, now)
-		return nil
-	case d.in == nil || d.out == nil:
+	case s.over(now):
 		return syscall.ENOTCONN
-	}
-	if how != syscall.SHUT_WR {
-		d.shut = true
-		d.wake(Read, now)
-	}
-	if how != syscall.SHUT_RD {
-		d.finish(now)
+	case s.listener != nil:
+		if read {
+			s.stopListening(now)
+			s.wake(Read, now)
+		}
+	case s.in == nil:
+		s.stopConnecting()
+		s.connected, s.err = now, syscall.ECONNRESET
+		s.wake(Write, now)
+	default:
+		s.connecting = false
+		if s.shutdown(read, write, now); write {
+			s.finish(now)
+		}
 	}
 	return nil
 }

@@ -86,6 +86,9 @@ func (k *Kernel) destination(b []byte) (Addr, error) {
 }
 
 func (k *Kernel) callConnect(a Args) (int, error) {
+	if a.C >= 2 && *(*uint16)(pointer(a.B)) == syscall.AF_UNSPEC {
+		return 0, k.disconnect(int(a.A))
+	}
 	to, err := k.destination(memory(a.B, a.C))
 	if err != nil {
 		return 0, err

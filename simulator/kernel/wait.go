@@ -36,6 +36,20 @@ type sleeper struct {
 	until instant
 }
 
+func newSleeper() *sleeper {
+	w := &sleeper{timer: time.NewTimer(time.Hour)}
+	w.timer.Stop()
+	return w
+}
+
+// sleep returns when the timer fires. The network is unlocked meanwhile.
+func (w *sleeper) sleep(n *Network) {
+	n.mu.Unlock()
+	<-w.timer.C
+	n.mu.Lock()
+	w.timer.Stop()
+}
+
 // by lets w look again at an instant, or earlier.
 func (w *sleeper) by(n *Network, at instant) {
 	if at == 0 || w.until != 0 && w.until <= at {
@@ -72,24 +86,14 @@ func (q *queue) sleep(n *Network, a, b instant) {
 	w := q.spare
 	q.spare = nil
 	if w == nil {
-		w = &sleeper{timer: time.NewTimer(time.Hour)}
-		w.timer.Stop()
+		w = newSleeper()
 	}
 	w.until = 0
 	q.sleepers = append(q.sleepers, w)
 	w.by(n, a)
 	w.by(n, b)
-	n.mu.Unlock()
-	<-w.timer.C
-	n.mu.Lock()
-	w.timer.Stop()
-	for i, o := range q.sleepers {
-		if o == w {
-			q.sleepers = append(q.sleepers[:i], q.sleepers[i+1:]...)
-			break
-		}
-	}
-	q.spare = w
+	w.sleep(n)
+	q.sleepers, q.spare = without(q.sleepers, w), w
 }
 
 // Wait returns nil when a call that answered EAGAIN is worth another try.
@@ -167,14 +171,24 @@ func (k *Kernel) Unblock(fd int) error {
 }
 
 // block waits within a system call, as for a descriptor without O_NONBLOCK. It
-// reports whether the call is to be made again.
+// reports whether the call is to be made again: not after SO_RCVTIMEO or SO_SNDTIMEO.
 func (d *descriptor) block(m Mode, err error) bool {
 	if err != syscall.EAGAIN || d.nonblock {
 		return false
 	}
-	ready, next := d.ready(m, d.k.net.now())
-	if !ready {
-		d.queues[m].sleep(d.k.net, next, 0)
+	n := d.k.net
+	now, deadline := n.now(), instant(0)
+	if timeout := d.options[timeouts[m]]; timeout != 0 {
+		deadline = now + instant(timeout)
 	}
-	return true
+	for ; !deadline.passed(now); now = n.now() {
+		ready, next := d.ready(m, now)
+		if !ready {
+			d.queues[m].sleep(n, next, deadline)
+		}
+		if ready || deadline == 0 {
+			return true
+		}
+	}
+	return false
 }

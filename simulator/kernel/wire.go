@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"encoding/binary"
 	"net/netip"
 	"sort"
 	"syscall"
@@ -157,7 +158,8 @@ func (r *remote) take(p packet, at instant) bool {
 	case packetDatagram:
 		return r.letter(p, at)
 	case packetUnreachable:
-		r.unreachable(p, at)
+		k := r.k.net.machines[0]
+		k.bounce(Addr{IP: k.ip, Port: p.to}, Addr{IP: r.k.ip, Port: p.from}, at)
 	case packetUp:
 		r.up(instant(p.n), at)
 	case packetDown:
@@ -278,6 +280,9 @@ func (o *socket) forwardMail() {
 			continue
 		}
 		p := packet{kind: packetDatagram, from: l.from.Port, to: o.local.Port, data: l.data}
+		if o.local.IP != r.k.ip {
+			p.n = uint64(binary.BigEndian.Uint32(o.local.IP.AsSlice()))
+		}
 		r.post(p, l.at)
 		if r.line.loses() { // as many come twice
 			r.post(p, l.at+r.line.takes())
@@ -286,27 +291,20 @@ func (o *socket) forwardMail() {
 	m.letters, m.size = m.letters[:0], 0
 }
 
-// letter gives a datagram to the socket that it is for, if it has room.
+// letter gives a datagram to the sockets that it is for.
 func (r *remote) letter(p packet, at instant) bool {
-	s, from := r.addressee(p)
-	if s != nil && (s.peer == Addr{} || s.peer == from) && s.mail.size <= s.mailLimit() {
-		s.mail.add(letter{append([]byte(nil), p.data...), from, at})
-		s.wake(Read, s.mail.next())
+	k := r.k.net.machines[0]
+	from, to := Addr{IP: r.k.ip, Port: p.from}, Addr{IP: k.ip, Port: p.to}
+	if p.n != 0 {
+		to.IP, _ = netip.AddrFromSlice(binary.BigEndian.AppendUint32(nil, uint32(p.n)))
+		for _, s := range k.audience(to, from) {
+			s.offer(p.data, from, at)
+		}
+		return true
+	}
+	s := k.receiver(syscall.SOCK_DGRAM, to, from)
+	if s != nil {
+		s.offer(p.data, from, at)
 	}
 	return s != nil
-}
-
-// unreachable says to who is connected by datagrams that the last one has not arrived.
-func (r *remote) unreachable(p packet, at instant) {
-	if s, from := r.addressee(p); s != nil && s.peer == from {
-		s.err = syscall.ECONNREFUSED
-		s.wake(Read, at)
-	}
-}
-
-// addressee is the socket here that a datagram is for.
-func (r *remote) addressee(p packet) (s *socket, from Addr) {
-	k := r.k.net.machines[0]
-	from = Addr{IP: r.k.ip, Port: p.from}
-	return k.receiver(syscall.SOCK_DGRAM, Addr{IP: k.ip, Port: p.to}, from), from
 }
