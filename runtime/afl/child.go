@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// A Child is the process that makes the runs.
+// A Child is the process that executes inputs.
 type Child struct {
 	Settings
 
@@ -43,7 +43,8 @@ func (c *Child) Done(events uint32) {
 	c.form.done()
 }
 
-// Leave is Done for a process that holds too much: another one goes on.
+// Leave is like Done for a process that retains too much memory. Another process takes
+// over.
 func (c *Child) Leave(events uint32) {
 	c.close(events)
 	syscall.Exit(0) // os.Exit is a failure in a test

@@ -1,60 +1,58 @@
-// Package afl makes an instrumented test binary a target of AFL++: it speaks
-// the protocol of the fork server by itself, in Go alone, from version 4.04c
-// to 5.02c.
+// Package afl makes an instrumented test binary an AFL++ target. It implements the
+// fork server protocol of versions 4.04c to 5.02c in pure Go.
 //
 // # Processes
 //
-// What a tool starts becomes the supervisor, before any code of the user or of
-// package testing begins ([Start]). It makes the handshake and starts the
-// program a second time, as the child that makes the runs ([Current]), and once
-// more whenever that has died. It reports
-// every other end, such as os.Exit, as SIGABRT, because only a signal is a crash for
-// AFL++. All processes die with the tool, however that ends: each gets a signal at
-// the death of its parent.
+// The process that an AFL++ tool starts becomes a supervisor, before any user code or
+// package testing runs ([Start]). It performs the handshake and starts the program
+// again as the child that executes inputs ([Current]), restarting it whenever it dies.
+// Exits such as os.Exit are reported as SIGABRT, because AFL++ counts only signals as
+// crashes. Each process gets a signal when its parent dies, so none outlives the tool.
 //
-// Tool, supervisor and child take turns in one of three forms:
+// Tool, supervisor and child synchronize in one of three modes:
 //
-//   - pipe: the child answers the tool by itself, and a timeout kills a victim;
-//   - futex: the tool and the child share a word of memory, if the tool has it;
-//   - once: a single run, where there is no fork server.
+//	pipe   the child answers the tool directly, and a timeout kills a victim
+//	futex  the tool and the child share a word of memory, if the tool supports it
+//	once   a single run, without a fork server
 //
-// Every version knows pipe. Its difficulty is that a child may die between two steps,
-// most often by a timeout. So the tool gets the process id of a victim, a process that
-// only exists to be killed. One word in memory shows whether the run was over before
-// that: whichever of child and supervisor changes it first answers the tool. If a
-// child dies for another reason, that word shows between which steps, and the offset
-// of a file whether its last answer was sent (ledger). So the tool gets exactly one
-// answer to each request.
+// Every version supports pipe. Its difficulty is that the child may die between two
+// steps, usually from a timeout. The tool is therefore given the pid of a victim, a
+// process that exists only to be killed. A shared word records whether the run
+// finished first: whichever of child and supervisor changes it answers the tool. If
+// the child dies for another reason, that word shows at which step, and a file offset
+// shows whether its last answer was sent (ledger). So the tool gets exactly one answer
+// per request.
 //
 // # Handshake
 //
-// There is one before 4.20c and one since. The words in the tool's file show which it
-// knows; IJONGO_AFL_PROTOCOL overrides that. 5.02c accepts the old one, but
-// with it there is neither a futex nor IJON.
+// The handshake changed in 4.20c. Strings in the tool's executable show which one it
+// uses; IJONGO_AFL_PROTOCOL overrides that. 5.02c accepts the old one, but then offers
+// neither a futex nor IJON.
 //
 // # The map
 //
 //	0        1, so that no map is empty
-//	k        edge counters, k depends on where they are in their page
-//	area     65536 bytes of what annotations report, at a multiple of 64
-//	slots    512 words of IJON, if the tool knows them
+//	k        edge counters; k depends on their offset in their page
+//	area     65536 bytes of annotation feedback, at a multiple of 64
+//	slots    512 IJON words, if the tool supports them
 //
-// The pages of the counters are the pages of the map (mremap): an increment in
-// the program is one in the map, and a crash loses nothing. Where a page is
-// larger than 4 KiB they are copied at the end of a run instead. If the tool's
-// segment is smaller than the map, what fits is there.
+// The pages of the counters are remapped into the map (mremap), so an increment lands
+// there directly and a crash loses nothing. With pages larger than 4 KiB they are
+// copied after each run instead. If the tool's segment is too small, the map is
+// truncated. A program that reports only edges has no area, which saves the tool some
+// microseconds per run.
 //
-// A program that reports nothing but edges has no area: it costs the tool some
-// microseconds a run.
+// # Limitations
 //
-// # What is not sound
+// A run ends when the fuzz function returns. Goroutines that outlive it may count
+// towards a later run, which is blamed if they panic.
 //
-//   - A run ends when the fuzz function returns. Goroutines that still run may count
-//     for a later run, and if they panic that run is blamed.
-//   - What annotations report is in the map when a run is over. If a run ends its
-//     process, only its edges are.
-//   - A byte of the area stands for everything with the same hash. Values above 512
-//     have eight levels to the octave.
-//   - A process that the target has started is killed with the child, unless it
-//     has left its process group; if the supervisor itself is killed, it may stay.
+// Annotation feedback is written to the map at the end of a run, so a run that kills
+// its process reports only edges.
+//
+// A byte of the area stands for all values with the same hash. Values above 512 have
+// eight levels per octave.
+//
+// Processes that the target starts are killed with the child, unless they leave its
+// process group. They may survive if the supervisor itself is killed.
 package afl

@@ -18,12 +18,12 @@ type Program struct {
 	Plain    bool     // there are only edges to report
 }
 
-// Start looks whether a tool of AFL++ has started the program. If so it does
-// not return: it serves the tool, and starts the program once more to make the
-// runs. [Current] is what that process is.
+// Start checks whether an AFL++ tool started the program. If so, it does not return:
+// it serves the tool and starts the program again to execute inputs. See [Current].
 func Start(p Program) { start(p) }
 
-// Current is the process that makes runs for a tool, or nil in any other.
+// Current returns the child if this process executes inputs for a tool, and nil
+// otherwise.
 func Current() *Child { return current }
 
 var current *Child

@@ -18,18 +18,18 @@ const (
 	EnvTally    = "IJONGO_AFL_TALLY"
 )
 
-// A Tally counts what is done, for whoever wants to know: it is the beginning of
-// a file of TallySize bytes that is mapped, little-endian and written atomically.
+// A Tally holds counters for outside observers. It is the start of a memory-mapped
+// file of TallySize bytes, little-endian and updated atomically.
 type Tally struct{ Runs, Events, Children uint64 }
 
-// TallySize is that of the file of a Tally.
+// TallySize is the size of a Tally's file.
 const TallySize = 64
 
-// Settings are what a user may say in the environment.
+// Settings are the options read from the environment.
 type Settings struct {
 	Target   string // name of the fuzz function; empty is the first one that runs
 	MemLimit int64  // of the process, in bytes; 0 is none
-	Goal     string // what has another one does not guide; empty is everything
+	Goal     string // only annotations with this goal guide; empty means all
 
 	// What guides the tool.
 	Edges, Set, Bins bool

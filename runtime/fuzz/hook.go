@@ -16,10 +16,9 @@ import (
 // after a moment and not after a gigabyte.
 const maxStack = 256 << 20
 
-// Hook is what f.Fuzz becomes in an instrumented copy. Without a campaign it
-// is f.Fuzz. With one, testing's own f.Fuzz still makes the *testing.T, reads
-// the seeds and calls the user's TestMain; what it calls for a seed is the
-// engine.
+// Hook replaces f.Fuzz in an instrumented copy. Outside a campaign it is f.Fuzz. In
+// one, f.Fuzz still creates the *testing.T and reads the seeds, but the function that
+// it calls is the engine.
 func Hook(f *testing.F) func(interface{}) {
 	if isAFLTarget(f) {
 		return aflHook(f)

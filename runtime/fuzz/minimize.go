@@ -2,18 +2,17 @@ package fuzz
 
 import ijon "github.com/ijongo/ijongo/runtime"
 
-// Minimize looks for a smaller input that still fails, with at most budget
-// calls of fails, and returns the smallest that it found: first fewer events,
-// then simpler ones. An input without a layout is minimised byte by byte.
+// Minimize shrinks a failing input with at most budget calls of fails, and returns the
+// smallest one found: first fewer events, then simpler ones. An input without a layout
+// is shrunk byte by byte. The result is deterministic. fails must not retain or modify
+// its argument.
 //
-// It is the delta debugging of Zeller and Hildebrandt on whole events. It removes
-// windows, each time of half the size, from the end first, because what comes after
-// the failure is not needed. A simpler event often makes another one superfluous,
-// and of two events that belong together neither can go alone. So removing,
-// simplifying and removing pairs take turns until nothing helps. Where a layout has an
-// idle kind, events become idle instead.
-// The result is the same for the same input. fails must not keep or change
-// the slice that it is given.
+// The algorithm is Zeller and Hildebrandt's delta debugging on whole events. It
+// removes windows of halving size, from the end first, because events after the
+// failure are not needed. Simplifying one event often makes another redundant, and
+// some events can only be removed together, so removal, simplification and pair
+// removal alternate until none helps. If the layout has an idle kind, events are made
+// idle instead of removed.
 func Minimize(input []byte, l ijon.Layout, budget int, fails func([]byte) bool) []byte {
 	m := &minimizer{best: append([]byte(nil), input...), header: l.Header, record: l.Record, budget: budget, fails: fails}
 	if l.Record <= 0 {

@@ -25,7 +25,8 @@ type Entry struct {
 	Data []byte
 }
 
-// A BadEntry is a file that is no entry, and why. It stays where it is.
+// A BadEntry is a file that is not a valid entry, and the reason. The file is left in
+// place.
 type BadEntry struct {
 	Path string
 	Err  error
@@ -86,9 +87,8 @@ func write(dir, path string, data []byte) error {
 	return err
 }
 
-// Load reads the entries of dir, sorted by name. A file that is no entry is
-// reported in bad and left in place; files that begin with a dot and folders
-// are passed over.
+// Load reads the entries of dir, sorted by name. Invalid files are reported in bad and
+// left in place. Directories and names that begin with a dot are skipped.
 func Load(dir string) (entries []Entry, bad []*BadEntry, err error) {
 	all, err := os.ReadDir(dir)
 	if err != nil {

@@ -1,49 +1,45 @@
-// Package corpus keeps inputs in folders, one file an entry.
+// Package corpus stores inputs in directories, one file per entry.
 //
-// An entry's file holds the bytes of the input and nothing else. What an entry
-// is called are the first 16 hex digits of their SHA-256 ([Name]), so that a
-// file whose content has changed is known by its name, and an entry that two
-// writers have found is one.
+// A file holds the bytes of the input and nothing else. An entry's name is the first
+// 16 hex digits of their SHA-256 ([Name]), which detects corruption and deduplicates
+// entries across writers.
 //
-// A file appears under its name by a rename, complete. A writer that is
-// killed leaves at most a temporary file, which begins with a dot and never
-// loads; [Sweep] removes it. Nothing is flushed to the disk by force: what a
-// power failure tears is reported as a [BadEntry], and costs that entry.
+// Files appear atomically, by a rename. A writer that is killed leaves at most a
+// temporary file, whose name begins with a dot; it is never loaded, and [Sweep]
+// removes it. Nothing is fsynced: a file torn by a power failure is reported as a
+// [BadEntry], and only that entry is lost.
 //
 // # Sets
 //
-// In a folder without an order ([Add], [Load]) the file of an entry is called
-// as the entry. Files with other names are the user's own and are never
-// written to.
+// In an unordered directory ([Add], [Load]) each file has the name of its entry. Files
+// with other names belong to the user and are never written.
 //
 // # Queues
 //
-// What a search finds goes into queues, which are laid out as those of AFL++,
-// so that both feed each other: in a common folder each writer has one of its
-// own, WRITER/queue, with the files id:000000,sig:NAME, id:000001,sig:NAME and
-// so on. No writer adds to the queue of another, so no two processes, on one
-// machine or several that share the folder, ever have to agree on anything.
-// What afl-fuzz reads there (sync_fuzzers, as of 4.22a; tried with 4.04c and
-// 5.02c, -M and -S) sets the rules:
+// A search writes its finds to queues in the layout of AFL++, so that the two can
+// exchange inputs. In a shared directory each writer has its own WRITER/queue, with
+// files id:000000,sig:NAME, id:000001,sig:NAME and so on. No writer adds to another's
+// queue, so processes need no coordination, even across machines. The rules follow
+// from how afl-fuzz reads queues (sync_fuzzers, as of 4.22a; tested with 4.04c and
+// 5.02c, -M and -S).
 //
-//   - It looks into the queue folder of everything in the common folder that
-//     does not begin with a dot, and passes over what has none.
-//   - It goes on at the first name that begins with the id which it expects
-//     next, and then counts files. So ids rise by one, there is one file to an
-//     id, none is ever removed and no other file lies beside them; names that
-//     begin with a dot sort before all ids and do no harm.
-//   - It passes over empty files. So an entry that is not to be run again,
-//     because it ends the process, becomes an empty file id:000002,dead:NAME. As
-//     such a file applies to the content, and not to the place, one can also be
-//     added to a queue on account of an entry in somebody else's.
-//   - A secondary instance (-S) reads from those alone that have a file
-//     is_main_node. There is none in ours: AFL's own main instance, or the
-//     secondary one that finds none and takes its part, reads all queues and
-//     hands on what is new to AFL. With one of ours in that place, its instances
-//     would no longer read each other.
+// It reads the queue of every subdirectory whose name does not begin with a dot, and
+// skips those without one.
 //
-// In the other direction a [Reader] takes every file that begins with an id, of
-// any queue. AFL++ writes in place and does not name the content: such a file
-// is taken when it has not been written to for two seconds, and is not trusted
-// to bring anything until it has been run.
+// It resumes at the first name with the id that it expects next, and then counts
+// files. So ids are consecutive, each has one file, none is ever removed, and the
+// queue holds no other files. Names that begin with a dot sort first and are harmless.
+//
+// It skips empty files. So an entry that must not run again, because it kills the
+// process, is replaced by an empty file id:000002,dead:NAME. Such a tombstone refers
+// to content, so it can also mask an entry of another queue.
+//
+// A secondary instance (-S) reads only from directories with a file is_main_node. Ours
+// have none: AFL's main instance, or the secondary that takes its role, reads all
+// queues and passes on what is new. If one of ours took that role, AFL's instances
+// would stop reading each other.
+//
+// In the other direction, a [Reader] takes every file of any queue whose name begins
+// with an id. AFL++ writes in place and without a content hash, so such a file is
+// taken only after two seconds without a write, and must be run before it counts.
 package corpus

@@ -84,11 +84,11 @@ func (f File) Read() ([]byte, error) {
 	return data, nil
 }
 
-// Bury puts in the place of the file an empty one, which says that its content
-// is not to be run again. It is for files that this package has named.
+// Bury replaces the file with an empty tombstone, so that its content is not run
+// again. It applies only to files named by this package.
 func (f File) Bury() error { return f.replace(deadMark, nil) }
 
-// Revive takes back that the content is not to be run.
+// Revive undoes Bury.
 func (f File) Revive(data []byte) error { return f.replace(sigMark, data) }
 
 func (f File) replace(mark string, data []byte) error {
@@ -113,7 +113,7 @@ type Queue struct {
 	next int // id
 }
 
-// QueueDir is the queue of the writer called name, in a folder of several.
+// QueueDir returns the queue directory of the named writer.
 func QueueDir(root, name string) string { return filepath.Join(root, name, queueDir) }
 
 // OpenQueue makes the queue of the writer called name in root, if it is not
@@ -134,8 +134,7 @@ func OpenQueue(root, name string) (*Queue, error) {
 // data is left.
 func (q *Queue) Add(data []byte) (File, error) { return q.put(sigMark, Name(data), data) }
 
-// Bury says in this queue that the content called name, which is in a queue
-// of somebody else, is not to be run again.
+// Bury adds a tombstone to this queue for the named content of another writer's queue.
 func (q *Queue) Bury(name string) error {
 	_, err := q.put(deadMark, name, nil)
 	return err
@@ -151,7 +150,7 @@ func (q *Queue) put(mark, name string, data []byte) (File, error) {
 	return f, nil
 }
 
-// Writers are the names of those that have a queue in root, sorted.
+// Writers returns the sorted names of the writers with a queue in root.
 func Writers(root string) ([]string, error) {
 	all, err := os.ReadDir(root)
 	if err != nil {
@@ -169,8 +168,7 @@ func Writers(root string) ([]string, error) {
 	return names, nil
 }
 
-// Files are those of one queue, in the order of their ids. A missing folder
-// has none.
+// Files returns the files of one queue in id order. A missing directory has none.
 func Files(root, writer string) ([]File, error) { return listQueue(QueueDir(root, writer)) }
 
 // Crashes and Hangs are what an instance of AFL++ called writer says crashes,
@@ -199,7 +197,7 @@ func saved(root, writer, kind string) (all []File, err error) {
 	return all, nil
 }
 
-// AllFiles are those of all queues in root, one after the other.
+// AllFiles returns the files of all queues in root, queue by queue.
 func AllFiles(root string) (all []File, err error) {
 	writers, err := Writers(root)
 	if err != nil {
@@ -238,8 +236,7 @@ func listQueue(dir string) ([]File, error) {
 	return files, nil
 }
 
-// Live leaves out what is not to be run, and of files whose names say that
-// they are equal all but the first.
+// Live drops buried files, and all but the first of files with the same content name.
 func Live(files []File) []File {
 	done := make(map[string]bool)
 	for _, f := range files {

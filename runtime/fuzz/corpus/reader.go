@@ -10,7 +10,7 @@ import (
 // changed since: some file systems count in seconds.
 const settled = 2 * time.Second
 
-// A Reader reads the queues in a folder while others add to them.
+// A Reader reads the queues in a directory while their writers add to them.
 type Reader struct {
 	root string
 	at   map[string]*position // by the name of the writer
@@ -22,14 +22,14 @@ type position struct {
 	changed time.Time // the folder's time when it was listed, zero if it may have changed since
 }
 
-// NewReader is a reader of all the queues in root, from their beginning.
+// NewReader returns a reader of all queues in root, from their beginning.
 func NewReader(root string) *Reader { return &Reader{root, make(map[string]*position)} }
 
-// Skip goes over all that is in the queue of a writer, now and later.
+// Skip ignores the present and future entries of a writer.
 func (r *Reader) Skip(writer string) { r.at[writer] = nil }
 
-// Next answers what has been added since it was called last, queue after queue.
-// A queue whose folder has not changed is not listed.
+// Next returns the files added since its last call, queue by queue. It does not list
+// directories that have not changed.
 func (r *Reader) Next() (files []File, err error) {
 	writers, err := Writers(r.root)
 	if err != nil {

@@ -1,36 +1,33 @@
-// Package mutate makes inputs: fresh ones, continued ones and mutants. It does not
-// decide which of them to run. It knows what a harness has declared of its inputs, and
-// nothing of the feedback of runs.
+// Package mutate generates fresh inputs, continuations and mutants. It knows the
+// layout that a harness declares, but nothing of feedback, and does not decide what to
+// run.
 //
-// A harness that declares a layout (ijon.Schedule) gets schedules: a header
-// and events of fixed width. They are made by random kinds with swarm weights
-// (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012), drawn again
-// for each run. Other inputs are bytes.
+// A harness that declares a layout (ijon.Schedule) gets schedules: a header and
+// fixed-width events. Their kinds are drawn with weights that are redrawn for each run
+// (Groce, Zhang, Eide, Chen, Regehr, "Swarm testing", ISSTA 2012). Other inputs are
+// plain bytes.
 //
-// A mutant is one to sixteen changes on top of each other. A schedule is
-// changed by whole events or within one: events are inserted, deleted, repeated,
-// swapped, moved in time and grown at the end; a window of another schedule is
-// spliced in, mostly one that ends where that one was new, or the rest of it taken
-// over; and a window is retargeted, in which two nodes change
-// places in every event, if the harness declares what the fields of its kinds pick
-// (ijon.Kind.Fields). Bytes are changed as AFL++ does. What an input lacks of
-// its header or last record is zero.
+// A mutant stacks one to sixteen mutations. A schedule is mutated within an event or
+// by whole events, which are inserted, deleted, repeated, swapped, moved or appended.
+// A window or the tail of another schedule may be spliced in, usually a window that
+// ends where that schedule found something new. If the harness declares what its
+// fields select (ijon.Kind.Fields), a window may be retargeted by swapping two nodes
+// in all its events. Plain bytes are mutated as in AFL++. Missing bytes of the header
+// or the last record are zero.
 //
-// Where annotations compare (cmp, dist, strdist, sometimes), the run of a parent
-// records both sides, and mutants have one of them in the place of the other: REDQUEEN's input-to-state correspondence (NDSS 2019).
+// For comparing annotations (cmp, dist, strdist, sometimes), the parent's run records
+// both operands, and mutants substitute one for the other: REDQUEEN's input-to-state
+// correspondence (NDSS 2019).
 //
-// The constants that the code compares with, and the words of the user's
-// dictionary, are put over or between bytes; in a schedule over the fields of an
-// event, as far as they are short enough.
+// Constants that the code compares against, and words of the user's dictionary,
+// overwrite or are inserted between bytes. In a schedule they overwrite the fields of
+// an event, if they fit.
 //
-// Each change has a fixed weight. Weights that follow what each has brought were
-// tried on etcd/raft and on small targets, and so were continuations of the
-// archive that begin with what led another schedule to something new: neither
-// was better than noise.
+// Mutations have fixed weights. Adaptive weights, and continuations that begin with a
+// successful piece of another schedule, were no better than noise on etcd/raft and on
+// small targets.
 //
-// Everything is drawn from one [RNG], and nothing allocates once a [Maker] is
-// made.
-//
-// The package is compiled into the target: it imports std only and keeps to
-// the syntax of Go 1.17.
+// All randomness comes from one [RNG], and nothing allocates once a [Maker] exists.
+// The package is compiled into targets, so it uses Go 1.17 syntax and only the
+// standard library.
 package mutate

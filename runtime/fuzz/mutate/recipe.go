@@ -1,8 +1,8 @@
 package mutate
 
-// A Recipe is what a random schedule is made of: its header, in which the harness reads
-// the configuration, and how frequent each kind of event is. What one recipe leads to,
-// other schedules made by it find again, with other events.
+// A Recipe is the distribution of a random schedule: its header, which holds the
+// harness's configuration, and the frequency of each kind of event. Schedules from the
+// same recipe tend to reach the same states.
 type Recipe struct {
 	header  []byte
 	mixture []byte // factor of each kind; nil if it is not known

@@ -11,10 +11,9 @@ import (
 // A Size is how much there is to cover, and for how many workers.
 type Size struct{ Bins, Edges, Workers int }
 
-// Coverage is what the workers of a campaign have covered, mapped by each of
-// them and by the campaign: counters that only their worker writes, and for
-// each bin the worker that claims to have hit it first. What a process has
-// counted is there when it dies.
+// Coverage is the coverage of a campaign, memory-mapped by it and by each worker. It
+// holds per-worker counters and, for each bin, the worker that hit it first. Counts
+// survive the death of a process.
 type Coverage struct {
 	mem  []byte
 	size Size

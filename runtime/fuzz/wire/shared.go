@@ -80,9 +80,9 @@ func (s *Shared) causes() *[MaxCauses]ijon.ID {
 
 func (s *Shared) word(off int) *uint64 { return (*uint64)(unsafe.Pointer(&s.mem[off])) }
 
-// Start records that a run of input begins, and what its ancestors were kept
-// for. An input longer than MaxInput is an error of the caller and is cut. A nil
-// Shared records nothing.
+// Start records the start of a run of input, and why its ancestors were kept. An input
+// longer than MaxInput is the caller's error and is truncated. A nil Shared records
+// nothing.
 func (s *Shared) Start(input []byte, causes []ijon.ID) {
 	if s == nil {
 		return
@@ -102,8 +102,8 @@ func (s *Shared) Finish() {
 	}
 }
 
-// Execs is the number of runs begun. A campaign that sees it stand still
-// while Running is true has a hang.
+// Execs returns the number of runs started. If it stops increasing while Running
+// reports true, the target hangs.
 func (s *Shared) Execs() uint64 { return atomic.LoadUint64(s.word(offExecs)) }
 
 // Running reports whether a run is in progress.
@@ -119,9 +119,8 @@ func (s *Shared) Input() ([]byte, error) {
 	return append([]byte(nil), s.mem[offInput:offInput+n]...), nil
 }
 
-// Causes are the IDs of what the ancestors of that input were kept for, of which
-// some may be there twice: annotations, ijon.EdgesID, or items from
-// ijon.FirstItem on.
+// Causes returns the IDs for which that input's ancestors were kept, possibly with
+// duplicates: annotations, ijon.EdgesID, or items from ijon.FirstItem on.
 func (s *Shared) Causes() ([]ijon.ID, error) {
 	n := binary.LittleEndian.Uint64(s.mem[offCount:])
 	if n > MaxCauses {

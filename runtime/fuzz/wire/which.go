@@ -2,8 +2,8 @@ package wire
 
 import "regexp"
 
-// Which says which failures count, by regular expressions for their text. The search passes over
-// the others.
+// Which selects the failures that count, by regular expressions on their text. The
+// search ignores the others.
 type Which struct {
 	Known  string `json:",omitempty"` // not those that match
 	Sought string `json:",omitempty"` // only those that match

@@ -1,14 +1,11 @@
-// Package custom makes inputs for another fuzzer, which keeps the queue and
-// decides what to run: it is what AFL++ calls a custom mutator. Its inputs are
-// those of package mutate, for the layout of one harness. What the search of
-// package fuzz knows besides, such as which event of an input brought something
-// new and what annotations compared, is not known here.
+// Package custom is an AFL++ custom mutator: it generates inputs with package mutate,
+// for the layout of one harness, while afl-fuzz keeps the queue and decides what to
+// run. Unlike the native engine, it does not know which event of an input was new or
+// which operands annotations compared.
 //
-// Package library beside it is the shared object that afl-fuzz loads. It is C by
-// its interface, so it needs cgo, and is built by ijongo mutator alone, with the
-// layout of a target: nothing else of this project has to do with C.
+// The subpackage library is the shared object that afl-fuzz loads. It needs cgo,
+// unlike the rest of the project, and is built only by ijongo mutator.
 //
-// Both keep to the syntax of Go 1.17, as what is compiled into a target does,
-// for they are built by the user's go command as well. An input is made without
-// an allocation, so the library never collects.
+// Both use Go 1.17 syntax, because the user's go command builds them. Generating an
+// input does not allocate, so the library never runs the garbage collector.
 package custom
