@@ -9,6 +9,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/textfile"
 )
 
 // A Sidecar is a parsed .ijon file: annotations for code that may not be
@@ -130,8 +132,9 @@ var sidecarLines = []string{"module", "package", "at", "after", "watch", "replac
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
 // from the result.
 func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
+	src = textfile.Decode(src)
 	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename}}
-	for lo := skipBOM(src); lo < len(src); {
+	for lo := 0; lo < len(src); {
 		hi := len(src)
 		if n := bytes.IndexByte(src[lo:], '\n'); n >= 0 {
 			hi = lo + n
@@ -153,13 +156,6 @@ const (
 	noVersion    = "a sidecar file begins with its version"
 	writeVersion = "write ijon 1"
 )
-
-func skipBOM(src []byte) int {
-	if bytes.HasPrefix(src, []byte("\xef\xbb\xbf")) {
-		return 3
-	}
-	return 0
-}
 
 type sidecarParser struct {
 	*parser

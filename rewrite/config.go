@@ -30,6 +30,10 @@ type Config struct {
 	// that they start, so that coverage is attributed to them.
 	Tests bool
 
+	// TestImports lets Sidecars annotate what they can with Hook: packages
+	// that the tests of Patterns import, and imported ones of the main module.
+	TestImports bool
+
 	// Counts gives the copy edge counters of 32 bits, that do not wrap in
 	// practice. An engine cannot search with them.
 	Counts bool

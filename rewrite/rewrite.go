@@ -131,6 +131,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planWords(); err != nil {
 		return err
 	}
+	errs = append(errs, prog.words.Warnings...)
 	errs = append(errs, prog.planEmbeds()...)
 	prog.faults = append(prog.faults, errs...)
 	prog.faults.Sort()
@@ -164,6 +165,9 @@ func (prog *program) planWords() error {
 func load(ctx context.Context, c *Config) (*program, error) {
 	prog := newProgram(c, token.NewFileSet())
 	var err error
+	if c.Dir, c.Patterns, err = module.Anchor(ctx, c.Dir, c.Patterns); err != nil {
+		return nil, err
+	}
 	if prog.Build, err = module.Find(ctx, c.Dir); err != nil {
 		return nil, err
 	}

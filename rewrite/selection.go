@@ -28,7 +28,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := prog.packages(ctx, metadata, c.Hook || c.Tests || c.TestFiles, patterns)
+	loaded, err := prog.packages(ctx, metadata, c.Hook || c.Tests || c.TestFiles || c.TestImports, patterns)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if want {
 			wanted[p.Module.Path] = true
 		}
-		if want || prog.cfg.Hook && p.Module.Path == prog.Main.Path {
+		if want || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.cfg.TestImports && prog.annotated(p.PkgPath)) {
 			if !slices.Contains(sel.roots, p.PkgPath) && !slices.Contains(sel.others, p.PkgPath) {
 				sel.others = append(sel.others, p.PkgPath)
 			}
@@ -112,6 +112,13 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// annotated reports whether a sidecar has lines for a package.
+func (prog *program) annotated(path string) bool {
+	return slices.ContainsFunc(prog.sidecars, func(s *sidecar) bool {
+		return slices.ContainsFunc(s.Packages, func(p *annot.SidecarPackage) bool { return p.Path == path })
+	})
 }
 
 // readSidecars parses the annotation files.

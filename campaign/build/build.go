@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
@@ -88,7 +89,7 @@ func current(ctx context.Context, p *Package, o *Options, dir string) (b *Binary
 
 func (o *Options) complete(p *Package) error {
 	if o.Annotations == nil {
-		found, err := filepath.Glob(filepath.Join(p.Dir, "*.ijon"))
+		found, err := sidecar.In(p.Dir)
 		o.Annotations = found
 		return err
 	}
@@ -129,7 +130,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)
 	}
-	c.Patterns = append(c.Patterns, p.ownPrograms()...)
+	c.Patterns = append(c.Patterns, p.OwnPrograms()...)
 	if o.Dictionary != "" {
 		c.Dictionaries = []string{o.Dictionary}
 	}

@@ -1,17 +1,13 @@
 package build
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/build"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -33,6 +29,8 @@ type Package struct {
 
 	TestGoFiles, XTestGoFiles []string
 
+	main   bool // in a main module
+	rapid  bool // its tests import pgregory.net/rapid
 	orders bool // a cluster may ask for interleavings
 }
 
@@ -46,19 +44,9 @@ func Find(ctx context.Context, arg string) (*Package, error) {
 	if dir != arg && build.IsLocalImport(arg) && !strings.Contains(arg, "...") {
 		return nil, fmt.Errorf("%s: no such folder (name the folder of a package with a fuzz function)", arg)
 	}
-	out, err := module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,TestGoFiles,XTestGoFiles", "--", pattern)
+	found, err := list(ctx, dir, pattern)
 	if err != nil {
 		return nil, err
-	}
-	var found []*Package
-	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		p := new(Package)
-		if err := d.Decode(p); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
-		found = append(found, p)
 	}
 	p, err := single(arg, found)
 	if err != nil {
@@ -69,10 +57,15 @@ func Find(ctx context.Context, arg string) (*Package, error) {
 
 // where returns the folder in which to run the go command, and the pattern there.
 func where(arg string) (dir, pattern string) {
-	if info, err := os.Stat(arg); err == nil && info.IsDir() {
+	if isDir(arg) {
 		return arg, "."
 	}
 	return ".", arg
+}
+
+func isDir(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
 }
 
 func single(arg string, found []*Package) (*Package, error) {
@@ -95,10 +88,11 @@ func single(arg string, found []*Package) (*Package, error) {
 	return found[0], nil
 }
 
-// findTargets finds the fuzz functions in the test files of the package.
-func (p *Package) findTargets() error {
+// Scan reads the test files of a package from [List], and sets Targets,
+// Simulated and Programs.
+func (p *Package) Scan() error {
 	fset := token.NewFileSet()
-	body := "func(t *testing.T, schedule []byte) { … }"
+	p.Targets = nil
 	for _, name := range append(append([]string{}, p.TestGoFiles...), p.XTestGoFiles...) {
 		file, err := parser.ParseFile(fset, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
 		if err != nil {
@@ -110,7 +104,7 @@ func (p *Package) findTargets() error {
 			p.orders = p.orders || setsOrders(file)
 		}
 		if slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"pgregory.net/rapid"` }) {
-			body = "rapid.MakeFuzz(what rapid.Check gets)"
+			p.rapid = true
 		}
 		for _, d := range file.Decls {
 			if fn, ok := d.(*ast.FuncDecl); ok && isTarget(fn) {
@@ -118,7 +112,20 @@ func (p *Package) findTargets() error {
 			}
 		}
 	}
+	return nil
+}
+
+// findTargets scans a package that must have a fuzz function, and prepares
+// the go command for it.
+func (p *Package) findTargets() error {
+	if err := p.Scan(); err != nil {
+		return err
+	}
 	if len(p.Targets) == 0 {
+		body := "func(t *testing.T, schedule []byte) { … }"
+		if p.rapid {
+			body = "rapid.MakeFuzz(what rapid.Check gets)"
+		}
 		return fmt.Errorf("%s: no fuzz function in its _test.go files (write func FuzzName(f *testing.F) { f.Fuzz(%s) })", p.ImportPath, body)
 	}
 	if p.Simulated {

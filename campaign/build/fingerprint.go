@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -61,7 +63,10 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 		addSidecar(h, path)
 	}
 	if o.Dictionary != "" {
-		addFile(h, o.Dictionary)
+		addDictionary(h, o.Dictionary)
+	}
+	if revision.IsPatch(o.Changed) {
+		addFile(h, o.Changed)
 	}
 	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.Programs...)...)
 	if err != nil {
@@ -100,11 +105,23 @@ func addSidecar(h hash.Hash, path string) {
 	if err != nil {
 		return
 	}
-	sidecar, _ := annot.ParseSidecar(path, src)
-	for _, p := range sidecar.Packages {
+	parsed, _ := annot.ParseSidecar(path, src)
+	for _, p := range parsed.Packages {
 		for _, a := range p.Adds {
 			addFile(h, a.Path())
 		}
+	}
+}
+
+// addDictionary adds a dictionary with its level, and the files in it if it is
+// a directory. The rewriter reports errors in it.
+func addDictionary(h hash.Hash, name string) {
+	path, level := dictionary.SplitLevel(name)
+	fmt.Fprintln(h, level)
+	addFile(h, path)
+	entries, _ := os.ReadDir(path)
+	for _, e := range entries {
+		addFile(h, filepath.Join(path, e.Name()))
 	}
 }
 

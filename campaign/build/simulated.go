@@ -63,8 +63,8 @@ func isOrders(e ast.Expr) bool {
 	return ok && field.Sel.Name == "Orders"
 }
 
-// ownPrograms are those in the main module, which are instrumented.
-func (p *Package) ownPrograms() (own []string) {
+// OwnPrograms returns the Programs in the main module, which are instrumented.
+func (p *Package) OwnPrograms() (own []string) {
 	for _, path := range p.Programs {
 		if strings.HasPrefix(path+"/", p.Module.Path+"/") {
 			own = append(own, path)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/rewrite/dictionary"
 )
 
 // The engines: our own, which is part of the target, and afl-fuzz.
@@ -84,9 +85,11 @@ func (f *fuzzFlags) fuzzer(ctx context.Context) (*campaign.AFL, error) {
 	if a.Mutator, err = existing(f.mutator); err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: -mutator: %w (ijongo mutator makes one)", err)
 	}
-	if a.Dictionary, err = existing(f.dict); err != nil {
+	dict, _ := dictionary.SplitLevel(f.dict)
+	if a.Dictionary, err = existing(dict); err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: -dict: %w", err)
 	}
+	a.Dictionary += f.dict[len(dict):] // afl-fuzz reads the level too
 	if a.Tool, err = afl.Find(ctx); err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: -engine afl: %w", err)
 	}

@@ -6,7 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 
+	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -22,6 +25,11 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	}
 	if fs.NArg() != 1 {
 		return errors.New("ijongo expand: no file, or several (name one, such as ./raft.go, or go.etcd.io/raft/v3/raft.go of a dependency)")
+	}
+	if _, err := os.Stat(fs.Arg(0)); err == nil && c.Sidecars == nil { // not a file of a dependency
+		if c.Sidecars, err = sidecar.In(filepath.Dir(fs.Arg(0))); err != nil {
+			return err
+		}
 	}
 	src, err := rewrite.Expand(ctx, c, fs.Arg(0))
 	if err != nil {

@@ -21,6 +21,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -40,6 +41,11 @@ type fuzzFlags struct {
 	which                                                                   wire.Which
 	pkg                                                                     string
 	given                                                                   map[string]bool // -time, -x length: what the command line has
+
+	patterns []string      // in place of pkg, if they may match several packages
+	inTurn   bool          // this is one of several searches, with one summary
+	guides   []string      // channels of -x feedback
+	afl      *campaign.AFL // nil for the native engine
 }
 
 // channels are the words of -x feedback, but for allPairs.
@@ -58,12 +64,11 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := f.parse(args, stdout); err != nil {
 		return err
 	}
-	feedback, err := f.channels()
-	if err != nil {
+	var err error
+	if f.guides, err = f.channels(); err != nil {
 		return err
 	}
-	fuzzer, err := f.fuzzer(ctx)
-	if err != nil {
+	if f.afl, err = f.fuzzer(ctx); err != nil {
 		return err
 	}
 	if f.ui {
@@ -73,30 +78,40 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	// A second interrupt ends the program at once.
 	context.AfterFunc(ctx, func() { signal.Reset(os.Interrupt, syscall.SIGTERM) })
+	if f.patterns != nil {
+		return f.searchAll(ctx, stdout, stderr)
+	}
+	_, err = f.search(ctx, stdout, stderr)
+	return err
+}
+
+// search runs and reports the campaign of one fuzz function. The result is nil
+// if it has not begun.
+func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*campaign.Result, error) {
 	t, err := f.target(ctx, stderr)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	folder, bin, err := t.open(ctx)
 	if errors.Is(err, context.Canceled) {
-		return errors.New("ijongo: interrupted before the search began")
+		return nil, errors.New("ijongo: interrupted before the search began")
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	defer folder.Close() // the process ends soon, and its lock with it
+	defer folder.Close() // it only releases the lock
 	describeBinary(t, bin)
 	places, added := t.aims(bin.Manifest)
 	if f.goal == "" && places > 0 {
 		f.goal = ijon.ChangeGoal
 	}
-	t.logf("seed %d, %s%s, campaign folder %s", f.seed, plural.Of(f.workers, "worker"), with(fuzzer.Name()), near(filepath.Join(t.dir, f.name)))
-	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, atOnce: f.keepGoing && !f.ui && !f.markdown}
+	t.logf("seed %d, %s%s, campaign folder %s", f.seed, plural.Of(f.workers, "worker"), with(f.afl.Name()), near(filepath.Join(t.dir, f.name)))
+	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: f.keepGoing && !f.ui && !f.markdown}
 	c := campaign.Config{
 		Target: t.built(bin),
 		Folder: folder, Testdata: f.testdata(t), Edges: bin.Manifest.Counters,
-		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: feedback, Goal: f.goal,
-		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: fuzzer,
+		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: f.guides, Goal: f.goal,
+		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl,
 		AtOnce:   f.guided || f.given["-goal"] || f.given["-x feedback"],
 		Progress: out.progress, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
 	}
@@ -107,17 +122,17 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	r, err := run(ctx, c)
 	if err != nil {
-		return err
+		return r, err
 	}
-	return out.end(r)
+	return r, out.end(r)
 }
 
 func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs := flag.NewFlagSet("fuzz", flag.ContinueOnError)
 	f.targetFlags(fs)
 	fs.StringVar(&f.engine, "engine", native, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")
-	fs.DurationVar(&f.time, "time", 0, "stop after `D`, such as 60s")
-	fs.Uint64Var(&f.execs, "execs", 0, "stop after `N` runs")
+	fs.DurationVar(&f.time, "time", 0, "stop after `D`, such as 60s; several fuzz functions share it")
+	fs.Uint64Var(&f.execs, "execs", 0, "stop after `N` runs of each fuzz function")
 	fs.Uint64Var(&f.seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed repeats a campaign to the byte")
 	fs.IntVar(&f.workers, "workers", runtime.GOMAXPROCS(0), "search in `N` processes")
 	fs.StringVar(&f.dir, "dir", "", "keep the campaign in `DIR`, and write nothing beside the package (default .ijongo/FuzzXxx beside it)")
@@ -139,7 +154,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.mutator, "mutator", "", "let afl-fuzz use the mutator in `FILE`, which ijongo mutator has built")
 	x := newExperiments(f)
 	fs.Var(x, "x", x.usage())
-	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
+	if err := parseFlags(fs, args, "[flags] PACKAGES", stdout); err != nil {
 		return err
 	}
 	f.given = make(map[string]bool)
@@ -158,7 +173,7 @@ func regexpFlag(fs *flag.FlagSet, to *string, name, usage string) {
 	fs.Func(name, usage, func(text string) error {
 		*to = text
 		if _, err := regexp.Compile(text); err != nil {
-			return fmt.Errorf("%w (write '\\Q%s\\E' for these very characters)", err, text)
+			return fmt.Errorf("%w (write %s for these very characters)", err, quote.Shell(`\Q`+text+`\E`))
 		}
 		return nil
 	})
@@ -168,7 +183,7 @@ func regexpFlag(fs *flag.FlagSet, to *string, name, usage string) {
 func (f *fuzzFlags) targetFlags(fs *flag.FlagSet) {
 	fs.StringVar(&f.run, "run", "", "fuzz the function that matches `REGEXP`; not needed if there is only one")
 	fs.Var(&f.annotations, "annotations", "use this sidecar, `FILE.ijon`, instead of those beside the package; may be repeated")
-	fs.StringVar(&f.dict, "dict", "", "try the words in `FILE`, a dictionary in the format of AFL and libFuzzer, as well as the constants of the code")
+	fs.StringVar(&f.dict, "dict", "", "try the words in `FILE`, a dictionary of AFL++ or libFuzzer (also FILE@LEVEL, or a directory), as well as the constants of the code")
 	fs.StringVar(&f.instrument, "instrument", "", "instrument these packages too: `PATTERNS`, separated by commas; none has only annotations and no counters")
 	skipFlag(fs, &f.skip)
 	fs.StringVar(&f.tags, "tags", "", "build with these `TAGS`, separated by commas")
@@ -181,7 +196,7 @@ func (f *fuzzFlags) take(args []string) error {
 	case len(args) == 0:
 		return errors.New("no package (write the folder of a package with a fuzz function, such as ./examples/etcd-raft)")
 	case len(args) > 1:
-		return fmt.Errorf("%d packages (name one; flags go before it)", len(args))
+		return fmt.Errorf("%d packages (name one)", len(args))
 	case f.instrument != build.NoCounters && slices.Contains(strings.Split(f.instrument, ","), build.NoCounters):
 		return fmt.Errorf("-instrument %s (write none without other patterns)", f.instrument)
 	}
@@ -190,6 +205,9 @@ func (f *fuzzFlags) take(args []string) error {
 }
 
 func (f *fuzzFlags) check(args []string) error {
+	if several(args) {
+		f.patterns, args = args, args[:1]
+	}
 	if err := f.take(args); err != nil {
 		return fmt.Errorf("ijongo fuzz: %w", err)
 	}
@@ -284,9 +302,7 @@ func (f *fuzzFlags) testdata(t *target) string {
 
 // describeBinary reports what is instrumented.
 func describeBinary(t *target, b *build.Binary) {
-	for _, w := range b.Manifest.Warnings {
-		fmt.Fprintln(t.stderr, shortPaths(w.Error()))
-	}
+	printWarnings(t.stderr, b.Manifest.Warnings)
 	t.logf("%s of %s: %s, %s in %s", t.name, t.pkg.ImportPath,
 		plural.Of(len(b.Manifest.Counters), "counter"), plural.Of(b.Manifest.Annotated(), "annotation"), first(b.Manifest.Packages, 4))
 }

@@ -1,21 +1,24 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
 	c := rewrite.Config{Dir: ".", Target: ijon.Files}
 	fs := flag.NewFlagSet("instrument", flag.ContinueOnError)
-	fs.StringVar(&c.Out, "o", "", "write the copy to `DIR`, which must be new, empty, or an earlier copy")
+	fs.StringVar(&c.Out, "o", "", "write the copy to `DIR`, which must be new, empty, or an earlier copy (default "+defaultCopy+" in the root of the module)")
 	selectionFlags(fs, &c)
 	fs.BoolVar(&c.Operands, "operands", false, "count the right sides of && and || too")
 	fs.BoolVar(&c.Strict, "strict", false, "treat warnings as errors")
@@ -23,24 +26,33 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	diff := fs.Bool("diff", false, "print a unified diff of the Go files; without -o write nothing")
 	dry := fs.Bool("n", false, "print what would be done, and write nothing")
 	verbose := fs.Bool("v", false, "print what is done")
-	if err := parseFlags(fs, args, "[flags] -o DIR PACKAGES", stdout); err != nil {
+	var all allErrors
+	all.flag(fs)
+	if err := parsePackages(fs, &c, args, stdout); err != nil {
 		return err
 	}
+	root := "" // of the module, if the copy goes to the default directory
 	if c.Out == "" && !*diff && !*dry {
-		return errors.New("ijongo instrument: no output folder (write -o DIR)")
+		if root, err = moduleOf(ctx, c.Patterns); err != nil {
+			return err
+		}
+		c.Out = filepath.Join(root, filepath.FromSlash(defaultCopy))
 	}
-	if err := packageArgs(fs, &c); err != nil {
-		return err
-	}
+	defer func() { err = all.wrap(err) }()
 	if *verbose {
 		c.Logf = func(format string, args ...any) { fmt.Fprintf(stderr, format+"\n", args...) }
 	}
-	p, err := rewrite.NewPlan(ctx, c)
+	p, err := newPlan(ctx, c)
 	if err != nil {
 		return err
 	}
 	if err := p.Err(); err != nil {
 		return err
+	}
+	if root != "" {
+		if err := results.Make(filepath.Dir(c.Out)); err != nil {
+			return fmt.Errorf("ijongo instrument: %w (write -o DIR)", cmp.Or(errors.Unwrap(err), err))
+		}
 	}
 	if err := carryOut(ctx, p, c.Out != "" && !*dry, *diff, *dry, stdout); err != nil {
 		return err
@@ -49,8 +61,18 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	if *diff {
 		summary = stderr // standard output is the diff
 	}
-	report(p.Manifest, summary, stderr)
-	return nil
+	allErrors(true).print(stderr, p.Warnings) // each says what the copy lacks
+	fmt.Fprintf(summary, "%s: %d packages, %d counters, %d annotations, %d files skipped\n",
+		p.Module, len(p.Packages), len(p.Counters), p.Annotated(), p.SkippedFiles())
+	if root == "" {
+		return nil
+	}
+	command, err := buildCommand(ctx, root, c.Out, c.Patterns, p.Packages)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(stdout, command)
+	return err
 }
 
 // carryOut writes the copy, or prints what it would be.
@@ -85,7 +107,7 @@ func hookFlag(fs *flag.FlagSet, c *rewrite.Config) {
 }
 
 func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
-	fs.Var((*list)(&c.Sidecars), "annotations", "use this sidecar, `FILE.ijon`, and instrument the module that it names; may be repeated")
+	fs.Var((*list)(&c.Sidecars), "annotations", "use this sidecar, `FILE.ijon`, instead of those beside the packages, and instrument the module that it names; may be repeated")
 }
 
 // parsePackages parses the arguments of a command that takes packages.
@@ -103,15 +125,6 @@ func packageArgs(fs *flag.FlagSet, c *rewrite.Config) error {
 	}
 	c.Patterns = fs.Args()
 	return nil
-}
-
-// report prints the warnings, and one line about the copy.
-func report(m *rewrite.Manifest, stdout, stderr io.Writer) {
-	for _, w := range m.Warnings {
-		fmt.Fprintln(stderr, shortPaths(w.Error()))
-	}
-	fmt.Fprintf(stdout, "%s: %d packages, %d counters, %d annotations, %d files skipped\n",
-		m.Module, len(m.Packages), len(m.Counters), m.Annotated(), m.SkippedFiles())
 }
 
 // list is a flag that may be repeated.

@@ -52,21 +52,21 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	selectionFlags(fs, &c)
 	fs.BoolVar(&c.Strict, "strict", false, "treat warnings as errors")
 	asJSON := fs.Bool("json", false, "print a JSON object")
+	var all allErrors
+	all.flag(fs)
 	if err := parsePackages(fs, &c, args, stdout); err != nil {
 		return err
 	}
-	p, err := rewrite.NewPlan(ctx, c)
+	p, err := newPlan(ctx, c)
 	if err != nil {
-		return err
+		return all.wrap(err)
 	}
 	l, faults := makeListing(p)
 	if *asJSON {
 		err = printJSON(stdout, l)
 	} else {
 		err = l.table(stdout)
-		for _, e := range faults {
-			fmt.Fprintln(stderr, shortPaths(e.Error()))
-		}
+		all.print(stderr, faults)
 	}
 	if err != nil {
 		return err

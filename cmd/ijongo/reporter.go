@@ -26,6 +26,7 @@ type reporter struct {
 	why            bool // print at the end which annotations helped
 	atOnce         bool // print failures when they are found, not at the end
 	warned         bool
+	inTurn         bool // a summary of several campaigns follows
 	comment        bool // print Markdown at the end
 	places         int  // at which the search is aimed
 	causes         []rewrite.Cause
@@ -243,7 +244,7 @@ func (o *reporter) end(r *campaign.Result) error {
 		return errFound
 	case r.Interrupted:
 		o.target.logf("interrupted; the corpus is saved, and the same command continues")
-	default:
+	case !o.inTurn:
 		o.target.logf("no failures")
 	}
 	return nil

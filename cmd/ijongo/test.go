@@ -43,7 +43,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := useTags(a.Tags); err != nil {
 		return err
 	}
-	if err := useVersions(ctx, ".", f.with); err != nil {
+	if err := f.useVersions(ctx, a.Packages); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
 	seeds, err := f.seeding.wanted(fs)
@@ -55,11 +55,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: func(format string, args ...any) { fmt.Fprintf(stderr, "ijongo: "+format+"\n", args...) },
-		Warn: func(m *rewrite.Manifest) {
-			for _, w := range m.Warnings {
-				fmt.Fprintln(stderr, shortPaths(w.Error()))
-			}
-		},
+		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}
 	r, err := gotest.Run(ctx, c)
 	if err != nil {
@@ -85,6 +81,18 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return &exitError{Code: r.Code}
 	}
 	return nil
+}
+
+// useVersions applies -with to the module of the packages.
+func (f *testFlags) useVersions(ctx context.Context, patterns []string) error {
+	if len(f.with) == 0 {
+		return nil
+	}
+	dir, _, err := anchor(ctx, patterns)
+	if err != nil {
+		return err
+	}
+	return useVersions(ctx, dir, f.with)
 }
 
 // parse takes the arguments apart: flags of go test may stand among ours.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -48,6 +49,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	if wd, c.Packages, err = module.Anchor(ctx, wd, c.Packages); err != nil {
+		return nil, err
+	}
 	m, err := module.Find(ctx, wd)
 	if err != nil {
 		return nil, err
@@ -66,7 +70,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 		return nil, err
 	}
 	defer unlock()
-	r := runner{Config: c, module: m.Main, copy: filepath.Join(c.Dir, "copy"), raw: filepath.Join(c.Dir, "raw")}
+	r := runner{Config: c, wd: wd, module: m.Main, copy: filepath.Join(c.Dir, "copy"), raw: filepath.Join(c.Dir, "raw")}
 	if err := r.find(ctx); err != nil {
 		return nil, err
 	}
@@ -99,6 +103,7 @@ func lock(dir string) (unlock func() error, err error) {
 
 type runner struct {
 	Config
+	wd     string // where the patterns are resolved
 	module *module.Module
 	copy   string
 	raw    string
@@ -116,7 +121,7 @@ func (r *runner) instrument(ctx context.Context) error {
 	}
 	r.Logf("instrumenting %s", strings.Join(r.Packages, " "))
 	m, err := rewrite.Instrument(ctx, rewrite.Config{
-		Dir: ".", Patterns: r.Packages, Modules: []string{r.module.Path}, Sidecars: sidecars,
+		Dir: r.wd, Patterns: r.Packages, Modules: []string{r.module.Path}, Sidecars: sidecars,
 		Out: r.copy, Tests: true, Counts: true, Share: true, Target: ijon.Files,
 	})
 	if err != nil {
@@ -128,7 +133,7 @@ func (r *runner) instrument(ctx context.Context) error {
 
 // find lists the packages to test.
 func (r *runner) find(ctx context.Context) error {
-	out, err := module.Go(ctx, ".", append([]string{"list", "-find", "-f", "{{.ImportPath}} {{.Dir}}", "--"}, r.Packages...)...)
+	out, err := module.Go(ctx, r.wd, append([]string{"list", "-find", "-f", "{{.ImportPath}} {{.Dir}}", "--"}, r.Packages...)...)
 	if err != nil {
 		return err
 	}
@@ -142,7 +147,7 @@ func (r *runner) find(ctx context.Context) error {
 // beside lists the annotation files in the folders of the packages.
 func (r *runner) beside() (list []string, err error) {
 	for _, dir := range r.dirs {
-		found, err := filepath.Glob(filepath.Join(dir, "*.ijon"))
+		found, err := sidecar.In(dir)
 		if err != nil {
 			return nil, err
 		}
@@ -160,7 +165,7 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 	if err := os.Mkdir(r.raw, 0o777); err != nil {
 		return 0, err
 	}
-	dir, err := r.inCopy(".")
+	dir, err := r.inCopy(r.wd)
 	if err != nil {
 		return 0, err
 	}

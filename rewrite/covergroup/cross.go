@@ -36,6 +36,7 @@ func (r *resolver) cross(m *member, item ijon.ItemSpec) {
 	if len(r.errs) > 0 && (ignored < 0 || never < 0) {
 		return
 	}
+	r.count(m, product-ignored)
 	r.g.Spec.Crosses = append(r.g.Spec.Crosses, s)
 }
 

@@ -9,8 +9,10 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// maxBins bounds the bins of one item.
-const maxBins = 1 << 16
+const (
+	maxBins      = 1 << 16 // of one item
+	maxTotalBins = 1 << 20 // of a program: the runtime has that many counters
+)
 
 // A Group is a covergroup of a package: points that are sampled together at
 // one or more places, and what is made of them. A type with watched points

@@ -13,14 +13,24 @@ import (
 // A resolver checks a group and makes its spec. What is wrong is reported once,
 // at the first place that has it.
 type resolver struct {
-	prog *expr.Program
-	g    *Group
-	by   *member // of a type's own group: the one that says what its instances are
-	errs annot.Errors
+	prog  *expr.Program
+	g     *Group
+	by    *member // of a type's own group: the one that says what its instances are
+	errs  annot.Errors
+	total *int // bins of the program so far
 }
 
 func (r *resolver) failAt(pos token.Position, hint, format string, args ...any) {
 	r.errs = append(r.errs, &annot.Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+}
+
+// count adds the n bins of a member to those of the program, and reports the
+// member that exceeds the limit.
+func (r *resolver) count(m *member, n int) {
+	if *r.total <= maxTotalBins && *r.total+n > maxTotalBins {
+		r.failAt(m.Pos, "declare fewer crosses, or smaller ones", "with this %s the program has more than %d bins", m.Verb, maxTotalBins)
+	}
+	*r.total += n
 }
 
 // builder checks expressions of a directive at a place.

@@ -18,6 +18,7 @@ import (
 type Set struct {
 	Sampled []*Group          // once they are resolved, by number
 	groups  map[string]*Group // by key
+	bins    int               // of the groups that are resolved so far
 	leftOut map[string]bool   // keys of groups with a directive that is left out
 }
 
@@ -88,6 +89,9 @@ func (s *Set) Resolve(prog *expr.Program) (errs annot.Errors) {
 		if !faults.Fatal(false) && len(g.places) > 0 {
 			s.Sampled = append(s.Sampled, g)
 		}
+		if s.bins > maxTotalBins {
+			break
+		}
 	}
 	return errs
 }
@@ -106,7 +110,7 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 			Msg: fmt.Sprintf("group %s has nothing to sample", g.name)}}
 	}
 	g.number = len(s.Sampled)
-	r := &resolver{prog: prog, g: g}
+	r := &resolver{prog: prog, g: g, total: &s.bins}
 	r.resolve()
 	if !r.errs.Fatal(false) {
 		r.emit()
@@ -166,6 +170,7 @@ func (r *resolver) resolve() {
 	}
 	for _, p := range g.points {
 		g.Spec.Points = append(g.Spec.Points, p.spec())
+		r.count(p.member, len(p.bins))
 	}
 	r.others()
 }
@@ -174,7 +179,7 @@ func (r *resolver) resolve() {
 func (r *resolver) others() {
 	seen := map[string]token.Position{}
 	for _, m := range r.g.members {
-		if m.Verb == annot.Point {
+		if m.Verb == annot.Point || *r.total > maxTotalBins {
 			continue
 		}
 		item := r.item(m, m.Verb, m.called())

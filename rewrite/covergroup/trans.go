@@ -50,6 +50,11 @@ func (r *resolver) trans(m *member, item ijon.ItemSpec) {
 	if m.Never != nil {
 		add(m.Never.Paths, ijon.Never)
 	}
+	bins := len(m.Trans.Paths)
+	if s.All {
+		bins = n * (n - 1)
+	}
+	r.count(m, bins)
 	r.g.Spec.Trans = append(r.g.Spec.Trans, s)
 }
 

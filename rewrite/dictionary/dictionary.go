@@ -14,22 +14,32 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+
+	"github.com/ijongo/ijongo/annot"
 )
 
-// The bounds of a dictionary: words, and bytes of one.
+// The bounds of a dictionary.
 const (
-	maxWords = 4096
-	maxWord  = 64
+	maxWords    = 4096
+	maxWord     = 64  // bytes of a constant of the code
+	maxFileWord = 128 // bytes of a word from a file, as in AFL++
 )
 
 // A Dictionary is a list of different words.
 type Dictionary struct {
-	Words []string
-	seen  map[string]bool
+	Words    []string
+	Warnings annot.Errors // about what Read has skipped or repaired
+	seen     map[string]bool
 }
 
 func (d *Dictionary) add(word string) {
-	if word == "" || len(word) > maxWord || len(d.Words) == maxWords || d.seen[word] {
+	if len(word) <= maxWord {
+		d.insert(word)
+	}
+}
+
+func (d *Dictionary) insert(word string) {
+	if word == "" || len(d.Words) == maxWords || d.seen[word] {
 		return
 	}
 	if d.seen == nil {

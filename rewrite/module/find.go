@@ -121,7 +121,9 @@ func Env(dir string) []string {
 		dir = abs
 	}
 	work := "off"
-	if w, err := findWorkspace(dir); err == nil && w != nil {
+	if above(dir, "go.mod") == "" { // perhaps the root of a workspace
+		work = os.Getenv("GOWORK")
+	} else if w, err := findWorkspace(dir); err == nil && w != nil {
 		work = w.name
 	} else if err != nil { // the go command says the same, with more words
 		work = os.Getenv("GOWORK")

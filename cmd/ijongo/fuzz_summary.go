@@ -1,0 +1,118 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+)
+
+// summarize prints the result of several fuzz functions, and returns what
+// makes the exit code. One that could not be searched outweighs a failure.
+func (f *fuzzFlags) summarize(all []*fuzzed, interrupted bool, stdout io.Writer) (err error) {
+	switch {
+	case f.json:
+		out := reporter{stdout: stdout}
+		out.line("summary", struct {
+			Targets     []*fuzzed
+			Interrupted bool
+		}{all, interrupted})
+		err = out.err
+	case f.markdown:
+		_, err = io.WriteString(stdout, markdownSummary(all, interrupted))
+	default:
+		_, err = io.WriteString(stdout, textSummary(all, interrupted))
+	}
+	switch {
+	case err != nil:
+		return err
+	case slices.ContainsFunc(all, func(fn *fuzzed) bool { return fn.Error != "" }):
+		return &exitError{Code: 2}
+	case slices.ContainsFunc(all, (*fuzzed).failed):
+		return errFound
+	}
+	return nil
+}
+
+// The statuses of a fuzz function.
+const (
+	statusOK     = "ok"
+	statusFail   = "FAIL"
+	statusError  = "ERROR"
+	statusNotRun = "not run"
+)
+
+// status returns the outcome in a word, and in one line of the user's text.
+func (fn *fuzzed) status() (word, detail string) {
+	switch {
+	case fn.Error != "":
+		line, _, _ := strings.Cut(fn.Error, "\n")
+		return statusError, line
+	case fn.failed():
+		return statusFail, strings.Join(fn.Failures, "; ")
+	case fn.Runs == 0:
+		return statusNotRun, ""
+	}
+	return statusOK, ""
+}
+
+func (fn *fuzzed) effort() string {
+	return fmt.Sprintf("%s in %v", plural.Of(fn.Runs, "run"), fn.Elapsed.Round(100*time.Millisecond))
+}
+
+// tally counts the functions by status: "3 fuzz functions: 2 ok, 1 failed".
+func tally(all []*fuzzed, interrupted bool) string {
+	count := map[string]int{}
+	for _, fn := range all {
+		word, _ := fn.status()
+		count[word]++
+	}
+	var parts []string
+	for _, s := range [][2]string{{statusOK, "ok"}, {statusFail, "failed"}, {statusError, "with an error"}, {statusNotRun, "not run"}} {
+		if n := count[s[0]]; n > 0 {
+			parts = append(parts, fmt.Sprint(n, " ", s[1]))
+		}
+	}
+	text := plural.Of(len(all), "fuzz function") + ": " + strings.Join(parts, ", ")
+	if interrupted {
+		text += " (interrupted)"
+	}
+	return text
+}
+
+func textSummary(all []*fuzzed, interrupted bool) string {
+	var rows [][]string
+	for _, fn := range all {
+		word, detail := fn.status()
+		row := []string{word, fn.Package, fn.Target, fn.effort()}
+		if detail != "" {
+			row[3] += ": " + quote.Line(detail)
+		}
+		rows = append(rows, row)
+	}
+	var b strings.Builder
+	columns(&b, []string{"STATUS", "PACKAGE", "FUNCTION", "SEARCH"}, rows)
+	return "\n" + b.String() + tally(all, interrupted) + "\n"
+}
+
+// markdownSummary is one comment: a line for each function, and then the
+// reports that say more than that line.
+func markdownSummary(all []*fuzzed, interrupted bool) string {
+	var list, reports strings.Builder
+	for _, fn := range all {
+		word, detail := fn.status()
+		fmt.Fprintf(&list, "- %s: %s of %s, %s", word, quote.Code(fn.Target), quote.Code(fn.Package), fn.effort())
+		if detail != "" {
+			list.WriteString(": " + quote.Markdown(detail))
+		}
+		list.WriteString("\n")
+		if report := fn.comment.String(); strings.Count(report, "\n") > 1 {
+			fmt.Fprintf(&reports, "\n## %s of %s\n\n%s", quote.Code(fn.Target), quote.Code(fn.Package), report)
+		}
+	}
+	return tally(all, interrupted) + ".\n\n" + list.String() + reports.String()
+}

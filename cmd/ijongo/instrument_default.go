@@ -1,0 +1,91 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"go/build"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// defaultCopy is where instrument writes without -o, in the root of the module.
+const defaultCopy = results.Home + "/instrumented"
+
+// anchor is module.Anchor for the current directory.
+func anchor(ctx context.Context, patterns []string) (string, []string, error) {
+	wd, err := os.Getwd()
+	if err != nil {
+		return "", nil, err
+	}
+	return module.Anchor(ctx, wd, patterns)
+}
+
+// moduleOf returns the root of the module that is copied for the patterns.
+func moduleOf(ctx context.Context, patterns []string) (string, error) {
+	dir, _, err := anchor(ctx, patterns)
+	if err != nil {
+		return "", err
+	}
+	b, err := module.Find(ctx, dir)
+	if err != nil {
+		return "", err
+	}
+	return b.Main.Dir, nil
+}
+
+// buildCommand returns the shell command that builds, in the copy at out of
+// the module at root, the packages that patterns match in the original.
+func buildCommand(ctx context.Context, root, out string, patterns, instrumented []string) (string, error) {
+	args, ok := fromRoot(root, patterns)
+	if !ok {
+		args = instrumented
+	}
+	command := quote.Shell(append([]string{"go", "build", "-C", pathArg(out)}, args...)...)
+	// A workspace around the copy, or in GOWORK, does not have the copy in it.
+	goEnv := exec.CommandContext(ctx, "go", "env", "-C", out, "GOWORK")
+	have, err := goEnv.Output()
+	if err != nil {
+		return "", fmt.Errorf("go env GOWORK: %w", err)
+	}
+	want := filepath.Join(out, "go.work")
+	if _, err := os.Stat(want); err != nil {
+		want = "off"
+	}
+	if work := strings.TrimSpace(string(have)); work != "" && work != want {
+		command = quote.Assignments("GOWORK="+want) + " " + command
+	}
+	return command, nil
+}
+
+// fromRoot makes directory patterns relative to root. It reports false if one
+// leads out of that module.
+func fromRoot(root string, patterns []string) (args []string, ok bool) {
+	args = slices.Clone(patterns)
+	for i, pattern := range patterns {
+		if !build.IsLocalImport(pattern) && !filepath.IsAbs(pattern) {
+			continue
+		}
+		abs, err := filepath.Abs(pattern)
+		if err != nil {
+			return nil, false
+		}
+		rel, err := filepath.Rel(root, abs)
+		if err != nil || !filepath.IsLocal(rel) {
+			return nil, false
+		}
+		for dir := abs; dir != root; dir = filepath.Dir(dir) {
+			if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+				return nil, false
+			}
+		}
+		args[i] = strings.TrimSuffix("./"+filepath.ToSlash(rel), "/.")
+	}
+	return args, true
+}
