@@ -13,7 +13,7 @@ import (
 	"unsafe"
 )
 
-// envCoverDir names the environment variable with the folder that a process
+// envCoverDir names the environment variable with the directory that a process
 // without an engine writes its coverage to.
 const envCoverDir = "IJONGO_COVERDIR"
 

@@ -212,7 +212,7 @@ func TestCoverageThatCannotBeWritten(t *testing.T) {
 	}
 }
 
-// fullDisk is a folder with room for names of files only; "" where we may not
+// fullDisk is a directory with room for names of files only; "" where we may not
 // make one.
 func fullDisk(t *testing.T) string {
 	dir := t.TempDir()

@@ -12,7 +12,7 @@ type ancestry struct {
 	ancestors []ancestor // 0 is the parent of what random makes
 	reasons   []ijon.ID
 	open      bool // the last of the ancestors is being kept
-	again     bool // it is not new, it was in the folder
+	again     bool // it is not new, it was in the directory
 	origin    origin
 	causes    []ijon.ID // of the run in hand: the reasons of all its ancestors
 }
@@ -36,7 +36,7 @@ const anyReason = -1
 // A yield is what an annotation has brought.
 type yield struct {
 	admitted uint64  // inputs kept for it
-	known    uint64  // inputs of the folder that would have been kept for it
+	known    uint64  // inputs of the directory that would have been kept for it
 	led      uint64  // finds made from an input that it was a reason for
 	failures uint64  // kinds of failure with such an ancestor
 	runs     uint64  // made from such inputs
@@ -65,7 +65,7 @@ func (l *ancestry) from(parent int32, reason int32) {
 func (l *ancestry) current() int32 { return int32(len(l.ancestors) - 1) }
 
 // keep begins to keep an input, which is made from the origin unless it comes
-// from the folder. Its reasons are what admit gets until kept is called.
+// from the directory. Its reasons are what admit gets until kept is called.
 func (n *notes) keep(again bool) {
 	l := &n.ancestry
 	b := ancestor{parent: l.origin.parent, from: int32(len(l.reasons))}

@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// built is the folder of the binary.
+// built is the directory of the binary.
 var built string
 
 func TestMain(m *testing.M) {
@@ -63,7 +63,7 @@ func start(t *testing.T, config wire.Config, env ...string) *process {
 	return startIn(t, t.TempDir(), config, env...)
 }
 
-// startIn is start in the folder dir, where testdata may be.
+// startIn is start in the directory dir, where testdata may be.
 func startIn(t *testing.T, dir string, config wire.Config, env ...string) *process {
 	t.Helper()
 	path, err := binary()

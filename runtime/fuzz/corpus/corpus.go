@@ -101,7 +101,7 @@ func Load(dir string) (entries []Entry, bad []*BadEntry, err error) {
 		}
 		data, err := read(filepath.Join(dir, name))
 		if os.IsNotExist(err) {
-			continue // removed since the folder was listed
+			continue // removed since the directory was listed
 		}
 		if err == nil && IsName(name) && Name(data) != name {
 			err = ErrContent

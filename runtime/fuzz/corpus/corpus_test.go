@@ -47,7 +47,7 @@ func TestNameIsPartOfTheFormat(t *testing.T) {
 	}
 }
 
-// What may lie in a corpus folder beside entries.
+// What may lie in a corpus directory beside entries.
 func TestLoadFolder(t *testing.T) {
 	name := Name([]byte("right"))
 	for _, tt := range []struct {
@@ -200,7 +200,7 @@ func addOnFullDisk(dir string) {
 	fmt.Println(err)
 }
 
-// A writer killed at any moment leaves a folder that loads.
+// A writer killed at any moment leaves a directory that loads.
 func TestKilledWriter(t *testing.T) {
 	dir := t.TempDir()
 	for round := 0; round < 5; round++ {

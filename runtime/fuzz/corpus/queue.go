@@ -173,7 +173,7 @@ func Files(root, writer string) ([]File, error) { return listQueue(QueueDir(root
 
 // Crashes and Hangs are what an instance of AFL++ called writer says crashes,
 // or takes too long: what it has saved since it began, in the order of the ids, and of
-// earlier ones, whose folders have been put by under names such as
+// earlier ones, whose directories have been put by under names such as
 // crashes.2026-12-01-10:00:00.
 func Crashes(root, writer string) ([]File, error) { return saved(root, writer, crashDir) }
 func Hangs(root, writer string) ([]File, error)   { return saved(root, writer, hangDir) }

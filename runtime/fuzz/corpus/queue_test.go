@@ -144,7 +144,7 @@ func wantNext(t *testing.T, r *Reader, want ...string) {
 }
 
 // A file that AFL is still writing waits, and what is after it, so that none
-// is passed over.
+// is skipped.
 func TestReaderWaitsForAFL(t *testing.T) {
 	root := t.TempDir()
 	dir := QueueDir(root, "afl")

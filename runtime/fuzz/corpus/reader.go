@@ -6,7 +6,7 @@ import (
 )
 
 // settled is the age at which a file that was not renamed into its place is
-// taken to be complete, and at which the time of a folder reports whether it has
+// taken to be complete, and at which the time of a directory reports whether it has
 // changed since: some file systems count in seconds.
 const settled = 2 * time.Second
 
@@ -19,7 +19,7 @@ type Reader struct {
 // A position is how far a queue has been read.
 type position struct {
 	next    int       // the lowest id that has not been read
-	changed time.Time // the folder's time when it was listed, zero if it may have changed since
+	changed time.Time // the directory's time when it was listed, zero if it may have changed since
 }
 
 // NewReader returns a reader of all queues in root, from their beginning.
