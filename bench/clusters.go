@@ -139,7 +139,7 @@ func buildCluster(ctx context.Context, dir, name, out string) (t campaign.Target
 	return t, d, err
 }
 
-// timeRuns is the processor time of runs as a search makes them, without a timeline.
+// timeRuns is the CPU time of runs as a search makes them, without a timeline.
 func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]byte]) (time.Duration, error) {
 	before := childrenCPU()
 	for _, err := range runner.Each(ctx, inputs, false) {
@@ -180,7 +180,7 @@ func length(o wire.Outcome) time.Duration {
 	return time.Duration(seconds * float64(time.Second))
 }
 
-// childrenCPU is the processor time of all children that have ended, and of theirs.
+// childrenCPU is the CPU time of all children that have ended, and of theirs.
 func childrenCPU() time.Duration {
 	var u syscall.Rusage
 	syscall.Getrusage(syscall.RUSAGE_CHILDREN, &u) // fails for other arguments only

@@ -33,7 +33,7 @@ func (e *experiment) has(measure, subject, arm string, seed uint64) bool {
 	})
 }
 
-// runAll runs what is missing, each subject in a folder below dir.
+// runAll runs what is missing, each subject in a directory below dir.
 func (e *experiment) runAll(ctx context.Context, dir string, faults []trial.Subject) error {
 	if slices.ContainsFunc(faults, func(s trial.Subject) bool { return s.Mutant != nil }) {
 		var err error

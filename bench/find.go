@@ -33,7 +33,7 @@ type hit struct {
 	after  time.Duration
 	runs   uint64
 	events uint64
-	size   int // of the minimised schedule
+	size   int // of the minimized schedule
 }
 
 func find(ctx context.Context, args []string) error {

@@ -116,7 +116,7 @@ func (m *marathon) run(ctx context.Context, c campaign.Config, dir string, budge
 	return err
 }
 
-// runIn runs a campaign in a new folder.
+// runIn runs a campaign in a new directory.
 func runIn(ctx context.Context, c campaign.Config, dir string) (_ *campaign.Result, err error) {
 	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
 		return nil, err

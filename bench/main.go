@@ -75,7 +75,7 @@ func begin(fs *flag.FlagSet, args []string) (dir string, remove func(), err erro
 	return workspace()
 }
 
-// workspace makes a temporary folder. The function removes it.
+// workspace makes a temporary directory. The function removes it.
 func workspace() (dir string, remove func(), err error) {
 	dir, err = os.MkdirTemp("", "ijongo-bench-")
 	return dir, func() { os.RemoveAll(dir) }, err

@@ -110,8 +110,8 @@ func seek(ctx context.Context, ijongo, module, test string, seeds int, flags ...
 	}
 }
 
-// stress runs a test again and again for some processor time. One that hangs
-// fails when its time is up, which costs no processor time.
+// stress runs a test again and again for some CPU time. One that hangs
+// fails when its time is up, which costs no CPU time.
 func stress(ctx context.Context, binary, test string, budget time.Duration) (failed, runs int, err error) {
 	for budget > 0 && ctx.Err() == nil {
 		cmd := exec.CommandContext(ctx, binary, "-test.run=^"+test+"$", "-test.v", "-test.count=500", "-test.timeout=3s")

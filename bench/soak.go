@@ -23,7 +23,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
-// A soakTest kills a campaign again and again, and remembers what was in its folder:
+// A soakTest kills a campaign again and again, and remembers what was in its directory:
 // nothing of that may ever be missing. Linux only: it finds processes and their
 // memory in /proc.
 type soakTest struct {
@@ -71,7 +71,7 @@ func soakIn(ctx context.Context, dir, pkg string, workers int, seed uint64, leng
 	return newSoakTest(ijongo, pkg, filepath.Join(dir, "campaign"), workers, seed, os.Stdout).run(ctx, enough, every)
 }
 
-// A lostError names what was in the folder and is missing now.
+// A lostError names what was in the directory and is missing now.
 type lostError string
 
 func (e lostError) Error() string { return "lost: " + string(e) }
@@ -184,7 +184,7 @@ func (s *soakTest) undisturbed(flags ...string) error {
 	return s.check()
 }
 
-// record remembers what is in the folder.
+// record remembers what is in the directory.
 func (s *soakTest) record() error {
 	files, err := corpus.AllFiles(s.dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -213,7 +213,7 @@ func (s *soakTest) record() error {
 	return nil
 }
 
-// check returns an error if something is missing that was in the folder.
+// check returns an error if something is missing that was in the directory.
 func (s *soakTest) check() error {
 	files, err := corpus.AllFiles(s.dir)
 	if err != nil {

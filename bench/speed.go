@@ -78,7 +78,7 @@ func harness(ctx context.Context, ijongo, dir string, d time.Duration) error {
 	return nil
 }
 
-// A raftHarness is the test binary of the example, and the folder to run it in.
+// A raftHarness is the test binary of the example, and the directory to run it in.
 type raftHarness struct{ dir, binary string }
 
 func newHarness(ctx context.Context, dir, to string) (h raftHarness, err error) {

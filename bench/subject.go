@@ -61,7 +61,7 @@ func (s subject) fetch(ctx context.Context, dir string) error {
 	return errors.Join(err, alone(ctx, dir))
 }
 
-// alone makes the go.mod in dir ask for released modules where it has folders beside it:
+// alone makes the go.mod in dir ask for released modules where it has directories beside it:
 // those are not part of the module.
 func alone(ctx context.Context, dir string) error {
 	out, err := command(ctx, dir, "go", "mod", "edit", "-json")

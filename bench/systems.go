@@ -148,7 +148,7 @@ type hunt struct {
 	bug
 	most, seeds int
 	verbose     bool
-	work        string // a folder
+	work        string // a directory
 }
 
 // all prints the line of the bug, and adds what each search has found.

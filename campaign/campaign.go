@@ -19,7 +19,7 @@ import (
 type Config struct {
 	Target    Target
 	Folder    *Folder       // for everything that the campaign keeps
-	Testdata  string        // folder for failing inputs in go test's format, "" for none
+	Testdata  string        // directory for failing inputs in go test's format, "" for none
 	Time      time.Duration // of the search; 0 is no limit
 	Execs     uint64        // runs of all workers together; 0 is no limit
 	Events    uint64        // of schedules that they play together, to the end of a run; 0 is no limit
@@ -31,7 +31,7 @@ type Config struct {
 	Edges     []*cover.Edge // of the target's counters; nil to leave them out of the coverage
 	Timeout   time.Duration // of one run; 0 is none
 	KeepGoing bool          // go on after a failure
-	Which     wire.Which    // failures count; the search passes over the others
+	Which     wire.Which    // failures count; the search skips the others
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
 	AtOnce      bool // guide from the first run on, without random ones before
@@ -43,7 +43,7 @@ type Config struct {
 	Received  func(wire.Message)       // with messages of workers; Spent is the sum over the processes of the worker
 	Progress  func(Progress)           // about once a second and at the end
 	Failed    func(*Failure)           // when a failure has been recorded
-	Minimized func(*Failure)           // and again when it has been minimised
+	Minimized func(*Failure)           // and again when it has been minimized
 	Logf      func(f string, a ...any) // with everything else
 }
 
@@ -61,8 +61,8 @@ const DefaultTimeout = 10 * time.Second
 // DefaultMemLimit is the memory of a process if the user sets no limit.
 const DefaultMemLimit = 2 << 30
 
-// Run runs a campaign, from the seeds to the minimised failure. When ctx ends, it
-// stops in order. An error means that the search could not go on. The folder and the
+// Run runs a campaign, from the seeds to the minimized failure. When ctx ends, it
+// stops in order. An error means that the search could not go on. The directory and the
 // result have what it had found until then.
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()

@@ -147,7 +147,7 @@ func TestTargetThatDiesBeforeItsFirstRun(t *testing.T) {
 	contains(t, "error", err.Error(), "3 processes in a row died before they ran anything (signal: killed)")
 }
 
-// Every way to fail is recorded, minimised and found again by its key.
+// Every way to fail is recorded, minimized and found again by its key.
 func TestFailures(t *testing.T) {
 	for _, tt := range []struct {
 		how, key string
@@ -390,7 +390,7 @@ func TestInterrupt(t *testing.T) {
 	}
 }
 
-// A campaign killed at any moment leaves a folder that the next one resumes,
+// A campaign killed at any moment leaves a directory that the next one resumes,
 // and no target behind.
 func TestKilledCampaign(t *testing.T) {
 	c, n := config(t, "")

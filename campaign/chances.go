@@ -91,7 +91,7 @@ func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, ke
 	return spare, nil
 }
 
-// leaveOut returns input without the event that begins at a byte. It does what minimising does: where
+// leaveOut returns input without the event that begins at a byte. It does what minimizing does: where
 // there is an idle kind, that takes its place, so that the events after it keep their times.
 func leaveOut(input []byte, at int, d *wire.Description) []byte {
 	rest := slices.Clone(input)

@@ -23,7 +23,7 @@ const (
 	saveShare = 20
 )
 
-// A coverage adds up what all campaigns in a folder covered: earlier ones, as the
+// A coverage adds up what all campaigns in a directory covered: earlier ones, as the
 // folder has it, and this one, whose workers count in shared memory.
 type coverage struct {
 	folder  *Folder
@@ -79,7 +79,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	return v, v.share()
 }
 
-// resume reads what earlier campaigns in the folder covered. If the program has
+// resume reads what earlier campaigns in the directory covered. If the program has
 // changed since, it keeps the items and bins that still exist.
 func (v *coverage) resume(logf func(string, ...any)) error {
 	old, err := cover.Read(cover.ProfileIn(v.folder.home()))
@@ -141,7 +141,7 @@ func (v *coverage) resumeInputs() error {
 	return nil
 }
 
-// prepare makes the folder of the first inputs, removes temporary files, and checks
+// prepare makes the directory of the first inputs, removes temporary files, and checks
 // that the coverage can be written.
 func (v *coverage) prepare() error {
 	inputs := v.folder.firstInputs()
@@ -279,7 +279,7 @@ func (v *coverage) due() bool {
 	return time.Since(v.saved) >= max(saveEvery, saveShare*v.took)
 }
 
-// save writes the coverage to the folder. The list of inputs comes first, so that
+// save writes the coverage to the directory. The list of inputs comes first, so that
 // after a kill it has an input for every bin that the profile calls hit.
 func (v *coverage) save(p Progress) error {
 	begin := time.Now()
@@ -297,7 +297,7 @@ func (v *coverage) save(p Progress) error {
 	return err
 }
 
-// present returns the inputs that are still in the folder, with what they cover,
+// present returns the inputs that are still in the directory, with what they cover,
 // sorted by name.
 func (v *coverage) present() (list []cover.Input, err error) {
 	there := make(map[string]bool)

@@ -39,7 +39,7 @@ func hits(i *cover.Item) (n uint64) {
 	return n
 }
 
-// Every bin is in the folder, with the input that hit it first; all workers
+// Every bin is in the directory, with the input that hit it first; all workers
 // count.
 func TestCoverage(t *testing.T) {
 	c, _ := covering(t, "")
@@ -128,7 +128,7 @@ func TestCoverageAfterADeath(t *testing.T) {
 	}
 }
 
-// What is in the folder and cannot be read is an error, and stays.
+// What is in the directory and cannot be read is an error, and stays.
 func TestCoverageThatCannotBeRead(t *testing.T) {
 	for _, name := range []string{"coverage.json", cover.InputsName} {
 		c, _ := covering(t, "")

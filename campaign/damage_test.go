@@ -93,7 +93,7 @@ func TestDamagedRecord(t *testing.T) {
 	}
 }
 
-// A campaign that is killed while it records the minimised input leaves no damage.
+// A campaign that is killed while it records the minimized input leaves no damage.
 func TestInterruptedReplacement(t *testing.T) {
 	for format := range failureFormat + 1 {
 		dir := storedFailure(t, format, false).Dir

@@ -19,7 +19,7 @@ const (
 	differenceLong = 30 // if a run takes a second
 )
 
-// shortenDifferences minimises the inputs in which old and new code differ. The author of the change
+// shortenDifferences minimizes the inputs in which old and new code differ. The author of the change
 // will read them, and the first one may have thousands of events.
 func (s *search) shortenDifferences(ctx context.Context) error {
 	var bins []uint32

@@ -1,5 +1,5 @@
 // Package campaign searches a target for failures with many processes, and keeps
-// what they find in a folder.
+// what they find in a directory.
 //
 // # Processes
 //
@@ -34,11 +34,11 @@
 //
 // Failures are grouped by key. That is the violated oracle, or the message of the
 // runtime and the first function of the user on the stack. Each failure is recorded
-// as it was found, and again when it has been minimised. A smaller input counts only
+// as it was found, and again when it has been minimized. A smaller input counts only
 // if it fails with the same key. For a flaky failure each candidate runs several
 // times, so many that an equally flaky candidate is missed once in twenty times.
 //
-// # The folder
+// # The directory
 //
 //	w0/queue/              what worker 0 found, see package corpus; and so on
 //	corpus/                inputs of the user, which enter a queue when a campaign starts
@@ -57,15 +57,15 @@
 // campaign.json has the version of this layout, [Format]. failure.json has the size and
 // hash of each file beside it.
 //
-// Several campaigns of one target can share a folder, on one machine or over a shared
+// Several campaigns of one target can share a directory, on one machine or over a shared
 // file system, if each has a name. The campaign NAME has the queues NAME-w0/queue and
 // so on, and keeps build, coverage, stats.jsonl and lock in NAME/. The campaigns share
 // corpus/, failures/ and suspects/. They write there only by renaming files, whose
 // names depend on their content, so a killed campaign damages nothing. campaign.json
 // belongs to the campaign that started last.
 //
-// A campaign reads every queue in the folder: those of other campaigns, and those of
-// instances of AFL++ that have the folder as their -o. An input that such an instance
+// A campaign reads every queue in the directory: those of other campaigns, and those of
+// instances of AFL++ that have the directory as their -o. An input that such an instance
 // saved as a crash is a suspect. It is confirmed once, when there is nothing else to
 // confirm, and then listed in the file judged.
 //
@@ -74,10 +74,10 @@
 //
 // # AFL++
 //
-// With [Config.AFL] the workers are instances of afl-fuzz, and the folder is their
-// sync folder. Package afl starts them and reads their statistics. Their crashes and
+// With [Config.AFL] the workers are instances of afl-fuzz, and the directory is their
+// sync directory. Package afl starts them and reads their statistics. Their crashes and
 // hangs are confirmed like those of other instances, the last ones after the instances
-// have ended. Before an instance starts again, the campaign renames its folders of
+// have ended. Before an instance starts again, the campaign renames its directories of
 // crashes and hangs, because afl-fuzz would delete or rename their files. An observer
 // runs the inputs that the instances keep once more, to count what they cover.
 //
@@ -86,7 +86,7 @@
 // The workers count in memory that they share with the campaign: the hits of each bin,
 // and for each edge the runs that took it. A worker that hits a bin first sends the
 // input, even if that does not enter the corpus. The campaign writes the sums every few
-// seconds and at the end, and the next campaign in the folder adds to them. Runs that
+// seconds and at the end, and the next campaign in the directory adds to them. Runs that
 // end their process are not counted, and a kill loses the coverage of the last seconds.
 //
 // What is known about an input, such as its edges and bins, belongs to one build of the
@@ -103,7 +103,7 @@
 //
 // # Crashes
 //
-// All state is in the folder, and files appear there by a rename. failure.json is the
+// All state is in the directory, and files appear there by a rename. failure.json is the
 // last file of a failure. An input that ended its process is in suspects/ before
 // anything else happens, and the next campaign confirms what it finds there. Only
 // stats.jsonl is appended to; a line that was cut off is skipped. The kernel releases
@@ -112,7 +112,7 @@
 // Linux the kernel kills them.
 //
 // When the disk is full, the first write that fails stops the campaign. The input of a
-// failure that could not be recorded goes to the temporary folder of the system. A file
+// failure that could not be recorded goes to the temporary directory of the system. A file
 // in the corpus that does not match its name is reported, and the search goes on
 // without it. The corpus is not synced to the disk, so a power failure may lose inputs.
 //

@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// The files of a failure's folder.
+// The files of a failure's directory.
 const (
 	inputFile    = "input"         // the flat bytes, minimised
 	originalFile = "original"      // the flat bytes as they were found
@@ -29,7 +29,7 @@ const (
 // A Failure is one way in which the target fails, with an input that makes it fail.
 // Inputs that fail with the same key are one failure.
 type Failure struct {
-	Name     string // of its folder: the oracle and a hash of the key
+	Name     string // of its directory: the oracle and a hash of the key
 	Key      string
 	Oracle   string `json:",omitempty"` // that was violated
 	State    string `json:",omitempty"` // of the harness at the end, if it reports one
@@ -38,7 +38,7 @@ type Failure struct {
 	Hits     int // runs that failed, alone in a process
 	Runs     int // all of these runs
 	Size     int // events of the input, or bytes if it has no events
-	Found    int // the same before it was minimised
+	Found    int // the same before it was minimized
 	Events   bool
 	Near     Neighborhood
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
@@ -138,7 +138,7 @@ func slug(s string) string {
 	return out
 }
 
-// save writes the failure into its folder under failures.
+// save writes the failure into its directory under failures.
 func (f *Failure) save(failures string, d *wire.Description) error {
 	f.Dir = filepath.Join(failures, f.Name)
 	files := map[string][]byte{
@@ -167,7 +167,7 @@ func timelineText(lines []string) (text []byte) {
 	return text
 }
 
-// publish writes the input to dir, the folder testdata/fuzz/FuzzXxx of the package,
+// publish writes the input to dir, the directory testdata/fuzz/FuzzXxx of the package,
 // where plain go test runs it.
 func (f *Failure) publish(dir string, d *wire.Description) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
-// Format is the version of the campaign folder.
+// Format is the version of the campaign directory.
 const Format = 2
 
 const (
@@ -36,7 +36,7 @@ type Info struct {
 	Format      int
 	Target      string        // FuzzXxx
 	Package     string        // import path
-	Dir         string        // folder of the package, absolute or relative to the campaign folder
+	Dir         string        // directory of the package, absolute or relative to the campaign directory
 	Annotations []string      `json:",omitempty"` // -annotations, absolute
 	Instrument  string        `json:",omitempty"` // -instrument
 	Skip        []string      `json:",omitempty"` // -skip
@@ -55,7 +55,7 @@ type Setting struct {
 	Passes  string   `json:",omitempty"` // -known
 }
 
-// PackageDir returns the folder of the package, for a campaign in dir.
+// PackageDir returns the directory of the package, for a campaign in dir.
 func (i *Info) PackageDir(dir string) string {
 	if filepath.IsAbs(i.Dir) {
 		return i.Dir
@@ -80,12 +80,12 @@ func ReadInfo(dir string) (*Info, error) {
 	return &i, nil
 }
 
-// NoFolder is the error for a folder that is missing, or does not belong to a campaign.
+// NoFolder is the error for a directory that is missing, or does not belong to a campaign.
 func NoFolder(dir string) error {
 	return fmt.Errorf("%s: not a campaign folder (ijongo fuzz makes one: .ijongo/FuzzXxx beside the package, or what -dir names)", dir)
 }
 
-// A Folder is the folder of a campaign. Campaigns with different names can share one.
+// A Folder is the directory of a campaign. Campaigns with different names can share one.
 // Each campaign is locked by one process at a time.
 type Folder struct {
 	Dir  string
@@ -94,13 +94,13 @@ type Folder struct {
 	lock *os.File
 }
 
-// ErrLocked means that another process works in the folder.
+// ErrLocked means that another process works in the directory.
 var ErrLocked = errors.New("another campaign is running in this folder (wait for it, use another -dir, or give this one a -name to feed each other)")
 
 // taken are the names that a campaign cannot have.
 var taken = []string{"build", "corpus", "coverage", "failures", "suspects"}
 
-// queueName matches the queues of a campaign without a name, and of minimised
+// queueName matches the queues of a campaign without a name, and of minimized
 // corpora.
 var queueName = regexp.MustCompile(`^(w|afl|min)[0-9]+$`)
 
@@ -118,8 +118,8 @@ func CheckName(name string) error {
 	return nil
 }
 
-// Open opens or makes the folder, and locks the campaign with that name, which may be
-// empty. It returns an error if the folder belongs to another target.
+// Open opens or makes the directory, and locks the campaign with that name, which may be
+// empty. It returns an error if the directory belongs to another target.
 func Open(dir, name string, info Info) (*Folder, error) {
 	if err := CheckName(name); err != nil {
 		return nil, err
@@ -143,10 +143,10 @@ func Open(dir, name string, info Info) (*Folder, error) {
 	return f, nil
 }
 
-// Build returns the folder of the instrumented copy and the binary.
+// Build returns the directory of the instrumented copy and the binary.
 func (f *Folder) Build() string { return filepath.Join(f.home(), "build") }
 
-// home returns the folder of everything that the campaign does not share.
+// home returns the directory of everything that the campaign does not share.
 func (f *Folder) home() string { return filepath.Join(f.Dir, f.name) }
 
 func (f *Folder) inbox() string      { return filepath.Join(f.Dir, inboxDir) }
@@ -156,12 +156,12 @@ func (f *Folder) statistics() string { return filepath.Join(f.home(), statsFile)
 func (f *Folder) judged() string     { return filepath.Join(f.home(), "judged") }
 func (f *Folder) coverage() string   { return filepath.Join(f.home(), cover.FileName) }
 
-// firstInputs returns the folder with the first input of each bin, and covering the
+// firstInputs returns the directory with the first input of each bin, and covering the
 // list of what each input covers.
 func (f *Folder) firstInputs() string { return filepath.Join(f.home(), "coverage", "inputs") }
 func (f *Folder) covering() string    { return filepath.Join(f.home(), cover.InputsName) }
 
-// aflDir returns the folder for the needs of instances of AFL++, and aflSeeds the
+// aflDir returns the directory for the needs of instances of AFL++, and aflSeeds the
 // folder with the inputs from which new instances start.
 func (f *Folder) aflDir() string   { return filepath.Join(f.home(), ".afl") }
 func (f *Folder) aflSeeds() string { return filepath.Join(f.aflDir(), "in") }
@@ -185,7 +185,7 @@ func (f *Folder) take() error {
 	return nil
 }
 
-// claim checks that the folder belongs to the target, and removes temporary files.
+// claim checks that the directory belongs to the target, and removes temporary files.
 func (f *Folder) claim() error {
 	old, err := ReadInfo(f.Dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -197,7 +197,7 @@ func (f *Folder) claim() error {
 	return f.sweep()
 }
 
-// stale is the age at which a temporary file in a shared folder must be from a killed
+// stale is the age at which a temporary file in a shared directory must be from a killed
 // campaign.
 const stale = time.Hour
 
@@ -229,7 +229,7 @@ func (f *Folder) describe() error {
 	return wholefile.Write(filepath.Join(f.Dir, infoFile), append(text, '\n'), 0o644)
 }
 
-// beneath returns the package folder relative to the campaign folder, if the latter is
+// beneath returns the package directory relative to the campaign directory, if the latter is
 // in the former, so that both can be moved together.
 func beneath(campaign, pkg string) string {
 	up, err := filepath.Rel(campaign, pkg)

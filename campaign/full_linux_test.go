@@ -14,7 +14,7 @@ func TestFullDisk(t *testing.T) {
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"); err != nil {
 		t.Skipf("cannot mount a small disk (are you root?): %v", err)
 	}
-	t.Cleanup(func() { // when the folder has been closed
+	t.Cleanup(func() { // when the directory has been closed
 		if err := syscall.Unmount(dir, 0); err != nil {
 			t.Error(err)
 		}

@@ -34,12 +34,12 @@ func (a *AFL) Name() string {
 const (
 	limitEvery  = 10 * time.Millisecond  // between checks whether an instance has made its runs
 	tallyEvery  = 250 * time.Millisecond // between reports of its counts
-	folderEvery = time.Second            // between looks into its folder
+	folderEvery = time.Second            // between looks into its directory
 	aflGrace    = 10 * time.Second       // to end in order
 )
 
 // An instance is a worker that runs afl-fuzz until its share of the runs is done or
-// ctx ends. afl-fuzz searches in a folder of its own inside that of the campaign, from
+// ctx ends. afl-fuzz searches in a directory of its own inside that of the campaign, from
 // which the campaign takes its crashes and hangs.
 type instance struct {
 	*search
@@ -109,11 +109,11 @@ func (i *instance) died(p *aflProcess, runs uint64) error {
 // An aflProcess is a running afl-fuzz.
 type aflProcess struct {
 	name   string
-	dir    string // its folder
+	dir    string // its directory
 	cmd    *exec.Cmd
 	output output
 	tally  *afl.Tally
-	before afl.Stats // of earlier sessions in the folder
+	before afl.Stats // of earlier sessions in the directory
 	ended  chan struct{}
 
 	stats  afl.Stats // its last statistics
@@ -168,8 +168,8 @@ func (i *instance) setup(name string) *afl.Instance {
 	}
 }
 
-// prepareInstance prepares the folder of an instance for another session, and reports
-// whether there was one before. It renames the folders of crashes and hangs, because
+// prepareInstance prepares the directory of an instance for another session, and reports
+// whether there was one before. It renames the directories of crashes and hangs, because
 // afl-fuzz would delete or rename their files. It removes the notes of another version
 // beside the queue, which this version would not remove.
 func prepareInstance(dir, version string) (goesOn bool, err error) {
@@ -192,7 +192,7 @@ func prepareInstance(dir, version string) (goesOn bool, err error) {
 	return goesOn, nil
 }
 
-// setBy renames a folder that is not empty.
+// setBy renames a directory that is not empty.
 func setBy(dir string) error {
 	files, err := os.ReadDir(dir)
 	if len(files) == 0 {
@@ -283,7 +283,7 @@ func (p *aflProcess) runs() uint64 {
 	return max(p.tally.Runs(), reported)
 }
 
-// look reads the folder of the instance as far as it is written.
+// look reads the directory of the instance as far as it is written.
 func (p *aflProcess) look() (runs uint64) {
 	if s, err := afl.ReadStats(p.dir); err == nil {
 		p.stats = s
@@ -296,7 +296,7 @@ func (p *aflProcess) look() (runs uint64) {
 	return p.runs()
 }
 
-// saved counts the inputs in a folder of an instance.
+// saved counts the inputs in a directory of an instance.
 func saved(dir, kind string) (n int) {
 	files, err := os.ReadDir(filepath.Join(dir, kind))
 	if err != nil {

@@ -118,7 +118,7 @@ func TestTheLastFindsOfAFL(t *testing.T) {
 }
 
 // A campaign that is killed before it has judged leaves that to the next one,
-// whatever afl-fuzz does to its folders when it starts again.
+// whatever afl-fuzz does to its directories when it starts again.
 func TestWhatAKilledCampaignLeftOfAFL(t *testing.T) {
 	c, _ := aflConfig(t, "knows words", "ends")
 	crashes := filepath.Join(c.Folder.Dir, "afl0", "crashes")

@@ -11,14 +11,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
-// A Merged says what a campaign folder got from another one.
+// A Merged says what a campaign directory got from another one.
 type Merged struct {
 	Inputs   int                // new entries
 	Failures int                // new, or with a smaller input
 	Bad      []*corpus.BadEntry // left out
 }
 
-// Merge copies everything new from the campaign folder from to the folder into, which
+// Merge copies everything new from the campaign directory from to the directory into, which
 // may be new. There it is a campaign with a name made of the path of from, so that its
 // coverage is counted once, however often it is merged. Merge changes nothing in from.
 func Merge(into, from string) (m Merged, err error) {
@@ -117,7 +117,7 @@ func (f *Folder) mergeSuspects(from string, m *Merged) error {
 	return copyFiles(f.suspects(), filepath.Join(from, suspectsDir), "")
 }
 
-// mergeCoverage copies the sum of all profiles in the other folder, and the inputs that
+// mergeCoverage copies the sum of all profiles in the other directory, and the inputs that
 // it names.
 func (f *Folder) mergeCoverage(from string, m *Merged) error {
 	homes, err := cover.Homes(from)
@@ -157,7 +157,7 @@ func (f *Folder) copyCovering(home string, p *cover.Profile) error {
 	return cover.WriteInputs(f.covering(), manifest, inputs)
 }
 
-// copyFiles copies the files of a folder, if it exists. The file named last is copied
+// copyFiles copies the files of a directory, if it exists. The file named last is copied
 // after the others.
 func copyFiles(to, from, last string) error {
 	entries, err := os.ReadDir(from)

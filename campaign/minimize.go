@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	minimizeRuns   = 20000 // at most, to minimise an input, and again if that has halved it
+	minimizeRuns   = 20000 // at most, to minimize an input, and again if that has halved it
 	minimizeDeaths = 1000  // the same, if failing runs end the process
 	minimizeLong   = 100   // the same, if a run takes a second: its layout bounds it
 )

@@ -10,7 +10,7 @@ import (
 )
 
 // pending is the inputs to confirm that do not come from the search: what an
-// earlier campaign has set aside, what instances of AFL++ in the folder report as
+// earlier campaign has set aside, what instances of AFL++ in the directory report as
 // crashes, and what those that a campaign has started report as hangs. Each is
 // confirmed once.
 type pending struct {

@@ -25,7 +25,7 @@ const printing = 20 * time.Second
 // A Target is a test binary and the fuzz function in it.
 type Target struct {
 	Binary string // path of the test binary
-	Dir    string // where it runs: the folder of its package
+	Dir    string // where it runs: the directory of its package
 	Name   string // FuzzXxx
 
 	Env []string // NAME=VALUE, in addition to those of this process

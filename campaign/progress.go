@@ -21,7 +21,7 @@ type Progress struct {
 	Values     int
 	Cells      int
 	Edges      int
-	Bins       int            // covered, also by earlier campaigns in the folder
+	Bins       int            // covered, also by earlier campaigns in the directory
 	Wanted     int            // bins to cover
 	Before     time.Duration  `json:",omitempty"` // time of earlier campaigns in the folder
 	Groups     []Group        `json:",omitempty"` // bins covered, by covergroup

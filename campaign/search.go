@@ -317,7 +317,7 @@ func (s *search) confirmed(v verdict) {
 }
 
 // addFailure counts a failure when it has been recorded, and replaces it when it has been
-// minimised.
+// minimized.
 func (s *search) addFailure(v verdict) {
 	if v.minimised {
 		s.found[s.index(v.failure.Key)] = v.failure

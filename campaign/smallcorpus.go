@@ -123,9 +123,9 @@ func (m *Minimum) choose(list []reached) {
 	}
 }
 
-// Replace makes the minimum the corpus of the folder. It writes a complete new queue
+// Replace makes the minimum the corpus of the directory. It writes a complete new queue
 // before it removes the queues of the workers. Inputs that must not run stay marked.
-// Queues that do not belong to a campaign stay. No campaign may run in the folder: see
+// Queues that do not belong to a campaign stay. No campaign may run in the directory: see
 // [Folder.Alone].
 func (f *Folder) Replace(m *Minimum) error {
 	writer, err := f.unused("min")
@@ -168,7 +168,7 @@ func (m *Minimum) write(root, writer string) error {
 	return nil
 }
 
-// unused returns a name that no queue in the folder has or had. Readers of a queue
+// unused returns a name that no queue in the directory has or had. Readers of a queue
 // remember how far they read it, by its name.
 func (f *Folder) unused(prefix string) (string, error) {
 	writers, err := corpus.Writers(f.Dir)
@@ -211,7 +211,7 @@ func (f *Folder) discard(files []corpus.File) error {
 	return nil
 }
 
-// WriteTo writes the minimum as a new campaign folder.
+// WriteTo writes the minimum as a new campaign directory.
 func (m *Minimum) WriteTo(dir string, info Info) error {
 	f, err := Open(dir, "", info)
 	if err != nil {
@@ -230,7 +230,7 @@ func (m *Minimum) WriteTo(dir string, info Info) error {
 	return errors.Join(err, f.Close())
 }
 
-// Alone takes the locks of all campaigns in the folder. The caller must call release to
+// Alone takes the locks of all campaigns in the directory. The caller must call release to
 // give them back.
 func (f *Folder) Alone() (release func() error, err error) {
 	var others []*Folder

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// A Status is the state of a campaign as its folder shows it, during the campaign or
-// later. Failures are those of all campaigns in the folder.
+// A Status is the state of a campaign as its directory shows it, during the campaign or
+// later. Failures are those of all campaigns in the directory.
 type Status struct {
 	Dir      string
 	Name     string `json:",omitempty"` // of a campaign that shares the folder
@@ -53,7 +53,7 @@ func (s *Status) State() string {
 	return "killed"
 }
 
-// ReadStatus reads the status of all campaigns in the folder dir, the one without a name
+// ReadStatus reads the status of all campaigns in the directory dir, the one without a name
 // first. It does not disturb them.
 func ReadStatus(dir string) ([]*Status, error) {
 	info, err := ReadInfo(dir)
@@ -179,7 +179,7 @@ func held(path string) (bool, error) {
 	return false, err
 }
 
-// LoadProgress reads the progress of all campaigns in the folder dir from stats.jsonl.
+// LoadProgress reads the progress of all campaigns in the directory dir from stats.jsonl.
 // Elapsed and Runs go on from one campaign to the next.
 func LoadProgress(dir string) (all []Progress, err error) {
 	var s Status

@@ -44,7 +44,7 @@ func TestLoadProgress(t *testing.T) {
 	}
 }
 
-// A campaign that builds has written nothing yet: its folder still has the one before.
+// A campaign that builds has written nothing yet: its directory still has the one before.
 func TestState(t *testing.T) {
 	start, progress := new(Start), new(Progress)
 	for _, test := range []struct {

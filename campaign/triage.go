@@ -42,7 +42,7 @@ func (s suspect) answer(stop bool) {
 }
 
 // A verdict is what became of a suspect: a recorded failure, first as it was
-// found and then minimised, or a note that it is not the cause.
+// found and then minimized, or a note that it is not the cause.
 type verdict struct {
 	suspect   suspect
 	failure   *Failure
@@ -52,7 +52,7 @@ type verdict struct {
 	last      bool // nothing more comes of this suspect
 }
 
-// A triage confirms suspects, one after the other, and minimises failures.
+// A triage confirms suspects, one after the other, and minimizes failures.
 type triage struct {
 	Config
 	desc   *wire.Description
@@ -60,7 +60,7 @@ type triage struct {
 	found  map[string]bool     // keys of this one
 	counts func(failure string) bool
 	runner *Runner
-	left   atomic.Int64 // size of the failure that is being minimised
+	left   atomic.Int64 // size of the failure that is being minimized
 	in     chan suspect
 	out    chan verdict
 	ended  chan struct{}
@@ -97,7 +97,7 @@ func (t *triage) work(ctx context.Context) {
 			t.out <- verdict{suspect: s, note: note, err: err, last: true}
 			continue
 		}
-		found := *f // minimising goes on with a copy of its own
+		found := *f // minimizing goes on with a copy of its own
 		t.out <- verdict{suspect: s, failure: &found}
 		if !t.Unminimized {
 			err = t.minimise(ctx, f)
@@ -287,7 +287,7 @@ func (t *triage) rescue(f *Failure, err error) error {
 	return fmt.Errorf("%w; the input that violates %q is in %s", err, f.Key, filepath.Join(os.TempDir(), name))
 }
 
-// minimise makes the input of a recorded failure smaller and records that,
+// minimize makes the input of a recorded failure smaller and records that,
 // with what happens in its run.
 func (t *triage) minimise(ctx context.Context, f *Failure) error {
 	left := func(size int) { t.left.Store(int64(size)) }

@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
-// Read reads the profile in a file or folder. A folder is that of one or several
+// Read reads the profile in a file or directory. A directory is that of one or several
 // campaigns, whose profiles are merged, that of ijongo test, or one to which
 // programs wrote their coverage because IJONGO_COVERDIR named it. The latter needs
 // the manifest.json of the instrumented copy to have edges.
@@ -54,11 +54,11 @@ func Read(path string) (*Profile, error) {
 	return ReadRaw(path, manifest)
 }
 
-// campaignName is a file in the folder of a campaign.
+// campaignName is a file in the directory of a campaign.
 const campaignName = "campaign.json"
 
-// Homes returns the folders in which the campaigns in dir keep their profiles. It
-// returns none if dir is not the folder of a campaign.
+// Homes returns the directories in which the campaigns in dir keep their profiles. It
+// returns none if dir is not the directory of a campaign.
 func Homes(dir string) (homes []string, err error) {
 	if _, err := os.Stat(filepath.Join(dir, campaignName)); err != nil {
 		return nil, nil // if dir cannot be read, the caller notices

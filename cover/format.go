@@ -12,7 +12,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// FileName is the name of a profile in the folder of a campaign or test.
+// FileName is the name of a profile in the directory of a campaign or test.
 const FileName = "coverage.json"
 
 // profileFormat is the Format of a profile; the number is that of the version.

@@ -10,11 +10,11 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// InputsName is the path, in the folder of a campaign, of the list of what each
+// InputsName is the path, in the directory of a campaign, of the list of what each
 // input covers.
 const InputsName = "coverage/inputs.json"
 
-// InputsDir is the path, in the folder of a campaign, of the folder with the first
+// InputsDir is the path, in the directory of a campaign, of the directory with the first
 // input of each bin. The name of the file is First of the bin.
 const InputsDir = "coverage/inputs"
 

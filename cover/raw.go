@@ -18,7 +18,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// rawFiles lists the processes that wrote coverage to a folder, each by the path of
+// rawFiles lists the processes that wrote coverage to a directory, each by the path of
 // its files without their suffixes. A process that was killed before it described
 // its counters counted nothing.
 func rawFiles(dir string) ([]string, error) {
@@ -57,7 +57,7 @@ func zero(data []byte) bool {
 	return len(bytes.Trim(data, "\x00")) == 0
 }
 
-// manifestName is the manifest in the folder of an instrumented copy.
+// manifestName is the manifest in the directory of an instrumented copy.
 const manifestName = "manifest.json"
 
 // ReadRaw adds up what processes wrote to dir, their IJONGO_COVERDIR. The edges are

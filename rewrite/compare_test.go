@@ -44,7 +44,7 @@ func (r *result) compareVet(t *testing.T) {
 
 var complaint = regexp.MustCompile(`^(?:vet: )?(?:\S*/)?([^/\s]+:\d+:\d+: .*)`)
 
-// complaints are what vet says, with the files named without their folders. A
+// complaints are what vet says, with the files named without their directories. A
 // line without a position is kept whole.
 func complaints(dir, pattern string) map[string]bool {
 	out, err := try(dir, "go", "vet", pattern)

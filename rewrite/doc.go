@@ -35,5 +35,5 @@
 // Files that the current build excludes by name or constraint are not
 // type-checked. They get counters, so that other builds of the copy have them,
 // and a directive in one of them is reported. A workspace that is built from its
-// vendor folder is refused.
+// vendor directory is refused.
 package rewrite

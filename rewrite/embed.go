@@ -133,7 +133,7 @@ func embeds(pattern, name string) bool {
 	}
 }
 
-// below is the rest of a path below a folder.
+// below is the rest of a path below a directory.
 func below(dir, name string) string {
 	if dir == "." {
 		return name

@@ -45,7 +45,7 @@ func TestEverything(t *testing.T) {
 		}
 		patterns = []string{"std/container/...", "std/text/...", "std/encoding/..."}
 	}
-	// What was compiled in the folder of another run is found again.
+	// What was compiled in the directory of another run is found again.
 	t.Setenv("GOFLAGS", strings.TrimSpace(os.Getenv("GOFLAGS")+" -trimpath"))
 	var results []*result
 	for _, pattern := range patterns {
@@ -65,7 +65,7 @@ type result struct {
 	functions                 int // whose lines were compared
 	instrument                time.Duration
 	outcome                   string
-	dir, copy, in             string // folders of original and copy, and the pattern inside
+	dir, copy, in             string // directories of original and copy, and the pattern inside
 }
 
 func table(results []*result) string {
@@ -171,7 +171,7 @@ func (r *result) fetch(t *testing.T) {
 	run(t, r.dir, "go", "list", "-mod=mod", "-deps", "-test", r.in)
 }
 
-// dropReplaces takes out replacements by folders that the module was published
+// dropReplaces takes out replacements by directories that the module was published
 // without, so that the versions it requires are used.
 func dropReplaces(t *testing.T, dir string) {
 	name := filepath.Join(dir, "go.mod")

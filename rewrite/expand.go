@@ -15,7 +15,7 @@ import (
 // Expand is the instrumented source of one file as a person would read it: the
 // file of the copy without the line directives that lead back, and gofmt-ed.
 //
-// A file of a folder is seen from its own module. One of a dependency is named
+// A file of a directory is seen from its own module. One of a dependency is named
 // by import path, such as example.com/p/f.go, and is seen from that of c.Dir.
 // The patterns of c are not looked at.
 func Expand(ctx context.Context, c Config, name string) ([]byte, error) {

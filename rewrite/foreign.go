@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// planForeign deals with the files in the folder of p that are not
+// planForeign deals with the files in the directory of p that are not
 // fully instrumented: those that this build excludes get counters, and a
 // directive in one of them, or in a test file, is reported.
 func (prog *program) planForeign(p *pkg) (annot.Errors, error) {

@@ -250,7 +250,7 @@ func loadErrors(loaded []*packages.Package) annot.Errors {
 func isListError(e packages.Error) bool { return e.Kind == packages.ListError }
 
 // loadError is a fault of a package. One that only the compiler finds comes in
-// the lines that the go command prints, with files relative to its folder.
+// the lines that the go command prints, with files relative to its directory.
 func loadError(p *packages.Package, e packages.Error) (errs annot.Errors) {
 	if head, said, _ := strings.Cut(e.Msg, "\n"); e.Pos == "" && strings.HasPrefix(head, "# ") {
 		for _, line := range strings.Split(said, "\n") {

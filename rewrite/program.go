@@ -145,14 +145,14 @@ func (p *pkg) isForeign(f *file) bool { return slices.Contains(p.foreign, f) }
 // outside reports whether the test files of p are in a package of their own.
 func (p *pkg) outside() bool { return strings.HasSuffix(p.Name, "_test") && p.PkgPath != p.ForTest }
 
-// inCopy is where a file of the package's folder is in the copy.
+// inCopy is where a file of the package's directory is in the copy.
 func (p *pkg) inCopy(base string) string { return p.mod.InCopy(p.Folder, base) }
 
 // added is the name of a file that is added to the package.
 func (p *pkg) added(name string) string { return p.lead + p.Prefix + name }
 
 // addedTest is the name of a file that is added to test files: those in a
-// package and those outside of it share its folder.
+// package and those outside of it share its directory.
 func (p *pkg) addedTest(name string) string {
 	if strings.HasSuffix(p.Name, "_test") {
 		return p.Prefix + name + "x_test.go"
@@ -160,7 +160,7 @@ func (p *pkg) addedTest(name string) string {
 	return p.Prefix + name + "in_test.go"
 }
 
-// addName is the name of an added file of a sidecar in the folder of p.
+// addName is the name of an added file of a sidecar in the directory of p.
 func (p *pkg) addName(a *addition) string { return p.added("add_" + filepath.Base(a.line.File)) }
 
 // function finds a function of p by the name that annot.FuncName gives it.

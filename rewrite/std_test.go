@@ -63,7 +63,7 @@ func importable(name string) bool {
 	return !strings.Contains("/"+name+"/", "/internal/") && !strings.HasPrefix(name, "vendor/")
 }
 
-// moved is the folder of a copied package. The go command would take one named
+// moved is the directory of a copied package. The go command would take one named
 // vendor for its own.
 func moved(name string) string {
 	if rest, ok := strings.CutPrefix(name, "vendor/"); ok {

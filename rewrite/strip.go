@@ -96,7 +96,7 @@ func stripFile(name string, src []byte) (*Stripped, annot.Errors, error) {
 	return &Stripped{name, src, out, len(comments)}, faults, nil
 }
 
-// sourceFiles are the Go files in the folders of packages.
+// sourceFiles are the Go files in the directories of packages.
 func sourceFiles(ctx context.Context, dir string, patterns []string) ([]string, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

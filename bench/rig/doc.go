@@ -2,6 +2,6 @@
 // starts an instance, and reads its statistics and what the kernel knows of its
 // processes.
 //
-// It uses the version in PATH, and the one in the folder $AFL_TOOLS_502, which
+// It uses the version in PATH, and the one in the directory $AFL_TOOLS_502, which
 // testdata/afl/get-5.02c.sh creates.
 package rig

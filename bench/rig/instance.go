@@ -24,10 +24,10 @@ type Instance struct {
 	Target []string // command line
 	Env    []string
 	Args   []string // of afl-fuzz, such as -V 4
-	Dir    string   // its working folder; queue and statistics are in Dir/out/default
+	Dir    string   // its working directory; queue and statistics are in Dir/out/default
 }
 
-// Out is its output folder.
+// Out is its output directory.
 func (i *Instance) Out() string { return filepath.Join(i.Dir, "out", "default") }
 
 // Start writes the seeds and starts afl-fuzz. Its output goes to the file log in

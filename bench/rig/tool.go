@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/afl"
 )
 
-// EnvTools names the folder with the commands of the version that has IJON.
+// EnvTools names the directory with the commands of the version that has IJON.
 const EnvTools = "AFL_TOOLS_502"
 
 // A Tool is an AFL++ on this machine.

@@ -53,7 +53,7 @@ func eachSync(t *testing.T, test func(t *testing.T, tool rig.Tool, sync string))
 	})
 }
 
-// built is the folder of the target.
+// built is the directory of the target.
 var built string
 
 func TestMain(m *testing.M) {
@@ -140,7 +140,7 @@ func run(t *testing.T, i *rig.Instance, seeds ...[]byte) aflfuzz.Stats {
 	return stats
 }
 
-// found are the files that afl-fuzz has saved in a folder.
+// found are the files that afl-fuzz has saved in a directory.
 func found(t *testing.T, i *rig.Instance, folder, pattern string) (contents [][]byte) {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(i.Out(), folder, pattern))
@@ -246,7 +246,7 @@ func TestWordsOfTheCode(t *testing.T) {
 	})
 }
 
-// TestMaximaAreIJONs looks into the folder in which the tool keeps the best
+// TestMaximaAreIJONs looks into the directory in which the tool keeps the best
 // input of each slot.
 func TestMaximaAreIJONs(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {

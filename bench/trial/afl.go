@@ -87,7 +87,7 @@ func (h *aflRun) prepare(ctx context.Context, p Plan) (*wire.Description, error)
 	return desc, err
 }
 
-// Instance is afl-fuzz as ijongo fuzz -engine afl starts it. Its sync folder dir
+// Instance is afl-fuzz as ijongo fuzz -engine afl starts it. Its sync directory dir
 // has the inputs to begin with.
 func Instance(t campaign.Target, desc *wire.Description, seed uint64, dir string) (i afl.Instance, err error) {
 	in := filepath.Join(dir, "in")

@@ -16,7 +16,7 @@ import (
 // alone. An input that fails there too has not found the fault.
 type Control struct{ dir, binary string }
 
-// NewControl creates dir and builds in it. Root is the folder of ijongo.
+// NewControl creates dir and builds in it. Root is the directory of ijongo.
 func NewControl(ctx context.Context, root, dir string) (*Control, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

@@ -48,7 +48,7 @@ var Unmodified = Subject{Name: "unmodified", Env: quiet}
 // Mutated is the subject with a fault.
 func Mutated(m *mutant.Mutant) Subject { return Subject{Name: m.Name, Mutant: m, Env: quiet} }
 
-// A Build is a subject in a folder of its own, with the binaries built from it.
+// A Build is a subject in a directory of its own, with the binaries built from it.
 type Build struct {
 	Subject
 	*binaries
@@ -67,7 +67,7 @@ type binaries struct {
 }
 
 // NewBuild copies the module and the example into dir, which must stay until the
-// last campaign has ended. Root is the folder of ijongo.
+// last campaign has ended. Root is the directory of ijongo.
 func NewBuild(ctx context.Context, root, dir string, s Subject) (*Build, error) {
 	raft := filepath.Join(dir, "raft")
 	if err := CopyModule(ctx, Module+"@"+Version, raft); err != nil {
@@ -191,7 +191,7 @@ func (s *Build) options(v variant) (o build.Options, err error) {
 	return o, err
 }
 
-// sidecar writes an annotation file into the folder of the build.
+// sidecar writes an annotation file into the directory of the build.
 func (s *Build) sidecar(name string, text []byte) (path string, err error) {
 	path = filepath.Join(s.dir, name)
 	return path, os.WriteFile(path, text, 0o666)

@@ -10,13 +10,13 @@ import (
 	ijonafl "github.com/ijongo/ijongo/runtime/afl"
 )
 
-// An Instance is one of several afl-fuzz that share a folder.
+// An Instance is one of several afl-fuzz that share a directory.
 type Instance struct {
 	Version string // of afl-fuzz
-	Name    string // of its folder in Sync
+	Name    string // of its directory in Sync
 	Number  int    // 0 for the main instance
-	Sync    string // folder with the folders of all instances
-	Seeds   string // folder of inputs to start from; empty to go on with the queue of the instance
+	Sync    string // directory with the directories of all instances
+	Seeds   string // directory of inputs to start from; empty to go on with the queue of the instance
 	Target  []string
 	Seed    uint64        // of this instance
 	Execs   uint64        // runs after which it ends, earlier sessions included; 0 is no limit
@@ -103,7 +103,7 @@ func (i *Instance) Env(env []string) []string {
 	return out
 }
 
-// defaults returns settings for afl-fuzz that suit a Go target and a shared folder. bind
+// defaults returns settings for afl-fuzz that suit a Go target and a shared directory. bind
 // says that the user wants the instance to be bound to a core.
 func (i *Instance) defaults(bind bool) [][2]string {
 	list := [][2]string{

@@ -26,7 +26,7 @@ type Stats struct {
 // ErrPartial means that the file is being written.
 var ErrPartial = errors.New("fuzzer_stats is incomplete")
 
-// ReadStats reads the file in the folder of an instance.
+// ReadStats reads the file in the directory of an instance.
 func ReadStats(dir string) (Stats, error) {
 	text, err := os.ReadFile(filepath.Join(dir, "fuzzer_stats"))
 	if err != nil {

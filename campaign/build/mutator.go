@@ -16,11 +16,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// mutatorPackage is the folder of the shared object in the module.
+// mutatorPackage is the directory of the shared object in the module.
 const mutatorPackage = "fuzz/mutate/custom/library"
 
 // Mutator builds the shared object with which afl-fuzz makes inputs of a layout. It
-// writes the sources to a temporary folder and downloads nothing.
+// writes the sources to a temporary directory and downloads nothing.
 func Mutator(ctx context.Context, l *wire.Layout, out string) error {
 	dir, err := os.MkdirTemp("", "ijongo-mutator-")
 	if err != nil {

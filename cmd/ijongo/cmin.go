@@ -35,7 +35,7 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	return t.shrink(ctx, *out, *timeout, stdout)
 }
 
-// campaignOf is the target of a campaign folder, or of that of a package.
+// campaignOf is the target of a campaign directory, or of that of a package.
 func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target, error) {
 	dir, err := filepath.Abs(arg)
 	if err != nil {

@@ -128,7 +128,7 @@ func printNotes(w io.Writer, notes []string) {
 var testName = regexp.MustCompile(`^(.+)\.((?:Test|Fuzz|Example|Benchmark)[\pL\p{Nd}_]*)$`)
 
 // again is the command that repeats the first hit of a bin: a test, or an input in one of
-// the folders. It is empty if neither is known.
+// the directories. It is empty if neither is known.
 func again(paths []string, first string) string {
 	for _, path := range paths {
 		dir := campaignDir(path)

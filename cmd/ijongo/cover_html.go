@@ -31,7 +31,7 @@ func writeHTML(ctx context.Context, w io.Writer, p *cover.Profile, paths []strin
 	return page.Write(w, d)
 }
 
-// campaignDir returns the folder of a profile, which may be named by its file.
+// campaignDir returns the directory of a profile, which may be named by its file.
 func campaignDir(path string) string {
 	if dir := filepath.Dir(path); filepath.Clean(path) == cover.ProfileIn(dir) {
 		return dir

@@ -132,7 +132,7 @@ func inputSetsIn(dir string, p *cover.Profile) ([]cover.Input, error) {
 	return p.WantedOf(inputs), nil
 }
 
-// inputSetsOf does so for several campaigns in one folder, which may share inputs.
+// inputSetsOf does so for several campaigns in one directory, which may share inputs.
 // Their bins can be compared only if they are of one program.
 func inputSetsOf(homes []string) (all []cover.Input, err error) {
 	there := make(map[string]bool)

@@ -17,7 +17,7 @@ import (
 // sources finds the files that a profile names.
 type sources struct {
 	module string // path of the main module
-	root   string // its folder; empty if it is not known
+	root   string // its directory; empty if it is not known
 	cache  string // the module cache
 }
 
@@ -63,7 +63,7 @@ func (s *sources) cached(name string) (string, error) {
 	return filepath.Join(s.cache, filepath.FromSlash(path)+"@"+version, filepath.FromSlash(file)), nil
 }
 
-// moduleRoot returns the folder of a module if that is above the current folder or
+// moduleRoot returns the directory of a module if that is above the current directory or
 // above a profile, or "".
 func moduleRoot(path string, profiles []string) string {
 	for _, start := range append([]string{"."}, profiles...) {
@@ -85,7 +85,7 @@ func moduleRoot(path string, profiles []string) string {
 	return ""
 }
 
-// moduleCache returns the folder of the module cache, or "" if the go command fails.
+// moduleCache returns the directory of the module cache, or "" if the go command fails.
 func moduleCache(ctx context.Context) string {
 	out, _ := gomodule.Go(ctx, ".", "env", "GOMODCACHE")
 	return string(bytes.TrimSpace(out))

@@ -170,7 +170,7 @@ func parseFlags(fs *flag.FlagSet, args []string, synopsis string, stdout io.Writ
 	return fmt.Errorf("ijongo %s: %w (ijongo %s -h lists the flags)", fs.Name(), err, fs.Name())
 }
 
-// shortPaths shows the files of a message relative to the current folder, as
+// shortPaths shows the files of a message relative to the current directory, as
 // go vet does.
 func shortPaths(msg string) string {
 	wd, err := os.Getwd()

@@ -46,7 +46,7 @@ func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error 
 	return nil
 }
 
-// same reports whether two paths name the same folder.
+// same reports whether two paths name the same directory.
 func same(a, b string) bool {
 	x, errX := filepath.Abs(a)
 	y, errY := filepath.Abs(b)

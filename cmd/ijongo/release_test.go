@@ -43,7 +43,7 @@ func release(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Setenv("GOMODCACHE", ts.MkAbs("modcache"))
 }
 
-// serve adds a version to a proxy of files, which is a folder of the layout
+// serve adds a version to a proxy of files, which is a directory of the layout
 // that go help goproxy describes.
 func serve(proxy string, m module.Version, dir string) error {
 	at := filepath.Join(proxy, filepath.FromSlash(m.Path), "@v")

@@ -139,7 +139,7 @@ type schedule struct {
 type variant struct {
 	with  list   // other versions of dependencies
 	aims  list   // functions at which the search was aimed
-	known string // failures that it has passed over
+	known string // failures that it has skipped
 }
 
 // openSchedule reads file, builds its target and makes it ready to run.
@@ -200,7 +200,7 @@ func (s *schedule) prepare(ctx context.Context, t campaign.Target, timeout time.
 	return nil
 }
 
-// read reads the file; the folder of a failure stands for the input in it.
+// read reads the file; the directory of a failure stands for the input in it.
 func (s *schedule) read(file string) error {
 	abs, err := filepath.Abs(file)
 	if err != nil {
@@ -242,7 +242,7 @@ func (s *schedule) decode(text []byte) ([]byte, error) {
 	return flat, nil
 }
 
-// findTarget finds the target of an input: that of the campaign folder around it, or of
+// findTarget finds the target of an input: that of the campaign directory around it, or of
 // the package whose testdata it is in.
 func findTarget(ctx context.Context, path string, stderr io.Writer) (*target, error) {
 	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {

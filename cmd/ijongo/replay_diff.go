@@ -81,7 +81,7 @@ func describeTurn(t *flake.Turn) string {
 	return text
 }
 
-// compareRuns compares the traces in two folders, a file for each process.
+// compareRuns compares the traces in two directories, a file for each process.
 func compareRuns(one, other string) (turns int, first *parting, err error) {
 	files, err := filepath.Glob(filepath.Join(one, "turns*"))
 	if err != nil {

@@ -44,8 +44,8 @@ func TestScript(t *testing.T) {
 
 // goEnvironment lets the go command of a script use the caches and settings
 // of the one that runs the test. With -trimpath it finds packages that were
-// compiled in the folder of another script, and what vet said there: a script that
-// looks at paths goes back to PLAINFLAGS. ROOT is the folder of this module.
+// compiled in the directory of another script, and what vet said there: a script that
+// looks at paths goes back to PLAINFLAGS. ROOT is the directory of this module.
 func goEnvironment(env *testscript.Env) error {
 	root, err := filepath.Abs("../..")
 	if err != nil {
@@ -79,7 +79,7 @@ func goEnvironment(env *testscript.Env) error {
 
 const trimpath = " -trimpath"
 
-// envAFL502 names the folder with the commands of AFL++ 5.02c.
+// envAFL502 names the directory with the commands of AFL++ 5.02c.
 const envAFL502 = "AFL_TOOLS_502"
 
 // condition reports whether a script may use cgo, and with it the race detector,

@@ -17,11 +17,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A target is a fuzz function with its campaign folder and settings.
+// A target is a fuzz function with its campaign directory and settings.
 type target struct {
 	pkg    *build.Package
 	name   string
-	dir    string // campaign folder
+	dir    string // campaign directory
 	as     string // name of the campaign in it
 	info   campaign.Info
 	stderr io.Writer
@@ -39,7 +39,7 @@ func (t *target) options() build.Options {
 	return o
 }
 
-// open locks the campaign folder and builds the target in it.
+// open locks the campaign directory and builds the target in it.
 func (t *target) open(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
 	f, err := campaign.Open(t.dir, t.as, t.info)
 	if err != nil {
@@ -52,7 +52,7 @@ func (t *target) open(ctx context.Context) (*campaign.Folder, *build.Binary, err
 	return f, b, nil
 }
 
-// binary builds the target. If a campaign runs in the folder, it is the target of that
+// binary builds the target. If a campaign runs in the directory, it is the target of that
 // campaign, as long as no source has changed.
 func (t *target) binary(ctx context.Context) (campaign.Target, error) {
 	f, b, err := t.open(ctx)
@@ -82,8 +82,8 @@ func (t *target) describe(ctx context.Context, b *build.Binary) (*wire.Descripti
 	return campaign.Describe(ctx, campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name}, campaign.DefaultTimeout)
 }
 
-// aside returns the target of the campaign folder if that is current. Otherwise it builds
-// one in a temporary folder, which remove deletes.
+// aside returns the target of the campaign directory if that is current. Otherwise it builds
+// one in a temporary directory, which remove deletes.
 func (t *target) aside(ctx context.Context) (b *build.Binary, remove func() error, err error) {
 	b, err = build.Current(ctx, t.pkg, t.options(), filepath.Join(t.dir, "build"))
 	if b != nil || err != nil {
@@ -135,7 +135,7 @@ func (t *target) useVersions(ctx context.Context, versions []string) error {
 	return useVersions(ctx, t.pkg.Dir, versions)
 }
 
-// versionSuffix distinguishes the campaign folder of other versions.
+// versionSuffix distinguishes the campaign directory of other versions.
 func versionSuffix(versions []string) (suffix string) {
 	for _, v := range versions {
 		suffix += "+" + strings.ReplaceAll(v, "/", "-")
@@ -159,7 +159,7 @@ func self() string {
 	return "go run " + info.Path
 }
 
-// near is the path, relative to the current folder if it is in that.
+// near is the path, relative to the current directory if it is in that.
 func near(path string) string {
 	wd, err := os.Getwd()
 	if err != nil {

@@ -53,10 +53,10 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	return end.result, errors.Join(end.err, err)
 }
 
-// followEvery is how often the folder is read.
+// followEvery is how often the directory is read.
 const followEvery = time.Second
 
-// follow shows the campaign in a folder on the full screen until a key ends the view. The
+// follow shows the campaign in a directory on the full screen until a key ends the view. The
 // campaign is not affected.
 func follow(ctx context.Context, stdout io.Writer, dir string) error {
 	status, err := liveliest(dir)

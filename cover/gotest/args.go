@@ -24,7 +24,7 @@ var switches = []string{
 	"short", "failfast", "benchmem", "json", "fullpath", "artifacts", "paniconexit0",
 }
 
-// outputs are the flags that name a file or folder to write to.
+// outputs are the flags that name a file or directory to write to.
 var outputs = []string{"coverprofile", "cpuprofile", "memprofile", "blockprofile", "mutexprofile", "trace", "outputdir"}
 
 // refused are flags that ijongo test cannot pass on, each with what to do.

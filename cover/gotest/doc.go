@@ -1,9 +1,9 @@
 // Package gotest runs go test on an instrumented copy of a module and collects
 // what the tests cover.
 //
-// # The folder
+// # The directory
 //
-// All results are in one folder, by default .ijongo/test in the root of the
+// All results are in one directory, by default .ijongo/test in the root of the
 // module: the instrumented copy, raw/ with the counters of each test process, and
 // coverage.json. Each run replaces them, the profile only when the tests have
 // ended. A run that is killed leaves the profile of the run before.

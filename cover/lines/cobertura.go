@@ -68,7 +68,7 @@ type (
 
 // WriteCobertura writes the edges of a profile as Cobertura's XML, see its
 // coverage-04.dtd. The function where returns the path of a file in the profile;
-// nil keeps the names. Paths are relative to the folder root. The time stamp is 0,
+// nil keeps the names. Paths are relative to the directory root. The time stamp is 0,
 // so that equal profiles become equal files.
 func WriteCobertura(w io.Writer, p *cover.Profile, root string, where func(name string) string) error {
 	list, err := files(p, where)

@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 )
 
-// stack is the edges of two packages, one of which lies in the folder of the
+// stack is the edges of two packages, one of which lies in the directory of the
 // other.
 func stack() *cover.Profile {
 	return &cover.Profile{Edges: []*cover.Edge{

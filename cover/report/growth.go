@@ -98,7 +98,7 @@ func failureTimes(samples []Sample) []float64 {
 		if s.Failures > known {
 			times = append(times, s.Elapsed.Seconds())
 		}
-		known = s.Failures // the next campaign in the folder begins with 0
+		known = s.Failures // the next campaign in the directory begins with 0
 	}
 	return times
 }

@@ -200,5 +200,5 @@ func (p *pkg) Base() string {
 
 var version = regexp.MustCompile(`^v[0-9]+$`)
 
-// Short returns the position without the folders.
+// Short returns the position without the directories.
 func (i *item) Short() string { return path.Base(i.Pos) }

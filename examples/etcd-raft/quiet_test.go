@@ -22,7 +22,7 @@ const (
 	sweeps = 6
 )
 
-// Settle implements sim.Harness. Faults heal: links are mended, connections
+// Settle implements sim.Harness. Faults heal: links are fixed, connections
 // start empty, nodes are up. Time then passes evenly until a proposal made
 // after that is applied and a read asked after that is answered.
 func (c *cluster) Settle() *sim.Violation {

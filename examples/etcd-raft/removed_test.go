@@ -13,7 +13,7 @@ import (
 // TestRemovedLeaderAnswers shows with nothing but raft what FuzzRaft finds. Node 1 leads nodes 1
 // and 2, and is removed. Node 2 goes on alone. Asked for a read, node 1 sees a configuration with
 // one voter, takes itself for that one, and answers from its own log. If this fails, raft was
-// mended.
+// fixed.
 func TestRemovedLeaderAnswers(t *testing.T) {
 	must := func(err error) {
 		if err != nil {

@@ -17,7 +17,7 @@ import (
 // TestKilledAtFirstStart shows in plain Go what FuzzAlone finds. A member begins with an empty log,
 // and then writes into it who the members are. If it is killed between the two, it finds a log at
 // the next start, takes the members from there, and has none: it waits for ever. If this fails,
-// etcd was mended.
+// etcd was fixed.
 func TestKilledAtFirstStart(t *testing.T) {
 	c := embed.NewConfig()
 	c.Dir, c.LogLevel = t.TempDir(), "fatal"

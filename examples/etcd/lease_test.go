@@ -16,7 +16,7 @@ import (
 
 // TestRevokedLeaseIsRenewed shows in plain Go what FuzzEtcd finds. A follower says that a lease is
 // revoked when it has applied that itself. The leader may be behind, here because it defragments a
-// large database, and renews the lease. If this fails, etcd was mended.
+// large database, and renews the lease. If this fails, etcd was fixed.
 func TestRevokedLeaseIsRenewed(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()

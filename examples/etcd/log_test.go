@@ -12,7 +12,7 @@ import (
 
 // TestReplacedEntries shows in plain Go what FuzzCrowd finds. A new leader replaces the last three
 // entries of a member by one, which the next snapshot includes. After a restart the other two
-// are back. If this fails, etcd was mended.
+// are back. If this fails, etcd was fixed.
 func TestReplacedEntries(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "wal")
 	w, err := wal.Create(zap.NewNop(), dir, nil)

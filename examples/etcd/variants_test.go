@@ -11,7 +11,7 @@ func FuzzCrowd(f *testing.F) { cluster.Fuzz(f, crowd) }
 
 func crowd(c *cluster.Cluster) { describe(c, 10, "snapshot-count: 2") }
 
-// FuzzBtrfs is FuzzCrowd on disks on which a name lasts only when its own file or folder was synced.
+// FuzzBtrfs is FuzzCrowd on disks on which a name lasts only when its own file or directory was synced.
 func FuzzBtrfs(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		crowd(c)

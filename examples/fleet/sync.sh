@@ -1,10 +1,10 @@
 #!/bin/sh
-# Copies the finds of other machines into the sync folder of this one, which is the
-# campaign folder of ijongo fuzz, and the -o of afl-fuzz:
+# Copies the finds of other machines into the sync directory of this one, which is the
+# campaign directory of ijongo fuzz, and the -o of afl-fuzz:
 #
 #	sync.sh DIR NAME=FROM...
 #
-# NAME is the name of a machine (-name of its campaigns). FROM is its sync folder, as
+# NAME is the name of a machine (-name of its campaigns). FROM is its sync directory, as
 # rsync takes it: host:/path, or a mounted path. Run the script on each machine from
 # time to time; docs/afl.md says more.
 #

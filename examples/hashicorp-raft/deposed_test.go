@@ -18,7 +18,7 @@ func (f *fastPath) SetHeartbeatHandler(h func(raft.RPC)) { f.heartbeat = h }
 
 // TestDeposedLeaderWrites shows in plain Go what FuzzServers finds if it is aimed at dispatchLogs. A
 // heartbeat of a newer leader deposes one whose main loop waits. That one then makes an entry of the
-// term of the other, which has its own at that index. If this fails, raft was mended.
+// term of the other, which has its own at that index. If this fails, raft was fixed.
 func TestDeposedLeaderWrites(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, inMemory := raft.NewInmemTransport("a")

@@ -12,7 +12,7 @@ import (
 // TestSnapshotBringsNothing shows in plain Go what FuzzServers finds. A follower has entries that a
 // new leader does not have. It gets a snapshot that ends among them, keeps them, and compares what
 // follows with them: it refuses it, and the leader sends the snapshot again. If this fails, raft
-// was mended.
+// was fixed.
 func TestSnapshotBringsNothing(t *testing.T) {
 	config := raft.DefaultConfig()
 	config.LocalID, config.LogOutput = "follower", io.Discard

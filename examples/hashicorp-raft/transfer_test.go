@@ -11,7 +11,7 @@ import (
 
 // TestTransferNeverEnds shows in plain Go what FuzzServers finds with KV=nosnapshots,operator. A leader is
 // told twice to let b lead, which does not answer. Then it loses the lead, and gets it back, and
-// takes no writes any more: it believes that it is still handing over. If this fails, raft was mended.
+// takes no writes any more: it believes that it is still handing over. If this fails, raft was fixed.
 func TestTransferNeverEnds(t *testing.T) {
 	const timeout = 300 * time.Millisecond // a busy machine should not change who leads
 	config := raft.DefaultConfig()

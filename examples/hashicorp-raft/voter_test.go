@@ -10,7 +10,7 @@ import (
 
 // TestVoterIsNotAsked shows in plain Go what FuzzServers finds with KV=nosnapshots,operator. The
 // only voter adds another one that does not exist. The new configuration has two voters, so it
-// should not be committed by one of them. If this fails, raft was mended.
+// should not be committed by one of them. If this fails, raft was fixed.
 func TestVoterIsNotAsked(t *testing.T) {
 	_, transport := raft.NewInmemTransport("a")
 	r := leadAlone(t, raft.NewInmemStore(), transport)

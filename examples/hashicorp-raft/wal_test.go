@@ -13,7 +13,7 @@ import (
 // TestFullFile shows in plain Go what FuzzServers finds with KV=wal,nosnapshots. When a file is full,
 // raft-wal ends it, and then writes into its list of files that there is a next one. If the process
 // ends between the two, here by Close, the log takes no entry any more. If this fails, raft-wal was
-// mended.
+// fixed.
 func TestFullFile(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // or else the list may be written before Close
 	dir := t.TempDir()

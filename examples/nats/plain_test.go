@@ -12,7 +12,7 @@ import (
 
 // TestHalfMadeStream shows in plain Go what FuzzAlone finds. A server makes a stream in two files,
 // and is killed when it has written the first. The stream is made again and used, but the second
-// file is not, so that the next start ignores all of it. If this fails, nats-server was mended.
+// file is not, so that the next start ignores all of it. If this fails, nats-server was fixed.
 func TestHalfMadeStream(t *testing.T) {
 	dir := t.TempDir()
 	s, js := begin(t, dir)
@@ -39,7 +39,7 @@ func TestHalfMadeStream(t *testing.T) {
 // TestLimitAfterDeletion shows in plain Go what FuzzLimit finds. A stream keeps the last ten messages,
 // and nothing on disk says that the others are gone. After a crash the server reads all of them,
 // removes those that were deleted, and then as many as are too many. As one was deleted, an old one
-// is back. If this fails, nats-server was mended.
+// is back. If this fails, nats-server was fixed.
 func TestLimitAfterDeletion(t *testing.T) {
 	dir := t.TempDir()
 	s, js := begin(t, dir)

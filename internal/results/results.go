@@ -1,4 +1,4 @@
-// Package results makes the folders for what is built and found.
+// Package results makes the directories for what is built and found.
 package results
 
 import (
@@ -11,10 +11,10 @@ import (
 	"syscall"
 )
 
-// Home is the folder beside the user's code that has all others, unless -dir names one.
+// Home is the directory beside the user's code that has all others, unless -dir names one.
 const Home = ".ijongo"
 
-// Make makes a folder. If it is in Home, git will ignore that.
+// Make makes a directory. If it is in Home, git will ignore that.
 func Make(dir string) error {
 	err := os.MkdirAll(dir, 0o755)
 	if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) {

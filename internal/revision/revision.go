@@ -14,7 +14,7 @@ import (
 // A Base is the newest commit that the work tree has in common with a revision, or what there was
 // before a patch.
 type Base struct {
-	Root    string            // top folder of the work tree
+	Root    string            // top directory of the work tree
 	Changed map[string]string // files that differ from it or that git does not know, and what git calls them
 
 	read func(ctx context.Context, path string) ([]byte, error) // by what git calls the file

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestSince has a module in a folder of a repository, and a link to it.
+// TestSince has a module in a directory of a repository, and a link to it.
 func TestSince(t *testing.T) {
 	top := t.TempDir()
 	module := filepath.Join(top, "repository", "module")

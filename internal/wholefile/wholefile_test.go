@@ -34,7 +34,7 @@ func TestWriteReplaces(t *testing.T) {
 	}
 }
 
-// TestAnErrorLeavesNothing: a folder cannot be replaced by a file, and no
+// TestAnErrorLeavesNothing: a directory cannot be replaced by a file, and no
 // temporary file stays beside it.
 func TestAnErrorLeavesNothing(t *testing.T) {
 	dir := t.TempDir()

@@ -70,7 +70,7 @@ func sinceVersion(ctx context.Context, dir, path, what string) (Before, error) {
 	return Versions(strings.TrimSpace(string(now)), old), nil
 }
 
-// download returns the folder of a module in the module cache. No module around it may
+// download returns the directory of a module in the module cache. No module around it may
 // replace that version.
 func download(ctx context.Context, version string) (dir string, err error) {
 	cmd := exec.CommandContext(ctx, "go", "mod", "download", "-json", version)
@@ -86,7 +86,7 @@ func download(ctx context.Context, version string) (dir string, err error) {
 	return m.Dir, nil
 }
 
-// Versions returns the files of a folder as they are in another one.
+// Versions returns the files of a directory as they are in another one.
 func Versions(now, old string) Before {
 	return func(name string) ([]byte, bool, error) {
 		rel, err := filepath.Rel(now, name)

@@ -1,7 +1,7 @@
 // Package glue declares what the text that is inserted into a package names.
 //
 // User files get no import. What inserted text calls is declared in one added
-// file per package, under names that occur nowhere in the package's folder:
+// file per package, under names that occur nowhere in the package's directory:
 //
 //	ijongo_maxi(3, 0, ijongo_i64(len(queue)))       in the user's file
 //

@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// Manifest is the file in the folder of a copy that says what was inserted. A
+// Manifest is the file in the directory of a copy that says what was inserted. A
 // folder with one of this Format is a copy, and may be replaced.
 const (
 	Manifest = "manifest.json"
 	Format   = "ijongo 1"
 )
 
-// isCopy reports whether a folder holds an instrumented copy.
+// isCopy reports whether a directory holds an instrumented copy.
 func isCopy(dir string) bool {
 	data, err := os.ReadFile(filepath.Join(dir, Manifest))
 	var m struct{ Format string }
@@ -27,7 +27,7 @@ func isCopy(dir string) bool {
 type Copy struct {
 	*Build
 	Files map[string]File // by slash-separated path
-	Odd   []string        // what cannot be copied: no regular file, folder or link
+	Odd   []string        // what cannot be copied: no regular file, directory or link
 	out   string          // may be empty in a plan that is only shown
 
 	added  []*Module         // that the original does not have
@@ -43,7 +43,7 @@ type File struct {
 	mode fs.FileMode
 }
 
-// Copy plans a copy without edits, in a folder that need not be there.
+// Copy plans a copy without edits, in a directory that need not be there.
 func (b *Build) Copy(out string) (*Copy, error) {
 	c := &Copy{Build: b, Files: map[string]File{}, out: out}
 	w := walker{Copy: c, seen: map[string]bool{}}
@@ -78,15 +78,15 @@ func (c *Copy) Add(name string, data []byte) {
 // Put writes a file, over one of the original if there is one.
 func (c *Copy) Put(name string, data []byte) { c.Files[name] = File{Data: data, mode: 0o644} }
 
-// InCopy is where a file in a folder of the module is in the copy.
+// InCopy is where a file in a directory of the module is in the copy.
 func (m *Module) InCopy(dir, base string) string {
 	return path.Join(m.at, fromFolder(m.Dir, dir), base)
 }
 
-// walker plans the copy of folders.
+// walker plans the copy of directories.
 type walker struct {
 	*Copy
-	seen map[string]bool // real folders on the way down, against loops of links
+	seen map[string]bool // real directories on the way down, against loops of links
 }
 
 func (w *walker) walk(dir, at string) error {
@@ -158,6 +158,6 @@ type Source struct {
 	Data []byte
 }
 
-// scratchPrefix begins the names of folders that are being written. Such a
+// scratchPrefix begins the names of directories that are being written. Such a
 // folder is never part of a copy.
 const scratchPrefix = ".ijongo-"

@@ -2,13 +2,13 @@
 // go command builds the copy as it builds the original.
 //
 // The build list stays what it was. The go.mod of the copy has two more
-// requirements, [Runtime] and [Injected], which are replaced by folders that need
+// requirements, [Runtime] and [Injected], which are replaced by directories that need
 // nothing else:
 //
 //	require github.com/ijongo/ijongo/runtime v0.0.0
 //	replace github.com/ijongo/ijongo/runtime => ./_ijongo/github.com/ijongo/ijongo/runtime
 //
-// A copy that ijongo makes for itself finds the runtime in a folder that all such
+// A copy that ijongo makes for itself finds the runtime in a directory that all such
 // copies have in common.
 //
 // Dependencies whose packages are edited are copied and replaced as well. These
@@ -16,7 +16,7 @@
 // such as ./... do not enter. A workspace is one in the copy too, and a vendor
 // folder stays consistent with its modules.txt.
 //
-// Everything is planned in memory, written beside the output folder and then
+// Everything is planned in memory, written beside the output directory and then
 // renamed over it: on an error, or when the process is killed, the output
 // folder is what it was.
 package module

@@ -2,7 +2,7 @@ package module
 
 import "golang.org/x/sys/unix"
 
-// exchange swaps two folders at one moment.
+// exchange swaps two directories at one moment.
 func exchange(a, b string) error {
 	return unix.Renameat2(unix.AT_FDCWD, a, unix.AT_FDCWD, b, unix.RENAME_EXCHANGE)
 }

@@ -4,5 +4,5 @@ package module
 
 import "errors"
 
-// exchange swaps two folders at one moment, where the system can.
+// exchange swaps two directories at one moment, where the system can.
 func exchange(a, b string) error { return errors.ErrUnsupported }

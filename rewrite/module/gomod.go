@@ -123,7 +123,7 @@ func (c *Copy) addRequires(f *modfile.File, version string) {
 }
 
 // movedReplace is the target of a replacement in a module as seen from its
-// copy: a relative path that leaves what is copied means another folder from
+// copy: a relative path that leaves what is copied means another directory from
 // there.
 func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
 	if r.New.Version != "" || filepath.IsAbs(r.New.Path) {

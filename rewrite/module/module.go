@@ -20,12 +20,12 @@ const (
 	Injected = Runtime + "/injected"
 )
 
-// A Module is one that has a folder in the copy.
+// A Module is one that has a directory in the copy.
 type Module struct {
 	Path, Version string // no version for the main module
 	Built         string // version that is built, which may replace the one that is required
 	Dir           string // where the original is
-	at            string // the folder in the copy, slash-separated; empty for the main module, and a whole path if it is elsewhere
+	at            string // the directory in the copy, slash-separated; empty for the main module, and a whole path if it is elsewhere
 	goVersion     string
 }
 
@@ -33,12 +33,12 @@ type Module struct {
 type Build struct {
 	Main     *Module
 	deps     []*Module  // that are copied beside it, by path
-	vendored bool       // built from the vendor folder
+	vendored bool       // built from the vendor directory
 	work     *workspace // nil without one
 }
 
 // Holding is the module that holds the packages of a dependency in the copy. With
-// a vendor folder it is the main one. Built is the version that replaces the one that is
+// a vendor directory it is the main one. Built is the version that replaces the one that is
 // required, or "".
 func (b *Build) Holding(path, version, built, dir string) *Module {
 	if path == b.Main.Path || b.vendored {
@@ -77,7 +77,7 @@ func (b *Build) At(p token.Position) string {
 	return fmt.Sprintf("%s:%d:%d", b.Show(p.Filename), p.Line, p.Column)
 }
 
-// Sources are the files of a folder whose names end in a suffix, without those
+// Sources are the files of a directory whose names end in a suffix, without those
 // that the go command ignores too, such as the locks of an editor.
 func Sources(dir, suffix string) ([]string, error) {
 	list, err := os.ReadDir(dir)
@@ -105,7 +105,7 @@ func (w *workspace) path(p string) string {
 	return filepath.Join(w.dir, p)
 }
 
-// fromFolder is the path of a file or folder as seen from another folder.
+// fromFolder is the path of a file or directory as seen from another directory.
 func fromFolder(from, to string) string {
 	rel, err := filepath.Rel(from, to)
 	if err != nil {
@@ -114,7 +114,7 @@ func fromFolder(from, to string) string {
 	return filepath.ToSlash(rel)
 }
 
-// nested reports whether a module is in the folder of the main one, and so has
+// nested reports whether a module is in the directory of the main one, and so has
 // its place in the copy.
 func (b *Build) nested(m *Module) bool { return inside(b.Main.Dir, m.Dir) }
 
@@ -130,8 +130,8 @@ func (b *Build) place(m *Module) string {
 	return at
 }
 
-// TopFolder is the folder of the copy that holds the modules beside the main
-// one. Patterns do not enter a folder with an underscore.
+// TopFolder is the directory of the copy that holds the modules beside the main
+// one. Patterns do not enter a directory with an underscore.
 func (b *Build) TopFolder() string {
 	name := "_ijongo"
 	for n := 1; ; n++ {
@@ -155,7 +155,7 @@ func (b *Build) runtimeGo() string {
 	return b.Main.goVersion
 }
 
-// seenFrom is the folder of m as the go.mod in a folder of the copy names it.
+// seenFrom is the directory of m as the go.mod in a directory of the copy names it.
 func (m *Module) seenFrom(at string) string {
 	switch {
 	case filepath.IsAbs(m.at):

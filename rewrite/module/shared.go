@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// A shared module is in a folder beside what the go command has compiled, whose
+// A shared module is in a directory beside what the go command has compiled, whose
 // name is the hash of its files. The go command finds compiled packages only if they
-// are in the same folder again; so those of the runtime are built once, and not
+// are in the same directory again; so those of the runtime are built once, and not
 // for each copy.
 type shared struct {
 	dir   string
@@ -36,7 +36,7 @@ func newShared(files []Source) (*shared, error) {
 	return s, nil
 }
 
-// write writes the folder if it is not there, and removes those that no copy has
+// write writes the directory if it is not there, and removes those that no copy has
 // been made with for a month.
 func (s *shared) write(ctx context.Context) error {
 	now := time.Now()

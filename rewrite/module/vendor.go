@@ -13,7 +13,7 @@ import (
 	"golang.org/x/mod/modfile"
 )
 
-// vendor puts the files of the added modules into the vendor folder and writes
+// vendor puts the files of the added modules into the vendor directory and writes
 // modules.txt as go mod vendor would for the go.mod of the copy.
 func (c *Copy) vendor(gomod *modfile.File, files ...[]Source) error {
 	src, err := os.ReadFile(filepath.Join(c.Main.Dir, "vendor", "modules.txt"))
@@ -39,7 +39,7 @@ func (c *Copy) vendor(gomod *modfile.File, files ...[]Source) error {
 	return nil
 }
 
-// vendorPackages adds the files of a module to the vendor folder and lists its
+// vendorPackages adds the files of a module to the vendor directory and lists its
 // packages.
 func (c *Copy) vendorPackages(module string, files []Source) []string {
 	var packages []string

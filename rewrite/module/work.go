@@ -43,7 +43,7 @@ func (c *Copy) workFile() error {
 	return c.workSum()
 }
 
-// moved is the file for another place, where folders have the names that place gives them.
+// moved is the file for another place, where directories have the names that place gives them.
 func (w *workspace) moved(place func(dir string) string) (*modfile.WorkFile, error) {
 	f, err := modfile.ParseWork(w.name, modfile.Format(w.file.Syntax), nil)
 	if err != nil {
@@ -81,7 +81,7 @@ func (c *Copy) workSum() error {
 	return nil
 }
 
-// inWork is a folder as the go.work of the copy names it.
+// inWork is a directory as the go.work of the copy names it.
 func (c *Copy) inWork(dir string) string {
 	for _, m := range c.deps {
 		if sameFile(m.Dir, dir) {

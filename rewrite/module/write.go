@@ -15,7 +15,7 @@ import (
 	"syscall"
 )
 
-// CheckOut refuses to replace a folder that is not an instrumented copy.
+// CheckOut refuses to replace a directory that is not an instrumented copy.
 func CheckOut(out string) error {
 	list, err := os.ReadDir(out)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && len(list) == 0 {
@@ -30,7 +30,7 @@ func CheckOut(out string) error {
 	return nil
 }
 
-// Write writes the copy in place of what is in its folder.
+// Write writes the copy in place of what is in its directory.
 func (c *Copy) Write(ctx context.Context) error {
 	if c.shared != nil {
 		if err := c.shared.write(ctx); err != nil {
@@ -63,7 +63,7 @@ func replaceTree(ctx context.Context, out string, files map[string]File) (err er
 	return swap(fresh, out, filepath.Join(tmp, "old"))
 }
 
-// scratch makes a folder to write a copy of that name in, and removes what
+// scratch makes a directory to write a copy of that name in, and removes what
 // processes that were killed have left of theirs.
 func scratch(parent, base string) (string, error) {
 	list, err := os.ReadDir(parent)

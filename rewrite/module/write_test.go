@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// oldCopy makes a folder that looks like an instrumented copy.
+// oldCopy makes a directory that looks like an instrumented copy.
 func oldCopy(t *testing.T) string {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "copy")

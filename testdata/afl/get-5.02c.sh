@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Unpacks AFL++ 5.02c, the version with IJON, into a folder, from Debian's
+# Unpacks AFL++ 5.02c, the version with IJON, into a directory, from Debian's
 # unstable distribution, and nothing of the system is changed:
 #
 #	testdata/afl/get-5.02c.sh DIR
 #
 # DIR/bin then has afl-fuzz, afl-showmap, afl-tmin, afl-whatsup and, where
 # there is a clang, afl-clang-fast as commands for the PATH. They run what is in
-# DIR/tree with the libraries of that folder. It prints DIR/bin. Where 5.02c
+# DIR/tree with the libraries of that directory. It prints DIR/bin. Where 5.02c
 # cannot be had it prints the reason and exits with 1. What is there already
 # is not fetched again.
 set -euo pipefail

@@ -1,4 +1,4 @@
 // Package screen is the full-screen view of a campaign: what it covers and how that grows,
 // what its arms and channels find, which holes are left, and the last finds. It does not
-// matter whether the campaign runs in this process or is followed through its folder.
+// matter whether the campaign runs in this process or is followed through its directory.
 package screen

@@ -95,7 +95,7 @@ func (m *model) progress(p campaign.Progress) {
 	m.past = m.past[:samples/2]
 }
 
-// failure adds a failure, or replaces it by its minimised form.
+// failure adds a failure, or replaces it by its minimized form.
 func (m *model) failure(f *campaign.Failure) {
 	for i, old := range m.failures {
 		if old.Key == f.Key {
