@@ -89,6 +89,9 @@ func (b *binMap) add(t Touch) {
 
 // hitBin counts a hit and reports whether it is the first.
 func hitBin(bin uint32) bool {
+	if collected != nil {
+		*collected = append(*collected, bin)
+	}
 	if atomic.AddUint64(&hits[bin], 1) != 1 {
 		return false
 	}

@@ -131,7 +131,7 @@ func inContext(hash uint64) uint64 {
 		look()
 	}
 	out := mix(hash ^ mix(c^x))
-	if trace != nil {
+	if noting {
 		noteContext(hash, out, c^x)
 	}
 	return out

@@ -84,6 +84,8 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 	key := g.key(bins)
 	bad := noBin
 	switch {
+	case observer.Visit != nil || observer.Sample != nil && len(g.meetings) > 0:
+		g.sampleObserved(by, object, events, bins)
 	case on:
 		g.mu.Lock()
 		bad = g.count(key, bins)
@@ -146,9 +148,11 @@ func hitRef(c, bad binRef) binRef {
 }
 
 // fail fails the run for a Never bin.
-func (g *Group) fail(c binRef) {
+func (g *Group) fail(c binRef) { fail(violationOf(c)) }
+
+func violationOf(c binRef) *Violation {
 	item, bin := program.find(uint32(c &^ neverBin))
-	fail(&Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos})
+	return &Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos}
 }
 
 // forget forgets the instances, and what hits were not asked for.

@@ -9,7 +9,7 @@ const Hash uint64 = 0x9E3779B97F4A7C15
 // HashUint folds an integer of any size into h.
 func HashUint(h, v uint64) uint64 {
 	out := fold(h, v)
-	if trace != nil {
+	if noting {
 		note(h, out, v)
 	}
 	return out
@@ -18,7 +18,7 @@ func HashUint(h, v uint64) uint64 {
 // HashInt folds a signed integer into h.
 func HashInt(h uint64, v int64) uint64 {
 	out := fold(h, uint64(v))
-	if trace != nil {
+	if noting {
 		note(h, out, v)
 	}
 	return out
@@ -31,7 +31,7 @@ func HashBool(h uint64, v bool) uint64 {
 		bit = 1
 	}
 	out := fold(h, bit)
-	if trace != nil {
+	if noting {
 		note(h, out, v)
 	}
 	return out
@@ -41,7 +41,7 @@ func HashBool(h uint64, v bool) uint64 {
 // so are all NaNs.
 func HashFloat(h uint64, v float64) uint64 {
 	out := fold(h, floatBits(v))
-	if trace != nil {
+	if noting {
 		note(h, out, v)
 	}
 	return out
@@ -50,7 +50,7 @@ func HashFloat(h uint64, v float64) uint64 {
 // HashString folds a string into h.
 func HashString(h uint64, s string) uint64 {
 	out := hashText(h, s)
-	if trace != nil {
+	if noting {
 		note(h, out, s)
 	}
 	return out

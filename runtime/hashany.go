@@ -14,7 +14,7 @@ import (
 func HashAny(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	out := hashTyped(h, rv, true)
-	if trace != nil {
+	if noting {
 		note(h, out, show(rv, out))
 	}
 	return out

@@ -114,6 +114,7 @@ func Bits(id ID, by uint64, v uint64) {
 // annotations hold at the same event makes a pair.
 func Set(id ID, hash uint64) {
 	if on {
+		visitValue(id, 0, hash)
 		reach(id, false)
 		hold(id, inContext(hash))
 	}
@@ -123,6 +124,7 @@ func Set(id ID, hash uint64) {
 // user has declared: it stands for itself and makes no pairs.
 func SetTuple(id ID, hash uint64) {
 	if on {
+		visitValue(id, 0, hash)
 		reach(id, false)
 		situation(id, inContext(hash))
 	}
@@ -132,6 +134,7 @@ func SetTuple(id ID, hash uint64) {
 func SetBy(id ID, by, hash uint64) {
 	if on {
 		touch(id, keyed(hash, by))
+		visitValue(id, by, hash)
 	}
 }
 
@@ -139,6 +142,7 @@ func SetBy(id ID, by, hash uint64) {
 func Inc(id ID, hash uint64) {
 	if on {
 		count(id, inContext(hash))
+		visitValue(id, 0, hash)
 	}
 }
 
@@ -146,13 +150,14 @@ func Inc(id ID, hash uint64) {
 func IncBy(id ID, by, hash uint64) {
 	if on {
 		count(id, keyed(hash, by))
+		visitValue(id, by, hash)
 	}
 }
 
 // keyed makes the situations of each key their own.
 func keyed(hash, by uint64) uint64 {
 	out := mix(hash ^ mix(by))
-	if trace != nil {
+	if noting {
 		noteKey(hash, out, by)
 	}
 	return out

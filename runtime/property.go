@@ -63,6 +63,7 @@ func reach(place ID, named bool) {
 
 // happened counts a property that is evaluated only when it is true.
 func happened(id ID) {
+	visit(id)
 	reach(id, true)
 	if hitBin(propertyBin[id]) && tracing() {
 		traceHit(id)
@@ -71,19 +72,25 @@ func happened(id ID) {
 
 // evaluated counts a property that has a bin for how often it was evaluated.
 func evaluated(id ID, ok bool) {
-	bin := propertyBin[id]
-	hitBin(bin + 1)
-	if ok && hitBin(bin) && tracing() {
-		traceHit(id)
+	hitBin(propertyBin[id] + 1)
+	if ok {
+		wasTrue(id)
 	}
 }
 
 // decided counts a property of which both outcomes have a bin.
 func decided(id ID, ok bool) {
-	bin := propertyBin[id]
-	if !ok {
-		hitBin(bin + 1)
-	} else if hitBin(bin) && tracing() {
+	if ok {
+		wasTrue(id)
+	} else {
+		hitBin(propertyBin[id] + 1)
+	}
+}
+
+// wasTrue counts a property that is true.
+func wasTrue(id ID) {
+	if hitBin(propertyBin[id]) && tracing() {
 		traceHit(id)
 	}
+	visit(id)
 }

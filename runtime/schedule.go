@@ -22,6 +22,9 @@ type Layout struct {
 	// Note says how the harness makes its runs. A campaign prints it.
 	Note string
 
+	// Scenarios is set by a harness that also plays the text of a scenario as its input.
+	Scenarios bool
+
 	// Nodes is the number of nodes in a run with this header, for the fields
 	// that pick one. Without it the fields mean nothing.
 	Nodes func(header []byte) int

@@ -140,6 +140,9 @@ func raise(id ID, by, ord uint64) {
 		if tracing() {
 			traceSlot(id, by, ord)
 		}
+		if observer.Visit != nil {
+			visitWith(id, by, describe(id).Format(ord), true)
+		}
 		return
 	}
 }

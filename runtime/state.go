@@ -81,6 +81,7 @@ func State(group ID, by, hash uint64) {
 	if touch(group, step) && tracing() {
 		traceState(group, before, now, action)
 	}
+	visitValue(group, by, hash)
 }
 
 // Action names the operation that is being applied to all instances of a

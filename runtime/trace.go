@@ -13,9 +13,12 @@ var trace func(line string)
 // without a newline: what the harness logs, and under it, indented, the
 // annotations that fired. A nil f ends it. Call it between runs.
 func Trace(f func(line string)) {
-	trace = f
+	trace, noting = f, f != nil || observer.Values
 	notes.text = nil
 }
+
+// noting is whether notes are taken.
+var noting bool
 
 // notes remembers what was hashed while there is a timeline, because a set or inc
 // gets only the hash.

@@ -31,6 +31,7 @@ func (s *server) next() ([]byte, bool) {
 		return nil, false
 	}
 	s.timeline, s.touch = nil, request.Touch
+	exchange.census, exchange.played = request.Census, nil
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
 		ijon.Trace(func(line string) { s.timeline = append(s.timeline, line) })
@@ -46,6 +47,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline
+	o.Played = exchange.played
 	if s.touch {
 		o.Touched = s.feedback.touched()
 	}

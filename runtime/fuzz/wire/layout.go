@@ -12,6 +12,8 @@ type Layout struct {
 	Note   string      `json:",omitempty"` // likewise
 	Nodes  *Nodes      `json:",omitempty"` // nil if it is not known, or no function of one byte
 	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
+
+	Scenarios bool `json:",omitempty"` // see ijon.Layout
 }
 
 // Nodes is the number of nodes in a run, as one byte of its header says.

@@ -208,6 +208,9 @@ type Request struct {
 	Input []byte
 	Trace bool // answer the timeline
 	Touch bool // answer what the run touches
+
+	// Census asks a simulated cluster for the states that the run visits, and for its scenario.
+	Census bool `json:",omitempty"`
 }
 
 // A Fault is how a run failed.
@@ -248,6 +251,7 @@ type Outcome struct {
 	Timeline []string `json:",omitempty"`
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
 	Skipped  bool     // t.Skip
+	Played   *Played  `json:",omitempty"` // of a simulated cluster, in answer to a Request
 }
 
 // FailsWith reports whether the run has failed, and with this key.

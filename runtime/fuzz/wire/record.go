@@ -1,0 +1,82 @@
+package wire
+
+import (
+	"fmt"
+	"time"
+)
+
+// A Played is what a simulated cluster reports of a run, beside its outcome.
+type Played struct {
+	Hash     uint64   // of all decisions of the simulator
+	Records  []Record `json:",omitempty"` // for a Request with Trace or Census, in order of time
+	Scenario string   `json:",omitempty"` // the input as text, for a Request with Census
+	Machines []string // of the harness
+
+	// Refused is a name in a scenario that the harness or the program does not have. There was no run.
+	Refused *Mistake `json:",omitempty"`
+
+	// Missed is the step of a scenario whose trigger never came. The steps after it were left out.
+	Missed *Mistake `json:",omitempty"`
+}
+
+// A Mistake is a place in a scenario, and what is wrong there.
+type Mistake struct {
+	Line, Col int
+	Text      string
+}
+
+// A Record is one thing that happened in a simulated cluster.
+type Record struct {
+	At      time.Duration
+	Kind    RecordKind
+	Machine string `json:",omitempty"`
+	To      string `json:",omitempty"` // of a Packet
+	Step    int    `json:",omitempty"` // from 0, of the kinds that belong to a step
+	Name    string `json:",omitempty"` // of a state
+	Text    string `json:",omitempty"`
+}
+
+// A RecordKind says what a Record is.
+type RecordKind string
+
+// The kinds of record in a timeline.
+const (
+	Printed    RecordKind = "printed"    // a line of a machine's output
+	Unlabeled  RecordKind = "unlabeled"  // a line that the Go runtime wrote, such as one of a panic
+	Packet     RecordKind = "packet"     // data arrives at To
+	Annotation RecordKind = "annotation" // an annotation has a new value
+	Said       RecordKind = "said"       // what a machine has told the harness
+	Injected   RecordKind = "injected"   // a trigger or a fault of a Step
+	Lifecycle  RecordKind = "lifecycle"  // a machine has ended or started, or the faults are over
+	Violation  RecordKind = "violation"  // a check has failed
+	Remark     RecordKind = "remark"     // on the run as a whole
+	End        RecordKind = "end"        // the last record, with the hash
+)
+
+// The kinds of record that only a census has.
+const (
+	Visited RecordKind = "visited" // Machine visits the state Name with the value Text
+	Changed RecordKind = "changed" // the same, and the instance had another value before
+	Called  RecordKind = "called"  // Machine makes the rare system call Name
+	Capped  RecordKind = "capped"  // further visits of this state and value are not recorded
+	Acted   RecordKind = "acted"   // Step takes its action, or opens its window
+	Struck  RecordKind = "struck"  // the window of Step strikes, at Machine's latest visit or call
+)
+
+// String returns the record as a line of a timeline.
+func (r Record) String() string {
+	who, text := r.Machine, r.Text
+	switch r.Kind {
+	case Unlabeled, Remark:
+		return text
+	case End:
+		return fmt.Sprintf("%.6f end of run %s", r.At.Seconds(), text)
+	case Packet:
+		who += "->" + r.To
+	case Injected:
+		text = fmt.Sprintf("event %d: %s", r.Step, text)
+	case Violation:
+		text = "violated: " + text
+	}
+	return fmt.Sprintf("%d.%06d %s| %s", r.At/time.Second, r.At%time.Second/time.Microsecond, who, text)
+}

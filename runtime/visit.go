@@ -1,0 +1,101 @@
+package ijon
+
+// A Visit is the program passing an annotation, or hitting a bin of a group.
+type Visit struct {
+	Name  string // of the annotation, or the [Item.Title]; see [Annotation.StateName]
+	Value string // a bin, a value or a new record; "" if the annotation has none
+	By    uint64 // the instance
+	Holds bool   // the instance has the value until its next visit with this name
+}
+
+// An Observer hears of each visit. It is for a simulator that injects faults at protocol
+// states, and that runs one goroutine at a time. Its functions are called with no lock
+// of this package held, and may block.
+type Observer struct {
+	Visit  func(Visit)
+	Sample func(Sample) // of groups that cross two instances; see [Meetings]
+
+	// Values makes the values of set, inc and state known as text, which is slow.
+	Values bool
+}
+
+var observer Observer
+
+// Observe sets the observer. Call it between runs.
+func (Run) Observe(o Observer) {
+	observer = o
+	noting = trace != nil || o.Values
+}
+
+// StateName returns the name of the annotation in a [Visit]. The places that a search is
+// aimed at have no name of their own, and go by their key.
+func (a *Annotation) StateName() string {
+	if a.Goal == ChangeGoal {
+		return a.Key
+	}
+	return a.Name
+}
+
+func visit(id ID) {
+	if observer.Visit != nil {
+		visitWith(id, 0, "", false)
+	}
+}
+
+func visitValue(id ID, by, hash uint64) {
+	if observer.Visit != nil {
+		visitHash(id, by, hash)
+	}
+}
+
+func visitHash(id ID, by, hash uint64) {
+	if observer.Values && describe(id).Goal != ChangeGoal {
+		visitWith(id, by, valuesOf(hash), true)
+	} else {
+		visitWith(id, by, "", false)
+	}
+}
+
+func visitWith(id ID, by uint64, value string, holds bool) {
+	a := describe(id)
+	observer.Visit(Visit{a.StateName(), value, by, holds})
+}
+
+// collected receives each bin that is hit, while it is not nil.
+var collected *[]uint32
+
+// sampleObserved is sample for a program that has an observer.
+func (g *Group) sampleObserved(by uint64, object interface{}, events uint64, bins []int) {
+	var hit []uint32
+	if g.spec.By == "" {
+		by = 0
+	}
+	g.mu.Lock()
+	collected = &hit
+	bad := g.hit(bins)
+	if g.live.words > 0 {
+		bad = g.sampleInstance(by, object, events, bins, bad)
+	}
+	collected = nil
+	g.mu.Unlock()
+	if bad != noBin {
+		g.fail(bad)
+	}
+	if observer.Sample != nil && len(g.meetings) > 0 {
+		observer.Sample(Sample{g.identity(), by, append([]int(nil), bins...)})
+	}
+	if observer.Visit != nil {
+		for _, v := range visitsOf(hit, by) {
+			observer.Visit(v)
+		}
+	}
+}
+
+func visitsOf(bins []uint32, by uint64) (visits []Visit) {
+	for _, bin := range bins {
+		if item, info := program.find(bin); info.Kind != Info {
+			visits = append(visits, Visit{item.Title(), info.Name, by, item.Kind == "point"})
+		}
+	}
+	return visits
+}

@@ -1,0 +1,91 @@
+package ijon
+
+import (
+	"reflect"
+	"testing"
+)
+
+var (
+	visitedCover = Declare(VerbCover, "visited cover")
+	visitedSet   = Declare(VerbSet, "visited set")
+	visitedMax   = Declare(VerbMax, "visited max")
+	visitedGroup = DeclareGroup(GroupSpec{
+		Name: "visited", By: "id",
+		Points: []PointSpec{{ItemSpec{Name: "role"}, []Bin{{Name: "follower"}, {Name: "leader"}}}},
+		Trans:  []TransSpec{{ItemSpec: ItemSpec{Name: "change"}, All: true}},
+		Crosses: []CrossSpec{{
+			ItemSpec: ItemSpec{Name: "pair"}, Axes: []AxisSpec{{0, 'a'}, {0, 'b'}}, Never: [][]int{{1, 1}},
+		}},
+	})
+)
+
+// underObserver returns what an observer hears of a run.
+func underObserver(run func()) (visits []Visit, samples []Sample) {
+	Enable()
+	Begin(0)
+	defer End()
+	Run{}.Observe(Observer{
+		Visit:  func(v Visit) { visits = append(visits, v) },
+		Sample: func(s Sample) { samples = append(samples, s) },
+		Values: true,
+	})
+	defer Run{}.Observe(Observer{})
+	run()
+	return visits, samples
+}
+
+func TestObserverHearsEachVisit(t *testing.T) {
+	got, _ := underObserver(func() {
+		Cover(visitedCover)
+		Cover(visitedCover)
+		SetBy(visitedSet, 7, HashBool(HashString(Hash, "x"), true))
+		for _, v := range []uint64{3, 2, 4} {
+			MaxUint(visitedMax, 0, v)
+		}
+		visitedGroup.Sample(1, 0, 0)
+		visitedGroup.Sample(1, 0, 1)
+	})
+	want := []Visit{
+		{"visited cover", "", 0, false}, {"visited cover", "", 0, false},
+		{"visited set", "x, true", 7, true},
+		{"visited max", "3", 0, true}, {"visited max", "4", 0, true},
+		{"visited.role", "follower", 1, true},
+		{"visited.role", "leader", 1, true}, {"visited.change", "follower=>leader", 1, false},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got  %v\nwant %v", got, want)
+	}
+}
+
+func TestMeetingsCrossProcesses(t *testing.T) {
+	_, samples := underObserver(func() {
+		visitedGroup.Sample(1, 0, 0)
+		visitedGroup.Sample(1, 0, 1)
+	})
+	follower, leader := samples[0], samples[1]
+	var x Meetings
+	for i, step := range []struct {
+		process int
+		sample  Sample
+		bins    []string
+		never   bool
+	}{
+		{1, follower, nil, false},
+		{1, leader, nil, false}, // its own instances are not for Meetings
+		{2, follower, []string{"follower*leader", "leader*follower"}, false},
+		{2, leader, []string{"leader*leader", "leader*leader"}, true},
+	} {
+		visits, violation := x.Add(step.process, step.sample)
+		var bins []string
+		for _, v := range visits {
+			bins = append(bins, v.Value)
+		}
+		if !reflect.DeepEqual(bins, step.bins) || (violation != nil) != step.never {
+			t.Errorf("sample %d hits %q and violates %v", i, bins, violation)
+		}
+	}
+	x.Remove(1)
+	if visits, _ := x.Add(2, leader); visits != nil {
+		t.Errorf("a process that has ended is in %v", visits)
+	}
+}
