@@ -16,11 +16,8 @@
 //	    node 1 restarts                   what it does
 //	    1| became follower at term 2      what it prints
 //
-// In a simulated cluster each line begins with the time in seconds:
-//
-//	0.016100 a->c| HTTP/1.1 200 OK
-//	0.016202 c| no majority
-//	0.001827 harness| event 2: disk of b fails
-//
 // Other lines belong to no machine. Annotations are left out, unless no machine is named.
+//
+// A simulated cluster reports typed records instead, which [Of] draws without parsing
+// anything: what a server prints is never taken for a fault or a message.
 package story

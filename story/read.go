@@ -50,11 +50,11 @@ func (r *reader) line(line string) {
 // begin begins an event.
 func (r *reader) begin(number string) { r.event, _ = strconv.Atoi(number) }
 
-// timed is a line of a simulated cluster.
+// timed reads a line of a simulated cluster, from a failure that was stored without records.
 func (r *reader) timed(machine int, to, text string) {
 	if to != "" {
 		r.add(Message, machine, text).To = r.number(to)
-	} else if m := timedEvent.FindStringSubmatch(text); m != nil {
+	} else if m := timedEvent.FindStringSubmatch(text); m != nil && r.Machines[machine] == clients {
 		r.begin(m[1])
 		r.note(m[2])
 	} else if strings.HasPrefix(text, violated) {

@@ -72,7 +72,7 @@ func first(name string) int {
 	return 1
 }
 
-// machines returns the names of all machines: clients first, then 2 before 10.
+// machines returns the names of all machines.
 func machines(lines []string) (names []string) {
 	for _, line := range lines {
 		text := strings.TrimLeft(line, " ")
@@ -86,6 +86,11 @@ func machines(lines []string) (names []string) {
 			names = append(names, m[1])
 		}
 	}
+	return inLanes(names)
+}
+
+// inLanes returns each name once, in the order of the lanes: clients first, then 2 before 10.
+func inLanes(names []string) []string {
 	slices.SortFunc(names, func(a, b string) int {
 		return cmp.Or(first(a)-first(b), len(a)-len(b), strings.Compare(a, b))
 	})

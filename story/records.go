@@ -1,0 +1,49 @@
+package story
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// Of returns the story of a run: that of its records if it has any, as a simulated cluster
+// does, or else that of its timeline.
+func Of(records []wire.Record, timeline []string) *Story {
+	if len(records) == 0 {
+		return Read(timeline)
+	}
+	var names []string
+	for _, rec := range records {
+		if _, drawn := rowKinds[rec.Kind]; drawn {
+			names = append(names, rec.Machine, rec.To)
+		}
+	}
+	r := &reader{Story: &Story{Machines: inLanes(names)}, event: -1}
+	for _, rec := range records {
+		r.record(rec)
+	}
+	return r.Story
+}
+
+// rowKinds has the kinds of record that are drawn.
+var rowKinds = map[wire.RecordKind]Kind{
+	wire.Printed: Log, wire.Said: Log, wire.Lifecycle: Log, wire.Packet: Message,
+	wire.Injected: Note, wire.Unlabeled: Note, wire.Remark: Note, wire.Violation: Violated,
+}
+
+func (r *reader) record(rec wire.Record) {
+	kind, drawn := rowKinds[rec.Kind]
+	if !drawn {
+		return
+	}
+	if rec.Kind == wire.Injected {
+		r.event = rec.Step
+	}
+	machine := -1
+	if slices.Contains([]Kind{Log, Message}, kind) {
+		machine = r.number(rec.Machine)
+	}
+	if row := r.add(kind, machine, rec.Text); kind == Message {
+		row.To = r.number(rec.To)
+	}
+}
