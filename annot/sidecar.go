@@ -465,7 +465,7 @@ func (p *sidecarParser) add(s span, args []span) {
 	file := p.text(args[0])
 	switch {
 	case strings.HasPrefix(file, "/") || strings.Contains(file, `\`):
-		p.errorf(args[0].lo, "write it relative to the folder of this file, with slashes", "%s is not a relative path", file)
+		p.errorf(args[0].lo, "write it relative to the directory of this file, with slashes", "%s is not a relative path", file)
 	case path.Ext(file) != ".go":
 		p.errorf(args[0].lo, usage, "%s is not a Go file", file)
 	case strings.HasSuffix(file, "_test.go"):
@@ -498,7 +498,7 @@ func (p *sidecarParser) skip(s span, args []span) {
 	if !strings.HasSuffix(name, ".go") {
 		name, ok = p.function(args[0])
 	} else if _, err := path.Match(name, ""); err != nil || strings.Contains(name, "/") {
-		p.errorf(args[0].lo, "write it as in the folder of the package, such as *.pb.go", "%s is not the name of a file", name)
+		p.errorf(args[0].lo, "write it as in the directory of the package, such as *.pb.go", "%s is not the name of a file", name)
 		return
 	}
 	if ok && p.inPackage(s) {

@@ -95,7 +95,7 @@ type Folder struct {
 }
 
 // ErrLocked means that another process works in the directory.
-var ErrLocked = errors.New("another campaign is running in this folder (wait for it, use another -dir, or give this one a -name to feed each other)")
+var ErrLocked = errors.New("another campaign is running in this directory (wait for it, use another -dir, or give this one a -name to feed each other)")
 
 // taken are the names that a campaign cannot have.
 var taken = []string{"build", "corpus", "coverage", "failures", "suspects"}

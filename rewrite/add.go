@@ -50,7 +50,7 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 	src, err := os.ReadFile(name)
 	if err != nil {
 		if errors.Is(err, fs.ErrNotExist) {
-			return annot.Errors{{Pos: line.Pos, Msg: "there is no file " + line.File, Hint: "a path is relative to the folder of this file"}}
+			return annot.Errors{{Pos: line.Pos, Msg: "there is no file " + line.File, Hint: "a path is relative to the directory of this file"}}
 		}
 		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
 	}

@@ -16,7 +16,7 @@ import (
 // mistake of a caller or of these packages, or need a go command that fails.
 var unreached = map[string]bool{
 	"verb %s cannot be injected":                            true,
-	"no output folder named":                                true, // the command checks first
+	"no output directory named":                             true, // the command checks first
 	"no runtime sources given":                              true,
 	"%s: format %q, want %q (instrument again)":             true, // a campaign shows it
 	"go list -m: %w":                                        true,

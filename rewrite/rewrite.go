@@ -19,7 +19,7 @@ import (
 // warnings and skipped files.
 func Instrument(ctx context.Context, c Config) (*Manifest, error) {
 	if c.Out == "" {
-		return nil, errors.New("no output folder named")
+		return nil, errors.New("no output directory named")
 	}
 	p, err := NewPlan(ctx, c)
 	if err != nil {
@@ -139,7 +139,7 @@ func (prog *program) plan(ctx context.Context) error {
 		return err
 	}
 	for _, name := range prog.copy.Odd {
-		prog.skip(name, "not a regular file, folder or link")
+		prog.skip(name, "not a regular file, directory or link")
 	}
 	return nil
 }

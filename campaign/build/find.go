@@ -39,10 +39,10 @@ type Package struct {
 func Find(ctx context.Context, arg string) (*Package, error) {
 	dir, pattern := where(arg)
 	if strings.HasSuffix(arg, ".go") {
-		return nil, fmt.Errorf("%s: a file (name the folder of a package with a fuzz function)", arg)
+		return nil, fmt.Errorf("%s: a file (name the directory of a package with a fuzz function)", arg)
 	}
 	if dir != arg && build.IsLocalImport(arg) && !strings.Contains(arg, "...") {
-		return nil, fmt.Errorf("%s: no such folder (name the folder of a package with a fuzz function)", arg)
+		return nil, fmt.Errorf("%s: no such directory (name the directory of a package with a fuzz function)", arg)
 	}
 	found, err := list(ctx, dir, pattern)
 	if err != nil {

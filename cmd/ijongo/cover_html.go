@@ -60,7 +60,7 @@ func addCampaign(d *page.Data, dir string) error {
 	}
 	for _, f := range failures {
 		title, _, _ := strings.Cut(f.Text, "\n")
-		note := fmt.Sprintf("fails in %s runs, %d %s, %d before it was minimised", f.Rate(), f.Size, f.Unit(), f.Found)
+		note := fmt.Sprintf("fails in %s runs, %d %s, %d before shrinking", f.Rate(), f.Size, f.Unit(), f.Found)
 		for _, damage := range f.Damaged {
 			note += "; " + damage.Error()
 		}

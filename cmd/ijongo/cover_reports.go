@@ -121,7 +121,7 @@ func inputSetsIn(dir string, p *cover.Profile) ([]cover.Input, error) {
 	path := cover.InputsIn(dir)
 	manifest, inputs, err := cover.ReadInputs(path, p.Bins())
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("ijongo cover rank: %s has no %s (name the folder of a campaign, or several profiles)", dir, cover.InputsName)
+		return nil, fmt.Errorf("ijongo cover rank: %s has no %s (name the directory of a campaign, or several profiles)", dir, cover.InputsName)
 	}
 	if err != nil {
 		return nil, err

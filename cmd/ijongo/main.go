@@ -38,15 +38,15 @@ var commandGroups = []struct {
 		{"fuzz", "[flags] PACKAGE", "search for inputs and schedules that make a fuzz test fail", runFuzz},
 		{"test", "[flags] PACKAGES", "find flaky tests, or report which declared situations came up", runTest},
 	}},
-	{"What they found:", []command{
+	{"Examine the results:", []command{
 		{"replay", "[flags] FILE", "print the timeline of a failing input", runReplay},
-		{"explain", "[flags] FILE", "say why an input fails: who did and believed what", runExplain},
-		{"minimize", "[flags] FILE", "make a failing input smaller", runMinimize},
-		{"confirm", "[flags] FILE", "say how sure it is that an input is fixed", runConfirm},
+		{"explain", "[flags] FILE", "draw a failing run as a sequence diagram", runExplain},
+		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
+		{"confirm", "[flags] FILE", "check a fix against a failing input and similar ones", runConfirm},
 		{"bisect", "-module MODULE FILE", "find the versions of a dependency with which an input fails", runBisect},
 		{"status", "[flags] DIR…", "show how a campaign is doing, or how it ended", runStatus},
 		{"cover", "[flags] DIR|FILE…", "report coverage: bins hit, holes, differences, HTML", runCover},
-		{"merge", "[-o DIR] DIR…", "merge the folders of several campaigns", runMerge},
+		{"merge", "[-o DIR] DIR…", "merge the directories of several campaigns", runMerge},
 		{"cmin", "[flags] DIR|PACKAGE", "drop inputs from a corpus that add nothing to it", runCmin},
 	}},
 	{"Annotations in the code:", []command{
@@ -59,8 +59,8 @@ var commandGroups = []struct {
 	}},
 	{"Other tools:", []command{
 		{"build", "[flags] PACKAGE", "build a fuzz test as one binary for afl-fuzz", runBuild},
-		{"mutator", "[flags] PACKAGE", "build a library with which afl-fuzz makes schedules", runMutator},
-		{"overlay", "", "print the overlay that makes a process a function of a seed", runOverlay},
+		{"mutator", "[flags] PACKAGE", "build a custom mutator for afl-fuzz", runMutator},
+		{"overlay", "", "print the build overlay for deterministic simulation", runOverlay},
 	}},
 	{"Maintenance:", []command{
 		{"clean", "[-n] [DIR…]", "remove caches and built targets, never failures or corpora", runClean},

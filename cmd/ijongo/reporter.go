@@ -60,7 +60,7 @@ func (o *reporter) progress(p campaign.Progress) {
 	const enough = 200 // second runs
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
-		o.target.logf("only %.0f %% of second runs give the same feedback as the first: the target depends on more than its input; what differs: %s",
+		o.target.logf("only %.0f %% of second runs give the same feedback as the first: the target is not deterministic; what differs: %s",
 			100*p.Steady(), strings.Join(p.Unstable, ", "))
 		o.blame(p)
 	}
@@ -151,7 +151,7 @@ func (o *reporter) show(f *campaign.Failure) {
 	if f.Events {
 		what = "schedule:"
 	}
-	fmt.Fprintf(o.stdout, "    %s %s, %d before it was minimised\n", what, f.Length(), f.Found)
+	fmt.Fprintf(o.stdout, "    %s %s, %d before shrinking\n", what, f.Length(), f.Found)
 	if f.Flaky() {
 		fmt.Fprintf(o.stdout, "    flaky:    fails in %s runs\n", f.Rate())
 	}
@@ -187,9 +187,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 		list []string
 	}{
 		{"visits skipped because the annotation panicked", campaign.Strings(p.Skipped)},
-		{"muted, because they call too many runs new (make them coarser; -why says more)", p.Muted},
+		{"muted, because they mark too many runs as new (make them coarser; -why says more)", p.Muted},
 		{"groups with more than 256 instances at once, some of which were forgotten (transitions, sequences and crosses of two instances may lack hits)", p.Forgotten},
-		{"not the same in a second run, so that their inputs are not kept", p.Unstable},
+		{"nondeterministic, so their inputs are not kept", p.Unstable},
 	} {
 		list := slices.DeleteFunc(slices.Clone(d.list), func(what string) bool {
 			return slices.ContainsFunc(o.added, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })

@@ -94,7 +94,7 @@ func lock(dir string) (unlock func() error, err error) {
 	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		f.Close() // nothing was written
 		if errors.Is(err, syscall.EWOULDBLOCK) {
-			return nil, fmt.Errorf("%s: tests are running in this folder (wait for them, or use another -dir)", dir)
+			return nil, fmt.Errorf("%s: tests are running in this directory (wait for them, or use another -dir)", dir)
 		}
 		return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
 	}

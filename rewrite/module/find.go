@@ -73,7 +73,7 @@ func findGoMod(dir string) (string, error) {
 		return name, nil
 	}
 	if work := above(dir, "go.work"); work != "" {
-		return "", fmt.Errorf("%s is in none of the modules that %s uses (work on one at a time, in its folder)", dir, work)
+		return "", fmt.Errorf("%s is in none of the modules that %s uses (work on one at a time, in its directory)", dir, work)
 	}
 	return "", fmt.Errorf("%s is not in a module: no go.mod there or above", dir)
 }

@@ -25,7 +25,7 @@ func CheckOut(out string) error {
 		return err
 	}
 	if !isCopy(out) {
-		return fmt.Errorf("%s is not empty and not an instrumented copy (name another folder, or remove it)", out)
+		return fmt.Errorf("%s is not empty and not an instrumented copy (name another directory, or remove it)", out)
 	}
 	return nil
 }
