@@ -62,9 +62,9 @@ func CtxExit(f Frame) {
 	}
 }
 
-// Ctx opens a context in the frame: everything that Set and Inc report is
-// another situation than the same elsewhere, until CtxLeave or CtxExit.
-// Level is how many contexts of the frame are open then, this one included.
+// Ctx opens a context in the frame. Until CtxLeave or CtxExit, values reported by Set
+// and Inc are distinct from the same values outside it. Level is the number of
+// contexts open in the frame, including this one.
 func Ctx(level int, hash uint64) {
 	if !on {
 		return
@@ -107,8 +107,8 @@ func setDepth(d uint32) {
 	atomic.StoreUint64(&ctxNow, folded(d))
 }
 
-// Xor folds a value into every later Set and Inc of the run; the same value a
-// second time takes it out again.
+// Xor mixes a value into every later Set and Inc of the run. A second call with the
+// same value removes it.
 func Xor(hash uint64) {
 	if !on {
 		return
@@ -167,9 +167,9 @@ func noteOwner() {
 	}
 }
 
-// CtxAmbiguous reports whether, in the life of the process, several goroutines
-// of one run were seen to use contexts: which context a situation belonged to
-// was then a matter of chance. It looks at one use in 61.
+// CtxAmbiguous reports whether several goroutines of one run have been seen to use
+// contexts, which makes the context of a value nondeterministic. It samples one use in
+// 61.
 func (Run) CtxAmbiguous() bool { return atomic.LoadUint32(&ambiguous) == 1 }
 
 // A goroutine is the beginning of a stack trace, up to its number.

@@ -6,8 +6,7 @@ import (
 	"unsafe"
 )
 
-// A Group is a covergroup that was declared: tables that a sample looks up,
-// and, where instances matter, what each of them did.
+// A Group is a declared covergroup: its lookup tables and the state of its instances.
 type Group struct {
 	spec    *GroupSpec
 	points  []point
@@ -23,10 +22,9 @@ type Group struct {
 	seqs     []sequence
 }
 
-// DeclareGroup declares a group of a harness. Call it from a package-level
-// variable, so that the group is known before the first run and its holes are
-// visible. It panics on a spec that makes no sense, and when another group of
-// the same package and name was declared.
+// DeclareGroup declares a covergroup of a harness. Call it from a package-level
+// variable, so that the group's holes are known before the first run. It panics if the
+// spec is invalid or the package already has a group of that name.
 func DeclareGroup(spec GroupSpec) *Group {
 	g, err := program.declareGroup(&spec)
 	if err != nil {
@@ -35,20 +33,20 @@ func DeclareGroup(spec GroupSpec) *Group {
 	return g
 }
 
-// Sample samples the group for the instance by. Bit j of events reports whether
-// event j of the spec holds; bins[i] is the bin of point i, or NotSampled,
-// Outside or Panicked. It panics if the sample does not fit the spec, and, as
-// Always does, when a Never bin was hit. It may be called on any goroutine,
-// does not allocate, and does nothing in a program that nobody observes.
+// Sample samples the group for the instance by. Bit j of events reports whether event
+// j of the spec holds; bins[i] is the bin of point i, or NotSampled, Outside or
+// Panicked. It panics if the sample does not match the spec or hits a Never bin. It is
+// safe for concurrent use, does not allocate, and is a no-op unless [Observed] reports
+// true.
 func (g *Group) Sample(by, events uint64, bins ...int) {
 	if counting {
 		g.sample(by, nil, events, bins)
 	}
 }
 
-// SampleObject is Sample for the instance that is the object to which a
-// pointer points. The object is kept alive for as long as the group knows it,
-// so that an address never stands for two instances of a run.
+// SampleObject is like Sample for the instance identified by a pointer. The object is
+// kept alive while the group remembers it, so that one address never identifies two
+// instances in a run.
 func (g *Group) SampleObject(pointer interface{}, events uint64, bins ...int) {
 	if counting {
 		g.sample(address(pointer), pointer, events, bins)

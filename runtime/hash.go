@@ -2,8 +2,8 @@ package ijon
 
 import "math"
 
-// Hash is the hash of the empty tuple. A situation of several values is
-// hashed by nesting: HashString(HashUint(Hash, term), name).
+// Hash is the hash of the empty tuple. Hash several values by nesting:
+// HashString(HashUint(Hash, term), name).
 const Hash uint64 = 0x9E3779B97F4A7C15
 
 // HashUint folds an integer of any size into h.

@@ -5,12 +5,11 @@ import (
 	"reflect"
 )
 
-// HashAny folds a value of any type into h: the type and what is in it, by
-// reflection, so that none of its methods is called. A pointer counts for
-// what it points to, but inside of that, and of structs and arrays, only for
-// whether it is nil: addresses differ from run to run. So do maps, channels
-// and functions; of a slice the length counts. It allocates; instrumented
-// code uses it for structs, arrays and interfaces only.
+// HashAny folds the type and content of any value into h. It uses reflection and calls
+// none of the value's methods. A top-level pointer is followed. Nested pointers, maps,
+// channels and functions contribute only whether they are nil, because addresses
+// differ between runs; slices contribute their length. It allocates, so instrumented
+// code uses it only for structs, arrays and interfaces.
 func HashAny(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	out := hashTyped(h, rv, true)

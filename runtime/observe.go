@@ -6,50 +6,50 @@ import (
 	"unsafe"
 )
 
-// MaxInt asks for runs in which v is large. Each key has a slot of its own, as in
-// the functions that follow.
+// MaxInt favors runs in which v is large. Here and in the similar functions, each key
+// has its own slot.
 func MaxInt(id ID, by uint64, v int64) {
 	if on {
 		raise(id, by, ordInt(v))
 	}
 }
 
-// MaxUint asks for runs in which v is large.
+// MaxUint favors runs in which v is large.
 func MaxUint(id ID, by uint64, v uint64) {
 	if on {
 		raise(id, by, v)
 	}
 }
 
-// MaxFloat asks for runs in which v is large. NaN never wins.
+// MaxFloat favors runs in which v is large. NaN never wins.
 func MaxFloat(id ID, by uint64, v float64) {
 	if on && v == v {
 		raise(id, by, ordFloat(v))
 	}
 }
 
-// MinInt asks for runs in which v is small.
+// MinInt favors runs in which v is small.
 func MinInt(id ID, by uint64, v int64) {
 	if on {
 		raise(id, by, ^ordInt(v))
 	}
 }
 
-// MinUint asks for runs in which v is small.
+// MinUint favors runs in which v is small.
 func MinUint(id ID, by uint64, v uint64) {
 	if on {
 		raise(id, by, ^v)
 	}
 }
 
-// MinFloat asks for runs in which v is small. NaN never wins.
+// MinFloat favors runs in which v is small. NaN never wins.
 func MinFloat(id ID, by uint64, v float64) {
 	if on && v == v {
 		raise(id, by, ^ordFloat(v))
 	}
 }
 
-// DistInt asks for runs in which a and b are close.
+// DistInt favors runs in which a and b are close.
 func DistInt(id ID, by uint64, a, b int64) {
 	if !on {
 		return
@@ -58,7 +58,7 @@ func DistInt(id ID, by uint64, a, b int64) {
 	raise(id, by, ^GapInt(a, b))
 }
 
-// DistUint asks for runs in which a and b are close.
+// DistUint favors runs in which a and b are close.
 func DistUint(id ID, by uint64, a, b uint64) {
 	if !on {
 		return
@@ -67,7 +67,7 @@ func DistUint(id ID, by uint64, a, b uint64) {
 	raise(id, by, ^GapUint(a, b))
 }
 
-// DistFloat asks for runs in which a and b are close. NaN never wins.
+// DistFloat favors runs in which a and b are close. NaN never wins.
 func DistFloat(id ID, by uint64, a, b float64) {
 	if d := math.Abs(a - b); on && d == d {
 		comparedFloats(id, a, b)
@@ -75,7 +75,7 @@ func DistFloat(id ID, by uint64, a, b float64) {
 	}
 }
 
-// Cmp asks for runs in which few bits of a and b differ.
+// Cmp favors runs in which few bits of a and b differ.
 func Cmp(id ID, by uint64, a, b uint64) {
 	if on {
 		Compared(id, a, b)
@@ -83,7 +83,7 @@ func Cmp(id ID, by uint64, a, b uint64) {
 	}
 }
 
-// StrDist asks for runs in which a and b share a long prefix.
+// StrDist favors runs in which a and b share a long prefix.
 func StrDist(id ID, by uint64, a, b string) {
 	if !on {
 		return
@@ -102,16 +102,16 @@ func StrDistBytes(id ID, by uint64, a, b []byte) {
 	StrDist(id, by, *(*string)(unsafe.Pointer(&a)), *(*string)(unsafe.Pointer(&b)))
 }
 
-// Bits asks for runs in which v has many leading zero bits.
+// Bits favors runs in which v has many leading zero bits.
 func Bits(id ID, by uint64, v uint64) {
 	if on {
 		raise(id, by, uint64(bits.LeadingZeros64(v)))
 	}
 }
 
-// Set reports that the run is in the situation with the given hash, as [Hash]
-// and the Hash functions make it, until the next Set: what two
-// annotations hold at the same event makes a pair.
+// Set reports the current state as a hash, built from [Hash] with the Hash functions.
+// Each new hash is progress. The value holds until the next Set, and forms a pair with
+// the value of each other set at the same event.
 func Set(id ID, hash uint64) {
 	if on {
 		visitValue(id, 0, hash)
@@ -120,8 +120,8 @@ func Set(id ID, hash uint64) {
 	}
 }
 
-// SetTuple reports the hash of several values. A tuple is a cross that the
-// user has declared: it stands for itself and makes no pairs.
+// SetTuple is like [Set] for the hash of several values. A tuple is already a cross,
+// so it forms no pairs.
 func SetTuple(id ID, hash uint64) {
 	if on {
 		visitValue(id, 0, hash)
@@ -130,7 +130,7 @@ func SetTuple(id ID, hash uint64) {
 	}
 }
 
-// SetBy is SetTuple with situations of their own for each key.
+// SetBy is like [SetTuple] with separate values for each key.
 func SetBy(id ID, by, hash uint64) {
 	if on {
 		touch(id, keyed(hash, by))
@@ -138,7 +138,7 @@ func SetBy(id ID, by, hash uint64) {
 	}
 }
 
-// Inc reports a situation and counts how often it came.
+// Inc reports a state and counts its occurrences.
 func Inc(id ID, hash uint64) {
 	if on {
 		count(id, inContext(hash))
@@ -146,7 +146,7 @@ func Inc(id ID, hash uint64) {
 	}
 }
 
-// IncBy is Inc with situations of their own for each key.
+// IncBy is like [Inc] with separate values for each key.
 func IncBy(id ID, by, hash uint64) {
 	if on {
 		count(id, keyed(hash, by))
@@ -163,8 +163,8 @@ func keyed(hash, by uint64) uint64 {
 	return out
 }
 
-// Until retires the slot of an annotation when ok: what it has reached is
-// enough, and higher values do not guide any more.
+// Until retires the slot of an annotation if ok is true: better values no longer
+// guide.
 func Until(id ID, by uint64, ok bool) {
 	if on && ok {
 		retire(id, by)
@@ -233,8 +233,8 @@ func GapUint(a, b uint64) uint64 {
 	return a - b
 }
 
-// Always reports a condition that must never be false. If it is, the run has
-// failed: the violation is kept for the engine and Always panics.
+// Always reports a condition that must hold. If it is false, Always records the
+// violation for the engine and panics.
 func Always(id ID, ok bool) {
 	if counting {
 		decided(id, ok)
@@ -245,8 +245,8 @@ func Always(id ID, ok bool) {
 	}
 }
 
-// Guard, deferred round the evaluation of an annotation, keeps a panic of its
-// expression from the program. The visit is skipped and counted.
+// Guard, deferred around the evaluation of an annotation, recovers from a panic in its
+// expression. The visit is counted as skipped.
 func Guard(id ID) {
 	r := recover()
 	if r == nil {

@@ -51,8 +51,8 @@ func (r *registry) addProperty(id ID, a Annotation) {
 // reached is called with each set, and each property that is evaluated only when it is true.
 var reached func(place ID, named bool)
 
-// OnReach makes a function hear of the places that annotations name (cover), and of those with
-// values (set), each time. It is for those who choose when faults happen.
+// OnReach registers a function that is called on every visit to a cover or set
+// annotation. Fault injectors use it to time faults.
 func OnReach(f func(place ID, named bool)) { reached = f }
 
 func reach(place ID, named bool) {

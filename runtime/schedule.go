@@ -11,15 +11,15 @@ type Layout struct {
 	Kinds  []Kind // the kinds of event
 	Most   int    // events of the longest schedule; 0 is any number
 
-	// Random is positive if guidance alone does not pay. A search is then random unless the user asks for
-	// more, and one that is aimed at a change begins with so many random runs.
+	// Random is positive if guidance alone does not help. The search is then random by
+	// default, and an aimed search starts with this many random runs.
 	Random int
 
-	// Lengths are those of random schedules, in rising order, and share the time equally. Without
-	// them the search tunes the length by what is new.
+	// Lengths are the lengths of random schedules, in increasing order. They share the
+	// time equally. If there are none, the search tunes the length.
 	Lengths []int
 
-	// Note says how the harness makes its runs. A campaign prints it.
+	// Note describes how the harness executes its runs. The campaign prints it.
 	Note string
 
 	// Scenarios is set by a harness that also plays the text of a scenario as its input.
@@ -35,7 +35,7 @@ type Kind struct {
 	Name   string
 	Weight int     // its share in a random schedule, before swarm testing varies it; 0 is 1, and -1 leaves it out
 	Fields []Field // what the bytes after the first one of a record pick, as far as that is known
-	Idle   bool    // it does nothing but let time pass: it can stand for an event that is not needed
+	Idle   bool    // it only lets time pass, and can replace an unneeded event
 }
 
 // Share is the weight as a factor: 0 if it is negative, else at least 1.
@@ -49,8 +49,8 @@ func (k Kind) Share() int {
 	return k.Weight
 }
 
-// A Field is what a byte of an event picks, so that an engine can change
-// many events in the same way: let them happen to another node.
+// A Field describes what a byte of an event selects, so that an engine can retarget
+// many events to another node.
 type Field byte
 
 // The fields. A byte that picks one of n things picks the one with that number,
@@ -70,8 +70,8 @@ var schedule Layout
 // Schedule declares the layout of the harness's input. Call it before f.Fuzz.
 func Schedule(l Layout) { schedule = l }
 
-// Declared returns the layout that the harness declared; Record is 0 when it
-// has none and the input is mere bytes.
+// Declared returns the layout that the harness declared. Its Record is 0 if the input
+// is unstructured.
 func Declared() Layout { return schedule }
 
 var event uint32
@@ -91,12 +91,12 @@ func Step() {
 // clock says which event is the current one, if Step does not.
 var clock func() uint32
 
-// Clock makes Event what now returns. A process that is one of several in a run does
-// not know when an event ends: it notes the time, and who adds up the run knows what
-// was the event then. See [Run.Add].
+// Clock makes [Event] return now(). A process that is one of several in a run does not
+// see event boundaries, so it records times, which are mapped to events when feedback
+// is merged. See [Run.Add].
 func Clock(now func() uint32) { clock = now }
 
-// Event is the number of the current event, from 0.
+// Event returns the number of the current event, counting from 0.
 func Event() uint32 {
 	if clock != nil {
 		return clock()

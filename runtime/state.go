@@ -57,10 +57,9 @@ func (in *instances) find(group ID, by uint64) int {
 // wholeGroup is the key of the action of all instances of a group.
 const wholeGroup = 0x67726F7570
 
-// State reports that an instance of a group is now in the situation with the
-// given hash. What counts as new is the situation together with the one that
-// the same instance was in before, and with the action. The first situation
-// of an instance in a run follows no other.
+// State reports that an instance of a group is now in the state with the given hash.
+// Progress is a new triple of previous state, new state and action. An instance's
+// first state in a run has no predecessor.
 func State(group ID, by, hash uint64) {
 	if !on {
 		return

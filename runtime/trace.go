@@ -95,8 +95,8 @@ func bracketed(by uint64) string {
 	return " [" + keyText(by) + "]"
 }
 
-// Tracing reports whether Logf does anything, so that a harness need not
-// format what nobody reads.
+// Tracing reports whether [Logf] has any effect, so that a harness can skip
+// formatting.
 func Tracing() bool { return trace != nil }
 
 func tracing() bool { return trace != nil }

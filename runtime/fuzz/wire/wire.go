@@ -68,10 +68,10 @@ type Config struct {
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
 	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
-	KeepOn      bool     // go on after a failure
+	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted
-	NoSnapshots bool     `json:",omitempty"` // play every run from its beginning
+	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
 	Cover       *Size    `json:",omitempty"` // of the Coverage to count in, if there is one
 }
 
@@ -84,7 +84,7 @@ type Message struct {
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
-	Error       string       `json:",omitempty"` // the target cannot go on
+	Error       string       `json:",omitempty"` // the target cannot continue
 	InCorpus    bool         `json:",omitempty"` // with Error: the corpus cannot be read or written, as on a full disk
 }
 
@@ -126,7 +126,7 @@ type Stats struct {
 	Channels  []Channel
 	Known     uint64 `json:",omitempty"` // runs whose failure does not count
 	Costly    uint64 `json:",omitempty"` // runs that did many times the usual work
-	Held      int64  `json:",omitempty"` // the process ends because it holds this many bytes between runs; a new one goes on
+	Held      int64  `json:",omitempty"` // the process exits because it retains this many bytes between runs
 	Why       *Why   `json:",omitempty"` // every few seconds, and at the end
 	Done      bool   // last message of this process: Execs used up or stopped
 }
@@ -137,8 +137,8 @@ type Channel struct {
 	Finds uint64
 }
 
-// Why is what each annotation has brought in this process. An input that was
-// kept for several counts for each of them.
+// Why attributes this process's results to annotations. An input kept for several
+// counts for each.
 type Why struct {
 	Cost    float64 // of all runs, in events or bytes and a constant for each run
 	Finds   uint64  // inputs that were kept
@@ -146,8 +146,8 @@ type Why struct {
 	Yields  []Yield
 }
 
-// A Yield is what an annotation or an item has brought, or the counters of the
-// code all together.
+// A Yield is the contribution of an annotation, an item, or all edge counters
+// together.
 type Yield struct {
 	Verb     string // "edges" are the counters
 	Name     string `json:",omitempty"`
@@ -166,7 +166,7 @@ type Yield struct {
 	Observe  bool   `json:",omitempty"` // it only observes: the user wants it so, or its channel does not guide
 }
 
-// A Skip is how many visits of an annotation its expression has panicked in.
+// A Skip counts the visits to an annotation in which its expression panicked.
 type Skip struct {
 	ID     int32
 	Visits uint64
@@ -178,7 +178,7 @@ type Best struct {
 	Value string
 }
 
-// An Arm is one way of making inputs and what it brought.
+// An Arm is a strategy for generating inputs, and its results.
 type Arm struct {
 	Name  string
 	Share float64 // of the cost, now
@@ -227,8 +227,8 @@ const (
 	Memory   Fault = "memory"   // more than the limit
 )
 
-// Touched is what a run brings, in every channel. What is equal has equal
-// numbers in each process of one build of a target.
+// Touched is the feedback of a run in every channel. The numbers are stable across the
+// processes of one build.
 type Touched struct {
 	Features []uint64 // edges and cells with the class of their count, pairs and bins
 	Slots    []Reach  // max slots
@@ -244,7 +244,7 @@ type Outcome struct {
 	Key      string   // groups failures: the oracle and the state, or the kind and place of the fault
 	Oracle   string   `json:",omitempty"` // of Violated
 	State    string   `json:",omitempty"` // in which it was, if the harness names one; the key has it too
-	Text     string   // what a person reads: oracle, panic value and stack
+	Text     string   // for display: oracle, panic value and stack
 	Input    []byte   `json:",omitempty"`
 	Events   uint32   // events played
 	Hash     uint64   // of the whole feedback: equal runs have equal hashes
