@@ -165,6 +165,8 @@ var edits = []edit{
 	{file: "syscall/exec_unix.go", after: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n",
 		add: "\tif simMember() && simKernel.start != nil && !simForking {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
 		why: "child processes are real"},
+	{file: "syscall/exec_linux.go", in: "func forkAndExecInChild1(", before: "\t// Pass 1: look for fd[i] < i", add: "\tif err1 = simBeforeExec(); err1 != 0 {\n\t\tgoto childerror\n\t}\n\n",
+		why: "but confined"},
 	{file: "syscall/zsyscall_linux_amd64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID\n\t}\n",
 		why: "the number of the process gets into names and keys of maps"},
 	{file: "syscall/zsyscall_linux_arm64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID\n\t}\n",

@@ -1,7 +1,10 @@
 package simulator
 
 import (
+	"bytes"
+	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,6 +16,31 @@ func TestProcess(t *testing.T) {
 	binary := build(t, "process", true, "test", "-c")
 	t.Run("clocks", func(t *testing.T) { testClocks(t, binary) })
 	t.Run("date", func(t *testing.T) { testDate(t, binary) })
+	t.Run("children", func(t *testing.T) {
+		isolated(t, binary, nil, "-test.run=TestChild") // Linux is the reference
+		for _, seed := range []string{"1", "2"} {
+			isolated(t, binary, []string{abi.EnvSeed + "=" + seed}, "-test.run=TestChild")
+		}
+	})
+	t.Run("confinement", func(t *testing.T) { isolated(t, binary, nil, "-test.run=TestOutside") })
+}
+
+// isolated runs tests in PID and network namespaces of their own, where a fault of the simulator
+// harms nobody.
+func isolated(t *testing.T, binary string, env []string, args ...string) {
+	t.Helper()
+	unshare := []string{"--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"}
+	if out, err := exec.Command("unshare", append(unshare, "true")...).CombinedOutput(); err != nil {
+		t.Skipf("no namespaces: %v: %s", err, out)
+	}
+	// The shell is process 1, which ignores signals and reaps orphans.
+	args = slices.Concat(unshare, []string{"sh", "-c", `env "$@"; exit $?`, "sh"}, env, []string{binary, "-test.v", "-test.timeout=5m"}, args)
+	out, err := exec.CommandContext(t.Context(), "unshare", args...).CombinedOutput()
+	if err != nil {
+		t.Errorf("%v: %v\n%s", env, err, out)
+	} else if bytes.Contains(out, []byte("--- SKIP")) {
+		t.Logf("%s", out)
+	}
 }
 
 func testClocks(t *testing.T, binary string) {

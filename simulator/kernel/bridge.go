@@ -3,120 +3,183 @@
 package kernel
 
 import (
-	"encoding/binary"
 	"syscall"
+	"unsafe"
 )
 
-// A bridge joins a simulated pipe, of which a child has one end, with a real
-// file: a pipe for what it reads, and a file in memory for what it writes, which
-// is looked at when the child has ended.
-//
-// While real time passes nothing here allocates, as that decides when the
-// collector runs.
+// A bridge joins a simulated pipe, of which a child has one end, with a real one. Its two sides
+// work at different times: [bridge.pump] in real time, and [bridge.exchange] in simulated time.
 type bridge struct {
-	fd    int // the simulated end
-	real  int // ours of the real file; -1 once closed
-	input bool
-	data  []byte // input that the child has not taken
-	over  bool   // no input follows
-	read  int    // how much of the output the program has
+	fd    int  // the simulated end; -1 once closed
+	real  int  // our end of the real pipe; likewise
+	input bool // the child reads
+
+	data   []byte // on its way, at the start of a buffer of a fixed size
+	eof    bool   // no input follows
+	pollfd struct {
+		fd              int32
+		events, revents int16
+	}
+	zero syscall.Timespec
+}
+
+const bridgeBuffer = 64 << 10
+
+// connect replaces the simulated pipes among the files of a child by real ones, and returns those.
+func (c *child) connect(k *Kernel, files []uintptr) (ends []int, err error) {
+	made := map[uintptr]int{}
+	for i, fd := range files {
+		if !Simulated(int(fd)) {
+			continue
+		}
+		end, ok := made[fd]
+		if !ok {
+			var b *bridge
+			if b, end, err = k.newBridge(int(fd)); err != nil {
+				return ends, err
+			}
+			c.bridges, ends, made[fd] = append(c.bridges, b), append(ends, end), end
+		}
+		files[i] = uintptr(end)
+	}
+	return ends, nil
 }
 
 // newBridge makes one in place of a simulated descriptor. End is the real one for the child.
 func (k *Kernel) newBridge(fd int) (b *bridge, end int, err error) {
 	d, err := k.get(fd)
-	if err == nil && (d.in != nil) == (d.out != nil) {
-		err = syscall.EINVAL
-	}
-	b = &bridge{input: err == nil && d.in != nil}
+	isPipe := err == nil && (d.in != nil) != (d.out != nil)
+	input := isPipe && d.in != nil
 	k.net.mu.Unlock()
 	if err != nil {
-		k.net.refuse("child process with a socket")
 		return nil, -1, err
 	}
-	if b.fd, err = k.Dup(fd); err != nil {
+	if !isPipe {
+		k.net.refuse("way to pass a socket to a child process")
+		return nil, -1, syscall.EINVAL
+	}
+	b = &bridge{input: input, data: make([]byte, 0, bridgeBuffer)}
+	if end, b.real, err = realPipe(); err != nil {
 		return nil, -1, err
 	}
+	if !input {
+		end, b.real = b.real, end
+	}
+	if _, err = raw(Args{Trap: syscall.SYS_FCNTL, A: uintptr(b.real), B: syscall.F_SETFL, C: syscall.O_NONBLOCK}); err == nil {
+		b.fd, err = k.Dup(fd)
+	}
+	if err != nil {
+		closeRaw(end)
+		b.closeReal()
+		return nil, -1, err
+	}
+	return b, end, nil
+}
+
+func realPipe() (r, w int, err error) {
+	p := new([2]int32)
+	_, err = raw(Args{Trap: syscall.SYS_PIPE2, A: heapAddress(p), B: syscall.O_CLOEXEC})
+	return int(p[0]), int(p[1]), err
+}
+
+// heapAddress is address for any type.
+func heapAddress[T any](p *T) uintptr { return address((*byte)(unsafe.Pointer(p))) }
+
+// full reports whether the child has to wait until the program takes its output.
+func (b *bridge) full() bool { return !b.input && len(b.data) == cap(b.data) }
+
+// consume drops the first n bytes.
+func (b *bridge) consume(n int) { b.data = b.data[:copy(b.data, b.data[n:])] }
+
+// pump moves data between the buffer and the real pipe, and reports whether anything has happened.
+func (b *bridge) pump() bool {
 	if b.input {
-		b.real, end, err = realPipe()
-	} else if b.real, err = memfd(""); err == nil {
-		end, err = raw(Args{Trap: syscall.SYS_DUP, A: uintptr(b.real)})
+		return b.real >= 0 && b.push()
 	}
-	if err == nil {
-		err = k.SetNonblock(b.fd, true)
-	}
-	return b, end, err
+	return b.pull()
 }
 
-// realPipe makes one whose end for writing does not block.
-func realPipe() (w, r int, err error) {
-	p := make([]byte, 8)
-	if _, err := raw(Args{Trap: syscall.SYS_PIPE2, A: address(&p[0]), B: syscall.O_CLOEXEC}); err != nil {
-		return 0, 0, err
-	}
-	r, w = int(binary.LittleEndian.Uint32(p)), int(binary.LittleEndian.Uint32(p[4:]))
-	_, err = raw(Args{Trap: syscall.SYS_FCNTL, A: uintptr(w), B: syscall.F_SETFL, C: syscall.O_NONBLOCK})
-	return w, r, err
-}
-
-// take reads what the program has written for the child.
-func (b *bridge) take(k *Kernel) {
-	p := make([]byte, 32<<10)
-	for b.input && !b.over {
-		n, err := k.Read(b.fd, p)
+// pull takes the output of the child until the pipe is empty or the buffer full.
+func (b *bridge) pull() (moved bool) {
+	for b.real >= 0 && !b.full() {
+		room := b.data[len(b.data):cap(b.data)]
+		n, err := raw(Args{Trap: syscall.SYS_READ, A: uintptr(b.real), B: address(&room[0]), C: uintptr(len(room))})
 		if err == syscall.EAGAIN {
-			return
+			break
 		}
-		b.data = append(b.data, p[:n]...)
-		b.over = n == 0
+		if b.data, moved = b.data[:len(b.data)+n], true; n == 0 {
+			b.closeReal()
+		}
 	}
+	return moved
 }
 
 // push gives the child what it can take of its input.
-func (b *bridge) push() {
-	for b.real >= 0 && len(b.data) > 0 {
-		n, err := raw(Args{Trap: syscall.SYS_WRITE, A: uintptr(b.real), B: address(&b.data[0]), C: uintptr(len(b.data))})
-		if err == syscall.EAGAIN {
-			return
-		}
-		if err != nil { // the child does not read any more
-			b.data, b.over = nil, true
-			break
-		}
-		b.data = b.data[n:]
+func (b *bridge) push() bool {
+	if b.eof && len(b.data) == 0 || b.unread() {
+		b.closeReal()
+		return true
 	}
-	if b.input && b.over && b.real >= 0 {
+	if len(b.data) == 0 {
+		return false
+	}
+	n, _ := raw(Args{Trap: syscall.SYS_WRITE, A: uintptr(b.real), B: address(&b.data[0]), C: uintptr(len(b.data))}) // the pipe is full, or unread will say
+	b.consume(n)
+	return n > 0
+}
+
+// unread reports whether the real pipe has no reader any more.
+func (b *bridge) unread() bool {
+	b.pollfd.fd = int32(b.real) // with no events, only errors are reported
+	n, _ := raw(Args{Trap: syscall.SYS_PPOLL, A: heapAddress(&b.pollfd), B: 1, C: heapAddress(&b.zero)})
+	return n > 0
+}
+
+// exchange moves data between the buffer and the simulated pipe, which it closes after the real
+// one if it may. It reports whether the child can now do what it could not before.
+func (b *bridge) exchange(k *Kernel, mayClose bool) (stirred bool) {
+	switch {
+	case b.fd < 0:
+		return false
+	case b.input && b.real >= 0 && !b.eof && len(b.data) == 0:
+		n, _, _, err := k.Receive(b.fd, b.data[:cap(b.data)], syscall.MSG_DONTWAIT)
+		if err != syscall.EAGAIN {
+			b.data, b.eof, stirred = b.data[:n], n == 0, true
+		}
+	case !b.input && len(b.data) > 0:
+		stirred = b.deliver(k)
+	}
+	if mayClose && b.real < 0 && (b.input || len(b.data) == 0) {
+		b.close(k)
+	}
+	return stirred
+}
+
+// deliver gives the program what fits of the child's output.
+func (b *bridge) deliver(k *Kernel) (stirred bool) {
+	full := b.full()
+	nonblock, _ := k.Nonblock(b.fd) // the flag is shared with the program; Write reports a bad descriptor
+	k.SetNonblock(b.fd, true)
+	n, err := k.Write(b.fd, b.data)
+	k.SetNonblock(b.fd, nonblock)
+	if err != nil && err != syscall.EAGAIN { // nobody reads: the next write of the child gets SIGPIPE
+		b.data = b.data[:0]
+		b.closeReal()
+		return true
+	}
+	b.consume(n)
+	return full && n > 0
+}
+
+func (b *bridge) closeReal() {
+	if b.real >= 0 {
 		closeRaw(b.real)
 		b.real = -1
 	}
 }
 
-// deliver gives the program what the child has written.
-func (b *bridge) deliver(k *Kernel) error {
-	if b.input {
-		return nil
-	}
-	size, err := raw(Args{Trap: syscall.SYS_LSEEK, A: uintptr(b.real), C: 2})
-	if err != nil || size == b.read {
-		return err
-	}
-	p := make([]byte, size-b.read)
-	if _, err := raw(Args{Trap: syscall.SYS_PREAD64, A: uintptr(b.real), B: address(&p[0]), C: uintptr(len(p)), D: uintptr(b.read)}); err != nil {
-		return err
-	}
-	for b.read = size; len(p) > 0 && err == nil; {
-		var n int
-		if n, err = k.Write(b.fd, p); err == syscall.EAGAIN {
-			err = k.Wait(b.fd, Write)
-		}
-		p = p[n:]
-	}
-	return err
-}
-
 func (b *bridge) close(k *Kernel) {
+	b.closeReal()
 	k.Close(b.fd)
-	if b.real >= 0 {
-		closeRaw(b.real)
-	}
+	b.fd, b.data = -1, nil
 }

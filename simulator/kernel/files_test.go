@@ -187,6 +187,6 @@ func TestChild(t *testing.T) {
 		status := make([]byte, 4)
 		must[int](t)(call(k, syscall.SYS_WAIT4, pid, status, 0, 0))
 		check(t, "killed by", status[0]&127, 9)
-		check(t, "leaks", leaks, "runs /bin/sh in real time")
+		check(t, "leaks", leaks, "")
 	})
 }

@@ -161,8 +161,8 @@ type Kernel struct {
 	groups    []netip.Addr // that sockets have joined, once for each
 	discarded rights
 	files     *files
-	children  []*child
-	random    uint64 // for calls that draw
+	family    *family // nil until it starts a child
+	random    uint64  // for calls that draw
 }
 
 // firstFD is the first descriptor of simulated sockets and pipes. Those below are files.
@@ -213,6 +213,7 @@ func (k *Kernel) has(ip netip.Addr) bool {
 
 // Exit tidies up when the program ends.
 func (k *Kernel) Exit() {
+	k.endChildren()
 	k.files.stamp()
 	k.files.tree.remove()
 }

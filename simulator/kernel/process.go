@@ -3,256 +3,229 @@
 package kernel
 
 import (
+	"path"
+	"slices"
 	"strings"
+	"sync"
 	"syscall"
-	"time"
-	"unsafe"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// PID is the number of every simulated process, as it sees itself.
+// PID is the number of every simulated process, as it sees itself. It leads its process group
+// and its session. Its children have the numbers after it, and none is used twice.
 const PID = 1000
 
-// A child is a real process that the program has started. The simulation stands
-// still until it has ended, so that the program sees the same each time if the
-// child does the same. One that runs for long, or waits for input that the
-// program does not write, goes on beside the simulation: the next run may differ.
-type child struct {
-	name  string
-	pid   int // as the program knows it
-	real  int
-	pipes []*bridge
-	done  chan struct{}
-	info  [128]byte        // for waitid
-	rest  syscall.Timespec // for nanosleep
+// A family is the real processes that a program has started. The lock of the files protects it.
+type family struct {
+	children []*child  // all that there have been, by number
+	changed  sync.Cond // a child has ended, stopped or continued
+	jail     jail
+	guard    guard
+	procfs   procfs
 }
-
-const (
-	childPatience = 3 * time.Second        // real time for which the simulation stands still
-	childTakes    = 10 * time.Millisecond  // simulated time that a child seems to have taken
-	inputPause    = 100 * time.Millisecond // simulated time after which it seems to wait for input
-)
 
 // Start starts a process. The function start, which does it, gets real
 // descriptors and the real names of files.
 func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start func(string, []string, *syscall.ProcAttr) (int, error)) (pid int, err error) {
-	if attr == nil {
-		attr = new(syscall.ProcAttr)
+	k.files.Lock()
+	defer k.files.Unlock()
+	f, err := k.found(name, start)
+	if err != nil {
+		return 0, err
 	}
-	c := &child{name: name, done: make(chan struct{})}
-	real := *attr
-	var ends []int // of real pipes, for the child
-	real.Files, ends, err = c.connect(k, attr.Files)
+	real, err := k.realAttr(attr)
+	if err != nil {
+		return 0, err
+	}
+	c := &child{family: f, name: name, patience: childPatience}
+	ends, err := c.connect(k, real.Files)
 	if err == nil {
-		k.files.Lock()
 		t := k.files.tree
-		real.Dir, real.Env, args = t.translate(attr.Dir), t.translateAll(environment(attr.Env)), t.translateAll(args)
-		k.files.Unlock()
-		c.real, err = start(t.translate(name), args, &real)
+		name, args = t.translate(name), t.translateAll(args)
+		f.jail.around(func() { c.real, err = start(name, args, real) })
 	}
 	for _, fd := range ends {
 		closeRaw(fd)
 	}
 	if err != nil {
-		for _, b := range c.pipes {
+		for _, b := range c.bridges {
 			b.close(k)
 		}
 		return 0, err
 	}
-	k.files.Lock()
-	k.children = append(k.children, c)
-	c.pid = PID + len(k.children)
-	k.files.Unlock()
-	go c.serve(k)
+	f.children = append(f.children, c)
+	c.pid = PID + len(f.children)
+	c.begin(k)
 	return c.pid, nil
 }
 
-// environment is that of the program without the reports, which are its own.
-func environment(env []string) (left []string) {
-	for _, v := range env {
-		if !strings.HasPrefix(v, "IJONGO_REPORT=") && !strings.HasPrefix(v, "IJONGO_TRACE=") {
-			left = append(left, v)
+// found returns the family of the program, and founds it for the first child, which has a name.
+func (k *Kernel) found(name string, start starter) (*family, error) {
+	if k.family != nil {
+		return k.family, nil
+	}
+	f := &family{changed: sync.Cond{L: k.files}}
+	if beforeExec != nil {
+		if err := f.jail.build(k, name); err != nil {
+			return nil, err
+		}
+		if err := f.guard.start(&f.jail, start); err != nil {
+			f.jail.close()
+			return nil, err
 		}
 	}
-	return left
+	k.family = f
+	return f, nil
 }
 
-// connect replaces the simulated pipes among the files of a child by real ones.
-func (c *child) connect(k *Kernel, files []uintptr) (real []uintptr, ends []int, err error) {
-	made := map[uintptr]uintptr{}
-	for _, fd := range files {
-		if Simulated(int(fd)) && made[fd] == 0 {
-			b, end, err := k.newBridge(int(fd))
-			if err != nil {
-				return nil, ends, err
-			}
-			c.pipes, ends = append(c.pipes, b), append(ends, end)
-			made[fd] = uintptr(end)
-		}
-		if Simulated(int(fd)) {
-			fd = made[fd]
-		}
-		real = append(real, fd)
-	}
-	return real, ends, nil
-}
+// A starter starts a real process.
+type starter = func(name string, args []string, attr *syscall.ProcAttr) (pid int, err error)
 
-// serve is a goroutine that plays the part of the child in the simulation.
-func (c *child) serve(k *Kernel) {
-	if c.feed(k) && c.run() {
-		for _, b := range c.pipes {
-			b.deliver(k)
+// realAttr is a copy of attr with real names of files and real numbers of processes.
+func (k *Kernel) realAttr(attr *syscall.ProcAttr) (*syscall.ProcAttr, error) {
+	if attr == nil {
+		attr = new(syscall.ProcAttr)
+	}
+	t := k.files.tree
+	real := &syscall.ProcAttr{Dir: t.translate(attr.Dir), Env: t.translateAll(environment(attr.Env)), Files: slices.Clone(attr.Files)}
+	if t.whole() {
+		temp, err := t.ownTemp()
+		if err != nil {
+			return nil, err
 		}
-		time.Sleep(childTakes)
-	} else {
-		k.net.leak("runs " + c.name + " in real time")
-		c.accompany(k)
+		real.Env = slices.DeleteFunc(real.Env, func(v string) bool { return strings.HasPrefix(v, "TMPDIR=") })
+		real.Env = append(real.Env, "TMPDIR="+temp)
 	}
-	for _, b := range c.pipes {
-		b.close(k)
+	if attr.Sys == nil {
+		return real, nil
 	}
-	close(c.done)
-}
-
-// feed collects the input of the child. It reports false if more may come, but does not.
-func (c *child) feed(k *Kernel) bool {
-	for _, b := range c.pipes {
-		for b.input && !b.over {
-			if k.SetDeadline(b.fd, Read, inputPause) != nil || k.Wait(b.fd, Read) != nil {
-				return false
-			}
-			b.take(k)
+	sys := *attr.Sys
+	real.Sys = &sys
+	if sys.PidFD != nil {
+		*sys.PidFD, sys.PidFD = -1, nil // as on a kernel without such descriptors
+	}
+	if sys.Pgid != 0 {
+		if sys.Pgid = k.family.realGroup(sys.Pgid); sys.Pgid == 0 {
+			return nil, syscall.EPERM
 		}
 	}
-	return true
+	return real, nil
 }
 
-// run waits in real time until the child has ended and reports whether it has.
-func (c *child) run() bool {
-	const step = 200 * time.Microsecond
-	for waited := time.Duration(0); waited < childPatience; waited += step {
-		for _, b := range c.pipes {
-			b.push()
-		}
-		if c.ended() {
-			return true
-		}
-		c.pause(step)
-	}
-	return false
-}
-
-// accompany lets simulated and real time pass alike until the child has ended.
-func (c *child) accompany(k *Kernel) {
-	for ended := false; !ended; {
-		ended = c.ended()
-		for _, b := range c.pipes {
-			b.take(k)
-			b.push()
-			b.deliver(k) // if the program does not read any more, the child will not hear of it
-		}
-		c.pause(time.Millisecond)
-		time.Sleep(time.Millisecond)
-	}
-}
-
-// pause lets real time pass. Nobody runs meanwhile.
-func (c *child) pause(d time.Duration) {
-	c.rest.Nsec = int64(d)
-	raw(Args{Trap: syscall.SYS_NANOSLEEP, A: uintptr(unsafe.Pointer(&c.rest))})
-}
-
-// ended reports whether the child has ended. The program can still wait for it.
-func (c *child) ended() bool {
-	c.info[0] = 0
-	const pid, exited, noHang, noWait = 1, 4, 1, 0x1000000 // P_PID, WEXITED, WNOHANG, WNOWAIT
-	_, err := raw(Args{Trap: syscall.SYS_WAITID, A: pid, B: uintptr(c.real), C: address(&c.info[0]), D: exited | noHang | noWait})
-	return err != nil || c.info[0] != 0
-}
-
-// find is the child that the program knows by a number; -1 is any.
-func (k *Kernel) find(pid int) *child {
-	for _, c := range k.children {
-		if c.pid == pid || pid == -1 {
-			return c
-		}
-	}
-	return nil
-}
-
-// wait waits for a child, if it is to. The files are locked, except meanwhile.
-func (k *Kernel) wait(pid int, dontWait bool) (c *child, ended bool, err error) {
-	if c = k.find(pid); c == nil {
-		return nil, false, syscall.ECHILD
-	}
-	if dontWait {
-		select {
-		case <-c.done:
-			return c, true, nil
-		default:
-			return c, false, nil
-		}
-	}
-	k.files.Unlock()
-	<-c.done
-	k.files.Lock()
-	return c, true, nil
-}
-
-func (k *Kernel) callWait4(a Args) (int, error) {
-	c, ended, err := k.wait(int(int32(a.A)), a.C&syscall.WNOHANG != 0)
-	if err != nil || !ended {
-		return 0, err
-	}
-	a.A, a.D = uintptr(c.real), 0
-	if _, err := raw(a); err != nil {
-		return 0, err
-	}
-	for i, o := range k.children {
-		if o == c {
-			k.children = append(k.children[:i:i], k.children[i+1:]...)
-		}
-	}
-	return c.pid, nil
-}
-
-// callWaitid is how package os waits before it calls wait4.
-func (k *Kernel) callWaitid(a Args) (int, error) {
-	if a.A != 1 {
-		return 0, syscall.EINVAL
-	}
-	c, ended, err := k.wait(int(int32(a.B)), a.D&syscall.WNOHANG != 0)
-	if err != nil || !ended {
-		return 0, err
-	}
-	a.B, a.E = uintptr(c.real), 0
-	return raw(a)
-}
-
-// callKill sends a signal to a child, or to the program itself.
-func (k *Kernel) callKill(a Args) (int, error) {
-	if c := k.find(int(int32(a.A))); c != nil && int32(a.A) > 0 {
-		a.A = uintptr(c.real)
-		return raw(a)
-	}
-	if a.A != PID {
-		k.net.leak("sends a signal to process " + decimal(int(int32(a.A))))
-		return 0, errPass
-	}
-	if a.B == 0 {
-		return 0, nil
-	}
-	if k.Signal != nil {
-		k.files.Unlock()
-		handled := k.Signal(syscall.Signal(a.B))
-		k.files.Lock()
-		if handled {
-			return 0, nil
-		}
-	}
-	self, err := raw(Args{Trap: syscall.SYS_GETPID})
-	a.A = uintptr(self)
+// ownTemp returns the real directory in which a machine has its temporary files.
+func (t *tree) ownTemp() (string, error) {
+	p, err := t.find(path.Clean(t.temp), true)
 	if err == nil {
-		_, err = raw(a)
+		err = t.claim(&p)
 	}
-	return 0, err
+	return p.real, err
+}
+
+// environment leaves out the variables that make this process a simulation: a child is an
+// ordinary process, also if it is the same program. What the program has set itself stays.
+func environment(env []string) []string {
+	return slices.DeleteFunc(slices.Clone(env), func(v string) bool { return slices.Contains(inherited, v) })
+}
+
+// inherited are those variables, as the process got them. The runtime hides the others.
+var inherited = func() (list []string) {
+	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk} {
+		if value, ok := syscall.Getenv(name); ok {
+			list = append(list, name+"="+value)
+		}
+	}
+	return list
+}()
+
+// child returns the child with a number, which may have been waited for, or nil.
+func (f *family) child(pid int) *child {
+	if f == nil || pid <= PID || pid > PID+len(f.children) {
+		return nil
+	}
+	return f.children[pid-PID-1]
+}
+
+// all returns the children.
+func (f *family) all() []*child {
+	if f == nil {
+		return nil
+	}
+	return f.children
+}
+
+// realProcess is the real number of a process that the program has started, or 0. Those that
+// its children have started have their real numbers, which a program reads from a file or a pipe.
+func (f *family) realProcess(pid int) int {
+	if c := f.child(pid); c != nil {
+		if c.reaped {
+			return 0
+		}
+		return c.real
+	}
+	if f != nil && pid > 0 && f.procfs.tagged(pid, f.guard.tag) {
+		return pid
+	}
+	return 0
+}
+
+// realGroup is the real number of a process group that the program or one of its descendants
+// leads or has led, or 0.
+func (f *family) realGroup(pgid int) int {
+	if pgid == PID {
+		return realID(syscall.SYS_GETPGID, 0)
+	}
+	if c := f.child(pgid); c != nil {
+		return c.real
+	}
+	return f.realProcess(pgid)
+}
+
+// realID is the process group or the session of a real process, by the call for it, or 0.
+func realID(trap uintptr, pid int) int {
+	id, _ := raw(Args{Trap: trap, A: uintptr(pid)}) // the process is gone
+	return id
+}
+
+// seenID is realID as the program knows it.
+func (f *family) seenID(trap uintptr, pid int) int {
+	id := realID(trap, pid)
+	if id == realID(trap, 0) {
+		return PID
+	}
+	for _, c := range slices.Backward(f.all()) {
+		if c.real == id {
+			return c.pid
+		}
+	}
+	return id
+}
+
+// endChildren kills all that the program has started, and returns when its children are gone.
+func (k *Kernel) endChildren() {
+	f := k.family
+	if f == nil {
+		return
+	}
+	f.procfs.killAll(f.guard.tag)
+	for _, c := range f.children {
+		if !c.reaped {
+			killAndReap(c.real)
+			c.exited, c.reaped = true, true
+		}
+		for _, b := range c.bridges {
+			b.closeReal()
+		}
+	}
+	f.guard.stop()
+	f.jail.close()
+	k.family = nil
+}
+
+// killAndReap ends a real child of this process.
+func killAndReap(pid int) {
+	raw(Args{Trap: syscall.SYS_KILL, A: uintptr(pid), B: uintptr(syscall.SIGKILL)})
+	for err := error(syscall.EINTR); err == syscall.EINTR; {
+		_, err = raw(Args{Trap: syscall.SYS_WAIT4, A: uintptr(pid)})
+	}
 }

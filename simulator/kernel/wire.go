@@ -232,6 +232,7 @@ func (r *remote) streams() []*socket {
 // CloseAll is what a kernel does when the program ends: it closes all sockets.
 // Other machines learn that nobody is there until the machine starts again.
 func (k *Kernel) CloseAll() {
+	k.endChildren()
 	for i, d := range k.open {
 		if d != nil {
 			k.Close(firstFD + i)

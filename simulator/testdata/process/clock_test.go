@@ -1,4 +1,4 @@
-// These tests pass on Linux and under a seed alike.
+// The tests of clocks and children pass on Linux and under a seed alike.
 package process
 
 import (

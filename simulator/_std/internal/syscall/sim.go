@@ -63,7 +63,7 @@ func init() {
 	if words, ok := syscall.Getenv(abi.EnvDisk); ok {
 		setDisk(self.k, words)
 	}
-	simSetKernel(call, self.k.Start)
+	simSetKernel(call, startChild)
 	exithook.Add(exithook.Hook{F: self.k.Exit, RunOnFailure: true})
 	exithook.Add(exithook.Hook{F: self.exit, RunOnFailure: true}) // runs first
 }

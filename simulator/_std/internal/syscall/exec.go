@@ -1,0 +1,25 @@
+package kernel
+
+import (
+	"syscall"
+	_ "unsafe"
+)
+
+//go:linkname simSetPrologue syscall.simSetPrologue
+func simSetPrologue(calls [][7]uintptr)
+
+func init() {
+	beforeExec = func(calls []Args) {
+		var prologue [][7]uintptr
+		for _, a := range calls {
+			prologue = append(prologue, [7]uintptr{a.Trap, a.A, a.B, a.C, a.D, a.E, a.F})
+		}
+		simSetPrologue(prologue)
+	}
+}
+
+// startChild starts a process for the machine of the calling goroutine.
+func startChild(name string, args []string, attr *syscall.ProcAttr, start starter) (pid int, err error) {
+	defer Leave(Enter())
+	return Machine().Start(name, args, attr, start)
+}
