@@ -53,9 +53,8 @@ type exportItem struct {
 	Crowded bool `json:",omitempty"` // Forgotten
 }
 
-// WriteJSON writes the profile as indented JSON with the Format "ijongo coverage 1".
-//
-// Deprecated: Use [Profile.Encode].
+// WriteJSON writes the profile as indented JSON with the Format "ijongo coverage 1", for
+// readers of that version. [Profile.Encode] writes the current one.
 func (p *Profile) WriteJSON(w io.Writer) error {
 	f := exportFile{Format: textProfileHeader, Module: p.Module, Manifest: p.Manifest, Runs: p.Runs, Time: p.Time, Edges: p.Edges}
 	for _, i := range p.Items {

@@ -60,6 +60,9 @@ type Config struct {
 	Share    bool  // the runtime is in Go's build cache: built once for all such copies, which do not build without it
 	Target   fs.FS // sources of the runtime module: ijon.Files
 
+	// Race is copied to the manifest. Every copy hides its counters from the race detector.
+	Race bool
+
 	Logf func(format string, args ...any) // progress; may be nil
 }
 

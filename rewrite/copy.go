@@ -135,7 +135,7 @@ func (prog *program) manifest() *Manifest {
 		m.Causes = prog.causes()
 	}
 	m.Warnings = append(annot.Errors{}, prog.faults...)
-	m.Dictionary = prog.words.Escaped()
+	m.Dictionary, m.Race = prog.words.Escaped(), prog.cfg.Race
 	return m
 }
 

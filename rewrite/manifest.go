@@ -28,9 +28,7 @@ type Manifest struct {
 	Warnings    annot.Errors
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
-
-	// Deprecated: Race repeats the flag -race, which has no effect.
-	Race bool
+	Race       bool     // as in Config
 }
 
 // An Annotation is one annotation of the program.

@@ -33,7 +33,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return err
 	}
 	if f.out == "" {
-		f.out = t.name + ".afl"
+		f.out = t.name + "." + f.engine
 	}
 	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
@@ -46,7 +46,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err := errors.Join(f.deliver(ctx, t, bin), remove()); err != nil {
 		return err
 	}
-	return f.usage(stdout)
+	return f.usage(stdout, t)
 }
 
 func (f *buildFlags) parse(args []string, stdout io.Writer) error {
@@ -54,9 +54,13 @@ func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "seeds", "", "write seeds to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
+	fs.StringVar(&f.engine, "engine", aflEngine, deprecated) // the binary is the same
 	f.targetFlags(fs)
 	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
 		return err
+	}
+	if f.engine != native && f.engine != aflEngine {
+		return fmt.Errorf("ijongo build: -engine %s (there are %s and %s)", f.engine, native, aflEngine)
 	}
 	if err := f.take(fs.Args()); err != nil {
 		return fmt.Errorf("ijongo build: %w", err)
@@ -93,11 +97,15 @@ func (f *buildFlags) writeSeeds(ctx context.Context, t *target, b *build.Binary)
 }
 
 // usage prints the command that runs the binary.
-func (f *buildFlags) usage(w io.Writer) error {
+func (f *buildFlags) usage(w io.Writer, t *target) error {
 	path := near(f.out)
 	if !strings.ContainsRune(path, filepath.Separator) {
 		path = "." + string(filepath.Separator) + path
 	}
-	_, err := fmt.Fprintln(w, quote.Shell("afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path))
+	command := []string{"afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path}
+	if f.engine == native {
+		command = []string{path, "-test.run=^" + t.name + "$", "-test.v"}
+	}
+	_, err := fmt.Fprintln(w, quote.Shell(command...))
 	return err
 }

@@ -25,6 +25,7 @@ var coverCommands = []command{
 	{"rank", "[flags] DIR|FILE…", "choose few inputs or profiles that cover all", runRank},
 	{"merge", "-o FILE DIR|FILE…", "add up profiles", runCoverMerge},
 	{"export", "[flags] DIR|FILE…", "write other formats: HTML, LCOV, Cobertura", runExport},
+	{"import", "-o FILE [flags]", deprecated, runImport},
 }
 
 // runCover prints a summary, or runs a subcommand.
@@ -76,7 +77,9 @@ func coverUsage(w io.Writer) {
 	fmt.Fprintln(w, "IJONGO_COVERDIR named. A FILE is a profile. Several are merged.")
 	fmt.Fprintln(w)
 	for _, c := range coverCommands {
-		fmt.Fprintf(w, "  ijongo cover %-27s %s\n", c.name+" "+c.args, c.summary)
+		if c.summary != deprecated {
+			fmt.Fprintf(w, "  ijongo cover %-27s %s\n", c.name+" "+c.args, c.summary)
+		}
 	}
 }
 

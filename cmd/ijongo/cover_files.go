@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/lines"
+	"github.com/ijongo/ijongo/cover/ucis"
 	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
@@ -61,6 +62,8 @@ func exportFormats(ctx context.Context) []*exportFormat {
 			s := sources{cache: moduleCache(ctx)}
 			return lines.WriteCobertura(w, p, ".", s.path)
 		}},
+		{name: "json", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return p.WriteJSON(w) }},
+		{name: "ucis", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return ucis.Write(w, p) }},
 	}
 }
 
@@ -68,7 +71,10 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	fs := flag.NewFlagSet("cover export", flag.ContinueOnError)
 	formats := exportFormats(ctx)
 	for _, f := range formats {
-		fs.StringVar(&f.path, f.name, "", f.usage+"; - is standard output")
+		if f.usage != deprecated {
+			f.usage += "; - is standard output"
+		}
+		fs.StringVar(&f.path, f.name, "", f.usage)
 	}
 	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
 		return err

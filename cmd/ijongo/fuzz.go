@@ -154,6 +154,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.mutator, "mutator", "", "let afl-fuzz use the mutator in `FILE`, which ijongo mutator has built")
 	x := newExperiments(f)
 	fs.Var(x, "x", x.usage())
+	x.deprecatedFlags(fs)
 	if err := parseFlags(fs, args, "[flags] PACKAGES", stdout); err != nil {
 		return err
 	}

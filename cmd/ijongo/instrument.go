@@ -112,6 +112,7 @@ func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
 
 // parsePackages parses the arguments of a command that takes packages.
 func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string, stdout io.Writer) error {
+	fs.BoolVar(&c.Race, "race", false, deprecated)
 	if err := parseFlags(fs, args, "[flags] PACKAGES", stdout); err != nil {
 		return err
 	}

@@ -163,8 +163,7 @@ func parseFlags(fs *flag.FlagSet, args []string, synopsis string, stdout io.Writ
 		return nil
 	case errors.Is(err, flag.ErrHelp):
 		fmt.Fprintf(stdout, "usage: ijongo %s %s\n", fs.Name(), synopsis)
-		fs.SetOutput(stdout)
-		fs.PrintDefaults()
+		printFlags(stdout, fs)
 		return flag.ErrHelp
 	}
 	return fmt.Errorf("ijongo %s: %w (ijongo %s -h lists the flags)", fs.Name(), err, fs.Name())
