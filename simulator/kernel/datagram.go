@@ -83,6 +83,9 @@ func (s *socket) receiveMail(p []byte, flags int, now instant) (r received, err 
 		r.rights = s.takeLetter(now).rights
 	}
 	r.n, r.whole, r.from = copy(p, l.data), len(l.data), l.from
+	if l.sender != nil { // it may have got its name since
+		r.from = l.sender.local
+	}
 	return r, nil
 }
 

@@ -307,7 +307,7 @@ func (k *Kernel) encodeOption(b []byte, fd int, o option) ([]byte, error) {
 	case timeouts[Read], timeouts[Write]:
 		return le.AppendUint64(le.AppendUint64(b, uint64(v/1e9)), uint64(v%1e9/1e3)), err
 	case peerCredentials:
-		if d.unix() && (d.listener != nil || d.other != nil) {
+		if d.unix() && (d.listener != nil || d.joined) {
 			return b, err
 		}
 		return le.AppendUint64(le.AppendUint32(b, 0), math.MaxUint64), err // no process, user or group

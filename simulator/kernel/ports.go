@@ -116,11 +116,11 @@ func (k *Kernel) Bind(fd int, a Addr) error {
 		return err
 	}
 	switch {
-	case d.unix() && d.bound && a.Path == "":
+	case d.local.Path != "" && a.Path == "":
 		return nil
 	case d.inet() && !d.mayBind(a.IP):
 		return syscall.EADDRNOTAVAIL
-	case d.bound || d.tcp() && d.in != nil || a.IP.Is4() && d.v6only():
+	case d.bound || d.local.Path != "" || d.tcp() && d.in != nil || a.IP.Is4() && d.v6only():
 		return syscall.EINVAL
 	}
 	if err := d.bind(a); err != nil {
@@ -191,6 +191,9 @@ func (s *socket) collides(o *socket, a Addr) bool {
 	both := func(opt option) bool { return s.options[opt] != 0 && o.options[opt] != 0 }
 	if both(reusePort) || both(reuseAddr) && o.listener == nil {
 		return false
+	}
+	if a.IP == netip.IPv4Unspecified() && !o.ownIP && !o.v6only() { // even if connect has given it an IPv6 address
+		return true
 	}
 	for _, v4 := range []bool{true, false} {
 		if s.hears(a, v4) && o.hears(o.local, v4) {

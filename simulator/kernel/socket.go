@@ -15,7 +15,9 @@ type socket struct {
 	refs     int // descriptors
 	inode    uint64
 	queues   [2]queue
-	device   device // if it is one, only the fields above are used
+	watchers []*socket // epoll instances
+	wakes    uint64    // so far, for those that are edge-triggered
+	device   device    // if it is one, only the fields above are used
 
 	family, kind, protocol int
 	options                map[option]int
@@ -28,6 +30,7 @@ type socket struct {
 	ownIP, ownPort bool // the program has chosen it, so it stays when a datagram socket disconnects
 	hold           int  // real descriptor of the file of a unix socket, or 0
 
+	joined     bool // by connect or socketpair, so that it knows its peer's credentials
 	listener   *listener
 	connecting bool        // connect has not reported its outcome
 	connected  instant     // when that is known

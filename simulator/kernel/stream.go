@@ -6,6 +6,7 @@ import "syscall"
 
 // join connects two sockets. A stream gets its flows.
 func (s *socket) join(o *socket) {
+	s.joined, o.joined = true, true
 	if s.other, o.other = o, s; !s.stream() {
 		return
 	}

@@ -58,6 +58,9 @@ func (k *Kernel) callBind(a Args) (int, error) {
 	if !to.named() {
 		return 0, k.Bind(int(a.A), to)
 	}
+	if err := k.mayCreate(int(a.A), memory(a.B, a.C)); err != nil {
+		return 0, err
+	}
 	hold, err := k.files.create(&to)
 	if err != nil {
 		return 0, err
@@ -72,6 +75,25 @@ func (k *Kernel) callBind(a Args) (int, error) {
 		d.hold = hold
 	}
 	return 0, err
+}
+
+// mayCreate fails as bind would after making the file of a socket, so that none is left behind.
+func (k *Kernel) mayCreate(fd int, name []byte) error {
+	d, err := k.getSocket(fd)
+	unix, bound := err == nil && d.unix(), err == nil && d.local.Path != ""
+	k.net.mu.Unlock()
+	switch {
+	case err != nil:
+		return err
+	case !unix:
+		return syscall.EAFNOSUPPORT
+	case !bound:
+		return nil
+	}
+	if _, err := k.destination(name); err == nil {
+		return syscall.EADDRINUSE
+	}
+	return syscall.EINVAL
 }
 
 // destination reads the address of another socket.

@@ -119,7 +119,7 @@ func (s *socket) writeUnix(p []byte, to Addr, files *rights, now instant) (int, 
 		return 0, syscall.EOPNOTSUPP
 	case s.other == nil:
 		return 0, syscall.ENOTCONN
-	case s.shut[Write] || s.other.shut[Read]:
+	case s.shut[Write] || s.other.shut[Read] && len(p) > 0:
 		return 0, syscall.EPIPE
 	case len(p) == 0:
 		return 0, nil
@@ -169,7 +169,7 @@ func (s *socket) sendUnix(p []byte, to Addr, files *rights, now instant) (int, e
 	case !s.fits(o):
 		return 0, syscall.EAGAIN
 	}
-	l := letter{data: slices.Clone(p), from: s.local, at: now, sender: s, rights: files.take()}
+	l := letter{data: slices.Clone(p), at: now, sender: s, rights: files.take()}
 	s.charged += l.cost()
 	o.deliver(l)
 	return len(p), nil
