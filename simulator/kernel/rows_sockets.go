@@ -25,14 +25,16 @@ var socketRows = []row{
 	{name: "sendmsg", support: simulated, cost: 3000, call: notSocket, socket: (*Kernel).callSendmsg},
 	{name: "sendmmsg", support: simulated, cost: 4000, call: notSocket, socket: (*Kernel).callSendmmsg},
 
-	{name: "epoll_create", support: harmless, varies: true},
-	{name: "epoll_create1", support: harmless, varies: true},
-	{name: "epoll_ctl", support: harmless, varies: true},
-	{name: "epoll_wait", support: harmless, varies: true},
-	{name: "epoll_pwait", support: harmless, varies: true},
-	{name: "eventfd2", support: harmless, varies: true},
+	{name: "epoll_create", support: simulated, cost: 1000, call: (*Kernel).callEpollCreate},
+	{name: "epoll_create1", support: simulated, cost: 1000, call: (*Kernel).callEpollCreate1},
+	{name: "epoll_ctl", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollCtl},
+	{name: "epoll_wait", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollWait},
+	{name: "epoll_pwait", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollWait},
+	{name: "eventfd2", support: simulated, cost: 1000, call: (*Kernel).callEventfd},
 	{name: "poll", support: simulated, cost: 500, call: (*Kernel).callPoll},
 	{name: "ppoll", support: simulated, cost: 500, call: (*Kernel).callPpoll},
+
+	// Simulated descriptors are too large for an fd_set, so these see only real ones.
 	{name: "select", support: harmless, varies: true},
 	{name: "pselect6", support: harmless, varies: true},
 }

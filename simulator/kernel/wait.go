@@ -78,6 +78,10 @@ func (s *socket) wake(m Mode, at instant) {
 		return
 	}
 	s.queues[m].wake(s.k.net, at)
+	s.wakes++
+	for _, w := range s.watchers {
+		w.wake(Read, at)
+	}
 }
 
 // sleep returns at one of two instants, of which zero is never, or after a
