@@ -46,10 +46,10 @@ stage_api() {
 stage_platforms() {
 	export CGO_ENABLED=0
 	GOOS=darwin GOARCH=arm64 go build "${all[@]}"
-	GOOS=linux GOARCH=arm64 go build "${all[@]}"
-	# Only the overlay compiles simulator/_std.
+	# The overlay only adds to the standard library, so one build checks both our
+	# packages and simulator/_std.
 	overlay=$(go run -exec 'env GOOS=linux GOARCH=arm64' ./cmd/ijongo overlay)
-	GOOS=linux GOARCH=arm64 go build -overlay="$overlay" crypto/rand net os/exec testing
+	GOOS=linux GOARCH=arm64 go build -overlay="$overlay" "${all[@]}" crypto/rand net/http os/signal
 }
 
 stage_examples() {
