@@ -197,6 +197,10 @@ func (p *sidecarParser) line(s span) {
 	case "watch":
 		p.watch(s, rest)
 	default:
+		if at := strings.IndexRune(keyword, '\u00a0'); at >= 0 { // pasted from a web page, and invisible
+			p.errorf(s.lo+at, "write an ordinary space", "a no-break space")
+			break
+		}
 		p.errorf(s.lo, didYouMean(keyword, "lines", sidecarLines), "unknown line %s", keyword)
 	}
 }

@@ -24,6 +24,7 @@ type patch struct {
 var (
 	color     = regexp.MustCompile("\x1b\\[[0-9;]*m")
 	colored   = regexp.MustCompile("(?m)^\x1b\\[[0-9;]*m(diff|---) ")
+	trailing  = regexp.MustCompile(`(?m) +$`)
 	combined  = regexp.MustCompile(`(?m)^diff --(cc|combined) `)
 	gitHeader = regexp.MustCompile(`(?m)^diff --git `)
 	pair      = regexp.MustCompile(`(?m)^--- ([^"\t\n]+).*\n\+\+\+ ([^"\t\n]+)`)
@@ -69,13 +70,14 @@ func parsePatch(name string, data []byte) (*patch, error) {
 }
 
 // normalize undoes what terminals, editors and mail do to a patch: colors,
-// encodings and line ends. Source lines are compared without their ends, so
-// it does no harm that the CRLF of a source file goes too.
+// encodings, line ends and trailing spaces. Source lines are compared without
+// their ends, so it does no harm that those of a source file go too.
 func normalize(data []byte) string {
 	data = bytes.ReplaceAll(textfile.Decode(data), []byte("\r\n"), []byte("\n"))
 	if colored.Match(data) {
 		data = color.ReplaceAll(data, nil)
 	}
+	data = trailing.ReplaceAll(data, nil)
 	return strings.TrimSuffix(string(data), "\n") + "\n"
 }
 

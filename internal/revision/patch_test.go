@@ -82,6 +82,7 @@ func TestPatchForms(t *testing.T) {
 		"git diff HEAD~2 -U0":                                         before,
 		"git diff HEAD~2 -U1 --stat":                                  before,
 		"git diff HEAD~2 --no-prefix":                                 before,
+		"git diff HEAD~2 | perl -pe 's/$/  /'":                        before,
 		"git diff HEAD~2 --color":                                     before,
 		"git diff HEAD~2 | perl -pe 's/\\n/\\r\\n/'":                  before,
 		"git diff HEAD~2 | perl -pe 's/^ $//'":                        before,
