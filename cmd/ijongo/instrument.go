@@ -139,5 +139,5 @@ func (l *list) Set(s string) error {
 }
 
 func skipFlag(fs *flag.FlagSet, patterns *list) {
-	fs.Var(patterns, "skip", "leave out what matches `PATTERN`: an import path, which may end in /..., or a file such as *.pb.go; may be repeated")
+	fs.Var(patterns, "skip", "exclude what matches `PATTERN`: an import path, which may end in /..., or a file such as *.pb.go; may be repeated")
 }
