@@ -35,9 +35,6 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if errs := loadErrors(loaded); len(errs) > 0 {
 		return nil, errs
 	}
-	if err := checkRuntime(loaded); err != nil {
-		return nil, err
-	}
 	sel := &selection{}
 	for _, p := range loaded {
 		if isTest(p) {
@@ -55,17 +52,6 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 		return nil, err
 	}
 	return sel, nil
-}
-
-// checkRuntime returns an error if the runtime comes from a version of ijongo in which
-// it was not a module yet. The copy would have it twice.
-func checkRuntime(loaded []*packages.Package) error {
-	for p := range packages.Postorder(loaded) {
-		if p.PkgPath == module.Runtime && p.Module != nil && p.Module.Path != module.Runtime {
-			return fmt.Errorf("%s %s is too old for this ijongo (run: go get %[1]s@latest)", p.Module.Path, p.Module.Version)
-		}
-	}
-	return nil
 }
 
 func isTest(p *packages.Package) bool { return p.ForTest != "" || strings.HasSuffix(p.ID, ".test") }
