@@ -4,8 +4,9 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 
-stages=(format pin workspace api platforms examples simulator race tests)
+stages=(format pin workspace api platforms examples simulator std race tests)
 all=(./... ./runtime/... ./bench/...)
+staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # The standard library is compiled as the scripts need it, and so only once. Programs that are
 # built like that learn from the environment where it is.
@@ -31,7 +32,7 @@ stage_pin() { go run ./internal/cmd/pin -check; }
 check() {
 	go build "$@"
 	go vet "$@"
-	go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 "$@"
+	go run "$staticcheck" "$@"
 }
 
 stage_workspace() { check "${all[@]}"; }
@@ -74,6 +75,14 @@ stage_simulator() {
 	overlay=$(go run ./cmd/ijongo overlay)
 	CGO_ENABLED=0 go build -overlay="$overlay" net/http testing
 	go build -trimpath=false -overlay="$overlay" net/http testing
+}
+
+# Only in the simulated standard library can simulator/_std be checked.
+stage_std() {
+	bin=$(mktemp -d)
+	trap 'rm -r "$bin"' EXIT
+	GOBIN=$bin go install "$staticcheck"
+	go run ./internal/cmd/lintstd "$bin/staticcheck"
 }
 
 # racy lists the packages that are tested with the race detector: those that use
