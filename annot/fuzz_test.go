@@ -12,6 +12,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/textfile"
 )
 
 // seed adds the files of the archives in testdata that have the extension.
@@ -166,6 +167,9 @@ func FuzzParseSidecar(f *testing.F) {
 		s, errs := annot.ParseSidecar("f.ijon", src)
 		if len(errs) > 0 {
 			return
+		}
+		if !strings.HasPrefix(string(src), "\ufeff") {
+			src = textfile.Decode(src)
 		}
 		got := 0
 		for _, pkg := range s.Packages {

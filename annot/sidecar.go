@@ -130,11 +130,13 @@ type Omission struct {
 var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip"}
 
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
-// from the result.
+// from the result. Positions in a UTF-16 file are those in its text as UTF-8.
 func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
-	src = textfile.Decode(src)
+	if skipBOM(src) == 0 { // otherwise it is UTF-8, and offsets count the mark
+		src = textfile.Decode(src)
+	}
 	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename}}
-	for lo := 0; lo < len(src); {
+	for lo := skipBOM(src); lo < len(src); {
 		hi := len(src)
 		if n := bytes.IndexByte(src[lo:], '\n'); n >= 0 {
 			hi = lo + n
@@ -156,6 +158,13 @@ const (
 	noVersion    = "a sidecar file begins with its version"
 	writeVersion = "write ijon 1"
 )
+
+func skipBOM(src []byte) int {
+	if bytes.HasPrefix(src, []byte("\xef\xbb\xbf")) {
+		return 3
+	}
+	return 0
+}
 
 type sidecarParser struct {
 	*parser

@@ -120,6 +120,9 @@ func (prog *program) globMatches(glob string, f *file) bool {
 	names := []string{base}
 	if strings.Contains(glob, "/") {
 		names = []string{prog.Show(f.name), f.pkg.PkgPath + "/" + base}
+		if m := f.pkg.mod; m.Built == "" { // in a workspace, also from the root of its own module
+			names = append(names, strings.TrimPrefix(names[1], m.Path+"/"))
+		}
 	}
 	for _, name := range names {
 		if ok, _ := path.Match(strings.TrimPrefix(glob, "./"), name); ok { // the pattern has been checked

@@ -63,11 +63,10 @@ func (b *Build) Show(name string) string {
 		if !inside(m.Dir, name) {
 			continue
 		}
-		rel := fromFolder(m.Dir, name)
-		if m.Built == "" {
-			return rel
+		if m.Built == "" { // also in other modules of a workspace, whose file names may be the same
+			return fromFolder(b.Main.Dir, name)
 		}
-		return m.Path + "@" + m.Built + "/" + rel
+		return m.Path + "@" + m.Built + "/" + fromFolder(m.Dir, name)
 	}
 	return filepath.ToSlash(name)
 }
