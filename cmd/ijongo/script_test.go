@@ -83,12 +83,14 @@ const trimpath = " -trimpath"
 const envAFL502 = "AFL_TOOLS_502"
 
 // condition reports whether a script may use cgo, and with it the race detector,
-// the afl-fuzz in PATH, and that of 5.02c.
+// PID and network namespaces, the afl-fuzz in PATH, and that of 5.02c.
 func condition(name string) (bool, error) {
 	switch name {
 	case "cgo":
 		out, err := exec.Command("go", "env", "CGO_ENABLED").Output()
 		return strings.TrimSpace(string(out)) == "1", err
+	case "namespaces":
+		return exec.Command("unshare", "-Urpnf", "--mount-proc", "true").Run() == nil, nil
 	case "afl":
 		_, err := exec.LookPath("afl-fuzz")
 		if err != nil && os.Getenv("IJONGO_AFL") == "required" {

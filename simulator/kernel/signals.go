@@ -173,18 +173,22 @@ func (k *Kernel) callTkill(a Args) (int, error) {
 	return k.callKill(Args{A: a.A, B: a.C})
 }
 
+// dieOf ends a machine of a cluster if a signal is fatal. It is nil unless the package is part of
+// a simulated standard library.
+var dieOf func(sig uint32)
+
 // raise sends a signal to the program itself. It has had its effect when raise returns.
 func (k *Kernel) raise(sig uintptr) error {
 	if sig == 0 {
 		return nil
 	}
-	if k.Signal != nil {
-		k.files.Unlock()
-		handled := k.Signal(syscall.Signal(sig))
-		k.files.Lock()
-		if handled {
-			return nil
-		}
+	k.files.Unlock()
+	defer k.files.Lock()
+	if k.Signal != nil && k.Signal(syscall.Signal(sig)) {
+		return nil
+	}
+	if k.net.Number > 0 && dieOf != nil {
+		dieOf(uint32(sig))
 	}
 	pid, tid := sure(raw(Args{Trap: syscall.SYS_GETPID})), sure(raw(Args{Trap: syscall.SYS_GETTID}))
 	_, err := raw(Args{Trap: syscall.SYS_TGKILL, A: uintptr(pid), B: uintptr(tid), C: sig})

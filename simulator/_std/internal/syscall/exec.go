@@ -8,7 +8,11 @@ import (
 //go:linkname simSetPrologue syscall.simSetPrologue
 func simSetPrologue(calls [][7]uintptr)
 
+//go:linkname simDieOf runtime.simDieOf
+func simDieOf(sig uint32)
+
 func init() {
+	dieOf = simDieOf
 	beforeExec = func(calls []Args) {
 		var prologue [][7]uintptr
 		for _, a := range calls {
