@@ -29,7 +29,8 @@ const bridgeBuffer = 64 << 10
 func (c *child) connect(k *Kernel, files []uintptr) (ends []int, err error) {
 	made := map[uintptr]int{}
 	for i, fd := range files {
-		if !Simulated(int(fd)) {
+		if fd = uintptr(k.files.aliases.resolve(int(fd))); !Simulated(int(fd)) {
+			files[i] = fd
 			continue
 		}
 		end, ok := made[fd]
@@ -47,17 +48,15 @@ func (c *child) connect(k *Kernel, files []uintptr) (ends []int, err error) {
 
 // newBridge makes one in place of a simulated descriptor. End is the real one for the child.
 func (k *Kernel) newBridge(fd int) (b *bridge, end int, err error) {
-	d, err := k.get(fd)
-	isPipe := err == nil && (d.in != nil) != (d.out != nil)
-	input := isPipe && d.in != nil
-	k.net.mu.Unlock()
-	if err != nil {
+	if _, err := k.Nonblock(fd); err != nil {
 		return nil, -1, err
 	}
-	if !isPipe {
+	e := k.pipeAt(fd)
+	if e == nil || e.open[Read] == e.open[Write] {
 		k.net.refuse("way to pass a socket to a child process")
 		return nil, -1, syscall.EINVAL
 	}
+	input := e.open[Read]
 	b = &bridge{input: input, data: make([]byte, 0, bridgeBuffer)}
 	if end, b.real, err = realPipe(); err != nil {
 		return nil, -1, err

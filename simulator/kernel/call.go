@@ -46,7 +46,9 @@ var errPass = errors.New("kernel: make the real call")
 var table [512]*row
 
 // allRows are the rows of all architectures.
-func allRows() [][]row { return [][]row{descriptorRows, fileRows, socketRows, processRows, clockRows} }
+func allRows() [][]row {
+	return [][]row{descriptorRows, fileRows, oldRows, socketRows, processRows, clockRows}
+}
 
 func init() {
 	for _, rows := range allRows() {
@@ -63,23 +65,8 @@ func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
 	if a.Trap >= uintptr(len(table)) || table[a.Trap] == nil {
 		return ^uintptr(0), k.refuseCall(a.Trap, 0), true
 	}
-	var n int
-	var err error
-	row := table[a.Trap]
-	k.net.spend(row.cost)
-	switch {
-	case row.socket != nil && Simulated(int(a.A)):
-		n, err = row.socket(k, a)
-	case row.support == simulated:
-		n, err = k.callLocked(row.call, a)
-	case row.support == harmless:
-		if row.varies {
-			k.net.leak("system call " + row.name)
-		}
-		return 0, 0, false
-	default:
-		err = k.refuseCall(a.Trap, row.errno)
-	}
+	k.net.spend(table[a.Trap].cost)
+	n, err := k.dispatch(a)
 	switch err {
 	case nil:
 		return uintptr(n), 0, true

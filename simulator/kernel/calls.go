@@ -190,14 +190,12 @@ func (k *Kernel) callFstat(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	mode := uint32(syscall.S_IFSOCK | 0o777)
-	if m, ok := d.device.(interface{ mode() uint32 }); ok {
-		mode = m.mode() | 0o600
+	st := syscall.Stat_t{Ino: d.inode, Mode: syscall.S_IFSOCK | 0o777, Nlink: 1, Blksize: blockSize}
+	if e, ok := d.device.(*pipeEnd); ok {
+		st = e.status
 	} else if d.device != nil {
-		mode = 0o600
-	} else if (d.in == nil) != (d.out == nil) {
-		mode = syscall.S_IFIFO | 0o600
+		st.Mode = 0o600
 	}
-	*(*syscall.Stat_t)(pointer(a.B)) = syscall.Stat_t{Ino: d.inode, Mode: mode, Nlink: 1, Blksize: 4096}
+	*(*syscall.Stat_t)(pointer(a.B)) = st
 	return 0, nil
 }

@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// A disk is that of a machine with a folder of its own. The files there are as the
+// A disk is that of a machine with a directory of its own. The files there are as the
 // program sees them, ahead of what is on the disk: it remembers how to take back
 // what was not synced. A nil disk never loses anything.
 type disk struct {
 	f       *files
-	lost    string // folder for files that may get their names back
+	lost    string // directory for files that may get their names back
 	saved   int    // files there
 	count   int    // operations so far
 	dirty   []*inode
@@ -35,8 +35,8 @@ type change struct {
 	last     func() // called when it lasts; nil if the change has made a file
 }
 
-// in reports whether the change is one of names in a folder.
-func (c change) in(folder string) bool { return path.Dir(c.to) == folder }
+// in reports whether the change is one of names in a directory.
+func (c change) in(directory string) bool { return path.Dir(c.to) == directory }
 
 // of reports whether a file has the changed name, had it, or lies below it.
 func (c change) of(file string) bool {
@@ -46,12 +46,12 @@ func (c change) of(file string) bool {
 // quiet is how long nothing was synced before a sync is rare.
 const quiet = instant(time.Second)
 
-// Root gives the machine a folder of its own. Whatever the program makes or changes
+// Root gives the machine a directory of its own. Whatever the program makes or changes
 // lies there, also for the next process of this machine. All else it sees as it is.
-// Files below the folders real are changed in place, and never lost.
+// Files below the directories real are changed in place, and never lost.
 func (k *Kernel) Root(dir string, real ...string) error {
 	t := k.files.tree
-	t.top, t.own, t.real, t.hidden, t.folders = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}, map[string]place{}
+	t.top, t.own, t.real, t.hidden, t.dirs = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}, map[string]place{}
 	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
 	removeAll(d.lost)
@@ -103,18 +103,19 @@ func (d *disk) room(p place) error {
 	return nil
 }
 
-// save keeps what is at a place before it goes: back puts it there again, and last
+// save keeps the file i at a place before it goes: back puts it there again, and last
 // lets it go for good.
-func (d *disk) save(p place) (back, last func()) {
+func (d *disk) save(p place, i *inode) (back, last func()) {
 	switch {
-	case d == nil || !p.own:
+	case d == nil || !p.own || i == nil:
 	case p.is(syscall.S_IFDIR):
 		return func() { mkdir(p.real, p.mode&0o7777) }, func() {}
 	default:
 		d.saved++
 		at := d.lost + "/" + decimal(d.saved)
 		if link(p.real, at) == nil {
-			return func() { rename(at, p.real) }, func() { remove(at, 0) }
+			i.saved++
+			return func() { rename(at, p.real) }, func() { i.saved--; remove(at, 0) }
 		}
 	}
 	return func() {}, func() {}
@@ -150,9 +151,13 @@ func (d *disk) last(upto int, some func(change) bool) {
 	d.changes = left
 }
 
-// sync waits until a file or folder is on the disk. Others run meanwhile.
-func (d *disk) sync(o *file) error {
+// sync waits until a file or directory is on the disk. Others run meanwhile.
+func (d *disk) sync(o *file) error { return d.syncPart(o, everything) }
+
+// syncPart is sync for a part of a mapped file, or for everything.
+func (d *disk) syncPart(o *file, part span) error {
 	upto := d.next()
+	o.inode.capture(part, upto)
 	takes := d.f.latency()
 	if f := d.suffers(DiskSlow); f != nil {
 		takes += time.Duration(f.Arg)
@@ -168,7 +173,11 @@ func (d *disk) sync(o *file) error {
 	if d.idle {
 		return nil
 	}
-	o.inode.last(upto)
+	if part == everything {
+		o.inode.last(upto)
+	} else {
+		o.inode.pin(upto)
+	}
 	name := or(o.name, "/")
 	switch d.names {
 	case "":
@@ -181,9 +190,12 @@ func (d *disk) sync(o *file) error {
 	return nil
 }
 
-// syncAll is sync for all files and folders.
+// syncAll is sync for all files and directories.
 func (d *disk) syncAll() {
 	upto := d.next()
+	for _, i := range d.dirty {
+		i.capture(everything, upto)
+	}
 	d.f.sleep(d.f.latency())
 	if d.idle {
 		return
@@ -194,11 +206,12 @@ func (d *disk) syncAll() {
 	d.last(upto, nil)
 }
 
-// PowerCut leaves in the folder of the machine what a disk may have kept: of what
+// PowerCut leaves in the directory of the machine what a disk may have kept: of what
 // was not synced all, a part, or nothing, and that follows from the seed. It is for
 // a moment when nobody else runs, and nothing may run after it.
 func (k *Kernel) PowerCut(seed uint64) {
 	k.net.powerOff()
+	k.endChildren()
 	d := k.files.disk
 	if d == nil {
 		return
@@ -215,7 +228,10 @@ func (k *Kernel) PowerCut(seed uint64) {
 		kept = int(draw(&seed) % uint64(len(d.changes)+1))
 	}
 	for n := len(d.changes) - 1; n >= kept; n-- {
-		d.changes[n].undo()
+		// If later changes are durable, a link may be where a directory was.
+		if c, t := d.changes[n], k.files.tree; t.reaches(c.to) && t.reaches(c.from) {
+			c.undo()
+		}
 	}
 }
 

@@ -3,11 +3,9 @@
 package kernel
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"syscall"
-	"time"
 	"unsafe"
 )
 
@@ -27,121 +25,59 @@ type files struct {
 	dir    [4096]byte     // likewise
 
 	mappings []mapping
+	watchers []*inotify
+	cookie   uint32 // of the latest rename
+	aliases  aliases
 	printed  lines
 }
 
 // A file is what an open descriptor refers to.
 type file struct {
 	place
-	flags uintptr // with which it was opened
+	flags uintptr // with which it was opened, or as fcntl has set them
 	inode *inode
 	list  *listing // once a directory was read
+	refs  int      // descriptors
 }
 
-// An inode gets its number when the program first sees it.
-type inode struct {
-	id      identity
-	number  uint64
-	changed syscall.Timespec // by this program, on the clock of the simulation
-	chosen  bool             // the program has set the times itself
-
-	// For a file on a disk that may lose what was not synced:
-	length   int64
-	writes   []write  // that are not on the disk
-	unsynced int64    // bytes that these take, about
-	dirty    bool     // the disk knows of them
-	opened   int      // descriptors of the program
-	held     int      // our own one, or 0
-	mapped   bool     // the program writes to it through memory
-	image    []extent // how it was then when it was synced last
+func (o *file) writable() bool {
+	return o.flags&(syscall.O_WRONLY|syscall.O_RDWR) != 0 && o.flags&pathOnly == 0
 }
 
 func newFiles(k *Kernel) *files {
-	f := &files{k: k, tree: newTree(), open: map[int]*file{}}
+	f := &files{k: k, open: map[int]*file{}}
+	f.tree = newTree(f)
 	if _, err := raw(Args{Trap: syscall.SYS_CLOCK_GETTIME, B: uintptr(unsafe.Pointer(&f.began))}); err != nil {
 		panic("kernel: clock_gettime: " + err.Error())
 	}
 	return f
 }
 
-func clock() syscall.Timespec { return syscall.NsecToTimespec(time.Now().UnixNano()) }
+// onDisk reports whether an open file is one whose writes the disk may lose or refuse.
+func (f *files) onDisk(o *file) bool { return f.disk != nil && o.own && o.is(syscall.S_IFREG) }
 
-// touch notes that the program changes a file.
-func (i *inode) touch() { i.changed, i.chosen = clock(), false }
+func (f *files) statAddress() uintptr { return uintptr(unsafe.Pointer(&f.stat)) }
 
-// stamp gives a file that the machine keeps its time on the clock of the simulation.
-func (i *inode) stamp(fd int) {
-	if i.changed != (syscall.Timespec{}) && !i.chosen {
-		times := &[2]syscall.Timespec{i.changed, i.changed}
-		raw(Args{Trap: syscall.SYS_UTIMENSAT, A: uintptr(fd), C: address((*byte)(unsafe.Pointer(times)))})
-	}
+// fstat is the real status of an open file. It is valid until the next one.
+func (f *files) fstat(fd int) (*syscall.Stat_t, error) {
+	_, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: f.statAddress()})
+	return &f.stat, err
 }
 
-// stamp does so for all files that are open.
-func (f *files) stamp() {
-	for fd, o := range f.open {
-		if f.disk != nil && o.own {
-			o.inode.stamp(fd)
-		}
-	}
-}
-
-func (f *files) inode(st *syscall.Stat_t) *inode {
-	id := identity{uint64(st.Dev), st.Ino}
-	at, ok := f.inodes.search(id)
-	if !ok {
-		f.last++
-		f.inodes = slices.Insert(f.inodes, at, &inode{id: id, number: f.last})
-	}
-	return f.inodes[at]
-}
-
-// disguise takes out of a status what would differ in the next run.
-func (f *files) disguise(st *syscall.Stat_t) {
-	i := f.inode(st)
-	late := f.disk != nil && time.Now().UnixNano() < st.Mtim.Nano() // a look takes time, so it must not depend on real times
-	st.Ino = i.number
-	st.Blocks = (st.Size + 511) / 512
-	switch {
-	case i.chosen:
-	case i.changed != syscall.Timespec{}:
-		st.Mtim = i.changed
-	case late, st.Mtim.Sec >= f.began.Sec-1: // by somebody else, or in a way that nobody noticed
-		st.Mtim = syscall.NsecToTimespec(f.k.net.Start.UnixNano())
-	}
-	st.Atim, st.Ctim = st.Mtim, st.Mtim
-}
-
-// opened remembers an open file: later calls want to know about it.
-func (f *files) opened(fd int, p place, flags uintptr) (*file, error) {
-	if _, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: uintptr(unsafe.Pointer(&f.stat))}); err != nil {
-		return nil, err
-	}
-	i := f.inode(&f.stat)
-	if flags&(syscall.O_CREAT|syscall.O_TRUNC) != 0 && f.stat.Size == 0 {
-		i.touch()
-	}
-	i.length = f.stat.Size
-	i.opened++
-	p.mode = f.stat.Mode
-	o := &file{place: p, flags: flags, inode: i}
-	f.open[fd] = o
-	if varies(p.name) {
-		f.k.net.leak("reads " + p.name)
-	}
-	return o, nil
+// lstat is that of the file at a place.
+func (f *files) lstat(p place) (*syscall.Stat_t, error) {
+	_, err := rawAt(sysFstatat, p.dir, p.real, f.statAddress(), p.flags(atSymlinkNofollow), 0)
+	return &f.stat, err
 }
 
 // Waits is called when the program waits for what is not simulated, such as a
-// terminal or an inotify descriptor.
+// terminal.
 func (k *Kernel) Waits() { k.net.leak("waits for a real file") }
 
 // varies reports whether a file says something else each time.
 func varies(name string) bool {
 	return strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/proc/sys/") || strings.HasPrefix(name, "/dev/") && strings.HasSuffix(name, "random")
 }
-
-const atSymlinkNofollow = 0x100
 
 // memfd is a file with a text that lies in memory.
 func memfd(text string) (int, error) {

@@ -2,133 +2,233 @@
 
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+	"unsafe"
+)
 
 // Calls that change what is in a file.
 
-func (k *Kernel) callChange(a Args) (int, error) {
-	o := k.files.open[int(a.A)]
+// callWriteFile writes to a real descriptor. What was inherited may be the program's output.
+func (k *Kernel) callWriteFile(a Args) (int, error) {
+	if a.A <= 2 && k.files.open[int(a.A)] == nil {
+		return k.callWrite(a)
+	}
+	return k.callChange(a)
+}
+
+// callChange is for all calls that write to a file.
+func (k *Kernel) callChange(a Args) (n int, err error) {
+	f, fd := k.files, int(int32(a.A))
+	o := f.open[fd]
 	if o == nil {
 		return 0, errPass
 	}
-	o.inode.touch()
-	if k.files.disk == nil || !o.own {
+	now := clock()
+	switch {
+	case !o.writable() || !o.is(syscall.S_IFREG):
 		return 0, errPass
+	case f.onDisk(o):
+		n, err = f.disk.write(o, a)
+	default:
+		n, err = raw(a)
 	}
-	return k.files.disk.write(o, a)
-}
-
-func (d *disk) write(o *file, a Args) (int, error) {
-	i, at, size := o.inode, o.position(a), int64(a.C)
-	if a.Trap == syscall.SYS_WRITEV || a.Trap == syscall.SYS_PWRITEV {
-		size = int64(capacity((*syscall.Iovec)(pointer(a.B)), int(a.C)))
+	if n == 0 {
+		return 0, err
 	}
-	if d.suffers(DiskError) != nil {
-		return 0, syscall.EIO
-	}
-	if at+size > i.length && d.suffers(DiskFull) != nil {
-		const block = 4096 // the last one has room
-		size = min(size, (i.length+block-1)&^(block-1)-at)
-		if size <= 0 || a.Trap != syscall.SYS_WRITE && a.Trap != syscall.SYS_PWRITE64 {
-			return 0, syscall.ENOSPC
-		}
-		a.C = uintptr(size)
-	}
-	if size == 0 {
-		return 0, errPass
-	}
-	d.before(i, int(a.A), at, size, max(i.length, at+size))
-	n, err := raw(a)
-	if err != nil || int64(n) < size {
-		i.length = length(int(a.A))
-	}
-	if err == nil && o.flags&syscall.O_DSYNC != 0 { // O_SYNC has this bit too
-		err = d.sync(o)
+	o.inode.touch(now)
+	f.notifyOpen(fd, syscall.IN_MODIFY)
+	if f.onDisk(o) && o.flags&syscall.O_DSYNC != 0 { // O_SYNC has this bit too
+		err = f.disk.sync(o)
 	}
 	return n, err
 }
 
-// position is where a write goes.
-func (o *file) position(a Args) int64 {
+func vectored(trap uintptr) bool {
+	return trap == syscall.SYS_WRITEV || trap == syscall.SYS_PWRITEV || trap == syscall.SYS_READV || trap == syscall.SYS_PREADV
+}
+
+func positioned(trap uintptr) bool {
+	return trap == syscall.SYS_PWRITE64 || trap == syscall.SYS_PWRITEV || trap == syscall.SYS_PREAD64 || trap == syscall.SYS_PREADV
+}
+
+func (d *disk) write(o *file, a Args) (int, error) {
+	i, fd, at, size := o.inode, int(int32(a.A)), o.position(a, Write), int64(a.C)
+	if vectored(a.Trap) {
+		size = int64(capacity((*syscall.Iovec)(pointer(a.B)), int(a.C)))
+	}
 	switch {
-	case o.flags&syscall.O_APPEND != 0:
+	case positioned(a.Trap) && int64(a.D) < 0, at+size < at, d.f.misaligned(o, a, Write):
+		return 0, syscall.EINVAL
+	case d.suffers(DiskError) != nil:
+		return 0, syscall.EIO
+	}
+	if room := i.room(at); (at+size > i.length || size > room) && d.suffers(DiskFull) != nil && size > room {
+		if room == 0 || vectored(a.Trap) {
+			return 0, syscall.ENOSPC
+		}
+		size, a.C = room, uintptr(room)
+	}
+	if size == 0 {
+		return 0, errPass
+	}
+	switch {
+	case !i.mapped:
+		d.before(i, fd, at, size, max(i.length, at+size))
+	case at+size > i.length: // the image says what was there
+		d.before(i, fd, i.length, 0, at+size)
+	default:
+		d.next()
+	}
+	n, err := raw(a)
+	if err != nil || int64(n) < size {
+		i.length = length(fd)
+	}
+	i.allocated.add(blocks(at, int64(n)))
+	return n, err
+}
+
+// position is where a call reads or writes.
+func (o *file) position(a Args, m Mode) int64 {
+	switch {
+	case m == Write && o.flags&syscall.O_APPEND != 0:
 		return o.inode.length
-	case a.Trap == syscall.SYS_PWRITE64 || a.Trap == syscall.SYS_PWRITEV:
+	case positioned(a.Trap):
 		return int64(a.D)
 	}
-	const current = 1 // SEEK_CUR
-	at, _ := raw(Args{Trap: syscall.SYS_LSEEK, A: a.A, C: current})
-	return int64(at)
+	at, _ := seek(int(int32(a.A)), 0, seekCurrent)
+	return at
+}
+
+// sectorSize is the unit in which a disk writes.
+const sectorSize = 512
+
+// misaligned reports whether a call breaks the rule of O_DIRECT: offset, memory and
+// size are multiples of a sector.
+func (f *files) misaligned(o *file, a Args, m Mode) bool {
+	if o.flags&syscall.O_DIRECT == 0 || !f.onDisk(o) || a.C == 0 {
+		return false
+	}
+	at := o.position(a, m)
+	if m == Read && at >= o.inode.length {
+		return false // there is nothing to read
+	}
+	bits := uintptr(at)
+	if !vectored(a.Trap) {
+		return (bits|Locate(a.B)|a.C)%sectorSize != 0
+	}
+	for n := range int(a.C) {
+		if b := buffer((*syscall.Iovec)(pointer(a.B)), n); len(b) > 0 {
+			bits |= uintptr(unsafe.Pointer(&b[0])) | uintptr(len(b))
+		}
+	}
+	return bits%sectorSize != 0
+}
+
+// withFlags is the handler of preadv2 or pwritev2, given the calls without an offset and with one.
+func withFlags(current, at uintptr) handler {
+	return unlocked(func(k *Kernel, a Args) (int, error) {
+		if uint32(a.F) != 0 {
+			return 0, syscall.EOPNOTSUPP
+		}
+		if a.Trap = at; int64(a.D) == -1 {
+			a.Trap = current
+		}
+		return k.perform(a)
+	})
 }
 
 func (k *Kernel) callFtruncate(a Args) (int, error) {
-	o := k.files.open[int(a.A)]
-	if o == nil {
+	f, fd := k.files, int(int32(a.A))
+	o := f.open[fd]
+	if o == nil || !o.writable() || !o.is(syscall.S_IFREG) || int64(a.B) < 0 {
 		return 0, errPass
 	}
-	return k.files.truncate(o, a)
+	now, err := clock(), error(nil)
+	if f.onDisk(o) {
+		err = f.disk.truncate(o.inode, fd, int64(a.B))
+	} else {
+		_, err = raw(a)
+	}
+	if err == nil {
+		o.inode.touch(now)
+		f.notifyOpen(fd, syscall.IN_MODIFY)
+	}
+	return 0, err
 }
 
-func (f *files) truncate(o *file, a Args) (int, error) {
-	o.inode.touch()
-	if f.disk == nil || !o.own {
-		return 0, errPass
+// truncate gives a file another length. Fd is any descriptor of it.
+func (d *disk) truncate(i *inode, fd int, to int64) error {
+	if to <= i.length {
+		i.allocated.remove(span{roundUp(to), everything.to})
 	}
-	if to := int64(a.B); to != o.inode.length && to >= 0 {
-		f.disk.rare = f.disk.rare || to < o.inode.length
-		f.disk.before(o.inode, int(a.A), min(to, o.inode.length), 0, to)
+	if to == i.length {
+		return nil
 	}
-	return raw(a)
+	if to < i.length {
+		d.rare = true
+		i.capture(everything, d.count)
+		defer i.reimage()
+	}
+	d.before(i, fd, min(to, i.length), 0, to)
+	i.hold(fd)
+	err := resize(i.held, to)
+	if err != nil {
+		i.length = length(fd)
+	}
+	return err
 }
 
 // callTruncate is for a file that need not be open.
 func (k *Kernel) callTruncate(a Args) (int, error) {
-	if k.files.disk == nil {
-		return k.callPath(a)
+	f := k.files
+	if int64(a.B) < 0 {
+		return 0, syscall.EINVAL
 	}
-	fd, err := k.callOpenat(Args{A: atCWD, B: a.A, C: syscall.O_WRONLY | syscall.O_CLOEXEC, Trap: syscall.SYS_OPENAT})
+	p, err := f.claimAt(atCWD, a.A, 0)
 	if err != nil {
 		return 0, err
 	}
-	_, err = k.callFtruncate(Args{Trap: syscall.SYS_FTRUNCATE, A: uintptr(fd), B: a.B})
-	if err == errPass {
-		_, err = raw(Args{Trap: syscall.SYS_FTRUNCATE, A: uintptr(fd), B: a.B})
+	if f.disk != nil && p.own && p.is(syscall.S_IFREG) {
+		err = f.disk.truncateAt(p, int64(a.B))
+	} else {
+		_, err = rawName(a.Trap, p.absolute(), a)
 	}
-	k.callCloseFile(Args{A: uintptr(fd)})
-	closeRaw(fd)
+	if i := f.inodeAt(p); err == nil && i != nil {
+		i.touch(clock())
+		i.stampAt(p)
+		f.notify(p, syscall.IN_MODIFY)
+	}
 	return 0, err
 }
 
-// callFallocate makes a file longer, but uses no memory for that.
-func (k *Kernel) callFallocate(a Args) (int, error) {
-	o := k.files.open[int(a.A)]
-	if k.files.disk == nil || o == nil || !o.own {
-		return k.callChange(a)
+// What access asks about.
+const mayWrite, mayRead = 2, 4
+
+func (d *disk) truncateAt(p place, to int64) error {
+	if _, err := p.call(syscall.SYS_FACCESSAT, mayWrite, 0, 0); err != nil {
+		return err
 	}
-	d := k.files.disk
-	const keepSize = 1
-	end := int64(a.C + a.D)
-	switch {
-	case a.B&^keepSize != 0:
-		return 0, syscall.EOPNOTSUPP
-	case d.suffers(DiskError) != nil:
-		return 0, syscall.EIO
-	case d.suffers(DiskFull) != nil:
-		return 0, syscall.ENOSPC
-	case a.B == keepSize || end <= o.inode.length:
-		return 0, nil
+	fd, err := open(p.real, pathOnly, 0) // closing any other kind would drop the program's locks
+	if err != nil {
+		return err
 	}
-	return k.callFtruncate(Args{Trap: syscall.SYS_FTRUNCATE, A: a.A, B: uintptr(end)})
+	defer closeRaw(fd)
+	i := d.f.inodeAt(p)
+	i.measure(d.f.stat.Size)
+	defer i.release()
+	return d.truncate(i, fd, to)
 }
 
 // callSync takes as long as a disk does. Others run meanwhile.
 func (k *Kernel) callSync(a Args) (int, error) {
-	o := k.files.open[int(a.A)]
-	if k.files.disk == nil || o == nil || o.outside {
-		k.files.sleep(k.files.latency())
+	f := k.files
+	o := f.open[int(int32(a.A))]
+	if f.disk == nil || o == nil || o.outside || o.flags&pathOnly != 0 {
+		f.sleep(f.latency())
 		return 0, errPass
 	}
-	return 0, k.files.disk.sync(o)
+	return 0, f.disk.sync(o)
 }
 
 func (k *Kernel) callSyncAll(Args) (int, error) {
@@ -138,12 +238,4 @@ func (k *Kernel) callSyncAll(Args) (int, error) {
 	}
 	k.files.disk.syncAll()
 	return 0, nil
-}
-
-// callCopyRange sends who copies on the way through memory.
-func (k *Kernel) callCopyRange(Args) (int, error) {
-	if k.files.disk == nil {
-		return 0, errPass
-	}
-	return 0, syscall.EXDEV
 }

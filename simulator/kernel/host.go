@@ -24,7 +24,7 @@ func mkdir(name string, mode uint32) error {
 }
 
 func readlink(name string) string {
-	b := make([]byte, 4096)
+	b := make([]byte, pathMax)
 	n, err := rawPath(syscall.SYS_READLINKAT, name, address(&b[0]), uintptr(len(b)), 0)
 	if err != nil {
 		return ""
@@ -51,7 +51,10 @@ func rename(from, to string) error {
 	return err
 }
 
-const removeDir = 0x200 // AT_REMOVEDIR
+const (
+	removeDir = 0x200    // AT_REMOVEDIR
+	pathOnly  = 0x200000 // O_PATH
+)
 
 func remove(name string, flags uintptr) error {
 	_, err := rawPath(syscall.SYS_UNLINKAT, name, flags, 0, 0)
@@ -60,6 +63,7 @@ func remove(name string, flags uintptr) error {
 
 func removeAll(name string) {
 	if fd, err := open(name, syscall.O_DIRECTORY|syscall.O_NOFOLLOW, 0); err == nil {
+		raw(Args{Trap: syscall.SYS_FCHMOD, A: uintptr(fd), B: 0o700}) // if it is read-only
 		l := new(listing)
 		err = l.read(fd)
 		closeRaw(fd)
@@ -152,6 +156,13 @@ func length(fd int) int64 {
 	st := new(syscall.Stat_t)
 	sure(raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: address((*byte)(unsafe.Pointer(st)))}))
 	return st.Size
+}
+
+const seekStart, seekCurrent, seekData, seekHole = 0, 1, 3, 4
+
+func seek(fd int, offset int64, whence uintptr) (int64, error) {
+	at, err := raw(Args{Trap: syscall.SYS_LSEEK, A: uintptr(fd), B: uintptr(offset), C: whence})
+	return int64(at), err
 }
 
 func resize(fd int, size int64) error {

@@ -7,27 +7,6 @@ import (
 	"time"
 )
 
-// callStatfs answers with a disk of 100 GiB that is half full: programs decide by how much is free.
-func (k *Kernel) callStatfs(a Args) (int, error) {
-	call := raw
-	if a.Trap == syscall.SYS_STATFS {
-		call = k.callPath
-	}
-	if _, err := call(a); err != nil {
-		return 0, err
-	}
-	st := (*syscall.Statfs_t)(pointer(a.B))
-	st.Bsize, st.Frsize = 4096, 4096
-	st.Blocks = 100 << 30 / 4096
-	if k.files.disk.suffers(DiskFull) == nil {
-		st.Bfree, st.Bavail = st.Blocks/2, st.Blocks/2
-	} else {
-		st.Bfree, st.Bavail = 0, 0
-	}
-	st.Files, st.Ffree = 1<<24, 1<<23
-	return 0, nil
-}
-
 func (k *Kernel) callUname(a Args) (int, error) {
 	_, err := raw(a)
 	if err != nil {

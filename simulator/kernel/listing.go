@@ -38,7 +38,7 @@ func (f *files) list(fd int, p place) (*listing, error) {
 	sort.Slice(l.entries, func(i, j int) bool { return entryName(l.entries[i]) < entryName(l.entries[j]) })
 	for _, e := range l.entries {
 		dev, ino := binary.LittleEndian.Uint64(e[8:]), binary.LittleEndian.Uint64(e)
-		binary.LittleEndian.PutUint64(e, f.inode(&syscall.Stat_t{Dev: dev, Ino: ino}).number)
+		binary.LittleEndian.PutUint64(e, f.number(f.inode(&syscall.Stat_t{Dev: dev, Ino: ino})))
 	}
 	return l, nil
 }
@@ -117,4 +117,61 @@ func (l *listing) take(p []byte) (int, error) {
 		n += copy(p[n:], e)
 	}
 	return n, nil
+}
+
+// callGetdents64 reads the entries of a directory.
+func (k *Kernel) callGetdents64(a Args) (int, error) {
+	f, fd := k.files, int(int32(a.A))
+	o := f.open[fd]
+	if o == nil || !o.is(syscall.S_IFDIR) || o.flags&pathOnly != 0 {
+		return 0, errPass
+	}
+	if o.inode.unlinked {
+		return 0, syscall.ENOENT
+	}
+	if o.list == nil {
+		l, err := f.list(fd, o.place)
+		if err != nil {
+			return 0, err
+		}
+		o.list = l
+	}
+	f.notifyOpen(fd, syscall.IN_ACCESS)
+	return o.list.take(memory(a.B, a.C))
+}
+
+// callGetdents is the old form, in which the type of an entry is its last byte.
+func (k *Kernel) callGetdents(a Args) (int, error) {
+	n, err := k.callGetdents64(a)
+	if err != nil {
+		return 0, err
+	}
+	for b := memory(a.B, uintptr(n)); len(b) > 0; {
+		size, kind := binary.LittleEndian.Uint16(b[16:]), b[18]
+		copy(b[18:], b[19:size])
+		b[size-1] = kind
+		b = b[size:]
+	}
+	return n, nil
+}
+
+// callLseek moves in the listing of a directory. At its start it is read anew.
+func (k *Kernel) callLseek(a Args) (int, error) {
+	o := k.files.open[int(int32(a.A))]
+	if o == nil || o.list == nil || a.C != seekStart && a.C != seekCurrent {
+		return 0, errPass
+	}
+	to := int(a.B)
+	switch {
+	case a.C == seekStart && to == 0:
+		o.list = nil
+		return 0, errPass
+	case a.C == seekCurrent:
+		to += o.list.next
+	}
+	if to < 0 {
+		return 0, syscall.EINVAL
+	}
+	o.list.next = to
+	return to, nil
 }

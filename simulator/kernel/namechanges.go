@@ -3,70 +3,128 @@
 package kernel
 
 import (
+	"path"
 	"strings"
 	"syscall"
-	"unsafe"
 )
 
 // Calls that change names: what they do may be undone by a power cut.
 
-// callMake makes a folder, or a pipe with a name.
-func (k *Kernel) callMake(a Args) (int, error) {
-	p, err := k.files.at(a.A, a.B, false)
+// callMkdirat makes a directory.
+func (k *Kernel) callMkdirat(a Args) (int, error) {
+	p, err := k.files.named(a.A, a.B, entry)
 	if err != nil {
 		return 0, err
 	}
-	return k.files.make(p, func() (int, error) { return k.files.call(a, p) })
+	return k.files.make(p, func() (int, error) { return p.call(a.Trap, a.C, a.D, 0) })
 }
 
-// make makes a new file by a call.
+// callMknodat makes a file of any kind. A device would give a machine a way out.
+func (k *Kernel) callMknodat(a Args) (int, error) {
+	if kind := a.C & syscall.S_IFMT; (kind == syscall.S_IFBLK || kind == syscall.S_IFCHR) && k.files.tree.whole() {
+		return 0, syscall.EPERM
+	}
+	return k.callMkdirat(a)
+}
+
+// make makes a new name by a call.
 func (f *files) make(p place, call func() (int, error)) (int, error) {
-	if p.mode == 0 {
-		if err := f.tree.claim(&p); err != nil {
-			return 0, err
-		}
-		if err := f.disk.room(p); err != nil {
-			return 0, err
-		}
+	if p.mode != 0 && (p.dots == "" || p.is(syscall.S_IFDIR)) {
+		return 0, syscall.EEXIST
+	}
+	if err := f.claim(&p); err != nil {
+		return 0, err
+	}
+	if err := f.disk.room(p); err != nil {
+		return 0, err
 	}
 	n, err := call()
-	if err == nil {
-		f.disk.renamed(p, change{undo: func() { removeAll(p.real) }})
+	if err != nil {
+		return 0, err
 	}
-	return n, err
+	p.own = !p.outside
+	if i := f.inodeAt(p); i != nil {
+		p.mode = f.stat.Mode
+		if i.opened == 0 && (f.stat.Nlink == 1 || p.is(syscall.S_IFDIR)) { // or it is a link to an old file
+			*i = inode{id: i.id, own: i.own, atime: fileTime()}
+			i.touch(i.atime.Timespec)
+			i.stampAt(p)
+		}
+	}
+	f.entryChanged(p, syscall.IN_CREATE, 0)
+	f.disk.renamed(p, change{undo: func() { removeAll(p.real) }})
+	return n, nil
+}
+
+// entryChanged tells the directory of a place that this entry has come or gone.
+func (f *files) entryChanged(p place, event, cookie uint32) {
+	in, err := f.parent(p)
+	if err != nil {
+		return
+	}
+	if dir := f.inodeAt(in); dir != nil {
+		dir.touch(fileTime().Timespec)
+		dir.stampAt(in)
+		f.post(dir, event|directoryBit(p.mode), cookie, path.Base(p.real))
+	}
 }
 
 // callSymlinkat has the new name last.
 func (k *Kernel) callSymlinkat(a Args) (int, error) {
 	f := k.files
-	p, err := f.at(a.B, a.C, false)
+	if a.A == 0 {
+		return 0, syscall.EFAULT
+	}
+	p, err := f.named(a.B, a.C, entry)
 	if err != nil {
 		return 0, err
 	}
 	target := text(a.A)
-	if !f.tree.whole() {
+	if !f.tree.whole() && strings.HasPrefix(target, f.tree.top+"/") {
 		target = f.tree.translate(target) // for who follows it without us
 	}
-	return f.make(p, func() (int, error) { return symlink(target, a.B, or(p.real, text(a.C))) })
+	return f.make(p, func() (int, error) { return symlink(target, p.dir, p.path()) })
 }
 
 func (k *Kernel) callLinkat(a Args) (int, error) {
-	const follow = 0x400 // AT_SYMLINK_FOLLOW
-	f := k.files
-	from, err := f.at(a.A, a.B, a.E&follow != 0)
+	f, flags := k.files, a.E&atEmptyPath
+	if uint32(a.E)&^(atSymlinkFollow|atEmptyPath) != 0 {
+		return 0, syscall.EINVAL
+	}
+	if a.E&atSymlinkFollow == 0 {
+		flags |= atSymlinkNofollow
+	}
+	from, err := f.claimAt(a.A, a.B, flags)
 	if err != nil {
 		return 0, err
 	}
-	to, err := f.at(a.C, a.D, false)
+	if _, err := from.call(sysFstatat, f.statAddress(), from.flags(atSymlinkNofollow), 0); err != nil {
+		return 0, err
+	}
+	to, err := f.named(a.C, a.D, entry)
 	if err != nil {
 		return 0, err
 	}
-	if from.mode != 0 {
-		if err := f.tree.claim(&from); err != nil {
+	return f.make(to, func() (int, error) {
+		if f.tree.whole() && from.outside != to.outside {
+			return 0, syscall.EXDEV
+		}
+		if i := f.inodeAt(from); i != nil && i.unlinked && i.saved > 0 {
+			return 0, syscall.ENOENT // only the disk has a name for it
+		}
+		a.A, a.C, a.E = from.dir, to.dir, 0
+		if from.open {
+			a.E = atSymlinkFollow
+		}
+		if _, err := rawTwo(a, from.path(), to.path()); err != nil {
 			return 0, err
 		}
-	}
-	return f.make(to, func() (int, error) { return rawTwo(a, or(from.real, text(a.B)), or(to.real, text(a.D))) })
+		if i := f.statusChanged(from); i != nil {
+			i.unlinked = false
+			f.post(i, syscall.IN_ATTRIB, 0, "")
+		}
+		return 0, nil
+	})
 }
 
 func or(s, other string) string {
@@ -77,22 +135,33 @@ func or(s, other string) string {
 }
 
 func (k *Kernel) callUnlinkat(a Args) (int, error) {
-	f, t := k.files, k.files.tree
-	p, err := f.at(a.A, a.B, false)
-	if err != nil {
-		return 0, err
+	f, t, dir := k.files, k.files.tree, a.C&removeDir != 0
+	if uint32(a.C)&^removeDir != 0 {
+		return 0, syscall.EINVAL
 	}
-	f.forget(a.A, or(p.real, text(a.B)))
+	p, err := f.named(a.A, a.B, entry)
+	switch {
+	case err != nil:
+		return 0, err
+	case p.dots == ".." && dir && p.is(syscall.S_IFDIR):
+		return 0, syscall.ENOTEMPTY
+	case p.dots != "" || p.mode == 0 || p.slash && !p.is(syscall.S_IFDIR): // the call fails
+		return p.call(a.Trap, a.C, 0, 0)
+	}
 	hides := t.whole() && t.behind(p) != 0
 	if hides {
-		if err := f.replaceable(p, a.C&removeDir != 0); err != nil {
+		if err := f.replaceable(p, dir); err != nil {
 			return 0, err
 		}
 	}
-	delete(t.folders, p.name)
-	back, last := f.disk.save(p)
+	v, err := f.doom(&p)
+	if err != nil {
+		return 0, err
+	}
+	delete(t.dirs, p.name)
+	back, last := f.disk.save(p, v.inode)
 	if p.own || !hides {
-		if _, err := f.call(a, p); err != nil {
+		if _, err := p.call(a.Trap, a.C, 0, 0); err != nil {
 			last()
 			return 0, err
 		}
@@ -102,6 +171,11 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 			return 0, err
 		}
 	}
+	if !dir {
+		f.post(v.inode, syscall.IN_ATTRIB, 0, "")
+	}
+	f.unlinked(v)
+	f.entryChanged(p, syscall.IN_DELETE, 0)
 	f.disk.renamed(p, change{last: last, undo: func() {
 		back()
 		if hides {
@@ -109,6 +183,37 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 		}
 	}})
 	return 0, nil
+}
+
+// A victim is a file that is about to lose a name.
+type victim struct {
+	inode *inode // nil if there is no file
+	last  bool   // it has no other
+}
+
+// doom is called before the name at a place is removed or replaced.
+func (f *files) doom(p *place) (v victim, err error) {
+	if v.inode = f.inodeAt(*p); v.inode != nil {
+		v.last = p.is(syscall.S_IFDIR) || int(f.stat.Nlink)-v.inode.saved == 1
+	}
+	switch {
+	case !f.tree.whole():
+	case p.name == "":
+		err = syscall.EBUSY
+	case p.own || p.outside || v.inode != nil && v.inode.opened > 0: // later there is no name to copy it by
+		err = f.claim(p)
+	default:
+		err = f.claim(&place{name: p.name}) // its directory
+	}
+	return v, err
+}
+
+// unlinked is called after that.
+func (f *files) unlinked(v victim) {
+	if v.inode != nil {
+		v.inode.ctime, v.inode.unlinked = fileTime(), v.last
+		f.retire(v.inode)
+	}
 }
 
 // replaceable reports what forbids to remove a file, or to put another in its
@@ -132,110 +237,4 @@ func (f *files) replaceable(p place, byDir bool) error {
 		err = syscall.ENOTEMPTY
 	}
 	return err
-}
-
-func (k *Kernel) callRenameat(a Args) (int, error) {
-	f, t := k.files, k.files.tree
-	from, err := f.at(a.A, a.B, false)
-	if err != nil {
-		return 0, err
-	}
-	to, err := f.at(a.C, a.D, false)
-	if err != nil {
-		return 0, err
-	}
-	f.forget(a.C, or(to.real, text(a.D)))
-	if !t.whole() {
-		if err := t.claim(&to); err != nil {
-			return 0, err
-		}
-	}
-	if !t.whole() || from.outside && to.outside || from.mode == 0 {
-		n, err := rawTwo(a, or(from.real, text(a.B)), or(to.real, text(a.D)))
-		if err == nil {
-			f.moved(from, to)
-		}
-		return n, err
-	}
-	return 0, f.rename(from, to, a.E)
-}
-
-// rename is that of a machine with a folder of its own.
-func (f *files) rename(from, to place, flags uintptr) error {
-	const noReplace = 1
-	t := f.tree
-	wasBehind, isBehind := t.behind(from) != 0, t.behind(to) != 0
-	switch {
-	case from.outside || to.outside || from.is(syscall.S_IFDIR) && wasBehind:
-		return syscall.EXDEV // as for a folder of a read-only layer
-	case flags&^noReplace != 0:
-		return syscall.EINVAL
-	case flags != 0 && to.mode != 0:
-		return syscall.EEXIST
-	case strings.HasPrefix(from.name, to.name+"/"):
-		return syscall.ENOTEMPTY
-	case isBehind:
-		if err := f.replaceable(to, from.is(syscall.S_IFDIR)); err != nil {
-			return err
-		}
-	}
-	if err := t.claim(&from); err != nil {
-		return err
-	}
-	if !to.own {
-		to.mode, to.real = 0, t.place(to.name)
-		if err := t.claim(&to); err != nil {
-			return err
-		}
-	}
-	back, last := f.disk.save(to)
-	if err := rename(from.real, to.real); err != nil {
-		last()
-		return err
-	}
-	f.moved(from, to)
-	if from.is(syscall.S_IFDIR) {
-		clear(t.folders)
-	}
-	hide := func(hidden bool) error {
-		var err1, err2 error
-		if wasBehind {
-			err1 = t.hide(from.name, hidden)
-		}
-		if isBehind {
-			err2 = t.hide(to.name, hidden)
-		}
-		if err1 == nil {
-			err1 = err2
-		}
-		return err1
-	}
-	f.disk.renamed(to, change{from: from.name, last: last, undo: func() {
-		rename(to.real, from.real)
-		back()
-		hide(false)
-	}})
-	return hide(true)
-}
-
-// moved tells open folders that they have another name.
-func (f *files) moved(from, to place) {
-	if from.name == "" {
-		return
-	}
-	for _, o := range f.open {
-		if o.name == from.name || strings.HasPrefix(o.name, from.name+"/") {
-			o.name = to.name + o.name[len(from.name):]
-		}
-	}
-}
-
-// forget is called before a name goes: the real number of an inode without names
-// is given to another file, at a moment that nobody knows.
-func (f *files) forget(dir uintptr, name string) {
-	p := cstring(name)
-	a := Args{Trap: sysFstatat, A: dir, B: address(&p[0]), C: uintptr(unsafe.Pointer(&f.stat)), D: atSymlinkNofollow}
-	if _, err := raw(a); err == nil && (f.stat.Nlink == 1 || f.stat.Mode&syscall.S_IFMT == syscall.S_IFDIR) {
-		f.inodes.remove(identity{uint64(f.stat.Dev), f.stat.Ino})
-	}
 }

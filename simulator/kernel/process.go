@@ -38,6 +38,9 @@ func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start
 	if err != nil {
 		return 0, err
 	}
+	if k.files.watching() {
+		k.net.refuse("inotify events for what a child process does, such as " + name)
+	}
 	c := &child{family: f, name: name, patience: childPatience}
 	ends, err := c.connect(k, real.Files)
 	if err == nil {
@@ -117,7 +120,7 @@ func (k *Kernel) realAttr(attr *syscall.ProcAttr) (*syscall.ProcAttr, error) {
 func (t *tree) ownTemp() (string, error) {
 	p, err := t.find(path.Clean(t.temp), true)
 	if err == nil {
-		err = t.claim(&p)
+		err = t.f.claim(&p)
 	}
 	return p.real, err
 }

@@ -25,10 +25,24 @@ func raw(a Args) (int, error) {
 // atCWD stands for the working directory in calls that take a directory and a name.
 const atCWD = ^uintptr(99)
 
-// rawPath makes a real call that begins with a directory and a name, for another name.
+// rawPath makes a real call that begins with a directory and a name, in the working directory.
 func rawPath(trap uintptr, name string, c, d, e uintptr) (int, error) {
+	return rawAt(trap, atCWD, name, c, d, e)
+}
+
+// rawAt makes a real call that begins with a directory and a name.
+func rawAt(trap, dir uintptr, name string, c, d, e uintptr) (int, error) {
 	p := cstring(name)
-	n, err := raw(Args{trap, atCWD, address(&p[0]), c, d, e, 0})
+	n, err := raw(Args{trap, dir, address(&p[0]), c, d, e, 0})
+	runtime.KeepAlive(p)
+	return n, err
+}
+
+// rawName makes a real call that begins with a name. The other arguments are those of a.
+func rawName(trap uintptr, name string, a Args) (int, error) {
+	p := cstring(name)
+	a.Trap, a.A = trap, address(&p[0])
+	n, err := raw(a)
 	runtime.KeepAlive(p)
 	return n, err
 }

@@ -11,10 +11,16 @@ func (k *Kernel) Release() {
 	f := k.files
 	for _, m := range f.mappings {
 		raw(Args{Trap: syscall.SYS_MUNMAP, A: m.from, B: m.to - m.from})
+		closeOnce(&m.inode.held)
 	}
 	for fd, o := range f.open {
 		closeRaw(fd)
 		closeOnce(&o.inode.held)
+	}
+	for _, a := range f.aliases.list {
+		if a.fd > 2 && !Simulated(a.fd) {
+			closeRaw(a.fd)
+		}
 	}
 	if f.disk != nil {
 		for _, i := range f.disk.dirty {

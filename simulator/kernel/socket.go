@@ -275,22 +275,3 @@ func errno(err error) syscall.Errno {
 	e, _ := err.(syscall.Errno)
 	return e
 }
-
-// Pipe makes one. What is written to w can be read from r.
-func (k *Kernel) Pipe() (r, w int, err error) {
-	k.net.mu.Lock()
-	defer k.net.mu.Unlock()
-	f := &flow{limit: 64 << 10}
-	from := &socket{k: k, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, nonblock: true, in: f, shut: [2]bool{Write: true}}
-	to := &socket{k: k, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, nonblock: true, out: f, other: from}
-	from.other = to
-	return k.add(from), k.add(to), nil
-}
-
-func (k *Kernel) callPipe2(a Args) (int, error) {
-	r, w, err := k.Pipe()
-	if err != nil {
-		return 0, err
-	}
-	return 0, k.giveTwo(a.A, r, w, a.B)
-}

@@ -15,6 +15,7 @@ type write struct {
 	at, size int64  // size is 0 if the length of the file was changed
 	old      []byte // what lay there
 	from, to int64  // length of the file
+	pinned   bool   // msync has made it durable, but not those before it
 }
 
 // Linux writes by itself what has waited for long or is much.
@@ -23,20 +24,16 @@ const (
 	mostDirty    = 200      // files that have such
 )
 
-// before is called before a change of an open file: a write of size bytes, or
-// another length, if that is 0.
+// before is called before a change of a file: a write of size bytes, or another length,
+// if that is 0. Fd is a descriptor of the file.
 func (d *disk) before(i *inode, fd int, at, size, to int64) {
-	if i.mapped { // the image says what was there
-		d.next()
-		i.length = to
-		return
-	}
 	w := write{number: d.next(), at: at, size: size, from: i.length, to: to}
 	end := i.length
 	if size > 0 {
 		end = min(end, at+size)
 	}
 	if i.unsynced += max(0, end-at) + 100; i.unsynced > mostUnsynced {
+		i.capture(everything, w.number)
 		i.last(w.number)
 		i.length = to
 		return
@@ -66,6 +63,7 @@ func (d *disk) note(i *inode) {
 	left := d.dirty[:0]
 	for n, i := range d.dirty {
 		if n < mostDirty/2 {
+			i.capture(everything, d.count)
 			i.last(d.count)
 		}
 		if i.dirty = i.unsure(); i.dirty {
@@ -80,9 +78,6 @@ func (i *inode) unsure() bool { return len(i.writes) > 0 || i.mapped }
 
 // last is called when the writes up to an operation are on the disk.
 func (i *inode) last(upto int) {
-	if i.mapped {
-		i.image = extents(i.held)
-	}
 	n := sort.Search(len(i.writes), func(n int) bool { return i.writes[n].number > upto })
 	if n < len(i.writes) {
 		i.writes = i.writes[n:]
@@ -92,13 +87,28 @@ func (i *inode) last(upto int) {
 	i.release()
 }
 
+// pin is called when the writes of one operation are durable, and no others.
+func (i *inode) pin(number int) {
+	for n := range i.writes {
+		if w := &i.writes[n]; w.number == number {
+			w.pinned = true
+		}
+	}
+	for len(i.writes) > 0 && i.writes[0].pinned {
+		i.writes = i.writes[1:]
+	}
+	if len(i.writes) == 0 {
+		i.unsynced = 0
+	}
+}
+
 // hold opens the file once more, for reading and writing, as the program may have
 // it open for less, or close it before its writes are on the disk.
 func (i *inode) hold(fd int) {
 	if i.held != 0 {
 		return
 	}
-	name := "/proc/self/fd/" + decimal(fd)
+	name := procFD(fd)
 	i.held, _ = open(name, syscall.O_RDWR, 0)
 	if i.held == 0 { // a file may forbid that to its owner
 		mode := new(syscall.Stat_t)
@@ -111,7 +121,7 @@ func (i *inode) hold(fd int) {
 
 // release closes it when nobody needs it.
 func (i *inode) release() {
-	if i.held != 0 && i.opened == 0 && !i.unsure() {
+	if i.held != 0 && i.opened == 0 && i.mappings == 0 && !i.unsure() {
 		closeRaw(i.held)
 		i.held, i.writes = 0, nil
 	}
@@ -120,9 +130,7 @@ func (i *inode) release() {
 // lose is what a power cut does to a file: its writes are undone, and all of them, the
 // first ones, or any are done again, some only in part.
 func (i *inode) lose(seed *uint64) {
-	if i.mapped {
-		i.writes = i.differences()
-	}
+	i.capture(everything, 0)
 	if len(i.writes) == 0 {
 		return
 	}
@@ -138,6 +146,8 @@ func (i *inode) lose(seed *uint64) {
 	for n := range i.writes {
 		each := how
 		switch {
+		case i.writes[n].pinned:
+			each = whole
 		case how == mixed:
 			each = fate(draw(seed) % 3)
 		case how == first && n < count:
@@ -167,9 +177,8 @@ func (w *write) redo(fd int, b []byte, how fate, seed *uint64) {
 	if w.size == 0 && gets() {
 		resize(fd, w.to)
 	}
-	const sector = 512
 	for at := w.at; len(b) > 0; {
-		n := min(len(b), sector-int(at%sector))
+		n := min(len(b), sectorSize-int(at%sectorSize))
 		if gets() {
 			writeAt(fd, b[:n], at)
 		}
@@ -185,5 +194,6 @@ func (i *inode) drop(seed *uint64) {
 	}
 	i.lose(seed)
 	resize(i.held, i.length)
+	i.reimage()
 	i.last(0)
 }

@@ -233,6 +233,7 @@ func (r *remote) streams() []*socket {
 // Other machines learn that nobody is there until the machine starts again.
 func (k *Kernel) CloseAll() {
 	k.endChildren()
+	k.files.stamp()
 	for i, d := range k.open {
 		if d != nil {
 			k.Close(firstFD + i)

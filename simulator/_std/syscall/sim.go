@@ -42,6 +42,7 @@ var simForking bool
 // simIntercepts reports whether a raw call of this goroutine goes to the simulated kernel.
 // After a fork it must not: there the stack cannot grow.
 //
+//go:linkname simIntercepts
 //go:nosplit
 //go:norace
 func simIntercepts() bool { return simMember() && !simForking && simKernel.call != nil }

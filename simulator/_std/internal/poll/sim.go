@@ -52,6 +52,9 @@ func result(err error) int {
 
 //go:linkname runtime_pollOpen internal/poll.simPollOpen
 func runtime_pollOpen(fd uintptr) (uintptr, int) {
+	if k := kernel.Machine(); k != nil {
+		fd = uintptr(k.Resolve(int(fd)))
+	}
 	if simulated(fd) {
 		return fd, 0
 	}

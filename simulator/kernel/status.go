@@ -1,0 +1,189 @@
+//go:build linux
+
+package kernel
+
+import (
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+// Calls that look at a file and change nothing.
+
+// blockSize is that of the simulated file system.
+const blockSize = 4096
+
+func roundUp(n int64) int64 { return (n + blockSize - 1) &^ (blockSize - 1) }
+
+const (
+	diskDevice = 0xfe00               // the number of the one device that has all files of a machine
+	diskStatus = 50 * time.Nanosecond // what a status costs more there
+)
+
+// disguise takes out of the status of the file at p what would differ in the next
+// run, or on another file system.
+func (f *files) disguise(st *syscall.Stat_t, p place) {
+	i := f.inode(st)
+	if f.disk != nil {
+		f.k.net.spend(diskStatus)
+		if i.own = i.own || p.own; !p.outside {
+			st.Dev = diskDevice
+		}
+	}
+	f.times(i, st)
+	st.Ino, st.Blksize = f.number(i), blockSize
+	for range i.saved {
+		st.Nlink--
+	}
+	switch kind := st.Mode & syscall.S_IFMT; {
+	case kind == syscall.S_IFDIR:
+		st.Size, st.Blocks = blockSize, blockSize/512
+	case kind == syscall.S_IFLNK:
+		if st.Blocks = 0; p.own && !p.open {
+			st.Size = int64(len(f.tree.seen(readlink(p.absolute()))))
+		}
+	case !i.reserves:
+		st.Blocks = min(st.Blocks, roundUp(st.Size)/512)
+	case i.own:
+		st.Blocks = i.allocated.size() / 512
+	}
+}
+
+func (k *Kernel) callFstatFile(a Args) (int, error) {
+	if _, err := raw(a); err != nil {
+		return 0, err
+	}
+	p := place{outside: true}
+	if o := k.files.open[int(int32(a.A))]; o != nil {
+		p = o.place
+	}
+	p.open = true
+	k.files.disguise((*syscall.Stat_t)(pointer(a.B)), p)
+	return 0, nil
+}
+
+func (k *Kernel) callFstatat(a Args) (int, error) {
+	f := k.files
+	if fd := f.aliases.resolve(int(int32(a.A))); Simulated(fd) && a.D&atEmptyPath != 0 && (a.B == 0 || text(a.B) == "") {
+		return k.callFstat(Args{A: uintptr(fd), B: a.C})
+	}
+	p, err := f.at(a.A, a.B, a.D)
+	if err != nil {
+		return 0, err
+	}
+	if _, err := p.call(sysFstatat, a.C, p.flags(a.D), 0); err != nil {
+		return 0, err
+	}
+	f.disguise((*syscall.Stat_t)(pointer(a.C)), p)
+	return 0, nil
+}
+
+// statx is struct statx of Linux.
+type statx struct {
+	mask, blksize   uint32
+	_               uint64
+	nlink, uid, gid uint32
+	mode            uint16
+	ino, size       uint64
+	blocks, _       uint64
+	atime, _        syscall.Timespec // the nanoseconds have 32 bits, and zeros after them
+	ctime, mtime    syscall.Timespec
+	rdev, dev       [2]uint32 // major, minor
+	_               [14]uint64
+}
+
+// callStatx answers with the fields that stat has.
+func (k *Kernel) callStatx(a Args) (int, error) {
+	const basicStats, syncType = 0x7ff, 0x6000 // STATX_BASIC_STATS, AT_STATX_SYNC_TYPE
+	if a.E == 0 {
+		return 0, syscall.EFAULT
+	}
+	st := new(syscall.Stat_t)
+	if _, err := k.callFstatat(Args{A: a.A, B: a.B, C: address((*byte)(unsafe.Pointer(st))), D: a.C &^ syncType}); err != nil {
+		return 0, err
+	}
+	device := func(n uint64) [2]uint32 { return [2]uint32{uint32(n >> 8 & 0xfff), uint32(n&0xff | n>>12&0xfff00)} }
+	*(*statx)(pointer(a.E)) = statx{
+		mask: basicStats, blksize: uint32(st.Blksize), nlink: uint32(st.Nlink), uid: st.Uid, gid: st.Gid, mode: uint16(st.Mode),
+		ino: st.Ino, size: uint64(st.Size), blocks: uint64(st.Blocks), atime: st.Atim, ctime: st.Ctim, mtime: st.Mtim,
+		rdev: device(st.Rdev), dev: device(st.Dev),
+	}
+	return 0, nil
+}
+
+func (k *Kernel) callFaccessat(a Args) (int, error) {
+	a.D = 0
+	return k.callFaccessat2(a)
+}
+
+func (k *Kernel) callFaccessat2(a Args) (int, error) {
+	p, err := k.files.at(a.A, a.B, a.D)
+	if err != nil {
+		return 0, err
+	}
+	return p.call(a.Trap, a.C, p.flags(a.D), 0)
+}
+
+func (k *Kernel) callReadlinkat(a Args) (int, error) {
+	f := k.files
+	if int32(a.D) <= 0 {
+		return 0, syscall.EINVAL
+	}
+	p, err := place{dir: a.A}, error(nil) // without a name it is for a descriptor
+	if a.B == 0 || text(a.B) != "" {
+		p, err = f.named(a.A, a.B, unfollowed)
+	}
+	if err != nil {
+		return 0, err
+	}
+	n, err := p.call(a.Trap, address(&f.dir[0]), uintptr(len(f.dir)), 0)
+	if err != nil {
+		return 0, err
+	}
+	return copy(memory(a.C, a.D), f.tree.seen(string(f.dir[:n]))), nil
+}
+
+// looks is the handler of a call that begins with a name and changes no file.
+func looks(end ending) handler {
+	return func(k *Kernel, a Args) (int, error) {
+		p, err := k.files.named(atCWD, a.A, end)
+		if err != nil {
+			return 0, err
+		}
+		return rawName(a.Trap, p.absolute(), a)
+	}
+}
+
+func (k *Kernel) callGetcwd(a Args) (int, error) {
+	name, err := k.files.cwd()
+	if err != nil {
+		return 0, err
+	}
+	if len(name) >= int(a.B) {
+		return 0, syscall.ERANGE
+	}
+	return copy(memory(a.A, a.B), name+"\x00"), nil
+}
+
+// callStatfs answers with a disk of 100 GiB that is half full: programs decide by how much is free.
+func (k *Kernel) callStatfs(a Args) (int, error) {
+	var err error
+	if a.Trap == syscall.SYS_STATFS {
+		_, err = looks(followed)(k, a)
+	} else {
+		_, err = raw(a)
+	}
+	if err != nil {
+		return 0, err
+	}
+	st := (*syscall.Statfs_t)(pointer(a.B))
+	st.Bsize, st.Frsize = blockSize, blockSize
+	st.Blocks = 100 << 30 / blockSize
+	if k.files.disk.suffers(DiskFull) == nil {
+		st.Bfree, st.Bavail = st.Blocks/2, st.Blocks/2
+	} else {
+		st.Bfree, st.Bavail = 0, 0
+	}
+	st.Files, st.Ffree = 1<<24, 1<<23
+	return 0, nil
+}
