@@ -17,10 +17,36 @@ func who() (machine int, simulated bool) {
 	return int(n) - 1, err == 0 && n > 0
 }
 
-// start hands over the plan.
-func start(plan *abi.Plan) error {
-	_, _, err := syscall.Syscall(abi.Trap, abi.OpPlan, uintptr(unsafe.Pointer(plan)), 0)
-	return os.NewSyscallError("plan", orNil(err))
+// share returns the plan that all machines see. The harness passes its first contents.
+func share(first *abi.Plan) (*abi.Plan, error) {
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpPlan, uintptr(unsafe.Pointer(first)), uintptr(unsafe.Pointer(&sharedPlan)))
+	return sharedPlan, os.NewSyscallError("plan", orNil(err))
+}
+
+var sharedPlan *abi.Plan
+
+// publish makes the machines read the faults of the plan again.
+func publish(from time.Duration) error {
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpPublish, uintptr(from), 0)
+	return os.NewSyscallError("publish", orNil(err))
+}
+
+// report sends a visit to the harness, and waits for the answer if it stops the machine.
+func report(visit []byte) {
+	syscall.Syscall(abi.Trap, abi.OpVisit, uintptr(unsafe.Pointer(&visit[0])), uintptr(len(visit))) // it cannot fail
+}
+
+// answer lets a machine go on that has stopped at a visit.
+func answer(machine int, r abi.Resume) error {
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpResume, uintptr(machine), uintptr(unsafe.Pointer(&r)))
+	return os.NewSyscallError("resume", orNil(err))
+}
+
+// record adds to the output of the run, in no simulated time.
+func record(r abi.Record, name, text string) {
+	texts := [2]string{name, text}
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpRecord, uintptr(unsafe.Pointer(&r)), uintptr(unsafe.Pointer(&texts)))
+	must(os.NewSyscallError("record", orNil(err)))
 }
 
 // simulatorVersion returns the simulator's abi.Version.

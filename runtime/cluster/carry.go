@@ -11,10 +11,10 @@ import (
 // as long as a message takes from one machine to another one, and reports whether it arrives.
 // Clients are on the machine "harness". It needs [Cluster.OneProcess].
 func (c *Cluster) Carry(from, to string) bool {
-	if !c.OneProcess || c.planned == nil {
+	if !c.OneProcess || c.running == nil {
 		panic("cluster: Carry is for a run of machines that share their memory (set OneProcess)")
 	}
-	takes, arrives := c.planned.carry(c.planned.bit(from), c.planned.bit(to), now())
+	takes, arrives := c.running.carry(c.running.bit(from), c.running.bit(to), now())
 	time.Sleep(takes)
 	return arrives
 }
@@ -22,7 +22,7 @@ func (c *Cluster) Carry(from, to string) bool {
 // latency is the least that a message takes, and half of the most while nothing is slow.
 const latency = 100 * time.Microsecond
 
-func (p *plan) carry(from, to uint64, at time.Duration) (takes time.Duration, arrives bool) {
+func (p *plan) carry(from, to set, at time.Duration) (takes time.Duration, arrives bool) {
 	takes, arrives = latency+time.Duration(rand.Int63n(int64(latency))), true
 	for i := range p.faults {
 		switch f := &p.faults[i]; {
@@ -37,11 +37,9 @@ func (p *plan) carry(from, to uint64, at time.Duration) (takes time.Duration, ar
 }
 
 // bit is the set of one machine.
-func (p *plan) bit(name string) uint64 {
-	for k := range p.names {
-		if p.names[k] == name {
-			return 1 << uint(k)
-		}
+func (p *plan) bit(name string) set {
+	if k := p.names.number(name); k >= 0 {
+		return only(k)
 	}
 	panic("cluster: Carry: there is no machine " + name + " (name one that was added)")
 }

@@ -23,7 +23,7 @@ func TestCarry(t *testing.T) {
 		{input: slow, from: "b", to: "a", slower: true},
 		{input: slow, from: "a", to: "b"},
 	} {
-		p := c.plan(c.read(test.input))
+		p := planOf(c, test.input)
 		takes, arrives := p.carry(p.bit(test.from), p.bit(test.to), test.at)
 		if arrives == test.lost || takes < latency || takes >= 2*latency != test.slower {
 			t.Errorf("%+v: takes %v, arrives: %t", test, takes, arrives)

@@ -10,12 +10,14 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Cluster is what there is in a run: machines, clients and checks. Set its fields
 // in the function for [Fuzz], if the defaults do not suit.
 type Cluster struct {
-	// Faults are the kinds of fault that may happen. The default is all but Clock.
+	// Faults are the kinds of fault that may happen. The default is those that every
+	// system has to survive: all but Clock, Wipe, Corrupt and Downgrade. A scenario may have any.
 	Faults Faults
 
 	// MostDown is how many machines may be down, paused or without a working disk at
@@ -60,15 +62,20 @@ type Cluster struct {
 	finally  []check
 	heard    map[string][]Message
 	known    *regexp.Regexp // failures that do not end the run
-	planned  *plan          // of the run, in the process of the harness
+	running  *harness       // in the process of the harness
+
+	upgrades       []variable
+	operations     []func(machine string)
+	operationNames []string
 }
 
 type machine struct {
 	name string
 	abi.Program
+	versions []string // of a Program: its path, and those of Upgrade
 }
 
-// A variable is one in the environment of a machine.
+// A variable is a text that belongs to a machine, such as a variable of its environment.
 type variable struct{ machine, text string }
 
 type check struct {
@@ -81,13 +88,19 @@ type Faults uint
 
 // The kinds of fault.
 const (
-	Kill  Faults = 1 << iota // a process ends, at any time or soon after a rare operation; its files stay
-	Power                    // the same, and what was not synced may be lost
-	Pause                    // a machine, or one of its goroutines, stands still for a while
-	Cut                      // packets are lost, all or some, between some machines, perhaps one way only; connections break
-	Slow                     // packets or disks take longer
-	Disk                     // a disk is full, or fails to write
-	Clock                    // a clock on the wall is wrong; few systems promise anything then
+	Kill      Faults = 1 << iota // a process ends, at any time or soon after a rare operation; its files stay
+	Power                        // the same, and what was not synced may be lost
+	Pause                        // a machine, or one of its goroutines, stands still for a while
+	Cut                          // packets are lost, all or some, between some machines, perhaps one way only; connections break
+	Slow                         // packets or disks take longer
+	Disk                         // a disk is full, or fails to write
+	Clock                        // a clock on the wall is wrong; few systems promise anything then
+	Stop                         // a process gets SIGTERM, and is killed if it has not exited by a deadline
+	Join                         // a machine starts later than the others
+	Wipe                         // a process is killed, and starts again with an empty disk
+	Corrupt                      // a process is killed, and a block of one of its files is overwritten
+	Upgrade                      // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
+	Downgrade                    // the same, with the version before
 
 	everything = 1<<iota - 1
 )
@@ -113,9 +126,10 @@ func (c *Cluster) Machine(name string, main func()) {
 
 // Program adds a machine that runs another program than this test: the main package with an
 // import path, such as example.com/kv/cmd/server, and arguments. The path has to be a
-// string literal, as ijongo fuzz builds the program before the harness runs.
+// string literal, as ijongo fuzz builds the program before the harness runs. With @VERSION after
+// it the program is built at that version of its module, and is not instrumented.
 func (c *Cluster) Program(name, path string, arguments ...string) {
-	c.machines = append(c.machines, machine{name: name, Program: abi.Program{File: path, Args: arguments}})
+	c.machines = append(c.machines, machine{name: name, Program: abi.Program{File: path, Args: arguments}, versions: []string{path}})
 }
 
 // Setenv sets a variable in the environment of a machine, which is there before its program
@@ -228,7 +242,7 @@ const (
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
 	if c.Faults == 0 {
-		c.Faults = Clock - 1
+		c.Faults = everything &^ (Clock | Wipe | Corrupt | Downgrade)
 	}
 	if c.Recovery == 0 {
 		c.Recovery = 30 * time.Second
@@ -260,7 +274,25 @@ func (c *Cluster) complete() error {
 	if what := c.needsProcesses(); c.OneProcess && what != "" {
 		return fmt.Errorf("%s needs a process for each machine (leave out OneProcess)", what)
 	}
+	if err := c.addVersions(); err != nil {
+		return err
+	}
 	return c.environ()
+}
+
+func (c *Cluster) addVersions() error {
+	for _, u := range c.upgrades {
+		k := c.roster().number(u.machine)
+		if k < 1 || c.machines[k-1].File == "" {
+			return fmt.Errorf("an upgrade for machine %q, which is not there or runs no program (name one that Program has added)", u.machine)
+		}
+		m := &c.machines[k-1]
+		if m.version(versionOf(u.text)) >= 0 {
+			return fmt.Errorf("machine %q has version %s twice (add each once)", u.machine, versionOf(u.text))
+		}
+		m.versions = append(m.versions, u.text)
+	}
+	return nil
 }
 
 // needsProcesses names something that the harness uses, and that machines in one process cannot have.
@@ -307,7 +339,7 @@ func (c *Cluster) environ() error {
 }
 
 // harnessName is the name of the machine on which clients and checks run.
-const harnessName = "harness"
+const harnessName = scenario.Clients
 
 func isName(s string) bool {
 	for _, r := range s {

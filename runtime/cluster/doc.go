@@ -36,9 +36,17 @@
 //
 // # The input
 //
-// It is a schedule: a header and records of a fixed width, one for each fault (see
-// schedule.go). Each has a seed for all that is random after it. So a change late in an
-// input leaves what happens before it as it was, and the search can go on from there.
+// A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
+// and inject a fault. The search mutates schedules, which are bytes (schedule.go) and convert
+// to scenarios (convert.go). Each step reseeds the cluster, and no machine knows of a fault
+// before its time. So a change late in an input leaves the run before it as it was.
+//
+//	compile.go    looks up a scenario's names; the result is a script
+//	steps.go      takes its steps, in the harness
+//	visits.go     reports protocol states, on each machine
+//	states.go     follows them, in the harness
+//	lifecycle.go  starts machines again
+//	records.go    reads what the run has written
 //
 // # What is sound and what is not
 //

@@ -10,15 +10,21 @@ import (
 	"os"
 	"runtime/debug"
 	"sort"
+	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // observe makes this process hand over at its end what its annotations and edges have
 // touched: it appends that to a file of the run. In place of events, of which it does
 // not know, it notes the time.
-func observe(f folder) error {
+func observe(f folder, oneProcess bool) (*reporter, error) {
+	plan, err := share(nil)
+	if err != nil {
+		return nil, err
+	}
 	counters := ijon.Counters()
 	for i := range counters {
 		counters[i] = 0
@@ -27,7 +33,7 @@ func observe(f folder) error {
 	ijon.Begin(0)
 	began, start := now(), time.Now()
 	ijon.Clock(func() uint32 { return uint32((began + time.Since(start)) / time.Microsecond) })
-	aimed, places := aims(), visits{}
+	aimed, places := aims(), lastVisits{}
 	ijon.OnReach(func(place ijon.ID, named bool) {
 		if aimed[place] {
 			mark(uint64(1 + place))
@@ -36,15 +42,13 @@ func observe(f folder) error {
 		}
 	})
 	ijon.OnAgree(agree)
-	// In both cases the same is done here: the runs should be the same.
-	if b, err := os.ReadFile(f.annotated()); err != nil {
-		return err
-	} else if b[0] == 't' {
-		ijon.Trace(func(line string) { os.Stderr.WriteString(line + "\n") })
+	if plan.Watch.Annotations {
+		ijon.Trace(traceLine)
 	}
+	r := watchStates(plan, oneProcess)
 	seen, err := watchOrders()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	ending := false
 	ijon.OnFail(func(v *ijon.Violation) {
@@ -53,13 +57,23 @@ func observe(f folder) error {
 		}
 		stop(v)
 	})
-	return last(func() func() {
+	return r, last(func() func() {
 		ending = true
 		ijon.Trace(nil)
+		ijon.Run{}.Observe(ijon.Observer{})
 		ijon.End()
 		all := touched(counters, seen)
 		return func() { must(handOver(f.touched(), all)) }
 	})
+}
+
+// traceLine records a line of ijon.Trace: an annotation, or what the program logs by ijon.Logf.
+func traceLine(line string) {
+	if strings.HasPrefix(line, "    ijon ") {
+		record(abi.Record{Kind: abi.RecordAnnotation}, "", line)
+	} else {
+		record(abi.Record{Kind: abi.RecordPrinted}, "", line+"\n")
+	}
 }
 
 // stop ends this process like a panic that nobody recovers from.
@@ -80,11 +94,11 @@ func aims() map[ijon.ID]bool {
 	return places
 }
 
-// visits are when the program has come to each place last.
-type visits map[ijon.ID]time.Duration
+// lastVisits are when the program has come to each place last.
+type lastVisits map[ijon.ID]time.Duration
 
 // rare notes a visit. It reports whether there was none for a second.
-func (v visits) rare(place ijon.ID, at time.Duration) bool {
+func (v lastVisits) rare(place ijon.ID, at time.Duration) bool {
 	last, seen := v[place]
 	v[place] = at
 	return !seen || at-last > time.Second

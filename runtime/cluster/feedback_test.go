@@ -68,7 +68,7 @@ func TestNothingToCollect(t *testing.T) {
 }
 
 func TestRareVisits(t *testing.T) {
-	v := visits{}
+	v := lastVisits{}
 	for _, visit := range []struct {
 		place ijon.ID
 		at    time.Duration

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"fmt"
 	"math/rand"
 	"reflect"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -24,12 +26,26 @@ func three() *Cluster {
 	return c
 }
 
+// planOf returns the faults that an input injects, but for the seeds.
+func planOf(c *Cluster, input []byte) *plan {
+	j, mistake := c.prepare(input)
+	if mistake != nil {
+		panic(mistake)
+	}
+	p := &plan{names: c.roster()}
+	for i := range j.steps[:j.length] {
+		s := &j.steps[i]
+		p.faults = append(p.faults, s.faults(s.at, s.target.machines|s.on.machines, s.other.machines)...)
+	}
+	return p
+}
+
 // schedules calls f with random inputs, as the search makes them.
 func schedules(c *Cluster, f func(input []byte, p *plan)) {
 	rng := rand.New(rand.NewSource(1))
 	for n := 0; n < 200; n++ {
 		input := sim.Random(rng, c.layout(), 100, nil)
-		f(input, c.plan(c.read(input)))
+		f(input, planOf(c, input))
 	}
 }
 
@@ -53,6 +69,8 @@ func TestPlan(t *testing.T) {
 		{input("kill soon", 2, 65, 0, 64), "kill c, 3.2ms after a rare operation, for 3.1ms"},
 		{input("kill soon", 2, 64, 0, 64), "kill c, right after a rare operation, for 3.1ms"},
 		{input("isolate", 0, 0, 0, 32), "cut a -> b c, for 1ms; cut b c -> a, for 1ms"},
+		{input("stop", 1, 96, 0, 32), "stop b within 29ms, for 1ms"},
+		{input("wipe", 1, 0, 0, 32), ""}, // only if it is asked for
 		{input("isolate", 0, 4, 0, 32), "cut harness b c -> a, for 1ms"},
 		{input("cut", 0, 2, 0, 32), "cut a -> c, for 1ms"},
 		{input("cut", 0, 3, 0, 32), "cut a -> harness, for 1ms"},
@@ -64,7 +82,7 @@ func TestPlan(t *testing.T) {
 		{input("clock", 4, 0, 0, 32), ""}, // only if it is asked for
 	} {
 		var list []string
-		p := three().plan(new(Cluster).read(test.input))
+		p := planOf(three(), test.input)
 		for _, f := range p.faults {
 			if text := p.describe(f); text != "" {
 				list = append(list, text)
@@ -76,23 +94,38 @@ func TestPlan(t *testing.T) {
 	}
 }
 
-// TestStart: the first events alone have the same faults, up to when the next event would come.
+// TestStart: the first events alone have the same steps, up to when the next event would come.
 func TestStart(t *testing.T) {
 	c := three()
-	schedules(c, func(input []byte, whole *plan) {
+	schedules(c, func(input []byte, _ *plan) {
 		const events = 7
-		s := c.read(input[:headerBytes+events*recordBytes])
-		start := c.plan(s).faults
-		if at := c.read(input).events[events].at; s.next != at {
-			t.Fatalf("the next event would come at %v, and comes at %v", s.next, at)
+		start := c.convert(c.read(input[:headerBytes+events*recordBytes]), false).Steps
+		whole := c.convert(c.read(input), false).Steps
+		if !reflect.DeepEqual(start[:events], whole[:events]) {
+			t.Fatalf("steps are %v, want %v", start[:events], whole[:events])
 		}
-		last := len(start) - 1
-		if !reflect.DeepEqual(start[:last], whole.faults[:last]) {
-			t.Fatalf("faults are %+v, want %+v", start[:last], whole.faults[:last])
+		if last := start[events]; last.At != whole[events].At || last.Verb != scenario.Wait {
+			t.Fatalf("the start ends with %v, and the whole goes on with %v", last, whole[events])
 		}
-		next := whole.faults[last]
-		if next.arg = start[last].arg; start[last] != next {
-			t.Fatalf("the start ends with %+v, and the whole goes on with %+v", start[last], next)
+	})
+}
+
+// TestConvert: the text of an input is the same script as its bytes, with every kind of fault.
+func TestConvert(t *testing.T) {
+	c := three()
+	c.Faults = everything
+	c.WithoutOne("two are enough", func() error { return nil })
+	schedules(c, func(input []byte, _ *plan) {
+		bytes, _ := c.prepare(input)
+		text, mistake := c.prepare(bytes.scenario.Format())
+		if mistake != nil {
+			t.Fatalf("%v in\n%s", mistake, bytes.scenario.Format())
+		}
+		if got, want := planOf(c, bytes.scenario.Format()), planOf(c, input); !reflect.DeepEqual(got, want) {
+			t.Fatalf("the text has the faults\n%+v, and the bytes\n%+v", got, want)
+		}
+		if text.seed != bytes.seed || text.think != bytes.think || text.until != bytes.until || text.length != bytes.length {
+			t.Fatalf("settings differ in\n%s", bytes.scenario.Format())
 		}
 	})
 }
@@ -102,8 +135,8 @@ func TestStartup(t *testing.T) {
 	c := three()
 	c.Startup = time.Second
 	early, all := 0, 0
-	schedules(c, func(_ []byte, p *plan) {
-		if all++; p.faults[0].at < c.Startup {
+	schedules(c, func(input []byte, _ *plan) {
+		if all++; c.read(input).events[0].at < c.Startup {
 			early++
 		}
 	})
@@ -119,9 +152,9 @@ func TestWithoutOne(t *testing.T) {
 	schedule := append(input("isolate", 0, 0, 64, 64), input("kill", 1, 0, 64, 64)[headerBytes:]...)
 	schedule = append(append(schedule, input("kill", 1, 0, 64, 64)[headerBytes:]...), input("power", 2, 0, 64, 64)[headerBytes:]...)
 	var list []string
-	p := c.plan(c.read(schedule))
+	p := planOf(c, schedule)
 	for _, f := range p.faults {
-		if text := p.describe(f); f.stops() {
+		if text := p.describe(f); traits[f.kind].stops {
 			list = append(list, text)
 		}
 	}
@@ -164,15 +197,15 @@ func TestFaultsThatAreNotWanted(t *testing.T) {
 			there[f.kind] = true
 		}
 	})
-	if want := map[abi.FaultKind]bool{abi.Reseed: true, abi.Pause: true, abi.Late: true, abi.ClockSkew: true}; !reflect.DeepEqual(there, want) {
+	if want := map[abi.FaultKind]bool{abi.Pause: true, abi.Late: true, abi.ClockSkew: true}; !reflect.DeepEqual(there, want) {
 		t.Errorf("there are faults of the kinds %v, want %v", there, want)
 	}
 }
 
 // TestBack: a machine starts again when what has ended it is over.
 func TestBack(t *testing.T) {
-	p := three().plan(new(Cluster).read(input("kill soon", 1, 64, 64, 64)))
-	f := p.faults[1]
+	p := planOf(three(), input("kill soon", 1, 64, 64, 64))
+	f := p.faults[0]
 	if got := p.back(2, f.at+time.Millisecond); got != f.until {
 		t.Errorf("killed early: back at %v, want %v", got, f.until)
 	}
@@ -182,45 +215,28 @@ func TestBack(t *testing.T) {
 	}
 }
 
-// TestWait: what waits for code does so until the next fault of its kind on the same machine. The
-// machine is down as long as the schedule says, whenever that is.
-func TestWait(t *testing.T) {
-	const a, b = 1 << 1, 1 << 2
-	p := three().plan(new(Cluster).read(nil))
-	p.end = 9
-	p.faults = []fault{
-		{kind: abi.RareKill, from: a, to: 1, at: 2, until: 3, lasts: 1},
-		{kind: abi.Late, from: a, to: 1, at: 3, until: 4, lasts: 1},
-		{kind: abi.RarePower, from: b, to: 1, at: 4, until: 5, lasts: 1},
-		{kind: abi.RarePower, from: a, to: 1, at: 5, until: 7, lasts: 2},
-		{kind: abi.RareKill, from: a, at: 6, until: 7, lasts: 1}, // for a rare operation
+// TestWiden: a window for aimed code stays open until the next one of its kind on the same
+// machine. The machine is down as long as the schedule says, whenever that is.
+func TestWiden(t *testing.T) {
+	s, err := scenario.Parse([]byte(`ijongo scenario 1
+until 9s
+from 2s to 3s when aimed on a: kill it
+from 3s to 4s when aimed on a: delay it by 1ms
+from 4s to 5s when aimed on b: powercut it
+from 5s to 7s when aimed on a: powercut it
+from 6s to 7s when rare on a: kill it`))
+	if err != nil {
+		t.Fatal(err)
 	}
-	p.wait()
-	var got [][2]time.Duration
-	for _, f := range p.faults {
-		got = append(got, [2]time.Duration{f.at, f.until})
+	(&converter{Cluster: three(), Scenario: s}).widen()
+	want := `[from 0s to 5s when aimed on a: kill it for 1s from 3s to 9s when aimed on a: delay it by 1ms ` +
+		`from 4s to 9s when aimed on b: powercut it for 1s from 5s to 9s when aimed on a: powercut it for 2s from 6s to 7s when rare on a: kill it]`
+	if got := fmt.Sprint(s.Steps); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
 	}
-	if want := [][2]time.Duration{{0, 5}, {3, 9}, {4, 9}, {5, 9}, {6, 7}}; !reflect.DeepEqual(got, want) {
-		t.Errorf("they wait from and until %v, want %v", got, want)
-	}
+	p := &plan{faults: []fault{{kind: abi.RarePower, from: only(1), to: 1, at: 5, until: 9, lasts: 2}}}
 	if got := p.back(1, 8); got != 10 {
-		t.Errorf("killed at 8, the machine is back at %d, want 10", got)
-	}
-}
-
-func TestShared(t *testing.T) {
-	p := three().plan(new(Cluster).read(input("kill", 1, 0, 0, 32)))
-	want := &abi.Plan{Machines: 3, Planned: 3}
-	for k, name := range []string{"harness", "a", "b", "c"} {
-		copy(want.Names[k][:], name)
-	}
-	copy(want.Faults[:], []abi.Fault{
-		{Kind: abi.Reseed, From: 0xf, Arg: p.faults[0].arg},
-		{Kind: abi.Kill, From: 1 << 2, Until: 1024000},
-		{Kind: abi.Reseed, From: 0xf},
-	})
-	if got := p.shared(); *got != *want {
-		t.Errorf("got %q and %+v", got.Names[:4], got.Faults[:got.Planned])
+		t.Errorf("crashed at 8, the machine is back at %d, want 10", got)
 	}
 }
 

@@ -75,7 +75,8 @@ func (r *runner) note() (string, error) {
 
 // pick decides whether runs share a process, by the schedule without faults, and says so.
 func (r *runner) pick() (string, error) {
-	t, err := r.settle(r.read(nil), nil, false, mostTurns)
+	empty, _ := r.prepare(nil) // it names nothing
+	t, err := r.settle(empty, mostTurns)
 	v, _, err := r.verdict(t.ended, err)
 	if err != nil {
 		return "", err
@@ -100,7 +101,7 @@ func (r *runner) pick() (string, error) {
 }
 
 // inOne is once for a cluster in one process.
-func (r *runner) inOne(s *schedule, input []byte, annotated bool) (v *violation, output []byte, err error) {
+func (r *runner) inOne(j *job) (v *violation, output []byte, err error) {
 	if !r.picked {
 		if _, err := r.pick(); err != nil {
 			return nil, nil, err
@@ -108,11 +109,11 @@ func (r *runner) inOne(s *schedule, input []byte, annotated bool) (v *violation,
 	}
 	var first *violation
 	if r.searches && !r.alone {
-		if first, output, err = r.verdict(r.next(s, input, annotated)); first == nil {
+		if first, output, err = r.verdict(r.next(j)); first == nil {
 			return nil, output, err
 		}
 	}
-	t, err := r.settle(s, input, annotated, 1<<63)
+	t, err := r.settle(j, 1<<63)
 	if v, output, err = r.verdict(t.ended, err); first != nil && v == nil {
 		fuzz.Unstable(fmt.Sprintf("the failure %q, which came only after other runs in its process", first.check))
 	}
@@ -129,13 +130,13 @@ type trial struct {
 
 // settle runs a schedule in a new process until it fails, or is the same as the time before. A
 // run with too many turns is not made again.
-func (r *runner) settle(s *schedule, input []byte, annotated bool, turns uint64) (t trial, err error) {
+func (r *runner) settle(j *job, turns uint64) (t trial, err error) {
 	if err := r.clear(); err != nil {
 		return t, err
 	}
 	for t.attempts = 1; ; t.attempts++ {
 		before := t.Summary
-		if t.ended, err = r.next(s, input, annotated); t.ended != nil || err != nil {
+		if t.ended, err = r.next(j); t.ended != nil || err != nil {
 			return t, err
 		}
 		t.Summary, err = r.folder.summary()
@@ -147,20 +148,20 @@ func (r *runner) settle(s *schedule, input []byte, annotated bool, turns uint64)
 
 // next makes a run in the process that there is, or else in a new one. It returns how the
 // process has ended, or nil if it goes on.
-func (r *runner) next(s *schedule, input []byte, annotated bool) (*os.ProcessState, error) {
+func (r *runner) next(j *job) (*os.ProcessState, error) {
 	ready := r.folder.sweep
 	if r.host == nil || r.host.worn() {
-		ready = r.renew
+		ready = func() error { return r.renew(j.scenario.Date) }
 	}
 	if err := ready(); err != nil {
 		return nil, err
 	}
-	if err := r.folder.prepare(input, annotated); err != nil {
+	if err := j.save(r.folder.script()); err != nil {
 		return nil, err
 	}
 	p, seed := r.host, make([]byte, 8)
 	p.runs++
-	binary.LittleEndian.PutUint64(seed, s.seed)
+	binary.LittleEndian.PutUint64(seed, j.seed)
 	if err := p.answer.SetReadDeadline(r.deadline); err != nil {
 		return nil, err
 	}
@@ -185,8 +186,8 @@ func (f folder) sweep() error {
 }
 
 // renew starts a process in a new folder.
-func (r *runner) renew() error {
-	cmd, output, err := r.harness(1) // keys of hash functions are the same in all runs
+func (r *runner) renew(date string) error {
+	cmd, output, err := r.harness(1, date) // keys of hash functions are the same in all runs
 	if err != nil {
 		return err
 	}

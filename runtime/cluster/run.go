@@ -1,14 +1,12 @@
 package cluster
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"strconv"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A runner makes runs, one after the other.
@@ -50,69 +49,117 @@ func (r *runner) run(t *testing.T, input []byte) {
 	}
 }
 
-// play makes the run and takes over its feedback.
+// A job is an input, ready to run.
+type job struct {
+	*script
+	scenario *scenario.Scenario
+	event    func(at time.Duration) int // the one that is current at some time
+	written  bool                       // the input is the text of the scenario
+}
+
+// prepare reads an input: a schedule, or the text of a scenario.
+func (c *Cluster) prepare(input []byte) (*job, *scenario.Error) {
+	j := &job{event: func(time.Duration) int { return 0 }, written: scenario.Is(input)}
+	var mistake *scenario.Error
+	if j.written {
+		var err error
+		if j.scenario, err = scenario.Parse(input); errors.As(err, &mistake) {
+			return nil, mistake
+		}
+	} else {
+		s := c.read(input)
+		j.scenario, j.event = c.convert(s, len(aims()) > 0), s.number
+		j.scenario.Date = os.Getenv(abi.EnvDate)
+	}
+	j.script, mistake = c.compile(j.scenario)
+	return j, mistake
+}
+
+// play makes the run, takes over its feedback, and reports to the campaign.
 func (r *runner) play(input []byte) (*violation, error) {
-	s := r.read(input)
-	v, output, err := r.once(s, input, false)
+	played := &wire.Played{Machines: r.roster()[1:], Go: runtime.Version()}
+	fuzz.Report(played)
+	j, refused := r.prepare(input)
+	if refused != nil {
+		played.Refused = mistake(refused)
+		return nil, nil
+	}
+	j.watch.Census = fuzz.Census()
+	v, output, err := r.once(j)
 	if err != nil {
 		return nil, err
 	}
-	if err := collect(r.folder.touched(), s.number); err != nil {
-		return nil, err
-	}
-	for range s.events {
-		ijon.Step()
-	}
-	sum, err := r.folder.summary()
+	sum, err := r.takeOver(j)
 	if err != nil {
 		return nil, err
 	}
-	ijon.Run{}.SetWork(sum.Turns)
-	if ijon.Tracing() {
-		err = r.trace(s, input, v, output)
+	if played.Hash = sum.Hash; j.written || j.watch.Census {
+		t := readTranscript(output, r.roster(), j.scenario)
+		if played.Missed = t.missed; j.watch.Census {
+			played.Records, played.Scenario = inOrder(ofCensus(t.records)), string(j.scenario.Format())
+		}
+	}
+	if ijon.Tracing() && !j.watch.Census {
+		played.Records, err = r.trace(j, v, output)
 	}
 	return v, err
 }
 
-// trace logs the timeline of the run that has just been. Programs that print their
-// annotations do more, so that takes another run, which counts if it ends alike.
-func (r *runner) trace(s *schedule, input []byte, v *violation, output []byte) error {
+// takeOver makes the feedback of the run that has just ended that of this process.
+func (r *runner) takeOver(j *job) (abi.Summary, error) {
+	if err := collect(r.folder.touched(), j.event); err != nil {
+		return abi.Summary{}, err
+	}
+	for i := 1; i < j.length; i++ { // the last step of a schedule is no event
+		ijon.Step()
+	}
+	sum, err := r.folder.summary()
+	ijon.Run{}.SetWork(sum.Turns)
+	return sum, err
+}
+
+// trace returns and logs the timeline of the run that has just ended. Programs that record
+// their annotations allocate more, so that takes another run, which counts if it ends alike.
+func (r *runner) trace(j *job, v *violation, output []byte) ([]wire.Record, error) {
 	last, err := r.folder.end()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	names := r.plan(s).names
-	packets, err := r.folder.packets(names)
+	packets, err := r.folder.packets(r.roster())
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if len(ijon.Annotations()) > 0 {
-		again, annotated, err := r.once(s, input, true)
+		j.watch.Annotations = true
+		again, annotated, err := r.once(j)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if again.key() == v.key() {
 			output = annotated
-			if packets, err = r.folder.packets(names); err != nil {
-				return err
+			if packets, err = r.folder.packets(r.roster()); err != nil {
+				return nil, err
 			}
 		} else {
-			last = append(last, "without annotations: if the machines print them, the run ends otherwise")
+			last = append(last, wire.Record{Kind: wire.Remark, Text: "without annotations: if the machines print them, the run ends otherwise"})
 		}
 	}
-	timeline(append(output, packets...))
-	for _, line := range last {
-		ijon.Logf("%s", line)
+	records := append(readTranscript(output, r.roster(), j.scenario).records, packets...)
+	records = append(shorten(inOrder(records)), last...)
+	for _, record := range records {
+		for _, line := range strings.Split(record.String(), "\n") {
+			ijon.Logf("%s", line)
+		}
 	}
-	return nil
+	return records, nil
 }
 
 // once makes a run.
-func (r *runner) once(s *schedule, input []byte, annotated bool) (v *violation, output []byte, err error) {
+func (r *runner) once(j *job) (v *violation, output []byte, err error) {
 	if r.OneProcess {
-		return r.inOne(s, input, annotated)
+		return r.inOne(j)
 	}
-	return r.verdict(r.start(s, input, annotated))
+	return r.verdict(r.start(j))
 }
 
 // verdict reads what has come of a run that could be made.
@@ -128,13 +175,13 @@ func (r *runner) verdict(ended *os.ProcessState, err error) (v *violation, outpu
 }
 
 // start starts the harness and waits for its end.
-func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessState, error) {
-	cmd, output, err := r.harness(s.seed)
+func (r *runner) start(j *job) (*os.ProcessState, error) {
+	cmd, output, err := r.harness(j.seed, j.scenario.Date)
 	if err != nil {
 		return nil, err
 	}
 	defer output.Close()
-	if err := r.folder.prepare(input, annotated); err != nil {
+	if err := j.save(r.folder.script()); err != nil {
 		return nil, err
 	}
 	var exit *exec.ExitError
@@ -144,16 +191,8 @@ func (r *runner) start(s *schedule, input []byte, annotated bool) (*os.ProcessSt
 	return cmd.ProcessState, nil
 }
 
-// prepare writes what a run needs.
-func (f folder) prepare(input []byte, annotated bool) error {
-	if err := os.WriteFile(f.input(), input, 0o600); err != nil {
-		return err
-	}
-	return os.WriteFile(f.annotated(), []byte(strconv.FormatBool(annotated)[:1]), 0o600)
-}
-
 // harness makes a new folder, and returns the command of the harness and the file for its output.
-func (r *runner) harness(seed uint64) (*exec.Cmd, *os.File, error) {
+func (r *runner) harness(seed uint64, date string) (*exec.Cmd, *os.File, error) {
 	if err := r.clear(); err != nil {
 		return nil, nil, err
 	}
@@ -170,6 +209,10 @@ func (r *runner) harness(seed uint64) (*exec.Cmd, *os.File, error) {
 	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + r.folder.machines(),
 		abi.EnvReport + "=" + packets + r.folder.report(), abi.EnvRun + "=" + string(r.folder),
 		fmt.Sprintf("%s=%020dns", abi.EnvRecovery, r.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
+	if date == "" {
+		date = abi.FixedDate
+	}
+	env = append(env, abi.EnvDate+"="+date)
 	if turns := os.Getenv(abi.EnvTurns); turns != "" {
 		env = append(env, abi.EnvTrace+"="+turns)
 	}
@@ -187,80 +230,6 @@ func makeSparse(name string) error {
 		return err
 	}
 	return os.Truncate(name, abi.SharedSize)
-}
-
-// end returns the last lines of the timeline: what may be another one in the next run, and
-// a hash of all decisions.
-func (f folder) end() (lines []string, err error) {
-	err = f.reports("leak", func(machine string, fields []string) {
-		lines = append(lines, "the next run may differ: "+machine+" "+fields[0])
-	})
-	if err != nil {
-		return nil, err
-	}
-	sum, err := f.summary()
-	return append(lines, fmt.Sprintf("%.6f end of run %016x", time.Duration(sum.Now).Seconds(), sum.Hash)), err
-}
-
-func (f folder) summary() (sum abi.Summary, err error) {
-	file, err := os.Open(f.machines())
-	if err != nil {
-		return sum, err
-	}
-	defer file.Close()
-	err = binary.Read(file, binary.LittleEndian, &sum)
-	return sum, err
-}
-
-// packets returns a line for each packet with data, at the time when it arrives:
-//
-//	1.250301 a->b| GET /register HTTP/1.1
-func (f folder) packets(names []string) (lines []byte, err error) {
-	err = f.reports("packet", func(_ string, fields []string) {
-		if len(fields) < 5 { // half of a line, by a process that has crashed
-			return
-		}
-		from, _ := strconv.Atoi(fields[0])
-		to, _ := strconv.Atoi(fields[1])
-		at, _ := strconv.ParseInt(fields[2], 10, 64)
-		text := strings.TrimRight(fields[4], " ")
-		if text == "" {
-			text = fields[3] + " bytes"
-		} else if text[0] == ' ' { // names among them
-			text = fields[3] + " bytes:" + text
-		}
-		lines = append(lines, fmt.Sprintf("%.6f %s->%s| %s\n", time.Duration(at).Seconds(), names[from], names[to], text)...)
-	})
-	return lines, err
-}
-
-// reports calls f for each line of a kind in the reports of the simulation, with the
-// machine that it is of and its other fields.
-func (f folder) reports(kind string, each func(machine string, fields []string)) error {
-	files, err := filepath.Glob(f.report() + "*")
-	if err != nil {
-		return err
-	}
-	for _, name := range files {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		for _, line := range strings.Split(string(text), "\n") {
-			if fields := strings.Split(line, "\t"); fields[0] == kind && len(fields) > 1 {
-				each(machineOf(name[len(f.report()):]), fields[1:])
-			}
-		}
-	}
-	return nil
-}
-
-// machineOf is the machine of which a process has written a file that ends in .NAME.N
-func machineOf(suffix string) string {
-	if parts := strings.Split(suffix, "."); len(parts) == 3 {
-		return parts[1]
-	}
-	return harnessName
 }
 
 // A violation is a check that does not hold.

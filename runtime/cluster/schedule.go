@@ -3,10 +3,10 @@ package cluster
 import (
 	"encoding/binary"
 	"sort"
-	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // An input is a header and a record for each event:
@@ -31,7 +31,7 @@ const (
 	recordBytes = 6
 
 	// Both bound a run, so that it takes a second or so. Later events are left out.
-	maxEvents     = 400
+	maxEvents     = scenario.MaxSteps - 1
 	maxOperations = 500 // of a client
 
 	// Whoever goes back to a situation plays a whole run again, and learns less than from another
@@ -55,11 +55,10 @@ type event struct {
 	a, b  byte
 	at    time.Duration
 	lasts time.Duration
-	seed  uint64
+	salt  byte // of the seed from then on
 }
 
-// read reads an input. It allocates the same for each, so that the memory of a process
-// does not depend on what comes late in it.
+// read reads an input.
 func (c *Cluster) read(input []byte) *schedule {
 	var data [maxInput]byte
 	n := copy(data[:], input)
@@ -68,7 +67,7 @@ func (c *Cluster) read(input []byte) *schedule {
 	s := &schedule{
 		seed:   binary.LittleEndian.Uint64(data[:]),
 		pause:  pause << (data[9] % 3),
-		events: make([]event, 0, maxEvents),
+		events: make([]event, 0, n/recordBytes),
 	}
 	unit := 16 * time.Microsecond << slow // from event to event it is 25 ms on average, or up to 0.4 s
 	if data[9]/3%8 != 7 {
@@ -79,7 +78,7 @@ func (c *Cluster) read(input []byte) *schedule {
 		r := data[from : from+recordBytes]
 		s.events = append(s.events, event{
 			kind: int(r[0]) % len(kinds), a: r[1], b: r[2],
-			at: s.next, lasts: scale(r[4], 2*unit), seed: ijon.HashUint(s.seed, uint64(r[5])),
+			at: s.next, lasts: scale(r[4], 2*unit), salt: r[5],
 		})
 		s.next += scale(r[3], unit)
 	}
@@ -107,17 +106,17 @@ func (s *schedule) number(at time.Duration) int {
 // layout is how an engine sees the inputs of the cluster. If the search is aimed at some code, there are
 // more of the faults that wait for it.
 func (c *Cluster) layout() ijon.Layout {
-	l := ijon.Layout{Header: headerBytes, Record: recordBytes, Most: maxEvents, Random: randomRuns, Nodes: func([]byte) int { return len(c.machines) }}
+	l := ijon.Layout{Header: headerBytes, Record: recordBytes, Most: maxEvents, Random: randomRuns, Scenarios: true, Nodes: func([]byte) int { return len(c.machines) }}
 	aimed := len(aims()) > 0
 	if !aimed {
 		// Some bugs come three times sooner with the one, and some with the other (docs/results.md).
 		l.Lengths = []int{25, 100}
 	}
 	for _, k := range kinds {
-		if aimed && strings.HasSuffix(k.Name, " soon") {
+		if aimed && k.window {
 			k.Weight *= 4
 		}
-		if c.Faults&k.fault == 0 {
+		if c.Faults&k.fault == 0 || k.fault == Upgrade|Downgrade && len(c.upgrades) == 0 {
 			k.Weight = -1
 		}
 		l.Kinds = append(l.Kinds, k.Kind)

@@ -26,7 +26,11 @@ func (c *Cluster) search(f *testing.F) {
 	r := &runner{Cluster: c, test: f.Name(), folder: folder(fmt.Sprintf("%s%08d", folders(), os.Getpid()))}
 	tidy()
 	text, engine := os.LookupEnv(wire.EnvConfig)
-	if !engine && !r.simulates() {
+	simulates := engine || r.simulates()
+	if !engine {
+		announceLeftOut(f.Name(), simulates)
+	}
+	if !simulates {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
 	}
 	var config wire.Config
@@ -34,13 +38,12 @@ func (c *Cluster) search(f *testing.F) {
 	r.searches = config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != ""
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {
-		if m.File == "" {
-			continue
+		for _, path := range m.versions {
+			if _, err := os.Stat(built(path)); err != nil {
+				f.Fatalf("cluster.Fuzz: machine %s: %v (ijongo fuzz builds programs whose path is a string literal)", m.name, err)
+			}
+			cacheInHugePages(built(path))
 		}
-		if _, err := os.Stat(m.File); err != nil {
-			f.Fatalf("cluster.Fuzz: machine %s: %v (ijongo fuzz builds programs whose path is a string literal)", m.name, err)
-		}
-		cacheInHugePages(m.File)
 	}
 	go r.explainHang()
 	f.Cleanup(func() {

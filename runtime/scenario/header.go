@@ -28,6 +28,7 @@ var settings = []setting{
 	{key: "with", example: "with example.com/kv@v1.2.3", field: func(s *Scenario) interface{} { return &s.Build.With }},
 	{key: "tags", example: "tags purego", field: func(s *Scenario) interface{} { return &s.Build.Tags }},
 	{key: "instrument", example: "instrument example.com/kv/...", field: func(s *Scenario) interface{} { return &s.Build.Instrument }},
+	{key: "skip", example: "skip *.pb.go", field: func(s *Scenario) interface{} { return &s.Build.Skip }},
 	{key: "annotations", example: "annotations kv.ijon", field: func(s *Scenario) interface{} { return &s.Build.Annotations }},
 	{key: "aim", example: "aim example.com/kv.(*Log).Append", field: func(s *Scenario) interface{} { return &s.Build.Aims }},
 	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) interface{} { return &s.Build.Changed }},

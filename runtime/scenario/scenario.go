@@ -45,6 +45,7 @@ type Build struct {
 	With        []string
 	Instrument  string
 	Annotations []string // sidecars, relative to the package
+	Skip        []string
 	Tags        string
 	Known       string
 	Env         []string // KEY=VALUE

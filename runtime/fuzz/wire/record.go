@@ -11,6 +11,7 @@ type Played struct {
 	Records  []Record `json:",omitempty"` // for a Request with Trace or Census, in order of time
 	Scenario string   `json:",omitempty"` // the input as text, for a Request with Census
 	Machines []string // of the harness
+	Go       string   // the version that built it
 
 	// Refused is a name in a scenario that the harness or the program does not have. There was no run.
 	Refused *Mistake `json:",omitempty"`
@@ -79,4 +80,12 @@ func (r Record) String() string {
 		text = "violated: " + text
 	}
 	return fmt.Sprintf("%d.%06d %s| %s", r.At/time.Second, r.At%time.Second/time.Microsecond, who, text)
+}
+
+// Records returns those of a simulated cluster's run, or nil.
+func (o *Outcome) Records() []Record {
+	if o.Played == nil {
+		return nil
+	}
+	return o.Played.Records
 }

@@ -1,0 +1,271 @@
+package cluster
+
+import (
+	"path"
+	"sort"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// What a scenario may leave out.
+const (
+	defaultThink    = 16 * time.Millisecond
+	defaultTimeout  = 30 * time.Second
+	defaultDeadline = 10 * time.Second // of a stop
+	upgradeDeadline = time.Second
+)
+
+// A compiler looks up the names of a scenario in the harness and the program. It keeps the
+// first error.
+type compiler struct {
+	*Cluster
+	names roster
+	out   *script
+	err   *scenario.Error
+}
+
+func (c *Cluster) compile(s *scenario.Scenario) (*script, *scenario.Error) {
+	k := &compiler{Cluster: c, names: c.roster(), out: &script{
+		seed: s.Seed, length: len(s.Steps),
+		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, defaultTimeout),
+	}}
+	for i := range s.Steps {
+		k.step(&k.out.steps[i], &s.Steps[i])
+		k.out.steps[i].number, k.out.steps[i].seed = i, stepSeed(s.Seed, s.Steps[i].Seed)
+	}
+	return k.out, k.err
+}
+
+func or(d, otherwise time.Duration) time.Duration {
+	if d == 0 {
+		return otherwise
+	}
+	return d
+}
+
+func (k *compiler) fail(at scenario.Pos, format string, args ...interface{}) {
+	if k.err == nil {
+		k.err = at.Errorf(format, args...)
+	}
+}
+
+func (k *compiler) step(out *step, s *scenario.Step) {
+	out.at, out.relative, out.delay = s.At, s.Relative, s.Delay
+	if t := s.When; t != nil {
+		out.on, out.nth, out.closes = k.servers(t.On), t.Nth, t.Until
+		switch t.Kind {
+		case scenario.Rare:
+			out.cue = rareWindow
+		case scenario.Aimed:
+			if out.cue = aimedWindow; len(aims()) == 0 {
+				k.fail(t.Pos, "no code is aimed at (add a line: aim IMPORTPATH.FUNCTION)")
+			}
+		default:
+			out.cue, out.trigger = triggered, k.state(t.State, t.Becomes)
+			out.trigger.Becomes = t.Becomes
+		}
+	}
+	k.action(out, &s.Action, s.Pos)
+}
+
+func (k *compiler) action(out *step, a *scenario.Action, at scenario.Pos) {
+	out.verb, out.lasts, out.amount = a.Verb, a.For, int64(a.By)
+	if a.Other.Kind == scenario.None {
+		out.target = k.servers(a.Target)
+	} else {
+		out.target, out.other = k.target(a.Target), k.target(a.Other)
+	}
+	if copy(out.name[:], a.Name) < len(a.Name) {
+		k.fail(at, "%.20q… is too long (write at most %d bytes)", a.Name, maxText)
+	}
+	switch a.Verb {
+	case scenario.Drop:
+		out.amount = int64(a.Loss)
+	case scenario.Stop:
+		out.amount = int64(or(a.By, defaultDeadline))
+	case scenario.Corrupt:
+		if _, err := path.Match(a.Name, ""); err != nil {
+			k.fail(at, "file %q: %v (write a pattern such as *.wal)", a.Name, err)
+		}
+	case scenario.Upgrade:
+		out.amount = int64(upgradeDeadline)
+		k.version(a.Name, out.target, at)
+	case scenario.Do:
+		if out.amount = int64(index(k.operationNames, a.Name)); out.amount < 0 {
+			k.fail(at, "no operation %q (%s; Cluster.Operation adds one)", a.Name, choices("the harness has", k.operationNames))
+		}
+	}
+}
+
+// version checks that each machine that the target may be has the version.
+func (k *compiler) version(name string, t target, at scenario.Pos) {
+	if t.kind != scenario.Named {
+		t.machines = k.names.servers()
+	}
+	for _, n := range t.machines.numbers() {
+		if m := &k.machines[n-1]; m.version(name) < 0 {
+			k.fail(at, "machine %s has no version %q (%s; Cluster.Upgrade adds one)", m.name, name, choices("it has", m.versionNames()))
+		}
+	}
+}
+
+// servers is target for faults that the machine of the harness never has.
+func (k *compiler) servers(t scenario.Target) target {
+	out := k.target(t)
+	if out.machines.has(0) {
+		k.fail(t.Pos, "only the links of %s can fail (write another machine)", harnessName)
+		out.machines &^= clients
+	}
+	return out
+}
+
+func (k *compiler) target(t scenario.Target) target {
+	out := target{kind: t.Kind}
+	for _, name := range t.Names {
+		if n := k.names.number(name); n >= 0 {
+			out.machines |= only(n)
+		} else {
+			k.fail(t.Pos, "no machine %q (%s)", name, choices("the harness has", k.names[1:]))
+		}
+	}
+	if t.Kind == scenario.Holder {
+		held := k.state(t.State, true)
+		out.name, out.value = held.Name, held.Value
+		k.track(held.Name, t.Pos)
+	}
+	return out
+}
+
+// track makes the machines report each change of a state.
+func (k *compiler) track(name uint64, at scenario.Pos) {
+	for i, tracked := range k.out.watch.Tracked {
+		if tracked == 0 || tracked == name {
+			k.out.watch.Tracked[i] = name
+			return
+		}
+	}
+	k.fail(at, "too many states after whoever (write at most %d different ones)", len(k.out.watch.Tracked))
+}
+
+// state looks up a state. If it is held, it has to be one that lasts.
+func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
+	if s.Kind == scenario.Syscall {
+		n := index(abi.RareCalls[:], s.Name)
+		if n < 0 {
+			k.fail(s.Pos, "no rare system call %q (%s)", s.Name, choices("write one of", abi.RareCalls[:]))
+		}
+		return abi.Trigger{Call: uint32(1 + n)}
+	}
+	k.out.watch.Visits = true
+	name, value := s.Name, s.Value
+	if s.Kind == scenario.Func {
+		name, value = s.Place(), ""
+	}
+	all := declaredStates()
+	found := lookUp(all, name)
+	if len(found) == 0 {
+		k.fail(s.Pos, "no annotation for %v (%s)", s, choices("the program has", namesOf(all)))
+		return abi.Trigger{}
+	}
+	if titles := namesOf(found); len(titles) > 1 {
+		k.fail(s.Pos, "%s is ambiguous (%s)", name, choices("write one of", titles))
+	}
+	var bins []string
+	for _, d := range found {
+		if held && !d.holds {
+			continue
+		}
+		if bins = append(bins, d.bins...); value == "" || d.anyValue || index(d.bins, value) >= 0 {
+			k.out.watch.Values = k.out.watch.Values || d.hashed && value != ""
+			return abi.Trigger{Name: keyOf(d.name), Value: keyOf(value), Group: d.group}
+		}
+	}
+	if len(bins) == 0 {
+		k.fail(s.Pos, "%s has no value that a machine holds (write it alone, or name a point, set, state or max)", name)
+	}
+	k.fail(s.Pos, "%s has no bin %q (%s)", name, value, choices("it has", bins))
+	return abi.Trigger{}
+}
+
+// A declaredState is an annotation or item that a scenario can name.
+type declaredState struct {
+	name, short string
+	bins        []string
+	anyValue    bool   // its values are not known in advance
+	hashed      bool   // they are known as text only on request
+	holds       bool   // a machine keeps its value
+	group       uint64 // if it crosses two machines
+}
+
+func declaredStates() (all []declaredState) {
+	for _, a := range ijon.Annotations() {
+		d := declaredState{name: a.StateName()}
+		switch a.Verb {
+		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
+			continue
+		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
+			d.hashed = a.Goal != ijon.ChangeGoal
+			d.anyValue, d.holds = d.hashed, d.hashed
+		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
+		default:
+			d.anyValue, d.holds = true, true
+		}
+		all = append(all, d)
+	}
+	for _, item := range ijon.Items() {
+		if item.Group == "" {
+			continue
+		}
+		d := declaredState{name: item.Title(), short: item.Name, holds: item.Kind == "point", group: item.Meets()}
+		for _, bin := range item.Bins {
+			if bin.Kind != ijon.Info {
+				d.bins = append(d.bins, bin.Name)
+			}
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// lookUp returns the states with a name. A member of a group may go without its group.
+func lookUp(all []declaredState, name string) []declaredState {
+	var exact, short []declaredState
+	for _, d := range all {
+		if d.name == name {
+			exact = append(exact, d)
+		} else if d.short == name {
+			short = append(short, d)
+		}
+	}
+	if exact != nil {
+		return exact
+	}
+	return short
+}
+
+func namesOf(states []declaredState) (names []string) {
+	seen := map[string]bool{}
+	for _, d := range states {
+		if !seen[d.name] {
+			seen[d.name], names = true, append(names, d.name)
+		}
+	}
+	sort.Strings(names)
+	return names
+}
+
+// choices lists what could be written instead.
+func choices(lead string, all []string) string {
+	const most = 12
+	switch {
+	case len(all) == 0:
+		return lead + " none"
+	case len(all) > most:
+		return lead + " " + strings.Join(all[:most], ", ") + " and more"
+	}
+	return lead + " " + strings.Join(all, ", ")
+}

@@ -1,0 +1,96 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/rand"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+)
+
+// blockSize is how much of a file a corruption overwrites.
+const blockSize = 512
+
+// wipe erases the disk of a machine that is down.
+func (h *harness) wipe(m int, _ *step) error { return os.RemoveAll(ownFolder().disk(h.names[m])) }
+
+// corrupt overwrites one block that holds data, on the disk of a machine that is down.
+func (h *harness) corrupt(m int, s *step) error {
+	what, err := corruptBlock(ownFolder().disk(h.names[m]), s.text(), rand.New(rand.NewSource(int64(s.seed))))
+	lifecycle(h.names[m] + ": " + what)
+	return err
+}
+
+// corruptBlock picks a file below dir whose name matches the pattern, and in it a block that
+// is not all zeros: logs are often preallocated. It returns what it did.
+func corruptBlock(dir, pattern string, rng *rand.Rand) (string, error) {
+	files, err := filesLike(dir, pattern)
+	if err != nil {
+		return "", err
+	}
+	for _, i := range rng.Perm(len(files)) {
+		data, err := os.ReadFile(files[i])
+		if err != nil {
+			return "", err
+		}
+		used := usedBlocks(data)
+		if len(used) == 0 {
+			continue
+		}
+		at := used[rng.Intn(len(used))]
+		block := blockAt(data, at)
+		for k := range block {
+			block[k] ^= byte(1 + rng.Intn(255))
+		}
+		what := fmt.Sprintf("%d bytes at offset %d of %s are corrupted", len(block), at, path.Base(files[i]))
+		return what, writeAt(files[i], block, at)
+	}
+	return "no file has data to corrupt", nil
+}
+
+func filesLike(dir, pattern string) (files []string, err error) {
+	err = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
+		if errors.Is(err, fs.ErrNotExist) { // the machine has never started
+			return nil
+		}
+		if err != nil || !d.Type().IsRegular() {
+			return err
+		}
+		if like, _ := path.Match(pattern, d.Name()); like || pattern == "" { // compile has checked it
+			files = append(files, name)
+		}
+		return nil
+	})
+	return files, err
+}
+
+func usedBlocks(data []byte) (offsets []int) {
+	for at := 0; at < len(data); at += blockSize {
+		if strings.Trim(string(blockAt(data, at)), "\x00") != "" {
+			offsets = append(offsets, at)
+		}
+	}
+	return offsets
+}
+
+func blockAt(data []byte, at int) []byte {
+	if data = data[at:]; len(data) > blockSize {
+		return data[:blockSize]
+	}
+	return data
+}
+
+func writeAt(name string, data []byte, at int) error {
+	file, err := os.OpenFile(name, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	_, err = file.WriteAt(data, int64(at))
+	if closed := file.Close(); err == nil {
+		err = closed
+	}
+	return err
+}

@@ -1,0 +1,142 @@
+package cluster
+
+import (
+	"os"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A life is where a machine is between its starts and ends.
+type life struct {
+	up      bool
+	began   time.Duration // when it started last
+	back    time.Duration // when it starts again, unless a fault holds it
+	version int
+	chores  []func() error // before it does
+}
+
+// bootAll starts the machines, but for those that join later.
+func (h *harness) bootAll() {
+	var joining set
+	for i := range h.script.steps[:h.script.length] {
+		if s := &h.script.steps[i]; s.verb == scenario.Join {
+			joining |= s.target.machines
+		}
+	}
+	for _, m := range h.names.servers().numbers() {
+		if joining.has(m) {
+			h.lives[m].back = open
+			go h.restart(m)
+		} else {
+			h.boot(m)
+		}
+	}
+}
+
+func (h *harness) boot(m int) {
+	l, machine := &h.lives[m], &h.machines[m-1]
+	program := machine.Program
+	if l.version > 0 {
+		program.File = built(machine.versions[l.version])
+	}
+	l.up, l.began = true, now()
+	must(boot(m, &program))
+}
+
+// restart starts a machine that is down, when its time has come.
+func (h *harness) restart(m int) {
+	l := &h.lives[m]
+	for {
+		due := later(l.back, h.held(m, now()))
+		if due <= now() {
+			break
+		}
+		h.awaitChange(due)
+	}
+	for _, chore := range l.chores {
+		must(chore())
+	}
+	l.chores = nil
+	lifecycle("start " + h.names[m])
+	h.boot(m)
+	h.notify()
+}
+
+// admit lets machines start at some time, if they are still waiting to join.
+func (h *harness) admit(machines set, at time.Duration) {
+	for _, m := range machines.numbers() {
+		if l := &h.lives[m]; l.back == open {
+			l.back = at
+		}
+	}
+	h.notify()
+}
+
+// release lets machines start at some time, whatever keeps them down.
+func (h *harness) release(machines set, at time.Duration) {
+	for i := range h.faults {
+		if f := &h.faults[i]; f.from&machines != 0 && f.until > at && traits[f.kind].crashes {
+			f.until, f.lasts = at, 0
+		}
+	}
+	for _, m := range machines.numbers() {
+		if l := &h.lives[m]; l.back > at {
+			l.back = at
+		}
+	}
+	h.notify()
+}
+
+// The checks that every cluster has.
+const (
+	exitCheck    = "no machine ends by itself"
+	harnessCheck = "the harness ends in order"
+)
+
+// ended starts a machine again, if it may have ended. The cause is a word and the exit code.
+func (h *harness) ended(m int, at time.Duration, cause string) {
+	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
+	l.up, l.back = false, h.back(m, at)
+	h.forget(m)
+	h.reporter.machines[m] = visitLog{}
+	if cause == "exit 1" && ownFolder().failed() { // by Violated
+		os.Exit(1)
+	}
+	switch {
+	case how == "kill" || how == "power":
+		lifecycle(h.names[m] + " is down")
+	case how == "exit" && h.had(m, at, at, abi.Terminate):
+		lifecycle(h.names[m] + " is down: " + cause)
+	default:
+		lifecycle(h.names[m] + " has ended: " + cause)
+		if !h.MayExit && !h.had(m, l.began, at, abi.DiskError, abi.DiskFull) {
+			h.fail(exitCheck, h.names[m]+": "+cause+whyExit(cause))
+		}
+		l.back += time.Second
+	}
+	h.notify()
+	go h.restart(m)
+}
+
+// whyExit says what has probably happened when a server ends as if all were well.
+func whyExit(cause string) string {
+	if cause != "exit 0" {
+		return ""
+	}
+	return " (its main has returned: make it log the error of what should go on, as log.Fatal does)"
+}
+
+// lost returns the machines that stay down until the checks of WithoutOne have been made.
+func (h *harness) lost() (machines set) {
+	for _, m := range h.names.servers().numbers() {
+		if h.held(m, now()) == forever {
+			machines |= only(m)
+		}
+	}
+	return machines
+}
+
+func lifecycle(text string) { record(abi.Record{Kind: abi.RecordLifecycle}, "", text) }

@@ -1,0 +1,187 @@
+package cluster
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"sort"
+	"strings"
+	"time"
+	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// All machines write to one file. The simulator puts an abi.Record before what a program
+// prints, and the harness adds records of its own. Only the last words of the Go runtime,
+// when a program panics, come without one.
+
+// A transcript is that file, read.
+type transcript struct {
+	names    roster
+	scenario *scenario.Scenario
+	records  []wire.Record
+	missed   *wire.Mistake
+	open     [1 + maxMachines]int // 1 + the record of each machine's unfinished line
+	at       time.Duration        // of the latest record
+}
+
+// recordKinds has the records that need no more than a new name.
+var recordKinds = map[uint8]wire.RecordKind{
+	abi.RecordAnnotation: wire.Annotation, abi.RecordSaid: wire.Said, abi.RecordInjected: wire.Injected,
+	abi.RecordLifecycle: wire.Lifecycle, abi.RecordViolation: wire.Violation,
+	abi.RecordVisited: wire.Visited, abi.RecordChanged: wire.Changed, abi.RecordCapped: wire.Capped,
+	abi.RecordCalled: wire.Called, abi.RecordActed: wire.Acted, abi.RecordStruck: wire.Struck,
+}
+
+// readTranscript reads the output of a run of a scenario. The records are in the order of the file.
+func readTranscript(output []byte, names roster, s *scenario.Scenario) *transcript {
+	t := &transcript{names: names, scenario: s}
+	frames(output, t.unlabeled, t.frame)
+	return t
+}
+
+// frames calls one function for each record in output, and the other for the text between them.
+func frames(output []byte, between func(string), each func(r *abi.Record, name, text string)) {
+	const size = int(unsafe.Sizeof(abi.Record{}))
+	for len(output) > 0 {
+		at := bytes.Index(output, []byte(abi.RecordMark))
+		if at < 0 {
+			at = len(output)
+		}
+		if at > 0 {
+			between(string(output[:at]))
+		}
+		var r abi.Record
+		output = output[at:]
+		output = output[copy((*[size]byte)(unsafe.Pointer(&r))[:], output):]
+		n := int(r.NameSize) + int(r.TextSize)
+		if r.Kind == 0 || n > len(output) { // the end, or a process was killed while it wrote
+			return
+		}
+		each(&r, string(output[:r.NameSize]), string(output[r.NameSize:n]))
+		output = output[n:]
+	}
+}
+
+func (t *transcript) unlabeled(text string) {
+	for _, line := range strings.Split(strings.TrimSuffix(text, "\n"), "\n") {
+		t.records = append(t.records, wire.Record{At: t.at, Kind: wire.Unlabeled, Text: line})
+	}
+}
+
+func (t *transcript) frame(f *abi.Record, name, text string) {
+	t.at = time.Duration(f.At)
+	r := wire.Record{At: t.at, Kind: recordKinds[f.Kind], Machine: t.names[f.Machine], Step: int(f.Step), Name: name, Text: text}
+	switch f.Kind {
+	case abi.RecordPrinted:
+		t.printed(&t.open[f.Machine], r)
+		return
+	case abi.RecordTriggered:
+		trigger := *t.scenario.Steps[r.Step].When
+		trigger.On = scenario.Machines(text)
+		r.Kind, r.Text = wire.Injected, "when "+trigger.String()
+	case abi.RecordMissed, abi.RecordVacant:
+		t.missed = missed(t.scenario, f)
+		r.Kind, r.Text = wire.Injected, t.missed.Text
+	}
+	t.records = append(t.records, r)
+}
+
+// printed makes lines of what a machine has written.
+func (t *transcript) printed(open *int, r wire.Record) {
+	r.Kind = wire.Printed
+	for _, part := range strings.SplitAfter(r.Text, "\n") {
+		if part == "" {
+			continue
+		}
+		if *open == 0 {
+			r.Text = ""
+			t.records = append(t.records, r)
+			*open = len(t.records)
+		}
+		t.records[*open-1].Text += strings.TrimSuffix(part, "\n")
+		if strings.HasSuffix(part, "\n") {
+			*open = 0
+		}
+	}
+}
+
+// missed says what a step has waited for in vain.
+func missed(s *scenario.Scenario, r *abi.Record) *wire.Mistake {
+	step, waited := &s.Steps[r.Step], or(s.Timeout, defaultTimeout)
+	if r.Kind == abi.RecordVacant {
+		t := step.Target
+		if t.Kind != scenario.Holder {
+			t = step.Other
+		}
+		return mistake(t.Pos.Errorf("no machine had %v within %v", t.State, waited))
+	}
+	if r.Count > 0 {
+		return mistake(step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
+	}
+	return mistake(step.When.Pos.Errorf("the trigger %q never came within %v", step.When, waited))
+}
+
+func mistake(e *scenario.Error) *wire.Mistake {
+	return &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg}
+}
+
+// inOrder sorts records by time. Those of one instant keep their order.
+func inOrder(records []wire.Record) []wire.Record {
+	sort.SliceStable(records, func(i, j int) bool { return records[i].At < records[j].At })
+	return records
+}
+
+// ofCensus returns the records that a census is for.
+func ofCensus(records []wire.Record) (census []wire.Record) {
+	for _, r := range records {
+		switch r.Kind {
+		case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.Acted, wire.Struck:
+			census = append(census, r)
+		}
+	}
+	return census
+}
+
+// maxLines bounds the timeline of a run. What happens to machines is in it in any case.
+const maxLines = 10000
+
+// shorten leaves out what was printed early in a long run.
+func shorten(records []wire.Record) []wire.Record {
+	early := len(records) - maxLines
+	if early <= 0 {
+		return records
+	}
+	short := []wire.Record{{Kind: wire.Remark, Text: fmt.Sprintf("(of %d earlier lines only what happened to machines)", early)}}
+	for _, r := range records[:early] {
+		if r.Kind == wire.Injected || r.Kind == wire.Lifecycle {
+			short = append(short, r)
+		}
+	}
+	return append(short, records[early:]...)
+}
+
+var (
+	faultLine = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
+	number    = regexp.MustCompile(`0x[0-9a-f]+|[0-9]+`)
+)
+
+// lastFault finds why a program has ended, if the Go runtime says it: the first line
+// without its numbers, and the whole report.
+func lastFault(output []byte) (kind, report string) {
+	frames(output, func(text string) {
+		if all := faultLine.FindAllStringIndex(text, -1); len(all) > 0 {
+			at := all[len(all)-1]
+			kind, report = number.ReplaceAllString(text[at[0]:at[1]], "N"), text[at[0]:]
+		}
+	}, func(*abi.Record, string, string) {})
+	if i := strings.Index(report, "\n\ngoroutine "); i > 0 { // the stack of the first goroutine is enough
+		if end := strings.Index(report[i+2:], "\n\n"); end > 0 {
+			report = report[:i+2+end]
+		}
+	}
+	return kind, strings.TrimSpace(report)
+}

@@ -1,0 +1,151 @@
+package cluster
+
+import (
+	"fmt"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// states is what the harness knows of the protocol states of all machines. Their reports
+// take the same time to arrive, so they come in order of simulated time.
+//
+// A machine that visits the trigger of the waiting step stands still until the harness has
+// answered, some 200 µs later. So a fault strikes it at that very statement.
+type states struct {
+	holdings []holding // the latest last
+	meetings ijon.Meetings
+
+	waiting *step
+	visits  int // of its trigger
+	it      int // the machine of the latest trigger
+	stopped int // the machine that waits for the action of a step, or 0
+}
+
+// A holding is the value that an instance on a machine has.
+type holding struct {
+	machine         int
+	name, by, value uint64
+}
+
+// awaitTrigger waits for the nth visit of a step's trigger, and reports whether it came.
+func (h *harness) awaitTrigger(s *step) bool {
+	h.waiting, h.visits = s, 0
+	h.shared.Trigger = s.trigger
+	h.shared.Trigger.Machines = uint64(h.counting(s, h.names.servers()))
+	for deadline := now() + h.script.timeout; h.waiting != nil && now() < deadline; {
+		h.awaitChange(deadline)
+	}
+	if h.waiting != nil {
+		h.disarm()
+		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.number), Count: uint32(h.visits)}, "", "")
+		return false
+	}
+	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.number)}, "", h.names[h.it])
+	return true
+}
+
+func (h *harness) disarm() { h.waiting, h.shared.Trigger = nil, abi.Trigger{} }
+
+// counting returns the machines whose visits count for a step, given those that hold its state.
+func (h *harness) counting(s *step, holders set) set {
+	switch s.on.kind {
+	case scenario.None:
+		return h.names.servers()
+	case scenario.Holder:
+		return holders
+	}
+	return h.choose(s.on, only(h.it), s.seed)
+}
+
+// resume lets the machine go on that stands at a trigger, if there is one.
+func (h *harness) resume(at, delay time.Duration) {
+	if h.stopped != 0 {
+		must(answer(h.stopped, abi.Resume{At: int64(at), Delay: int64(delay)}))
+		h.stopped = 0
+	}
+}
+
+// visited takes a report of a machine.
+func (h *harness) visited(m int, at time.Duration, v *abi.Visit, bins []int) {
+	if v.Changed && v.Group == 0 {
+		h.hold(holding{m, v.Name, v.By, v.Value})
+	}
+	s := h.waiting
+	fires := s != nil && v.Group == 0 && matches(&s.trigger, v)
+	if v.Group != 0 {
+		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: bins})
+	}
+	if !v.Stops {
+		return
+	}
+	if fires {
+		holders, _ := h.holders(s.on.name, s.on.value)
+		if fires = h.counting(s, holders).has(m); fires {
+			h.visits++
+		}
+	}
+	if fires && h.visits == s.nth {
+		h.disarm()
+		h.it, h.stopped = m, m
+		h.notify()
+		return
+	}
+	must(answer(m, abi.Resume{At: int64(soonest())}))
+}
+
+// matches reports whether a visit is one of a trigger, on whatever machine.
+func matches(t *abi.Trigger, v *abi.Visit) bool {
+	return t.Name == v.Name && t.Call == v.Call && (t.Value == 0 || t.Value == v.Value) && (v.Changed || !t.Becomes)
+}
+
+// met crosses a sample with those of the other machines, and reports whether that hits the
+// trigger of the waiting step.
+func (h *harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) {
+	s := h.waiting
+	visits, never := h.meetings.Add(m, sample)
+	for _, v := range visits {
+		if h.script.watch.Census {
+			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
+		}
+		fires = fires || s != nil && matches(&s.trigger, &abi.Visit{Name: keyOf(v.Name), Value: keyOf(v.Value)})
+	}
+	if never != nil {
+		h.fail(never.Oracle, fmt.Sprintf("on %s and another machine (%s)", h.names[m], never.Pos))
+	}
+	return fires
+}
+
+func (h *harness) hold(now holding) {
+	h.drop(func(old holding) bool { return old.machine == now.machine && old.name == now.name && old.by == now.by })
+	h.holdings = append(h.holdings, now)
+	h.notify()
+}
+
+func (s *states) drop(which func(holding) bool) {
+	left := s.holdings[:0]
+	for _, old := range s.holdings {
+		if !which(old) {
+			left = append(left, old)
+		}
+	}
+	s.holdings = left
+}
+
+// holders returns the machines that have a state, and the one that took it last.
+func (s *states) holders(name, value uint64) (all, latest set) {
+	for _, h := range s.holdings {
+		if h.name == name && h.value == value {
+			all, latest = all|only(h.machine), only(h.machine)
+		}
+	}
+	return all, latest
+}
+
+// forget drops the states of a machine that has ended.
+func (s *states) forget(machine int) {
+	s.drop(func(old holding) bool { return old.machine == machine })
+	s.meetings.Remove(machine)
+}

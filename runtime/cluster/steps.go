@@ -1,0 +1,210 @@
+package cluster
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// lead is how long before its time a fault is injected. The clock of a machine may be ahead
+// of that of the harness by the minimum latency, and nothing may happen in its past.
+const lead = abi.MinLatency*time.Nanosecond + 20*time.Microsecond
+
+// soonest is the first instant at which the harness can still make something happen.
+func soonest() time.Duration { return now() + lead }
+
+// play takes the steps in order, until one waits in vain. It returns when the last fault
+// with a duration is over.
+func (h *harness) play() (end time.Duration) {
+	last := time.Duration(0) // when the step before acted
+	for i := range h.script.steps[:h.script.length] {
+		s := &h.script.steps[i]
+		at, came := h.cue(s, last)
+		var from, to set
+		if came {
+			from, to, came = h.aim(s)
+		}
+		if !came {
+			break
+		}
+		last = later(at, soonest())
+		h.inject(s, fault{kind: abi.Reseed, from: clients | h.names.servers(), at: last, until: last, arg: s.seed})
+		h.act(s, last, from, to)
+		if h.script.watch.Census {
+			record(abi.Record{Kind: abi.RecordActed, Step: int32(i), At: int64(last)}, "", "")
+		}
+		if s.verb == scenario.Delay {
+			h.resume(last, time.Duration(s.amount))
+		}
+		h.resume(last, 0)
+		if over := s.end(last); s.cue < rareWindow && over < open {
+			end = later(end, over)
+		}
+		end = later(end, later(last, s.closes))
+	}
+	return later(end, h.script.until)
+}
+
+// cue waits until it is time to inject a step's fault, and returns the time of the fault.
+func (h *harness) cue(s *step, last time.Duration) (at time.Duration, came bool) {
+	switch at = s.at; {
+	case s.cue == triggered:
+		if !h.awaitTrigger(s) {
+			return 0, false
+		}
+		if at = soonest(); s.delay == 0 {
+			return at, true // with the machine still at the trigger
+		}
+		h.resume(at, 0)
+		at += s.delay
+	case s.relative:
+		at += last
+	}
+	sleepUntil(at - lead)
+	return at, true
+}
+
+// aim chooses the machines of a step. If nobody holds a state that it names, it waits.
+func (h *harness) aim(s *step) (from, to set, ok bool) {
+	if s.cue == rareWindow || s.cue == aimedWindow {
+		return s.on.machines, 0, true
+	}
+	for deadline := now() + h.script.timeout; ; h.awaitChange(deadline) {
+		from = h.choose(s.target, only(h.it), s.seed)
+		to = h.choose(s.other, from, s.seed)
+		if (from != 0 || s.target.kind != scenario.Holder) && (to != 0 || s.other.kind != scenario.Holder) {
+			return from, to, true
+		}
+		h.resume(soonest(), 0)
+		if now() >= deadline {
+			record(abi.Record{Kind: abi.RecordVacant, Step: int32(s.number)}, "", "")
+			return 0, 0, false
+		}
+	}
+}
+
+// choose returns the machines of a target. Peers are those of the given machines.
+func (h *harness) choose(t target, of set, seed uint64) set {
+	peers := h.names.servers() &^ of
+	switch t.kind {
+	case scenario.It:
+		return only(h.it)
+	case scenario.Peers:
+		return peers
+	case scenario.Peer:
+		if all := peers.numbers(); len(all) > 0 {
+			return only(all[seed%uint64(len(all))])
+		}
+	case scenario.All:
+		return h.names.servers()
+	case scenario.Holder:
+		_, latest := h.holders(t.name, t.value)
+		return latest
+	}
+	return t.machines
+}
+
+// act takes the action of a step.
+func (h *harness) act(s *step, at time.Duration, from, to set) {
+	var texts []string
+	for _, f := range s.faults(at, from, to) {
+		h.inject(s, f)
+		texts = append(texts, h.describe(f))
+	}
+	if effect := effects[s.verb]; effect != nil && s.cue < rareWindow {
+		texts = append(texts, effect(h, s, at, from))
+	}
+	must(publish(at))
+	for _, text := range texts {
+		if s.number < 0 {
+			record(abi.Record{Kind: abi.RecordLifecycle, At: int64(at)}, "", "the harness: "+text)
+		} else {
+			record(abi.Record{Kind: abi.RecordInjected, Step: int32(s.number), At: int64(at)}, "", text)
+		}
+	}
+	if len(texts) > 0 {
+		time.AfterFunc(at-now(), func() { h.check(h.always) })
+	}
+}
+
+// An effect is what an action does beside injecting its faults. It returns that for a reader.
+type effect func(h *harness, s *step, at time.Duration, on set) string
+
+var effects = map[scenario.Verb]effect{
+	scenario.Wipe:    beforeStart("wipe the disk of", (*harness).wipe),
+	scenario.Corrupt: beforeStart("corrupt a block on", (*harness).corrupt),
+	scenario.Upgrade: func(h *harness, s *step, _ time.Duration, on set) string {
+		for _, m := range on.numbers() {
+			h.lives[m].version = h.machines[m-1].version(s.text())
+		}
+		return fmt.Sprintf("%s will run %s", h.names.list(on), s.text())
+	},
+	scenario.Start: func(h *harness, _ *step, at time.Duration, on set) string {
+		h.release(on, at)
+		return "let " + h.names.list(on) + " start"
+	},
+	scenario.Join: func(h *harness, s *step, at time.Duration, on set) string {
+		at += later(s.lasts, 0)
+		h.admit(on, at)
+		return fmt.Sprintf("%s joins at %s", h.names.list(on), short(at))
+	},
+	scenario.Heal: func(h *harness, _ *step, at time.Duration, _ set) string {
+		h.shorten(at, func(f *fault) bool { return !traits[f.kind].crashes })
+		return "heal"
+	},
+	scenario.Delay: func(h *harness, s *step, _ time.Duration, on set) string {
+		return fmt.Sprintf("the goroutine on %s is delayed by %s", h.names.list(on), short(time.Duration(s.amount)))
+	},
+	scenario.Do: func(h *harness, s *step, at time.Duration, on set) string {
+		for _, name := range h.names.of(on) {
+			name := name
+			time.AfterFunc(at-now(), func() { h.operations[s.amount](name) })
+		}
+		return fmt.Sprintf("do %s on %s", s.text(), h.names.list(on))
+	},
+}
+
+// beforeStart is the effect of doing something to a disk while its machine is down.
+func beforeStart(what string, do func(*harness, int, *step) error) effect {
+	return func(h *harness, s *step, _ time.Duration, on set) string {
+		for _, m := range on.numbers() {
+			m := m
+			h.lives[m].chores = append(h.lives[m].chores, func() error { return do(h, m, s) })
+		}
+		return what + " " + h.names.list(on)
+	}
+}
+
+// inject adds a fault. The machines learn of it from publish.
+func (h *harness) inject(s *step, f fault) {
+	if len(h.faults) == abi.MaxFaults {
+		end(harnessCheck, fmt.Sprintf("more than %d faults in one run (inject fewer from the harness)", abi.MaxFaults))
+	}
+	h.shared.Faults[len(h.faults)] = abi.Fault{
+		Kind: f.kind, From: uint64(f.from), To: uint64(f.to), At: int64(f.at), Until: int64(f.until), Arg: f.arg, Step: int64(s.number),
+	}
+	h.faults = append(h.faults, f)
+	h.shared.Planned = uint64(len(h.faults))
+}
+
+// shorten ends some of the faults that would last beyond an instant. The machines learn of
+// it from publish.
+func (h *harness) shorten(at time.Duration, which func(*fault) bool) {
+	for i := range h.faults {
+		if f := &h.faults[i]; f.until > at && which(f) {
+			if f.until = at; h.shared.Faults[i].Until > int64(at) { // a window closes when it strikes
+				h.shared.Faults[i].Until = int64(at)
+			}
+		}
+	}
+}
+
+// healAll ends the faults that have no duration, and lets machines start that wait for that.
+func (h *harness) healAll() {
+	at := soonest()
+	h.shorten(at, func(f *fault) bool { return f.until == open })
+	h.admit(h.names.servers(), at)
+	must(publish(at))
+}

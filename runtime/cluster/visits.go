@@ -1,0 +1,130 @@
+package cluster
+
+import (
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+// A reporter tells the harness of the visits that it has asked for. It runs in the process
+// of a machine, or in the one process of all.
+type reporter struct {
+	plan     *abi.Plan
+	machines [1 + maxMachines]visitLog
+}
+
+// A visitLog is what the process of one machine has visited.
+type visitLog struct {
+	values map[[2]uint64]uint64 // by name or group, and instance
+	counts map[[2]uint64]int    // by name and value, in a census
+}
+
+// censusCap bounds the visits of one state and value that a process records. A state that
+// comes more often makes no good trigger.
+const censusCap = 200
+
+// watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
+// instances: those of other processes are known to the harness only.
+func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
+	r := &reporter{plan: plan}
+	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census}
+	if plan.Watch.Visits || plan.Watch.Census {
+		o.Visit = r.visit
+	}
+	if !oneProcess {
+		o.Sample = r.sample
+	}
+	ijon.Run{}.Observe(o)
+	return r
+}
+
+// log returns the calling machine and its log, or 0 for the harness.
+func (r *reporter) log() (int, *visitLog) {
+	m, _ := who()
+	if m <= 0 {
+		return 0, nil
+	}
+	l := &r.machines[m]
+	if l.values == nil {
+		l.values, l.counts = map[[2]uint64]uint64{}, map[[2]uint64]int{}
+	}
+	return m, l
+}
+
+// change notes the value of an instance, and reports whether it had another one.
+func (l *visitLog) change(name, by, value uint64) bool {
+	key := [2]uint64{name, by}
+	old, known := l.values[key]
+	l.values[key] = value
+	return !known || old != value
+}
+
+func (r *reporter) visit(seen ijon.Visit) {
+	t, v := &r.plan.Trigger, abi.Visit{Name: keyOf(seen.Name), Value: keyOf(seen.Value), By: seen.By}
+	m, l := r.log()
+	if m == 0 {
+		return
+	}
+	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
+	if r.plan.Watch.Census {
+		l.count(&v, seen)
+	}
+	if v.Stops = set(t.Machines).has(m) && matches(t, &v); v.Stops || v.Changed && r.tracked(v.Name) {
+		report(visitBytes(&v))
+	}
+}
+
+func (r *reporter) tracked(name uint64) bool {
+	for _, t := range &r.plan.Watch.Tracked {
+		if t == name {
+			return true
+		}
+	}
+	return false
+}
+
+// count records a visit for a census. Changes are counted apart, as they may be rare where
+// visits are not.
+func (l *visitLog) count(v *abi.Visit, seen ijon.Visit) {
+	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
+	if v.Changed {
+		key[1], kind = ^key[1], abi.RecordChanged
+	}
+	switch l.counts[key]++; {
+	case l.counts[key] <= censusCap:
+		record(abi.Record{Kind: kind}, seen.Name, seen.Value)
+	case l.counts[key] == censusCap+1:
+		record(abi.Record{Kind: abi.RecordCapped}, seen.Name, seen.Value)
+	}
+}
+
+func (r *reporter) sample(s ijon.Sample) {
+	hash := ijon.Hash
+	for _, bin := range s.Bins {
+		hash = hash*0x100000001b3 ^ uint64(bin)
+	}
+	m, l := r.log()
+	if m == 0 || !l.change(s.Group, s.By, hash) {
+		return
+	}
+	t := &r.plan.Trigger
+	message := visitBytes(&abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && set(t.Machines).has(m)})
+	for _, bin := range s.Bins {
+		message = append(message, byte(bin), byte(bin>>8), byte(bin>>16), byte(bin>>24))
+	}
+	report(message)
+}
+
+const visitSize = unsafe.Sizeof(abi.Visit{})
+
+func visitBytes(v *abi.Visit) []byte { return (*[visitSize]byte)(unsafe.Pointer(v))[:] }
+
+// parseVisit reads what report has sent.
+func parseVisit(message string) (v *abi.Visit, bins []int) {
+	v = new(abi.Visit)
+	for b := message[copy(visitBytes(v), message):]; len(b) >= 4; b = b[4:] {
+		bins = append(bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
+	}
+	return v, bins
+}
