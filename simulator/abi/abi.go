@@ -15,12 +15,13 @@ const (
 
 // The environment of a cluster, which package cluster reads.
 const (
-	EnvRun      = EnvPrefix + "RUN"      // the directory of the run
-	EnvProgram  = EnvPrefix + "PROGRAM"  // set for a machine that is not the test binary
-	EnvOrders   = EnvPrefix + "ORDERS"   // the first annotation for interleavings
-	EnvRecovery = EnvPrefix + "RECOVERY" // an upper bound on the time to recover
-	EnvTurns    = EnvPrefix + "TURNS"    // the prefix of each process's EnvTrace
-	EnvReuse    = EnvPrefix + "REUSE"    // all runs share a process, as in a search; for measurements
+	EnvRun       = EnvPrefix + "RUN"       // the directory of the run
+	EnvProgram   = EnvPrefix + "PROGRAM"   // set for a machine that is not the test binary
+	EnvOrders    = EnvPrefix + "ORDERS"    // the first annotation for interleavings
+	EnvRecovery  = EnvPrefix + "RECOVERY"  // an upper bound on the time to recover
+	EnvTurns     = EnvPrefix + "TURNS"     // the prefix of each process's EnvTrace
+	EnvReuse     = EnvPrefix + "REUSE"     // all runs share a process, as in a search; for measurements
+	EnvScenarios = EnvPrefix + "SCENARIOS" // set for go test when ijongo test runs the scenarios itself
 )
 
 // Version is that of the calls and layouts below.
@@ -33,7 +34,7 @@ const Trap = 0x696a
 // The operations of Trap.
 const (
 	OpWho     = iota // returns 1 + the number of this machine, or 0 outside a cluster
-	OpPlan           // a *Plan: the machines, and the faults known in advance
+	OpPlan           // a *Plan, or nil: the harness copies it to Shared; b **Plan, or nil, gets where that is
 	OpBoot           // starts machine a with the *Program b, which may be nil
 	OpLast           // a *func() func(): called when the process begins to end; its result runs last
 	OpTell           // sends the b bytes at a to the harness
@@ -44,6 +45,10 @@ const (
 	OpOrders         // a *Orders: record interleavings there
 	OpRun            // plays a run in this process: a *func(), the harness, and b *uint64, the seed
 	OpVersion        // returns Version
+	OpPublish        // the harness has added or shortened faults of the shared Plan, from the instant a on
+	OpVisit          // sends the b bytes at a, which begin with a Visit, to the harness
+	OpResume         // the harness answers the Visit of machine a with the *Resume b
+	OpRecord         // writes the *Record a with the name and text in the *[2]string b to standard error
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -86,6 +91,7 @@ const (
 	Lossy                           // Arg of 256 packets are lost, and as many datagrams duplicated
 	Disconnect                      // streams are reset, as when a firewall forgets them
 	Late                            // a goroutine is delayed by Arg after each such operation or place
+	Terminate                       // SIGTERM, and Kill if the process still runs Arg later
 )
 
 // A Fault is injected from At until Until, in nanoseconds since the run began.
@@ -94,6 +100,7 @@ type Fault struct {
 	From, To  uint64 // sets of machines: bit 3 is machine 3
 	At, Until int64
 	Arg       uint64
+	Step      int64 // of the scenario
 }
 
 // A Plan is the machines of a run and its faults.
@@ -101,8 +108,81 @@ type Plan struct {
 	Machines uint64 // without the harness
 	Planned  uint64 // how many of Faults are in use
 	Names    [Machines][NameSize]byte
+	Watch    Watch
+	Trigger  Trigger // of the step that waits
 	Faults   [MaxFaults]Fault
 }
+
+// Watch says what machines are to observe throughout a run.
+type Watch struct {
+	Visits      bool       // the scenario names annotations
+	Values      bool       // and values that are known as text only on request
+	Census      bool       // write a Record for each visit
+	Annotations bool       // write a Record for each annotation that has a new value
+	Tracked     [16]uint64 // report each change of the states with these names
+}
+
+// A Trigger says at which visits a machine waits for the harness. Names and values are hashes.
+type Trigger struct {
+	Machines    uint64 // 0: no step waits
+	Name, Value uint64 // the value 0 is any
+	Group       uint64 // any new sample of this group
+	Call        uint32 // 1 + the index in RareCalls
+	Becomes     bool   // only if the value has changed
+}
+
+// A Visit is a machine's report of a state, a rare system call or a sample of a group.
+type Visit struct {
+	Name, Value uint64
+	Group       uint64 // the bins of the sample follow, as int32
+	By          uint64 // the instance
+	Call        uint32
+	Changed     bool // the instance has the value from now on
+	Stops       bool // the machine stands still until it gets a Resume
+}
+
+// RareCalls are the kinds of system call that can be rare: those that change a directory or
+// shorten a file, and the first fsync after a pause.
+var RareCalls = [...]string{"create", "fsync", "link", "mkdir", "rename", "truncate", "unlink"}
+
+// A Resume lets a machine go on at an instant, and the goroutine of the Visit Delay later.
+type Resume struct{ At, Delay int64 }
+
+// RecordMark begins each Record.
+const RecordMark = "\x00\xffij"
+
+// A Record precedes each write of a machine to the output of a run, if EnvRun is set. A name
+// and a text follow it.
+type Record struct {
+	Mark     [len(RecordMark)]byte
+	Kind     uint8
+	Machine  uint8 // 0 in OpRecord is the caller
+	NameSize uint16
+	TextSize uint32
+	Step     int32
+	At       int64 // 0 in OpRecord is now
+	Count    uint32
+	_        uint32
+}
+
+// The kinds of Record. Package wire describes most.
+const (
+	RecordPrinted = 1 + iota
+	RecordAnnotation
+	RecordSaid
+	RecordInjected
+	RecordLifecycle
+	RecordViolation
+	RecordTriggered // the trigger of Step has come, on the machine in the text
+	RecordMissed    // it has come only Count times
+	RecordVacant    // no machine holds the state that Step names
+	RecordVisited
+	RecordChanged
+	RecordCapped
+	RecordCalled
+	RecordActed
+	RecordStruck
+)
 
 // A Program is what a machine runs.
 type Program struct {
@@ -118,15 +198,18 @@ type Orders [1 << 16]uint64
 
 // The first byte of a message between machines.
 const (
-	MailPacket = iota // of the simulated network
-	MailTell          // to the harness, from OpTell
-	MailEnd           // from the harness: the run is over
-	MailGone          // to the harness: the process has ended; the cause, a space and the exit code
+	MailPacket  = iota // of the simulated network
+	MailTell           // to the harness, from OpTell
+	MailEnd            // from the harness: the run is over
+	MailGone           // to the harness: the process has ended; the cause, a space and the exit code
+	MailVisit          // to the harness, from OpVisit
+	MailResume         // from the harness, a Resume
+	MailPublish        // from the harness: faults have changed
 )
 
 // A Notice precedes the text of a message that OpHear returns.
 type Notice struct {
-	Kind uint32 // MailTell or MailGone
+	Kind uint32 // MailTell, MailGone or MailVisit
 	From uint32
 	At   int64 // when it arrived
 }

@@ -3,15 +3,25 @@
 package kernel
 
 import (
+	"math"
 	"syscall"
 	"time"
+	"unsafe"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // lines is what a program prints, where many machines print to one file. Each line
 // begins with the time in seconds and the name of the machine:
 //
 //	1.250301 a| listening on :8080
-type lines struct{ open bool } // whether the last one goes on
+//
+// For package cluster, which reads the file, each write has an abi.Record before it instead.
+type lines struct {
+	open   bool // whether the last one goes on
+	framed bool
+	frame  []byte // memory for a record
+}
 
 func (l *lines) label(text []byte, now time.Duration, name string) []byte {
 	head := decimal(int(now/time.Second)) + "." + decimal(int(now%time.Second/time.Microsecond) + 1e6)[1:] + " " + name + "| "
@@ -32,13 +42,36 @@ func (k *Kernel) callWrite(a Args) (int, error) {
 		return k.callChange(a)
 	}
 	text := memory(a.B, a.C)
-	b := k.files.printed.label(text, time.Duration(k.net.now()), k.name)
+	if k.files.printed.framed {
+		return len(text), k.record(abi.Record{Kind: abi.RecordPrinted, At: int64(k.net.now())}, "", unsafe.String(unsafe.SliceData(text), len(text)))
+	}
+	return len(text), writeOutput(a.A, k.files.printed.label(text, time.Duration(k.net.now()), k.name))
+}
+
+// record writes to the output of the run. It takes no simulated time.
+func (k *Kernel) record(r abi.Record, name, text string) error {
+	name = name[:min(len(name), math.MaxUint16)]
+	copy(r.Mark[:], abi.RecordMark)
+	r.NameSize, r.TextSize = uint16(len(name)), uint32(len(text))
+	if r.Machine == 0 {
+		r.Machine = uint8(k.net.Number)
+	}
+	l := &k.files.printed
+	if l.frame == nil {
+		l.frame = make([]byte, 0, 4096)
+	}
+	l.frame = append(l.frame[:0], unsafe.Slice((*byte)(unsafe.Pointer(&r)), unsafe.Sizeof(r))...)
+	l.frame = append(append(l.frame, name...), text...)
+	return writeOutput(2, l.frame)
+}
+
+func writeOutput(fd uintptr, b []byte) error {
 	for len(b) > 0 {
-		n, err := raw(Args{Trap: syscall.SYS_WRITE, A: a.A, B: address(&b[0]), C: uintptr(len(b))})
+		n, err := raw(Args{Trap: syscall.SYS_WRITE, A: fd, B: address(&b[0]), C: uintptr(len(b))})
 		if err != nil {
-			return 0, err
+			return err
 		}
 		b = b[n:]
 	}
-	return len(text), nil
+	return nil
 }

@@ -19,7 +19,7 @@ type member struct {
 	last   func() func()
 	ending bool
 
-	paused, skewed time.Duration // until when
+	suffering
 
 	packed  []byte   // memory for a message that is sent
 	notices []notice // from machines to their harness, in the order in which they come
@@ -49,11 +49,13 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 		}
 		m.post(to, at, abi.MailPacket, message)
 	}
-	n.Faults = m.faults()
+	m.wake = make(chan struct{}, 1)
+	n.Faults = m.faults(make([]Fault, 0, abi.MaxFaults))
 	m.k = n.Machine(m.name(m.number), machineAddr(m.number))
+	_, m.k.files.printed.framed = syscall.Getenv(abi.EnvRun)
 	if number > 0 {
 		m.know()
-		m.k.Rare = func() { m.rare(0) }
+		m.k.Rare = func() { m.wasRare = true }
 		m.root()
 	}
 	go m.takeMail()
@@ -89,10 +91,9 @@ func (m *member) name(machine int) string {
 
 func (m *member) machines() int { return int(m.plan.Machines) }
 
-// faults returns all faults. It allocates the same for each plan, so that a later fault
-// changes no address before its time.
-func (m *member) faults() []Fault {
-	all := make([]Fault, 0, abi.MaxFaults)
+// faults appends all faults so far. The list has room for all, so that its size does not
+// show what is to come.
+func (m *member) faults(all []Fault) []Fault {
 	for _, f := range m.plan.Faults[:m.plan.Planned] {
 		all = append(all, faultOf(f))
 	}
@@ -110,7 +111,6 @@ func (m *member) know() {
 			m.k.net.Remote(i, m.name(i), machineAddr(i))
 		}
 	}
-	m.paused, m.skewed = forever, forever
 	go m.suffer()
 }
 
@@ -125,13 +125,20 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpVersion:
 		return abi.Version, nil
 	case abi.OpPlan:
-		if m.number != 0 {
-			return 0, syscall.EINVAL
-		}
-		*m.plan = *(*abi.Plan)(pointer(a.B))
-		m.k.net.Faults = m.faults()
-		m.know()
+		return 0, m.share((*abi.Plan)(pointer(a.B)), (**abi.Plan)(pointer(a.C)))
+	case abi.OpPublish:
+		m.publish(time.Duration(a.B))
 		return 0, nil
+	case abi.OpVisit:
+		m.visit(memory(a.B, a.C))
+		return 0, nil
+	case abi.OpResume:
+		resume := (*abi.Resume)(pointer(a.C))
+		m.post(int(a.B), time.Duration(resume.At), abi.MailResume, bytesOf(resume))
+		return 0, nil
+	case abi.OpRecord:
+		texts := (*[2]string)(pointer(a.C))
+		return 0, m.record(*(*abi.Record)(pointer(a.B)), texts[0], texts[1])
 	case abi.OpBoot:
 		return 0, m.boot(int(a.B), (*abi.Program)(pointer(a.C)))
 	case abi.OpLast:
@@ -158,6 +165,23 @@ func (m *member) call(a Args) (int, error) {
 		return m.agree(pair[0], pair[1], memory(a.C, abi.WhereSize)), nil
 	}
 	return 0, syscall.EINVAL
+}
+
+// share makes a plan that of the run, and says where the machines have it. Either may be nil.
+func (m *member) share(plan *abi.Plan, where **abi.Plan) error {
+	if where != nil {
+		*where = m.plan
+	}
+	if plan == nil {
+		return nil
+	}
+	if m.number != 0 {
+		return syscall.EINVAL
+	}
+	*m.plan = *plan
+	m.refresh()
+	m.know()
+	return nil
 }
 
 // agree notes the first value of a key, which is not 0. If there is another one already, it writes to b

@@ -6,53 +6,131 @@ import (
 	"time"
 )
 
-// suffer is a goroutine that does to this machine what the plan says. There is one for all
-// faults, so that those to come change nothing before their time.
-func (m *member) suffer() {
-	simKeeps()
-	start := time.Duration(simNow())
-	for _, f := range m.k.net.Faults {
-		if f.From>>uint(m.number)&1 == 0 || f.At < start {
-			continue
-		}
-		m.outlast(f.At)
-		sleepUntil(f.At)
-		switch f.Kind { // others are looked up when they matter
-		case Kill, PowerCut:
-			m.crash(f)
-		case Pause:
-			m.stand(pauses)
-			m.paused = f.Until
-		case ClockSkew:
-			simSkew(int64(f.Arg))
-			m.skewed = f.Until
-		case Disconnect:
-			m.k.net.Disconnect(f.To)
-		case Reseed:
-			simReseed(f.Arg ^ uint64(m.number)<<32)
-		}
-	}
-	m.outlast(forever)
+// A suffering is where a machine is in the faults of its run.
+type suffering struct {
+	wake     chan struct{} // the faults or the stops have changed
+	begun    [abi.MaxFaults]bool
+	born     time.Duration // earlier faults were those of the process before
+	deadline time.Duration // after a SIGTERM, or 0
+	stops    []*stop       // visits at which it waits for the harness
+	standing bool
+	skew     uint64
+	wasRare  bool // the system call in progress
 }
 
 const forever = time.Duration(1<<63 - 1)
 
-// outlast waits for the end of what is over before a time.
-func (m *member) outlast(before time.Duration) {
-	for min(m.paused, m.skewed) < before {
-		if m.paused <= m.skewed {
-			sleepUntil(m.paused)
-			simStands(allRun)
-			m.paused = forever
-		} else {
-			sleepUntil(m.skewed)
-			simSkew(0)
-			m.skewed = forever
+// suffer is a goroutine that does to this machine what the faults say. Those that it does
+// not handle are looked up when they matter.
+func (m *member) suffer() {
+	simKeeps()
+	m.born = time.Duration(simNow())
+	timer := time.NewTimer(forever)
+	for {
+		now := time.Duration(simNow())
+		next := m.begin(now) // first: a machine that is to crash at a trigger does not resume
+		next = min(next, m.resume(now), m.endure(now))
+		timer.Reset(next - time.Duration(simNow()))
+		select {
+		case <-timer.C:
+		case <-m.wake:
 		}
 	}
 }
 
-func sleepUntil(at time.Duration) { time.Sleep(at - time.Duration(simNow())) }
+// begin starts the faults that are due, and returns when the next one is.
+func (m *member) begin(now time.Duration) (next time.Duration) {
+	next = forever
+	for i, f := range m.k.net.Faults {
+		switch {
+		case m.begun[i] || f.From>>uint(m.number)&1 == 0 || f.At < m.born:
+		case f.At > now:
+			next = min(next, f.At)
+		default:
+			m.begun[i] = true
+			m.strike(f)
+		}
+	}
+	if m.deadline == 0 {
+		return next
+	}
+	if m.deadline <= now {
+		m.crash(Fault{Kind: Kill})
+	}
+	return min(next, m.deadline)
+}
+
+func (m *member) strike(f Fault) {
+	switch f.Kind {
+	case Kill, PowerCut:
+		m.crash(f)
+	case FaultKind(abi.Terminate):
+		if m.k.Signal == nil || !m.k.Signal(syscall.SIGTERM) {
+			m.crash(Fault{Kind: Kill}) // the default action
+		} else if m.deadline == 0 {
+			m.deadline = f.At + time.Duration(f.Arg)
+		}
+	case Disconnect:
+		m.k.net.Disconnect(f.To)
+	case Reseed:
+		simReseed(f.Arg ^ uint64(m.number)<<32)
+	}
+}
+
+// endure applies the pauses and clock skews that are in force, and returns when one ends.
+func (m *member) endure(now time.Duration) (next time.Duration) {
+	next = forever
+	paused, skew := len(m.stops) > 0, uint64(0)
+	for i, f := range m.k.net.Faults {
+		if !m.begun[i] || f.Until <= now || f.Kind != Pause && f.Kind != ClockSkew {
+			continue
+		}
+		if next = min(next, f.Until); f.Kind == Pause {
+			paused = true
+		} else {
+			skew = f.Arg
+		}
+	}
+	if skew != m.skew {
+		m.skew = skew
+		simSkew(int64(skew))
+	}
+	m.setStanding(paused)
+	return next
+}
+
+func (m *member) setStanding(standing bool) {
+	if standing == m.standing || m.ending {
+		return
+	}
+	if m.standing = standing; standing {
+		m.stand(pauses)
+	} else {
+		simStands(allRun)
+	}
+}
+
+// publish makes all machines read the faults again, which have changed from an instant on.
+func (m *member) publish(at time.Duration) {
+	m.refresh()
+	for i := 1; i <= m.machines(); i++ {
+		if m.run != nil && m.run.members[i] != nil || m.run == nil && simAlive(int32(i)) {
+			m.post(i, at, abi.MailPublish, nil)
+		}
+	}
+}
+
+func (m *member) refresh() {
+	m.k.net.Faults = m.faults(m.k.net.Faults[:0])
+	m.rouse()
+}
+
+func (m *member) rouse() {
+	select {
+	case m.wake <- struct{}{}:
+	default:
+	}
+}
 
 func (m *member) crash(f Fault) {
 	if f.Kind == Kill || f.Kind == RareKill {
@@ -71,11 +149,13 @@ func (m *member) rare(place uint64) {
 			continue
 		}
 		if f.strikes(Late, m.number, now) {
+			m.struck(i)
 			defer time.Sleep(time.Duration(f.Arg))
 		}
 		if !f.strikes(RareKill, m.number, now) && !f.strikes(RarePower, m.number, now) {
 			continue
 		}
+		m.struck(i)
 		m.over(i)
 		if f.Arg == 0 { // at once: the program does nothing more
 			simKeeps()

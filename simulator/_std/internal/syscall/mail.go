@@ -5,7 +5,6 @@ import (
 	"math/bits"
 	"syscall"
 	"time"
-	"unsafe"
 )
 
 // A notice is what a machine tells the harness, or a packet.
@@ -55,7 +54,11 @@ func (m *member) takeMail() {
 			m.remember(from, at, message)
 			m.order(from, at, len(parsePacket(message).data))
 			m.k.net.Deliver(int(from), time.Duration(at), message)
-		case abi.MailTell, abi.MailGone:
+		case abi.MailPublish:
+			m.refresh()
+		case abi.MailResume:
+			m.answer(message)
+		case abi.MailTell, abi.MailGone, abi.MailVisit:
 			m.keep(noticeOf(kind, from, at, message))
 		case abi.MailEnd:
 			m.die("end", nil)
@@ -140,6 +143,6 @@ func (m *member) hear(b []byte) int {
 	}
 	l := m.notices[0]
 	m.notices = m.notices[1:]
-	n := copy(b, (*[unsafe.Sizeof(l.Notice)]byte)(unsafe.Pointer(&l.Notice))[:])
+	n := copy(b, bytesOf(&l.Notice))
 	return n + copy(b[n:], l.text)
 }

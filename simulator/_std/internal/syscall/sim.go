@@ -99,5 +99,10 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 		m.k.net.refuse("working directory for each machine in one process")
 		return ^uintptr(0), syscall.ENOSYS, true
 	}
-	return m.k.Call(a)
+	r, err, done := m.k.Call(a)
+	if m.wasRare {
+		m.wasRare = false
+		m.rareCall(trap)
+	}
+	return r, err, done
 }
