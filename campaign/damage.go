@@ -180,6 +180,15 @@ func (r *failureRecord) load() error {
 	}
 	r.Input, r.Original = files[inputFile], files[originalFile]
 	r.Text = strings.TrimSuffix(string(files[textFile]), "\n")
+	r.Scenario = string(files[scenarioFile])
+	if text := files[recordsFile]; text != nil && r.damaged(recordsFile) == nil {
+		var stored storedRecords
+		if json.Unmarshal(text, &stored) != nil || stored.Format != recordsFormat {
+			r.damage(recordsFile, "not records of format 1 (use the ijongo that wrote it)")
+		} else {
+			r.Records = stored.Records
+		}
+	}
 	if lines := files[timelineFile]; len(lines) > 0 {
 		r.Timeline = strings.Split(strings.TrimSuffix(string(lines), "\n"), "\n")
 	}

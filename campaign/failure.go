@@ -3,6 +3,7 @@ package campaign
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
@@ -18,12 +19,14 @@ import (
 
 // The files of a failure's directory.
 const (
-	inputFile    = "input"         // the flat bytes, minimised
-	originalFile = "original"      // the flat bytes as they were found
-	goFile       = "input.go-fuzz" // the input in the corpus format of go test
-	textFile     = "text"          // what a person reads
-	timelineFile = "timeline"      // what happens when it runs, a line for each event; empty if it is not known
-	failureFile  = "failure.json"  // the rest; written last, a folder without it is incomplete
+	inputFile    = "input"                 // the flat bytes, minimised
+	originalFile = "original"              // the flat bytes as they were found
+	goFile       = "input.go-fuzz"         // the input in the corpus format of go test
+	textFile     = "text"                  // what a person reads
+	timelineFile = "timeline"              // what happens when it runs, a line for each event; empty if it is not known
+	recordsFile  = "timeline.json"         // of a simulated cluster: the timeline as records
+	scenarioFile = "failure" + ScenarioExt // of a simulated cluster
+	failureFile  = "failure.json"          // the rest; written last, a folder without it is incomplete
 )
 
 // A Failure is one way in which the target fails, with an input that makes it fail.
@@ -50,6 +53,11 @@ type Failure struct {
 	GoFile   string    `json:"-"` // where plain go test finds the input, or ""
 	Known    bool      `json:"-"` // recorded by an earlier campaign
 	Setting
+
+	// Of a simulated cluster:
+	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
+	Scenario     string        `json:"-"` // the text; empty until it has been minimised
+	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 }
 
 // Rate returns how often the failure happens again: "12 of 20".
@@ -148,6 +156,15 @@ func (f *Failure) save(failures string, d *wire.Description) error {
 		textFile:     []byte(f.Text + "\n"),
 		timelineFile: timelineText(f.Timeline),
 	}
+	if f.Scenario != "" {
+		files[scenarioFile] = []byte(f.Scenario)
+	}
+	if len(f.Records) > 0 {
+		var err error
+		if files[recordsFile], err = json.Marshal(storedRecords{recordsFormat, f.Records}); err != nil {
+			return err
+		}
+	}
 	return replaceFailure(f.Dir, func() error {
 		r := failureRecord{Failure: f, Files: make(map[string]digest)}
 		for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -159,6 +176,14 @@ func (f *Failure) save(failures string, d *wire.Description) error {
 		return r.write(f.Dir)
 	})
 }
+
+// storedRecords is the file recordsFile.
+type storedRecords struct {
+	Format  int
+	Records []wire.Record
+}
+
+const recordsFormat = 1
 
 func timelineText(lines []string) (text []byte) {
 	for _, l := range lines {
@@ -174,5 +199,8 @@ func (f *Failure) publish(dir string, d *wire.Description) error {
 		return err
 	}
 	f.GoFile = filepath.Join(dir, f.Name)
-	return wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644)
+	if err := wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644); err != nil {
+		return err
+	}
+	return f.publishScenario(dir)
 }

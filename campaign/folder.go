@@ -53,6 +53,7 @@ type Setting struct {
 	Changed string   `json:",omitempty"` // -changed: a commit, a patch or MODULE@VERSION
 	Aims    []string `json:",omitempty"` // -aim
 	Passes  string   `json:",omitempty"` // -known
+	Date    string   `json:",omitempty"` // -date: when the clock of a simulated cluster starts
 }
 
 // PackageDir returns the directory of the package, for a campaign in dir.

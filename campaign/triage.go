@@ -301,6 +301,9 @@ func (t *triage) minimise(ctx context.Context, f *Failure) error {
 	if err == nil {
 		err = t.follow(ctx, f)
 	}
+	if err == nil {
+		err = t.script(ctx, f)
+	}
 	if err == nil && f.Shrinks() {
 		f.Near, err = neighborhood(ctx, t.runner, f, t.desc)
 	}
@@ -323,7 +326,7 @@ func (t *triage) follow(ctx context.Context, f *Failure) error {
 			return err
 		}
 		if o.FailsWith(f.Key) {
-			f.Timeline = o.Timeline
+			f.Timeline, f.Records = o.Timeline, o.Records()
 			return nil
 		}
 	}

@@ -28,6 +28,9 @@ type Options struct {
 	Aims        []string // functions, as a stack trace names them, that have the same goal as a whole
 	Dictionary  string   // file of words in AFL's format, or ""
 	Target      string   // the fuzz function that the binary runs for AFL++ by default, or ""
+
+	More     []string // sidecar files beside Annotations
+	Packages []string // that they annotate
 }
 
 // NoCounters instead of packages makes the annotations the only feedback.
@@ -117,7 +120,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	c := rewrite.Config{
 		Dir:        p.Dir,
 		Patterns:   []string{"."},
-		Sidecars:   o.Annotations,
+		Sidecars:   slices.Concat(o.Annotations, o.More),
 		Out:        out,
 		Skip:       o.Skip,
 		Hook:       true,
@@ -131,6 +134,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		c.Patterns = append(c.Patterns, o.Instrument...)
 	}
 	c.Patterns = append(c.Patterns, p.OwnPrograms()...)
+	c.Patterns = append(c.Patterns, o.Packages...)
 	if o.Dictionary != "" {
 		c.Dictionaries = []string{o.Dictionary}
 	}

@@ -12,6 +12,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/revision"
@@ -59,7 +60,7 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if err := addSelf(h); err != nil {
 		return "", err
 	}
-	for _, path := range o.Annotations {
+	for _, path := range slices.Concat(o.Annotations, o.More) {
 		addSidecar(h, path)
 	}
 	if o.Dictionary != "" {
@@ -68,7 +69,7 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if revision.IsPatch(o.Changed) {
 		addFile(h, o.Changed)
 	}
-	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.Programs...)...)
+	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.requiredPrograms()...)...)
 	if err != nil {
 		return "", err
 	}

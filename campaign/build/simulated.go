@@ -28,7 +28,7 @@ func pureGo() error {
 	return os.Setenv("CGO_ENABLED", "0")
 }
 
-// findPrograms finds the calls of Program in a harness. Those with something else than a
+// findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
 // literal fail when the harness runs.
 func (p *Package) findPrograms(file *ast.File) {
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -38,7 +38,7 @@ func (p *Package) findPrograms(file *ast.File) {
 		}
 		method, isMethod := call.Fun.(*ast.SelectorExpr)
 		path, isLiteral := call.Args[1].(*ast.BasicLit)
-		if !isMethod || method.Sel.Name != "Program" || !isLiteral {
+		if !isMethod || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" || !isLiteral {
 			return true
 		}
 		if s, err := strconv.Unquote(path.Value); err == nil && !slices.Contains(p.Programs, s) {
@@ -65,7 +65,7 @@ func isOrders(e ast.Expr) bool {
 
 // OwnPrograms returns the Programs in the main module, which are instrumented.
 func (p *Package) OwnPrograms() (own []string) {
-	for _, path := range p.Programs {
+	for _, path := range p.requiredPrograms() {
 		if strings.HasPrefix(path+"/", p.Module.Path+"/") {
 			own = append(own, path)
 		}
@@ -81,6 +81,12 @@ func (p *Package) compilePrograms(ctx context.Context, copied, dir string) error
 	}
 	for _, path := range p.Programs {
 		file := filepath.Join(dir, "programs", filepath.FromSlash(path))
+		if isVersioned(path) {
+			if err := compileVersion(ctx, path, file, flags); err != nil {
+				return err
+			}
+			continue
+		}
 		err := goBuild(ctx, copied, path, file, append([]string{"build"}, flags...))
 		if err != nil && strings.Contains(err.Error(), "no required module provides package "+path+";") {
 			return fmt.Errorf("%s: go.mod does not require its module (write go get -tool %s)", path, path)

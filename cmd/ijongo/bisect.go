@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -19,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/replay"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -180,6 +182,9 @@ func (b *bisection) find(ctx context.Context, with []string) (*schedule, error) 
 
 // judge runs the schedule, and others like it if it passes.
 func (b *bisection) judge(ctx context.Context, s *schedule) (fails bool, said string, err error) {
+	if s.written {
+		return b.judgeScenario(ctx, s)
+	}
 	o, err := s.runner.Run(ctx, s.input, false)
 	if err != nil {
 		return false, "", err
@@ -227,4 +232,21 @@ func (b *bisection) conclude(first, last int) {
 		}
 	}
 	fmt.Fprintln(b.stdout, what)
+}
+
+// judgeScenario plays a scenario, with other seeds if it passes.
+func (b *bisection) judgeScenario(ctx context.Context, s *schedule) (fails bool, said string, err error) {
+	v, err := replay.Judge(ctx, s.runner, s.scenario.Scenario, b.around)
+	switch {
+	case err != nil:
+		return false, "", err
+	case v.Result == replay.Inapplicable:
+		return false, inapplicable + ": " + quote.Line(v.Why), nil
+	case v.Result == replay.Passes:
+		return false, "passes with " + plural.Of(v.Tried, "seed"), nil
+	case v.Unexpected:
+		return false, "fails in another way: " + quote.Line(v.Outcome.Key), nil
+	}
+	b.key = cmp.Or(b.key, v.Outcome.Key)
+	return true, "fails: " + quote.Line(v.Outcome.Key), nil
 }

@@ -33,6 +33,9 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer s.runner.Fresh()
+	if s.written {
+		return s.judge(ctx, *n, false, stdout)
+	}
 	before, err := s.recorded()
 	if err != nil {
 		return fmt.Errorf("ijongo confirm: %s: %w", file, err)

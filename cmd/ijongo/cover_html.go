@@ -65,7 +65,7 @@ func addCampaign(d *page.Data, dir string) error {
 			note += "; " + damage.Error()
 		}
 		d.Failures = append(d.Failures, page.Failure{
-			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline, Note: note,
+			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline, Records: f.Records, Note: note,
 			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})
 	}

@@ -34,6 +34,11 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer s.runner.Fresh()
+	if s.written {
+		if _, err := s.failing(ctx, "explain"); err != nil {
+			return err
+		}
+	}
 	o, err := campaign.Replay(ctx, s.runner, s.input, s.desc)
 	if err != nil {
 		return err
@@ -45,7 +50,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
-	told := story.Read(o.Timeline)
+	told := story.Of(o.Records(), o.Timeline)
 	if !*all {
 		told = told.Brief(firstRows, lastRows)
 	}
@@ -72,7 +77,7 @@ func (s *schedule) explain(ctx context.Context, o wire.Outcome, runs int) (e *ex
 	if runs == 0 {
 		e.runs = campaign.Others(s.desc)
 	}
-	if s.desc.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
+	if s.written || s.desc.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
 		return e, nil
 	}
 	if e.events, _ = campaign.Size(s.input, s.desc); e.events <= e.runs {

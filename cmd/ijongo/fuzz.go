@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -26,12 +27,13 @@ import (
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // fuzzFlags are the flags of ijongo fuzz.
 type fuzzFlags struct {
 	run, engine, dir, name, feedback, goal, changed, instrument, dict, tags string
-	mutator                                                                 string
+	mutator, date                                                           string
 	annotations, aims, skip, with                                           list
 	time, timeout                                                           time.Duration
 	execs, events, seed                                                     uint64
@@ -140,6 +142,11 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.goal, "goal", "", "let only annotations with goal `TAG` guide")
 	fs.StringVar(&f.changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
 	aimFlag(fs, &f.aims)
+	fs.Func("date", "start the clock of a simulated cluster at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) error {
+		_, err := simulator.ParseDate(text)
+		f.date = text
+		return err
+	})
 	fs.BoolVar(&f.guided, "guided", false, "guide from the first run on; without it a search of schedules begins at random, and on whole servers stays so")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.memLimit = campaign.DefaultMemLimit
@@ -273,6 +280,9 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 		return nil, err
 	}
 	info := campaign.Info{Target: name, Package: pkg.ImportPath, Dir: pkg.Dir, Instrument: f.instrument, Skip: f.skip, Setting: campaign.Setting{Aims: f.aims, Passes: f.which.Known}, Tags: f.tags, With: f.with, Timeout: f.timeout, MemLimit: int64(f.memLimit)}
+	if pkg.Simulated {
+		info.Date = cmp.Or(f.date, simulator.FormatDate(simulator.Today()))
+	}
 	if f.changed != "" {
 		if info.Changed, err = change.Resolve(ctx, pkg.Dir, f.changed); err != nil {
 			return nil, fmt.Errorf("-changed %s: %w (write a branch, tag or commit, FILE.diff or FILE.patch, or MODULE@VERSION of a dependency)", f.changed, err)
@@ -289,7 +299,7 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 		}
 		info.Annotations = append(info.Annotations, a)
 	}
-	return &target{pkg, name, dir, f.name, info, stderr}, nil
+	return &target{pkg: pkg, name: name, dir: dir, as: f.name, info: info, stderr: stderr}, nil
 }
 
 // testdata is the folder in which go test looks for inputs, or empty if nothing may be

@@ -42,6 +42,7 @@ var commandGroups = []struct {
 		{"replay", "[flags] FILE", "print the timeline of a failing input", runReplay},
 		{"explain", "[flags] FILE", "draw a failing run as a sequence diagram", runExplain},
 		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
+		{"convert", "[flags] FILE", "print the byte input of a cluster as a scenario", runConvert},
 		{"confirm", "[flags] FILE", "check a fix against a failing input and similar ones", runConfirm},
 		{"bisect", "-module MODULE FILE", "find the versions of a dependency with which an input fails", runBisect},
 		{"status", "[flags] DIR…", "show how a campaign is doing, or how it ended", runStatus},
@@ -109,7 +110,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 		err = errors.New("ijongo: interrupted")
 	}
-	if msg := err.Error(); msg != "" {
+	if msg := message(err); msg != "" {
 		fmt.Fprintln(stderr, shortPaths(msg))
 	}
 	return code

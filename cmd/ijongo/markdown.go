@@ -53,10 +53,15 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 	if len(f.Timeline) > 0 {
 		fmt.Fprintf(b, "\n<details><summary>What happens, in %s</summary>\n\n", f.Length())
 		var drawn strings.Builder
-		if err := story.Read(f.Timeline).Brief(firstRows, lastRows).Write(&drawn, func(int) string { return "" }); err != nil {
+		if err := story.Of(f.Records, f.Timeline).Brief(firstRows, lastRows).Write(&drawn, func(int) string { return "" }); err != nil {
 			return err
 		}
 		fmt.Fprintf(b, "%s\n\n</details>\n", quote.Fence("text", drawn.String()))
+	}
+	if f.Scenario != "" {
+		file := "testdata/scenarios/" + o.target.name + "/" + f.Name + campaign.ScenarioExt
+		o.markdownRepeat(b, file, quote.Shell("ijongo", "replay", file), f.Scenario)
+		return nil
 	}
 	input, err := os.ReadFile(filepath.Join(f.Dir, "input.go-fuzz"))
 	if err != nil {
@@ -70,7 +75,11 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 	if !o.plain(f) {
 		how = quote.Shell("ijongo", "replay", file)
 	}
-	fmt.Fprintf(b, "\nTo reproduce it, write this to %s in %s, and run %s there:\n\n%s\n",
-		quote.Code(file), quote.Code(o.target.pkg.ImportPath), quote.Code(how), quote.Fence("", string(input)))
+	o.markdownRepeat(b, file, how, string(input))
 	return nil
+}
+
+func (o *reporter) markdownRepeat(b *strings.Builder, file, how, input string) {
+	fmt.Fprintf(b, "\nTo reproduce it, write this to %s in %s, and run %s there:\n\n%s\n",
+		quote.Code(file), quote.Code(o.target.pkg.ImportPath), quote.Code(how), quote.Fence("", input))
 }

@@ -28,6 +28,9 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		return err
 	}
 	defer s.runner.Fresh()
+	if s.written {
+		return s.shrinkScenario(ctx, *out, stdout)
+	}
 	all, err := campaign.Repeat(ctx, s.runner, s.input, "", rateRuns, false)
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A reporter reports a campaign to the user: as lines on stderr, or as JSON on stdout.
@@ -135,8 +136,9 @@ func (o *reporter) minimized(f *campaign.Failure) {
 func (o *reporter) failure(kind string, f *campaign.Failure) {
 	o.line(kind, struct {
 		*campaign.Failure
-		Text, File, GoFile string
-	}{f, f.Text, filepath.Join(f.Dir, "input"), f.GoFile})
+		Text, File, GoFile     string
+		Scenario, ScenarioFile string `json:",omitempty"`
+	}{f, f.Text, filepath.Join(f.Dir, "input"), f.GoFile, f.Scenario, f.ScenarioPath()})
 }
 
 // show prints everything that is known about a failure.
@@ -162,6 +164,12 @@ func (o *reporter) show(f *campaign.Failure) {
 	fmt.Fprintf(o.stdout, "    replay:   %s\n", selfCommand("replay", pathArg(file)))
 	if f.Events {
 		fmt.Fprintf(o.stdout, "    why:      %s\n", selfCommand("explain", pathArg(file)))
+	}
+	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
+		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
+		for _, step := range s.Steps {
+			fmt.Fprintf(o.stdout, "        %v\n", step)
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -15,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A target is a fuzz function with its campaign directory and settings.
@@ -25,6 +27,8 @@ type target struct {
 	as     string // name of the campaign in it
 	info   campaign.Info
 	stderr io.Writer
+
+	scenario *scenarioFile // that it is built for, or nil
 }
 
 func (t *target) logf(format string, args ...any) {
@@ -45,11 +49,32 @@ func (t *target) open(ctx context.Context) (*campaign.Folder, *build.Binary, err
 	if err != nil {
 		return nil, nil, err
 	}
-	b, err := build.Build(ctx, t.pkg, t.options(), f.Build(), t.logf)
+	b, err := t.build(ctx, f.Build())
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())
 	}
 	return f, b, nil
+}
+
+// build builds the target in dir, with the places that its scenario waits for.
+func (t *target) build(ctx context.Context, dir string) (*build.Binary, error) {
+	o := t.options()
+	if t.scenario == nil {
+		return build.Build(ctx, t.pkg, o, dir, t.logf)
+	}
+	if err := t.scenario.annotate(&o, t.dir); err != nil {
+		return nil, err
+	}
+	if len(o.More) == 0 { // the binary of the campaign may do
+		if b, err := build.Current(ctx, t.pkg, o, filepath.Join(strings.Replace(t.dir, scenarioSuffix, "", 1), "build")); b != nil || err != nil {
+			return b, err
+		}
+	}
+	b, err := build.Build(ctx, t.pkg, o, dir, t.logf)
+	if err != nil {
+		return nil, t.scenario.blame(err)
+	}
+	return b, nil
 }
 
 // binary builds the target. If a campaign runs in the directory, it is the target of that
@@ -74,7 +99,7 @@ func (t *target) binary(ctx context.Context) (campaign.Target, error) {
 
 // built is the target in a binary.
 func (t *target) built(b *build.Binary) campaign.Target {
-	return campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name, MemLimit: t.info.MemLimit, Env: []string{wire.EnvKnown + "=" + t.info.Passes}}
+	return campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name, MemLimit: t.info.MemLimit, Env: []string{wire.EnvKnown + "=" + t.info.Passes, abi.EnvDate + "=" + cmp.Or(t.info.Date, abi.FixedDate)}}
 }
 
 // describe asks the target for its seeds and its layout.
@@ -85,7 +110,9 @@ func (t *target) describe(ctx context.Context, b *build.Binary) (*wire.Descripti
 // aside returns the target of the campaign directory if that is current. Otherwise it builds
 // one in a temporary directory, which remove deletes.
 func (t *target) aside(ctx context.Context) (b *build.Binary, remove func() error, err error) {
-	b, err = build.Current(ctx, t.pkg, t.options(), filepath.Join(t.dir, "build"))
+	if t.scenario == nil {
+		b, err = build.Current(ctx, t.pkg, t.options(), filepath.Join(t.dir, "build"))
+	}
 	if b != nil || err != nil {
 		return b, func() error { return nil }, err
 	}
@@ -94,7 +121,7 @@ func (t *target) aside(ctx context.Context) (b *build.Binary, remove func() erro
 		return nil, nil, err
 	}
 	remove = func() error { return os.RemoveAll(dir) }
-	if b, err = build.Build(ctx, t.pkg, t.options(), dir, t.logf); err != nil {
+	if b, err = t.build(ctx, dir); err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
 	return b, remove, nil

@@ -1,17 +1,22 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // testFlags are the flags of ijongo test that are not go test's.
@@ -43,6 +48,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := useTags(a.Tags); err != nil {
 		return err
 	}
+	env := os.Environ() // before -with
 	if err := f.useVersions(ctx, a.Packages); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
@@ -50,9 +56,38 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
+	stored, err := storedFailures(ctx, a)
+	if err != nil {
+		return err
+	}
+	if err := os.Setenv(abi.EnvScenarios, "1"); err != nil {
+		return err
+	}
 	if seeds {
+		if len(stored) > 0 {
+			fmt.Fprintf(stderr, "ijongo: tests with seeds leave out %s of clusters (ijongo test without seeds replays them)\n", plural.Of(len(stored), "stored failure"))
+		}
 		return f.seeding.run(ctx, a, stdout, stderr)
 	}
+	tested := f.cover(ctx, a, stdout, stderr)
+	if exit := new(exitError); tested != nil && !(errors.As(tested, &exit) && exit.Code == 1) {
+		return tested
+	}
+	if a.JSON {
+		stdout = stderr // standard output is JSON
+	}
+	code, err := replayStored(ctx, stored, f.with, env, stdout)
+	if err != nil || code == 0 {
+		return cmp.Or(err, tested)
+	}
+	if tested != nil {
+		return &exitError{code, tested.Error()}
+	}
+	return &exitError{Code: code}
+}
+
+// cover runs go test on an instrumented copy, and reports what it has covered.
+func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: func(format string, args ...any) { fmt.Fprintf(stderr, "ijongo: "+format+"\n", args...) },
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },

@@ -63,9 +63,9 @@ const (
 	lastRows  = 200
 )
 
-// spacetimeOf draws a timeline in which messages are between machines.
-func spacetimeOf(timeline []string) *spacetime {
-	s := story.Read(timeline).Brief(firstRows, lastRows)
+// spacetimeOf draws a story in which messages are between machines.
+func spacetimeOf(whole *story.Story) *spacetime {
+	s := whole.Brief(firstRows, lastRows)
 	d := &spacetime{Width: 8}
 	for _, name := range s.Machines {
 		room := max(34, 8*len(name)+12)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/story"
 )
 
 // A page is the data of the template.
@@ -70,7 +71,7 @@ func newPage(d *Data) (*page, error) {
 		p.Title = d.Profile.Module
 	}
 	for _, f := range d.Failures {
-		p.Failures = append(p.Failures, failure{f, eventsOf(f.Timeline), spacetimeOf(f.Timeline)})
+		p.Failures = append(p.Failures, failure{f, eventsOf(f.Timeline), spacetimeOf(story.Of(f.Records, f.Timeline))})
 	}
 	for _, known := range d.Profile.Packages() {
 		p.Packages = append(p.Packages, b.pkg(known, len(p.Packages)))

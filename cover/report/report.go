@@ -54,12 +54,13 @@ type Best struct {
 
 // A Failure is one way in which the target failed.
 type Failure struct {
-	Title    string   // one line: the oracle, or the fault and its place
-	Key      string   // equal for equal failures
-	Note     string   // how often it fails again, and the size of the input
-	Text     string   // what was violated, or the stack
-	Command  string   // replays it
-	Timeline []string // what happened, a line for each event
+	Title    string        // one line: the oracle, or the fault and its place
+	Key      string        // equal for equal failures
+	Note     string        // how often it fails again, and the size of the input
+	Text     string        // what was violated, or the stack
+	Command  string        // replays it
+	Timeline []string      // what happened, a line for each event
+	Records  []wire.Record // what they stand for, in a simulated cluster
 }
 
 // Write writes the report to w.

@@ -1,0 +1,127 @@
+package campaign
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// ScenarioExt ends the name of a file with a scenario.
+const ScenarioExt = ".scenario"
+
+// ScenarioDir returns where a package keeps the scenarios of a fuzz function.
+func ScenarioDir(pkgDir, target string) string {
+	return filepath.Join(pkgDir, "testdata", "scenarios", target)
+}
+
+// Version returns that of this program, as scenarios record it.
+func Version() string {
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" {
+		return info.Main.Version
+	}
+	return "(devel)"
+}
+
+// Census runs input in a simulated cluster. The outcome has the states that the run visited,
+// and the input as a scenario.
+func (r *Runner) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
+	return r.ask(ctx, wire.Request{Input: input, Census: true})
+}
+
+// Scenario returns the scenario of a byte input of the target that i describes, whose
+// package is in pkgDir, and the outcome of its run.
+func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []byte) (*scenario.Scenario, wire.Outcome, error) {
+	s, o, err := replay.Convert(ctx, r, input)
+	if err != nil {
+		return nil, o, err
+	}
+	s.Test = i.Target
+	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Skip: i.Skip, Tags: i.Tags, Known: i.Passes}
+	if revision.IsPatch(i.Changed) {
+		s.Build.Changed = relative(pkgDir, i.Changed)
+	}
+	for _, sidecar := range i.Annotations {
+		s.Build.Annotations = append(s.Build.Annotations, relative(pkgDir, sidecar))
+	}
+	if o.Played != nil {
+		s.Go, s.Tool = o.Played.Go, Version()
+	}
+	return s, o, nil
+}
+
+// Use makes i describe the target that a scenario needs. Its package is in pkgDir.
+func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
+	b := s.Build
+	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date}
+	i.With, i.Instrument, i.Skip, i.Tags, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, nil
+	if revision.IsPatch(b.Changed) {
+		i.Changed = absolute(pkgDir, b.Changed)
+	}
+	for _, sidecar := range b.Annotations {
+		i.Annotations = append(i.Annotations, absolute(pkgDir, sidecar))
+	}
+}
+
+// relative returns path as it is seen from dir, so that it holds in another checkout.
+func relative(dir, path string) string {
+	if rel, err := filepath.Rel(dir, path); err == nil {
+		return filepath.ToSlash(rel)
+	}
+	return path
+}
+
+func absolute(dir, path string) string {
+	if filepath.IsAbs(path) {
+		return path
+	}
+	return filepath.Join(dir, filepath.FromSlash(path))
+}
+
+// script gives the failure of a cluster a scenario that names states.
+func (t *triage) script(ctx context.Context, f *Failure) error {
+	if !t.desc.Scenarios || !f.Shrinks() || deadly(f.Fault) {
+		return nil
+	}
+	same := func(o wire.Outcome) bool { return o.FailsWith(f.Key) && t.counts(o.Text) }
+	s, _, err := t.Folder.info.Scenario(ctx, t.runner, t.Target.Dir, f.Input)
+	if err != nil {
+		return err
+	}
+	s.Expect = f.Key
+	f.Scenario = string(s.Format())
+	if err := t.write(f); err != nil { // shrinking takes a while
+		return err
+	}
+	s, err = replay.Shrink(ctx, t.runner, s, same)
+	f.Scenario = string(s.Format())
+	return err
+}
+
+// publishScenario writes the scenario beside the directory of the inputs for go test.
+func (f *Failure) publishScenario(inputs string) error {
+	if f.Scenario == "" {
+		return nil
+	}
+	dir := ScenarioDir(filepath.Join(inputs, "..", "..", ".."), filepath.Base(inputs))
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	f.ScenarioFile = filepath.Join(dir, f.Name+ScenarioExt)
+	return wholefile.Write(f.ScenarioFile, []byte(f.Scenario), 0o644)
+}
+
+// ScenarioPath returns the file of the failure's scenario, or "" if it has none.
+func (f *Failure) ScenarioPath() string {
+	if f.ScenarioFile != "" || f.Scenario == "" {
+		return f.ScenarioFile
+	}
+	return filepath.Join(f.Dir, scenarioFile)
+}

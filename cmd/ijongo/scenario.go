@@ -1,0 +1,199 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A scenarioFile is a scenario on disk.
+type scenarioFile struct {
+	*scenario.Scenario
+	path string
+}
+
+func parseScenario(path string, text []byte) (*scenarioFile, error) {
+	s, err := scenario.Parse(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s:%w", path, err)
+	}
+	return &scenarioFile{s, path}, nil
+}
+
+// errorf returns an error at a place in the file.
+func (f *scenarioFile) errorf(at scenario.Pos, format string, args ...any) error {
+	return fmt.Errorf("%s:%w", f.path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
+}
+
+// findScenario reads the scenario that s is, or that belongs to its byte input: the one in
+// the directory of its failure, or in testdata under the same name.
+func (s *schedule) findScenario() (err error) {
+	if scenario.Is(s.text) || strings.HasSuffix(s.path, campaign.ScenarioExt) {
+		s.scenario, err = parseScenario(s.path, s.text)
+		s.written = true
+		return err
+	}
+	dir, twin := filepath.Dir(s.path), ""
+	if pkg, name, ok := inTestdata(dir, "fuzz"); ok {
+		twin = filepath.Join(campaign.ScenarioDir(pkg, name), filepath.Base(s.path)+campaign.ScenarioExt)
+	} else if f, err := campaign.LoadFailure(dir); err == nil && filepath.Base(s.path) == "input" {
+		twin = f.ScenarioPath()
+	}
+	text, err := os.ReadFile(twin)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	if err == nil {
+		s.scenario, err = parseScenario(twin, text)
+	}
+	return err
+}
+
+// inTestdata reports whether dir is PACKAGE/testdata/KIND/NAME.
+func inTestdata(dir, kind string) (pkg, name string, ok bool) {
+	parent := filepath.Dir(dir)
+	testdata := filepath.Dir(parent)
+	return filepath.Dir(testdata), filepath.Base(dir), filepath.Base(parent) == kind && filepath.Base(testdata) == "testdata"
+}
+
+// home returns the package of a scenario, and its fuzz function if the place of the file says
+// which. A file that is in no package belongs to the current directory.
+func (f *scenarioFile) home() (pkg, name string) {
+	if pkg, name, ok := inTestdata(filepath.Dir(f.path), "scenarios"); ok {
+		return pkg, name
+	}
+	for dir := filepath.Dir(f.path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if info, err := campaign.ReadInfo(dir); err == nil {
+			return info.PackageDir(dir), info.Target
+		}
+		if tests, _ := filepath.Glob(filepath.Join(globQuote(dir), "*_test.go")); len(tests) > 0 {
+			return dir, ""
+		}
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			break
+		}
+	}
+	return ".", ""
+}
+
+func globQuote(path string) string {
+	return regexp.MustCompile(`[][*?\\]`).ReplaceAllString(path, `\$0`)
+}
+
+// scenarioSuffix marks the directory in which targets are built for scenarios.
+const scenarioSuffix = "+scenario"
+
+// target returns the target as the scenario wants it built. It has a directory of its own,
+// so that a campaign keeps its settings and its binary.
+func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, error) {
+	for _, v := range f.Build.Env {
+		key, value, _ := strings.Cut(v, "=")
+		if err := checkScenarioVariable(key); err != nil {
+			return nil, f.errorf(scenario.Pos{}, "%v", err)
+		}
+		if err := os.Setenv(key, value); err != nil {
+			return nil, err
+		}
+	}
+	if err := useTags(f.Build.Tags); err != nil {
+		return nil, err
+	}
+	dir, name := f.home()
+	pkg, err := build.Find(ctx, dir)
+	if err != nil {
+		return nil, fmt.Errorf("the package of %s: %w", f.path, err)
+	}
+	if name = cmp.Or(f.Test, name); name == "" && len(pkg.Targets) == 1 {
+		name = pkg.Targets[0]
+	}
+	if !slices.Contains(pkg.Targets, name) {
+		return nil, f.errorf(scenario.Pos{}, "no fuzz function %q in %s (write a line: test NAME, with one of %s)", name, pkg.ImportPath, strings.Join(pkg.Targets, ", "))
+	}
+	t := &target{pkg: pkg, name: name, stderr: stderr, scenario: f}
+	t.dir = filepath.Join(pkg.Dir, results.Home, name+scenarioSuffix) + versionSuffix(f.Build.With)
+	t.info = campaign.Info{Target: name, Package: pkg.ImportPath, Dir: pkg.Dir, Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
+	t.info.Use(f.Scenario, pkg.Dir)
+	return t, useVersions(ctx, pkg.Dir, t.info.With)
+}
+
+// toolVariable matches variables that change what programs the build runs, or the simulator.
+var toolVariable = regexp.MustCompile(`^(PATH|HOME|CC|CXX|AR|FC|PKG_CONFIG|BASH_ENV|ENV|GO[A-Z0-9]+|(CGO|LD|DYLD|GIT|SSH|XDG|IJONGO)_.*)$`)
+
+// checkScenarioVariable keeps a scenario, which may come from a bug report, to configuring the harness.
+func checkScenarioVariable(key string) error {
+	if toolVariable.MatchString(key) && key != "GODEBUG" && key != "GOEXPERIMENT" {
+		return fmt.Errorf("env %s: a scenario cannot configure the tools (set it in your shell)", key)
+	}
+	return nil
+}
+
+// places returns the functions that the scenario waits for, each once.
+func (f *scenarioFile) places() (list []scenario.State) {
+	for _, s := range f.States() {
+		if s.Kind == scenario.Func && !slices.ContainsFunc(list, func(o scenario.State) bool { return o.Place() == s.Place() }) {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// annotate writes a sidecar into dir with an annotation for each of the places, and adds it to o.
+func (f *scenarioFile) annotate(o *build.Options, dir string) error {
+	places := f.places()
+	if len(places) == 0 {
+		return nil
+	}
+	var b strings.Builder
+	b.WriteString("ijon 1\n")
+	for _, s := range places { // two lines each: see blame
+		path, function, ok := annot.SplitFunc(s.Name)
+		if !ok || strings.ContainsAny(s.Name+s.Value, "`\n") {
+			return f.errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
+		}
+		where := "at " + function + " entry"
+		if s.Value != "" {
+			where = "after `" + s.Value + "` in " + function
+		}
+		fmt.Fprintf(&b, "package %s\n%s : cover %s ; observe\n", path, where, s.Place())
+		o.Packages = append(o.Packages, path)
+	}
+	name := filepath.Join(dir, fmt.Sprintf("%s%.4x.ijon", placesPrefix, sha256.Sum256([]byte(b.String()))))
+	o.More = append(o.More, name)
+	if _, err := os.Stat(name); err == nil { // a new time would mean a new build
+		return nil
+	}
+	if err := results.Make(dir); err != nil {
+		return err
+	}
+	return wholefile.Write(name, []byte(b.String()), 0o644)
+}
+
+const placesPrefix = "scenario-places-"
+
+var inPlaces = regexp.MustCompile(placesPrefix + `[0-9a-f]+\.ijon:([0-9]+):[0-9]+: (.*)`)
+
+// blame moves an error in the sidecar of annotate to the scenario.
+func (f *scenarioFile) blame(err error) error {
+	m := inPlaces.FindStringSubmatch(err.Error())
+	if m == nil {
+		return err
+	}
+	line, _ := strconv.Atoi(m[1]) // digits
+	return f.errorf(f.places()[max(line-2, 0)/2].Pos, "%s: %s", inapplicable, m[2])
+}

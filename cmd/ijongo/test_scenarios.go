@@ -1,0 +1,146 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cover/gotest"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// storedFailures returns the scenarios in the testdata of the packages, and those byte inputs
+// of cluster harnesses that have none. Flags -run and -skip select them as FuzzXxx/NAME.
+func storedFailures(ctx context.Context, a *gotest.Args) (files []string, err error) {
+	dirs, err := module.Go(ctx, ".", append([]string{"list", "-e", "-f", "{{.Dir}}"}, a.Packages...)...)
+	if err != nil {
+		return nil, err
+	}
+	for dir := range strings.Lines(string(dirs)) {
+		found, err := storedIn(ctx, strings.TrimSuffix(dir, "\n"))
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, found...)
+	}
+	run, skip := flagValue(a.Flags, "run"), flagValue(a.Flags, "skip")
+	return slices.DeleteFunc(files, func(file string) bool {
+		name := []string{filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
+		return !selects(run, name) || skip != "" && selects(skip, name)
+	}), nil
+}
+
+func storedIn(ctx context.Context, dir string) (files []string, err error) {
+	if dir == "" {
+		return nil, nil
+	}
+	files, _ = filepath.Glob(filepath.Join(campaign.ScenarioDir(globQuote(dir), "*"), "*"+campaign.ScenarioExt)) // the patterns are right
+	inputs, _ := filepath.Glob(filepath.Join(globQuote(dir), "testdata", "fuzz", "*", "*"))
+	if len(inputs) == 0 {
+		return files, nil
+	}
+	pkg, err := build.Find(ctx, dir)
+	if err != nil || !pkg.Simulated { // go test says what is wrong with the package
+		return files, nil
+	}
+	for _, input := range inputs {
+		name := filepath.Base(filepath.Dir(input))
+		twin := filepath.Join(campaign.ScenarioDir(dir, name), filepath.Base(input)+campaign.ScenarioExt)
+		if slices.Contains(pkg.Targets, name) && !slices.Contains(files, twin) {
+			files = append(files, input)
+		}
+	}
+	return files, nil
+}
+
+// flagValue returns the last value of a flag of go test, or "".
+func flagValue(words []string, name string) (value string) {
+	for i, word := range words {
+		flag, v, hasValue := strings.Cut(word, "=")
+		if !strings.HasPrefix(flag, "-") || strings.TrimPrefix(strings.TrimLeft(flag, "-"), "test.") != name {
+			continue
+		}
+		if value = v; !hasValue && i+1 < len(words) {
+			value = words[i+1]
+		}
+	}
+	return value
+}
+
+// selects reports whether a pattern of go test matches a name, element by element. A
+// pattern that is malformed selects nothing: go test reports it.
+func selects(pattern string, name []string) bool {
+	if !strings.Contains(pattern, "/") {
+		matches, _ := regexp.MatchString(pattern, name[0])
+		return matches
+	}
+	return slices.ContainsFunc(splitPattern(pattern, '|'), func(alternative string) bool {
+		parts := splitPattern(alternative, '/')
+		for i, part := range parts[:min(len(parts), len(name))] {
+			if matches, _ := regexp.MatchString(part, name[i]); !matches {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// splitPattern splits a regular expression at a separator outside brackets and parentheses.
+func splitPattern(pattern string, separator byte) (parts []string) {
+	depth, from := 0, 0
+	for i := 0; i < len(pattern); i++ {
+		switch c := pattern[i]; {
+		case c == '\\':
+			i++
+		case c == '(' || c == '[':
+			depth++
+		case c == ')' || c == ']':
+			depth--
+		case c == separator && depth == 0:
+			parts, from = append(parts, pattern[from:i]), i+1
+		}
+	}
+	return append(parts, pattern[from:])
+}
+
+// replayStored replays stored failures as regression tests, and returns the worst exit code.
+// Each has a process of its own, as it may build with other versions, tags and variables.
+func replayStored(ctx context.Context, files, with []string, env []string, stdout io.Writer) (worst int, err error) {
+	program, err := os.Executable()
+	if err != nil {
+		return 0, err
+	}
+	for _, file := range files {
+		args := []string{"replay", "-q"}
+		for _, version := range with {
+			args = append(args, "-with", version)
+		}
+		var printed bytes.Buffer
+		cmd := exec.CommandContext(ctx, program, append(args, file)...)
+		cmd.Env, cmd.Stdout, cmd.Stderr = env, &printed, &printed
+		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+		if err := cmd.Run(); ctx.Err() != nil {
+			return 0, ctx.Err()
+		} else if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
+			return 0, err
+		}
+		code, word := cmd.ProcessState.ExitCode(), "ok  "
+		if code != 0 {
+			worst, word = max(worst, 1, min(code, 2)), "FAIL"
+		}
+		if _, err := fmt.Fprintf(stdout, "%s\t%s\n%s\n", word, near(file), indent(printed.String())); err != nil {
+			return 0, err
+		}
+	}
+	return worst, nil
+}
