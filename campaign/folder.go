@@ -83,7 +83,7 @@ func ReadInfo(dir string) (*Info, error) {
 
 // NoFolder is the error for a directory that is missing, or does not belong to a campaign.
 func NoFolder(dir string) error {
-	return fmt.Errorf("%s: not a campaign folder (ijongo fuzz makes one: .ijongo/FuzzXxx beside the package, or what -dir names)", dir)
+	return fmt.Errorf("%s: not a campaign directory (ijongo fuzz makes one: .ijongo/FuzzXxx beside the package, or what -dir names)", dir)
 }
 
 // A Folder is the directory of a campaign. Campaigns with different names can share one.

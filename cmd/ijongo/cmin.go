@@ -16,14 +16,14 @@ import (
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cmin", flag.ContinueOnError)
-	out := fs.String("o", "", "write the smaller corpus to `DIR`, a new campaign folder, and leave the old one as it is")
+	out := fs.String("o", "", "write the smaller corpus to `DIR`, a new campaign directory, and leave the old one as it is")
 	run := fs.String("run", "", "take the fuzz function of the package that matches `REGEXP`; not needed if there is only one")
 	timeout := timeoutFlag(fs)
 	if err := parseFlags(fs, args, "[flags] DIR|PACKAGE", stdout); err != nil {
 		return err
 	}
 	if fs.NArg() != 1 {
-		return fmt.Errorf("ijongo cmin: %d directories (name one campaign folder, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
+		return fmt.Errorf("ijongo cmin: %d directories (name one campaign directory, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
 	}
 	t, err := campaignOf(ctx, fs.Arg(0), *run, stderr)
 	if err != nil {
@@ -58,7 +58,7 @@ func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target
 	dir = filepath.Join(pkg.Dir, results.Home, name)
 	t, err := targetOf(ctx, dir, stderr)
 	if t == nil && err == nil {
-		err = fmt.Errorf("ijongo cmin: %s: no campaign folder (run ijongo fuzz first, or name the directory)", dir)
+		err = fmt.Errorf("ijongo cmin: %s: no campaign directory (run ijongo fuzz first, or name the directory)", dir)
 	}
 	return t, err
 }

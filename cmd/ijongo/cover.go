@@ -103,7 +103,7 @@ func printJSON(w io.Writer, what any) error {
 // profileArgs checks the arguments after the flags.
 func profileArgs(fs *flag.FlagSet) error {
 	if fs.NArg() == 0 {
-		return fmt.Errorf("ijongo %s: no profile named (write the folder of a campaign, such as .ijongo/FuzzXxx, that of ijongo test, .ijongo/test, or a file)", fs.Name())
+		return fmt.Errorf("ijongo %s: no profile named (write the directory of a campaign, such as .ijongo/FuzzXxx, that of ijongo test, .ijongo/test, or a file)", fs.Name())
 	}
 	return nil
 }

@@ -107,7 +107,7 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 	if f.goal == "" && places > 0 {
 		f.goal = ijon.ChangeGoal
 	}
-	t.logf("seed %d, %s%s, campaign folder %s", f.seed, plural.Of(f.workers, "worker"), with(f.afl.Name()), near(filepath.Join(t.dir, f.name)))
+	t.logf("seed %d, %s%s, campaign directory %s", f.seed, plural.Of(f.workers, "worker"), with(f.afl.Name()), near(filepath.Join(t.dir, f.name)))
 	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: f.keepGoing && !f.ui && !f.markdown}
 	c := campaign.Config{
 		Target: t.built(bin),
@@ -135,10 +135,10 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.engine, "engine", native, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")
 	fs.DurationVar(&f.time, "time", 0, "stop after `D`, such as 60s; several fuzz functions share it")
 	fs.Uint64Var(&f.execs, "execs", 0, "stop after `N` runs of each fuzz function")
-	fs.Uint64Var(&f.seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed repeats a campaign to the byte")
+	fs.Uint64Var(&f.seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed reproduces a campaign exactly")
 	fs.IntVar(&f.workers, "workers", runtime.GOMAXPROCS(0), "search in `N` processes")
 	fs.StringVar(&f.dir, "dir", "", "keep the campaign in `DIR`, and write nothing beside the package (default .ijongo/FuzzXxx beside it)")
-	fs.StringVar(&f.name, "name", "", "name this campaign `NAME`, so that it can share its folder with campaigns of other names, on this machine or others")
+	fs.StringVar(&f.name, "name", "", "name this campaign `NAME`, so that it can share its directory with campaigns of other names, on this machine or others")
 	fs.StringVar(&f.goal, "goal", "", "let only annotations with goal `TAG` guide")
 	fs.StringVar(&f.changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
 	aimFlag(fs, &f.aims)
@@ -147,13 +147,13 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 		f.date = text
 		return err
 	})
-	fs.BoolVar(&f.guided, "guided", false, "guide from the first run on; without it a search of schedules begins at random, and on whole servers stays so")
+	fs.BoolVar(&f.guided, "guided", false, "use guidance from the first run; by default a search of schedules starts at random, and a search of a cluster stays random")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.memLimit = campaign.DefaultMemLimit
 	fs.Var(&f.memLimit, "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")
 	fs.BoolVar(&f.keepGoing, "keep-going", false, "continue after a failure")
 	knownFlag(fs, &f.which.Known)
-	regexpFlag(fs, &f.which.Sought, "seek", "pass over failures whose message does not match `REGEXP`")
+	regexpFlag(fs, &f.which.Sought, "seek", "ignore failures whose message does not match `REGEXP`")
 	fs.BoolVar(&f.json, "json", false, "print JSON on standard output, one object per line")
 	fs.BoolVar(&f.markdown, "markdown", false, "print the result as Markdown, for a comment on a pull request")
 	fs.BoolVar(&f.ui, "ui", false, "show the campaign on the full screen; q stops it")
@@ -173,7 +173,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 
 // knownFlag is the flag -known.
 func knownFlag(fs *flag.FlagSet, to *string) {
-	regexpFlag(fs, to, "known", "pass over failures whose message matches `REGEXP`")
+	regexpFlag(fs, to, "known", "ignore failures whose message matches `REGEXP`")
 }
 
 // regexpFlag is a flag whose value has to be a regular expression.
@@ -181,7 +181,7 @@ func regexpFlag(fs *flag.FlagSet, to *string, name, usage string) {
 	fs.Func(name, usage, func(text string) error {
 		*to = text
 		if _, err := regexp.Compile(text); err != nil {
-			return fmt.Errorf("%w (write %s for these very characters)", err, quote.Shell(`\Q`+text+`\E`))
+			return fmt.Errorf("%w (write %s to match it literally)", err, quote.Shell(`\Q`+text+`\E`))
 		}
 		return nil
 	})
@@ -202,7 +202,7 @@ func (f *fuzzFlags) targetFlags(fs *flag.FlagSet) {
 func (f *fuzzFlags) take(args []string) error {
 	switch {
 	case len(args) == 0:
-		return errors.New("no package (write the folder of a package with a fuzz function, such as ./examples/etcd-raft)")
+		return errors.New("no package (write the directory of a package with a fuzz function, such as ./examples/etcd-raft)")
 	case len(args) > 1:
 		return fmt.Errorf("%d packages (name one)", len(args))
 	case f.instrument != build.NoCounters && slices.Contains(strings.Split(f.instrument, ","), build.NoCounters):

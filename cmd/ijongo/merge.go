@@ -16,14 +16,14 @@ import (
 
 func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("merge", flag.ContinueOnError)
-	out := flags.String("o", "", "merge into the campaign folder `DIR`, which may be new (default the first directory)")
+	out := flags.String("o", "", "merge into the campaign directory `DIR`, which may be new (default the first directory)")
 	if err := parseFlags(flags, args, "[-o DIR] DIR…", stdout); err != nil {
 		return err
 	}
 	from := flags.Args()
 	if *out == "" && len(from) > 1 {
 		if _, err := campaign.ReadInfo(from[0]); errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("ijongo merge: %s: no campaign folder to merge into (write -o %s to make one)", from[0], quote.Shell(from[0]))
+			return fmt.Errorf("ijongo merge: %s: no campaign directory to merge into (write -o %s to make one)", from[0], quote.Shell(from[0]))
 		}
 		*out, from = from[0], from[1:]
 	}

@@ -180,7 +180,7 @@ func findTarget(ctx context.Context, path string, stderr io.Writer) (*target, er
 			return targetBeside(ctx, pkg, name, stderr)
 		}
 		if dir == filepath.Dir(dir) {
-			return nil, fmt.Errorf("%s: not in a campaign folder (no campaign.json above it), and not in testdata/fuzz/FuzzXxx of a package", path)
+			return nil, fmt.Errorf("%s: not in a campaign directory (no campaign.json above it), and not in testdata/fuzz/FuzzXxx of a package", path)
 		}
 	}
 }

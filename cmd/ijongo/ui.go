@@ -27,7 +27,7 @@ func isScreen(stdout io.Writer) error {
 func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.Result, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	place := fmt.Sprintf("seed %d, %s, campaign folder %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.dir))
+	place := fmt.Sprintf("seed %d, %s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.dir))
 	s := screen.New(unescaped(o.stdout), o.target.name+" of "+o.target.pkg.ImportPath, place, stop)
 	var notes bytes.Buffer
 	stderr := o.target.stderr
