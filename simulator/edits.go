@@ -5,7 +5,7 @@ const sixArguments = "(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, er
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
-	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimGroup *simGroup\n",
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
@@ -166,7 +166,7 @@ var edits = []edit{
 		add: "\tif simIntercepts() {\n\t\treturn simFcntl(fd, cmd, arg)\n\t}\n",
 		why: "and fcntl, which packages os and net make by way of the runtime"},
 	{file: "syscall/exec_unix.go", after: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n",
-		add: "\tif simMember() && simKernel.start != nil && !simForking {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
+		add: "\tif simMember() && simKernel.start != nil && !simFork().forking {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
 		why: "child processes are real"},
 	{file: "syscall/exec_linux.go", in: "func forkAndExecInChild1(", before: "\t// Pass 1: look for fd[i] < i", add: "\tif err1 = simBeforeExec(); err1 != 0 {\n\t\tgoto childerror\n\t}\n\n",
 		why: "but confined"},

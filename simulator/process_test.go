@@ -18,8 +18,8 @@ func TestProcess(t *testing.T) {
 	t.Run("date", func(t *testing.T) { testDate(t, binary) })
 	t.Run("children", func(t *testing.T) {
 		isolated(t, binary, nil, "-test.run=TestChild") // Linux is the reference
-		for _, seed := range []string{"1", "2"} {
-			isolated(t, binary, []string{abi.EnvSeed + "=" + seed}, "-test.run=TestChild")
+		for _, world := range []string{"", "switches=200000", "switches=50000,delays=20000,delaymax=4ms"} {
+			isolated(t, binary, []string{abi.EnvSeed + "=1", abi.EnvWorld + "=" + world}, "-test.run=TestChild")
 		}
 	})
 	t.Run("confinement", func(t *testing.T) { isolated(t, binary, nil, "-test.run=TestOutside") })

@@ -210,6 +210,9 @@ func (k *Kernel) endChildren() {
 	if f == nil {
 		return
 	}
+	if k.files.TryLock() { // whoever has the lock is the caller, or will not run again
+		defer k.files.Unlock()
+	}
 	f.procfs.killAll(f.guard.tag)
 	for _, c := range f.children {
 		if !c.reaped {

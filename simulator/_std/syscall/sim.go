@@ -35,17 +35,13 @@ func simSetKernel(
 	simKernel.call, simKernel.start = call, start
 }
 
-// simForking is true while a process is started: then all calls are real, also
-// those that the child makes in our memory.
-var simForking bool
-
 // simIntercepts reports whether a raw call of this goroutine goes to the simulated kernel.
 // After a fork it must not: there the stack cannot grow.
 //
 //go:linkname simIntercepts
 //go:nosplit
 //go:norace
-func simIntercepts() bool { return simMember() && !simForking && simKernel.call != nil }
+func simIntercepts() bool { return simMember() && !simFork().forking && simKernel.call != nil }
 
 //go:nosplit
 //go:norace
@@ -58,7 +54,7 @@ func rawSyscallNoError(trap, a1, a2, a3 uintptr) (r1, r2 uintptr) {
 }
 
 func simSyscall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
-	if simKernel.call != nil && !simForking {
+	if simKernel.call != nil && !simFork().forking {
 		if r, err, done := simKernel.call(trap, a1, a2, a3, a4, a5, a6); done {
 			if err == 0 {
 				r2 = simSecond(a2, a3)
@@ -87,8 +83,8 @@ func simForkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err erro
 //
 //go:linkname simStart
 func simStart(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {
-	simForking = true
-	defer func() { simForking = false }()
+	simFork().forking = true
+	defer func() { simFork().forking = false }()
 	return forkExec(argv0, argv, attr)
 }
 

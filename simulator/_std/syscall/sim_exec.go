@@ -2,19 +2,27 @@ package syscall
 
 import _ "unsafe"
 
-// simPrologue are the calls, each a number and six arguments, that confine a new process.
-var simPrologue [][7]uintptr
+// A simForkState is that of the runtime, which describes it.
+type simForkState struct {
+	forking  bool
+	prologue *[][7]uintptr
+}
+
+//go:linkname simFork runtime.simForkOf
+//go:nosplit
+func simFork() *simForkState
 
 //go:linkname simSetPrologue
-func simSetPrologue(calls [][7]uintptr) { simPrologue = calls }
+func simSetPrologue(calls *[][7]uintptr) { simFork().prologue = calls }
 
-// simBeforeExec makes them. It runs after the fork, where the stack cannot grow.
+// simBeforeExec makes the calls of the prologue. It runs after the fork, where the stack cannot grow.
 //
 //go:nosplit
 //go:norace
 func simBeforeExec() (err Errno) {
-	for i := 0; i < len(simPrologue) && err == 0; i++ {
-		c := &simPrologue[i]
+	calls := simFork().prologue
+	for i := 0; calls != nil && i < len(*calls) && err == 0; i++ {
+		c := &(*calls)[i]
 		_, _, err = simRealCall(c[0], c[1], c[2], c[3], c[4], c[5], c[6])
 	}
 	return err

@@ -6,7 +6,7 @@ import (
 )
 
 //go:linkname simSetPrologue syscall.simSetPrologue
-func simSetPrologue(calls [][7]uintptr)
+func simSetPrologue(calls *[][7]uintptr)
 
 //go:linkname simDieOf runtime.simDieOf
 func simDieOf(sig uint32)
@@ -18,7 +18,7 @@ func init() {
 		for _, a := range calls {
 			prologue = append(prologue, [7]uintptr{a.Trap, a.A, a.B, a.C, a.D, a.E, a.F})
 		}
-		simSetPrologue(prologue)
+		simSetPrologue(&prologue)
 	}
 }
 
