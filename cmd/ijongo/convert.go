@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/replay"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -54,7 +55,7 @@ func (s *schedule) shrinkScenario(ctx context.Context, out string, stdout io.Wri
 	if err != nil {
 		return err
 	}
-	s.target.logf("shrinking %s, with seed %d", o.Key, f.Seed)
+	s.target.logf("shrinking %s, with seed %d", quote.Line(o.Key), f.Seed)
 	smaller, err := replay.Shrink(ctx, s.runner, f.Scenario, func(other wire.Outcome) bool {
 		return other.FailsWith(o.Key) && replay.Expected(f.Scenario, other)
 	})

@@ -35,7 +35,7 @@ var commandGroups = []struct {
 	commands []command
 }{
 	{"Begin with one of these:", []command{
-		{"fuzz", "[flags] PACKAGE", "search for inputs and schedules that make a fuzz test fail", runFuzz},
+		{"fuzz", "[flags] PACKAGES", "search for inputs and schedules that make a fuzz test fail", runFuzz},
 		{"test", "[flags] PACKAGES", "find flaky tests, or report which declared situations came up", runTest},
 	}},
 	{"Examine the results:", []command{
