@@ -59,29 +59,28 @@ func parseAddr(b []byte) (Addr, error) {
 	return Addr{}, syscall.EAFNOSUPPORT
 }
 
-// sockaddr is a as a struct sockaddr of a family.
-func (a Addr) sockaddr(family int) []byte {
-	var b []byte
+// appendSockaddr appends a to an empty buffer, as a struct sockaddr of a family.
+func (a Addr) appendSockaddr(b []byte, family int) []byte {
 	switch family {
 	case syscall.AF_INET:
-		b = make([]byte, syscall.SizeofSockaddrInet4)
+		b = append(b, make([]byte, syscall.SizeofSockaddrInet4)...)
 		if a.IP.Is4() {
 			ip := a.IP.As4()
 			copy(b[4:], ip[:])
 		}
 		binary.BigEndian.PutUint16(b[2:], a.Port)
 	case syscall.AF_INET6:
-		b = make([]byte, syscall.SizeofSockaddrInet6)
+		b = append(b, make([]byte, syscall.SizeofSockaddrInet6)...)
 		if a.IP.IsValid() {
 			ip := a.IP.As16()
 			copy(b[8:], ip[:])
 		}
 		binary.BigEndian.PutUint16(b[2:], a.Port)
 	case syscall.AF_NETLINK:
-		b = make([]byte, syscall.SizeofSockaddrNetlink)
+		b = append(b, make([]byte, syscall.SizeofSockaddrNetlink)...)
 		binary.LittleEndian.PutUint32(b[4:], netlinkID)
 	default:
-		b = make([]byte, 2, 3+len(a.Path))
+		b = append(b, 0, 0)
 		if b = append(b, a.Path...); a.named() {
 			b = append(b, 0)
 		}

@@ -42,6 +42,35 @@ func BenchmarkRoundTrip(b *testing.B) {
 	k.Close(here)
 }
 
+// BenchmarkDatagram sends a datagram and receives it.
+func BenchmarkDatagram(b *testing.B) {
+	once := datagramCalls(b)
+	b.ReportAllocs()
+	for b.Loop() {
+		once()
+	}
+}
+
+func TestDatagramsDoNotAllocate(t *testing.T) {
+	check(t, "allocations", testing.AllocsPerRun(100, datagramCalls(t)), 0)
+}
+
+// datagramCalls returns a function that makes the system calls for one datagram.
+func datagramCalls(t testing.TB) func() {
+	k := NewNetwork(1).Machine("a", netip.MustParseAddr("10.0.0.1"))
+	at := Inet("127.0.0.1:7")
+	fd, _ := k.Socket(syscall.AF_INET, syscall.SOCK_DGRAM)
+	k.Bind(fd, at)
+	m := bytesOf(header(make([]byte, 100), at.appendSockaddr(nil, syscall.AF_INET), nil))
+	return func() {
+		for _, trap := range [...]uintptr{syscall.SYS_SENDMSG, syscall.SYS_RECVMSG} {
+			if n, err, _ := k.Call(Args{Trap: trap, A: uintptr(fd), B: address(&m[0])}); n != 100 {
+				t.Fatal(err)
+			}
+		}
+	}
+}
+
 // BenchmarkForeignCall is a system call that the kernel only looks at.
 func BenchmarkForeignCall(b *testing.B) {
 	k := NewNetwork(1).Machine("a", netip.MustParseAddr("10.0.0.1"))

@@ -2,7 +2,10 @@
 
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+	"unsafe"
+)
 
 // Handlers of system calls for simulated descriptors.
 
@@ -22,8 +25,23 @@ func (k *Kernel) callReadv(a Args) (int, error) {
 	return n, err
 }
 
-func (k *Kernel) callWritev(a Args) (int, error) {
-	return k.Write(int(a.A), gather((*syscall.Iovec)(pointer(a.B)), int(a.C)))
+// callWritev copies the buffers in batches: they may hold far more than one call writes.
+// A batch is larger than any datagram.
+func (k *Kernel) callWritev(a Args) (written int, err error) {
+	for rest := unsafe.Slice((*syscall.Iovec)(pointer(a.B)), a.C); len(rest) > 0; {
+		count, size := 0, 0
+		for ; count < len(rest) && size <= 2*mostBuffer; count++ {
+			size += int(rest[count].Len)
+		}
+		n, err := k.Write(int(a.A), contiguous(&rest[0], count))
+		if written += n; written == 0 {
+			return 0, err
+		}
+		if rest = rest[count:]; n < size {
+			break
+		}
+	}
+	return written, nil
 }
 
 func (k *Kernel) callCloseSocket(a Args) (int, error) {

@@ -58,6 +58,7 @@ func (d *descriptor) outcome(now instant, busy error) error {
 	}
 	err := d.takeError(now)
 	if d.in == nil { // it may try again
+		d.stopConnecting()
 		d.other, d.connected = nil, 0
 		d.dissolve()
 	}

@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"encoding/binary"
+	"slices"
 	"syscall"
 	"unsafe"
 )
@@ -52,7 +53,7 @@ func (k *Kernel) callInside(a Args) (int, error) {
 
 // takeControl duplicates the descriptors that control messages name. It returns them even if it fails.
 func (k *Kernel) takeControl(b []byte) (files rights, err error) {
-	messages, err := syscall.ParseSocketControlMessage(b)
+	messages, err := syscall.ParseSocketControlMessage(slices.Clone(b)) // b may be on the stack
 	for _, m := range messages {
 		if m.Header.Level != syscall.SOL_SOCKET || m.Header.Type != syscall.SCM_RIGHTS {
 			continue

@@ -12,6 +12,7 @@ import (
 type mailbox struct {
 	letters []letter
 	size    int
+	spare   []byte  // the memory of one that was read
 	last    instant // when the latest one from this machine arrives
 }
 
@@ -33,6 +34,12 @@ func (m *mailbox) next() instant {
 	return m.letters[0].at
 }
 
+// keep returns a copy of p.
+func (m *mailbox) keep(p []byte) []byte {
+	p, m.spare = append(m.spare[:0], p...), nil
+	return p
+}
+
 // deliver puts a datagram in the mailbox of s.
 func (s *socket) deliver(l letter) {
 	m := &s.mail
@@ -47,15 +54,20 @@ func (s *socket) deliver(l letter) {
 // offer delivers a copy of a UDP datagram, if s has room for it.
 func (s *socket) offer(p []byte, from Addr, at instant) {
 	if s.mail.size <= s.option(receiveBuffer) {
-		s.deliver(letter{data: slices.Clone(p), from: from, at: at})
+		s.deliver(letter{data: s.mail.keep(p), from: from, at: at})
 	}
 }
 
-// takeLetter removes the first datagram.
+// takeLetter removes the first datagram. Its data is valid until the next one comes.
 func (s *socket) takeLetter(now instant) letter {
 	m := &s.mail
 	l := m.letters[0]
-	m.letters[0], m.letters, m.size = letter{}, m.letters[1:], m.size-l.cost()
+	m.letters[0], m.size, m.spare = letter{}, m.size-l.cost(), l.data
+	if len(m.letters) == 1 {
+		m.letters = m.letters[:0] // the next ones use the same memory
+	} else {
+		m.letters = m.letters[1:]
+	}
 	if l.sender != nil {
 		l.sender.charged -= l.cost()
 		l.sender.wake(Write, now)

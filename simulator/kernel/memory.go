@@ -49,6 +49,14 @@ func gather(v *syscall.Iovec, n int) []byte {
 	return all
 }
 
+// contiguous is what the buffers of an iovec hold. It is a copy unless there is only one.
+func contiguous(v *syscall.Iovec, n int) []byte {
+	if n == 1 {
+		return buffer(v, 0)
+	}
+	return gather(v, n)
+}
+
 // scatter copies b into the buffers of an iovec.
 func scatter(b []byte, v *syscall.Iovec, n int) {
 	for i := 0; i < n && len(b) > 0; i++ {
@@ -72,7 +80,8 @@ func buffer(v *syscall.Iovec, i int) []byte {
 // giveAddr stores an address, and its length in size, which says how much room there is.
 func giveAddr(a Addr, family int, p *byte, size *uint32) {
 	if p != nil && size != nil {
-		b := a.sockaddr(family)
+		var room [syscall.SizeofSockaddrAny]byte
+		b := a.appendSockaddr(room[:0], family)
 		copy(unsafe.Slice(p, int(*size)), b)
 		*size = uint32(len(b))
 	}

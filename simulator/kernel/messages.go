@@ -76,12 +76,19 @@ func (k *Kernel) callRecvmsg(a Args) (int, error) {
 }
 
 func (k *Kernel) receiveMessage(fd int, m *syscall.Msghdr, flags int) (int, error) {
-	b := make([]byte, capacity(m.Iov, int(m.Iovlen)))
+	var b []byte
+	if m.Iovlen == 1 {
+		b = buffer(m.Iov, 0)
+	} else {
+		b = make([]byte, capacity(m.Iov, int(m.Iovlen)))
+	}
 	r, family, credentials, err := k.receive(fd, b, flags)
 	if err != nil {
 		return 0, err
 	}
-	scatter(b[:r.n], m.Iov, int(m.Iovlen))
+	if m.Iovlen != 1 {
+		scatter(b[:r.n], m.Iov, int(m.Iovlen))
+	}
 	if m.Flags = int32(flags & syscall.MSG_CMSG_CLOEXEC); r.whole > r.n {
 		m.Flags |= syscall.MSG_TRUNC
 	}
@@ -103,7 +110,7 @@ func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, flags int) (int, error) 
 	if m.Name != nil {
 		name = unsafe.Slice(m.Name, m.Namelen)
 	}
-	return k.send(fd, gather(m.Iov, int(m.Iovlen)), name, flags, &files)
+	return k.send(fd, contiguous(m.Iov, int(m.Iovlen)), name, flags, &files)
 }
 
 func (k *Kernel) callRecvmmsg(a Args) (int, error) {

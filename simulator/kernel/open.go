@@ -177,7 +177,9 @@ func (k *Kernel) callReadFile(a Args) (int, error) {
 	switch {
 	case o != nil && f.misaligned(o, a, Read):
 		return 0, syscall.EINVAL
-	case o != nil && len(f.watchers) == 0, o == nil && fd != 0:
+	case fd != 0 && (o == nil || o.is(syscall.S_IFCHR)):
+		return 0, k.awaitInput(fd)
+	case o != nil && len(f.watchers) == 0:
 		return 0, errPass
 	}
 	n, err := raw(a)

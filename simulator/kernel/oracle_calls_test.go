@@ -239,7 +239,7 @@ func (g *generator) address(c *socketCall, s *socket) func(*side) []byte {
 	}
 	c.to = of(g.sim)
 	c.text += fmt.Sprintf(" %q", strings.TrimPrefix(c.to.String(), g.sim.dir))
-	return func(side *side) []byte { return of(side).sockaddr(s.family) }
+	return func(side *side) []byte { return of(side).appendSockaddr(nil, s.family) }
 }
 
 func (g *generator) bind(c *socketCall, s *socket) {

@@ -52,6 +52,25 @@ func (k *Kernel) callPollFor(a Args, timeout time.Duration) (int, error) {
 	return n, err
 }
 
+// awaitInput lets other goroutines run until a read of a real descriptor, such as a terminal,
+// would not block: one of them may be the writer. The files are locked, except meanwhile.
+func (k *Kernel) awaitInput(fd int) error {
+	entries := []pollEntry{{fd: int32(fd), events: pollIn}}
+	if _, err := pollReal(entries, 0); err != nil || entries[0].revents != 0 {
+		return errPass
+	}
+	flags, err := raw(Args{Trap: syscall.SYS_FCNTL, A: uintptr(fd), B: syscall.F_GETFL})
+	if err != nil || flags&syscall.O_NONBLOCK != 0 || flags&syscall.O_ACCMODE == syscall.O_WRONLY {
+		return errPass
+	}
+	k.files.Unlock()
+	defer k.files.Lock()
+	if _, err := k.poll(entries, -1); err != nil {
+		return err
+	}
+	return errPass
+}
+
 // realPollStep is how long poll waits at a time for a real descriptor, in real and in simulated time.
 const realPollStep = time.Millisecond
 

@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"fmt"
+	"math"
 	"net/netip"
 	"slices"
 	"syscall"
@@ -145,6 +146,30 @@ func TestMulticast(t *testing.T) {
 		check(t, "broadcast", send("10.0.0.255:7"), "permission denied false false false")
 		a.SetOption(from, broadcast.level, broadcast.name, 1)
 		check(t, "with SO_BROADCAST", send("255.255.255.255:7"), "<nil> true true false")
+	})
+}
+
+func TestExtremes(t *testing.T) {
+	run(t, "the latest deadline", func(t *testing.T, k *Kernel) {
+		client, _ := pair(t, k)
+		k.SetDeadline(client, Write, math.MaxInt64)
+		check(t, "wait", k.Wait(client, Write), nil)
+	})
+	run(t, "a gigabyte to a closed socket", func(t *testing.T, k *Kernel) {
+		client, server := pair(t, k)
+		k.Close(server)
+		v := slices.Repeat([]syscall.Iovec{{Base: &make([]byte, 1<<20)[0], Len: 1 << 20}}, 1024)
+		check(t, "written", must[int](t)(call(k, syscall.SYS_WRITEV, client, bytesOf(v), len(v))), tcpSend+tcpReceive)
+		_, err := call(k, syscall.SYS_WRITEV, client, bytesOf(v), len(v))
+		check(t, "then", err, syscall.EPIPE)
+	})
+	run(t, "a real descriptor that another goroutine writes to", func(t *testing.T, k *Kernel) {
+		var fds [2]int
+		check(t, "pipe", syscall.Pipe(fds[:]), nil)
+		defer syscall.Close(fds[0])
+		defer syscall.Close(fds[1])
+		time.AfterFunc(5*time.Millisecond, func() { syscall.Write(fds[1], []byte("x")) })
+		check(t, "read", must[int](t)(call(k, syscall.SYS_READ, fds[0], make([]byte, 9), 9)), 1)
 	})
 }
 

@@ -85,7 +85,7 @@ func (s *socket) writeTCP(p []byte, now instant) (int, error) {
 		return 0, nil
 	case o.refuses():
 		o.reject(s.out.line.arrival(now))
-		return len(p), nil
+		return min(len(p), s.out.limit), nil
 	}
 	n := s.out.write(p, now)
 	if n == 0 {

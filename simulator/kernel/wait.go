@@ -149,7 +149,7 @@ func (k *Kernel) SetDeadline(fd int, m Mode, in time.Duration) error {
 		return err
 	}
 	d.deadline[m] = 0
-	if in != 0 {
+	if in != 0 && in < 1<<62 { // more than a century is never, and the sum would overflow
 		at := k.net.now() + instant(in)
 		if at < 1 {
 			at = 1
