@@ -166,7 +166,7 @@ var edits = []edit{
 		add: "\tif simIntercepts() {\n\t\treturn simFcntl(fd, cmd, arg)\n\t}\n",
 		why: "and fcntl, which packages os and net make by way of the runtime"},
 	{file: "syscall/exec_unix.go", after: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n",
-		add: "\tif simMember() && simKernel.start != nil && !simFork().forking {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
+		add: "\tif simIntercepts() {\n\t\treturn simForkExec(argv0, argv, attr)\n\t}\n",
 		why: "child processes are real"},
 	{file: "syscall/exec_linux.go", in: "func forkAndExecInChild1(", before: "\t// Pass 1: look for fd[i] < i", add: "\tif err1 = simBeforeExec(); err1 != 0 {\n\t\tgoto childerror\n\t}\n\n",
 		why: "but confined"},

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -15,7 +16,7 @@ func TestFiles(t *testing.T) {
 		t.Skip("builds the standard library")
 	}
 	binary, dir := testBinary(t, "files"), t.TempDir()
-	victims := strings.Fields("a b c d e")
+	victims := strings.Fields("a b c d e f")
 	for _, name := range victims {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte("precious"), 0o600); err != nil {
 			t.Fatal(err)
@@ -55,6 +56,33 @@ func TestFiles(t *testing.T) {
 		text, err := os.ReadFile(name)
 		if info, _ := os.Stat(name); string(text) != "precious" || info.Mode() != 0o600 {
 			t.Errorf("the machine has changed %s: %q, %v", name, text, err)
+		}
+	}
+}
+
+// The runtime has a list of what the kernel imports, to initialize it early.
+func TestKernelImports(t *testing.T) {
+	overlay, err := Overlay(t.Context(), ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	deps := func(pkg string) []string {
+		out, err := exec.CommandContext(t.Context(), "go", "list", "-overlay", overlay, "-deps", pkg).Output()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.Fields(string(out))
+	}
+	source, err := added.ReadFile("_std/runtime/sim_early.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, list, _ := strings.Cut(string(source), "const simKernelImports =")
+	list, _, _ = strings.Cut(list, "\n\n")
+	known := append(deps("syscall"), strings.Fields(strings.ReplaceAll(list, `"`, " "))...)
+	for _, pkg := range deps("internal/syscall") {
+		if !slices.Contains(known, pkg) {
+			t.Errorf("simKernelImports in _std/runtime/sim_early.go lacks %s", pkg)
 		}
 	}
 }

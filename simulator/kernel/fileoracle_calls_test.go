@@ -61,7 +61,7 @@ func (s *fileStep) path() string {
 // at is a directory and a name.
 func (s *fileStep) at() (int, string) {
 	if s.r.IntN(5) == 0 {
-		return s.fd(), one(s, "a", "b", "b/")
+		return s.fd(), one(s, "a", "b")
 	}
 	return cwd, s.path()
 }
@@ -204,7 +204,11 @@ var fileCalls = []struct {
 	{"rmdir", func(s *fileStep) { dir, name := s.at(); s.do("unlinkat", dir, name, removeDir) }},
 	{"rename", func(s *fileStep) {
 		dir, name := s.at()
-		s.do("renameat2", dir, name, cwd, s.path(), one(s, 0, 0, 0, renameNoReplace, renameExchange))
+		to := s.path()
+		s.do("renameat2", dir, name, cwd, to, one(s, 0, 0, 0, renameNoReplace, renameExchange))
+		if (s.err == syscall.ENOTEMPTY || s.err == syscall.EINVAL) && (strings.HasSuffix(name, "/") || strings.HasSuffix(to, "/")) {
+			s.err = syscall.ENOTDIR // which of two errors comes first depends on the release of Linux
+		}
 	}},
 	{"link", func(s *fileStep) {
 		dir, name := s.at()

@@ -16,7 +16,7 @@ func (f *files) temporary(dir uintptr, name string, end ending) (place, error) {
 	for links := 0; links <= maxLinks; links++ {
 		p := f.redirect(dir, name)
 		p.mode = f.mode(p)
-		if !p.is(syscall.S_IFLNK) || p.dots == "" && (end == entry || end == unfollowed && !p.slash) {
+		if !p.is(syscall.S_IFLNK) || end == entry || end == unfollowed && p.path() == p.real {
 			return p, nil
 		}
 		if strings.HasPrefix(p.name, "/proc/") || strings.HasPrefix(p.name, "/dev/") && !strings.HasPrefix(p.name, "/dev/shm/") {

@@ -186,7 +186,7 @@ func (k *Kernel) callSplice(a Args) (int, error) {
 		return k.spliceInto(from, to, out, size, wait)
 	}
 	b, err := in.peek(size, wait)
-	if err == nil && out != nil && len(b) > 0 {
+	if err == nil && out != nil {
 		size, err = out.awaitRoom(len(b), wait)
 		b = b[:size]
 	}

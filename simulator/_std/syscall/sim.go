@@ -17,6 +17,9 @@ func simPin(p uintptr) uintptr
 //go:nosplit
 func simLocate(p uintptr) uintptr
 
+//go:linkname simInitKernel runtime.simInitKernel
+func simInitKernel()
+
 // A simStarter starts a process.
 type simStarter = func(argv0 string, argv []string, attr *ProcAttr) (pid int, err error)
 
@@ -41,7 +44,7 @@ func simSetKernel(
 //go:linkname simIntercepts
 //go:nosplit
 //go:norace
-func simIntercepts() bool { return simMember() && !simFork().forking && simKernel.call != nil }
+func simIntercepts() bool { return simMember() && !simFork().forking }
 
 //go:nosplit
 //go:norace
@@ -54,6 +57,9 @@ func rawSyscallNoError(trap, a1, a2, a3 uintptr) (r1, r2 uintptr) {
 }
 
 func simSyscall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {
+	if simKernel.call == nil {
+		simInitKernel()
+	}
 	if simKernel.call != nil && !simFork().forking {
 		if r, err, done := simKernel.call(trap, a1, a2, a3, a4, a5, a6); done {
 			if err == 0 {
@@ -76,6 +82,9 @@ func simSecond(a2, a3 uintptr) uintptr {
 
 // simForkExec is forkExec for a simulated process.
 func simForkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {
+	if simInitKernel(); simKernel.start == nil {
+		return simStart(argv0, argv, attr)
+	}
 	return simKernel.start(argv0, argv, attr, simStart)
 }
 

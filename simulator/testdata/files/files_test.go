@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 	"unsafe"
+
+	"files/early"
 )
 
 func ok(t *testing.T, err error) {
@@ -185,6 +187,7 @@ func TestChangeVictims(t *testing.T) {
 	ok(t, must(os.OpenRoot(".")).Chmod("d", 0o755))
 	equal(t, "modes", must(os.Stat("c")).Mode()&must(os.Stat("d")).Mode(), os.FileMode(0o755))
 	ok(t, os.Remove("/proc/self/cwd/e"))
+	equal(t, "unlink before main", early.Unlink, nil)
 	_, _, errno := syscall.RawSyscall6(syscall.SYS_SWAPOFF, 0, 0, 0, 0, 0, 0) // refused
 	equal(t, "a call without a row", errno, syscall.ENOSYS)
 }
