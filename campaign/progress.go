@@ -150,7 +150,7 @@ func (p Progress) String() string {
 		fmt.Fprintf(&b, ", costly: %d", p.Costly)
 	}
 	if p.Minimising > 0 {
-		fmt.Fprintf(&b, ", minimising: %d left", p.Minimising)
+		fmt.Fprintf(&b, ", shrinking: %d left", p.Minimising)
 	}
 	return b.String()
 }

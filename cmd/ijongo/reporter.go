@@ -120,7 +120,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	}
 	then := ""
 	if f.Shrinks() {
-		then = fmt.Sprintf("; minimising %d %s", f.Size, f.Unit())
+		then = fmt.Sprintf("; shrinking %d %s", f.Size, f.Unit())
 	}
 	o.target.logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 }
