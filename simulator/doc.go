@@ -24,6 +24,9 @@
 // pointers are nil and finalizers run. Files, the network and children are those of
 // package kernel.
 //
+// The clock starts at IJONGO_DATE. Without it the date is fixed, so that a seed alone identifies a
+// run; commands pass [Today] for new runs, and record it with what they find.
+//
 // The runtime of Go allocates for itself, too: a change that makes it do so when
 // the machine is busy moves all objects after it. IJONGO_TRACE has a line for each
 // collection with the number of bytes that were allocated so far. Two runs of one

@@ -10,9 +10,10 @@ import (
 // A bridge joins a simulated pipe, of which a child has one end, with a real one. Its two sides
 // work at different times: [bridge.pump] in real time, and [bridge.exchange] in simulated time.
 type bridge struct {
-	fd    int  // the simulated end; -1 once closed
-	real  int  // our end of the real pipe; likewise
-	input bool // the child reads
+	fd    int   // the simulated end; -1 once closed
+	real  int   // our end of the real pipe; likewise
+	input bool  // the child reads
+	pipe  *pipe // the simulated one
 
 	data   []byte // on its way, at the start of a buffer of a fixed size
 	eof    bool   // no input follows
@@ -57,7 +58,7 @@ func (k *Kernel) newBridge(fd int) (b *bridge, end int, err error) {
 		return nil, -1, syscall.EINVAL
 	}
 	input := e.open[Read]
-	b = &bridge{input: input, data: make([]byte, 0, bridgeBuffer)}
+	b = &bridge{input: input, pipe: e.pipe, data: make([]byte, 0, bridgeBuffer)}
 	if end, b.real, err = realPipe(); err != nil {
 		return nil, -1, err
 	}
@@ -72,7 +73,18 @@ func (k *Kernel) newBridge(fd int) (b *bridge, end int, err error) {
 		b.closeReal()
 		return nil, -1, err
 	}
+	if b.abandoned(k) {
+		b.closeReal()
+	}
 	return b, end, nil
+}
+
+// abandoned reports whether nobody will read the output of the child, whose next write then has
+// to get SIGPIPE.
+func (b *bridge) abandoned(k *Kernel) bool {
+	k.net.mu.Lock()
+	defer k.net.mu.Unlock()
+	return !b.input && !b.pipe.has(Read)
 }
 
 func realPipe() (r, w int, err error) {
@@ -145,6 +157,9 @@ func (b *bridge) exchange(k *Kernel, mayClose bool) (stirred bool) {
 		if err != syscall.EAGAIN {
 			b.data, b.eof, stirred = b.data[:n], n == 0, true
 		}
+	case b.abandoned(k):
+		b.data, stirred = b.data[:0], b.real >= 0
+		b.closeReal()
 	case !b.input && len(b.data) > 0:
 		stirred = b.deliver(k)
 	}
@@ -157,15 +172,10 @@ func (b *bridge) exchange(k *Kernel, mayClose bool) (stirred bool) {
 // deliver gives the program what fits of the child's output.
 func (b *bridge) deliver(k *Kernel) (stirred bool) {
 	full := b.full()
-	nonblock, _ := k.Nonblock(b.fd) // the flag is shared with the program; Write reports a bad descriptor
+	nonblock, _ := k.Nonblock(b.fd) // the descriptor is ours, but the flag is shared with the program
 	k.SetNonblock(b.fd, true)
-	n, err := k.Write(b.fd, b.data)
+	n, _ := k.Write(b.fd, b.data) // the pipe is full, or has just been abandoned
 	k.SetNonblock(b.fd, nonblock)
-	if err != nil && err != syscall.EAGAIN { // nobody reads: the next write of the child gets SIGPIPE
-		b.data = b.data[:0]
-		b.closeReal()
-		return true
-	}
 	b.consume(n)
 	return full && n > 0
 }

@@ -38,11 +38,13 @@
 // names last, as on ext4 and xfs. Folders that the machine has not made cannot be
 // renamed.
 //
-// A child process is real. The simulation waits for it, and sees the same each
-// time if the child does the same.
+// A child process is real. The simulation stands still while it computes, and so sees
+// the same each time if the child does the same; while it sleeps, simulated time
+// passes no faster than real time (child.go). It has no sockets and signals only
+// its descendants (jail.go), and ends with the program (guard.go).
 //
 // What cannot be the same in the next run is reported ([Network.Leak]): a child
-// that talks with the program, C, files below /proc, standard input, unknown
+// that wakes up by itself, C, files below /proc, standard input, unknown
 // system calls. What the simulation does not have fails, and says so
 // ([Network.Refuse]): other kinds of sockets, open files sent over a socket, and
 // polling a socket by epoll without package net. The real network is out of reach.

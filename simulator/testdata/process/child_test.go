@@ -209,6 +209,15 @@ func TestChildLosesItsReader(t *testing.T) {
 	killedBy(t, cmd, syscall.SIGPIPE)
 }
 
+func TestChildHasNoReader(t *testing.T) {
+	r, w, _ := os.Pipe()
+	r.Close()
+	defer w.Close()
+	cmd := exec.Command("echo", "hello")
+	cmd.Stdout = w
+	killedBy(t, start(t, cmd), syscall.SIGPIPE)
+}
+
 func TestChildWritesRealFiles(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "file")
 	must(exec.Command("sh", "-c", `echo text >"$0" && chmod 600 "$0"`, name).Output())
