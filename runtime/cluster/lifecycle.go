@@ -15,6 +15,7 @@ type life struct {
 	began   time.Duration // when it started last
 	back    time.Duration // when it starts again, unless a fault holds it
 	version int
+	program abi.Program    // on the heap: the simulator keeps its address
 	chores  []func() error // before it does
 }
 
@@ -38,12 +39,12 @@ func (h *harness) bootAll() {
 
 func (h *harness) boot(m int) {
 	l, machine := &h.lives[m], &h.machines[m-1]
-	program := machine.Program
+	l.program = machine.Program
 	if l.version > 0 {
-		program.File = built(machine.versions[l.version])
+		l.program.File = built(machine.versions[l.version])
 	}
 	l.up, l.began = true, now()
-	must(boot(m, &program))
+	must(boot(m, &l.program))
 }
 
 // restart starts a machine that is down, when its time has come.

@@ -64,8 +64,6 @@ type target struct {
 	name, value uint64 // of Holder
 }
 
-func named(machines set) target { return target{kind: scenario.Named, machines: machines} }
-
 // stepSeed returns what seeds the cluster from a step on.
 func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
 
