@@ -25,16 +25,18 @@ const forever = time.Duration(1<<63 - 1)
 func (m *member) suffer() {
 	simKeeps()
 	m.born = time.Duration(simNow())
-	timer := time.NewTimer(forever)
+	rouse := m.rouse
 	for {
 		now := time.Duration(simNow())
 		next := m.begin(now) // first: a machine that is to crash at a trigger does not resume
 		next = min(next, m.resume(now), m.endure(now))
-		timer.Reset(next - time.Duration(simNow()))
-		select {
-		case <-timer.C:
-		case <-m.wake:
+		if next == forever {
+			<-m.wake
+			continue
 		}
+		cancel := simAlarm(int64(next), rouse)
+		<-m.wake
+		cancel()
 	}
 }
 
