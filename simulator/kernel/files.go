@@ -79,9 +79,9 @@ func varies(name string) bool {
 	return strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/proc/sys/") || strings.HasPrefix(name, "/dev/") && strings.HasSuffix(name, "random")
 }
 
-// memfd is a file with a text that lies in memory.
-func memfd(text string) (int, error) {
-	name := cstring("ijongo")
+// memfd is a file with a text that lies in memory, and stands in for a real one.
+func memfd(real, text string) (int, error) {
+	name := cstring(memfdPrefix + real)
 	const closeOnExec = 1
 	fd, err := raw(Args{Trap: sysMemfd, A: address(&name[0]), B: closeOnExec})
 	if err != nil {
@@ -93,6 +93,19 @@ func memfd(text string) (int, error) {
 		return 0, err
 	}
 	return fd, nil
+}
+
+const memfdPrefix = "ijongo:"
+
+// impersonate gives the status of a file made by memfd the identity of the one that it stands in for.
+func (f *files) impersonate(fd int, st *syscall.Stat_t) {
+	name, ok := strings.CutPrefix(readlink(procFDs+decimal(fd)), "/memfd:"+memfdPrefix)
+	if name = strings.TrimSuffix(name, " (deleted)"); !ok || strings.HasPrefix(name, "/proc/") { // those have no lasting identity
+		return
+	}
+	if _, err := rawPath(sysFstatat, name, f.statAddress(), 0, 0); err == nil {
+		st.Dev, st.Ino = f.stat.Dev, f.number(f.inode(&f.stat))
+	}
 }
 
 // own is the text of a file that says who the machine is, or nothing.

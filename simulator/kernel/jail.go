@@ -114,7 +114,7 @@ const (
 	seccompTrap, seccompArch, seccompArgs = 0, 4, 16 // offsets in struct seccomp_data
 )
 
-// seccomp makes the filter. A socket pair stays possible: it leads nowhere else.
+// seccomp makes the filter. A pair of connected sockets stays possible: it leads nowhere else.
 func (j *jail) seccomp(machine bool) {
 	arch := uint32(0xc000003e) // AUDIT_ARCH_X86_64
 	if runtime.GOARCH == "arm64" {
@@ -123,6 +123,10 @@ func (j *jail) seccomp(machine bool) {
 	// A program for another architecture has other numbers for its calls.
 	j.filter = []syscall.SockFilter{bpfLoad(seccompArch), bpfIf(arch, 1, 0), bpfReturn(seccompKill), bpfLoad(seccompTrap)}
 	j.deny("socket", syscall.EACCES)
+	// A datagram socket, of type 2 or 3, can send to any address even if it is one of a pair.
+	datagram := syscall.SockFilter{Code: syscall.BPF_JMP | syscall.BPF_JSET | syscall.BPF_K, K: syscall.SOCK_DGRAM, Jf: 1}
+	j.filter = append(j.filter, bpfIf(syscall.SYS_SOCKETPAIR, 0, 4),
+		bpfLoad(seccompArgs+8), datagram, bpfReturn(seccompErrno|uint32(syscall.EACCES)), bpfLoad(seccompTrap))
 	j.deny("io_uring_setup", syscall.ENOSYS) // a ring makes calls that no filter sees
 	if machine {
 		// But touch sets the times of a file that it has opened for writing: utimensat(fd, NULL, ...).

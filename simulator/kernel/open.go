@@ -18,7 +18,7 @@ func (k *Kernel) callOpenat(a Args) (int, error) {
 	}
 	name := text(a.B)
 	if text := k.own(name); text != "" {
-		return memfd(text)
+		return memfd(name, text)
 	}
 	if fd, ok := procDescriptor(name); ok && Simulated(f.aliases.resolve(fd)) {
 		return k.Dup(f.aliases.resolve(fd))

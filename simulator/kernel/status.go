@@ -58,7 +58,10 @@ func (k *Kernel) callFstatFile(a Args) (int, error) {
 		p = o.place
 	}
 	p.open = true
-	k.files.disguise((*syscall.Stat_t)(pointer(a.B)), p)
+	st := (*syscall.Stat_t)(pointer(a.B))
+	if k.files.disguise(st, p); p.name == "" && st.Nlink == 0 {
+		k.files.impersonate(int(int32(a.A)), st)
+	}
 	return 0, nil
 }
 
