@@ -1,0 +1,55 @@
+package simulator
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+// TestSockets runs testdata/sockets, which includes golang.org/x/net/nettest.
+func TestSockets(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the standard library")
+	}
+	binary := testBinary(t, "sockets")
+	t.Run("under a seed", func(t *testing.T) {
+		for _, seed := range []string{"0", "1"} {
+			if r := run(t, binary, seed, "", "-test.v"); r.code != 0 || !strings.Contains(r.out, "--- PASS: TestConn/unixpacket") {
+				t.Errorf("seed %s: exit code %d\n%s", seed, r.code, r.out)
+			}
+		}
+	})
+	// That shows the tests to be right, and has the one that no real socket is reached.
+	t.Run("on Linux", func(t *testing.T) {
+		cmd := exec.CommandContext(t.Context(), binary, "-test.v", "-test.skip=^TestConn$")
+		cmd.Env = append(os.Environ(), "NEW_NAMESPACE=1")
+		cmd.SysProcAttr = &syscall.SysProcAttr{
+			Cloneflags:  syscall.CLONE_NEWUSER | syscall.CLONE_NEWNET,
+			UidMappings: []syscall.SysProcIDMap{{HostID: os.Geteuid(), Size: 1}},
+			GidMappings: []syscall.SysProcIDMap{{HostID: os.Getegid(), Size: 1}},
+		}
+		switch out, err := cmd.CombinedOutput(); {
+		case cmd.ProcessState == nil:
+			t.Skip("needs user and network namespaces:", err)
+		case err != nil || !strings.Contains(string(out), "--- PASS: TestSealed"):
+			t.Errorf("%v\n%s", err, out)
+		}
+	})
+	// Seed 0 is the one with which a test must pass to be tried with others.
+	t.Run("a closed port comes back with some seeds", func(t *testing.T) {
+		t.Setenv("FLAKY", "1")
+		var failing []int
+		for seed := range 48 {
+			if r := run(t, binary, fmt.Sprint(seed), "", "-test.run=TestFreePorts"); strings.Contains(r.out, "address already in use") {
+				failing = append(failing, seed)
+			}
+		}
+		if len(failing) == 0 || len(failing) > 8 || failing[0] == 0 {
+			t.Errorf("fails with seeds %d", failing)
+		}
+		t.Log(failing)
+	})
+}
