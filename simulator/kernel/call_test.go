@@ -90,3 +90,28 @@ func TestCallWithoutRowIsRefused(t *testing.T) {
 		})
 	}
 }
+
+// The manual lists the calls that are not refused.
+func TestManualListsCalls(t *testing.T) {
+	const page, begin, end = "../../docs/simulator.md", "<!-- calls -->\n", "<!-- end of calls -->"
+	before, rest, _ := strings.Cut(string(must[[]byte](t)(os.ReadFile(page))), begin)
+	_, after, found := strings.Cut(rest, end)
+	if !found {
+		t.Fatalf("%s lacks the marks %q and %q", page, begin, end)
+	}
+	names := map[support][]string{}
+	for _, r := range slices.Concat(allRows()...) {
+		names[r.support] = append(names[r.support], r.name)
+	}
+	paragraph := func(line string, names []string) (text string) {
+		for _, name := range slices.Sorted(slices.Values(names)) {
+			if len(line)+len(name) >= 119 {
+				text, line = text+line+"\n", " "
+			}
+			line += " " + name
+		}
+		return text + line + "\n"
+	}
+	list := paragraph("- **Simulated:**", names[simulated]) + paragraph("- **Passed to Linux, as harmless:**", names[harmless])
+	generated(t, page, before+begin+list+end+after)
+}

@@ -222,14 +222,17 @@ func (f *files) walk(name string, end ending) (place, error) {
 		if links++; links > maxLinks {
 			return p, syscall.ELOOP
 		}
-		to := t.seen(readlink(p.real))
+		// These two links are not read: their texts differ from run to run.
 		switch fd, isFD := procDescriptor(p.name); {
-		case p.name == "/proc/self": // keeps its name, which is the same in each run
+		case p.name == "/proc/self":
 			p.mode, p.real = syscall.S_IFDIR, p.real+"/."
 			way = append(way, p)
 			continue
 		case isFD && final && !slash && !t.isDirectory(p.real):
 			return f.descriptor(fd)
+		}
+		to := t.seen(readlink(p.real))
+		switch {
 		case final && strings.HasPrefix(p.name, "/proc/") && (strings.Contains(to, ":[") || strings.HasSuffix(to, deleted)):
 			p.open = true // what it stands for has no name
 			way = append(way, p)
