@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"bytes"
 	"syscall"
 	"unsafe"
 )
@@ -172,6 +173,10 @@ func (b *bridge) exchange(k *Kernel, mayClose bool) (stirred bool) {
 // deliver gives the program what fits of the child's output.
 func (b *bridge) deliver(k *Kernel) (stirred bool) {
 	full := b.full()
+	// The filter that denies a child its sockets does not tell us. A Go program usually does.
+	if bytes.Contains(b.data, []byte("socket: permission denied")) {
+		k.net.refuse("sockets for child processes")
+	}
 	nonblock, _ := k.Nonblock(b.fd) // the descriptor is ours, but the flag is shared with the program
 	k.SetNonblock(b.fd, true)
 	n, _ := k.Write(b.fd, b.data) // the pipe is full, or has just been abandoned

@@ -24,8 +24,9 @@ var roles = map[string]func(args []string) error{
 	// shell runs a script.
 	"shell": func(args []string) error {
 		cmd := exec.Command("sh", append([]string{"-c"}, args...)...)
-		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-		return cmd.Run()
+		out, err := cmd.CombinedOutput()
+		os.Stdout.Write(out)
+		return err
 	},
 	"dial": func(args []string) error {
 		_, err := net.Dial("unix", args[0])
@@ -117,7 +118,7 @@ func TestOutsideSockets(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "socket")
 	defer must(net.Listen("unix", name)).Close()
 	out := must(simulated("shell", `ROLE=dial "$0" "$1"`, os.Args[0], name).CombinedOutput())
-	if !strings.Contains(string(out), "socket: permission denied") {
+	if !strings.Contains(string(out), "socket: permission denied") || !strings.Contains(string(out), "has no sockets for child processes") {
 		t.Errorf("%s", out)
 	}
 }
