@@ -8,9 +8,9 @@
 //	err = k.Connect(fd, kernel.Inet("10.0.0.2:80")) // EINPROGRESS
 //	err = k.Wait(fd, kernel.Write)
 //
-// Nothing in it runs by itself. A packet carries the instant when it arrives,
-// and a goroutine that waits for it sleeps until then: with a simulated clock a
-// run is a function of the seed and of what the program does.
+// A packet carries the instant when it arrives, and a goroutine that waits for it
+// sleeps until then. Only retransmissions and keep-alive probes have timers. With a
+// simulated clock a run is a function of the seed and of what the program does.
 //
 // A machine may run in another process ([Network.Remote]). The two kernels send
 // each other packets, by a function that the process provides ([Network.Wire]).
@@ -21,12 +21,13 @@
 //
 // # What is sound and what is not
 //
-// Streams behave as on Linux: buffers of its sizes, a backlog that does not
-// answer when it is full, half-close, a reset for who closes without reading or
-// writes to what is closed. Datagrams may overtake each other. Between processes
-// packets are lost where a [Fault] says so. A stream sends them again, and breaks after a
-// quarter of an hour in vain, or when TCP_USER_TIMEOUT says so. A connection between two
-// machines has a gigabit a second for itself: there is no congestion.
+// TCP, UDP and unix sockets have the states, errors, options and buffer sizes of Linux,
+// which TestSocketsAgainstLinux checks; socketDifferences there lists what differs on
+// purpose. Between processes, packets are lost where a [Fault] says so and datagrams may
+// overtake each other. The network is causal: each attempt to send is decided when it is
+// made, by the faults in force then. TCP retransmits, and gives up after a quarter of an
+// hour, after TCP_USER_TIMEOUT, or when keep-alive probes go unanswered. Acknowledgments are
+// never lost, and a connection has a gigabit a second for itself: there is no congestion.
 //
 // Files are the real ones. Their inode numbers, times, and the order in which a
 // directory lists them are the simulation's. Temporary files lie apart, so that
@@ -44,13 +45,13 @@
 // its descendants (jail.go), and ends with the program (guard.go).
 //
 // What cannot be the same in the next run is reported ([Network.Leak]): a child
-// that wakes up by itself, C, files below /proc, standard input, unknown
-// system calls. What the simulation does not have fails, and says so
-// ([Network.Refuse]): other kinds of sockets, open files sent over a socket, and
-// polling a socket by epoll without package net. The real network is out of reach.
+// that wakes up by itself, C, files below /proc, standard input. What the
+// simulation does not have fails, and says so ([Network.Refuse]): system calls without
+// a row in its table, raw and packet sockets, out-of-band data. Only C and assembly
+// that make their own system calls can reach a real socket.
 //
 // # Restrictions
 //
-// The package is compiled into the standard library, below internal/poll: Go
-// 1.17 syntax, and it imports neither os nor fmt.
+// The package is compiled into the standard library, below internal/poll, so it
+// imports neither os nor fmt.
 package kernel
