@@ -141,7 +141,7 @@ func raise(id ID, by, ord uint64) {
 			traceSlot(id, by, ord)
 		}
 		if observer.Visit != nil {
-			visitWith(id, by, describe(id).Format(ord), true)
+			visitWith(id, Visit{Value: describe(id).Format(ord), By: by, Holds: true, Rank: ord})
 		}
 		return
 	}

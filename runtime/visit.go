@@ -6,6 +6,9 @@ type Visit struct {
 	Value string // a bin, a value or a new record; "" if the annotation has none
 	By    uint64 // the instance
 	Holds bool   // the instance has the value until its next visit with this name
+
+	// Rank orders the records of max and its like: a better one has a higher rank. It is 0 for other visits.
+	Rank uint64
 }
 
 // An Observer hears of each visit. It is for a simulator that injects faults at protocol
@@ -38,7 +41,7 @@ func (a *Annotation) StateName() string {
 
 func visit(id ID) {
 	if observer.Visit != nil {
-		visitWith(id, 0, "", false)
+		visitWith(id, Visit{})
 	}
 }
 
@@ -50,15 +53,16 @@ func visitValue(id ID, by, hash uint64) {
 
 func visitHash(id ID, by, hash uint64) {
 	if observer.Values && describe(id).Goal != ChangeGoal {
-		visitWith(id, by, valuesOf(hash), true)
+		visitWith(id, Visit{Value: valuesOf(hash), By: by, Holds: true})
 	} else {
-		visitWith(id, by, "", false)
+		visitWith(id, Visit{By: by})
 	}
 }
 
-func visitWith(id ID, by uint64, value string, holds bool) {
+func visitWith(id ID, v Visit) {
 	a := describe(id)
-	observer.Visit(Visit{a.StateName(), value, by, holds})
+	v.Name = a.StateName()
+	observer.Visit(v)
 }
 
 // collected receives each bin that is hit, while it is not nil.
@@ -94,7 +98,7 @@ func (g *Group) sampleObserved(by uint64, object interface{}, events uint64, bin
 func visitsOf(bins []uint32, by uint64) (visits []Visit) {
 	for _, bin := range bins {
 		if item, info := program.find(bin); info.Kind != Info {
-			visits = append(visits, Visit{item.Title(), info.Name, by, item.Kind == "point"})
+			visits = append(visits, Visit{Name: item.Title(), Value: info.Name, By: by, Holds: item.Kind == "point"})
 		}
 	}
 	return visits

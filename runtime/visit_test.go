@@ -46,11 +46,11 @@ func TestObserverHearsEachVisit(t *testing.T) {
 		visitedGroup.Sample(1, 0, 1)
 	})
 	want := []Visit{
-		{"visited cover", "", 0, false}, {"visited cover", "", 0, false},
-		{"visited set", "x, true", 7, true},
-		{"visited max", "3", 0, true}, {"visited max", "4", 0, true},
-		{"visited.role", "follower", 1, true},
-		{"visited.role", "leader", 1, true}, {"visited.change", "follower=>leader", 1, false},
+		{"visited cover", "", 0, false, 0}, {"visited cover", "", 0, false, 0},
+		{"visited set", "x, true", 7, true, 0},
+		{"visited max", "3", 0, true, 4}, {"visited max", "4", 0, true, 5},
+		{"visited.role", "follower", 1, true, 0},
+		{"visited.role", "leader", 1, true, 0}, {"visited.change", "follower=>leader", 1, false, 0},
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %v\nwant %v", got, want)

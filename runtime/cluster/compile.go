@@ -148,7 +148,7 @@ func (k *compiler) track(name uint64, at scenario.Pos) {
 			return
 		}
 	}
-	k.fail(at, "too many states after whoever (write at most %d different ones)", len(k.out.watch.Tracked))
+	k.fail(at, "too many records and states after whoever (write at most %d different ones)", len(k.out.watch.Tracked))
 }
 
 // state looks up a state. If it is held, it has to be one that lasts.
@@ -181,6 +181,9 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 		}
 		if bins = append(bins, d.bins...); value == "" || d.anyValue || index(d.bins, value) >= 0 {
 			k.out.watch.Values = k.out.watch.Values || d.hashed && value != ""
+			if d.ranked && value == "" { // the harness has to know the records before the step
+				k.track(keyOf(d.name), s.Pos)
+			}
 			return abi.Trigger{Name: keyOf(d.name), Value: keyOf(value), Group: d.group}
 		}
 	}
@@ -198,6 +201,7 @@ type declaredState struct {
 	anyValue    bool   // its values are not known in advance
 	hashed      bool   // they are known as text only on request
 	holds       bool   // a machine keeps its value
+	ranked      bool   // its values are records
 	group       uint64 // if it crosses two machines
 }
 
@@ -212,7 +216,7 @@ func declaredStates() (all []declaredState) {
 			d.anyValue, d.holds = d.hashed, d.hashed
 		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
 		default:
-			d.anyValue, d.holds = true, true
+			d.anyValue, d.holds, d.ranked = true, true, true
 		}
 		all = append(all, d)
 	}

@@ -204,8 +204,7 @@ func (h *harness) listen() {
 		case abi.MailGone:
 			h.ended(from, at, text)
 		case abi.MailVisit:
-			v, bins := parseVisit(text)
-			h.visited(from, at-abi.MinLatency, v, bins)
+			h.visited(from, at-abi.MinLatency, parseSighting(text))
 		default:
 			h.told(from, at, text)
 		}

@@ -17,6 +17,7 @@ import (
 type states struct {
 	holdings []holding // the latest last
 	meetings ijon.Meetings
+	records  map[[2]uint64]uint64 // the best rank of the run, by name and instance
 
 	waiting *step
 	visits  int // of its trigger
@@ -69,14 +70,14 @@ func (h *harness) resume(at, delay time.Duration) {
 }
 
 // visited takes a report of a machine.
-func (h *harness) visited(m int, at time.Duration, v *abi.Visit, bins []int) {
+func (h *harness) visited(m int, at time.Duration, v *sighting) {
 	if v.Changed && v.Group == 0 {
 		h.hold(holding{m, v.Name, v.By, v.Value})
 	}
-	s := h.waiting
-	fires := s != nil && v.Group == 0 && matches(&s.trigger, v)
+	s, best := h.waiting, h.improves(v)
+	fires := s != nil && v.Group == 0 && matches(&s.trigger, &v.Visit) && (best || s.trigger.Value != 0)
 	if v.Group != 0 {
-		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: bins})
+		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
 	if !v.Stops {
 		return
@@ -94,6 +95,20 @@ func (h *harness) visited(m int, at time.Duration, v *abi.Visit, bins []int) {
 		return
 	}
 	must(answer(m, abi.Resume{At: int64(soonest())}))
+}
+
+// improves notes a record of one process, and reports whether it is one of the whole run.
+// A visit that is no record passes.
+func (s *states) improves(v *sighting) bool {
+	key := [2]uint64{v.Name, v.By}
+	if v.rank == 0 || v.rank <= s.records[key] {
+		return v.rank == 0
+	}
+	if s.records == nil {
+		s.records = map[[2]uint64]uint64{}
+	}
+	s.records[key] = v.rank
+	return true
 }
 
 // matches reports whether a visit is one of a trigger, on whatever machine.

@@ -71,7 +71,7 @@ func (r *reporter) visit(seen ijon.Visit) {
 		l.count(&v, seen)
 	}
 	if v.Stops = set(t.Machines).has(m) && matches(t, &v); v.Stops || v.Changed && r.tracked(v.Name) {
-		report(visitBytes(&v))
+		sighting{Visit: v, rank: seen.Rank}.report()
 	}
 }
 
@@ -109,22 +109,33 @@ func (r *reporter) sample(s ijon.Sample) {
 		return
 	}
 	t := &r.plan.Trigger
-	message := visitBytes(&abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && set(t.Machines).has(m)})
-	for _, bin := range s.Bins {
+	sighting{Visit: abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && set(t.Machines).has(m)}, bins: s.Bins}.report()
+}
+
+// A sighting is a visit as the harness gets it. The simulator reads only the abi.Visit, and
+// sends nothing else for a system call.
+type sighting struct {
+	abi.Visit
+	rank uint64 // of a record
+	bins []int  // of a sample
+}
+
+func (s *sighting) head() []byte {
+	return (*[unsafe.Offsetof(s.bins)]byte)(unsafe.Pointer(s))[:]
+}
+
+func (s sighting) report() {
+	message := s.head()
+	for _, bin := range s.bins {
 		message = append(message, byte(bin), byte(bin>>8), byte(bin>>16), byte(bin>>24))
 	}
 	report(message)
 }
 
-const visitSize = unsafe.Sizeof(abi.Visit{})
-
-func visitBytes(v *abi.Visit) []byte { return (*[visitSize]byte)(unsafe.Pointer(v))[:] }
-
-// parseVisit reads what report has sent.
-func parseVisit(message string) (v *abi.Visit, bins []int) {
-	v = new(abi.Visit)
-	for b := message[copy(visitBytes(v), message):]; len(b) >= 4; b = b[4:] {
-		bins = append(bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
+func parseSighting(message string) *sighting {
+	s := new(sighting)
+	for b := message[copy(s.head(), message):]; len(b) >= 4; b = b[4:] {
+		s.bins = append(s.bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
 	}
-	return v, bins
+	return s
 }
