@@ -1,0 +1,175 @@
+package replay
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A model is a Player whose outcomes are a function of the scenario.
+type model struct {
+	run    func(s *scenario.Scenario) wire.Outcome
+	census func(s *scenario.Scenario) []wire.Record
+	runs   int
+}
+
+func (m *model) Each(_ context.Context, inputs iter.Seq[[]byte], _ bool) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		for input := range inputs {
+			m.runs++
+			if !yield(m.run(parse(string(input))), nil) {
+				return
+			}
+		}
+	}
+}
+
+func (m *model) Census(_ context.Context, input []byte) (wire.Outcome, error) {
+	return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}, Records: m.census(parse(string(input)))}}, nil
+}
+
+func parse(text string) *scenario.Scenario {
+	s, err := scenario.Parse([]byte(text))
+	if err != nil {
+		panic(fmt.Sprintf("%v in\n%s", err, text))
+	}
+	return s
+}
+
+// outcome returns that of a run which fails with key, or passes if key is empty.
+func outcome(key string) wire.Outcome {
+	o := wire.Outcome{Key: key, Played: &wire.Played{Hash: 1}}
+	if key != "" {
+		o.Fault = wire.Violated
+	}
+	return o
+}
+
+// missed returns the outcome of a run in which the trigger of a step never came.
+func missed(s *scenario.Scenario, step int) wire.Outcome {
+	o, at := outcome(""), s.Steps[step].When.Pos
+	o.Played.Missed = &wire.Mistake{Line: at.Line, Col: at.Col, Text: "never"}
+	return o
+}
+
+func TestJudge(t *testing.T) {
+	const text = "ijongo scenario 1\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
+	for name, test := range map[string]struct {
+		run  func(s *scenario.Scenario) wire.Outcome
+		want Verdict
+	}{
+		"the recorded run": {
+			func(*scenario.Scenario) wire.Outcome { return outcome("data is lost") },
+			Verdict{Result: Fails, Seed: 2, Exact: true, Tried: 1, Step: -1},
+		},
+		"the expected failure after another one": {
+			func(s *scenario.Scenario) wire.Outcome {
+				return outcome(map[uint64]string{1: "other", 4: "lost"}[s.Seed])
+			},
+			Verdict{Result: Fails, Seed: 4, Exact: true, Tried: 4, Applied: 2, Step: -1},
+		},
+		"only another one": {
+			func(s *scenario.Scenario) wire.Outcome { return outcome(map[uint64]string{3: "other"}[s.Seed]) },
+			Verdict{Result: Fails, Seed: 3, Unexpected: true, Exact: true, Tried: 6, Applied: 5, Step: -1},
+		},
+		"one seed takes all steps": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return outcome("")
+				}
+				return missed(s, 0)
+			},
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Applied: 1, Why: "never", Pos: scenario.Pos{Line: 4, Col: 6}},
+		},
+		"none does, and the furthest step is blamed": {
+			func(s *scenario.Scenario) wire.Outcome { return missed(s, int(s.Seed%2)) },
+			Verdict{Result: Inapplicable, Seed: 2, Exact: true, Tried: 6, Step: 1, Why: "never", Pos: scenario.Pos{Line: 5, Col: 10}},
+		},
+	} {
+		got, err := Judge(t.Context(), &model{run: test.run}, parse(text), 5)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Outcome = (wire.Outcome{}); fmt.Sprint(*got) != fmt.Sprint(test.want) {
+			t.Errorf("%s:\n got %+v\nwant %+v", name, *got, test.want)
+		}
+	}
+}
+
+func TestEnough(t *testing.T) {
+	for _, test := range []struct{ fails, seeds, want int }{{0, 0, 20}, {20, 20, 20}, {2, 20, 37}, {0, 20, 100}} {
+		if got := Enough(&scenario.Scenario{Fails: test.fails, Seeds: test.seeds}); got != test.want {
+			t.Errorf("after %d of %d: %d seeds, want %d", test.fails, test.seeds, got, test.want)
+		}
+	}
+}
+
+// election records b being elected at one second, a hot state, and each timed step.
+func election(s *scenario.Scenario) (records []wire.Record) {
+	records = []wire.Record{
+		{At: time.Second, Kind: wire.Changed, Machine: "b", Name: "role", Text: "Leader"},
+		{At: 1001 * time.Millisecond, Kind: wire.Capped, Machine: "b", Name: "ticks"},
+		{At: 1002 * time.Millisecond, Kind: wire.Visited, Machine: "b", Name: "ticks"},
+	}
+	last := time.Duration(0)
+	for i, step := range s.Steps {
+		switch {
+		case step.When != nil:
+			last = time.Second + reaction + step.Delay
+		case step.Relative:
+			last += step.At
+		default:
+			last = step.At
+		}
+		records = append(records, wire.Record{At: last, Kind: wire.Acted, Step: i})
+	}
+	return records
+}
+
+const found = `ijongo scenario 1
+seed 77
+at 500ms: wait, seed 3
+at 700ms: pause c for 1ms
+at 1.00522s: partition b from a c for 1s
+at 1.30522s: kill a for 1s`
+
+func TestShrink(t *testing.T) {
+	for name, test := range map[string]struct {
+		lucky func(trigger bool, seed uint64) bool
+		want  string
+		fails int
+	}{
+		"a state makes it reliable": {
+			func(trigger bool, seed uint64) bool { return trigger || seed == 77 },
+			"[when role becomes Leader: after 5ms, partition it from peers for 1s after 300ms: kill a for 1s]", 20,
+		},
+		"the instant fails with more seeds": {
+			func(trigger bool, seed uint64) bool { return seed == 77 || !trigger && seed%2 == 0 },
+			"[at 1.00522s: partition b from a c for 1s at 1.30522s: kill a for 1s]", 10,
+		},
+	} {
+		m := &model{census: election, run: func(s *scenario.Scenario) wire.Outcome {
+			steps := fmt.Sprint(s.Steps)
+			if strings.Contains(steps, "partition") && strings.Contains(steps, "kill") && test.lucky(strings.Contains(steps, "when"), s.Seed) {
+				return outcome("lost")
+			}
+			return outcome("")
+		}}
+		got, err := Shrink(t.Context(), m, parse(found), func(o wire.Outcome) bool { return o.FailsWith("lost") })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if fmt.Sprint(got.Steps) != test.want || got.Fails != test.fails || got.Seeds != rateSeeds {
+			t.Errorf("%s:\n%s", name, got.Format())
+		}
+		if most := budget + 3*trialSeeds + rateSeeds; m.runs > most {
+			t.Errorf("%s: %d runs, want at most %d", name, m.runs, most)
+		}
+	}
+}
