@@ -32,7 +32,8 @@ func TestFiles(t *testing.T) {
 		}
 		return string(out)
 	}
-	run()
+	run("TEST_LEAKS=1")
+	run("TEST_LEAKS=1", "IJONGO_SEED=1")
 	for _, seed := range []string{"IJONGO_SEED=1", "IJONGO_SEED=2"} {
 		var reports [2]string
 		for i := range reports {

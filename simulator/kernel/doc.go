@@ -30,14 +30,16 @@
 // never lost, and a connection has a gigabit a second for itself: there is no congestion.
 //
 // Files are the real ones. Their inode numbers, times, and the order in which a
-// directory lists them are the simulation's. Temporary files lie apart, so that
-// two processes can use one name. Writes through a mapping do not change times.
+// directory lists them are the simulation's, and so are pipes, FIFOs and inotify.
+// Temporary files are private, so that two processes can use one name.
+// TestFilesAgainstLinux compares them with Linux; fileDifferences there lists what
+// differs on purpose.
 //
-// A machine of a cluster has all that it changes in a folder of its own
-// ([Kernel.Root]). There a power cut ([Kernel.PowerCut]) takes back what was not
-// synced: writes, any part of them, and names. A file that is synced makes earlier
-// names last, as on ext4 and xfs. Folders that the machine has not made cannot be
-// renamed.
+// A machine of a cluster has all that it changes in a directory of its own
+// ([Kernel.Root]): each name is resolved to a place (place.go), and a real file is
+// copied there before it changes (copyup.go). A power cut ([Kernel.PowerCut]) undoes
+// what was not synced: writes, any part of them, and names. An fsync of any file makes
+// earlier names durable, as on ext4 and xfs.
 //
 // A child process is real. The simulation stands still while it computes, and so sees
 // the same each time if the child does the same; while it sleeps, simulated time

@@ -26,6 +26,8 @@ func (k *Kernel) callChange(a Args) (n int, err error) {
 	}
 	now := clock()
 	switch {
+	case o.writable() && o.blockingTerminal() && a.Trap == syscall.SYS_WRITE:
+		return k.writeTerminal(a)
 	case !o.writable() || !o.is(syscall.S_IFREG):
 		return 0, errPass
 	case f.onDisk(o):

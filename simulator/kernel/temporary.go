@@ -90,7 +90,7 @@ func (f *files) climb(dir uintptr, name string) string {
 		}
 		up := readlink(procFD(fd))
 		closeRaw(fd)
-		if up != "" && !strings.HasSuffix(up, deleted) {
+		if up != "" && !strings.HasSuffix(up, deleted) && len(f.tree.own)+len(up)+len(name[at:]) < pathMax {
 			return f.climb(dir, f.tree.seen(up)+name[at+2:])
 		}
 	}

@@ -172,6 +172,48 @@ func TestHolesTakeNoBlocks(t *testing.T) {
 	}
 }
 
+// unrepeatable skips a test that cannot replay, unless such tests are asked for.
+func unrepeatable(t *testing.T) {
+	if os.Getenv("TEST_LEAKS") == "" {
+		t.Skip("does not replay")
+	}
+}
+
+// Getwd finds a name that is too long for the kernel by listing each directory above it.
+func TestDeepDirectory(t *testing.T) {
+	unrepeatable(t)
+	want, element := must(filepath.EvalSymlinks(t.TempDir())), strings.Repeat("d", 200)
+	t.Chdir(want)
+	for range 25 {
+		ok(t, os.Mkdir(element, 0o700))
+		ok(t, os.Chdir(element))
+		want += "/" + element
+	}
+	equal(t, "found", must(os.Getwd()) == want, true)
+}
+
+// Goroutines on both sides of a pseudoterminal block in turn.
+func TestPseudoterminal(t *testing.T) {
+	unrepeatable(t)
+	master, err := syscall.Open("/dev/ptmx", syscall.O_RDWR|syscall.O_NOCTTY, 0)
+	if err != nil {
+		t.Skip(err)
+	}
+	defer syscall.Close(master)
+	var number uint32
+	for _, request := range []uintptr{syscall.TIOCSPTLCK, syscall.TIOCGPTN} {
+		_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, uintptr(master), request, uintptr(unsafe.Pointer(&number)))
+		equal(t, "ioctl", errno, syscall.Errno(0))
+	}
+	slave := must(syscall.Open(fmt.Sprint("/dev/pts/", number), syscall.O_RDWR|syscall.O_NOCTTY, 0))
+	defer syscall.Close(slave)
+	text := []byte(strings.Repeat("x", 100_000))
+	time.AfterFunc(time.Millisecond, func() { syscall.Write(slave, text) })
+	for n := 0; n < len(text); {
+		n += must(syscall.Read(master, make([]byte, 1000)))
+	}
+}
+
 // TestChangeVictims changes the files in the working directory, each in another way. Only a
 // machine runs it, and the real files must stay as they are.
 func TestChangeVictims(t *testing.T) {
