@@ -63,17 +63,20 @@ func (c *Cluster) search(f *testing.F) {
 	fuzz.Hook(f)(r.run)
 }
 
-// folders is how the names of the folders of runs begin; a number of a process follows. They
-// are in memory where that is possible.
+// folders is how the names of the directories of runs begin; a process ID follows. They are in
+// memory where that is possible. Containers may share that place, and an ID means nothing
+// outside its namespace, so the names say which that is.
 func folders() string {
-	const memory = "/dev/shm"
-	if info, err := os.Stat(memory); err == nil && info.IsDir() {
-		return memory + "/ijongo-run-"
+	parent := "/dev/shm"
+	if info, err := os.Stat(parent); err != nil || !info.IsDir() {
+		parent = os.TempDir()
 	}
-	return filepath.Join(os.TempDir(), "ijongo-run-")
+	link, _ := os.Readlink("/proc/self/ns/pid") // "pid:[4026531836]", or nothing without namespaces
+	return filepath.Join(parent, fmt.Sprintf("ijongo-run-%010s-", strings.Trim(link, "pid:[]")))
 }
 
-// tidy removes folders of processes that were killed. Those of other users stay.
+// tidy removes folders of processes that were killed. Those of other users and of other
+// PID namespaces stay.
 func tidy() {
 	found, _ := filepath.Glob(folders() + "*") // the pattern is right
 	for _, name := range found {
