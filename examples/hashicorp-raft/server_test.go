@@ -45,6 +45,9 @@ func FuzzServers(f *testing.F) {
 		for range 3 {
 			c.Client(w.use)
 		}
+		for _, o := range orders {
+			c.Operation(o.name, func(name string) { o.give(name) })
+		}
 
 		c.Always("no snapshot is restored again and again", func() error { return again(c.Heard("restored")) })
 		there := soon(func() error {
@@ -138,19 +141,34 @@ func (w *work) use() {
 	}
 }
 
-// operate makes a server the leader now and then, or takes its vote for a while. It tries again if
-// that does not work.
+// An order is a request about a server that the leader carries out.
+type order struct{ name, method, path string }
+
+var orders = []order{
+	{"transfer", "POST", "leader/"},
+	{"demote", "DELETE", "voters/"},
+	{"promote", "POST", "voters/"},
+}
+
+// give sends the order to each server in turn, and reports whether one has carried it out.
+func (o order) give(about string) bool {
+	for _, leader := range names {
+		_, err := do(o.method, leader, o.path+about, "")
+		fmt.Println(o.name, about, "at", leader, "gives", err)
+		if err == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// operate gives a random order now and then, with up to three attempts.
 func operate() {
 	time.Sleep(time.Duration(rand.IntN(int(time.Second))))
-	name := names[rand.IntN(len(names))]
-	order := [][2]string{{"POST", "leader/"}, {"DELETE", "voters/"}, {"POST", "voters/"}}[rand.IntN(3)]
+	name, o := names[rand.IntN(len(names))], orders[rand.IntN(len(orders))]
 	for range 3 {
-		for _, leader := range names {
-			_, err := do(order[0], leader, order[1]+name, "")
-			fmt.Println(order, name, "at", leader, "gives", err)
-			if err == nil {
-				return
-			}
+		if o.give(name) {
+			return
 		}
 		time.Sleep(200 * time.Millisecond)
 	}
