@@ -72,6 +72,9 @@
 //	IJONGO_REPORT=F    a file for what happened: disturbances, and how it ended;
 //	                   +F: and what each machine has sent to others
 //	IJONGO_TRACE=F     a file with a line for each turn
+//	IJONGO_TEST_SEED=N, IJONGO_TEST_WORLD=...
+//	                   in a test binary, replace the seed and the world after the last init
+//	                   function, so that runs can be forks of one process (sim_tests.go)
 //	IJONGO_MACHINE=0:F the process is the harness of a cluster whose machines share F,
 //	                   a sparse file of ClusterSize bytes
 package simulator

@@ -205,6 +205,34 @@ func runtime_pollUnblock(ctx uintptr)
 	{file: "net/http/client.go", in: "func (c *Client) transport(", replace: "return DefaultTransport", with: "return simTransport()",
 		why: "machines share no connections"},
 
+	// Forks.
+	{file: "runtime/runtime2.go", in: "type m struct {", before: "\tprintlock ", add: "\tsimGhost, simRevived, simTemplate bool\n",
+		why: "a fork has no other threads"},
+	{file: "runtime/lock_futex.go", in: "func notewakeup(", before: "\tfutexwakeup(", add: "\tif simThreads.ghosts {\n\t\tsimWakeGhost(n)\n\t}\n",
+		why: "until they are needed"},
+	{file: "runtime/proc.go", in: "func mstart1() {", after: "\tminit()\n", add: "\tsimResume(gp.m)\n",
+		why: "then they resume where they slept"},
+	{file: "runtime/proc.go", in: "func templateThread() {", after: "func templateThread() {\n", add: "\tgetg().m.simTemplate = true\n",
+		why: "this one too"},
+	{file: "runtime/proc.go", in: "func sysmon() {", replace: "usleep(delay)", with: "simMonitorSleep(delay)",
+		why: "and sysmon holds no lock when the process forks"},
+	{file: "runtime/signal_unix.go", in: "func sighandler(", before: "\tif sig == sigPreempt && debug.asyncpreemptoff == 0 && !delayedSignal {\n", add: "\tif simMatures(sig) {\n\t\treturn\n\t}\n",
+		why: "a short fork does without sysmon"},
+	{file: "testing/testing.go", in: "func MainStart(", after: "\tInit()\n", add: "\tsimBegin()\n",
+		why: "seeds fork after the initialisation, before TestMain"},
+
+	// Pools.
+	{file: "sync/pool.go", in: "func (p *Pool) Get(", replace: "\tx := l.private\n\tl.private = nil\n", with: "\tvar x any\n\tif !simMigrated() {\n\t\tx, l.private = l.private, nil\n\t}\n",
+		why: "what was put last is private to a processor"},
+
+	// Stacks.
+	{file: "runtime/traceback.go", in: "func traceback2(", before: "\tgp := u.g.ptr()\n", add: "\tif !showRuntime {\n\t\tsimSkipFrames(u)\n\t}\n",
+		why: "leak checkers look at the top of a stack"},
+	{file: "runtime/traceback.go", in: "func showfuncinfo(", after: "\tname := sf.name()\n", add: "\tif simHidesFunc(name) {\n\t\treturn false\n\t}\n",
+		why: "and at the rest"},
+	{file: "runtime/traceback.go", in: "func tracebacksomeothers(", replace: "isSystemGoroutine(gp, false) && level < 2", with: "(isSystemGoroutine(gp, false) || simHidesGoroutine(gp)) && level < 2",
+		why: "and count goroutines"},
+
 	// The end.
 	{file: "runtime/proc.go", in: "func runExitHooks(code int) {", replace: "\texithook.Run(code)\n", with: "\tsimExits(code)\n\tcode = simLeft(code)\n\texithook.Run(code)\n\tsimEnds(code, \"exit\")\n",
 		why: "says what the run was like, and what is left of it"},

@@ -19,7 +19,7 @@ import (
 
 // added are the files that are new in the standard library.
 //
-//go:embed _std abi/abi.go kernel/*.go
+//go:embed _std abi/abi.go abi/tests.go kernel/*.go
 var added embed.FS
 
 // A toolchain is the Go that builds what is in a folder.
@@ -148,8 +148,8 @@ const (
 // abi become internal/syscall and internal/runtime, directories without sources: go test
 // runs vet in them, so they have to exist.
 func placeOf(name string) string {
-	if name == "abi/abi.go" {
-		return "internal/runtime/abi.go"
+	if file, ok := strings.CutPrefix(name, "abi/"); ok {
+		return "internal/runtime/" + file
 	}
 	if kernel := strings.TrimPrefix(name, "kernel/"); kernel != name {
 		return "internal/syscall/" + kernel

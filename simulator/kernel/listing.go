@@ -36,6 +36,7 @@ func (f *files) list(fd int, p place) (*listing, error) {
 		}
 	}
 	sort.Slice(l.entries, func(i, j int) bool { return entryName(l.entries[i]) < entryName(l.entries[j]) })
+	f.shuffle(l.entries)
 	for _, e := range l.entries {
 		dev, ino := binary.LittleEndian.Uint64(e[8:]), binary.LittleEndian.Uint64(e)
 		binary.LittleEndian.PutUint64(e, f.number(f.inode(&syscall.Stat_t{Dev: dev, Ino: ino})))

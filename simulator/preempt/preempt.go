@@ -64,6 +64,9 @@ func File(name string, text []byte, changed map[string]bool) ([]byte, error) {
 					places = append(places, place{fset.PositionFor(s.Pos(), false).Offset, call})
 				}
 			}
+			if loop, ok := n.(*ast.ForStmt); ok && !slices.ContainsFunc(loop.Body.List, canWait) { // it may wait for another goroutine
+				places = append(places, place{fset.PositionFor(loop.Body.Lbrace, false).Offset + 1, call})
+			}
 			return true
 		})
 	}

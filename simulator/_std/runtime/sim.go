@@ -39,6 +39,7 @@ func simSeed(random *[32]byte) {
 			simBadEnv(simabi.EnvSeed, "want a decimal number")
 		}
 		sim.asked = true
+		simSmallPages()
 		sim.seed = simMix(&n)
 		for x, k := sim.seed, 0; k < len(random); k++ {
 			random[k] = byte(simMix(&x))

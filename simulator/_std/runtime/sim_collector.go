@@ -52,6 +52,12 @@ func simAfterGC() {
 	c := &simGC
 	c.cycles++
 	c.base = simAllocated()
+	simSetBudget()
+}
+
+// simSetBudget decides how much may be allocated before the next collection.
+func simSetBudget() {
+	c := &simGC
 	// Some seeds collect often, others hardly ever, which costs less. And always a power of
 	// two, so that a few bytes more or less alive do not matter.
 	live := int64(gcController.heapMarked) / 100 * int64(max(0, gcController.gcPercent.Load()))

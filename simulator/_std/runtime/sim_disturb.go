@@ -9,6 +9,7 @@ import _ "unsafe"
 var simDisturb struct {
 	delays   uint32 // of a million turns, how many begin late
 	delayMax int64
+	delayCap int64  // if not 0, longer delays and holds are cut to it; unlike delayMax it changes no draw
 	switches uint32 // of a million points, how many preempt
 	drawn    uint32
 	number   uint64      // of the last one that was made
@@ -20,6 +21,7 @@ var simDisturb struct {
 // simLate holds those whose turn has come, but begins later.
 var simLate struct {
 	first int64 // when the first of them goes on; 0: nobody is late
+	turns int64 // that others have had since nobody was late
 	who   simQueue
 }
 
@@ -64,7 +66,14 @@ func simLength(x uint64) int64 {
 		octaves++
 	}
 	length := int64(least) << (simMix(&x) % octaves)
-	return min(length+int64(simMix(&x)%uint64(length)), d.delayMax)
+	return simCapped(min(length+int64(simMix(&x)%uint64(length)), d.delayMax))
+}
+
+func simCapped(length int64) int64 {
+	if most := simDisturb.delayCap; most != 0 {
+		return min(length, most)
+	}
+	return length
 }
 
 func simDelay(gp *g, length int64) {

@@ -40,6 +40,12 @@ func simTakeVariable(s string) bool {
 		simCluster.name = value
 	case simabi.EnvDate:
 		simClock.date = value
+	case simabi.EnvTestSeed:
+		simTests.seed = value
+	case simabi.EnvTestWorld:
+		simTests.world = value
+	case simabi.EnvForks:
+		simTests.server = value
 	default:
 		return false
 	}
@@ -53,9 +59,15 @@ func simConfigure() {
 	simClock.latency = -1
 	simDisturb.delayMax = 268_000_000
 	simDisturb.all = true
-	simSeedRun(sim.seed)
+	simSetWorld(sim.seed, simabi.EnvWorld, gogetenv(simabi.EnvWorld))
+	simReport.create()
+	simTrace.create()
+}
+
+// simSetWorld applies a seed and the settings in a variable.
+func simSetWorld(seed uint64, variable, rest string) {
+	simSeedRun(seed)
 	depth, length := uint64(0), uint64(10_000)
-	rest := gogetenv(simabi.EnvWorld)
 	for rest != "" {
 		var item string
 		item, rest, _ = simCut(rest, ',')
@@ -72,14 +84,12 @@ func simConfigure() {
 			ok = simSet(key, value)
 		}
 		if !ok {
-			simBadEnv(simabi.EnvWorld, "what is "+item+"?")
+			simBadEnv(variable, "what is "+item+"?")
 		}
 	}
 	if depth > 0 {
 		simRankInit(depth, length)
 	}
-	simReport.create()
-	simTrace.create()
 }
 
 // simSet sets one value, and reports whether it understands it.
@@ -90,6 +100,17 @@ func simSet(key, value string) (ok bool) {
 		ok = simRate(value, &d.delays)
 	case "delaymax":
 		d.delayMax, ok = simDuration(value)
+	case "delaycap":
+		d.delayCap, ok = simDuration(value)
+	case "clock":
+		var ns uint64
+		ns, ok = simNumber(value)
+		ok = ok && ns < 1e18
+		simClock.epoch += int64(ns)
+	case "pools":
+		simVary.pools, ok = true, value == "1"
+	case "listings":
+		simVary.listings, ok = true, value == "1"
 	case "switches":
 		ok = simRate(value, &d.switches)
 	case "turn":

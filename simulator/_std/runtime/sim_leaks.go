@@ -1,6 +1,9 @@
 package runtime
 
-import "internal/stringslite"
+import (
+	simabi "internal/runtime"
+	"internal/stringslite"
+)
 
 // simLeaks looks for goroutines that tests leave behind.
 var simLeaks struct {
@@ -21,6 +24,11 @@ func simTested(newg *g) {
 // the tests have left goroutines behind, which it prints.
 func simLeft(code int) int {
 	l := &simLeaks
+	if !sim.asked && code == 0 { // a plain run, for comparison
+		if patience, ok := simDuration(gogetenv(simabi.EnvLinger)); ok {
+			timeSleep(patience)
+		}
+	}
 	if !sim.on || code != 0 || l.first == 0 {
 		return code
 	}
@@ -28,7 +36,7 @@ func simLeft(code int) int {
 	gp := getg()
 	systemstack(func() {
 		tracebacksomeothers(gp, func(gp *g) bool {
-			left := gp.sim > l.first && !isSystemGoroutine(gp, false)
+			left := gp.sim > l.first && !isSystemGoroutine(gp, false) && !simHidesGoroutine(gp)
 			if left && code == 0 {
 				code = 1
 				sim.cause = "leaks"

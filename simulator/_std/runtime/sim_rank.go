@@ -13,6 +13,7 @@ var simRank struct {
 	changes [16]uint64 // points at which who runs gets the lowest rank, in ascending order
 	next    int        // of them
 	lowest  uint32     // rank that somebody has; those that were never changed are higher
+	passed  int        // turns in a row for which the first in the queue was not chosen
 	best    uint32     // highest rank among those who are ready
 }
 
@@ -88,6 +89,11 @@ func simHighest(q *simQueue) int {
 			best, rank = i, top
 		}
 		r.best = max(r.best, rank)
+	}
+	if r.passed++; best == 0 {
+		r.passed = 0
+	} else if gp := q.at(best).gp.ptr(); r.passed > simStarving && simAlone(gp) {
+		simRankLower(gp)
 	}
 	return best
 }

@@ -239,6 +239,9 @@ func simInName(c byte) bool {
 func simReportEnd(cause string, code int) {
 	if f := &simReport; f.open {
 		f.spots()
+		if simTests.seed != "" && simTests.children() {
+			f.string("children\n")
+		}
 		f.string("end\t")
 		f.string(cause)
 		f.string("\t")

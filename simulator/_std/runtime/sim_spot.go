@@ -43,7 +43,7 @@ func simVisit(pc uintptr, changed bool) {
 	visit := s.visits // others come by while this one is held
 	for i, h := range all.holds[:all.held] {
 		if h.spot == s.name && h.visit == visit && simMayYield() && simDraws(simFirstHold+uint64(i)) {
-			all.length = h.length
+			all.length = simCapped(h.length)
 			mcall(simHeld)
 		}
 	}

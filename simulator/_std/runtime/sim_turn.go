@@ -66,6 +66,7 @@ func simPick(pp *p) *g {
 			continue
 		}
 		gp := simChoose()
+		simHurry(gp)
 		if simIsLate(gp) {
 			continue
 		}
