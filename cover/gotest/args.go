@@ -12,7 +12,7 @@ import (
 type Args struct {
 	Flags    []string // each with its value, if it has one, as -name=value or as two words
 	Packages []string // patterns; at least "."
-	Rest     []string // -args and what follows, for the tests
+	Rest     []string // -args, the flags that go test does not know, and what follows -args
 
 	JSON bool
 	Tags string
@@ -22,6 +22,19 @@ type Args struct {
 var switches = []string{
 	"a", "n", "x", "v", "race", "msan", "asan", "cover", "work", "linkshared", "modcacherw", "trimpath", "buildvcs",
 	"short", "failfast", "benchmem", "json", "fullpath", "artifacts", "paniconexit0",
+}
+
+// valued are those that take one, but for outputs.
+var valued = []string{
+	"p", "asmflags", "buildmode", "compiler", "gccgoflags", "gcflags", "installsuffix", "ldflags", "mod", "pgo", "pkgdir", "tags", "toolexec",
+	"debug-actiongraph", "debug-runtime-trace", "debug-trace", "covermode", "coverpkg", "exec", "vet",
+	"bench", "benchtime", "blockprofilerate", "count", "cpu", "fuzzminimizetime", "fuzztime", "list", "memprofilerate",
+	"mutexprofilefraction", "parallel", "run", "shuffle", "skip", "timeout",
+}
+
+// isKnown reports whether go test has a flag. It passes the others to the test binary.
+func isKnown(name string) bool {
+	return refused[name] != "" || slices.Contains(switches, name) || slices.Contains(valued, name) || slices.Contains(outputs, name)
 }
 
 // outputs are the flags that name a file or directory to write to.
@@ -43,6 +56,7 @@ var refused = map[string]string{
 // own reports true separately: they are not for go test.
 func ParseArgs(args []string, own *flag.FlagSet) (a *Args, mine []string, err error) {
 	a = new(Args)
+	var custom []string // flags of the tests themselves
 	for len(args) > 0 {
 		arg := args[0]
 		name, value, hasValue, isFlag := cutFlag(arg)
@@ -52,10 +66,17 @@ func ParseArgs(args []string, own *flag.FlagSet) (a *Args, mine []string, err er
 			continue
 		}
 		if name == "args" {
-			a.Rest = args
+			custom = append(custom, args[1:]...)
 			break
 		}
 		words := args[:1]
+		if own.Lookup(name) == nil && !isKnown(name) {
+			if !hasValue && len(args) > 1 && !strings.HasPrefix(args[1], "-") {
+				words = args[:2] // go test too takes it for the value
+			}
+			custom, args = append(custom, words...), args[len(words):]
+			continue
+		}
 		if !hasValue && !isSwitch(name, own) {
 			if len(args) < 2 {
 				return nil, nil, fmt.Errorf("flag needs an argument: %s", arg)
@@ -70,6 +91,9 @@ func ParseArgs(args []string, own *flag.FlagSet) (a *Args, mine []string, err er
 		if err := a.add(name, value, words); err != nil {
 			return nil, nil, err
 		}
+	}
+	if custom != nil {
+		a.Rest = append([]string{"-args"}, custom...)
 	}
 	if a.Packages == nil {
 		a.Packages = []string{"."}
