@@ -74,12 +74,25 @@ func tests(ctx context.Context, args []string) error {
 	flags.DurationVar(&v.limit, "for", 20*time.Second, "look for flaky tests for `D` in each module")
 	flags.IntVar(&v.replays, "replays", 50, "repeat each failing seed `N` times, half of them after the tests are built again")
 	flags.StringVar(&v.keep, "keep", "", "write the result of each module into `DIR`, and do not measure those that are there")
+	ci := flags.Bool("ci", false, "print what ijongo test -ci reports instead, also for four modules as dependencies")
+	against := flags.String("against", "", "compare the seeds per CPU second with those of another ijongo `COMMAND` instead")
+	seeds := flags.Int("seeds", 100, "with -ci and -against, run each test with `N` seeds")
 	dir, which, remove, err := beginSome(flags, args)
 	if err != nil {
 		return err
 	}
 	defer remove()
 	v.dir = filepath.Join(dir, "module")
+	if *ci || *against != "" {
+		ijongo, err := buildCommand(ctx, dir)
+		if err != nil {
+			return err
+		}
+		if *ci {
+			return v.gate(ctx, ijongo, which, *seeds)
+		}
+		return v.rates(ctx, []string{ijongo, *against}, *seeds)
+	}
 	if v.keep != "" {
 		if err := os.MkdirAll(v.keep, 0o777); err != nil {
 			return err

@@ -26,4 +26,14 @@
 // failing n identifies the last one that matters. Of the earlier ones, only those
 // needed to fail in the same place are kept. They are shown beside the log of the
 // passing run that lacks the last of them.
+//
+// The delays that are left are shortened, and the variations of clock, pools and listings are
+// left out one by one (vary.go). If a stall remains, more seeds look for the same failure without
+// one; each cause is a [Flake] of its own (cause.go). A failure of tests that run together is first
+// shrunk to the tests that it takes (together.go).
+//
+// # Forks
+//
+// Most runs are forks of a process that has initialized its packages (fork.go). A new process
+// with the same [World] makes the same run.
 package flake

@@ -2,8 +2,7 @@ package flake
 
 import (
 	"fmt"
-	"path"
-	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -22,19 +21,28 @@ const (
 	Killed   Outcome = "killed"   // it exceeded the real-time limit, or was killed from outside
 )
 
-// A Failure describes what is wrong with a run. Failures with equal Outcome and Pos
-// are the same.
+// A Failure describes what is wrong with a run. Failures with equal Outcome, Pos and
+// Test are the same.
 type Failure struct {
 	Outcome Outcome
 	Pos     string // file:line; empty if unknown
 	Message string // one line
+	Test    string `json:",omitempty"` // the test, subtest or Ginkgo spec that has failed or panicked
+	Path    string `json:",omitempty"` // Pos with its directory, if that is known
+}
+
+// failureAt returns a failure at a place in a stack.
+func failureAt(o Outcome, path, message string) Failure {
+	return Failure{Outcome: o, Pos: path[strings.LastIndexByte(path, '/')+1:], Message: message, Path: path}
 }
 
 // Failed reports whether anything is wrong.
 func (f Failure) Failed() bool { return f.Outcome != Pass && f.Outcome != Skip }
 
 // Same reports whether two failures are the same one.
-func (f Failure) Same(g Failure) bool { return f.Outcome == g.Outcome && f.Pos == g.Pos }
+func (f Failure) Same(g Failure) bool {
+	return f.Outcome == g.Outcome && f.Pos == g.Pos && f.Test == g.Test
+}
 
 // String formats the failure on one line.
 func (f Failure) String() string {
@@ -50,17 +58,17 @@ func (f Failure) String() string {
 
 // judge says how a run ended, from its report, its exit code and its log.
 func (b *Binary) judge(r *Run, p *process) Failure {
-	code := p.state.ExitCode()
+	code := p.status.ExitStatus()
 	panicked := lineWith(r.Log, "panic: ", "fatal error: ")
 	switch {
 	case p.killed:
-		return Failure{Killed, b.blocked(r.Log), fmt.Sprintf("still running after %v of real time", b.Wall)}
+		return failureAt(Killed, b.blocked(r.Log), fmt.Sprintf("still running after %v of real time", b.Wall))
 	case r.Cause == "deadlock":
-		return Failure{Deadlock, b.blocked(r.Log), "all goroutines are blocked and no timer is pending"}
+		return failureAt(Deadlock, b.blocked(r.Log), "all goroutines are blocked and no timer is pending")
 	case r.Cause == "leaks":
 		return b.leaked(r.Log)
 	case r.Cause == "turns":
-		return Failure{Killed, b.blocked(r.Log), fmt.Sprintf("still running after %d scheduling steps", r.Turns)}
+		return failureAt(Killed, b.blocked(r.Log), fmt.Sprintf("still running after %d scheduling steps", r.Turns))
 	case code == 0 && strings.Contains(r.Log, "--- SKIP: "+r.Test+" ("):
 		return Failure{Outcome: Skip}
 	case code == 0:
@@ -68,20 +76,57 @@ func (b *Binary) judge(r *Run, p *process) Failure {
 	case strings.Contains(r.Log, "WARNING: DATA RACE\n"):
 		return b.race(r.Log)
 	case strings.HasPrefix(panicked, "panic: test timed out"):
-		return Failure{Timeout, b.blocked(r.Log), strings.TrimPrefix(panicked, "panic: ")}
+		return failureAt(Timeout, b.blocked(r.Log), strings.TrimPrefix(panicked, "panic: "))
 	case panicked != "":
-		return Failure{Panic, b.blamed(r.Log), panicked}
+		f := failureAt(Panic, b.blamed(r.Log), panicked)
+		if failed := transcribe(r.Log).failed(nil); len(failed) > 0 && strings.Contains(r.Log, " [recovered") {
+			f.Test = failed[len(failed)-1] // package testing has caught it
+		}
+		return f
 	case code < 0:
-		return Failure{Killed, "", p.state.String()}
+		return Failure{Outcome: Killed, Message: p.ending()}
 	}
 	if after := afterPass(r.Log); after != "" {
 		return Failure{Outcome: Fail, Message: "after the tests: " + after}
 	}
-	f := Failure{Outcome: Fail, Message: p.state.String()}
-	if said := complaints(r.Log); len(said) > 0 {
-		f.Pos, f.Message = said[len(said)-1].pos, said[len(said)-1].text
+	return Failure{Outcome: Fail, Message: p.ending()}
+}
+
+// judgeBy finds the tests, subtests and specs that have failed in a run, each with its reason.
+func (r *Run) judgeBy(u usual) {
+	if r.Outcome != Fail {
+		return
 	}
-	return f
+	t, message := transcribe(r.Log), "no message"
+	failed := t.failed(u)
+	if len(failed) == 0 && len(t.running) > 0 {
+		failed, message = t.running[len(t.running)-1:], r.Message // it has called os.Exit
+	}
+	var all []Failure
+	for _, test := range failed {
+		f := Failure{Outcome: Fail, Message: message, Test: test}
+		c, logged := t.reason(test, u)
+		if list := specs(r.Log, test); list != nil && (!logged || len(failed) == 1) {
+			all = append(all, list...)
+			continue
+		}
+		if logged {
+			f.Pos, f.Message = c.pos, c.text
+		}
+		all = append(all, f)
+	}
+	if all != nil {
+		r.Failure, r.all = all[0], all
+	}
+}
+
+// fails reports whether f is among the failures of the run, and then makes it r.Failure.
+func (r *Run) fails(f Failure) bool {
+	i := slices.IndexFunc(r.all, f.Same)
+	if i >= 0 {
+		r.Failure = r.all[i]
+	}
+	return i >= 0
 }
 
 // afterPass is what is printed after tests that have passed, as by goleak: two lines of it.
@@ -103,68 +148,6 @@ func lineWith(log string, begins ...string) string {
 	return ""
 }
 
-// A complaint is a line that a test has logged with its place. An error looks
-// like any other line.
-type complaint struct{ pos, text string }
-
-var logged = regexp.MustCompile(`^ {4,}(\S+\.go:\d+): ?(.*)`)
-
-// complaints are the lines that a test has logged.
-func complaints(log string) (list []complaint) {
-	lines := strings.Split(log, "\n")
-	for i, line := range lines {
-		if m := logged.FindStringSubmatch(line); m != nil {
-			text := strings.TrimSpace(m[2])
-			if text == "" {
-				text = testified(lines[i+1:])
-			}
-			list = append(list, complaint{m[1], text})
-		}
-	}
-	return list
-}
-
-// testified is the message of an error that is logged as testify does, below
-// its place:
-//
-//	x_test.go:7:
-//	    	Error Trace:	/home/me/x_test.go:7
-//	    	Error:      	Not equal:
-//	    	            	expected: 1
-func testified(lines []string) string {
-	for i, line := range lines[:min(len(lines), 20)] {
-		text, ok := strings.CutPrefix(strings.TrimSpace(line), "Error:")
-		if !ok {
-			continue
-		}
-		said := []string{strings.TrimSpace(text)}
-		for _, more := range lines[i+1:] {
-			more = strings.TrimSpace(more)
-			if more == "" || strings.HasPrefix(more, "Test:") || strings.HasPrefix(more, "Messages:") || len(said) == 3 {
-				break
-			}
-			said = append(said, more)
-		}
-		return strings.Join(said, " ")
-	}
-	if len(lines) > 0 {
-		return strings.TrimSpace(lines[0])
-	}
-	return ""
-}
-
-// explainBy takes the last complaint that the test does not make when it
-// passes for the reason of a failure. Tests also log what is usual.
-func (f Failure) explainBy(log string, usual map[string]bool) Failure {
-	said := complaints(log)
-	for i := len(said) - 1; f.Outcome == Fail && f.Pos != "" && i >= 0; i-- {
-		if !usual[said[i].pos] {
-			return Failure{Fail, said[i].pos, said[i].text}
-		}
-	}
-	return f
-}
-
 // race is what the race detector has found first.
 func (b *Binary) race(log string) Failure {
 	_, report, _ := strings.Cut(log, "WARNING: DATA RACE\n")
@@ -176,7 +159,7 @@ func (b *Binary) race(log string) Failure {
 		}
 	}
 	if len(sides) < 2 {
-		return Failure{Race, "", "data race"}
+		return Failure{Outcome: Race, Message: "data race"}
 	}
-	return Failure{Race, path.Base(sides[0].Pos), fmt.Sprintf("%s, at the same time as %s", sides[0], sides[1])}
+	return failureAt(Race, min(sides[0].Pos, sides[1].Pos), fmt.Sprintf("%s, at the same time as %s", sides[0], sides[1])) // whichever came first
 }

@@ -2,24 +2,34 @@ package flake
 
 import (
 	"os"
-	"os/exec"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
 
-// ended is the state of a process that has ended with an exit code.
-func ended(t *testing.T, code string) *process {
-	t.Helper()
-	cmd := exec.Command("sh", "-c", "exit "+code)
-	cmd.Run() // the state says it
-	if cmd.ProcessState == nil {
-		t.Fatal("sh does not run")
+// judged returns the failures of a run that has printed a log and exited with a code.
+func judged(r Run, code int, u usual) string {
+	b := &Binary{GOROOT: "/go", Wall: time.Minute}
+	r.Failure = b.judge(&r, &process{status: syscall.WaitStatus(code << 8)})
+	if r.all = []Failure{r.Failure}; !r.Failed() {
+		return string(r.Outcome)
 	}
-	return &process{state: cmd.ProcessState}
+	r.judgeBy(u)
+	var list []string
+	for _, f := range r.all {
+		if _, sub, ok := strings.Cut(f.Test, "/"); ok {
+			list = append(list, sub+": "+f.String())
+		} else {
+			list = append(list, f.String())
+		}
+	}
+	return strings.Join(list, "\n")
 }
 
 func TestJudge(t *testing.T) {
-	b := &Binary{GOROOT: "/go", Wall: time.Minute}
 	for _, c := range []struct{ log, code, want string }{
 		{"--- PASS: TestX (0.00s)\nPASS\n", "0", "pass"},
 		{"    x_test.go:3: not today\n--- SKIP: TestX (0.00s)\nPASS\n", "0", "skip"},
@@ -39,12 +49,8 @@ func TestJudge(t *testing.T) {
 			"  example.com/m.g()\n      /home/me/m.go:4 +0x1\n\nGoroutine 8 (running) created at:\n  example.com/m.h()\n      /home/me/m.go:5 +0x1\n==================\n", "66",
 			"m.go:3: race: f (m.go:3), at the same time as g (m.go:4)"},
 	} {
-		f := b.judge(&Run{Test: "TestX", Log: c.log}, ended(t, c.code))
-		got := f.String()
-		if !f.Failed() {
-			got = string(f.Outcome)
-		}
-		if got != c.want {
+		code, _ := strconv.Atoi(c.code)
+		if got := judged(Run{Test: "TestX", Log: c.log}, code, nil); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}
@@ -59,8 +65,7 @@ func TestLeaked(t *testing.T) {
 		"goroutine 9 [select]:\nexample.com/m.(*T).loop(0x1)\n\t/home/me/m.go:14 +0x1\n" + started +
 		"goroutine 10 [select (no cases)]:\nexample.com/m.TestX.func1(...)\n\t/home/me/m_test.go:3\nsync.(*WaitGroup).Go.func1()\n\t/go/src/sync/waitgroup.go:1 +0x1\n" +
 		"created by sync.(*WaitGroup).Go in goroutine 7\n\t/go/src/sync/waitgroup.go:2 +0x1\n"
-	f := (&Binary{GOROOT: "/go"}).judge(&Run{Test: "TestX", Log: log, Report: Report{Cause: "leaks"}}, ended(t, "1"))
-	if got, want := f.String(), "m.go:5: leak: goroutines still running: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
+	if got, want := judged(Run{Test: "TestX", Log: log, Report: Report{Cause: "leaks"}}, 1, nil), "m.go:5: leak: goroutines still running: 1 of TestX.func1 (m_test.go:3), 2 of New (m.go:5)"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -80,9 +85,8 @@ func TestYours(t *testing.T) {
 
 // What a test also logs when it passes is not what is wrong.
 func TestUsual(t *testing.T) {
-	log := "    x_test.go:5: wrong\n    x_test.go:9: cleaned up\n"
-	f := Failure{Fail, "x_test.go:9", "cleaned up"}
-	if got := f.explainBy(log, map[string]bool{"x_test.go:9": true}).String(); got != "x_test.go:5: wrong" {
+	log := "    x_test.go:5: wrong\n    x_test.go:9: cleaned up\n--- FAIL: TestX (0.00s)\n"
+	if got := judged(Run{Test: "TestX", Log: log}, 1, usual{"x_test.go:9": true}); got != "x_test.go:5: wrong" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -100,16 +104,79 @@ func TestHang(t *testing.T) {
 	}
 }
 
-// A package and its external tests may both have a test of one name. It is run
-// once, and then both are.
+// -run and -skip select as in go test. A package and its external tests may both have a test
+// of one name. It is run once, and then both are.
 func TestTests(t *testing.T) {
-	b := fakes(t, "")[0].Binary
-	list, err := b.Tests(t.Context(), "Same|Other/Sub", "")
-	if err != nil {
-		t.Fatal(err)
+	for _, c := range []struct {
+		run, skip string
+		want      []string // the patterns of the tests
+	}{
+		{"", "", []string{"^TestOther$", "^TestSame$", "^TestÜberlauf$"}},
+		{"berlauf", "", []string{"^TestÜberlauf$"}},
+		{"Same|Other/Sub", "", []string{"^TestOther$/Sub", "^TestSame$"}},
+		{"(Same|Other)/a/b", "", []string{"^TestOther$/a/b", "^TestSame$/a/b"}},
+		{"Same/a|Same/[|/]|Other/b|Oth", "", []string{"^TestOther$", "^TestSame$/a|^TestSame$/[|/]"}},
+		{"/a", "Other/b|berlauf", []string{"^TestOther$/a", "^TestSame$/a"}},
+	} {
+		list, err := fakes(t, "")[0].Binary.Tests(t.Context(), c.run, c.skip)
+		var got []string
+		for _, test := range list {
+			got = append(got, test.pattern())
+		}
+		if err != nil || !slices.Equal(got, c.want) {
+			t.Errorf("-run %s -skip %s: got %q, %v, want %q", c.run, c.skip, got, err, c.want)
+		}
 	}
-	if len(list) != 2 || list[0].Name != "TestOther" || list[1].Name != "TestSame" || b.Sub != "Sub" {
-		t.Errorf("got %d tests, subtests %q", len(list), b.Sub)
+	if _, err := fakes(t, "")[0].Binary.Tests(t.Context(), "a/*", ""); err == nil || !strings.HasPrefix(err.Error(), "-run a/*: ") {
+		t.Errorf("got %v for a bad pattern", err)
+	}
+}
+
+// Each subtest and each spec that fails is a failure of its own.
+func TestSeveralFailures(t *testing.T) {
+	const subtests = `=== RUN   TestX
+=== RUN   TestX/a
+=== PAUSE TestX/a
+=== RUN   TestX/b
+=== RUN   TestX/b/deep
+    x_test.go:5: deep
+=== RUN   TestX/c
+    x_test.go:6: fine
+=== CONT  TestX/a
+    x_test.go:7: parallel
+=== NAME  TestX
+    x_test.go:9: cleaned up
+--- FAIL: TestX (0.00s)
+    --- FAIL: TestX/b (0.00s)
+        --- FAIL: TestX/b/deep (0.00s)
+    --- PASS: TestX/c (0.00s)
+    --- FAIL: TestX/a (0.00s)
+FAIL
+`
+	const ginkgo = "=== RUN   TestX\n•\n------------------------------\n" +
+		"\x1b[38;5;9m• [FAILED] [0.001 seconds]\x1b[0m\n\x1b[0mReader \x1b[38;5;9m\x1b[1m[It] reads all\x1b[0m\n/src/r_test.go:9\n\n" +
+		"  \x1b[38;5;9m[FAILED] Expected\n      <bool>: false\n  to be true\x1b[0m\n  In \x1b[1m[It]\x1b[0m at: /src/r_test.go:12 @ 01/01/26 00:00:00\n" +
+		"------------------------------\n• [PANICKED] [0.000 seconds]\nWriter [BeforeEach] writes\n  [BeforeEach] /src/w_test.go:3\n  [It] /src/w_test.go:8\n\n" +
+		"  [PANICKED] Test Panicked\n  In [BeforeEach] at: /src/w_test.go:4 @ 01/01/26 00:00:00\n--- FAIL: TestX (0.00s)\nFAIL\n"
+	for log, want := range map[string]string{
+		subtests: "b/deep: x_test.go:5: deep\na: x_test.go:7: parallel",
+		ginkgo:   "Reader_reads_all: r_test.go:12: Expected <bool>: false to be true\nWriter_writes: w_test.go:4: Test Panicked",
+	} {
+		if got := judged(Run{Test: "TestX", Log: log}, 1, nil); got != want {
+			t.Errorf("got\n%s\nwant\n%s", got, want)
+		}
+	}
+}
+
+// A deadlock is placed in the subtest that waits, and in the tested module.
+func TestDeadlockPlace(t *testing.T) {
+	const runner = "testing.tRunner(...)\n\t/go/src/testing/testing.go:1 +0x1\n\n"
+	const run = "testing.(*T).Run(...)\n\t/go/src/testing/testing.go:2 +0x1\n"
+	log := "goroutine 1 [chan receive]:\n" + run + "m.TestMain(...)\n\t/m/m_test.go:3 +0x1\nmain.main()\n\t_testmain.go:1 +0x1\n\n" +
+		"goroutine 7 [chan receive]:\n" + run + "m.TestX(...)\n\t/m/m_test.go:10 +0x1\n" + runner +
+		"goroutine 8 [sync.WaitGroup.Wait]:\nerrgroup.(*Group).Wait(...)\n\t/mod/sync@v1.0.0/errgroup.go:5 +0x1\nm.TestX.func1(...)\n\t/m/m_test.go:12 +0x1\n" + runner
+	if got := judged(Run{Test: "TestX", Log: log, Report: Report{Cause: "deadlock"}}, 2, nil); !strings.HasPrefix(got, "m_test.go:12: deadlock") {
+		t.Errorf("got %s", got)
 	}
 }
 

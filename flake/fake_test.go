@@ -18,8 +18,8 @@ func TestMain(m *testing.M) {
 	if os.Getenv("FAKE_WORLD") == "" {
 		os.Exit(m.Run())
 	}
-	if slices.Contains(os.Args, "-test.list=Same|Other") {
-		fmt.Println("TestSame\nBenchmarkSame\nTestOther\nTestSame\nok  \texample.com/m\t0.1s")
+	if slices.Contains(os.Args, "-test.list=.") {
+		fmt.Println("TestSame\nBenchmarkSame\nTestOther\nTestSame\nTestÜberlauf\nok  \texample.com/m\t0.1s")
 		os.Exit(0)
 	}
 	f := newFake()
@@ -114,6 +114,15 @@ func (f *fake) play() {
 	case "TestBusy": // in plain go test it fails once, for another reason
 		f.failIf(f.inWorld, "m_test.go:14: no such thing in a world")
 		f.failIf(os.Mkdir("ran", 0o700) == nil, "m_test.go:16: too slow")
+	case "TestLucky": // in plain go test it passes once
+		f.failIf(f.inWorld || os.Mkdir("ran", 0o700) != nil, "m_test.go:18: mostly broken")
+	case "TestSlowAndFine":
+		f.failIf(f.inWorld, "m_test.go:20: no such thing in a world")
+		time.Sleep(time.Hour)
+	case "TestSlowWithSeed":
+		if f.seed == 1 {
+			time.Sleep(time.Hour)
+		}
 	case "TestBroken":
 		f.failIf(true, "m_test.go:15: broken")
 	case "TestLoose":

@@ -3,6 +3,11 @@ package flake
 import (
 	"cmp"
 	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
 	"time"
 )
 
@@ -10,11 +15,11 @@ import (
 type Kind string
 
 const (
-	Flaky  Kind = "FLAKY"  // a goroutine must be delayed or preempted
+	Flaky  Kind = "FLAKY"  // it needs a delay, a preemption, a condition or another test
 	Racy   Kind = "RACY"   // some goroutine order fails without injected delays
 	Broken Kind = "FAILS"  // it fails with every seed, and in plain go test
 	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test
-	Loose  Kind = "UNSURE" // the seed does not reproduce the run
+	Loose  Kind = "UNSURE" // the seed does not reproduce the run, or a run was killed for its real time
 )
 
 // A Flake is a failing test and its cause.
@@ -27,7 +32,13 @@ type Flake struct {
 	Recipe       Recipe    `json:",omitempty"` // and with this
 	Date         time.Time `json:",omitzero"`  // at which the clock has started
 	Failure      Failure
-	Failed, Runs int // of so many seeds, so many have failed in this way
+	Failed, Runs int // of so many seeds, so many have failed in this place, for any cause
+
+	Run        string      // the pattern for -run that reproduces it
+	With       []string    `json:",omitempty"` // the other tests that it takes in the same process
+	After      bool        `json:",omitempty"` // they have ended when it begins
+	Conditions []Condition `json:",omitempty"`
+	Note       string      `json:",omitempty"` // why it does not count as a failure; set by who judges the search
 
 	World  World  // with the fewest disturbances that make it fail
 	Hash   string // of that run
@@ -38,24 +49,75 @@ type Flake struct {
 	Parts  *Parting // where its log diverges
 	Leaks  []string // nondeterministic inputs from outside the simulation
 	Log    string   // of the failing run with the fewest disturbances
+
+	PlainRuns int `json:",omitempty"` // how often plain go test was run
+
+	funcs []string // in the stacks of Needed
+}
+
+// Name is that of the test, subtest or spec that fails.
+func (f *Flake) Name() string {
+	if topLevel(f.Failure.Test) == topLevel(f.Test) {
+		return f.Failure.Test
+	}
+	return f.Test
+}
+
+// Inconclusive reports whether nothing says that the test is at fault: it passes in plain go
+// test, or a run was cut short.
+func (f *Flake) Inconclusive() bool {
+	return f.Kind == Limit || f.Kind == Loose && (f.Failure.Outcome == Killed || f.Plain != nil)
+}
+
+// Place returns the file and line of the failure, or no file if that cannot be found.
+func (f *Flake) Place() (file string, line int) {
+	pos := cmp.Or(f.Failure.Path, f.Failure.Pos)
+	i := strings.LastIndexByte(pos, ':')
+	line, err := strconv.Atoi(pos[i+1:])
+	if i < 0 || err != nil {
+		return "", 0
+	}
+	if file = pos[:i]; !filepath.IsAbs(file) {
+		file = filepath.Join(f.Dir, file)
+	}
+	if _, err := os.Stat(file); err != nil {
+		return "", 0
+	}
+	return file, line
+}
+
+// flake returns what is known of a failing run before it is shrunk.
+func (t *Test) flake(kind Kind, r *Run) *Flake {
+	f := &Flake{Kind: kind, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Run: t.pattern(),
+		Seed: r.World.Seed, Recipe: r.World.Recipe, Date: r.World.Date, Leaks: r.Leaks}
+	t.show(f, r)
+	return f
+}
+
+// show makes r the run that f shows.
+func (t *Test) show(f *Flake, r *Run) {
+	f.World, f.Hash, f.Needed, f.Log, f.Failure = r.World, r.Hash, r.Disturbances, r.Log, r.Failure
+	f.funcs = t.Binary.involved(f.Needed)
+	if t.members != nil {
+		t.meet(f, r)
+	}
 }
 
 // explain finds out why a run has failed.
 func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
+	if failed.Outcome == Killed {
+		return t.flake(Loose, failed), nil // it takes too long to be run again and again
+	}
 	failed, err := t.bySeed(ctx, failed)
 	if err != nil {
 		return nil, err
 	}
-	f := &Flake{Kind: Flaky, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed, Recipe: failed.World.Recipe,
-		Failure: failed.Failure, World: failed.World, Date: failed.World.Date, Hash: failed.Hash, Needed: failed.Disturbances, Leaks: failed.Leaks, Log: failed.Log}
-	if failed.Outcome == Killed {
-		return f, nil // it takes too long to be run again and again
-	}
-	again, err := t.run(ctx, failed.World)
+	f := t.flake(Flaky, failed)
+	again, err := t.runAs(ctx, failed.World, job{fresh: true})
 	if err != nil {
 		return nil, err
 	}
-	if again.Hash != failed.Hash || !again.Same(failed.Failure) {
+	if again.Hash != failed.Hash || !again.fails(failed.Failure) {
 		f.Kind = Loose
 		f.Split, err = t.differs(ctx, failed.World)
 		return f, err
@@ -65,11 +127,11 @@ func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
 
 // bySeed returns the run without its recipe if that fails in the same way, and else the run itself.
 func (t *Test) bySeed(ctx context.Context, failed *Run) (*Run, error) {
-	if failed.World.Recipe == nil || failed.Outcome == Killed {
+	if failed.World.Recipe == nil {
 		return failed, nil
 	}
 	r, err := t.seed(ctx, failed.World.Seed, nil)
-	if err != nil || r.Same(failed.Failure) {
+	if err != nil || r.fails(failed.Failure) {
 		return r, err
 	}
 	return failed, nil
@@ -78,23 +140,45 @@ func (t *Test) bySeed(ctx context.Context, failed *Run) (*Run, error) {
 // reduce finds out what is needed for the failure, and compares the run with
 // the nearest one that passes.
 func (f *Flake) reduce(ctx context.Context, r *reduction) error {
+	if _, err := r.dropVariations(ctx); err != nil {
+		return err
+	}
 	needed, err := r.reduce(ctx)
 	if err != nil {
 		return err
 	}
-	if len(needed) == 0 {
-		f.Kind, r.passing = Racy, nil
-		if err := r.lost(ctx); err != nil {
-			return err
-		}
-	}
 	f.Rough = len(needed) > 1 && !r.more()
-	f.World, f.Hash, f.Needed, f.Log, f.Failure = r.failing.World, r.failing.Hash, r.failing.Disturbances, r.failing.Log, r.failing.Failure
-	if r.passing == nil {
-		return nil
+	if err := f.findConditions(ctx, r); err != nil {
+		return err
+	}
+	switch {
+	case len(needed) > 0:
+		err = r.compare(ctx, needed)
+	case len(f.Conditions) > 0:
+	case r.test.members != nil:
+		r.passing = nil
+	default:
+		f.Kind, r.passing = Racy, nil
+		err = r.lost(ctx)
+	}
+	if r.test.show(f, r.failing); r.passing == nil || err != nil {
+		return err
 	}
 	f.Parts = part(r.failing.Log, r.passing.Log)
 	f.Split, err = r.test.split(ctx, r.failing.World, r.passing.World)
+	return err
+}
+
+// findConditions finds the variations that the shrunk run needs.
+func (f *Flake) findConditions(ctx context.Context, r *reduction) error {
+	dated, err := r.shrinkClock(ctx)
+	if err != nil {
+		return err
+	}
+	f.Conditions, err = r.dropVariations(ctx)
+	if i := slices.IndexFunc(f.Conditions, func(c Condition) bool { return c.Name == "clock" }); dated && i >= 0 {
+		f.Conditions[i] = Condition{"date", "the date is " + r.failing.World.date().Add(r.failing.World.Clock).Format(time.DateOnly)}
+	}
 	return err
 }
 
@@ -108,50 +192,4 @@ func (t *Test) differs(ctx context.Context, w World) (*Split, error) {
 		}
 	}
 	return nil, nil
-}
-
-// always judges a test that has failed with every seed. If it passes in plain
-// go test, the world is to blame until somebody shows that it is not.
-func (t *Test) always(ctx context.Context, failed *Run) (*Flake, error) {
-	f := &Flake{Kind: Broken, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Seed: failed.World.Seed,
-		Failure: failed.Failure, World: failed.World, Date: failed.World.Date, Hash: failed.Hash, Log: failed.Log}
-	if failed.Outcome == Leak {
-		return f, nil // plain go test does not look
-	}
-	const tries = 3
-	for range tries {
-		plain, err := t.Binary.Plain(ctx, t.Name)
-		if err != nil {
-			return nil, err
-		}
-		f.Plain = &plain.Failure
-		if !plain.Failed() {
-			f.Kind = Limit
-			break
-		}
-		if plain.Same(f.Failure) {
-			break
-		}
-		// It fails for another reason, maybe as the machine is busy.
-	}
-	return f, nil
-}
-
-// simpler reports whether f is the simpler reason for the same failure: the one
-// with fewer disturbances, or less delay.
-func (f *Flake) simpler(g *Flake) bool {
-	if f.Kind != g.Kind {
-		return f.Kind == Racy
-	}
-	return cmp.Or(cmp.Compare(len(f.Needed), len(g.Needed)), cmp.Compare(f.Late(), g.Late())) < 0
-}
-
-// Late returns the sum of the delays that the failure needs.
-func (f *Flake) Late() time.Duration { return late(f.Needed) }
-
-func late(list []Disturbance) (sum time.Duration) {
-	for _, d := range list {
-		sum += d.For
-	}
-	return sum
 }

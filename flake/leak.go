@@ -18,12 +18,12 @@ func (b *Binary) leaked(log string) Failure {
 	pos := ""
 	for f, n := range times {
 		list = append(list, fmt.Sprintf("%d of %s", n, f))
-		if base := path.Base(f.Pos); pos == "" || base < pos {
-			pos = base
+		if pos == "" || path.Base(f.Pos) < path.Base(pos) {
+			pos = f.Pos
 		}
 	}
 	slices.Sort(list)
-	return Failure{Leak, pos, "goroutines still running: " + strings.Join(list, ", ")}
+	return failureAt(Leak, pos, "goroutines still running: "+strings.Join(list, ", "))
 }
 
 // starter is the call that has started a goroutine, the last one of its stack. If that is

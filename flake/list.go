@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,40 +14,26 @@ import (
 // Tests lists the tests, examples and fuzz tests that run names and skip does
 // not. The binary is asked in a world, where its TestMain is in nobody's way.
 func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, err error) {
-	pattern, sub := cutPattern(run)
-	b.Sub = sub
-	left, below := cutPattern(skip)
-	if below != "" {
-		b.Args = append(b.Args, "-test.skip="+skip)
+	if b.filter, err = parseFilter("run", run); err != nil {
+		return nil, err
 	}
-	out, err := regexp.Compile(left)
-	if err != nil {
-		return nil, fmt.Errorf("-skip: %w", err)
+	if len(b.filter) == 1 {
+		b.Sub = strings.TrimPrefix(b.filter[0].sub, "/")
 	}
-	dir, err := b.Scratch.Folder("list", b.Package)
+	skipped, err := parseFilter("skip", skip)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, removeAll(dir)) }()
-	p := process{binary: b, log: filepath.Join(dir, "log")}
-	if pattern == "" {
-		pattern = "."
+	if slices.ContainsFunc(skipped, func(a alternative) bool { return a.sub != "" }) {
+		b.Args = append([]string{"-test.skip=" + skip}, b.Args...) // an operand among the others ends the flags
 	}
-	env := append(World{Date: b.Date}.Environment(), "TMPDIR="+dir, "PWD="+b.Dir)
-	if err := p.run(ctx, []string{"-test.list=" + pattern}, env); err != nil {
-		return nil, err
-	}
-	log, err := readLog(p.log)
+	names, err := b.list(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if !p.state.Success() {
-		return nil, fmt.Errorf("%s: cannot list the tests: %v\n%s", b.Package, p.state, log)
-	}
-	names := strings.Fields(log)
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) { // a package and its _test package may both have a test of that name
-		if isTest.MatchString(name) && (left == "" || below != "" || !out.MatchString(name)) {
+		if isTest.MatchString(name) && (run == "" || b.filter.subtests(name) != nil) && !slices.Contains(skipped.subtests(name), "") {
 			tests = append(tests, &Test{Binary: b, Name: name})
 		}
 	}
@@ -55,23 +42,28 @@ func (b *Binary) Tests(ctx context.Context, run, skip string) (tests []*Test, er
 
 var isTest = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\p{Nd}_]*$`)
 
-// cutPattern cuts the pattern of -run or -skip before that for subtests: at the
-// first slash that is not in brackets.
-func cutPattern(s string) (top, sub string) {
-	depth := 0
-	for i := 0; i < len(s); i++ {
-		switch s[i] {
-		case '\\':
-			i++
-		case '(', '[':
-			depth++
-		case ')', ']':
-			depth--
-		case '/':
-			if depth == 0 {
-				return s[:i], s[i+1:]
-			}
-		}
+// list returns the lines that the binary prints for -test.list.
+func (b *Binary) list(ctx context.Context) (lines []string, err error) {
+	dir, err := b.Scratch.Folder("list", b.Package)
+	if err != nil {
+		return nil, err
 	}
-	return s, ""
+	defer func() { err = errors.Join(err, removeAll(dir)) }()
+	p := process{binary: b, log: filepath.Join(dir, "log")}
+	env := append(World{Date: b.Date}.Environment(), "TMPDIR="+dir)
+	if err := p.run(ctx, append([]string{"-test.list=."}, b.Args...), env); err != nil {
+		return nil, err
+	}
+	text, err := os.ReadFile(p.log)
+	if err != nil {
+		return nil, err
+	}
+	log := string(text)
+	if bad := lineWith(log, "flag provided but not defined", "flag needs an argument", "invalid value", "invalid boolean"); bad != "" && p.status != 0 {
+		return nil, fmt.Errorf("%s: %s (neither ijongo test, go test nor these tests accept it)", b.Package, bad)
+	}
+	if p.status != 0 {
+		return nil, fmt.Errorf("%s: cannot list the tests: %s\n%s", b.Package, p.ending(), log)
+	}
+	return strings.Split(log, "\n"), nil
 }

@@ -66,3 +66,12 @@ func killTagged(tag uint64) {
 		}
 	}
 }
+
+// socketPair returns two connected sockets that keep the boundaries of messages.
+func socketPair() (near, far *os.File, err error) {
+	fds, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_SEQPACKET|syscall.SOCK_CLOEXEC, 0)
+	if err != nil {
+		return nil, nil, os.NewSyscallError("socketpair", err)
+	}
+	return os.NewFile(uintptr(fds[0]), "socket"), os.NewFile(uintptr(fds[1]), "socket"), nil
+}

@@ -3,6 +3,7 @@
 package flake
 
 import (
+	"os"
 	"syscall"
 	"time"
 )
@@ -16,3 +17,6 @@ func waited(int) time.Duration { return 0 }
 // tagProcess and killTagged do nothing: only the process group of a test is killed.
 func tagProcess(int) uint64 { return 0 }
 func killTagged(uint64)     {}
+
+// socketPair is needed for forks, which only Linux simulates.
+func socketPair() (near, far *os.File, err error) { return nil, nil, errNoFork }

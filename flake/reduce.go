@@ -3,18 +3,18 @@ package flake
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"time"
 )
 
-// A reduction looks for the fewest disturbances with which a run still fails
+// A reduction looks for the fewest and shortest disturbances with which a run still fails
 // in the same way.
 type reduction struct {
-	test  *Test
-	from  *Run          // the failing run
-	world World         // of from; the delays may be shorter
-	runs  int           // that may still be made
-	time  time.Duration // that they may use of a processor
+	test *Test
+	from *Run          // the failing run
+	runs int           // that may still be made
+	time time.Duration // that they may use of a processor
 
 	failing, passing *Run // the smallest that fails, and the nearest to it that does not
 }
@@ -27,7 +27,7 @@ const (
 )
 
 func reduceFrom(t *Test, failed *Run) *reduction {
-	return &reduction{test: t, from: failed, world: failed.World, runs: reduceRuns, time: reduceTime, failing: failed}
+	return &reduction{test: t, from: failed, runs: reduceRuns, time: reduceTime, failing: failed}
 }
 
 func (r *reduction) more() bool { return r.runs > 0 && r.time > 0 }
@@ -43,15 +43,13 @@ func (r *reduction) run(ctx context.Context, w World) (*Run, error) {
 	return run, nil
 }
 
-// fails reports whether the run still fails with these disturbances alone.
-func (r *reduction) fails(ctx context.Context, keep Set) (bool, error) {
-	w := r.world
-	w.Keep = &keep
+// try reports whether the run still fails in a world, and then goes on from there.
+func (r *reduction) try(ctx context.Context, w World) (bool, error) {
 	run, err := r.run(ctx, w)
 	if err != nil {
 		return false, err
 	}
-	if run.Same(r.from.Failure) {
+	if run.fails(r.from.Failure) {
 		r.failing = run
 		return true, nil
 	}
@@ -59,6 +57,13 @@ func (r *reduction) fails(ctx context.Context, keep Set) (bool, error) {
 		r.passing = run
 	}
 	return false, nil
+}
+
+// fails reports whether the run still fails with these disturbances alone.
+func (r *reduction) fails(ctx context.Context, keep Set) (bool, error) {
+	w := r.failing.World
+	w.Keep = &keep
+	return r.try(ctx, w)
 }
 
 // reduce leaves out as many disturbances as it can, and returns the rest.
@@ -70,13 +75,7 @@ func (r *reduction) reduce(ctx context.Context) (Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.shorten(ctx, needed); err != nil {
-		return nil, err
-	}
-	if err := r.shortenHolds(ctx, needed); err != nil {
-		return nil, err
-	}
-	return needed, r.compare(ctx, needed)
+	return needed, r.shorten(ctx)
 }
 
 // fewest returns the disturbances that are left when no other can be left out.
@@ -84,8 +83,8 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 	if one, err := r.single(ctx); one != nil || err != nil {
 		return one, err
 	}
-	all := make(Set, len(r.from.Disturbances))
-	for i, d := range r.from.Disturbances {
+	all := make(Set, len(r.failing.Disturbances))
+	for i, d := range r.failing.Disturbances {
 		all[i] = d.Number
 	}
 	last, err := r.last(ctx, all)
@@ -95,35 +94,30 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 	return r.thin(ctx, all[:last-1], all[last-1])
 }
 
-// shorten looks for the shortest delays that still fail.
-func (r *reduction) shorten(ctx context.Context, needed Set) error {
-	for most := r.world.DelayMax / 2; most >= time.Millisecond && r.more(); most /= 2 {
-		before, shortest := r.world, r.failing
-		r.world.DelayMax = most
-		fails, err := r.fails(ctx, needed)
+// shorten bisects for the shortest delays that fail, to within a sixteenth. It ignores the
+// budget, as the verdict depends on it.
+func (r *reduction) shorten(ctx context.Context) error {
+	passes, fails := time.Duration(0), time.Duration(0)
+	for _, d := range r.failing.Disturbances {
+		fails = max(fails, d.For)
+	}
+	for fails > shortestHold && fails-passes > fails/16 {
+		w := r.failing.World
+		w.DelayCap = shortestHold
+		if passes > 0 { // the geometric mean, as delays span four orders of magnitude
+			w.DelayCap = time.Duration(math.Sqrt(float64(passes) * float64(fails))).Round(time.Microsecond)
+		}
+		if w.DelayCap <= passes || w.DelayCap >= fails {
+			break
+		}
+		still, err := r.try(ctx, w)
 		if err != nil {
 			return err
 		}
-		if !fails || late(r.failing.Disturbances) >= late(shortest.Disturbances) {
-			r.world, r.failing = before, shortest
-		}
-	}
-	return nil
-}
-
-// shortenHolds halves each hold that is needed, as long as the run fails.
-func (r *reduction) shortenHolds(ctx context.Context, needed Set) error {
-	for i := range r.world.Recipe {
-		for slices.Contains(needed, firstHold+i) && r.world.Recipe[i].For > shortestHold && r.more() {
-			before := r.world.Recipe
-			r.world.Recipe = slices.Clone(before)
-			r.world.Recipe[i].For /= 2
-			if fails, err := r.fails(ctx, needed); err != nil {
-				return err
-			} else if !fails {
-				r.world.Recipe = before
-				break
-			}
+		if still {
+			fails = w.DelayCap
+		} else {
+			passes = w.DelayCap
 		}
 	}
 	return nil
@@ -132,7 +126,7 @@ func (r *reduction) shortenHolds(ctx context.Context, needed Set) error {
 // single finds one disturbance that is enough. Long delays come first.
 func (r *reduction) single(ctx context.Context) (Set, error) {
 	const most = 20
-	list := slices.Clone(r.from.Disturbances)
+	list := slices.Clone(r.failing.Disturbances)
 	slices.SortStableFunc(list, func(a, b Disturbance) int { return cmp.Compare(b.For, a.For) })
 	for _, d := range list[:min(len(list), most)] {
 		if one := (Set{d.Number}); r.more() {
@@ -191,12 +185,9 @@ func (r *reduction) thin(ctx context.Context, before Set, last int) (Set, error)
 	return with(before), nil
 }
 
-// compare makes the run with all that is needed, and the one without the last
-// disturbance: the two are the same run until then.
+// compare makes the run without the last disturbance that is needed, which is the failing
+// one until then.
 func (r *reduction) compare(ctx context.Context, needed Set) error {
-	if _, err := r.fails(ctx, needed); err != nil {
-		return err
-	}
 	_, err := r.fails(ctx, needed[:len(needed)-1])
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ type Report struct {
 	Disturbances []Disturbance
 	Spots        []Spot
 	Leaks        []string // nondeterministic inputs from outside the simulation
+	Children     bool     // it has started processes; known only if the world is Shared
 
 	Cause     string // exit, panic, deadlock, timeout, turns or leaks; empty if the process was killed
 	Hash      string // of all decisions
@@ -40,25 +42,26 @@ type Frame struct {
 	Pos  string // file:line
 }
 
-// readReport reads a report, and removes it. There is none if the process was
-// killed.
-func readReport(path string) (*Report, error) {
-	text, err := os.ReadFile(path)
-	if errors.Is(err, os.ErrNotExist) {
-		return new(Report), nil
-	}
+// readReport reads a report. It is empty if the process was killed.
+func readReport(f *os.File) (*Report, error) {
+	size, err := f.Seek(0, io.SeekEnd)
 	if err != nil {
 		return nil, err
 	}
+	text, err := readAt(f, 0, size)
+	if err != nil {
+		return nil, err
+	}
+	text = text[:bytes.LastIndexByte(text, '\n')+1] // or it ends in the middle of a line
 	r := new(Report)
 	n := 0
 	for line := range bytes.Lines(text) {
 		n++
 		if err := r.add(strings.Split(strings.TrimSuffix(string(line), "\n"), "\t")); err != nil {
-			return nil, fmt.Errorf("%s:%d: %w", path, n, err)
+			return nil, fmt.Errorf("%s:%d: %w", f.Name(), n, err)
 		}
 	}
-	return r, os.Remove(path)
+	return r, nil
 }
 
 // add adds a line of the report.
@@ -76,6 +79,8 @@ func (r *Report) add(fields []string) (err error) {
 		})
 	case fields[0] == "spot" && len(fields) >= 3:
 		r.Spots = append(r.Spots, Spot{Name: uint32(number(fields[1])), Visits: uint32(number(fields[2])), Changed: len(fields) > 3})
+	case fields[0] == "children":
+		r.Children = true
 	case fields[0] == "leak" && len(fields) == 2:
 		r.Leaks = append(r.Leaks, fields[1])
 	case fields[0] == "end" && len(fields) >= 7:

@@ -1,14 +1,14 @@
 package flake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -24,8 +24,11 @@ type Binary struct {
 	GOROOT  string        // files below it are not the user's
 	Wall    time.Duration // a process that takes longer in real time is ended
 	Leaks   bool          // each test fails that leaves goroutines behind
+	Forks   bool          // it was built with the overlay, so a search may fork it after initialisation
 	Scratch *Scratch
 	Date    time.Time // when the clock starts in a world that has no date; zero is the simulator's fixed date
+
+	filter filter // of -run
 }
 
 // A Run is what came of one test in one world.
@@ -37,73 +40,131 @@ type Run struct {
 	Log     string
 	CPU     time.Duration
 	Wall    time.Duration
+
+	all []Failure // Failure is one of them; several subtests may fail
 }
 
 // Run runs a test in a world.
 func (b *Binary) Run(ctx context.Context, test string, w World) (*Run, error) {
-	return b.run(ctx, test, &w, "")
+	return b.run(ctx, job{test: test, args: b.Arguments(test), world: &w})
 }
 
-// Plain runs a test as go test does, outside of any world.
+// Plain runs a test as go test does, outside of any world, but under its conditions: with
+// as many processors, and with Leaks as much time after the test.
 func (b *Binary) Plain(ctx context.Context, test string) (*Run, error) {
-	return b.run(ctx, test, nil, "")
+	return b.run(ctx, job{test: test, args: b.Arguments(test)})
 }
 
-// run runs a test in a process, with a temporary directory that has the same name
-// in every run of the same seed. The trace is written if it has a name.
-func (b *Binary) run(ctx context.Context, test string, w *World, trace string) (r *Run, err error) {
-	r = &Run{Test: test}
-	if w != nil {
-		r.World = *w
+// A job describes a run.
+type job struct {
+	test  string
+	args  []string
+	world *World // nil is plain go test
+	trace string // file to write
+	fresh bool   // in a new process, even if a fork would do
+}
+
+func (b *Binary) run(ctx context.Context, j job) (r *Run, err error) {
+	r = &Run{Test: j.test}
+	if j.world != nil {
+		r.World = *j.world
 		r.World.Leaks = b.Leaks
-		if w.Date.IsZero() {
+		if r.World.Date.IsZero() {
 			r.World.Date = b.Date
 		}
 	}
-	key := []any{b.Package, test, r.World.Seed}
+	err = errNoFork
+	if b.Forks && r.World.Shared && r.World.Date.Equal(b.Date) && j.trace == "" && !j.fresh {
+		if request := forkRequest(r.World, j.args); len(request) <= abi.MaxForkRequest {
+			err = b.fork(ctx, r, request)
+		}
+	}
+	if errors.Is(err, errNoFork) {
+		err = b.start(ctx, r, j)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", cmp.Or(j.test, b.Package), err)
+	}
+	return r, nil
+}
+
+// start makes a run in a new process, with a temporary directory that has the same name
+// in every run of the same seed.
+func (b *Binary) start(ctx context.Context, r *Run, j job) (err error) {
+	key := []any{b.Package, j.test, r.World.Seed}
 	for _, h := range r.World.Recipe { // so that the recipes of one seed seldom wait for each other
 		key = append(key, h.Spot, h.Visit)
 	}
-	if w == nil {
-		key = append(key, "plain") // it may run beside the worlds
+	if j.world == nil {
+		key = []any{b.Package, "plain"} // one at a time, as tests may use fixed ports
 	}
 	defer b.Scratch.reserve(key)()
 	dir, err := b.Scratch.Folder(key...)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer func() { err = errors.Join(err, removeAll(dir)) }()
-	p := process{binary: b, log: filepath.Join(dir, "log"), simulated: w != nil}
-	tmp, report := filepath.Join(dir, "t"), filepath.Join(dir, "report")
-	if err := os.Mkdir(tmp, 0o700); err != nil {
-		return nil, err
+	p := process{binary: b, log: filepath.Join(dir, "log"), simulated: j.world != nil}
+	tmp := filepath.Join(dir, "t")
+	if r.World.Shared {
+		tmp = b.sharedTemp()
+		defer func() { err = errors.Join(err, b.removeTemp(&p)) }()
 	}
-	env := []string{"TMPDIR=" + tmp, "PWD=" + b.Dir}
-	if w != nil {
-		env = append(append(env, r.World.Environment()...), abi.EnvReport+"="+report)
+	if err := os.MkdirAll(tmp, 0o700); err != nil {
+		return err
 	}
-	if trace != "" {
-		env = append(env, abi.EnvTrace+"="+trace)
+	report, err := os.Create(filepath.Join(dir, "report"))
+	if err != nil {
+		return err
 	}
-	if err := p.run(ctx, b.Arguments(test), env); err != nil {
-		return nil, fmt.Errorf("%s: %w", test, err)
+	defer report.Close() // it is only read
+	if err := p.run(ctx, j.args, append(b.environment(r, j, report.Name()), "TMPDIR="+tmp)); err != nil {
+		return err
 	}
-	r.CPU, r.Wall = p.state.UserTime()+p.state.SystemTime(), p.wall
-	if r.Log, err = readLog(p.log); err != nil {
-		return nil, err
+	log, err := os.Open(p.log)
+	if err != nil {
+		return err
 	}
-	if w != nil {
-		if err := r.read(b, report); err != nil {
-			return nil, err
+	defer log.Close() // it is only read
+	return r.collect(&p, log, report)
+}
+
+// environment returns the variables that make a new process the run.
+func (b *Binary) environment(r *Run, j job, report string) []string {
+	if j.world == nil {
+		env := []string{"GOMAXPROCS=4"}
+		if b.Leaks {
+			env = append(env, abi.EnvLinger+"="+leakPatience.String())
+		}
+		return env
+	}
+	env := append(r.World.Environment(), abi.EnvReport+"="+report)
+	if j.trace != "" {
+		env = append(env, abi.EnvTrace+"="+j.trace)
+	}
+	return env
+}
+
+// collect reads what a process has left, and judges it.
+func (r *Run) collect(p *process, log, report *os.File) (err error) {
+	r.CPU, r.Wall = p.cpu, p.wall
+	if r.Log, err = readLog(log); err != nil {
+		return err
+	}
+	if p.simulated {
+		if err := r.read(p.binary, report); err != nil {
+			return err
 		}
 	}
-	r.Failure = b.judge(r, &p)
-	return r, nil
+	r.Failure = p.binary.judge(r, p)
+	r.all = []Failure{r.Failure}
+	r.judgeBy(nil)
+	return nil
 }
 
 // read reads the report of the world.
-func (r *Run) read(b *Binary, path string) error {
-	report, err := readReport(path)
+func (r *Run) read(b *Binary, file *os.File) error {
+	report, err := readReport(file)
 	if err != nil {
 		return err
 	}
@@ -121,119 +182,32 @@ func (r *Run) read(b *Binary, path string) error {
 	return nil
 }
 
-// Pattern is what go test -run wants to run one test, or one subtest.
-func Pattern(test string) string { return "^" + strings.ReplaceAll(test, "/", "$/^") + "$" }
-
 // Arguments are those of go test, for one test.
-func (b *Binary) Arguments(test string) []string {
-	run := Pattern(test)
-	if b.Sub != "" {
-		run += "/" + b.Sub
-	}
-	return append([]string{"-test.run=" + run, "-test.v=true", "-test.paniconexit0", "-test.timeout=10m"}, b.Args...)
+func (b *Binary) Arguments(test string) []string { return b.arguments(b.pattern(test), "off") }
+
+// arguments returns as many arguments for any run, as a fork cannot change their number.
+func (b *Binary) arguments(run, shuffle string) []string {
+	return append([]string{"-test.run=" + run, "-test.v=true", "-test.paniconexit0", "-test.timeout=10m", "-test.shuffle=" + shuffle}, b.Args...)
 }
 
 // readLog reads what a test has printed: all but the middle of a long log.
-func readLog(path string) (string, error) {
+func readLog(f *os.File) (string, error) {
 	const half = 2 << 20
-	f, err := os.Open(path)
+	size, err := f.Seek(0, io.SeekEnd)
 	if err != nil {
 		return "", err
 	}
-	defer f.Close() // it was only read
-	info, err := f.Stat()
-	if err != nil {
-		return "", err
-	}
-	if info.Size() <= 2*half {
-		text, err := os.ReadFile(path)
+	if size <= 2*half {
+		text, err := readAt(f, 0, size)
 		return string(text), err
 	}
-	head, tail := make([]byte, half), make([]byte, half)
-	if _, err := f.ReadAt(head, 0); err != nil {
-		return "", err
-	}
-	if _, err := f.ReadAt(tail, info.Size()-half); err != nil {
-		return "", err
-	}
-	return fmt.Sprintf("%s\n[%d bytes omitted]\n%s", head, info.Size()-2*half, tail), nil
+	head, errHead := readAt(f, 0, half)
+	tail, errTail := readAt(f, size-half, half)
+	return fmt.Sprintf("%s\n[%d bytes omitted]\n%s", head, size-2*half, tail), errors.Join(errHead, errTail)
 }
 
-// A process is one run of a test binary.
-type process struct {
-	binary    *Binary
-	log       string // file
-	simulated bool   // it kills its descendants itself, if it exits in order
-
-	state  *os.ProcessState
-	wall   time.Duration
-	killed bool // it took too long
-}
-
-// run starts the process and waits for it. It is in a process group of its
-// own, so that what it starts ends with it.
-func (p *process) run(ctx context.Context, args, env []string) error {
-	out, err := os.Create(p.log)
-	if err != nil {
-		return err
-	}
-	defer out.Close() // written by the process alone
-	cmd := exec.Command(p.binary.Path, args...)
-	cmd.Dir = p.binary.Dir
-	cmd.Env = append(outside(os.Environ()), env...)
-	cmd.Stdout, cmd.Stderr = out, out
-	cmd.SysProcAttr = attributes()
-	begin := time.Now()
-	if err := cmd.Start(); err != nil {
-		return err
-	}
-	tag := tagProcess(cmd.Process.Pid)
-	ended := make(chan struct{})
-	go func() {
-		cmd.Wait() // the state says more than the error
-		close(ended)
-	}()
-	p.wait(ctx, cmd.Process, ended)
-	syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // an error means that nobody is left
-	<-ended
-	p.state, p.wall = cmd.ProcessState, time.Since(begin)
-	if !p.simulated || !p.state.Success() {
-		killTagged(tag) // those that have left the group
-	}
-	return ctx.Err()
-}
-
-// wait returns when the process has ended or must end. One that takes too long
-// may print its goroutines first. The time in which others had the processors does
-// not count.
-func (p *process) wait(ctx context.Context, running *os.Process, ended <-chan struct{}) {
-	const grace = 2 * time.Second
-	begin := time.Now()
-	for left := p.binary.Wall; left > 0; left = p.binary.Wall + waited(running.Pid) - time.Since(begin) {
-		select {
-		case <-ended:
-			return
-		case <-ctx.Done():
-			return
-		case <-time.After(left):
-		}
-	}
-	p.killed = true
-	running.Signal(syscall.SIGQUIT) // an error means that it has ended
-	select {
-	case <-ended:
-	case <-ctx.Done():
-	case <-time.After(grace):
-	}
-}
-
-// outside is an environment without the variables that make a world.
-func outside(env []string) []string {
-	var out []string
-	for _, v := range env {
-		if !strings.HasPrefix(v, abi.EnvPrefix) {
-			out = append(out, v)
-		}
-	}
-	return out
+func readAt(f *os.File, offset, size int64) ([]byte, error) {
+	b := make([]byte, size)
+	_, err := f.ReadAt(b, offset)
+	return b, err
 }

@@ -1,6 +1,7 @@
 package flake
 
 import (
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"io/fs"
@@ -15,9 +16,10 @@ import (
 // another ijongo test is running: then it is the next one. What a process that
 // was killed has left in it is removed by the next.
 type Scratch struct {
-	Dir  string
-	lock *os.File
-	lent sync.Map // name of a directory → a channel that is closed when it is free
+	Dir     string
+	lock    *os.File
+	servers servers
+	lent    sync.Map // name of a directory → a channel that is closed when it is free
 }
 
 // NewScratch takes the first directory that is free.
@@ -49,7 +51,7 @@ func (s *Scratch) take() (ok bool, err error) {
 	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) != nil || !s.is(f) {
 		return false, f.Close()
 	}
-	s.lock = f
+	s.lock, s.servers.refused = f, map[*Binary]bool{}
 	return true, s.clear()
 }
 
@@ -79,7 +81,7 @@ func (s *Scratch) clear() error {
 // Remove removes the directory.
 func (s *Scratch) Remove() error {
 	defer s.lock.Close() // it was only read
-	return removeAll(s.Dir)
+	return errors.Join(s.servers.close(), removeAll(s.Dir))
 }
 
 // Folder makes a new directory, whose name depends on the key alone. It is short,

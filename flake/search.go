@@ -1,6 +1,7 @@
 package flake
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -17,10 +18,15 @@ type Search struct {
 	Workers int           // processes at a time
 	Found   func(*Flake)  // is called when a failure is explained, or explained better; one call at a time
 
+	MaxDelay time.Duration // failures that need more are stalls; 0 is DefaultMaxDelay
+	Together Meeting
+	Groups   []*Trial // set by Run: tests that ran together; their flakes are with the tests that fail
+
 	mu     sync.Mutex
 	change *sync.Cond // there may be something to do
 	trials []*Trial
-	open   bool // more tests may come
+	all    []*Trial // those that run: trials and groups
+	open   bool     // more tests may come
 	err    error
 }
 
@@ -48,8 +54,14 @@ func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error
 		})
 	}
 	workers.Wait()
-	for _, t := range s.trials {
+	for _, t := range slices.Concat(s.trials, s.Groups) {
 		t.count()
+		t.Untested = t.Runs == 0 && t.seeds > 0
+	}
+	for _, g := range s.Groups {
+		for _, t := range g.peers {
+			t.Untested = t.Untested && g.Untested
+		}
 	}
 	return s.trials, s.err
 }
@@ -69,14 +81,33 @@ func (s *Search) admit(ctx context.Context, stop func(), tests <-chan []*Test) {
 			limit = time.AfterFunc(s.For, stop)
 		}
 		s.mu.Lock()
-		for _, t := range list {
-			s.trials = append(s.trials, &Trial{Test: t})
-		}
+		s.enter(list)
 		s.open = more
 		s.change.Broadcast()
 		s.mu.Unlock()
 	}
 }
+
+// enter adds the tests of a package.
+func (s *Search) enter(list []*Test) {
+	peers := make([]*Trial, len(list))
+	for i, t := range list {
+		peers[i] = &Trial{Test: t, seeds: s.Seeds.N, peers: peers}
+	}
+	s.trials = append(s.trials, peers...)
+	if s.Together == Only && len(list) > 1 {
+		s.enterGroup(Together(list), peers)
+	} else {
+		s.all = append(s.all, peers...)
+	}
+}
+
+func (s *Search) enterGroup(g *Test, peers []*Trial) {
+	t := &Trial{Test: g, seeds: s.Together.seeds(s.Seeds.N), peers: peers}
+	s.Groups, s.all = append(s.Groups, t), append(s.all, t)
+}
+
+func (s *Search) maxDelay() time.Duration { return cmp.Or(s.MaxDelay, DefaultMaxDelay) }
 
 func (s *Search) wake() {
 	s.mu.Lock()
@@ -121,36 +152,46 @@ func (s *Search) work(ctx, seeding context.Context) error {
 
 // unexplained is a test with failures that can be explained now.
 func (s *Search) unexplained(over bool) *Trial {
-	i := slices.IndexFunc(s.trials, func(t *Trial) bool {
-		return len(t.waiting) > 0 && !t.explaining && (t.judged(s.Seeds.N) || over && t.running == 0)
+	i := slices.IndexFunc(s.all, func(t *Trial) bool {
+		return len(t.waiting) > 0 && !t.explaining && (t.judged() || over && t.running == 0)
 	})
 	if i < 0 {
 		return nil
 	}
-	return s.trials[i]
+	return s.all[i]
 }
 
-// next is the test that has had the least time, of those that may run.
+// next is a test that has never run, or else the one that has had the least time. Time counts in
+// slices, so that the search stays with a binary long enough to use its fork server.
 func (s *Search) next() *Trial {
+	const slice = 50 * time.Millisecond
 	var best *Trial
-	for _, t := range s.trials {
-		if t.ready(s.Seeds.N) && (!s.Guided || t.guide.ready(t.started)) && (best == nil || t.CPU < best.CPU) {
+	for _, t := range s.all {
+		if !t.ready() || s.guides(t) && !t.guide.ready(t.started) {
+			continue
+		}
+		if t.started == 0 {
+			return t
+		}
+		if best == nil || t.CPU/slice < best.CPU/slice {
 			best = t
 		}
 	}
 	return best
 }
 
+func (s *Search) guides(t *Trial) bool { return s.Guided && t.members == nil }
+
 // idle reports whether nothing runs that could bring more to do.
 func (s *Search) idle() bool {
-	return !s.open && !slices.ContainsFunc(s.trials, func(t *Trial) bool { return t.running > 0 || t.explaining })
+	return !s.open && !slices.ContainsFunc(s.all, func(t *Trial) bool { return t.running > 0 || t.explaining })
 }
 
 // seed runs the next seed of a test.
 func (s *Search) seed(ctx context.Context, t *Trial) error {
 	n := t.started
 	seed, recipe := s.Seeds.at(n), s.Recipe
-	if s.Guided {
+	if s.guides(t) {
 		seed, recipe = t.guide.next(n, seed)
 	}
 	t.started++
@@ -162,11 +203,16 @@ func (s *Search) seed(ctx context.Context, t *Trial) error {
 	if err != nil {
 		return err
 	}
-	if s.Guided {
+	if s.guides(t) {
 		t.guide.add(n, r)
 	}
 	r.Spots = nil // they are many, and the run may be kept
-	t.add(r)
+	t.add(r, s.maxDelay())
+	if n == 0 && t.members == nil && s.Together != Never && !slices.ContainsFunc(t.peers, func(p *Trial) bool { return p.Runs == 0 }) {
+		for _, g := range groups(t.peers) {
+			s.enterGroup(g, t.peers)
+		}
+	}
 	return nil
 }
 
@@ -177,19 +223,49 @@ func (s *Search) explain(ctx context.Context, t *Trial) error {
 	for len(t.waiting) > 0 {
 		r := t.waiting[0]
 		t.waiting = t.waiting[1:]
-		runs, always := t.Runs, t.Failed == t.Runs
-		s.mu.Unlock()
-		f, err := t.why(ctx, r, runs, always)
-		s.mu.Lock()
-		if err != nil {
-			return err
-		}
-		if f.Kind == Broken || f.Kind == Limit {
-			t.waiting = nil // the first says enough
-		}
-		if t.learn(f) {
-			s.Found(f)
+		if known := t.find(r.Failure); !t.settled(known) {
+			if err := s.explainRun(ctx, t, known, r); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
+}
+
+// explainRun explains one run. Before it blames a stall, it looks for the same failure without one.
+func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Run) error {
+	runs, always, begin := t.Runs, t.Failed == t.Runs, time.Now()
+	probes := s.Seeds.N > 1 && !known.probed && !slices.ContainsFunc(known.flakes, func(f *Flake) bool { return f.Late() <= s.maxDelay() })
+	s.mu.Unlock()
+	f, err := t.why(ctx, r, runs, always)
+	var race *Flake
+	if probes = probes && err == nil && f.Kind == Flaky && f.Late() > s.maxDelay(); probes {
+		if r, err = t.probe(ctx, r.Failure, s.maxDelay()); r != nil && err == nil {
+			race, err = t.explain(ctx, r)
+		}
+	}
+	s.mu.Lock()
+	if err != nil {
+		return err
+	}
+	known.probed, known.spent = known.probed || probes, known.spent+time.Since(begin)
+	if race != nil {
+		s.learn(t, known, race)
+	}
+	s.learn(t, known, f)
+	if f.Kind == Broken || f.Plain != nil { // other seeds may fail in other ways, but the first says enough
+		t.waiting = slices.DeleteFunc(t.waiting, func(w *Run) bool { return w.World.Seed != f.Seed })
+	}
+	return nil
+}
+
+// learn gives a flake to the test that it is about.
+func (s *Search) learn(t *Trial, known *failure, f *Flake) {
+	if t.members != nil {
+		known.flakes = append(known.flakes, f)
+		t = t.peers[slices.IndexFunc(t.peers, func(p *Trial) bool { return p.Name == f.Test })]
+	}
+	if t.learn(f, s.maxDelay()) {
+		s.Found(f)
+	}
 }

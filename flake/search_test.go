@@ -65,6 +65,7 @@ func TestWhy(t *testing.T) {
 		{"TestOrder", "RACY TestOrder, 0 needed: m_test.go:11: wrong order\n"},
 		{"TestWorld", "WORLD TestWorld, 0 needed: m_test.go:13: no such thing in a world\n"},
 		{"TestBusy", "WORLD TestBusy, 0 needed: m_test.go:14: no such thing in a world\n"},
+		{"TestLucky", "FAILS TestLucky, 0 needed: m_test.go:18: mostly broken\n"},
 		{"TestBroken", "FAILS TestBroken, 0 needed: m_test.go:15: broken\n"},
 		{"TestDeadlock", "FAILS TestDeadlock, 0 needed: m_test.go:19: deadlock: all goroutines are blocked and no timer is pending\n"},
 	} {
@@ -79,6 +80,42 @@ func TestWhy(t *testing.T) {
 func TestBrokenSoon(t *testing.T) {
 	if got, _ := search(t, 2, fakes(t, "TestBroken")...); got != "FAILS TestBroken, 0 needed: m_test.go:15: broken\n" {
 		t.Errorf("got %s", got)
+	}
+}
+
+// A run that is killed for its real time proves nothing, with a seed or without.
+func TestCutShort(t *testing.T) {
+	for _, name := range []string{"TestSlowAndFine", "TestSlowWithSeed"} {
+		test := fakes(t, name)[0]
+		test.Binary.Wall = 500 * time.Millisecond
+		if got, flakes := search(t, 2, test); len(flakes) != 1 || flakes[0].Kind != Loose || !flakes[0].Inconclusive() {
+			t.Errorf("got %s", got)
+		}
+	}
+}
+
+// Explanations of one failure are one finding or two.
+func TestSameCause(t *testing.T) {
+	at := func(delay time.Duration, funcs ...string) *Flake {
+		return &Flake{Needed: []Disturbance{{For: delay}}, funcs: funcs}
+	}
+	clock := []Condition{{Name: "clock"}}
+	for i, c := range []struct {
+		f, g *Flake
+		want bool
+	}{
+		{at(time.Second, "a"), at(time.Minute, "b"), true},
+		{at(time.Second, "a"), at(0, "a"), false},
+		{at(time.Millisecond, "a", "b"), at(0, "b"), true},
+		{at(0, "a"), at(0, "b"), false},
+		{at(0, "a"), &Flake{}, true},
+		{&Flake{Conditions: clock}, &Flake{}, false},
+		{&Flake{Conditions: clock}, &Flake{Conditions: clock, Needed: []Disturbance{{For: time.Second}}}, true},
+		{&Flake{With: []string{"TestA"}}, &Flake{With: []string{"TestB"}}, false},
+	} {
+		if c.f.sameCause(c.g, DefaultMaxDelay) != c.want || c.g.sameCause(c.f, DefaultMaxDelay) != c.want {
+			t.Errorf("case %d: want %v", i, c.want)
+		}
 	}
 }
 

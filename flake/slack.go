@@ -28,7 +28,7 @@ func (t *Test) Slack(ctx context.Context) (*Slack, error) {
 	}
 	for times := 1; times <= MaxSlack; times *= 2 {
 		for seed := range uint64(orders) {
-			w := Calm(seed)
+			w := t.calmWorld(seed)
 			w.Turn = time.Duration(times) * turn
 			r, err := t.run(ctx, w)
 			if err != nil {

@@ -54,23 +54,32 @@ func (b *Binary) yours(stack []Frame) (Frame, bool) {
 	return b.own(stack)
 }
 
-// blocked is where the goroutine of the test is, in a log that shows all.
-func (b *Binary) blocked(log string) string {
+// blocked is where the test waits, in a log that shows all goroutines. A test that waits for
+// its subtests or its turn to run in parallel is not the one, unless there is no other.
+func (b *Binary) blocked(log string) (pos string) {
 	for _, g := range goroutines(log) {
-		if strings.Contains(g, "\ntesting.tRunner(") {
-			if f, ok := b.own(frames(g)); ok {
-				return path.Base(f.Pos)
-			}
+		stack := frames(g)
+		at, ok := b.yours(stack)
+		isTest := strings.Contains(g, "\ntesting.tRunner(")
+		if !ok || !isTest && !strings.Contains(g, "\nmain.main(") {
+			continue
+		}
+		inner := stack[:slices.Index(stack, at)]
+		if !slices.ContainsFunc(inner, func(f Frame) bool { return strings.HasPrefix(f.Func, "testing.") }) {
+			return at.Pos
+		}
+		if pos == "" || isTest {
+			pos = at.Pos
 		}
 	}
-	return ""
+	return pos
 }
 
 // blamed is where the goroutine is that has panicked: the first one shown.
 func (b *Binary) blamed(log string) string {
 	if all := goroutines(log); len(all) > 0 {
 		if f, ok := b.own(frames(all[0])); ok {
-			return path.Base(f.Pos)
+			return f.Pos
 		}
 	}
 	return ""

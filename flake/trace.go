@@ -32,7 +32,9 @@ type Split struct {
 // split runs a test in two worlds and compares the turns. It returns nil if
 // they are the same.
 func (t *Test) split(ctx context.Context, one, other World) (s *Split, err error) {
-	dir, err := t.Binary.Scratch.Folder("trace", t.Binary.Package, t.Name)
+	key := []any{"trace", t.Binary.Package, t.pattern()}
+	defer t.Binary.Scratch.reserve(key)()
+	dir, err := t.Binary.Scratch.Folder(key...)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +42,7 @@ func (t *Test) split(ctx context.Context, one, other World) (s *Split, err error
 	var traces [2]*bufio.Reader
 	for i, w := range []World{one, other} {
 		path := filepath.Join(dir, fmt.Sprint(i))
-		if _, err := t.Binary.run(ctx, t.Name, &w, path); err != nil {
+		if _, err := t.runAs(ctx, w, job{trace: path}); err != nil {
 			return nil, err
 		}
 		f, err := os.Open(path)

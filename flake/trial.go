@@ -10,6 +10,7 @@ import (
 type Trial struct {
 	*Test
 	Skipped   bool
+	Untested  bool // the search ended before its first run did
 	Runs      int
 	Failed    int
 	CPU       time.Duration
@@ -18,7 +19,9 @@ type Trial struct {
 	Flakes    []*Flake // each of its different failures
 
 	guide      guide
-	started    int // seeds
+	seeds      int      // that it is to run
+	peers      []*Trial // the tests of its package
+	started    int
 	running    int
 	killed     int
 	explaining bool
@@ -29,23 +32,29 @@ type Trial struct {
 // A failure is one that has been seen, and how often.
 type failure struct {
 	Failure
-	times int
-	spare []*Run // some more runs that have failed in this way, those first that nothing has disturbed
-	flake *Flake // nil until it is explained
+	times  int
+	queued [3]int        // runs to be explained: undisturbed ones, those without a stall, the others
+	spent  time.Duration // on explaining them
+	probed bool          // a race behind a stall was looked for
+	flakes []*Flake      // one for each cause
 }
 
-// spares is how many more runs are looked at if the first has a complicated
-// reason: another may have a simple one.
-const spares = 4
+// Several runs of a failure are explained, as another may have another cause, or a simpler one.
+const (
+	spares       = 3                // of each of the three classes
+	spareTime    = 10 * time.Second // for all of them
+	mostCauses   = 4
+	mostSubtests = 8 // that fail in one place; a table may have hundreds
+)
 
 // ready reports whether another seed may start. The first run is alone, as the
 // others build on it. After some more it is known whether the test always
 // fails.
-func (t *Trial) ready(seeds int) bool {
-	if t.started >= seeds || t.hopeless() {
+func (t *Trial) ready() bool {
+	if t.started >= t.seeds || t.hopeless() {
 		return false
 	}
-	return t.running == 0 || t.Runs > 0 && (t.started < enough || t.judged(seeds))
+	return t.running == 0 || t.Runs > 0 && (t.started < enough || t.judged())
 }
 
 // hopeless reports whether more seeds would be a waste.
@@ -54,12 +63,12 @@ func (t *Trial) hopeless() bool {
 }
 
 // judged reports whether it is known that the test fails always, or not.
-func (t *Trial) judged(seeds int) bool {
-	return t.Failed < t.Runs || t.running == 0 && (t.hopeless() || t.Runs >= seeds)
+func (t *Trial) judged() bool {
+	return t.Failed < t.Runs || t.running == 0 && (t.hopeless() || t.Runs >= t.seeds)
 }
 
 // add counts a run.
-func (t *Trial) add(r *Run) {
+func (t *Trial) add(r *Run, maxDelay time.Duration) {
 	t.Runs++
 	t.CPU += r.CPU
 	t.Wall += r.Wall
@@ -72,19 +81,25 @@ func (t *Trial) add(r *Run) {
 	if r.Outcome == Killed {
 		t.killed++
 	}
-	f := t.find(r.Failure)
-	if f == nil {
-		f = &failure{Failure: r.Failure}
-		t.seen = append(t.seen, f)
-		t.waiting = append(t.waiting, r)
-	} else if len(r.Disturbances) == 0 {
-		f.spare = slices.Insert(f.spare, 0, r)
-		t.simplify(f)
-	} else if f.times <= spares {
-		f.spare = append(f.spare, r)
-		t.simplify(f)
+	class := min(len(r.Disturbances), 1)
+	if late(r.Disturbances) > maxDelay {
+		class++
 	}
-	f.times++
+	for _, one := range r.all {
+		f := t.find(one)
+		if f == nil && t.crowded(one) {
+			continue
+		}
+		if f == nil {
+			f = t.see(one)
+		}
+		if f.times++; f.queued[class] < spares {
+			f.queued[class]++
+			copied := *r
+			copied.Failure = one
+			t.waiting = append(t.waiting, &copied)
+		}
+	}
 }
 
 // find is the failure that has been seen before, or nil.
@@ -96,52 +111,77 @@ func (t *Trial) find(f Failure) *failure {
 	return t.seen[i]
 }
 
-// learn takes in what explains a failure. It reports whether that is new, or
-// simpler than what was known.
-func (t *Trial) learn(f *Flake) bool {
-	s := t.find(f.Failure)
-	defer t.simplify(s)
-	if s.flake == nil {
-		s.flake = f
-		t.Flakes = append(t.Flakes, f)
-		return true
+func (t *Trial) see(f Failure) *failure {
+	t.seen = append(t.seen, &failure{Failure: f})
+	return t.seen[len(t.seen)-1]
+}
+
+// crowded reports whether enough subtests of one test are known to fail in the place of f.
+func (t *Trial) crowded(f Failure) bool {
+	n := 0
+	for _, s := range t.seen {
+		if s.Outcome == f.Outcome && s.Pos == f.Pos && topLevel(s.Test) == topLevel(f.Test) {
+			n++
+		}
 	}
-	if !f.simpler(s.flake) {
+	return n >= mostSubtests
+}
+
+// settled reports whether it would be a waste to explain another run that fails in this way.
+func (t *Trial) settled(f *failure) bool {
+	return slices.ContainsFunc(f.flakes, func(g *Flake) bool {
+		return f.spent > spareTime || t.members != nil || g.Kind == Broken || g.Inconclusive()
+	})
+}
+
+// learn takes in what explains a failure. It reports whether that is a new cause, or
+// simpler than what was known.
+func (t *Trial) learn(f *Flake, maxDelay time.Duration) bool {
+	s := t.find(f.Failure)
+	if s == nil {
+		s = t.see(f.Failure) // it has failed beside other tests only
+	}
+	same := func(g *Flake) bool { return g.Failure.Same(f.Failure) && f.sameCause(g, maxDelay) }
+	if slices.ContainsFunc(s.flakes, func(g *Flake) bool { return same(g) && !f.simpler(g, maxDelay) }) {
 		return false
 	}
-	*s.flake = *f
+	if !slices.ContainsFunc(s.flakes, same) && len(s.flakes) >= mostCauses {
+		return false
+	}
+	s.flakes = append(slices.DeleteFunc(s.flakes, same), f)
+	t.Flakes = append(slices.DeleteFunc(t.Flakes, same), f)
 	return true
 }
 
-// simplify has the next spare run explained, if that may help.
-func (t *Trial) simplify(f *failure) {
-	if f.flake == nil || f.flake.Kind != Flaky || len(f.spare) == 0 {
-		return
-	}
-	if len(f.flake.Needed) > 1 || len(f.spare[0].Disturbances) == 0 {
-		t.waiting, f.spare = append(t.waiting, f.spare[0]), f.spare[1:]
-	}
-}
-
-// count says in each flake how many seeds have failed in its way.
+// count says in the flakes of each failure how many seeds have failed in its way. What
+// fails together with other tests is counted by its group.
 func (t *Trial) count() {
-	for _, f := range t.Flakes {
-		f.Failed, f.Runs = t.find(f.Failure).times, t.Runs
+	for _, s := range t.seen {
+		for _, f := range s.flakes {
+			if f.Runs == 0 && s.times > 0 && (len(f.With) == 0 || t.members != nil) {
+				f.Failed, f.Runs = s.times, t.Runs
+			}
+		}
 	}
 }
 
 // why explains a failure after so many runs. If all have failed, also the calm
 // one, plain go test says whether the test is broken.
 func (t *Trial) why(ctx context.Context, r *Run, runs int, always bool) (*Flake, error) {
+	if t.members != nil {
+		return t.explainGroup(ctx, r)
+	}
 	if !always || !t.calm.Failed() {
 		return t.explain(ctx, r)
 	}
-	passes, err := t.passes(ctx, enough-runs)
-	if err != nil {
-		return nil, err
-	}
-	if passes {
-		return t.explain(ctx, r)
+	if r.Outcome != Killed { // or so would the others be
+		passes, err := t.passes(ctx, enough-runs)
+		if err != nil {
+			return nil, err
+		}
+		if passes {
+			return t.explain(ctx, r)
+		}
 	}
 	return t.always(ctx, r)
 }
@@ -149,7 +189,7 @@ func (t *Trial) why(ctx context.Context, r *Run, runs int, always bool) (*Flake,
 // passes reports whether the test passes in one of so many orders of its goroutines.
 func (t *Trial) passes(ctx context.Context, orders int) (bool, error) {
 	for seed := range max(orders, 0) {
-		r, err := t.run(ctx, Calm(uint64(seed+1)))
+		r, err := t.run(ctx, t.calmWorld(uint64(seed+1)))
 		if err != nil || !r.Failed() {
 			return err == nil, err
 		}

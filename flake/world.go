@@ -18,16 +18,24 @@ type World struct {
 	Seed     uint64
 	Delays   int           // delayed turns per million
 	DelayMax time.Duration // the longest delay
+	DelayCap time.Duration // longer delays and holds are cut to it; unlike DelayMax it changes no draw
 	Switches int           // preemptions per million preemption points
 	Depth    int           // instead of the above: random ranks, of which Depth-1 change
 	Length   int           // the points among which they do
 	Turn     time.Duration // what a turn costs
 	Leaks    bool          // fail a test that leaves goroutines behind
 	Date     time.Time     // when the clock starts
+	Clock    time.Duration // added to Date
+	Pools    bool          // sync.Pool.Get misses the latest Put now and then
+	Listings bool          // directories list their entries in shuffled order
+	Shared   bool          // packages are initialised with seed 0, so that the run can be a fork
 	Recipe   Recipe
 	Keep     *Set  // the disturbances to make; nil is all
 	Fork     *Fork // nil is none
 }
+
+// leakPatience is how long goroutines may outlive their test.
+const leakPatience = time.Second
 
 // A Fork gives a run another future: from a turn on, everything random comes
 // from another seed.
@@ -57,6 +65,7 @@ func Draw(seed uint64, calm *Run) World {
 	if kind >= 4 {
 		w.Switches = rate(16<<(2*r.IntN(3)), calm.Points)
 	}
+	w.vary(calm)
 	return w
 }
 
@@ -74,6 +83,18 @@ func (w World) String() string {
 	if w.DelayMax > 0 {
 		list = append(list, fmt.Sprintf("delaymax=%dns", w.DelayMax))
 	}
+	if w.DelayCap > 0 {
+		list = append(list, fmt.Sprintf("delaycap=%dus", w.DelayCap.Microseconds()))
+	}
+	if w.Clock > 0 {
+		list = append(list, fmt.Sprintf("clock=%d", w.Clock))
+	}
+	if w.Pools {
+		list = append(list, "pools=1")
+	}
+	if w.Listings {
+		list = append(list, "listings=1")
+	}
 	if w.Depth > 0 {
 		list = append(list, fmt.Sprintf("depth=%d,length=%d", w.Depth, w.Length))
 	}
@@ -81,7 +102,7 @@ func (w World) String() string {
 		list = append(list, fmt.Sprintf("turn=%dns", w.Turn))
 	}
 	if w.Leaks {
-		list = append(list, "leaks=1s")
+		list = append(list, "leaks="+leakPatience.String())
 	}
 	for _, h := range w.Recipe {
 		list = append(list, "hold="+h.String())
@@ -100,7 +121,11 @@ func (w World) MarshalText() ([]byte, error) { return []byte(w.String()), nil }
 
 // Environment is what makes a process this world.
 func (w World) Environment() []string {
-	env := []string{abi.EnvSeed + "=" + strconv.FormatUint(w.Seed, 10), abi.EnvWorld + "=" + w.String()}
+	seed := strconv.FormatUint(w.Seed, 10)
+	env := []string{abi.EnvSeed + "=" + seed, abi.EnvWorld + "=" + w.String()}
+	if w.Shared {
+		env = []string{abi.EnvSeed + "=0", abi.EnvTestSeed + "=" + seed, abi.EnvTestWorld + "=" + w.String()}
+	}
 	if !w.Date.IsZero() {
 		env = append(env, abi.EnvDate+"="+simulator.FormatDate(w.Date))
 	}

@@ -1,12 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -21,25 +23,32 @@ import (
 // A seeding is ijongo test with seeds: each test runs deterministically under many of
 // them.
 type seeding struct {
-	seeds   int
-	seed    string // one seed to run again; empty is none
-	recipe  flake.Recipe
-	guided  bool
-	time    time.Duration
-	shard   string
-	changed string
-	slack   bool
-	leaks   bool
-	date    time.Time
-	junit   string
-	wall    time.Duration
-	binary  string
+	seeds    int
+	seed     string // one seed to run again; empty is none
+	recipe   flake.Recipe
+	guided   bool
+	time     time.Duration
+	shard    string
+	changed  string
+	slack    bool
+	leaks    bool
+	date     time.Time
+	junit    string
+	wall     time.Duration
+	binary   string
+	together bool
+	events   bool
+	gate     seedGate
 
+	set            map[string]bool // the flags that were given
 	args           *gotest.Args
 	build, test    []string // flags for the go command and for the test binary
 	stdout, stderr io.Writer
 	began          time.Time
-	said           error // why -json could not be written
+	groups         []*flake.Trial // tests that ran together
+	neighbor       bool           // the findings are of other seeds than -seed
+	unbuilt        []string       // packages, when the time was up
+	said           error          // why -json could not be written
 }
 
 func (s *seeding) flags(fs *flag.FlagSet) {
@@ -57,6 +66,9 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 		s.date, err = simulator.ParseDate(text)
 		return err
 	})
+	fs.BoolVar(&s.together, "together", true, "with some seeds, run the tests of a package in one process, shuffled; with -seed, do only that if given")
+	fs.BoolVar(&s.events, "test2json", false, "with seeds, print the events of go test -json, for gotestsum and editors")
+	s.gate.flags(fs)
 	fs.StringVar(&s.junit, "junit", "", "with seeds, write JUnit XML to `FILE`")
 	fs.StringVar(&s.binary, "o", "", "with -seed, keep the test binary as `FILE`, and print how to run it by hand")
 	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `DURATION` in real time")
@@ -65,11 +77,13 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 // wanted reports whether the flags ask for seeds, and not for coverage. It is an
 // error when they ask for both.
 func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
-	wanted := s.seeds != 0 || s.seed != "" || s.time != 0 || s.slack
+	wanted := s.seeds != 0 || s.seed != "" || s.time != 0 || s.slack || s.gate.ci
 	var err error
+	s.set = make(map[string]bool)
 	fs.Visit(func(f *flag.Flag) {
+		s.set[f.Name] = true
 		switch f.Name {
-		case "seeds", "seed", "for", "slack", "with":
+		case "seeds", "seed", "for", "slack", "with", "ci":
 		case "o":
 			if s.seed == "" {
 				err = errors.New("ijongo test: -o keeps the binary of one seed (add -seed N)")
@@ -78,7 +92,7 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
 			}
-		case "guided", "shard", "changed", "junit", "wall", "leaks", "date":
+		case "guided", "shard", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "baseline", "update-baseline", "github":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -96,6 +110,12 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 	s.args, s.stdout, s.stderr, s.began = a, stdout, stderr, time.Now()
 	seeds, err := s.choose()
 	if err != nil {
+		return err
+	}
+	if s.events && a.JSON {
+		return errors.New("ijongo test: -json and -test2json both write to standard output (choose one)")
+	}
+	if err := s.gate.open(ctx, s.set); err != nil {
 		return err
 	}
 	if s.build, s.test, err = a.ForBinary(); err != nil {
@@ -136,17 +156,83 @@ func (s *seeding) search(ctx context.Context, c *suite.Config, packages []suite.
 		builder.Wait()
 		return errors.Join(err, failed)
 	}
-	search := flake.Search{Seeds: seeds, Guided: s.guided && s.seed == "", Recipe: s.recipe, For: s.time, Workers: s.workers(), Found: s.found}
+	search := s.newSearch(seeds)
+	search.Guided, search.Recipe, search.For = s.guided && s.seed == "", s.recipe, s.time
 	trials, err := search.Run(ctx, tests)
 	stop()
 	builder.Wait()
-	if late := len(packages) - built; late > 0 && err == nil {
-		fmt.Fprintf(s.stderr, "ijongo: %s not built when the time was up\n", plural.Of(late, "package"))
+	s.groups = search.Groups
+	if built < len(packages) && err == nil {
+		for _, p := range packages {
+			if !p.Done {
+				s.unbuilt = append(s.unbuilt, p.ImportPath)
+			}
+		}
 	}
-	if err := errors.Join(err, failed); err != nil || s.binary == "" {
-		return s.finish(trials, err)
+	switch err = errors.Join(err, failed); {
+	case err != nil:
+	case s.binary != "":
+		return errors.Join(s.finish(trials, nil), s.keep(trials, seeds.First))
+	case s.seed != "" && len(flakesOf(trials)) == 0:
+		trials, err = s.neighbors(ctx, trials, seeds.First)
 	}
-	return errors.Join(s.finish(trials, nil), s.keep(trials, seeds.First))
+	return s.finish(trials, err)
+}
+
+func (s *seeding) newSearch(seeds flake.Seeds) *flake.Search {
+	return &flake.Search{Seeds: seeds, Workers: s.workers(), Found: s.found, MaxDelay: s.gate.maxDelay, Together: s.meeting()}
+}
+
+// meeting says when tests run in one process.
+func (s *seeding) meeting() flake.Meeting {
+	switch {
+	case !s.together, s.seed != "" && !s.set["together"]:
+		return flake.Never
+	case s.seed != "":
+		return flake.Only
+	case s.args.Has("shuffle") && s.args.Value("shuffle") != "off":
+		return flake.Always
+	}
+	return flake.Sometimes
+}
+
+// neighbors is called when the one seed has passed. After an edit a seed is another schedule,
+// so it tries the seeds after it. It returns their trials if one fails.
+func (s *seeding) neighbors(ctx context.Context, passed []*flake.Trial, seed uint64) ([]*flake.Trial, error) {
+	const limit = 10 * time.Second
+	n := cmp.Or(s.seeds, ciSeeds+1) - 1
+	tests := make(map[*flake.Binary][]*flake.Test)
+	for _, t := range passed {
+		if !t.Skipped {
+			tests[t.Binary] = append(tests[t.Binary], t.Test)
+		}
+	}
+	if n <= 0 || len(tests) == 0 {
+		return passed, nil
+	}
+	fmt.Fprintf(s.stderr, "ijongo: seed %d passes. That proves little if the code has changed, as the seed is then another schedule\n", seed)
+	packages := make(chan []*flake.Test, len(tests))
+	for _, list := range tests {
+		packages <- list
+	}
+	close(packages)
+	search := s.newSearch(flake.Seeds{First: seed + 1, Step: 1, N: n})
+	search.Guided, search.For = s.guided, limit
+	trials, err := search.Run(ctx, packages)
+	if err != nil {
+		return passed, err
+	}
+	if len(flakesOf(trials)) > 0 {
+		fmt.Fprintln(s.stderr, "ijongo: a neighboring seed fails (after a fix, run -seeds 1000)")
+		s.groups, s.neighbor = search.Groups, true
+		return trials, nil
+	}
+	runs := 0
+	for _, t := range slices.Concat(trials, search.Groups) {
+		runs += t.Runs
+	}
+	fmt.Fprintf(s.stderr, "ijongo: so do %s with neighboring seeds (after a fix, run -seeds 1000)\n", plural.Of(runs, "run"))
+	return passed, nil
 }
 
 // choose returns the seeds that the flags ask for.
@@ -160,6 +246,9 @@ func (s *seeding) choose() (flake.Seeds, error) {
 	}
 	if s.seeds < 0 {
 		return flake.Seeds{}, fmt.Errorf("ijongo test: -seeds %d (how many seeds to run)", s.seeds)
+	}
+	if s.gate.ci && s.seeds == 0 && s.time == 0 {
+		s.seeds = ciSeeds
 	}
 	all := flake.Upto(s.seeds)
 	if s.shard == "" {
@@ -181,7 +270,7 @@ func (s *seeding) suite(ctx context.Context, scratch *flake.Scratch) (*suite.Con
 	return &suite.Config{
 		Patterns: s.args.Packages, Flags: s.build, Overlay: overlay, Changed: s.changed,
 		Run: s.args.Value("run"), Skip: s.args.Value("skip"),
-		Args: append(s.test, s.args.Rest...), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
+		Args: slices.Concat(s.test, s.args.Rest[min(len(s.args.Rest), 1):]), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
 	}, nil
 }
 
@@ -195,23 +284,22 @@ func (s *seeding) workers() int {
 
 // finish reports what was found. An error that ended the search comes last.
 func (s *seeding) finish(trials []*flake.Trial, err error) error {
+	list := flakesOf(trials)
+	if s.gate.update && err == nil {
+		err = s.gate.accept(list, s.stderr)
+	}
 	if s.junit != "" {
 		err = errors.Join(err, s.writeJUnit(trials))
 	}
-	if err := errors.Join(s.print(trials), err); err != nil {
+	if err := errors.Join(s.print(trials), s.annotate(list), err); err != nil {
 		return err
 	}
-	code := 0
+	return verdict(list, s.untested(trials))
+}
+
+func flakesOf(trials []*flake.Trial) (list []*flake.Flake) {
 	for _, t := range trials {
-		for _, f := range t.Flakes {
-			if f.Kind != flake.Limit {
-				return errFound
-			}
-			code = 2 // the simulation is at fault, as the report says
-		}
+		list = append(list, t.Flakes...)
 	}
-	if code != 0 {
-		return &exitError{Code: code}
-	}
-	return nil
+	return list
 }

@@ -23,6 +23,8 @@ type totals struct {
 	Simulated           time.Duration
 	CPU                 time.Duration
 	Elapsed             time.Duration
+	Notes               int `json:",omitempty"` // among Flakes
+	Together            int `json:",omitempty"` // runs of several tests in one process, besides Runs
 }
 
 func (s *seeding) totals(trials []*flake.Trial) totals {
@@ -33,18 +35,29 @@ func (s *seeding) totals(trials []*flake.Trial) totals {
 		t.Simulated += trial.Simulated
 		t.CPU += trial.CPU
 	}
+	for _, g := range s.groups {
+		t.Together += g.Runs
+		t.Simulated += g.Simulated
+		t.CPU += g.CPU
+	}
+	for _, f := range flakesOf(trials) {
+		if f.Note != "" {
+			t.Notes++
+		}
+	}
 	return t
 }
 
 // found says at once that a test has failed. Text says at the end what is known
 // of it then.
 func (s *seeding) found(f *flake.Flake) {
+	f.Note = s.gate.note(f)
 	if s.args.JSON {
 		s.said = errors.Join(s.said, format.JSON{W: s.stdout}.Line("flake", f))
 		return
 	}
-	if s.seed == "" {
-		fmt.Fprintf(s.stderr, "ijongo: %s fails with seed %d\n", f.Test, f.Seed)
+	if s.seed == "" && !s.events && f.Note == "" && !f.Inconclusive() {
+		fmt.Fprintf(s.stderr, "ijongo: %s fails with seed %d\n", f.Name(), f.Seed)
 	}
 }
 
@@ -55,24 +68,66 @@ func (s *seeding) print(trials []*flake.Trial) error {
 	if s.args.JSON {
 		return s.printJSON(trials, total)
 	}
-	text := format.Text{W: s.stdout, Again: s.again}
-	var list []*flake.Flake
-	for _, t := range trials {
-		list = append(list, t.Flakes...)
+	if s.events {
+		return format.Test2JSON(s.stdout, trials, s.again)
 	}
-	if s.seed != "" || s.args.Has("v") {
+	text, list := format.Text{W: s.stdout, Again: s.again}, flakesOf(trials)
+	if s.seed != "" && !s.neighbor || s.args.Has("v") {
 		for _, f := range list {
 			if err := text.Details(f); err != nil {
 				return err
 			}
 		}
 	}
-	_, err := fmt.Fprintf(s.stdout, "%s, %s: %.0f s simulated in %.1f s, %.1f s of CPU time\n",
-		plural.Of(total.Tests, "test"), plural.Of(total.Runs, "run"), total.Simulated.Seconds(), total.Elapsed.Seconds(), total.CPU.Seconds())
+	together := ""
+	if total.Together > 0 {
+		together = fmt.Sprintf(", with %s of tests together", plural.Of(total.Together, "run"))
+	}
+	_, err := fmt.Fprintf(s.stdout, "%s, %s: %.0f s simulated in %.1f s, %.1f s of CPU time%s\n",
+		plural.Of(total.Tests, "test"), plural.Of(total.Runs, "run"), total.Simulated.Seconds(), total.Elapsed.Seconds(), total.CPU.Seconds(), together)
 	if err != nil {
 		return err
 	}
-	return text.Flakes(list)
+	if err := text.Flakes(list); err != nil || !s.gate.bounded && total.Notes == 0 {
+		return err
+	}
+	_, err = fmt.Fprintf(s.stdout, "%s, %s\n", plural.Of(total.Flakes-total.Notes, "failure"), plural.Of(total.Notes, "note"))
+	return err
+}
+
+// untested names the tests and packages for which the time did not suffice, and reports whether
+// there are any.
+func (s *seeding) untested(trials []*flake.Trial) bool {
+	var names []string
+	for _, t := range trials {
+		if t.Untested && !s.neighbor {
+			names = append(names, t.Name)
+		}
+	}
+	const hint = " (raise -for, or use -seeds)\n"
+	if names != nil {
+		fmt.Fprintf(s.stderr, "ijongo: %s never ran: %s"+hint, plural.Of(len(names), "test"), strings.Join(names, ", "))
+	}
+	if s.unbuilt != nil {
+		fmt.Fprintf(s.stderr, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(s.unbuilt), "package"), strings.Join(s.unbuilt, ", "))
+	}
+	return names != nil || s.unbuilt != nil
+}
+
+// annotate prints the findings for GitHub, which reads standard error too.
+func (s *seeding) annotate(list []*flake.Flake) error {
+	if !s.gate.github {
+		return nil
+	}
+	root, err := repositoryRoot()
+	if err != nil {
+		return err
+	}
+	w := s.stdout
+	if s.args.JSON || s.events {
+		w = s.stderr
+	}
+	return format.GitHub(w, list, root, s.again)
 }
 
 // tested is what -json says of a test.
@@ -105,7 +160,13 @@ func (s *seeding) again(f *flake.Flake) string {
 	if f.Recipe != nil {
 		words = append(words, "-recipe", f.Recipe.String())
 	}
-	words = append(words, "-run", flake.Pattern(f.Test))
+	words = append(words, "-run", f.Run)
+	if skip := s.args.Value("skip"); strings.Contains(skip, "/") {
+		words = append(words, "-skip", skip)
+	}
+	if len(f.With) > 0 {
+		words = append(words, "-together")
+	}
 	if s.leaks {
 		words = append(words, "-leaks")
 	}
@@ -131,6 +192,10 @@ func (s *seeding) again(f *flake.Flake) string {
 // keep copies the binary of the one test that was run out of the directory that is
 // removed, and says how to run it with the same seed.
 func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
+	list := flakesOf(trials)
+	if len(s.groups) > 0 {
+		trials = s.groups
+	}
 	if len(trials) != 1 {
 		return fmt.Errorf("ijongo test: -o keeps the binary of one test, and -run names %d", len(trials))
 	}
@@ -143,11 +208,14 @@ func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 		return err
 	}
 	w := t.World(seed, s.recipe)
-	for _, f := range t.Flakes {
-		w = f.World
+	args := t.Arguments(seed)
+	for _, f := range list {
+		if f.Seed == seed && args[0] == "-test.run="+f.Run { // and not that of fewer tests
+			w = f.World
+		}
 	}
 	w.Leaks, w.Date = s.leaks, s.date
-	_, err = fmt.Fprintf(s.stdout, "by hand: cd %s && %s %s\n", quote.Shell(t.Binary.Dir), quote.Assignments(w.Environment()...), quote.Shell(append([]string{path}, t.Binary.Arguments(t.Name)...)...))
+	_, err = fmt.Fprintf(s.stdout, "by hand: cd %s && %s %s\n", quote.Shell(t.Binary.Dir), quote.Assignments(w.Environment()...), quote.Shell(append([]string{path}, args...)...))
 	return err
 }
 

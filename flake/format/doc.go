@@ -1,3 +1,3 @@
-// Package format writes the results of a search over seeds as text, JSON lines and
-// JUnit XML.
+// Package format writes the results of a search over seeds as text, JSON lines, the events
+// of go test -json, JUnit XML and annotations for GitHub.
 package format

@@ -19,6 +19,7 @@ type suite struct {
 	Name     string     `xml:"name,attr"`
 	Tests    int        `xml:"tests,attr"`
 	Failures int        `xml:"failures,attr"`
+	Errors   int        `xml:"errors,attr,omitempty"`
 	Skipped  int        `xml:"skipped,attr"`
 	Time     string     `xml:"time,attr"`
 	Cases    []testcase `xml:"testcase"`
@@ -32,6 +33,8 @@ type testcase struct {
 	Time     string    `xml:"time,attr"`
 	Skipped  *struct{} `xml:"skipped"`
 	Failures []failure `xml:"failure"`
+	Error    *failure  `xml:"error"`
+	Notes    string    `xml:"system-out,omitempty"`
 }
 
 type failure struct {
@@ -54,9 +57,20 @@ func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) 
 			c.Skipped = new(struct{})
 			s.Skipped++
 		}
+		if t.Untested {
+			c.Error = &failure{Type: "UNTESTED", Message: neverRan}
+			s.Errors++
+		}
 		for _, f := range t.Flakes {
-			text := append(Why(f), "again: "+again(f), "", f.Log)
-			c.Failures = append(c.Failures, failure{string(f.Kind), f.Failure.String(), strings.Join(text, "\n")})
+			message, text := f.Failure.String(), strings.Join(explanation(f, again), "\n")
+			if f.Name() != t.Name {
+				message = f.Name() + ": " + message
+			}
+			if f.Note != "" {
+				c.Notes += message + "\n" + text + "\n"
+			} else {
+				c.Failures = append(c.Failures, failure{string(f.Kind), message, text + "\n\n" + f.Log})
+			}
 		}
 		if len(c.Failures) > 0 {
 			s.Failures++

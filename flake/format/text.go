@@ -20,17 +20,13 @@ type Text struct {
 
 // Flakes writes a paragraph for each flake, ending with the command that reproduces
 // it. Tests that fail without injected delays come first, then the others by shortest
-// failing delay.
+// failing delay, and notes last.
 func (t *Text) Flakes(list []*flake.Flake) error {
-	list = slices.Clone(list)
-	slices.SortStableFunc(list, func(a, b *flake.Flake) int {
-		return cmp.Or(cmp.Compare(rank[a.Kind], rank[b.Kind]), cmp.Compare(a.Late(), b.Late()))
-	})
-	for _, f := range list {
-		if _, err := fmt.Fprintf(t.W, "%-6s %s  %d of %d  %s\n", f.Kind, f.Test, f.Failed, f.Runs, cut(f.Failure.String())); err != nil {
+	for _, f := range sorted(list) {
+		if _, err := fmt.Fprintf(t.W, "%-6s %s  %d of %d  %s\n", label(f), f.Name(), f.Failed, f.Runs, cut(f.Failure.String())); err != nil {
 			return err
 		}
-		for _, line := range append(Why(f), "again: "+t.Again(f)) {
+		for _, line := range explanation(f, t.Again) {
 			if _, err := fmt.Fprintf(t.W, "       %s\n", line); err != nil {
 				return err
 			}
@@ -39,7 +35,30 @@ func (t *Text) Flakes(list []*flake.Flake) error {
 	return nil
 }
 
+func sorted(list []*flake.Flake) []*flake.Flake {
+	return slices.SortedStableFunc(slices.Values(list), func(a, b *flake.Flake) int {
+		isNote := func(f *flake.Flake) int { return min(len(f.Note), 1) }
+		return cmp.Or(cmp.Compare(isNote(a), isNote(b)), cmp.Compare(rank[a.Kind], rank[b.Kind]), cmp.Compare(a.Late(), b.Late()))
+	})
+}
+
 var rank = map[flake.Kind]int{flake.Racy: 0, flake.Flaky: 1, flake.Loose: 2, flake.Broken: 3, flake.Limit: 4}
+
+func label(f *flake.Flake) string {
+	if f.Note != "" {
+		return "NOTE"
+	}
+	return string(f.Kind)
+}
+
+// explanation is what follows the first line of a flake.
+func explanation(f *flake.Flake, again func(*flake.Flake) string) []string {
+	lines := Why(f)
+	if f.Note != "" {
+		lines = append(lines, "note: "+f.Note)
+	}
+	return append(lines, "again: "+again(f))
+}
 
 // Why says in a few lines on what it depends whether the test fails.
 func Why(f *flake.Flake) []string {
@@ -52,28 +71,68 @@ func Why(f *flake.Flake) []string {
 		}
 		return []string{"fails with every seed, and in plain go test: " + f.Plain.String()}
 	case flake.Limit:
-		return []string{"fails with every seed, but passes in plain go test: suspect the simulator"}
+		times := ""
+		if f.PlainRuns > 1 {
+			times = fmt.Sprintf(" (%d runs)", f.PlainRuns)
+		}
+		return []string{"fails with every seed, but passes in plain go test" + times + ": suspect the simulator"}
 	case flake.Loose:
-		return []string{"this seed does not reproduce the run: " + loose(f)}
+		return []string{unsure(f)}
 	}
-	switch len(f.Needed) {
-	case 0:
-		return nil // it was not run again
-	case 1:
-		return []string{"cause: " + Disturbance(f.Needed[0])}
+	var lines, causes []string
+	if len(f.With) > 0 {
+		lines = append(lines, company(f))
 	}
-	const most = 5
-	lines := []string{fmt.Sprintf("%d causes, all needed:", len(f.Needed))}
-	if f.Rough {
-		lines[0] = fmt.Sprintf("%d causes, not fully shrunk in the time allowed:", len(f.Needed))
+	for _, c := range f.Conditions {
+		causes = append(causes, c.Text)
 	}
-	for _, d := range f.Needed[:min(len(f.Needed), most)] {
-		lines = append(lines, "  "+Disturbance(d))
+	for _, d := range f.Needed {
+		causes = append(causes, Disturbance(d))
 	}
-	if more := len(f.Needed) - most; more > 0 {
-		lines = append(lines, fmt.Sprintf("  and %d more", more))
+	switch {
+	case len(causes) == 0:
+		return lines
+	case len(causes) == 1:
+		return append(lines, "cause: "+causes[0])
+	case f.Rough:
+		lines = append(lines, fmt.Sprintf("%d causes, not fully shrunk in the time allowed:", len(causes)))
+	default:
+		lines = append(lines, fmt.Sprintf("%d causes, all needed:", len(causes)))
+	}
+	for _, cause := range some(causes, 5) {
+		lines = append(lines, "  "+cause)
 	}
 	return lines
+}
+
+// some returns the first of a list, and then how many more there are.
+func some(list []string, most int) []string {
+	if len(list) <= most {
+		return list
+	}
+	return append(list[:most:most], fmt.Sprintf("and %d more", len(list)-most))
+}
+
+// company names the other tests that a failure takes.
+func company(f *flake.Flake) string {
+	others := strings.Join(some(f.With, 5), ", ")
+	if f.After {
+		return "fails after " + others
+	}
+	return "fails in one process with " + others
+}
+
+// unsure says why there is no verdict.
+func unsure(f *flake.Flake) string {
+	switch {
+	case f.Plain != nil && f.Plain.Outcome == flake.Killed:
+		return "fails with every seed; plain go test was cut short too soon to compare (raise -wall)"
+	case f.Plain != nil:
+		return "fails with every seed; plain go test passes, or fails for another reason"
+	case f.Failure.Outcome == flake.Killed:
+		return "cut short before it could pass or fail (raise -wall, or see the stacks with the command below)"
+	}
+	return "this seed does not reproduce the run: " + loose(f)
 }
 
 // order says when a race was lost.

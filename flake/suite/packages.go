@@ -19,6 +19,7 @@ import (
 type Package struct {
 	ImportPath string
 	Dir        string
+	Done       bool     // Build has built it, or failed to
 	deps       []string // what the tests are built of
 }
 
@@ -60,7 +61,7 @@ func (c *Config) list(ctx context.Context) (*listing, error) {
 		switch path, isTest := strings.CutSuffix(p.ImportPath, ".test"); {
 		case p.Standard || p.ForTest != "":
 		case isTest && folder[path] != "":
-			l.tested = append(l.tested, Package{path, folder[path], p.Deps})
+			l.tested = append(l.tested, Package{ImportPath: path, Dir: folder[path], deps: p.Deps})
 		default:
 			folder[p.ImportPath], l.folders[p.Dir] = p.Dir, p.ImportPath
 			if p.Module != nil && p.Module.Main {

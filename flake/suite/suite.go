@@ -80,6 +80,7 @@ func (c *Config) Build(ctx context.Context, packages []Package, tests chan<- []*
 			defer mu.Unlock()
 			if ctx.Err() == nil {
 				failed = append(failed, err)
+				packages[i].Done = true
 				done++
 			}
 		})
@@ -99,7 +100,7 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 	}
 	b := &flake.Binary{
 		Package: p.ImportPath, Dir: p.Dir, Path: filepath.Join(dir, path.Base(p.ImportPath)+".test"),
-		Args: slices.Clone(c.Args), GOROOT: c.goroot, Wall: c.Wall, Leaks: c.Leaks, Date: c.Date, Scratch: c.Scratch,
+		Args: slices.Clone(c.Args), GOROOT: c.goroot, Wall: c.Wall, Leaks: c.Leaks, Forks: true, Date: c.Date, Scratch: c.Scratch,
 	}
 	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
 	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", b.Path}, c.Flags...)

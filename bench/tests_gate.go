@@ -1,0 +1,111 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// dependencies are tested from a module that requires them, so they get no preemption
+// points between their statements.
+var dependencies = []subject{
+	{module: "github.com/go-chi/chi/v5@v5.5.0", packages: "github.com/go-chi/chi/v5 github.com/go-chi/chi/v5/middleware"},
+	{module: "go.uber.org/zap@v1.28.0", packages: "go.uber.org/zap go.uber.org/zap/zapcore"},
+	{module: "github.com/uber-go/tally/v4@v4.1.17", packages: "github.com/uber-go/tally/v4"},
+	{module: "github.com/stretchr/testify@v1.12.1", packages: "github.com/stretchr/testify/assert github.com/stretchr/testify/mock github.com/stretchr/testify/suite"},
+}
+
+// prepare makes dir the module from which the subject is tested, and returns the arguments
+// of ijongo test that select its tests.
+func (s subject) prepare(ctx context.Context, dir string) (args []string, err error) {
+	args = slices.Concat(s.flags, []string{"-run=" + s.run, "-skip=" + s.skip}, strings.Fields(s.packages))
+	if !slices.ContainsFunc(dependencies, func(d subject) bool { return d.module == s.module }) {
+		return args, s.fetch(ctx, dir)
+	}
+	if err := os.Mkdir(dir, 0o777); err != nil {
+		return nil, err
+	}
+	mod := "module user\n\ngo 1.26\n\nrequire " + strings.Replace(s.module, "@", " ", 1) + "\n"
+	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
+		return nil, err
+	}
+	_, err = command(ctx, dir, "go", append([]string{"list", "-mod=mod", "-test", "-deps"}, strings.Fields(s.packages)...)...)
+	return args, err
+}
+
+// seeded runs ijongo test, and returns its output and the CPU time of all its processes.
+func seeded(ctx context.Context, ijongo, dir string, args ...string) (out string, cpu time.Duration, err error) {
+	cmd := exec.CommandContext(ctx, ijongo, append([]string{"test"}, args...)...)
+	var stdout, stderr bytes.Buffer
+	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &stdout, &stderr
+	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || cmd.ProcessState.ExitCode() != 1) {
+		return "", 0, fmt.Errorf("%w\n%s%s", err, &stdout, &stderr)
+	}
+	return stdout.String(), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
+}
+
+// gate prints what ijongo test -ci reports for each subject, for a reader to judge.
+func (v *survey) gate(ctx context.Context, ijongo string, which *regexp.Regexp, seeds int) (err error) {
+	for _, s := range slices.Concat(dependencies, subjects) {
+		if !which.MatchString(s.module) {
+			continue
+		}
+		args, failed := s.prepare(ctx, v.dir)
+		out := ""
+		if failed == nil {
+			out, _, failed = seeded(ctx, ijongo, v.dir, append([]string{"-ci", fmt.Sprint("-seeds=", seeds)}, args...)...)
+		}
+		fmt.Printf("## %s\n\n%s\n", s, out)
+		if failed != nil {
+			err = errors.Join(err, fmt.Errorf("%s: %w", s, failed))
+		}
+		if err := errors.Join(ctx.Err(), os.RemoveAll(v.dir)); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// shortTests differ in what their binaries initialise.
+var shortTests = []struct{ name, imports, body string }{
+	{"two goroutines", "", "c := make(chan int); go func() { c <- 1 }(); <-c"},
+	{"an HTTP handler", `"net/http"; "net/http/httptest"`, `http.NotFound(httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil))`},
+}
+
+// rates compares the seeds per CPU second of two commands. All their processes count, less
+// what a search with one seed costs.
+func (v *survey) rates(ctx context.Context, commands []string, seeds int) error {
+	if err := os.Mkdir(v.dir, 0o777); err != nil {
+		return err
+	}
+	fmt.Println("| test | seeds per CPU second | with the other command | ratio |\n|---|---|---|---|")
+	for _, t := range shortTests {
+		source := fmt.Sprintf("package short\n\nimport (\"testing\"; %s)\n\nfunc TestShort(t *testing.T) { %s }\n", t.imports, t.body)
+		for name, text := range map[string]string{"go.mod": "module short\n\ngo 1.26\n", "short_test.go": source} {
+			if err := os.WriteFile(filepath.Join(v.dir, name), []byte(text), 0o666); err != nil {
+				return err
+			}
+		}
+		var rates []float64
+		for _, ijongo := range commands {
+			var cpu [3]time.Duration
+			for i, n := range []int{1, 1, 1 + seeds} { // the first fills the build cache
+				var err error
+				if _, cpu[i], err = seeded(ctx, ijongo, v.dir, fmt.Sprint("-seeds=", n), "."); err != nil {
+					return err
+				}
+			}
+			rates = append(rates, float64(seeds)/(cpu[2]-cpu[1]).Seconds())
+		}
+		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, rates[0], rates[1], rates[0]/rates[1])
+	}
+	return nil
+}

@@ -1,0 +1,55 @@
+package flake
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	colour      = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+	specHeader  = regexp.MustCompile(`^\S+ (?:\[\w+\] )*\[(?:FAILED|PANICKED|TIMEDOUT)\] \[[0-9.]+ seconds\]$`)
+	specMessage = regexp.MustCompile(`^\[(?:FAILED|PANICKED|TIMEDOUT)\] (.*)`)
+	specPlace   = regexp.MustCompile(`^In \[[^]]+\] at: (.+\.go:\d+)`)
+	specNode    = regexp.MustCompile(`\[(?:It|(?:Just)?(?:Before|After)\w+)\] ?`)
+)
+
+// specs returns the failures of Ginkgo specs, which all run in one test and are
+// reported on standard output:
+//
+//   - [FAILED] [0.001 seconds]
+//     Reader [It] reads
+//     /src/reader_test.go:9
+//
+//     [FAILED] Expected
+//     <bool>: false
+//     to be true
+//     In [It] at: /src/reader_test.go:12 @ 01/01/26 00:00:00
+func specs(log, test string) (list []Failure) {
+	if !strings.Contains(log, "] at: ") {
+		return nil
+	}
+	name, named, said := "", true, []string(nil)
+	for line := range strings.Lines(colour.ReplaceAllString(log, "")) {
+		line = strings.TrimSpace(line)
+		if specHeader.MatchString(line) {
+			named = false
+		} else if !named {
+			name, named = specNode.ReplaceAllString(line, ""), true
+		} else if m := specMessage.FindStringSubmatch(line); m != nil {
+			said = []string{m[1]}
+		} else if m := specPlace.FindStringSubmatch(line); m != nil && said != nil {
+			f := Failure{Outcome: Fail, Pos: path.Base(m[1]), Message: strings.Join(said, " "), Test: test, Path: m[1]}
+			if name != "" {
+				f.Test += "/" + strings.Join(strings.Fields(name), "_")
+			}
+			if said = nil; !slices.ContainsFunc(list, f.Same) {
+				list = append(list, f)
+			}
+		} else if said != nil && line != "" && len(said) < 6 {
+			said = append(said, line)
+		}
+	}
+	return list
+}
