@@ -188,6 +188,7 @@ var fileCalls = []struct {
 	{"sendfile", func(s *fileStep) {
 		if to, from := s.fd(), s.file(); s.kind(from) != syscall.S_IFDIR && !s.same(from, to) {
 			s.note(s.do("sendfile", to, from, s.offset(), one(s, 1, 700)))
+			s.drain()
 		}
 	}},
 	{"copy_file_range", func(s *fileStep) {
@@ -196,6 +197,7 @@ var fileCalls = []struct {
 	{"splice", func(s *fileStep) {
 		if from, to := s.fd(), s.fd(); s.kind(from) != syscall.S_IFDIR {
 			s.note(s.do("splice", from, 0, to, 0, one(s, 1, 700), 0))
+			s.drain()
 		}
 	}},
 	{"mkdir", func(s *fileStep) { dir, name := s.at(); s.do("mkdirat", dir, name, 0o755) }},
@@ -278,6 +280,17 @@ var fileCalls = []struct {
 			one(s, 0, 0, syscall.IN_DONT_FOLLOW, syscall.IN_ONLYDIR, syscall.IN_MASK_ADD, syscall.IN_ONESHOT)))
 	}},
 	{"unwatch", func(s *fileStep) { s.do("inotify_rm_watch", s.inotify, one(s, 2, 5, 9)) }},
+}
+
+// drain reads all pipes, before the file changes that their data has come from.
+func (s *fileStep) drain() {
+	b := make([]byte, pipeSize)
+	for _, fd := range s.fds {
+		if s.kind(fd) == syscall.S_IFIFO {
+			n, _ := call(s.k, syscall.SYS_READ, fd, b, len(b)) // it may be empty, or the end for writing
+			s.note(digest(b[:n]))
+		}
+	}
 }
 
 // same reports whether two descriptors refer to one file.

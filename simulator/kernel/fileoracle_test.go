@@ -217,6 +217,15 @@ var fileDifferences = []struct {
 			}
 			return n
 		}, "21"},
+	{"splice and sendfile copy", "Linux lends the file's pages, so that later writes show, which programs cannot rely on",
+		func(t *testing.T, k *Kernel, dir string) any {
+			r, w := pipeOf(t, k)
+			fd, b := put(t, k, dir+"/a", "old"), make([]byte, 3)
+			must[int](t)(call(k, syscall.SYS_SPLICE, fd, int64s(0), w, 0, len(b), 0))
+			must[int](t)(call(k, syscall.SYS_PWRITE64, fd, "new", len(b), 0))
+			must[int](t)(call(k, syscall.SYS_READ, r, b, len(b)))
+			return string(b)
+		}, "old"},
 	{"inotify sees only the program's own changes", "those of others come at times that do not replay",
 		func(t *testing.T, k *Kernel, dir string) any {
 			w := newFileWorld(t, k, dir)
