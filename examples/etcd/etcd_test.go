@@ -57,6 +57,8 @@ func describe(c *cluster.Cluster, clients int, settings ...string) *store {
 		}
 		s.watch(member, from, 200*time.Millisecond)
 	})
+	c.Operation("burst", func(member string) { s.load(member, 20, 0) })
+	c.Operation("trickle", func(member string) { s.load(member, 10, 100*time.Millisecond) })
 	c.Finally("the members agree", s.agree)
 	c.Finally("keys end with their leases", s.noLeases)
 	c.Finally("the history explains every answer", s.Explain)
@@ -175,6 +177,25 @@ func (s *store) put(ctx context.Context, key, value string, options ...clientv3.
 	if r, err := s.etcd().Put(ctx, key, value, options...); err == nil {
 		op.Wrote(r.Header.Revision, key, value)
 	}
+}
+
+// load sends n writes to one member, a gap apart, without waiting for responses in between.
+func (s *store) load(member string, n int, gap time.Duration) {
+	etcd := connect(member)
+	defer etcd.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(n)*gap+500*time.Millisecond)
+	defer cancel()
+	for range n {
+		time.Sleep(gap)
+		s.values++
+		op, value := s.Begin(), fmt.Sprint(s.values)
+		go func() {
+			if r, err := etcd.Put(ctx, "load", value); err == nil {
+				op.Wrote(r.Header.Revision, "load", value)
+			}
+		}()
+	}
+	<-ctx.Done()
 }
 
 func (s *store) delete(ctx context.Context, key string) {
