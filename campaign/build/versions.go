@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -18,9 +19,17 @@ func (p *Package) requiredPrograms() []string {
 	return slices.DeleteFunc(slices.Clone(p.Programs), isVersioned)
 }
 
+// fixedVersion matches a full version or a commit. Other queries, such as latest or v1.2, would
+// change their meaning without a new build, and under a stored scenario.
+var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za-z]+)?|[0-9a-f]{7,40})$`)
+
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
 // version requires. Unlike go install, that works for a module with replace directives.
 func compileVersion(ctx context.Context, program, file string, flags []string) error {
+	path, version, _ := strings.Cut(program, "@")
+	if !fixedVersion.MatchString(version) {
+		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)
+	}
 	file, err := filepath.Abs(file)
 	if err != nil {
 		return err
@@ -30,14 +39,15 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 		return err
 	}
 	defer os.RemoveAll(dir)
-	path, _, _ := strings.Cut(program, "@")
+	// The overlay does not apply to another toolchain, whose program would run outside the simulator.
+	env := append(os.Environ(), "GOWORK=off", "GOTOOLCHAIN=local", "PWD="+dir)
 	for _, args := range [][]string{
 		{"mod", "init", "program"},
 		{"get", program},
-		slices.Concat([]string{"build", "-mod=mod", "-ldflags=-w", "-o", file + ".new"}, flags, []string{path}),
+		slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-ldflags=-w", "-o", file + ".new"}, flags, []string{path}),
 	} {
 		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOWORK=off", "PWD="+dir)
+		cmd.Dir, cmd.Env = dir, env
 		if out, err := cmd.CombinedOutput(); ctx.Err() != nil {
 			return ctx.Err()
 		} else if err != nil {
