@@ -23,6 +23,13 @@ func FuzzFiles(f *testing.F) {
 func fuzzAlone(f *testing.F, config nats.StreamConfig) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		c.Faults = cluster.Kill | cluster.Power
-		use(c, "", newStream(c, config, "a"))
+		s := newStream(c, config, "a")
+		use(c, "", s)
+		c.Operation("deleteNewest", func(string) { s.delete(s.last) })
+		c.Operation("purgeEvicted", func(string) {
+			if info, err := s.info(); err == nil {
+				s.purge(info.State.FirstSeq)
+			}
+		})
 	})
 }
