@@ -141,9 +141,9 @@ type Visit struct {
 	Stops       bool // the machine stands still until it gets a Resume
 }
 
-// RareCalls are the kinds of system call that can be rare: those that change a directory or
-// shorten a file, and the first fsync after a pause.
-var RareCalls = [...]string{"create", "fsync", "link", "mkdir", "rename", "truncate", "unlink"}
+// RareCalls are the kinds of system call that can be rare: those that take a name away or
+// shorten a file, and the fsync of a directory or after a pause.
+var RareCalls = [...]string{"fsync", "rename", "truncate", "unlink"}
 
 // A Resume lets a machine go on at an instant, and the goroutine of the Visit Delay later.
 type Resume struct{ At, Delay int64 }

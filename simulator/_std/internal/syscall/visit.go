@@ -75,14 +75,14 @@ func (m *member) rareCall(trap uintptr) {
 // rareKind returns the one of abi.RareCalls that a system call belongs to, on any architecture.
 func rareKind(call string) string {
 	for _, k := range [...]struct{ part, kind string }{
-		{"sync", "fsync"}, {"unlink", "unlink"}, {"rmdir", "unlink"}, {"link", "link"},
-		{"mkdir", "mkdir"}, {"rename", "rename"}, {"truncate", "truncate"}, {"write", "fsync"}, // with O_SYNC
+		{"sync", "fsync"}, {"write", "fsync"}, // with O_SYNC
+		{"unlink", "unlink"}, {"rmdir", "unlink"}, {"rename", "rename"},
 	} {
 		if strings.Contains(call, k.part) {
 			return k.kind
 		}
 	}
-	return "create"
+	return "truncate" // also by open
 }
 
 // struck records, for a census, that a fault with a window strikes now.
