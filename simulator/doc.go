@@ -51,10 +51,10 @@
 // (_std/runtime/sim_cluster.go). No packet takes less than that, so none arrives in the past
 // of a machine, and who runs when has no influence.
 //
-//	machine 0 (harness)      plans faults, starts the others, is told what they say
+//	machine 0 (harness)      injects faults, starts the others, is told what they say
 //	machine 1, machine 2 ... suffer what the plan says
 //
-// All faults are known when a run begins. A machine looks up itself when it will die. Programs
+// The harness adds each fault to a shared plan shortly before its time. Programs
 // speak to the simulation by a system call that Linux does not have
 // (_std/internal/syscall/cluster.go); package runtime/cluster does it for them.
 //

@@ -22,6 +22,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	var v variant
 	v.flags(flags)
 	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
+	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
 	timeout := timeoutFlag(flags)
 	file, err := oneFile(flags, argv, stdout)
@@ -41,6 +42,9 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	defer s.runner.Fresh()
 	if *diff {
 		return s.diff(ctx, stdout)
+	}
+	if *rate {
+		return s.rate(ctx, *seeds, stdout)
 	}
 	if s.written && *n == 1 {
 		return s.judge(ctx, *seeds, !*quiet, stdout)

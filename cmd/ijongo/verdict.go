@@ -42,6 +42,26 @@ func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout i
 	return s.print(o, f.verdict(v), stdout)
 }
 
+// rate prints with how many other seeds the scenario of s fails as it expects.
+func (s *schedule) rate(ctx context.Context, seeds int, stdout io.Writer) error {
+	f := s.scenario
+	if f == nil {
+		return fmt.Errorf("ijongo replay: -rate is for a scenario, and %s is none (-n repeats any input)", s.path)
+	}
+	seeds = cmp.Or(seeds, replay.LeastSeeds)
+	fails, err := replay.Rate(ctx, s.runner, f.Scenario, seeds, func(o wire.Outcome) bool { return replay.Expected(f.Scenario, o) })
+	if err != nil {
+		return err
+	}
+	if fails == 0 { // perhaps it no longer applies
+		return s.judge(ctx, seeds, false, stdout)
+	}
+	if _, err := fmt.Fprintf(stdout, "fails %d of %d\n", fails, seeds); err != nil {
+		return err
+	}
+	return errFound
+}
+
 func withEachSeed(tried int) string {
 	if tried == 1 {
 		return ""

@@ -49,10 +49,14 @@ func Shrink(ctx context.Context, p Player, s *scenario.Scenario, same func(wire.
 	k.drop()
 	k.trigger()
 	k.simplify()
-	if k.err == nil {
-		k.rate()
+	if k.err != nil {
+		return k.best, k.err
 	}
-	return k.best, k.err
+	fails, err := Rate(ctx, p, k.best, rateSeeds, same)
+	if err == nil {
+		k.best.Fails, k.best.Seeds = fails, rateSeeds
+	}
+	return k.best, err
 }
 
 // A shrinker has the best scenario so far.
@@ -181,18 +185,17 @@ func (k *shrinker) simplify() {
 	}
 }
 
-// rate measures the best scenario on seeds that had no part in choosing it.
-func (k *shrinker) rate() {
-	fails := 0
-	for o, err := range k.player.Each(k.ctx, withSeeds(k.best, otherSeeds(k.seeds[0], trialSeeds+1, rateSeeds)), false) {
-		if k.err = err; err != nil {
-			return
+// Rate returns with how many of n seeds a scenario fails. Shrink compares by none of them.
+func Rate(ctx context.Context, p Player, s *scenario.Scenario, n int, same func(wire.Outcome) bool) (fails int, err error) {
+	for o, err := range p.Each(ctx, withSeeds(s, otherSeeds(s.Seed, trialSeeds+1, n)), false) {
+		if err != nil {
+			return 0, err
 		}
-		if k.same(o) {
+		if same(o) {
 			fails++
 		}
 	}
-	k.best.Fails, k.best.Seeds = fails, rateSeeds
+	return fails, nil
 }
 
 // census returns what the best scenario's failing run visits, or nil.
