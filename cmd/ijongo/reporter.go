@@ -168,7 +168,9 @@ func (o *reporter) show(f *campaign.Failure) {
 	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
 		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
 		for _, step := range s.Steps {
-			fmt.Fprintf(o.stdout, "        %v\n", step)
+			if step.Verb != scenario.Wait || step.When != nil || step.Relative { // or it only reseeds
+				fmt.Fprintf(o.stdout, "        %v\n", step)
+			}
 		}
 	}
 }

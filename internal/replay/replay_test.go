@@ -139,6 +139,23 @@ at 700ms: pause c for 1ms
 at 1.00522s: partition b from a c for 1s
 at 1.30522s: kill a for 1s`
 
+// With the waits, one seed fails. Without them another one does, among few.
+func TestShrinkFindsAnotherSeed(t *testing.T) {
+	m := &model{census: election, run: func(s *scenario.Scenario) wire.Outcome {
+		if len(s.Steps) == 4 && s.Seed == 77 || len(s.Steps) == 3 && s.Steps[0].Verb != scenario.Wait && s.Seed == firstSpareSeed+9 {
+			return outcome("lost")
+		}
+		return outcome("")
+	}}
+	got, err := Shrink(t.Context(), m, parse(found), func(o wire.Outcome) bool { return o.FailsWith("lost") })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(got.Steps) != 3 || got.Seed != firstSpareSeed+9 || got.Fails != 0 {
+		t.Errorf("got\n%s", got.Format())
+	}
+}
+
 func TestShrink(t *testing.T) {
 	for name, test := range map[string]struct {
 		lucky func(trigger bool, seed uint64) bool

@@ -13,6 +13,9 @@ const (
 	trialSeeds = 8   // that compare two scenarios
 	rateSeeds  = 20  // that measure the last one; others than those that chose it
 	budget     = 150 // runs for comparisons
+
+	spareSeeds     = 40      // of the budget, for a failure that is rare among seeds
+	firstSpareSeed = 1 << 16 // beyond those of a verdict or a rate
 )
 
 // Convert returns the scenario of an input, and the outcome of its run. If that fails, the
@@ -113,11 +116,35 @@ func (k *shrinker) drop() {
 				idle.Steps = append(idle.Steps, step)
 			}
 		}
-		k.try(idle)
+		if !k.try(idle) && k.score == 1 {
+			k.reseed(idle)
+		}
 	}
-	// A scenario that fails with one seed only is lucky, and would spend the budget here.
+	// Most of the budget is for triggers.
 	for i := len(k.best.Steps) - 1; i >= 0 && k.left > budget*2/3; i-- {
-		k.try(without(k.best, i))
+		if step := k.best.Steps[i]; step.Verb != scenario.Wait || step.When != nil {
+			k.try(without(k.best, i))
+		}
+	}
+}
+
+// reseed makes c the best if one of some more seeds fails with it. A failure that is rare
+// among seeds is lost with any change, even that of a step which only waits.
+func (k *shrinker) reseed(c *scenario.Scenario) {
+	if k.err != nil {
+		return
+	}
+	seeds, runs := otherSeeds(c.Seed, firstSpareSeed, spareSeeds), 0
+	for o, err := range k.player.Each(k.ctx, withSeeds(c, seeds), false) {
+		if k.err = err; err != nil {
+			return
+		}
+		if k.left--; k.fails(o) {
+			k.best, k.seeds[0] = c, seeds[runs]
+			c.Seed, c.Run = seeds[runs], o.Played.Hash
+			return
+		}
+		runs++
 	}
 }
 
