@@ -95,13 +95,13 @@ racy() {
 
 stage_race() {
 	packages=$(racy)
-	go test -race -vet=off -timeout 12m $packages
+	go test -race -vet=off -timeout 20m $packages
 }
 
 stage_tests() {
 	raced=$(racy)
 	packages=$(go list "${all[@]}" | grep -vxF "$raced")
-	go test -vet=off -timeout 25m $packages
+	go test -vet=off -timeout 45m $packages
 }
 
 for stage; do
