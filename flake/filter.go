@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/testpattern"
 )
 
 // A filter is the pattern of -run or -skip. As in package testing, | divides it into
@@ -21,8 +23,8 @@ func parseFilter(flag, pattern string) (f filter, err error) {
 	if pattern == "" {
 		return nil, nil
 	}
-	for _, text := range splitPattern(pattern, '|') {
-		levels := splitPattern(text, '/')
+	for _, text := range testpattern.Split(pattern, '|') {
+		levels := testpattern.Split(text, '/')
 		a := alternative{sub: text[len(levels[0]):]}
 		for _, level := range slices.Backward(levels) {
 			if a.top, err = regexp.Compile(level); err != nil {
@@ -32,29 +34,6 @@ func parseFilter(flag, pattern string) (f filter, err error) {
 		f = append(f, a)
 	}
 	return f, nil
-}
-
-// splitPattern splits s at each separator that is neither escaped nor in brackets or parentheses.
-func splitPattern(s string, separator byte) (parts []string) {
-	brackets, parens, from := 0, 0, 0
-	for i := 0; i < len(s); i++ {
-		switch c := s[i]; {
-		case c == '\\':
-			i++
-		case c == '[':
-			brackets++
-		case c == ']':
-			brackets = max(brackets-1, 0)
-		case brackets > 0:
-		case c == '(':
-			parens++
-		case c == ')':
-			parens--
-		case c == separator && parens == 0:
-			parts, from = append(parts, s[from:i]), i+1
-		}
-	}
-	return append(parts, s[from:])
 }
 
 // subtests returns the patterns for subtests of the alternatives that match a top-level test.

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/cover/gotest"
+	"github.com/ijongo/ijongo/internal/testpattern"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -33,7 +34,7 @@ func storedFailures(ctx context.Context, a *gotest.Args) (files []string, err er
 		}
 		files = append(files, found...)
 	}
-	run, skip := flagValue(a.Flags, "run"), flagValue(a.Flags, "skip")
+	run, skip := a.Value("run"), a.Value("skip")
 	return slices.DeleteFunc(files, func(file string) bool {
 		name := []string{filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
 		return !selects(run, name) || skip != "" && selects(skip, name)
@@ -63,20 +64,6 @@ func storedIn(ctx context.Context, dir string) (files []string, err error) {
 	return files, nil
 }
 
-// flagValue returns the last value of a flag of go test, or "".
-func flagValue(words []string, name string) (value string) {
-	for i, word := range words {
-		flag, v, hasValue := strings.Cut(word, "=")
-		if !strings.HasPrefix(flag, "-") || strings.TrimPrefix(strings.TrimLeft(flag, "-"), "test.") != name {
-			continue
-		}
-		if value = v; !hasValue && i+1 < len(words) {
-			value = words[i+1]
-		}
-	}
-	return value
-}
-
 // selects reports whether a pattern of go test matches a name, element by element. A
 // pattern that is malformed selects nothing: go test reports it.
 func selects(pattern string, name []string) bool {
@@ -84,8 +71,8 @@ func selects(pattern string, name []string) bool {
 		matches, _ := regexp.MatchString(pattern, name[0])
 		return matches
 	}
-	return slices.ContainsFunc(splitPattern(pattern, '|'), func(alternative string) bool {
-		parts := splitPattern(alternative, '/')
+	return slices.ContainsFunc(testpattern.Split(pattern, '|'), func(alternative string) bool {
+		parts := testpattern.Split(alternative, '/')
 		for i, part := range parts[:min(len(parts), len(name))] {
 			if matches, _ := regexp.MatchString(part, name[i]); !matches {
 				return false
@@ -93,24 +80,6 @@ func selects(pattern string, name []string) bool {
 		}
 		return true
 	})
-}
-
-// splitPattern splits a regular expression at a separator outside brackets and parentheses.
-func splitPattern(pattern string, separator byte) (parts []string) {
-	depth, from := 0, 0
-	for i := 0; i < len(pattern); i++ {
-		switch c := pattern[i]; {
-		case c == '\\':
-			i++
-		case c == '(' || c == '[':
-			depth++
-		case c == ')' || c == ']':
-			depth--
-		case c == separator && depth == 0:
-			parts, from = append(parts, pattern[from:i]), i+1
-		}
-	}
-	return append(parts, pattern[from:])
 }
 
 // replayStored replays stored failures as regression tests, and returns the worst exit code.
