@@ -37,3 +37,7 @@ func runTogether(*exec.Cmd) error        { return errSystem }
 func cacheInHugePages(string)            {}
 func attributes() *syscall.SysProcAttr   { return nil }
 func hear(*letter) (string, error)       { return "", errSystem }
+func mapHead(string) (*abi.Head, error)  { return nil, errSystem }
+func unmapHead(*abi.Head) error          { return errSystem }
+func sleepOn(*uint32, uint32)            {}
+func wake(*uint32)                       {}

@@ -26,18 +26,27 @@ type compiler struct {
 	names roster
 	out   *script
 	err   *scenario.Error
+
+	declared []declaredState // nil until a step needs them
 }
 
 func (c *Cluster) compile(s *scenario.Scenario) (*script, *scenario.Error) {
-	k := &compiler{Cluster: c, names: c.roster(), out: &script{
-		seed: s.Seed, length: len(s.Steps),
+	k := &compiler{Cluster: c, names: c.roster(), out: new(script)}
+	k.out.settings = settings{
+		seed: s.Seed, watch: abi.Watch{Visits: s.Watch, Values: s.Watch},
 		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, defaultTimeout),
-	}}
-	for i := range s.Steps {
-		k.step(&k.out.steps[i], &s.Steps[i])
-		k.out.steps[i].number, k.out.steps[i].seed = i, stepSeed(s.Seed, s.Steps[i].Seed)
 	}
+	k.steps(s.Steps, 0)
 	return k.out, k.err
+}
+
+// steps compiles a scenario's steps from one on.
+func (k *compiler) steps(steps []scenario.Step, from int) {
+	for i := from; i < len(steps); i++ {
+		k.out.steps[i] = step{number: i, seed: stepSeed(k.out.seed, steps[i].Seed)}
+		k.step(&k.out.steps[i], &steps[i])
+	}
+	k.out.length = len(steps)
 }
 
 func or(d, otherwise time.Duration) time.Duration {
@@ -165,7 +174,10 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 	if s.Kind == scenario.Func {
 		name, value = s.Place(), ""
 	}
-	all := declaredStates()
+	if k.declared == nil {
+		k.declared = declaredStates()
+	}
+	all := k.declared
 	found := lookUp(all, name)
 	if len(found) == 0 {
 		k.fail(s.Pos, "no annotation for %v (%s)", s, choices("the program has", namesOf(all)))
@@ -203,11 +215,12 @@ type declaredState struct {
 	holds       bool   // a machine keeps its value
 	ranked      bool   // its values are records
 	group       uint64 // if it crosses two machines
+	ijon.Clauses
 }
 
 func declaredStates() (all []declaredState) {
 	for _, a := range ijon.Annotations() {
-		d := declaredState{name: a.StateName()}
+		d := declaredState{name: a.StateName(), Clauses: a.Clauses}
 		switch a.Verb {
 		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
 			continue
@@ -224,7 +237,7 @@ func declaredStates() (all []declaredState) {
 		if item.Group == "" {
 			continue
 		}
-		d := declaredState{name: item.Title(), short: item.Name, holds: item.Kind == "point", group: item.Meets()}
+		d := declaredState{name: item.Title(), short: item.Name, holds: item.Kind == "point", group: item.Meets(), Clauses: item.Clauses}
 		for _, bin := range item.Bins {
 			if bin.Kind != ijon.Info {
 				d.bins = append(d.bins, bin.Name)

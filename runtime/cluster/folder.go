@@ -25,7 +25,6 @@ func (f folder) failed() bool {
 }
 
 func (f folder) file(name string) string    { return string(f) + "/" + name }
-func (f folder) script() string             { return f.file("script") }
 func (f folder) disk(machine string) string { return f.file("disk-" + machine) }
 func (f folder) result() string             { return f.file("result") }   // the check that does not hold
 func (f folder) output() string             { return f.file("output") }   // of all machines

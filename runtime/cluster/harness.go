@@ -21,6 +21,8 @@ type harness struct {
 	*Cluster
 	plan
 	states
+	head     *abi.Head
+	desk     *desk
 	script   *script
 	shared   *abi.Plan
 	reporter *reporter
@@ -55,14 +57,17 @@ func (c *Cluster) lead() {
 
 func (c *Cluster) newHarness() (h *harness, err error) {
 	h = &harness{Cluster: c, plan: plan{names: c.roster()}, changed: make(chan struct{})}
-	if h.script, err = loadScript(ownFolder().script()); err != nil {
+	if h.shared, err = share(nil); err != nil {
 		return nil, err
 	}
+	h.head, h.came = headOf(h.shared), make(chan struct{}, 1)
+	h.desk = deskOf(h.head)
+	h.script = &h.desk.script
 	first := &abi.Plan{Machines: uint64(len(c.machines)), Watch: h.script.watch}
 	for k, name := range h.names {
 		copy(first.Names[k][:], name)
 	}
-	if h.shared, err = share(first); err != nil {
+	if _, err = share(first); err != nil {
 		return nil, err
 	}
 	c.running = h

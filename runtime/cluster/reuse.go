@@ -109,7 +109,7 @@ func (r *runner) inOne(j *job) (v *violation, output []byte, err error) {
 	}
 	var first *violation
 	if r.searches && !r.alone {
-		if first, output, err = r.verdict(r.next(j)); first == nil {
+		if first, output, err = r.verdict(r.whole(j)); first == nil {
 			return nil, output, err
 		}
 	}
@@ -136,7 +136,7 @@ func (r *runner) settle(j *job, turns uint64) (t trial, err error) {
 	}
 	for t.attempts = 1; ; t.attempts++ {
 		before := t.Summary
-		if t.ended, err = r.next(j); t.ended != nil || err != nil {
+		if t.ended, err = r.whole(j); t.ended != nil || err != nil {
 			return t, err
 		}
 		t.Summary, err = r.folder.summary()
@@ -146,19 +146,18 @@ func (r *runner) settle(j *job, turns uint64) (t trial, err error) {
 	}
 }
 
-// next makes a run in the process that there is, or else in a new one. It returns how the
-// process has ended, or nil if it goes on.
-func (r *runner) next(j *job) (*os.ProcessState, error) {
-	ready := r.folder.sweep
+// readyHost prepares a run in the process that there is, or else in a new one. Play makes it.
+func (r *runner) readyHost(j *job) (play func() (*os.ProcessState, error), err error) {
 	if r.host == nil || r.host.worn() {
-		ready = func() error { return r.renew(j.scenario.Date) }
+		err = r.renew(j.scenario.Date)
+	} else {
+		err = r.folder.sweep()
 	}
-	if err := ready(); err != nil {
-		return nil, err
-	}
-	if err := j.save(r.folder.script()); err != nil {
-		return nil, err
-	}
+	return func() (*os.ProcessState, error) { return r.next(j) }, err
+}
+
+// next asks the process for a run. It returns how the process has ended, or nil if it goes on.
+func (r *runner) next(j *job) (*os.ProcessState, error) {
 	p, seed := r.host, make([]byte, 8)
 	p.runs++
 	binary.LittleEndian.PutUint64(seed, j.seed)
@@ -219,6 +218,12 @@ func (r *runner) clear() error {
 		r.host = nil
 		p.cmd.Process.Kill() // an error means that it has ended
 		if _, err := p.wait(); err != nil {
+			return err
+		}
+	}
+	if head := r.head; head != nil {
+		r.head = nil
+		if err := unmapHead(head); err != nil {
 			return err
 		}
 	}

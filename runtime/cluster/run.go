@@ -23,6 +23,7 @@ type runner struct {
 	*Cluster
 	test   string
 	folder folder
+	head   *abi.Head // of the run in the folder, if there is one
 
 	// Of a cluster in one process:
 	host     *host     // nil between two runs, unless it searches
@@ -159,7 +160,7 @@ func (r *runner) once(j *job) (v *violation, output []byte, err error) {
 	if r.OneProcess {
 		return r.inOne(j)
 	}
-	return r.verdict(r.start(j))
+	return r.verdict(r.whole(j))
 }
 
 // verdict reads what has come of a run that could be made.
@@ -174,21 +175,29 @@ func (r *runner) verdict(ended *os.ProcessState, err error) (v *violation, outpu
 	return v, output, err
 }
 
-// start starts the harness and waits for its end.
-func (r *runner) start(j *job) (*os.ProcessState, error) {
+// whole makes a run from its start to its end, and returns how the harness has ended.
+func (r *runner) whole(j *job) (*os.ProcessState, error) {
+	l, err := r.begin(j, nil)
+	if err != nil {
+		return nil, err
+	}
+	return l.finish()
+}
+
+// readyProcesses prepares a run with a process for each machine. Play makes it.
+func (r *runner) readyProcesses(j *job) (play func() (*os.ProcessState, error), err error) {
 	cmd, output, err := r.harness(j.seed, j.scenario.Date)
 	if err != nil {
 		return nil, err
 	}
-	defer output.Close()
-	if err := j.save(r.folder.script()); err != nil {
-		return nil, err
-	}
-	var exit *exec.ExitError
-	if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
-		return nil, err
-	}
-	return cmd.ProcessState, nil
+	return func() (*os.ProcessState, error) {
+		defer output.Close()
+		var exit *exec.ExitError
+		if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
+			return nil, err
+		}
+		return cmd.ProcessState, nil
+	}, nil
 }
 
 // harness makes a new folder, and returns the command of the harness and the file for its output.
@@ -200,6 +209,10 @@ func (r *runner) harness(seed uint64, date string) (*exec.Cmd, *os.File, error) 
 		return nil, nil, err
 	}
 	if err := makeSparse(r.folder.machines()); err != nil {
+		return nil, nil, err
+	}
+	var err error
+	if r.head, err = mapHead(r.folder.machines()); err != nil {
 		return nil, nil, err
 	}
 	packets := "/" // a name of the same length, so that the processes have the same memory

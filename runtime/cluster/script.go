@@ -1,26 +1,26 @@
 package cluster
 
 import (
-	"hash/fnv"
-	"io"
-	"os"
 	"time"
-	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A script is a scenario whose names have been looked up, as the harness plays it. It has
-// no pointers and always the same size, so that neither the text of a scenario nor its later
-// steps change the addresses in the harness.
+// A script is a scenario whose names have been looked up, as the harness plays it from the
+// desk. It has no pointers.
 type script struct {
+	settings
+	length int
+	steps  [scenario.MaxSteps]step
+}
+
+type settings struct {
 	seed                  uint64
 	think, until, timeout time.Duration
 	watch                 abi.Watch
-	length                int
-	steps                 [scenario.MaxSteps]step
+	cut                   bool // the run ends when the pause does
 }
 
 // A step is a scenario.Step.
@@ -28,6 +28,10 @@ type step struct {
 	number   int // in the scenario, or -1 for what the harness does itself
 	at       time.Duration
 	relative bool
+
+	// Only a runner sets these; a scenario has no words for them.
+	pause bool // see live
+	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see lookout
 
 	cue     cue
 	trigger abi.Trigger
@@ -44,7 +48,8 @@ type step struct {
 	seed          uint64
 }
 
-// maxText bounds the file pattern or version of a step.
+// maxText bounds the file pattern or version of a step, and the name and value of a state
+// that a search finds.
 const maxText = 128
 
 // A cue is what a step waits for.
@@ -72,35 +77,19 @@ func keyOf(text string) uint64 {
 	if text == "" {
 		return 0
 	}
-	h := fnv.New64a()
-	h.Write([]byte(text))
-	return h.Sum64() | 1
+	h := uint64(0xcbf29ce484222325) // FNV-1a; each visit comes here, so it must not allocate
+	for i := 0; i < len(text); i++ {
+		h = (h ^ uint64(text[i])) * 0x100000001b3
+	}
+	return h | 1
 }
 
-func (s *step) text() string {
+func (s *step) text() string { return textOf(&s.name) }
+
+func textOf(b *[maxText]byte) string {
 	n := 0
-	for n < len(s.name) && s.name[n] != 0 {
+	for n < len(b) && b[n] != 0 {
 		n++
 	}
-	return string(s.name[:n])
-}
-
-func (s *script) bytes() []byte { return (*[unsafe.Sizeof(*s)]byte)(unsafe.Pointer(s))[:] }
-
-// save writes the part of the script that is in use. Only this program reads it.
-func (s *script) save(name string) error {
-	used := unsafe.Offsetof(s.steps) + uintptr(s.length)*unsafe.Sizeof(step{})
-	return os.WriteFile(name, s.bytes()[:used], 0o600)
-}
-
-// loadScript makes the same calls for a script of any length.
-func loadScript(name string) (*script, error) {
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	s := new(script)
-	_, err = io.ReadAtLeast(file, s.bytes(), int(unsafe.Offsetof(s.steps)))
-	return s, err
+	return string(b[:n])
 }

@@ -20,9 +20,10 @@ type states struct {
 	records  map[[2]uint64]uint64 // the best rank of the run, by name and instance
 
 	waiting *step
-	visits  int // of its trigger
-	it      int // the machine of the latest trigger
-	stopped int // the machine that waits for the action of a step, or 0
+	came    chan struct{} // its trigger
+	visits  int           // of its trigger
+	it      int           // the machine of the latest trigger
+	stopped int           // the machine that waits for the action of a step, or 0
 }
 
 // A holding is the value that an instance on a machine has.
@@ -31,21 +32,29 @@ type holding struct {
 	name, by, value uint64
 }
 
-// awaitTrigger waits for the nth visit of a step's trigger, and reports whether it came.
-func (h *harness) awaitTrigger(s *step) bool {
+// awaitTrigger waits until a deadline for the nth visit of a step's trigger, if it has one, and
+// reports whether that came.
+func (h *harness) awaitTrigger(s *step, deadline time.Duration) bool {
 	h.waiting, h.visits = s, 0
-	h.shared.Trigger = s.trigger
-	h.shared.Trigger.Machines = uint64(h.counting(s, h.names.servers()))
-	for deadline := now() + h.script.timeout; h.waiting != nil && now() < deadline; {
-		h.awaitChange(deadline)
+	t := &h.shared.Trigger
+	*t = s.trigger
+	t.Machines = uint64(h.counting(s, h.names.servers()))
+	if s.open && s.cue == timed {
+		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.lookout.calls
 	}
-	if h.waiting != nil {
-		h.disarm()
-		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.number), Count: uint32(h.visits)}, "", "")
-		return false
+	timer := time.NewTimer(deadline - now())
+	defer timer.Stop()
+	select {
+	case <-h.came:
+		return true
+	case <-timer.C:
 	}
-	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.number)}, "", h.names[h.it])
-	return true
+	h.disarm()
+	if len(h.came) > 0 { // both at once
+		<-h.came
+		return true
+	}
+	return false
 }
 
 func (h *harness) disarm() { h.waiting, h.shared.Trigger = nil, abi.Trigger{} }
@@ -75,7 +84,8 @@ func (h *harness) visited(m int, at time.Duration, v *sighting) {
 		h.hold(holding{m, v.Name, v.By, v.Value})
 	}
 	s, best := h.waiting, h.improves(v)
-	fires := s != nil && v.Group == 0 && matches(&s.trigger, &v.Visit) && (best || s.trigger.Value != 0)
+	t := &h.shared.Trigger
+	fires := s != nil && v.Group == 0 && matches(t, &v.Visit) && (best || t.Value != 0)
 	if v.Group != 0 {
 		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
@@ -88,10 +98,11 @@ func (h *harness) visited(m int, at time.Duration, v *sighting) {
 			h.visits++
 		}
 	}
-	if fires && h.visits == s.nth {
+	if fires && h.visits >= s.nth {
+		h.desk.status.trigger = *t
 		h.disarm()
 		h.it, h.stopped = m, m
-		h.notify()
+		h.came <- struct{}{}
 		return
 	}
 	must(answer(m, abi.Resume{At: int64(soonest())}))
@@ -125,7 +136,9 @@ func (h *harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 		if h.script.watch.Census {
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
-		fires = fires || s != nil && matches(&s.trigger, &abi.Visit{Name: keyOf(v.Name), Value: keyOf(v.Value)})
+		visit := abi.Visit{Name: keyOf(v.Name), Value: keyOf(v.Value)}
+		h.desk.lookout.see(&visit, &v, h.desk.status.step)
+		fires = fires || s != nil && matches(&s.trigger, &visit)
 	}
 	if never != nil {
 		h.fail(never.Oracle, fmt.Sprintf("on %s and another machine (%s)", h.names[m], never.Pos))

@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"fmt"
+	"os"
+	"runtime"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -18,9 +20,10 @@ func soonest() time.Duration { return now() + lead }
 // play takes the steps in order, until one waits in vain. It returns when the last fault
 // with a duration is over.
 func (h *harness) play() (end time.Duration) {
-	last := time.Duration(0) // when the step before acted
-	for i := range h.script.steps[:h.script.length] {
+	last := time.Duration(0)               // when the step before acted
+	for i := 0; i < h.script.length; i++ { // a pause may change the script
 		s := &h.script.steps[i]
+		h.desk.status.step = i
 		at, came := h.cue(s, last)
 		var from, to set
 		if came {
@@ -44,26 +47,53 @@ func (h *harness) play() (end time.Duration) {
 		}
 		end = later(end, later(last, s.closes))
 	}
+	h.desk.status.step = h.script.length
 	return later(end, h.script.until)
 }
 
 // cue waits until it is time to inject a step's fault, and returns the time of the fault.
+//
+// It makes the same calls for a trigger and for an instant, so that an open step is the same as
+// the one that it turns out to be.
 func (h *harness) cue(s *step, last time.Duration) (at time.Duration, came bool) {
-	switch at = s.at; {
-	case s.cue == triggered:
-		if !h.awaitTrigger(s) {
-			return 0, false
-		}
-		if at = soonest(); s.delay == 0 {
-			return at, true // with the machine still at the trigger
-		}
-		h.resume(at, 0)
-		at += s.delay
-	case s.relative:
+	if at = s.at; s.relative {
 		at += last
 	}
+	deadline := at - lead
+	if s.cue == triggered && !s.open {
+		deadline = now() + h.script.timeout
+	}
+	came = h.awaitTrigger(s, deadline)
+	if !came && s.cue == triggered && !s.open {
+		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.number), Count: uint32(h.visits)}, "", "")
+		return 0, false
+	}
+	h.pause(s, came)
+	if !came {
+		return at, true
+	}
+	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.number)}, "", h.names[h.it])
+	if at = soonest(); s.delay == 0 {
+		return at, true // with the machine still at the trigger
+	}
+	h.resume(at, 0)
+	at += s.delay
 	sleepUntil(at - lead)
 	return at, true
+}
+
+// pause lets the runner change the rest of the script, if the step asks for that. The cluster
+// pauses between two turns, so the harness yields at every step.
+func (h *harness) pause(s *step, triggered bool) {
+	status := &h.desk.status
+	status.at, status.triggered, status.it = now(), triggered, h.it
+	if s.pause {
+		h.head.Pause = abi.PauseAsked
+	}
+	runtime.Gosched()
+	if h.script.cut {
+		os.Exit(0)
+	}
 }
 
 // aim chooses the machines of a step. If nobody holds a state that it names, it waits.

@@ -11,6 +11,7 @@ import (
 // of a machine, or in the one process of all.
 type reporter struct {
 	plan     *abi.Plan
+	desk     *desk
 	machines [1 + maxMachines]visitLog
 }
 
@@ -27,7 +28,7 @@ const censusCap = 200
 // watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
 // instances: those of other processes are known to the harness only.
 func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
-	r := &reporter{plan: plan}
+	r := &reporter{plan: plan, desk: deskOf(headOf(plan))}
 	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census}
 	if plan.Watch.Visits || plan.Watch.Census {
 		o.Visit = r.visit
@@ -69,6 +70,9 @@ func (r *reporter) visit(seen ijon.Visit) {
 	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
 	if r.plan.Watch.Census {
 		l.count(&v, seen)
+	}
+	if r.desk.lookout.see(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
+		r.desk.lookout.claim(t, &v, &seen)
 	}
 	if v.Stops = set(t.Machines).has(m) && matches(t, &v); v.Stops || v.Changed && r.tracked(v.Name) {
 		sighting{Visit: v, rank: seen.Rank}.report()

@@ -39,6 +39,7 @@ var settings = []setting{
 	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
+	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return (*watch)(&s.Watch) }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
 	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},
@@ -186,4 +187,19 @@ func (r recorded) String() string {
 		return fmt.Sprintf("%016x", r.s.Run)
 	}
 	return fmt.Sprintf("%016x %s %s", r.s.Run, quote(r.s.Go), quote(r.s.Tool))
+}
+
+type watch bool
+
+func (w *watch) read(l *line, example string) {
+	if *w = watch(l.take("all")); !*w {
+		l.fail(l.pos(), "watch takes one word (write: %s)", example)
+	}
+}
+
+func (w *watch) String() string {
+	if *w {
+		return "all"
+	}
+	return ""
 }

@@ -27,6 +27,7 @@ type Scenario struct {
 	Think    time.Duration // the mean pause between two operations of a client; 0 is the default
 	Until    time.Duration // clients work at least until then
 	Timeout  time.Duration // how long a step waits for its trigger; 0 is the default
+	Watch    bool          // machines report all states, as in the search that wrote it, and not only those that it names
 
 	Build Build
 	Steps []Step

@@ -73,6 +73,9 @@ type Config struct {
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted
 	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
 	Cover       *Size    `json:",omitempty"` // of the Coverage to count in, if there is one
+
+	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
+	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that divide the sweep of states
 }
 
 // A Message is one line from a target; one field is set.
@@ -124,11 +127,12 @@ type Stats struct {
 	Skipped   []Skip   // annotations whose expression has panicked
 	Forgotten []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
 	Channels  []Channel
-	Known     uint64 `json:",omitempty"` // runs whose failure does not count
-	Costly    uint64 `json:",omitempty"` // runs that did many times the usual work
-	Held      int64  `json:",omitempty"` // the process exits because it retains this many bytes between runs
-	Why       *Why   `json:",omitempty"` // every few seconds, and at the end
-	Done      bool   // last message of this process: Execs used up or stopped
+	Known     uint64    `json:",omitempty"` // runs whose failure does not count
+	Costly    uint64    `json:",omitempty"` // runs that did many times the usual work
+	Held      int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs
+	Why       *Why      `json:",omitempty"` // every few seconds, and at the end
+	Steering  *Steering `json:",omitempty"` // of a simulated cluster
+	Done      bool      // last message of this process: Execs used up or stopped
 }
 
 // A Channel is a kind of feedback and how many elements were new in it.

@@ -1,0 +1,44 @@
+package cluster
+
+import (
+	"time"
+	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+// A desk is what a run and its runner say to each other. It lies in the memory that the
+// machines share, so that what is on it does not change their heaps. The runner uses it before
+// the run, while that is paused, and after it.
+type desk struct {
+	status  status
+	lookout lookout
+	script  script
+}
+
+// A status says where a run is.
+type status struct {
+	step      int           // whose cue is awaited, or has come; the script's length after the last
+	at        time.Duration // of the pause
+	triggered bool          // the cue was a trigger, and it has come
+	it        int           // the machine of the latest trigger
+	trigger   abi.Trigger   // which that was
+}
+
+// A desk has to fit.
+var _ [unsafe.Sizeof(abi.Head{}.Desk) - unsafe.Sizeof(desk{})]byte
+
+func deskOf(head *abi.Head) *desk { return (*desk)(unsafe.Pointer(&head.Desk)) }
+
+// headOf returns the shared memory that a shared plan is part of.
+func headOf(plan *abi.Plan) *abi.Head {
+	return (*abi.Head)(unsafe.Pointer(uintptr(unsafe.Pointer(plan)) - unsafe.Offsetof(abi.Head{}.Plan)))
+}
+
+// load puts a script on the desk of a run that has not begun. It touches no more of the
+// sparse file than it needs.
+func (d *desk) load(s *script) {
+	d.status, d.lookout.on = status{}, false
+	d.script.settings, d.script.length = s.settings, s.length
+	copy(d.script.steps[:], s.steps[:s.length])
+}

@@ -1,0 +1,38 @@
+package wire
+
+// A SteerMode says what protocol states mean to the search of a simulated cluster.
+type SteerMode string
+
+// The modes. The zero value is SteerOff.
+const (
+	SteerOn    SteerMode = "on"    // they are places to strike, and the search goes on from the rare ones
+	SteerBlind SteerMode = "blind" // they are places to strike, chosen at random; for measurements
+	SteerOff   SteerMode = "off"   // nothing
+)
+
+// Steering is how far the sweep of states has got.
+type Steering struct {
+	States  int    // known ones
+	Struck  int    // those at which a fault was injected
+	Strikes uint64 // such faults
+
+	Branches uint64 // runs that went on from a snapshot
+	Replays  uint64 // runs that played the way to their state again, in whole or in part
+	Adopted  uint64 // scenarios of other workers, shards or campaigns that it has gone on from
+
+	Topics []Topic `json:",omitempty"` // by name
+	Note   string  `json:",omitempty"` // why there are no snapshots
+}
+
+// A Topic is an annotation, item or system call whose values are states.
+type Topic struct {
+	Name    string
+	States  int
+	Struck  int
+	Strikes uint64
+
+	// Of max and its like:
+	Best  string `json:",omitempty"` // the record
+	Rank  uint64 `json:",omitempty"` // a better record has a higher one
+	Steps int    `json:",omitempty"` // of the scenario that has set it
+}
