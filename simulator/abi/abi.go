@@ -25,7 +25,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 2
+const Version = 3
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -129,6 +129,11 @@ type Trigger struct {
 	Group       uint64 // any new sample of this group
 	Call        uint32 // 1 + the index in RareCalls
 	Becomes     bool   // only if the value has changed
+
+	// Before the instant Open, the first visit that a search wants makes itself the trigger.
+	// From then on the run is the same as if the step had named it.
+	Open  int64
+	Calls uint32 // the wanted RareCalls, a bit for each
 }
 
 // A Visit is a machine's report of a state, a rare system call or a sample of a group.
@@ -216,12 +221,28 @@ type Notice struct {
 
 // Shared is the memory that the processes of a cluster share.
 type Shared struct {
+	Head
+	Mail   [Machines - 1]Mail
+	Agreed [1 << 16]Agreed
+}
+
+// Head is the part of Shared that the process which starts a run maps too.
+type Head struct {
 	Summary Summary
 	State   [Machines]State
 	Plan    Plan
-	Mail    [Machines - 1]Mail
-	Agreed  [1 << 16]Agreed
+	Pause   uint32 // a futex
+	_       uint32
+	Desk    [1 << 16]uint64 // belongs to package cluster
 }
+
+// The values of Head.Pause. A pause takes no simulated time, and leaves no trace in the run.
+const (
+	Running    = iota
+	PauseAsked // by the harness; the cluster pauses when the turn ends
+	Paused     // until the process that has started the run sets Running
+	RunOver    // set by that process for itself
+)
 
 // A Summary is complete when the harness has ended.
 type Summary struct {
@@ -241,7 +262,9 @@ type State struct {
 	Next    int64  // when it has work
 	Hash    uint64 // of the decisions of its processes
 	PID     uint32
-	_       [28]byte
+	_       [4]byte
+	Turns   uint64 // of its process, until it last passed the turn
+	_       [16]byte
 }
 
 // Mail is what has been sent to a machine and not taken yet.

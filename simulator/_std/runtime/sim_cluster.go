@@ -98,7 +98,7 @@ func simHorizon() {
 func simPassTo(next int64) bool {
 	c := &simCluster
 	self := &c.shared.State[c.machine]
-	self.Next = next
+	self.Next, self.Turns = next, simTurn.n
 	for {
 		simAwaitBoots()
 		first := simFirst()
@@ -179,6 +179,7 @@ func simLeaveCluster(code int, cause string) {
 	s := &c.shared.State[c.machine]
 	s.Hash = s.Hash*0x100000001b3 ^ sim.hash
 	c.shared.Summary.Turns += simTurn.n
+	s.Turns = 0
 	if c.machine != 0 {
 		var text [40]byte
 		text[0] = simabi.MailGone

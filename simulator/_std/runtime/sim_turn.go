@@ -46,6 +46,7 @@ func simPick(pp *p) *g {
 	if gp, busy := simCollect(); busy {
 		return gp
 	}
+	simPause()
 	for {
 		if simClock.now >= simCluster.until {
 			simPassTo(simClock.now)

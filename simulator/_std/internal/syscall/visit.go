@@ -60,14 +60,16 @@ func (m *member) resume(now time.Duration) (next time.Duration) {
 
 // rareCall is called after a system call that was a rare operation.
 func (m *member) rareCall(trap uintptr) {
-	if t := &m.plan.Trigger; t.Call != 0 || m.plan.Watch.Census {
-		kind := rareKind(table[trap].name)
-		if m.plan.Watch.Census {
-			m.note(abi.Record{Kind: abi.RecordCalled}, kind)
-		}
-		if t.Call == uint32(1+slices.Index(abi.RareCalls[:], kind)) && t.Machines>>uint(m.number)&1 != 0 {
-			m.visit(bytesOf(&abi.Visit{Call: t.Call, Stops: true}))
-		}
+	kind := rareKind(table[trap].name)
+	if m.plan.Watch.Census {
+		m.note(abi.Record{Kind: abi.RecordCalled}, kind)
+	}
+	t, n := &m.plan.Trigger, slices.Index(abi.RareCalls[:], kind)
+	if simNow() < t.Open && t.Calls>>n&1 != 0 {
+		*t = abi.Trigger{Machines: t.Machines, Call: uint32(1 + n)}
+	}
+	if t.Call == uint32(1+n) && t.Machines>>uint(m.number)&1 != 0 {
+		m.visit(bytesOf(&abi.Visit{Call: t.Call, Stops: true}))
 	}
 	m.rare(0)
 }
