@@ -31,7 +31,7 @@ func recipes(ctx context.Context, args []string) error {
 			return err
 		}
 		fmt.Printf("| %s |", s)
-		if err := v.built(ctx, s, func(list []*flake.Test) error { return searchTwice(ctx, v.draw(list), *seeds) }); err != nil {
+		if err := v.built(ctx, s, func(list []*flake.Test) error { return searchTwice(ctx, draw(list, v.most), *seeds) }); err != nil {
 			return err
 		}
 		fmt.Println()

@@ -150,10 +150,10 @@ func (v *survey) measure(ctx context.Context, s subject, r *result) (err error) 
 	}
 	var flakes []*flake.Flake
 	err = v.built(ctx, s, func(list []*flake.Test) error {
-		if err := r.compare(ctx, v.draw(list)); err != nil {
+		if err := r.compare(ctx, draw(list, v.most)); err != nil {
 			return err
 		}
-		trials, err := searchTests(ctx, &flake.Search{Seeds: flake.Upto(0), Guided: true, For: v.limit}, v.draw(list))
+		trials, err := searchTests(ctx, &flake.Search{Seeds: flake.Upto(0), Guided: true, For: v.limit}, draw(list, v.most))
 		if err != nil {
 			return err
 		}
@@ -187,14 +187,14 @@ func (v *survey) built(ctx context.Context, s subject, f func([]*flake.Test) err
 	return errors.Join(err, scratch.Remove())
 }
 
-// draw draws the tests to run.
-func (v *survey) draw(list []*flake.Test) []*flake.Test {
-	if v.most == 0 || len(list) <= v.most {
+// draw returns n tests at random, the same ones each time; 0 is all.
+func draw[T any](list []T, n int) []T {
+	if n == 0 || len(list) <= n {
 		return list
 	}
 	list = slices.Clone(list)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
-	return list[:v.most]
+	return list[:n]
 }
 
 // compare runs tests in plain go test, one after the other, as many use fixed ports, and

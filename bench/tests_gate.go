@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,22 +24,56 @@ var dependencies = []subject{
 	{module: "github.com/stretchr/testify@v1.12.1", packages: "github.com/stretchr/testify/assert github.com/stretchr/testify/mock github.com/stretchr/testify/suite"},
 }
 
-// prepare makes dir the module from which the subject is tested, and returns the arguments
-// of ijongo test that select its tests.
-func (s subject) prepare(ctx context.Context, dir string) (args []string, err error) {
-	args = slices.Concat(s.flags, []string{"-run=" + s.run, "-skip=" + s.skip}, strings.Fields(s.packages))
+// prepare makes dir the module from which the subject is tested.
+func (s subject) prepare(ctx context.Context, dir string) error {
 	if !slices.ContainsFunc(dependencies, func(d subject) bool { return d.module == s.module }) {
-		return args, s.fetch(ctx, dir)
+		return s.fetch(ctx, dir)
 	}
 	if err := os.Mkdir(dir, 0o777); err != nil {
-		return nil, err
+		return err
 	}
 	mod := "module user\n\ngo 1.26\n\nrequire " + strings.Replace(s.module, "@", " ", 1) + "\n"
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
-		return nil, err
+		return err
 	}
-	_, err = command(ctx, dir, "go", append([]string{"list", "-mod=mod", "-test", "-deps"}, strings.Fields(s.packages)...)...)
-	return args, err
+	_, err := command(ctx, dir, "go", append([]string{"list", "-mod=mod", "-test", "-deps"}, strings.Fields(s.packages)...)...)
+	return err
+}
+
+var (
+	testFunc   = regexp.MustCompile(`(?m)^func (Test\w*)\(\w+ \*testing\.T\)`)
+	testMethod = regexp.MustCompile(`(?m)^func \(s\) Test(\w+)\(`)
+)
+
+// sample returns the value of -run that selects n of the subject's tests at random, or all of
+// them if n is 0. It reads the names from the source, which saves a build.
+func (s subject) sample(ctx context.Context, dir string, n int) (string, error) {
+	if n == 0 {
+		return s.run, nil
+	}
+	const files = `{{range .TestGoFiles}}{{$.Dir}}/{{println .}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{println .}}{{end}}`
+	out, err := command(ctx, dir, "go", slices.Concat([]string{"list", "-f", files}, s.flags, strings.Fields(s.packages))...)
+	if err != nil {
+		return "", err
+	}
+	declaration, parent := testFunc, ""
+	if s.methods {
+		declaration, parent = testMethod, "^Test$/"
+	}
+	run, skip := regexp.MustCompile(s.run), regexp.MustCompile(cmp.Or(s.skip, "^$"))
+	var names []string
+	for file := range strings.FieldsFuncSeq(string(out), func(r rune) bool { return r == '\n' }) {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			return "", err
+		}
+		for _, m := range declaration.FindAllSubmatch(source, -1) {
+			if run.Match(m[1]) && !skip.Match(m[1]) {
+				names = append(names, string(m[1]))
+			}
+		}
+	}
+	return parent + "^(" + strings.Join(draw(names, n), "|") + ")$", nil
 }
 
 // seeded runs ijongo test, and returns its output and the CPU time of all its processes.
@@ -49,7 +84,7 @@ func seeded(ctx context.Context, ijongo, dir string, args ...string) (out string
 	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || cmd.ProcessState.ExitCode() != 1) {
 		return "", 0, fmt.Errorf("%w\n%s%s", err, &stdout, &stderr)
 	}
-	return stdout.String(), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
+	return stdout.String() + stderr.String(), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
 }
 
 // gate prints what ijongo test -ci reports for each subject, for a reader to judge.
@@ -58,12 +93,8 @@ func (v *survey) gate(ctx context.Context, ijongo string, which *regexp.Regexp, 
 		if !which.MatchString(s.module) {
 			continue
 		}
-		args, failed := s.prepare(ctx, v.dir)
-		out := ""
-		if failed == nil {
-			out, _, failed = seeded(ctx, ijongo, v.dir, append([]string{"-ci", fmt.Sprint("-seeds=", seeds)}, args...)...)
-		}
-		fmt.Printf("## %s\n\n%s\n", s, out)
+		out, cpu, failed := v.gateOne(ctx, ijongo, s, seeds)
+		fmt.Printf("## %s (-tests %d -seeds %d: %.0f CPU s with the build)\n\n%s\n", s, v.most, seeds, cpu.Seconds(), out)
 		if failed != nil {
 			err = errors.Join(err, fmt.Errorf("%s: %w", s, failed))
 		}
@@ -72,6 +103,18 @@ func (v *survey) gate(ctx context.Context, ijongo string, which *regexp.Regexp, 
 		}
 	}
 	return err
+}
+
+func (v *survey) gateOne(ctx context.Context, ijongo string, s subject, seeds int) (out string, cpu time.Duration, err error) {
+	if err := s.prepare(ctx, v.dir); err != nil {
+		return "", 0, err
+	}
+	run, err := s.sample(ctx, v.dir, v.most)
+	if err != nil {
+		return "", 0, err
+	}
+	args := []string{"-ci", fmt.Sprint("-seeds=", seeds), "-run=" + run, "-skip=" + s.skip}
+	return seeded(ctx, ijongo, v.dir, slices.Concat(args, s.flags, strings.Fields(s.packages))...)
 }
 
 // shortTests differ in what their binaries initialise.
