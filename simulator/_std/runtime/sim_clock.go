@@ -20,6 +20,7 @@ var simClock struct {
 	looks   int      // operations of this turn that could have blocked
 	tired   guintptr // who did too many of them last
 	longer  int      // how often in a row
+	naps    int      // sleeps shorter than the timer slack
 }
 
 const (

@@ -242,7 +242,7 @@ func simBeginRun(seed uint64) {
 	const hour = 3600e9
 	c, shared := &simClock, simCluster.shared
 	c.begin = (c.now/hour + 2) * hour
-	c.now, c.step, c.looks, c.tired = c.begin+1, simStep{}, 0, 0
+	c.now, c.step, c.looks, c.tired, c.naps = c.begin+1, simStep{}, 0, 0, 0
 	getg().simStep = simStep{name: 1}
 	sim.members, sim.hash = 1<<16, 0 // those outside of runs have smaller numbers
 	simSeedRun(seed)

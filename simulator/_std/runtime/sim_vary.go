@@ -47,3 +47,22 @@ func simHurry(gp *g) {
 		simClock.now = max(simClock.now, min(simClock.now+(l.turns-simRestless)*1000, l.first))
 	}
 }
+
+// Linux wakes a sleeping thread up to 50 µs late. Without that, a loop that works for a second and
+// sleeps for a microsecond in between would do hundreds of times its real work.
+const (
+	simTimerSlack = 50_000 // nanoseconds
+	simExactNaps  = 1000   // shorter sleeps that are exact, so that they still order goroutines
+)
+
+// simSlack returns when a sleep ends that is meant to end at when.
+func simSlack(when int64) int64 {
+	gp, c := getg(), &simClock
+	if gp.sim == 0 || gp.bubble != nil || !simAlone(gp) || when <= c.now || when-c.now >= simTimerSlack {
+		return when
+	}
+	if c.naps++; c.naps <= simExactNaps {
+		return when
+	}
+	return c.now + simTimerSlack
+}
