@@ -34,6 +34,8 @@ func (f *Flake) sameCause(g *Flake, maxDelay time.Duration) bool {
 		return false
 	case stalls:
 		return true
+	case (f.Kind == Racy || g.Kind == Racy) && len(f.With)+len(g.With) == 0 && len(f.Needed)+len(g.Needed) == 0:
+		return true // a condition also changes the order of goroutines, which is known to suffice
 	case f.unscheduled() || g.unscheduled():
 		return slices.Equal(f.With, g.With) && conditions
 	case len(f.Needed) == 0 || len(g.Needed) == 0:

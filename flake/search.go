@@ -19,6 +19,7 @@ type Search struct {
 	Found   func(*Flake)  // is called when a failure is explained, or explained better; one call at a time
 
 	MaxDelay time.Duration // failures that need more are stalls; 0 is DefaultMaxDelay
+	Budget   time.Duration // of CPU time per seed; a test that has used that of all its seeds gets no more; 0 is no limit
 	Together Meeting
 	Groups   []*Trial // set by Run: tests that ran together; their flakes are with the tests that fail
 
@@ -208,6 +209,9 @@ func (s *Search) seed(ctx context.Context, t *Trial) error {
 	}
 	r.Spots = nil // they are many, and the run may be kept
 	t.add(r, s.maxDelay())
+	if s.Budget > 0 && t.started < t.seeds && !t.hopeless() && int64(t.CPU/s.Budget) >= int64(t.seeds) {
+		t.seeds, t.OverBudget = t.started, true
+	}
 	if n == 0 && t.members == nil && s.Together != Never && !slices.ContainsFunc(t.peers, func(p *Trial) bool { return p.Runs == 0 }) {
 		for _, g := range groups(t.peers) {
 			s.enterGroup(g, t.peers)

@@ -9,14 +9,15 @@ import (
 // A Trial is a test, and how it fares in a search.
 type Trial struct {
 	*Test
-	Skipped   bool
-	Untested  bool // the search ended before its first run did
-	Runs      int
-	Failed    int
-	CPU       time.Duration
-	Wall      time.Duration
-	Simulated time.Duration
-	Flakes    []*Flake // each of its different failures
+	Skipped    bool
+	Untested   bool // the search ended before its first run did
+	OverBudget bool // it has not run all seeds, as they took too much CPU time
+	Runs       int
+	Failed     int
+	CPU        time.Duration
+	Wall       time.Duration
+	Simulated  time.Duration
+	Flakes     []*Flake // each of its different failures
 
 	guide      guide
 	seeds      int      // that it is to run

@@ -92,7 +92,7 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
 			}
-		case "guided", "shard", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "baseline", "update-baseline", "github":
+		case "guided", "shard", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -180,7 +180,7 @@ func (s *seeding) search(ctx context.Context, c *suite.Config, packages []suite.
 }
 
 func (s *seeding) newSearch(seeds flake.Seeds) *flake.Search {
-	return &flake.Search{Seeds: seeds, Workers: s.workers(), Found: s.found, MaxDelay: s.gate.maxDelay, Together: s.meeting()}
+	return &flake.Search{Seeds: seeds, Workers: s.workers(), Found: s.found, MaxDelay: s.gate.maxDelay, Budget: s.gate.budget, Together: s.meeting()}
 }
 
 // meeting says when tests run in one process.
@@ -294,6 +294,7 @@ func (s *seeding) finish(trials []*flake.Trial, err error) error {
 	if err := errors.Join(s.print(trials), s.annotate(list), err); err != nil {
 		return err
 	}
+	s.overBudget(trials)
 	return verdict(list, s.untested(trials))
 }
 

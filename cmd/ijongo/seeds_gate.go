@@ -23,6 +23,7 @@ type seedGate struct {
 	ci       bool
 	bounded  bool // by maxDelay
 	maxDelay time.Duration
+	budget   time.Duration
 	file     string
 	update   bool
 	github   bool
@@ -32,11 +33,12 @@ type seedGate struct {
 
 const (
 	ciSeeds      = 100
+	ciBudget     = time.Second
 	baselineName = "flaky-baseline.txt"
 )
 
 func (g *seedGate) flags(fs *flag.FlagSet) {
-	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("gate on races: -seeds %d unless -for is given, -max-delay %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, baselineName))
+	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("gate on races: -seeds %d unless -for is given, -max-delay %v, -budget %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, ciBudget, baselineName))
 	g.maxDelay = flake.DefaultMaxDelay
 	fs.Func("max-delay", "with seeds, a failure that needs more than `DURATION` of delays is only a note", func(text string) error {
 		d, err := time.ParseDuration(text)
@@ -46,6 +48,7 @@ func (g *seedGate) flags(fs *flag.FlagSet) {
 		g.maxDelay, g.bounded = max(d, 1), true // no delay is that short
 		return nil
 	})
+	fs.DurationVar(&g.budget, "budget", 0, "with -seeds, run fewer of them for a test that needs more than `DURATION` of CPU time per seed; 0 is no limit")
 	fs.StringVar(&g.file, "baseline", "", "with seeds, findings listed in `FILE` are only notes")
 	fs.BoolVar(&g.update, "update-baseline", false, "with seeds, add the findings to the baseline (default "+baselineName+" in the module's root)")
 	fs.BoolVar(&g.github, "github", false, "with seeds, also print findings as annotations for GitHub Actions")
@@ -54,6 +57,12 @@ func (g *seedGate) flags(fs *flag.FlagSet) {
 // open applies -ci and reads the baseline.
 func (g *seedGate) open(ctx context.Context, set map[string]bool) (err error) {
 	g.bounded = g.bounded || g.ci
+	if g.budget < 0 {
+		return fmt.Errorf("ijongo test: -budget %v (write a duration such as 1s, or 0 for no limit)", g.budget)
+	}
+	if g.ci && !set["budget"] {
+		g.budget = ciBudget
+	}
 	g.github = g.github || g.ci && !set["github"] && os.Getenv("GITHUB_ACTIONS") == "true"
 	g.known = new(baseline.File)
 	if g.file == "" && (g.ci || g.update) {

@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -112,6 +114,19 @@ func (s *seeding) untested(trials []*flake.Trial) bool {
 		fmt.Fprintf(s.stderr, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(s.unbuilt), "package"), strings.Join(s.unbuilt, ", "))
 	}
 	return names != nil || s.unbuilt != nil
+}
+
+// overBudget names the tests that ran fewer seeds than were asked for.
+func (s *seeding) overBudget(trials []*flake.Trial) {
+	var names []string
+	for _, t := range slices.Concat(trials, s.groups) {
+		if t.OverBudget {
+			names = append(names, fmt.Sprintf("%s (%d)", cmp.Or(t.Name, "tests of "+t.Binary.Package+" together"), t.Runs))
+		}
+	}
+	if names != nil {
+		fmt.Fprintf(s.stderr, "ijongo: fewer seeds for what needs more than %v of CPU time per seed: %s (raise -budget)\n", s.gate.budget, strings.Join(names, ", "))
+	}
 }
 
 // annotate prints the findings for GitHub, which reads standard error too.
