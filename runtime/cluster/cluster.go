@@ -64,6 +64,7 @@ type Cluster struct {
 	known    *regexp.Regexp // failures that do not end the run
 	running  *harness       // in the process of the harness
 
+	provisions     []provision
 	upgrades       []variable
 	operations     []func(machine string)
 	operationNames []string
@@ -138,8 +139,15 @@ func (c *Cluster) Setenv(machine, key, value string) {
 	c.env = append(c.env, variable{machine, key + "=" + value})
 }
 
+// Machines returns the names of the machines that have been added.
+func (c *Cluster) Machines() []string { return c.roster()[1:] }
+
+// Now returns the simulated time since the run began, as the timeline shows it.
+func (c *Cluster) Now() time.Duration { return now() }
+
 // Client adds a client. One operation is one call of do, which is called again and
-// again, with short pauses, until the last fault is over.
+// again, with short pauses, until the last fault is over. Package workload has clients
+// and checks for common data types.
 func (c *Cluster) Client(do func()) { c.clients = append(c.clients, do) }
 
 // Always adds a check that has to hold all the time. It is called after each fault,
@@ -276,6 +284,11 @@ func (c *Cluster) complete() error {
 	}
 	if err := c.addVersions(); err != nil {
 		return err
+	}
+	for _, p := range c.provisions {
+		if err := c.checkProvision(p); err != nil {
+			return err
+		}
 	}
 	return c.environ()
 }

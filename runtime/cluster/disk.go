@@ -15,7 +15,10 @@ import (
 const blockSize = 512
 
 // wipe erases the disk of a machine that is down.
-func (h *harness) wipe(m int, _ *step) error { return os.RemoveAll(ownFolder().disk(h.names[m])) }
+func (h *harness) wipe(m int, _ *step) error {
+	h.lives[m].provided = 0
+	return os.RemoveAll(ownFolder().disk(h.names[m]))
+}
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
 func (h *harness) corrupt(m int, s *step) error {

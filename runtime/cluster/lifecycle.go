@@ -17,6 +17,8 @@ type life struct {
 	version int
 	program abi.Program    // on the heap: the simulator keeps its address
 	chores  []func() error // before it does
+
+	provided int // how many of the cluster's provisions it has had
 }
 
 // bootAll starts the machines, but for those that join later.
@@ -43,6 +45,7 @@ func (h *harness) boot(m int) {
 	if l.version > 0 {
 		l.program.File = built(machine.versions[l.version])
 	}
+	h.furnish(m)
 	l.up, l.began = true, now()
 	must(boot(m, &l.program))
 }
