@@ -1,0 +1,167 @@
+package workload
+
+import "fmt"
+
+// A Bank transfers money between accounts, and reads all balances at once. Their total
+// must never change, and each must follow from the transfers: those acknowledged before the
+// read began, and any of those that are indeterminate or concurrent. It tests that
+// transactions are atomic and isolated.
+type Bank struct {
+	// Transfer moves a positive amount between two accounts, which are numbered from 0. If
+	// funds are insufficient it returns [ErrRejected].
+	Transfer func(machine string, from, to, amount int) error
+
+	// Read returns the balance of each account, from one snapshot.
+	Read func(machine string) ([]int, error)
+
+	// Open, if not nil, creates the accounts unless they exist. It is called until it
+	// succeeds, before any other operation.
+	Open func(machine string, accounts, balance int) error
+
+	// Accounts is their number. The default is 5.
+	Accounts int
+
+	// Balance is what each account starts with. If it is positive, no balance may become
+	// negative.
+	Balance int
+
+	// Eventual allows a read to be of a stale snapshot, until the end.
+	Eventual bool
+
+	Options Options
+}
+
+// Attach adds the clients and checks to a cluster. It panics if a function is missing.
+func (s Bank) Attach(c Cluster) {
+	d := newDriver(c, "Bank", s.Options)
+	s.Accounts = or(s.Accounts, 5)
+	d.require(s.Transfer != nil && s.Read != nil, "a function is missing (set Transfer and Read)")
+	d.require(s.Accounts >= 2 && s.Balance >= 0, "no transfer is possible (write at least 2 Accounts, and a Balance of at least 0)")
+	b := &bank{Bank: s, driver: d, opened: s.Open == nil}
+	d.clients(d.Writers, b.whenOpen(b.transfer))
+	d.clients(d.Readers, b.whenOpen(b.audit))
+	d.finallyWrites(b.whenOpen(b.transfer))
+	d.finally(checkBalance, func() error { return d.everywhere(b.settle) })
+	d.conclude()
+}
+
+type bank struct {
+	Bank
+	*driver
+	opened    bool
+	transfers []transfer
+	good      *op // the latest read without a fault
+}
+
+type transfer struct {
+	*op
+	from, to, amount int
+}
+
+// whenOpen returns an action that first opens the accounts, if need be.
+func (b *bank) whenOpen(do action) action {
+	return func(machine string) *op {
+		if !b.opened {
+			o := b.begin(machine, "open")
+			if !b.perform(o, func() (string, error) { return "", b.Open(machine, b.Accounts, b.Balance) }) {
+				return o
+			}
+			b.opened = true
+		}
+		return do(machine)
+	}
+}
+
+func (b *bank) transfer(machine string) *op {
+	t := transfer{from: intn(b.Accounts), amount: 1 + intn(5)}
+	t.to = (t.from + 1 + intn(b.Accounts-1)) % b.Accounts
+	t.op = b.begin(machine, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
+	b.transfers = append(b.transfers, t)
+	b.perform(t.op, func() (string, error) { return "", b.Transfer(machine, t.from, t.to, t.amount) })
+	return t.op
+}
+
+// audit is the read of a client.
+func (b *bank) audit(machine string) *op {
+	o, balances := b.read(machine)
+	if balances != nil && !b.Eventual && b.afford(len(b.transfers)) {
+		b.violated(checkBalance, b.unexplained(o, balances))
+	}
+	if balances != nil {
+		b.good = o
+	}
+	return o
+}
+
+// settle is a final read.
+func (b *bank) settle(machine string) (*op, error) {
+	o, balances := b.read(machine)
+	if balances == nil {
+		return o, nil
+	}
+	err := b.unexplained(o, balances)
+	if !b.Eventual {
+		b.violated(checkBalance, err)
+	}
+	return o, err
+}
+
+// read returns the balances if it succeeds and they are consistent in themselves.
+func (b *bank) read(machine string) (*op, []int) {
+	var balances []int
+	o := b.begin(machine, "read")
+	if !b.perform(o, func() (_ string, err error) {
+		balances, err = b.Read(machine)
+		return fmt.Sprint(balances), err
+	}) {
+		return o, nil
+	}
+	total := 0
+	for account, balance := range balances {
+		if total += balance; balance < 0 && b.Balance > 0 {
+			b.violated(checkOverdraft, b.blame(o, account, fmt.Sprintf("account %d has %d", account, balance)))
+		}
+	}
+	if want := b.Accounts * b.Balance; total != want || len(balances) != b.Accounts {
+		summary := fmt.Sprintf("%d in %s, not %d in %d", total, count(len(balances), "account"), want, b.Accounts)
+		b.violated(checkTotal, b.blame(o, anyAccount, summary))
+		return o, nil
+	}
+	return o, balances
+}
+
+// unexplained reports a balance outside the bounds that the transfers give it.
+func (b *bank) unexplained(read *op, balances []int) error {
+	least, most := make([]int, b.Accounts), make([]int, b.Accounts)
+	for _, t := range b.transfers {
+		if t.rejected() {
+			continue
+		}
+		least[t.from] -= t.amount
+		most[t.to] += t.amount
+		if t.precedes(read) {
+			most[t.from] -= t.amount
+			least[t.to] += t.amount
+		}
+	}
+	for account, balance := range balances {
+		if low, high := b.Balance+least[account], b.Balance+most[account]; balance < low || balance > high {
+			return b.blame(read, account, fmt.Sprintf("account %d has %d, not between %d and %d", account, balance, low, high))
+		}
+	}
+	return nil
+}
+
+const anyAccount = -1
+
+// blame lists a read, the last good one, and the transfers of an account since that one.
+func (b *bank) blame(read *op, account int, summary string) error {
+	ops := []*op{b.good, read}
+	for _, t := range b.transfers {
+		recent := b.good == nil || t.ended == 0 || t.ended >= b.good.began
+		if recent && (account == anyAccount || t.from == account || t.to == account) {
+			ops = append(ops, t.op)
+		}
+	}
+	return conflictOf(summary, ops...)
+}

@@ -1,0 +1,75 @@
+package workload
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Convergence checks that after the faults all machines come to the same state, as those
+// of a gossip protocol or a CRDT must. It does not say which: add a [Set] to check for lost
+// writes.
+type Convergence struct {
+	// Write, if not nil, changes the state at a machine, using a unique value.
+	Write func(machine, value string) error
+
+	// Read returns the state of one machine as text that is the same for equal states: sort
+	// what has no order. A failure quotes the first line that differs.
+	Read func(machine string) (string, error)
+
+	Options Options
+}
+
+// Attach adds the clients and checks to a cluster. It panics if Read is missing.
+func (s Convergence) Attach(c Cluster) {
+	d := newDriver(c, "Convergence", s.Options)
+	d.require(s.Read != nil, "a function is missing (set Read)")
+	if s.Write != nil {
+		write := newLedger(d).writer("write", s.Write)
+		d.clients(d.Writers, write)
+		d.finallyWrites(write)
+	}
+	d.finally(checkConverged, func() error { return s.compare(d) })
+	d.conclude()
+}
+
+// compare reads all machines. It makes one pass over the answers, and needs no budget.
+func (s Convergence) compare(d *driver) error {
+	var first *op
+	for _, machine := range d.machines() {
+		machine := machine
+		o := d.begin(machine, "read")
+		switch {
+		case !d.perform(o, func() (string, error) { return s.Read(machine) }):
+			return conflictOf(machine+" does not answer", o)
+		case first == nil:
+			first = o
+		case o.result != first.result:
+			a, b := firstDifference(first.result, o.result)
+			return conflictOf(fmt.Sprintf("%s has %q where %s has %q", first.machine, a, machine, b), first, o)
+		}
+	}
+	return nil
+}
+
+// firstDifference returns the lines in which two texts first differ, or parts of them.
+func firstDifference(a, b string) (string, string) {
+	const context = 60
+	at := 0
+	for at < len(a) && at < len(b) && a[at] == b[at] {
+		at++
+	}
+	from := strings.LastIndexByte(a[:at], '\n') + 1
+	if from < at-context {
+		from = at - context
+	}
+	excerpt := func(text string) string {
+		if text = text[from:]; len(text) > 2*context {
+			text = text[:2*context]
+		}
+		if end := strings.IndexByte(text, '\n'); end >= 0 {
+			text = text[:end+1]
+		}
+		return text
+	}
+	return excerpt(a), excerpt(b)
+}

@@ -1,0 +1,88 @@
+package workload
+
+import "fmt"
+
+// A Counter increments a number that starts at 0, and reads it. A read must be at least
+// the number of increments acknowledged before it began, and any earlier read. It must be
+// at most the number of increments that may have happened.
+type Counter struct {
+	Increment func(machine string) error
+	Read      func(machine string) (int, error)
+
+	// Eventual allows stale reads. In the end every machine must count what was acknowledged.
+	Eventual bool
+
+	Options Options
+}
+
+// Attach adds the clients and checks to a cluster. It panics if a function is missing.
+func (s Counter) Attach(c Cluster) {
+	d := newDriver(c, "Counter", s.Options)
+	d.require(s.Increment != nil && s.Read != nil, "a function is missing (set Increment and Read)")
+	n := &counter{Counter: s, driver: d}
+	d.clients(d.Writers, n.increment)
+	d.clients(d.Readers, func(machine string) *op {
+		o, _ := n.read(machine)
+		return o
+	})
+	d.finallyWrites(n.increment)
+	d.finally(checkDurable, func() error { return d.everywhere(n.read) })
+	d.conclude()
+}
+
+type counter struct {
+	Counter
+	*driver
+	acked, highest bound // by increments, and by reads
+	possible       int   // increments that were not rejected
+	latest         *op   // increment
+}
+
+// A bound is a value that the counter has reached, with the operation that shows it.
+type bound struct {
+	n  int
+	by *op
+}
+
+func (c *counter) increment(machine string) *op {
+	o := c.begin(machine, "increment")
+	c.possible, c.latest = c.possible+1, o
+	if c.perform(o, func() (string, error) { return "", c.Increment(machine) }) {
+		c.acked = bound{c.acked.n + 1, o}
+	} else if o.rejected() {
+		c.possible--
+	}
+	return o
+}
+
+// read returns an error if the answer lacks an acknowledged increment. Its checks take
+// constant time, and need no budget.
+func (c *counter) read(machine string) (o *op, stale error) {
+	var n int
+	acked, highest := c.acked, c.highest
+	o = c.begin(machine, "read")
+	if !c.perform(o, func() (_ string, err error) {
+		n, err = c.Read(machine)
+		return fmt.Sprint(n), err
+	}) {
+		return o, nil
+	}
+	if n < 0 || n > c.possible {
+		c.violated(checkWritten, conflictOf(fmt.Sprintf("read %d after at most %s", n, count(c.possible, "increment")), highest.by, c.latest, o))
+		return o, nil
+	}
+	if n > c.highest.n {
+		c.highest = bound{n, o}
+	}
+	if n < acked.n {
+		stale = conflictOf(fmt.Sprintf("read %d after %s", n, count(acked.n, "acknowledged increment")), acked.by, o)
+	}
+	switch {
+	case c.Eventual:
+	case n < highest.n:
+		c.violated(checkFresh, conflictOf(fmt.Sprintf("read %d after %d", n, highest.n), highest.by, o))
+	default:
+		c.violated(checkFresh, stale)
+	}
+	return o, stale
+}

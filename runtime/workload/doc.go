@@ -1,0 +1,48 @@
+// Package workload provides clients for a cluster together with the checks of their
+// histories, after those of Jepsen. A harness supplies the operations of its system as
+// functions:
+//
+//	workload.Set{
+//		Add:  func(machine, value string) error { ... },
+//		Read: func(machine string) ([]string, error) { ... },
+//	}.Attach(c)
+//
+// The workloads are [Register], [Set], [List], [Counter], [Bank], [Queue], [Lock] and
+// [Convergence]. Each picks the machines, makes values that are unique and need no
+// escaping ("v17"), and prints every operation to the timeline. A failure lists the
+// operations that contradict each other:
+//
+//	reads never go back: #9 lacks v2
+//	#4 add v2 at a: ok (1.204s to 1.207s)
+//	#9 read at c: 1 value (1.311s to 1.312s)
+//
+// # Errors
+//
+// An operation that returns an error, or exceeds [Options.Timeout], is indeterminate: it
+// may take effect at any later time, or never. An error made by [Rejected] says that it
+// has no effect. That makes the checks stricter, and the client tries another machine.
+// A function must not retry a request that is not idempotent, unless that is under test.
+//
+// # After the faults
+//
+// Within the cluster's recovery time some machine has to accept a write, so a harness that
+// never reaches its servers fails. Then every machine is read. One that rejects the read
+// is skipped, as long as another answers.
+//
+// Reads are expected to reflect all operations that ended before they began. With
+// Eventual set, only the final reads are, and they are repeated until they do.
+//
+// # Not decided
+//
+// A check that exceeds [Options.Budget], or cannot tell a fault of the system from the
+// effect of an indeterminate operation, prints "not decided" and why. The run passes,
+// unless [Options.MustDecide] is set.
+//
+// # Limitations
+//
+// Operations are on single objects, but for a bank's transfers; there is no check of
+// general transactions. A workload relies on clients that run one at a time, as those
+// of package cluster do.
+//
+// The package is compiled into targets: Go 1.17 syntax, and std only.
+package workload

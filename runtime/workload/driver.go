@@ -1,0 +1,205 @@
+package workload
+
+import (
+	"fmt"
+	"math/rand"
+	"time"
+)
+
+// Tests replace these.
+var (
+	printLine = fmt.Println
+	intn      = rand.Intn
+)
+
+// A driver is what all workloads share: it runs the clients and records their operations.
+type driver struct {
+	Options
+	cluster Cluster
+	name    string
+
+	ops, values int
+	clock       int64
+	busy        int    // clients that are in an operation
+	spent       int    // of the budget
+	undecided   string // the first reason
+}
+
+// An action makes one operation at a machine, and checks its result.
+type action func(machine string) *op
+
+func newDriver(c Cluster, name string, o Options) *driver {
+	d := &driver{Options: o.withDefaults(), cluster: c, name: name}
+	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
+		"an option is negative (write 0 for the default)")
+	return d
+}
+
+// require panics if the harness has described the workload wrongly.
+func (d *driver) require(holds bool, mistake string) {
+	if !holds {
+		panic("workload." + d.name + ": " + mistake)
+	}
+}
+
+// machines is called during the run, since a harness may add machines after the workload.
+func (d *driver) machines() []string {
+	if len(d.Machines) > 0 {
+		return d.Machines
+	}
+	return d.cluster.Machines()
+}
+
+func (d *driver) newValue() string {
+	d.values++
+	return fmt.Sprint("v", d.values)
+}
+
+func (d *driver) begin(machine, what string) *op {
+	d.ops++
+	d.clock++
+	return &op{number: d.ops, what: what, machine: machine, began: d.cluster.Now(), call: d.clock, ack: never}
+}
+
+// perform calls f, which returns its result for people, and reports whether it has
+// succeeded. If not, f may still be running.
+func (d *driver) perform(o *op, f func() (string, error)) bool {
+	var result string
+	done, timer := make(chan error, 1), time.NewTimer(d.Timeout)
+	defer timer.Stop()
+	go func() {
+		var err error
+		result, err = f()
+		done <- err
+	}()
+	select {
+	case o.err = <-done:
+	case <-timer.C:
+		o.err = fmt.Errorf("no answer within %v", d.Timeout)
+	}
+	if o.ended = d.cluster.Now(); o.err == nil {
+		d.clock++
+		o.result, o.ack = result, d.clock
+	}
+	printLine(o)
+	return o.ok()
+}
+
+// clients adds n clients.
+func (d *driver) clients(n int, do action) {
+	for i := 0; i < n; i++ {
+		d.client(func() { d.anywhere(do) })
+	}
+}
+
+func (d *driver) client(do func()) {
+	d.cluster.Client(func() {
+		d.busy++
+		do()
+		d.busy--
+		time.Sleep(d.Pause)
+	})
+}
+
+// anywhere acts at a random machine, and then at the next while they reject it.
+func (d *driver) anywhere(do action) (last *op) {
+	machines := d.machines()
+	first := intn(len(machines))
+	for i := range machines {
+		if last = do(machines[(first+i)%len(machines)]); !last.rejected() {
+			break
+		}
+	}
+	return last
+}
+
+// finally adds a check that waits for the last operations of the clients. It gets three
+// attempts even if earlier checks have used up the time to recover, since the first requests
+// may take pooled connections that a fault has broken.
+func (d *driver) finally(name string, holds func() error) {
+	d.cluster.Finally(name, func() error {
+		for d.busy > 0 {
+			time.Sleep(10 * time.Millisecond)
+		}
+		err := holds()
+		for attempt := 1; attempt < 3 && err != nil; attempt++ {
+			err = holds()
+		}
+		return err
+	})
+}
+
+// finallyWrites adds the check that some machine accepts a write.
+func (d *driver) finallyWrites(write action) {
+	d.finally(checkWrites, func() error { return d.somewhere(write) })
+}
+
+// somewhere acts at one machine after the other until that succeeds.
+func (d *driver) somewhere(do action) error {
+	var failed []*op
+	for _, machine := range d.machines() {
+		o := do(machine)
+		if o.ok() {
+			return nil
+		}
+		failed = append(failed, o)
+	}
+	return conflictOf("every machine fails", failed...)
+}
+
+// everywhere reads at each machine. read returns what is wrong with an answer.
+func (d *driver) everywhere(read func(machine string) (*op, error)) error {
+	var rejected []*op
+	for _, machine := range d.machines() {
+		switch o, err := read(machine); {
+		case o.rejected():
+			rejected = append(rejected, o)
+		case !o.ok():
+			return conflictOf(machine+" does not answer", o)
+		case err != nil:
+			return err
+		}
+	}
+	if len(rejected) == len(d.machines()) {
+		return conflictOf("every machine rejects the read", rejected...)
+	}
+	return nil
+}
+
+// violated fails the run if err is not nil. It returns if the failure is known.
+func (d *driver) violated(check string, err error) {
+	if err != nil {
+		d.cluster.Violated(check, "%v", err)
+	}
+}
+
+// afford takes n comparisons from the budget, if it has them.
+func (d *driver) afford(n int) bool {
+	if n > d.Budget-d.spent {
+		d.cannotDecide(fmt.Sprintf("the budget of %d is spent after %s", d.Budget, count(d.ops, "operation")))
+		return false
+	}
+	d.spent += n
+	return true
+}
+
+func (d *driver) cannotDecide(why string) {
+	if d.undecided == "" {
+		d.undecided = why
+	}
+}
+
+// conclude adds the last check, which gives the verdict on a history without a failure.
+func (d *driver) conclude() {
+	d.finally(checkDecided, func() error {
+		switch {
+		case d.undecided == "":
+			printLine(d.name + ": no contradiction in " + count(d.ops, "operation"))
+		case d.MustDecide:
+			d.cluster.Violated(checkDecided, "%s", d.undecided)
+		default:
+			printLine(d.name + ": not decided: " + d.undecided)
+		}
+		return nil
+	})
+}

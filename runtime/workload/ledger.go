@@ -1,0 +1,146 @@
+package workload
+
+import "fmt"
+
+// A ledger follows unique values from their writes to the reads that return them. Sets,
+// lists and queues have one.
+type ledger struct {
+	*driver
+	entries []*entry // in the order of their calls
+	byValue map[string]*entry
+}
+
+type entry struct {
+	value       string
+	write       *op
+	first, last *op // the reads that have returned it
+}
+
+func newLedger(d *driver) *ledger { return &ledger{driver: d, byValue: map[string]*entry{}} }
+
+// writer returns the action that writes a new value.
+func (l *ledger) writer(verb string, write func(machine, value string) error) action {
+	return func(machine string) *op {
+		e := &entry{value: l.newValue()}
+		e.write = l.begin(machine, verb+" "+e.value)
+		l.entries, l.byValue[e.value] = append(l.entries, e), e
+		l.perform(e.write, func() (string, error) { return "", write(machine, e.value) })
+		l.violated(checkWritten, e.resurrected())
+		return e.write
+	}
+}
+
+// resurrected reports a value that was both rejected and read, in either order.
+func (e *entry) resurrected() error {
+	if e.first == nil || !e.write.rejected() {
+		return nil
+	}
+	return conflictOf(fmt.Sprintf("#%d has %s, which was rejected", e.first.number, e.value), e.write, e.first)
+}
+
+// saw notes that a read has returned a value. The entry is nil if nobody wrote it.
+func (l *ledger) saw(read *op, value string) *entry {
+	e := l.byValue[value]
+	if e == nil {
+		l.violated(checkWritten, conflictOf(fmt.Sprintf("#%d has %q, which no client wrote", read.number, clip(value)), read))
+		return nil
+	}
+	if e.last == read {
+		l.violated(checkOnce, conflictOf(fmt.Sprintf("#%d has %s twice", read.number, value), e.write, read))
+	}
+	if e.last = read; e.first == nil {
+		e.first = read
+		l.violated(checkWritten, e.resurrected())
+	}
+	return e
+}
+
+// lacks reports the first value that was acknowledged before a read and is not in it. With
+// monotonic, so does one that an earlier read had. The read must be the last one seen.
+func (l *ledger) lacks(read *op, monotonic bool) error {
+	var first *entry
+	var witness *op
+	missing := 0
+	for _, e := range l.entries {
+		seen := monotonic && e.first != nil && e.first.precedes(read)
+		if e.last == read || !seen && !e.write.precedes(read) {
+			continue
+		}
+		if missing++; first == nil {
+			if first = e; seen {
+				witness = e.first
+			}
+		}
+	}
+	if first == nil {
+		return nil
+	}
+	return conflictOf(fmt.Sprintf("#%d lacks %s%s", read.number, first.value, andMore(missing-1)), first.write, witness, read)
+}
+
+func andMore(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return " and " + count(n, "other value")
+}
+
+// A collection is a ledger that is read as a whole.
+type collection struct {
+	*ledger
+	read     func(machine string) ([]string, error)
+	eventual bool
+	inspect  func(read *op, entries []*entry) // further checks, or nil
+}
+
+// attach adds the clients and checks.
+func (c *collection) attach(write action) {
+	c.clients(c.Writers, write)
+	c.clients(c.Readers, func(machine string) *op {
+		o, values := c.fetch(machine)
+		if o.ok() && c.afford(len(values)+len(c.entries)) {
+			c.check(o, values)
+		}
+		return o
+	})
+	c.finallyWrites(write)
+	c.finally(checkDurable, func() error { return c.everywhere(c.complete) })
+	c.conclude()
+}
+
+func (c *collection) fetch(machine string) (*op, []string) {
+	var values []string
+	o := c.begin(machine, "read")
+	if !c.perform(o, func() (_ string, err error) {
+		values, err = c.read(machine)
+		return count(len(values), "value"), err
+	}) {
+		return o, nil
+	}
+	return o, values
+}
+
+func (c *collection) check(read *op, values []string) {
+	entries := make([]*entry, 0, len(values))
+	for _, value := range values {
+		if e := c.saw(read, value); e != nil {
+			entries = append(entries, e)
+		}
+	}
+	if !c.eventual {
+		c.violated(checkFresh, c.lacks(read, true))
+	}
+	if c.inspect != nil {
+		c.inspect(read, entries)
+	}
+}
+
+// complete makes a final read.
+func (c *collection) complete(machine string) (*op, error) {
+	o, values := c.fetch(machine)
+	if !o.ok() {
+		return o, nil
+	}
+	c.check(o, values)
+	return o, c.lacks(o, false)
+}

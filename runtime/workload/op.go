@@ -1,0 +1,96 @@
+package workload
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"sort"
+	"strings"
+	"time"
+)
+
+// An op is one call of a function of the harness.
+type op struct {
+	number        int
+	what, machine string
+	result        string
+	err           error
+	began, ended  time.Duration
+
+	// Calls and acknowledgments are counted, as simulated instants may be equal.
+	call, ack int64
+}
+
+// never is the acknowledgment of an operation that is running or has failed.
+const never = math.MaxInt64
+
+func (o *op) ok() bool       { return o.ack != never }
+func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }
+
+// precedes reports whether o was acknowledged before p began.
+func (o *op) precedes(p *op) bool { return o.ack < p.call }
+
+func (o *op) String() string {
+	head := fmt.Sprintf("#%d %s at %s: ", o.number, o.what, o.machine)
+	outcome := o.result
+	switch {
+	case o.rejected():
+		outcome = o.err.Error()
+	case o.err != nil:
+		outcome = "indeterminate: " + o.err.Error()
+	case !o.ok():
+		if outcome == "" {
+			outcome = "running"
+		}
+		return head + fmt.Sprintf("%s (since %.3fs)", clip(outcome), o.began.Seconds())
+	case outcome == "":
+		outcome = "ok"
+	}
+	return head + fmt.Sprintf("%s (%.3fs to %.3fs)", clip(outcome), o.began.Seconds(), o.ended.Seconds())
+}
+
+// clip makes one short line of a text that came from a server.
+func clip(text string) string {
+	const most = 200
+	if len(text) > most {
+		text = strings.ToValidUTF8(text[:most], "") + "..."
+	}
+	return strings.ReplaceAll(strings.TrimSpace(text), "\n", " ")
+}
+
+// A conflict is a set of operations that contradict each other.
+type conflict struct {
+	summary string
+	ops     []*op // may have nil and duplicates
+}
+
+func conflictOf(summary string, ops ...*op) error { return &conflict{summary, ops} }
+
+// mostListed bounds the operations in a report. The latest are kept.
+const mostListed = 12
+
+func (c *conflict) Error() string {
+	var ops []*op
+	listed := map[*op]bool{nil: true}
+	for _, o := range c.ops {
+		if !listed[o] {
+			listed[o], ops = true, append(ops, o)
+		}
+	}
+	sort.Slice(ops, func(i, j int) bool { return ops[i].number < ops[j].number })
+	lines := []string{c.summary}
+	if more := len(ops) - mostListed; more > 0 {
+		lines, ops = append(lines, "("+count(more, "earlier operation")+")"), ops[more:]
+	}
+	for _, o := range ops {
+		lines = append(lines, o.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+func count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}

@@ -1,0 +1,140 @@
+package workload
+
+import "fmt"
+
+// A Register reads and writes a few keys, and checks that the history of each is
+// linearizable: that every operation appears to take effect at one instant between its
+// call and its return. A failure lists a minimal set of operations that is not.
+type Register struct {
+	Read  func(machine, key string) (string, error) // "" for a key that was never written
+	Write func(machine, key, value string) error
+
+	// CompareAndSwap, if not nil, writes value if the key has old, and reports whether it
+	// did. One that did not is treated as rejected.
+	CompareAndSwap func(machine, key, old, value string) (bool, error)
+
+	// Check is linearizable.Check, from module github.com/ijongo/ijongo/linearizable. That is
+	// a module of its own because it requires porcupine.
+	Check Checker
+
+	// Keys is their number. The default is 3.
+	Keys int
+
+	Options Options
+}
+
+// A Checker reports whether a history is linearizable from an initial state. It gives up
+// after so many calls of Apply.
+type Checker func(initial interface{}, history []Operation, steps int) (ok, decided bool)
+
+// An Operation takes effect between Call and Return. Apply returns the state after it, and
+// whether its result is possible in the state before.
+//
+// It is an alias so that a [Checker] need not import this package.
+type Operation = struct {
+	Call, Return int64
+	Apply        func(state interface{}) (next interface{}, ok bool)
+}
+
+// Attach adds the clients and checks to a cluster. It panics if a function is missing.
+func (s Register) Attach(c Cluster) {
+	d := newDriver(c, "Register", s.Options)
+	d.require(s.Read != nil && s.Write != nil, "a function is missing (set Read and Write)")
+	d.require(s.Check != nil, "Check is missing (go get github.com/ijongo/ijongo/linearizable, and set it to linearizable.Check)")
+	d.require(s.Keys >= 0, "Keys is negative (write 0 for the default)")
+	r := &register{Register: s, driver: d}
+	for i := 0; i < or(s.Keys, 3); i++ {
+		r.keys = append(r.keys, &key{name: fmt.Sprint("key", i)})
+	}
+	d.clients(d.Writers, r.change)
+	d.clients(d.Readers, func(machine string) *op { return r.read(machine, r.anyKey()) })
+	d.finally(checkDurable, r.readAll) // before the last write, which would hide a loss
+	d.finallyWrites(func(machine string) *op { return r.write(machine, r.anyKey()) })
+	d.finally(checkLinear, r.check)
+	d.conclude()
+}
+
+type register struct {
+	Register
+	*driver
+	keys []*key
+}
+
+type key struct {
+	name    string
+	latest  string // the value that a client has last read or written
+	history accesses
+}
+
+func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
+
+func (r *register) read(machine string, k *key) *op {
+	var value string
+	o := r.begin(machine, "read "+k.name)
+	if r.perform(o, func() (_ string, err error) {
+		value, err = r.Read(machine, k.name)
+		return fmt.Sprintf("%q", value), err
+	}) {
+		k.latest, k.history = value, append(k.history, &access{op: o, reads: true, old: value})
+	}
+	return o
+}
+
+func (r *register) change(machine string) *op {
+	k := r.anyKey()
+	if r.CompareAndSwap == nil || k.latest == "" || intn(2) == 0 {
+		return r.write(machine, k)
+	}
+	a := &access{reads: true, old: k.latest, value: r.newValue()}
+	a.op = r.begin(machine, fmt.Sprintf("swap %s from %s to %s", k.name, clip(a.old), a.value))
+	return r.store(k, a, func() error {
+		swapped, err := r.CompareAndSwap(machine, k.name, a.old, a.value)
+		if err == nil && !swapped {
+			return ErrRejected
+		}
+		return err
+	})
+}
+
+func (r *register) write(machine string, k *key) *op {
+	a := &access{value: r.newValue()}
+	a.op = r.begin(machine, fmt.Sprintf("write %s = %s", k.name, a.value))
+	return r.store(k, a, func() error { return r.Write(machine, k.name, a.value) })
+}
+
+func (r *register) store(k *key, a *access, f func() error) *op {
+	k.history = append(k.history, a)
+	if r.perform(a.op, func() (string, error) { return "", f() }) {
+		k.latest = a.value
+	}
+	return a.op
+}
+
+func (r *register) readAll() error {
+	for _, k := range r.keys {
+		if err := r.everywhere(func(machine string) (*op, error) { return r.read(machine, k), nil }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stepCost is what a step of a Checker takes from the budget. It keeps each state that it reaches.
+const stepCost = 100
+
+// check gives each key an equal part of the budget, and a failure as much again to shrink it.
+func (r *register) check() error {
+	steps := r.Budget / stepCost
+	for _, k := range r.keys {
+		s := newSearch(r.Check, k.history, steps/len(r.keys))
+		history := s.closure(k.history.acknowledged())
+		switch ok, decided := s.linearizable(history); {
+		case !decided:
+			r.cannotDecide(fmt.Sprintf("the budget of %d is too small for the %s on %s", r.Budget, count(len(history), "operation"), k.name))
+		case !ok:
+			s.steps = steps
+			r.violated(checkLinear, conflictOf("no order explains these operations on "+k.name, s.involved(s.shrink(history))...))
+		}
+	}
+	return nil
+}

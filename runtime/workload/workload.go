@@ -1,0 +1,93 @@
+package workload
+
+import (
+	"errors"
+	"time"
+)
+
+// A Cluster is what a workload is attached to: a *cluster.Cluster.
+type Cluster interface {
+	Machines() []string
+	Now() time.Duration
+	Client(do func())
+	Finally(name string, holds func() error)
+	Violated(name, format string, args ...interface{})
+}
+
+// Options are the settings that all workloads have. The zero value suits most systems.
+type Options struct {
+	// Machines are those that serve the operations. The default is all.
+	Machines []string
+
+	// Writers and Readers are the numbers of concurrent clients. The default is 2 of each.
+	// A queue's readers dequeue. [Lock] and [Convergence] have only writers.
+	Writers, Readers int
+
+	// Pause is added to the short pause that a cluster makes between a client's operations.
+	Pause time.Duration
+
+	// Timeout is how long a client waits for an operation. After that the outcome is
+	// indeterminate, and the function keeps running. The default is 5 seconds.
+	Timeout time.Duration
+
+	// Budget bounds the work of the checks in one run, in comparisons. A step of the search
+	// for a linearization counts as 100. The default is 20 million.
+	Budget int
+
+	// MustDecide fails a run whose check is not decided.
+	MustDecide bool
+}
+
+func (o Options) withDefaults() Options {
+	o.Writers, o.Readers, o.Budget = or(o.Writers, 2), or(o.Readers, 2), or(o.Budget, 20_000_000)
+	if o.Timeout == 0 {
+		o.Timeout = 5 * time.Second
+	}
+	return o
+}
+
+func or(n, fallback int) int {
+	if n == 0 {
+		return fallback
+	}
+	return n
+}
+
+// ErrRejected is the error of an operation that certainly has no effect.
+var ErrRejected = errors.New("rejected")
+
+// Rejected marks err as the error of an operation that certainly has no effect, such as a
+// request to a server that is not the leader. The result matches both err and
+// [ErrRejected]. Rejected(nil) is nil.
+func Rejected(err error) error {
+	if err == nil {
+		return nil
+	}
+	return rejection{err}
+}
+
+type rejection struct{ error }
+
+func (r rejection) Error() string        { return "rejected: " + r.error.Error() }
+func (r rejection) Unwrap() error        { return r.error }
+func (r rejection) Is(target error) bool { return target == ErrRejected }
+
+// The names of the checks, by which failures are grouped and -known selects them.
+const (
+	checkWrites    = "writes succeed after the faults"
+	checkDecided   = "the history is decided"
+	checkWritten   = "only what was written is read"
+	checkOnce      = "no value appears twice"
+	checkFresh     = "reads never go back"
+	checkDurable   = "what was written is there"
+	checkOrder     = "all reads agree on the order"
+	checkRealTime  = "values keep the order of their writes"
+	checkLinear    = "the history is linearizable"
+	checkTotal     = "the total of all accounts is constant"
+	checkOverdraft = "no account is overdrawn"
+	checkBalance   = "balances follow from the transfers"
+	checkDelivered = "every value is delivered"
+	checkExclusive = "the lock has one holder"
+	checkTokens    = "fencing tokens increase"
+	checkConverged = "all replicas converge"
+)

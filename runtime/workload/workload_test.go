@@ -1,0 +1,184 @@
+package workload
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+)
+
+var workloads = map[string]func(f *fake, o Options, eventual bool) attacher{
+	"set": sets, "list": lists, "counter": counters, "convergence": replicas, "register": registers, "bank": accounts,
+	"queue": queues(false, false), "fifo": queues(false, true), "pop": queues(true, true),
+	"lock": locks(0), "lease": locks(8 * time.Millisecond),
+}
+
+// play runs a workload such as "set" or "eventual set".
+func play(t *testing.T, name, bug string, seed int64, o Options) (failure, timeline string) {
+	f, kind := newFake(t, seed, bug), strings.TrimPrefix(name, "eventual ")
+	workloads[kind](f, o, kind != name).Attach(f)
+	return f.run(40), f.log.String()
+}
+
+func TestCorrectStores(t *testing.T) {
+	cases := map[string]string{"eventual set": "stale", "eventual list": "stale", "eventual counter": "stale", "eventual bank": "stale"}
+	for name := range workloads {
+		cases[name] = ""
+	}
+	for name, quirk := range cases {
+		for seed := int64(0); seed < 30; seed++ {
+			failure, timeline := play(t, name, quirk, seed, patient)
+			if failure != "" {
+				t.Fatalf("%s, seed %d: %s", name, seed, failure)
+			}
+			if name != "pop" && !strings.Contains(timeline, ": no contradiction in ") {
+				t.Fatalf("%s, seed %d, is not decided:\n%s", name, seed, timeline)
+			}
+		}
+	}
+}
+
+// TestPlantedFaults wants each bug found by the right check, with the operations that show it.
+func TestPlantedFaults(t *testing.T) {
+	for _, c := range []struct{ workload, bug, check, report string }{
+		{"set", "loses", checkFresh, `#\d+ lacks v\d+.*\n#\d+ add v\d+ at .: ok .*\n#\d+ read at .: \d+ values? \(.*\)$`},
+		{"set", "stale", checkFresh, `#\d+ lacks v`},
+		{"set", "applies twice", checkOnce, `#\d+ has v\d+ twice\n.*\n.*$`},
+		{"set", "garbles", checkWritten, `#\d+ has "V\d+", which no client wrote\n#\d+ read`},
+		{"set", "rejects but applies", checkWritten, `which was rejected\n(.*\n)?#\d+ add v\d+ at .: rejected: not the leader`},
+		{"eventual set", "loses", checkDurable, `lacks v\d+ and \d+ other values\n#\d+ add`},
+		{"eventual set", "c stays behind", checkDurable, `\n#\d+ read at c`},
+		{"list", "loses", checkFresh, `lacks v`},
+		{"list", "inserts", checkOrder, `at index \d+, #\d+ has v\d+ and #\d+ has v\d+(\n#.*){4}$`},
+		{"list", "backwards", checkRealTime, `has v\d+ before v\d+(\n#.*){3}$`},
+		{"eventual list", "c stays behind", checkDurable, `lacks v`},
+		{"counter", "loses", checkFresh, `read \d+ after \d+ acknowledged increments?\n#\d+ increment .*\n#\d+ read`},
+		{"counter", "stale", checkFresh, `read \d+ after \d+\n#\d+ read .*\n#\d+ read`},
+		{"counter", "applies twice", checkWritten, `read \d+ after at most \d+ increments`},
+		{"eventual counter", "c stays behind", checkDurable, `acknowledged increments\n.*\n#\d+ read at c`},
+		{"convergence", "c stays behind", checkConverged, `a has "v\d+\\n" where c has "v\d+"\n#\d+ read at a.*\n#\d+ read at c`},
+		{"register", "stale", checkLinear, `no order explains these operations on key.(\n#.*){2,4}$`},
+		{"register", "loses", checkLinear, `on key.(\n#.*){2,4}$`},
+		{"register", "always swaps", checkLinear, `\n#\d+ swap key. from v\d+ to v\d+`},
+		{"register", "rejects but applies", checkLinear, `: rejected: not the leader`},
+		{"bank", "torn", checkTotal, `2\d in 5 accounts, not 30 in 5\n(.*\n)*#\d+ transfer`},
+		{"bank", "overdraws", checkOverdraft, `account \d has -\d+\n`},
+		{"bank", "loses", checkBalance, `account \d has \d+, not between`},
+		{"bank", "stale", checkBalance, `account \d has 6, not between`},
+		{"eventual bank", "loses", checkBalance, `not between`},
+		{"queue", "loses", checkDelivered, `no dequeue has returned v\d+.*\n#\d+ enqueue v\d+ at .: ok .*\n#\d+ dequeue at a: empty`},
+		{"queue", "garbles", checkWritten, `which no client wrote`},
+		{"fifo", "inserts", checkRealTime, `v\d+ is delivered before v\d+(\n#.*){4}$`},
+		{"pop", "loses", checkDelivered, `no dequeue has returned`},
+		{"pop", "redelivers", checkOnce, `v\d+ is delivered twice(\n#.*){3}$`},
+		{"lock", "forgets the holder", checkExclusive, `v\d+ gets it before v\d+ releases it(\n#\d+ acquire .*){2}$`},
+		{"lock", "never releases", checkWrites, `every machine fails\n#\d+ acquire for v\d+ at a: rejected: v\d+ has it`},
+		{"lease", "forgets the holder", checkExclusive, `gets it before`},
+		{"lease", "repeats a token", checkTokens, `token \d+ is granted twice(\n#.*){2}$`},
+		{"lease", "lowers the token", checkTokens, `token \d+ follows \d+(\n#.*){2}$`},
+	} {
+		found, other := 0, ""
+		for seed := int64(0); seed < 20; seed++ {
+			failure, _ := play(t, c.workload, c.bug, seed, patient)
+			if strings.HasPrefix(failure, c.check+": ") && regexp.MustCompile(c.report).MatchString(failure) {
+				found++
+			} else if failure != "" {
+				other = failure
+			}
+		}
+		if found < 3 {
+			t.Errorf("%s that %s: %d of 20 seeds give %q and %#q; another gives\n%s", c.workload, c.bug, found, c.check, c.report, other)
+		}
+	}
+}
+
+func TestUnreachableServerFails(t *testing.T) {
+	for name := range workloads {
+		if failure, _ := play(t, name, "unreachable", 1, patient); !strings.Contains(failure, "indeterminate: connection refused") {
+			t.Errorf("%s: failure %q", name, failure)
+		}
+	}
+}
+
+func TestNotDecided(t *testing.T) {
+	for _, c := range []struct {
+		workload string
+		budget   int
+		why      string
+	}{
+		{"set", 50, "the budget of 50 is spent after"},
+		{"list", 50, "the budget of 50 is spent after"},
+		{"bank", 50, "the budget of 50 is spent after"},
+		{"fifo", 50, "the budget of 50 is spent after"},
+		{"register", 1000, "the budget of 1000 is too small for the"},
+		{"pop", 0, "indeterminate dequeues may have taken as many"},
+	} {
+		o := patient
+		o.Budget = c.budget
+		failure, timeline := play(t, c.workload, "", 1, o)
+		if failure != "" || !regexp.MustCompile(`: not decided: .*`+c.why+`.*\n$`).MatchString(timeline) {
+			t.Errorf("%s: failure %q, timeline\n%s", c.workload, failure, timeline)
+		}
+		o.MustDecide = true
+		if failure, _ := play(t, c.workload, "", 1, o); !strings.HasPrefix(failure, checkDecided) || !strings.Contains(failure, c.why) {
+			t.Errorf("%s that must decide: failure %q", c.workload, failure)
+		}
+	}
+}
+
+// TestFinalReadsNeedNoBudget loses writes after the budget is spent.
+func TestFinalReadsNeedNoBudget(t *testing.T) {
+	o := patient
+	o.Budget = 1
+	if failure, _ := play(t, "set", "loses", 1, o); !strings.Contains(failure, " lacks v") {
+		t.Errorf("failure %q", failure)
+	}
+}
+
+// TestLateDequeue has a Dequeue that receives the only value after its timeout.
+func TestLateDequeue(t *testing.T) {
+	f := newFake(t, 1, "")
+	q := &queue{ledger: newLedger(newDriver(f, "Queue", patient)), running: map[*op]bool{}}
+	q.writer("enqueue", func(_, _ string) error { return nil })("a")
+	entered, values := make(chan struct{}), make(chan string)
+	q.Timeout, q.Dequeue = time.Millisecond, func(string) (string, error) {
+		close(entered)
+		return <-values, nil
+	}
+	o, received := q.dequeue("a")
+	if <-entered; received || !strings.Contains(o.String(), "indeterminate: no answer within 1ms") || !q.running[o] {
+		t.Fatalf("%v, received: %v", o, received)
+	}
+	q.returned(o, "v1", nil) // as its goroutine will
+	q.Timeout, q.Dequeue = time.Hour, func(string) (string, error) { return "", nil }
+	if err := q.drain(); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestRejected(t *testing.T) {
+	if err := fmt.Errorf("put: %w", Rejected(io.EOF)); !errors.Is(err, ErrRejected) || !errors.Is(err, io.EOF) || Rejected(nil) != nil {
+		t.Errorf("%v does not match both errors, or nil is rejected", err)
+	}
+}
+
+func TestMistakes(t *testing.T) {
+	read, write := func(_, _ string) (string, error) { return "", nil }, func(_, _, _ string) error { return nil }
+	for want, w := range map[string]attacher{
+		"workload.Set: a function is missing (set Add and Read)": Set{},
+		"workload.List: an option is negative":                   List{Options: Options{Writers: -1}},
+		"workload.Register: Check is missing (go get ":           Register{Read: read, Write: write},
+	} {
+		func() {
+			defer func() {
+				if got := fmt.Sprint(recover()); !strings.HasPrefix(got, want) {
+					t.Errorf("panic %q, want %q", got, want)
+				}
+			}()
+			w.Attach(newFake(t, 1, ""))
+		}()
+	}
+}
