@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
-all=(./... ./runtime/... ./bench/...)
+all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # The standard library is compiled as the scripts need it, and so only once. Programs that are
@@ -40,7 +40,7 @@ stage_workspace() { check "${all[@]}"; }
 # Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
 stage_api() {
 	for release in api/go/*.txt; do
-		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/...
+		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/... ./linearizable/...
 	done
 }
 
