@@ -6,6 +6,7 @@ import (
 	"iter"
 	"math"
 
+	"github.com/ijongo/ijongo/internal/replay"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -18,8 +19,14 @@ func Others(d *wire.Description) int {
 	return 200
 }
 
-// Around runs n inputs that are like one.
+// Around runs n inputs that are like one. Those of a scenario differ in their seeds.
 func Around(ctx context.Context, r *Runner, input []byte, d *wire.Description, n int) iter.Seq2[wire.Outcome, error] {
+	if s := written(input, d); s != nil {
+		return r.Each(ctx, func(yield func([]byte) bool) {
+			for k := 1; k <= n && yield(replay.WithSeed(s, s.Seed+uint64(k))); k++ {
+			}
+		}, false)
+	}
 	parent := &mutate.Parent{Data: input}
 	return r.Each(ctx, varied(d, n, func(m mutate.Maker, buf []byte) []byte {
 		return m.Mutate(append(buf, input...), parent, mutate.None)

@@ -20,7 +20,7 @@ type Config struct {
 	Target    Target
 	Folder    *Folder       // for everything that the campaign keeps
 	Testdata  string        // directory for failing inputs in go test's format, "" for none
-	Time      time.Duration // of the search; 0 is no limit
+	Time      time.Duration // of the search, and a few seconds more for minimizing; 0 is no limit
 	Execs     uint64        // runs of all workers together; 0 is no limit
 	Events    uint64        // of schedules that they play together, to the end of a run; 0 is no limit
 	Length    int           // of random inputs, in events or bytes; 0 is self-tuned
@@ -37,13 +37,19 @@ type Config struct {
 	AtOnce      bool // guide from the first run on, without random ones before
 	Unmuted     bool // annotations guide even if they are new in most runs
 	Unminimized bool // failures stay as they were found
+	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
+
+	// MayShrink reports whether this campaign is to minimize a failure that it has recorded; another
+	// one may have claimed it. Nil is always. It is called on another goroutine, and may block.
+	MayShrink func(context.Context, *Failure) bool
 
 	// These functions are called during the campaign. Each may be nil.
 	Received  func(wire.Message)       // with messages of workers; Spent is the sum over the processes of the worker
 	Progress  func(Progress)           // about once a second and at the end
-	Failed    func(*Failure)           // when a failure has been recorded
-	Minimized func(*Failure)           // and again when it has been minimized
+	Suspected func(*Failure)           // when a failure has been saved, before it is confirmed
+	Failed    func(*Failure)           // when it has been confirmed and recorded
+	Minimized func(*Failure)           // and last: when it has been minimized, or the campaign ends before
 	Logf      func(f string, a ...any) // with everything else
 }
 
@@ -118,6 +124,9 @@ func (c *Config) fill() {
 	}
 	if c.Progress == nil {
 		c.Progress = func(Progress) {}
+	}
+	if c.Suspected == nil {
+		c.Suspected = func(*Failure) {}
 	}
 	if c.Failed == nil {
 		c.Failed = func(*Failure) {}

@@ -49,7 +49,7 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 func (s *search) shorten(ctx context.Context, r *Runner, bin uint32, runs int) error {
 	b := s.cover.bins[bin]
 	input, err := os.ReadFile(filepath.Join(s.Folder.firstInputs(), b.First))
-	if err != nil {
+	if err != nil || written(input, s.desc) != nil { // text has no bytes to spare
 		return err
 	}
 	var last wire.Outcome

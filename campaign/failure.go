@@ -32,18 +32,25 @@ const (
 // A Failure is one way in which the target fails, with an input that makes it fail.
 // Inputs that fail with the same key are one failure.
 type Failure struct {
-	Name     string // of its directory: the oracle and a hash of the key
-	Key      string
-	Oracle   string `json:",omitempty"` // that was violated
-	State    string `json:",omitempty"` // of the harness at the end, if it reports one
-	InCopy   bool   `json:",omitempty"` // the oracle is an annotation: in plain go test nothing fails
-	Fault    wire.Fault
-	Hits     int // runs that failed, alone in a process
-	Runs     int // all of these runs
-	Size     int // events of the input, or bytes if it has no events
-	Found    int // the same before it was minimized
-	Events   bool
-	Near     Neighborhood
+	Name   string // of its directory: the oracle and a hash of the key
+	Key    string
+	Oracle string `json:",omitempty"` // that was violated
+	State  string `json:",omitempty"` // of the harness at the end, if it reports one
+	InCopy bool   `json:",omitempty"` // the oracle is an annotation: in plain go test nothing fails
+	Fault  wire.Fault
+	Hits   int // runs that failed, alone in a process
+	Runs   int // all of these runs
+	Size   int // events of the input, or bytes if it has no events
+	Found  int // the same before it was minimized
+	Events bool
+	Near   Neighborhood
+
+	Steps        bool     `json:",omitempty"` // the input is the text of a scenario, and Size counts its steps
+	Chain        []string `json:",omitempty"` // the states that its scenario waits for, in order
+	Unconfirmed  bool     `json:",omitempty"` // it has failed once, and has not run again
+	Unfinished   bool     `json:",omitempty"` // minimizing was stopped
+	FirstMessage string   `json:",omitempty"` // as it was found, if minimizing has changed its words
+
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
 	Timeline []string  `json:"-"` // of a failing run; may be empty
@@ -56,12 +63,20 @@ type Failure struct {
 
 	// Of a simulated cluster:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
-	Scenario     string        `json:"-"` // the text; empty until it has been minimised
+	Scenario     string        `json:"-"` // the text; unless that is the input, empty until it has been minimised
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 }
 
 // Rate returns how often the failure happens again: "12 of 20".
 func (f *Failure) Rate() string { return fmt.Sprintf("%d of %d", f.Hits, f.Runs) }
+
+// Confirmation returns "again in 12 of 20", or "not confirmed".
+func (f *Failure) Confirmation() string {
+	if f.Unconfirmed {
+		return "not confirmed"
+	}
+	return "again in " + f.Rate()
+}
 
 // Flaky reports whether some run of the input did not fail.
 func (f *Failure) Flaky() bool { return f.Hits != f.Runs }
@@ -84,10 +99,20 @@ func annotated(oracle string, d *wire.Description) bool {
 
 // Unit returns what Size counts.
 func (f *Failure) Unit() string {
-	if f.Events {
+	switch {
+	case f.Steps:
+		return "steps"
+	case f.Events:
 		return "events"
 	}
 	return "bytes"
+}
+
+// setInput replaces the input, and all that is derived from it alone.
+func (f *Failure) setInput(input []byte, d *wire.Description) {
+	s := written(input, d)
+	f.Input, f.Size, f.Events, f.Steps = input, busy(input, d), d.Record > 0, s != nil
+	f.setScenario(s)
 }
 
 // Length returns the size and its unit: 8 events, or 1 byte.
@@ -101,8 +126,11 @@ func size(input []byte, d *wire.Description) int {
 	return max(0, len(input)-d.Header) / d.Record
 }
 
-// busy returns the length of an input without events that are idle.
+// busy returns the length of an input without events that are idle, or the steps of a scenario.
 func busy(input []byte, d *wire.Description) int {
+	if s := written(input, d); s != nil {
+		return len(s.Steps)
+	}
 	n := size(input, d)
 	for k := range n {
 		if d.Record > 0 && idle(input[d.Header+k*d.Record], d) {
@@ -119,8 +147,9 @@ func idle(kind byte, d *wire.Description) bool {
 
 // Size returns the size of an input and its unit.
 func Size(input []byte, d *wire.Description) (n int, unit string) {
-	f := Failure{Events: d.Record > 0}
-	return busy(input, d), f.Unit()
+	var f Failure
+	f.setInput(input, d)
+	return f.Size, f.Unit()
 }
 
 // nameOf returns a file name for something, such as a failure by its key: what is shown of

@@ -54,6 +54,7 @@ type Setting struct {
 	Aims    []string `json:",omitempty"` // -aim
 	Passes  string   `json:",omitempty"` // -known
 	Date    string   `json:",omitempty"` // -date: when the clock of a simulated cluster starts
+	Env     []string `json:",omitempty"` // KEY=VALUE, of the variables that its harness reads
 }
 
 // PackageDir returns the directory of the package, for a campaign in dir.

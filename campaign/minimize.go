@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"runtime"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -18,66 +20,162 @@ const (
 	minimizeLong   = 100   // the same, if a run takes a second: its layout bounds it
 )
 
-// Minimize looks for a smaller input that fails with the key of f, and with a text that
-// counts, unless counts is nil. If the failure is flaky, each candidate runs several times,
-// so many that an equally flaky candidate is missed once in twenty times. It reports each
-// smaller size to shrunk. When ctx ends, Minimize returns its error and the smallest input
-// so far.
+// Minimize looks for a smaller input that fails as f does ([Failure.Same]), and with a text that
+// counts, unless counts is nil. It sets the text of f to that of the result. If the failure is
+// flaky, each candidate runs several times, so many that an equally flaky candidate is missed once
+// in twenty times. It reports each smaller size to shrunk. When ctx ends, Minimize returns its
+// error and the smallest input so far.
 func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, counts func(text string) bool, shrunk func(size int)) ([]byte, error) {
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	m := &minimizing{Failure: f, desc: d, counts: counts, shrunk: shrunk, runs: minimizeRuns, tries: triesFor(f.Hits, f.Runs)}
-	if deadly(f.Fault) {
+	m := &minimizing{
+		failure: f, desc: d, runner: r, same: f.counting(counts), shrunk: shrunk,
+		runs: minimizeRuns, tries: triesFor(f.Hits, f.Runs), best: f.Input, size: busy(f.Input, d),
+	}
+	var err error
+	switch s := written(f.Input, d); {
+	case s != nil:
+		err = m.steps(ctx, s)
+	case d.Most > 0:
+		m.runs = minimizeLong
+		err = m.cluster(ctx)
+	case deadly(f.Fault):
 		m.runs = minimizeDeaths
+		fallthrough
+	default:
+		err = m.with(ctx, r, m.keep)
 	}
-	if d.Most == 0 {
-		return m.with(ctx, r)
-	}
-	m.runs = minimizeLong
-	hasty := r.hasty()
-	defer hasty.Fresh()
-	smaller, err := m.with(ctx, hasty)
-	if err != nil || m.fails(ctx, r, smaller) || m.stopped != nil {
-		return smaller, errors.Join(err, m.stopped)
-	}
-	return m.with(ctx, r) // it would have recovered
+	return m.best, err
+}
+
+// counting is Same for those failures whose text counts. What is sought may be one of several
+// that are alike.
+func (f *Failure) counting(counts func(text string) bool) func(wire.Outcome) bool {
+	same := f.Same()
+	return func(o wire.Outcome) bool { return same(o) && (counts == nil || counts(o.Text)) }
 }
 
 // A minimizing is what is known while an input is made smaller.
 type minimizing struct {
-	*Failure
+	failure     *Failure
 	desc        *wire.Description
-	counts      func(text string) bool
+	runner      *Runner
+	same        func(wire.Outcome) bool
 	shrunk      func(size int)
 	runs, tries int
-	stopped     error
+
+	best []byte // it has failed in runner
+	size int    // the least that was reported
 }
 
-func (m *minimizing) with(ctx context.Context, r *Runner) ([]byte, error) {
-	if m.desc.Most > 0 && m.tries == 1 {
-		return m.ahead(ctx, r)
+// An accept function gets each candidate that fails. Its error ends the search for more.
+type accept func(wire.Outcome) error
+
+// keep makes the input of a failing run the best.
+func (m *minimizing) keep(o wire.Outcome) error {
+	m.best, m.failure.Text = bytes.Clone(o.Input), o.Text
+	m.report(o.Input)
+	return nil
+}
+
+func (m *minimizing) report(input []byte) {
+	if n := busy(input, m.desc); n < m.size {
+		m.size = n
+		m.shrunk(n)
 	}
-	smaller := m.Input
+}
+
+// steps shrinks a scenario.
+func (m *minimizing) steps(ctx context.Context, s *scenario.Scenario) error {
+	s, text, err := shrinkScenario(ctx, m.runner, s, func(o wire.Outcome) bool {
+		fails := m.same(o)
+		if fails && scenario.Is(o.Input) {
+			m.report(o.Input)
+		}
+		return fails
+	})
+	m.best, m.failure.Text = s.Format(), cmp.Or(text, m.failure.Text)
+	return err
+}
+
+// errRecovers is a candidate that only fails in a hasty runner.
+var errRecovers = errors.New("the cluster would have recovered")
+
+// cluster shrinks a schedule of faults, in a hasty runner as long as that tells the truth. Each
+// time the schedule has halved, and at the end, it has to fail with the full time to recover.
+// If it does not, shrinking goes on from the last one that did.
+func (m *minimizing) cluster(ctx context.Context) error {
+	hasty := m.runner.hasty()
+	defer hasty.Fresh()
+	calm, err := hasty.Run(ctx, prefix(m.best, 0, m.desc), false)
+	if err != nil {
+		return err
+	}
+	if calm.Fault == wire.OK {
+		if err := m.hastily(ctx, hasty); !errors.Is(err, errRecovers) {
+			return err
+		}
+	}
+	return m.with(ctx, m.runner, m.keep)
+}
+
+func (m *minimizing) hastily(ctx context.Context, hasty *Runner) error {
+	last := m.best
+	verify := func() error {
+		if bytes.Equal(last, m.best) {
+			return nil
+		}
+		o, fails, err := m.fails(ctx, m.runner, last)
+		if !fails {
+			return cmp.Or(err, errRecovers)
+		}
+		return m.keep(o)
+	}
+	err := m.with(ctx, hasty, func(o wire.Outcome) error {
+		if last = bytes.Clone(o.Input); 2*busy(last, m.desc) > m.size {
+			return nil
+		}
+		return verify()
+	})
+	if err != nil {
+		return err
+	}
+	return verify()
+}
+
+// with tries smaller and smaller inputs in r.
+func (m *minimizing) with(ctx context.Context, r *Runner, take accept) (err error) {
+	if m.desc.Most > 0 && m.tries == 1 {
+		return m.ahead(ctx, r, take)
+	}
+	smaller := m.best
 	for {
 		before, left := len(smaller), m.runs/m.tries
-		smaller = fuzz.Minimize(smaller, m.desc.Declared(), left, func(input []byte) bool {
-			left--
-			return m.fails(ctx, r, input)
+		smaller = fuzz.Minimize(smaller, m.desc.Declared(), left, func(input []byte) (fails bool) {
+			if left--; err != nil {
+				return false
+			}
+			var o wire.Outcome
+			if o, fails, err = m.fails(ctx, r, input); fails {
+				err = take(o)
+			}
+			return fails
 		})
-		if left > 0 || 2*len(smaller) > before || m.stopped != nil {
-			return smaller, m.stopped
+		if left > 0 || 2*len(smaller) > before || err != nil {
+			return err
 		}
 	}
 }
 
 // ahead is for long runs. While a candidate runs, so do the ones that come next if it passes,
 // as most do.
-func (m *minimizing) ahead(ctx context.Context, r *Runner) (smaller []byte, err error) {
+func (m *minimizing) ahead(ctx context.Context, r *Runner, take accept) error {
+	first := m.best
 	known := map[string]bool{} // whether a candidate fails
 	for {
 		var next [][]byte
-		smaller = fuzz.Minimize(m.Input, m.desc.Declared(), m.runs, func(input []byte) bool {
+		fuzz.Minimize(first, m.desc.Declared(), m.runs, func(input []byte) bool {
 			fails, there := known[string(input)]
 			if !there && len(next) < runtime.GOMAXPROCS(0) {
 				next = append(next, bytes.Clone(input))
@@ -86,45 +184,38 @@ func (m *minimizing) ahead(ctx context.Context, r *Runner) (smaller []byte, err 
 			return fails
 		})
 		if len(next) == 0 {
-			return smaller, nil
+			return nil
 		}
+		var failing *wire.Outcome
 		for o, err := range r.Each(ctx, slices.Values(next), false) {
 			if err != nil {
-				return smaller, err
+				return err
 			}
 			if next = next[1:]; m.same(o) {
-				known[string(o.Input)] = true
-				m.Text = o.Text
-				m.shrunk(busy(o.Input, m.desc))
+				failing = &o
 				break
 			}
 		}
 		for _, input := range next { // those that did not get to their end
 			delete(known, string(input))
 		}
+		if failing != nil {
+			known[string(failing.Input)] = true
+			if err := take(*failing); err != nil {
+				return err
+			}
+		}
 	}
 }
 
-// same reports whether a run has the failure. What is sought may be one of several that have
-// the same key.
-func (m *minimizing) same(o wire.Outcome) bool {
-	return o.FailsWith(m.Key) && (m.counts == nil || m.counts(o.Text))
-}
-
-func (m *minimizing) fails(ctx context.Context, r *Runner, input []byte) bool {
-	for i := 0; i < m.tries && m.stopped == nil; i++ {
-		o, err := r.Run(ctx, input, false)
-		if err != nil {
-			m.stopped = err
-			return false
-		}
-		if m.same(o) {
-			m.Text = o.Text
-			m.shrunk(busy(input, m.desc))
-			return true
+// fails runs an input until it has the failure, or has had its tries.
+func (m *minimizing) fails(ctx context.Context, r *Runner, input []byte) (o wire.Outcome, fails bool, err error) {
+	for range m.tries {
+		if o, err = r.Run(ctx, input, false); err != nil || m.same(o) {
+			return o, err == nil, err
 		}
 	}
-	return false
+	return o, false, nil
 }
 
 // hasty is a runner in which a cluster gets little time to recover. A run that fails takes

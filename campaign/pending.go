@@ -14,12 +14,13 @@ import (
 // crashes, and what those that a campaign has started report as hangs. Each is
 // confirmed once.
 type pending struct {
-	folder *Folder
-	final  bool            // no instance of this campaign writes any more
-	aside  []string        // names in suspects/ when the campaign began
-	seen   sightings       // of files that have been read
-	judged map[string]bool // names of inputs, also by earlier campaigns
-	file   *os.File        // of these names, one a line
+	folder  *Folder
+	final   bool            // no instance of this campaign writes any more
+	aside   []string        // names in suspects/ when the campaign began
+	records []*Failure      // that were unconfirmed then
+	seen    sightings       // of files that have been read
+	judged  map[string]bool // names of inputs, also by earlier campaigns
+	file    *os.File        // of these names, one a line
 }
 
 func openPending(f *Folder) (*pending, error) {
@@ -47,9 +48,19 @@ func (p *pending) close() error {
 	return p.file.Close()
 }
 
+const leftUnconfirmed = "an earlier campaign left it unconfirmed"
+
 // next is an input that has not been judged, and why it is; nil if there is
 // none.
 func (p *pending) next() (*suspect, error) {
+	for len(p.records) > 0 {
+		f := p.records[0]
+		if p.records = p.records[1:]; !p.judged[corpus.Name(f.Original)] {
+			s := newPending(f.Original, f.Fault, leftUnconfirmed)
+			s.record = f
+			return s, nil
+		}
+	}
 	for len(p.aside) > 0 {
 		name := p.aside[0]
 		p.aside = p.aside[1:]
@@ -57,7 +68,7 @@ func (p *pending) next() (*suspect, error) {
 		switch {
 		case err != nil: // it has been cleared
 		case !p.judged[name]:
-			return newPending(input, wire.Crash, "an earlier campaign left it unconfirmed"), nil
+			return newPending(input, wire.Crash, leftUnconfirmed), nil
 		default: // it did no harm then, so that its place is in the corpus, if it had one
 			if err := p.folder.restore(input); err != nil {
 				return nil, err

@@ -43,24 +43,36 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 	if err != nil {
 		return nil, o, err
 	}
+	i.Stamp(s, pkgDir, o)
+	return s, o, nil
+}
+
+// Stamp writes into s how the target that i describes is built, and what came of the run o.
+func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
-	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Skip: i.Skip, Tags: i.Tags, Known: i.Passes}
+	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Skip: i.Skip, Tags: i.Tags, Known: i.Passes, Env: i.Env}
 	if revision.IsPatch(i.Changed) {
 		s.Build.Changed = relative(pkgDir, i.Changed)
 	}
 	for _, sidecar := range i.Annotations {
 		s.Build.Annotations = append(s.Build.Annotations, relative(pkgDir, sidecar))
 	}
-	if o.Played != nil {
-		s.Go, s.Tool = o.Played.Go, Version()
+	if o.Fault != wire.OK {
+		s.Expect = o.Key
 	}
-	return s, o, nil
+	if o.Played == nil {
+		return
+	}
+	s.Machines, s.Go, s.Tool = o.Played.Machines, o.Played.Go, Version()
+	if o.Fault != wire.OK {
+		s.Run = o.Played.Hash
+	}
 }
 
 // Use makes i describe the target that a scenario needs. Its package is in pkgDir.
 func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	b := s.Build
-	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date}
+	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date, Env: b.Env}
 	i.With, i.Instrument, i.Skip, i.Tags, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, nil
 	if revision.IsPatch(b.Changed) {
 		i.Changed = absolute(pkgDir, b.Changed)
@@ -85,24 +97,68 @@ func absolute(dir, path string) string {
 	return filepath.Join(dir, filepath.FromSlash(path))
 }
 
-// script gives the failure of a cluster a scenario that names states.
-func (t *triage) script(ctx context.Context, f *Failure) error {
-	if !t.desc.Scenarios || !f.Shrinks() || deadly(f.Fault) {
+// written returns the scenario whose text an input is, or nil. A harness refuses a malformed
+// one without a run, so that is never the input of a failure.
+func written(input []byte, d *wire.Description) *scenario.Scenario {
+	if !d.Scenarios || !scenario.Is(input) {
 		return nil
 	}
-	same := func(o wire.Outcome) bool { return o.FailsWith(f.Key) && t.counts(o.Text) }
+	s, err := scenario.Parse(input)
+	if err != nil {
+		return nil
+	}
+	return s
+}
+
+// setScenario sets the scenario of the failure, which may be nil, and its chain.
+func (f *Failure) setScenario(s *scenario.Scenario) {
+	if f.Scenario, f.Chain = "", nil; s == nil {
+		return
+	}
+	f.Scenario = string(s.Format())
+	for _, step := range s.Steps {
+		if step.When != nil && !step.When.Window() {
+			f.Chain = append(f.Chain, step.When.String())
+		}
+	}
+}
+
+// script gives the byte input of a cluster's failure its scenario.
+func (t *triage) script(ctx context.Context, f *Failure) error {
+	if !t.desc.Scenarios || f.Steps || !f.Shrinks() || deadly(f.Fault) {
+		return nil
+	}
 	s, _, err := t.Folder.info.Scenario(ctx, t.runner, t.Target.Dir, f.Input)
 	if err != nil {
 		return err
 	}
 	s.Expect = f.Key
-	f.Scenario = string(s.Format())
-	if err := t.write(f); err != nil { // shrinking takes a while
-		return err
+	f.setScenario(s)
+	return t.write(f) // shrinking takes a while
+}
+
+// shrinkScript makes the scenario of a byte input name states.
+func (t *triage) shrinkScript(ctx context.Context, f *Failure) error {
+	s := written([]byte(f.Scenario), t.desc)
+	if s == nil || f.Steps {
+		return nil
 	}
-	s, err = replay.Shrink(ctx, t.runner, s, same)
-	f.Scenario = string(s.Format())
+	s, _, err := shrinkScenario(ctx, t.runner, s, f.counting(t.counts))
+	f.setScenario(s)
 	return err
+}
+
+// shrinkScenario is [replay.Shrink], and also returns the text of the result's failure, if it ran.
+func shrinkScenario(ctx context.Context, r *Runner, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, string, error) {
+	texts := map[uint64]string{} // by the hash of the run
+	s, err := replay.Shrink(ctx, r, s, func(o wire.Outcome) bool {
+		fails := same(o)
+		if fails && o.Played != nil {
+			texts[o.Played.Hash] = o.Text
+		}
+		return fails
+	})
+	return s, texts[s.Run], err
 }
 
 // publishScenario writes the scenario beside the directory of the inputs for go test.

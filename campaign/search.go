@@ -60,14 +60,15 @@ type search struct {
 	watching bool          // an observer is running
 	idle     chan struct{} // closed when the instances that it observes have ended
 
-	queue []suspect       // to be confirmed
-	busy  bool            // a suspect is being confirmed
-	seen  map[string]bool // keys that have been queued
-	found []*Failure
-	gone  bool // ctx has ended
-	lines int
-	why   int   // number of lines at which to write the next report on the annotations
-	err   error // the first error
+	queue       []suspect       // to be confirmed
+	busy        bool            // a suspect is being confirmed
+	seen        map[string]bool // keys that have been queued
+	found       []*Failure
+	unconfirmed map[string]*Failure // saved suspects, by key
+	gone        bool                // ctx has ended
+	lines       int
+	why         int   // number of lines at which to write the next report on the annotations
+	err         error // the first error
 }
 
 func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*search, error) {
@@ -79,12 +80,13 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 	if err != nil {
 		return nil, err
 	}
+	crashes.records = t.unconfirmed
 	return &search{
 		Config: c, desc: d, log: log, triage: t, pending: crashes, cover: v,
 		events: make(chan event, 64),
 		tally:  newTally(d.Annotations, c.Workers),
-		seen:   make(map[string]bool),
-		idle:   make(chan struct{}),
+		seen:   make(map[string]bool), unconfirmed: make(map[string]*Failure),
+		idle: make(chan struct{}),
 	}, nil
 }
 
@@ -103,6 +105,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.addPending())
 	s.loop(ctx)
 	s.triage.close()
+	s.reportUnconfirmed()
 	s.fail(s.pending.close())
 	p, why := s.report(), s.writeWhy()
 	s.fail(s.shortenDifferences(ctx))
@@ -245,6 +248,7 @@ func (s *search) addSuspect(e event) {
 		return
 	}
 	s.seen[c.Key] = true
+	s.saveUnconfirmed(c)
 	s.queue = append(s.queue, c)
 }
 
@@ -298,6 +302,9 @@ func (s *search) confirmed(v verdict) {
 	}
 	if v.failure != nil {
 		s.addFailure(v)
+	}
+	if v.err == nil {
+		s.settle(v)
 	}
 	if v.note != "" {
 		if v.suspect.pending {

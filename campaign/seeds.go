@@ -21,7 +21,7 @@ const (
 // starts from an empty schedule.
 func Seeds(d *wire.Description, seed uint64) (inputs [][]byte) {
 	for _, s := range d.Seeds {
-		if len(s) > 0 {
+		if len(s) > 0 && written(s, d) == nil {
 			inputs = append(inputs, s)
 		}
 	}

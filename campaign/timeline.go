@@ -13,7 +13,7 @@ import (
 // target survives.
 func Replay(ctx context.Context, r *Runner, input []byte, d *wire.Description) (wire.Outcome, error) {
 	o, err := r.Run(ctx, input, true)
-	if err != nil || !deadly(o.Fault) || d.Record == 0 {
+	if err != nil || !deadly(o.Fault) || d.Record == 0 || written(input, d) != nil {
 		return o, err
 	}
 	var stopped error

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync/atomic"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -15,7 +16,8 @@ import (
 )
 
 // How often a suspect is run again. A run that ends its process costs a new
-// process each time, so its first few runs decide whether it is worth more.
+// process each time, and one of a cluster takes a second, so the first few runs decide
+// whether it is worth more.
 const (
 	confirmRuns  = 20
 	confirmFirst = 3
@@ -29,6 +31,7 @@ type suspect struct {
 	keep    bool        // its file stays in suspects/ if it does no harm
 	causes  []ijon.ID   // of one that died: others have been credited by their process
 	verdict chan<- bool // may be nil
+	record  *Failure    // that an earlier campaign left unconfirmed; may be nil
 }
 
 // answer lets the worker that waits for the verdict go on, or end.
@@ -55,15 +58,16 @@ type verdict struct {
 // A triage confirms suspects, one after the other, and minimizes failures.
 type triage struct {
 	Config
-	desc   *wire.Description
-	known  map[string]*Failure // of earlier campaigns, by key
-	found  map[string]bool     // keys of this one
-	counts func(failure string) bool
-	runner *Runner
-	left   atomic.Int64 // size of the failure that is being minimized
-	in     chan suspect
-	out    chan verdict
-	ended  chan struct{}
+	desc        *wire.Description
+	known       map[string][]*Failure // confirmed by earlier campaigns, by key
+	unconfirmed []*Failure            // left by earlier campaigns
+	found       map[string]bool       // keys of this one
+	counts      func(failure string) bool
+	runner      *Runner
+	left        atomic.Int64 // size of the failure that is being minimized
+	in          chan suspect
+	out         chan verdict
+	ended       chan struct{}
 }
 
 func newTriage(c Config, d *wire.Description) (*triage, error) {
@@ -77,10 +81,14 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	}
 	t := &triage{
 		Config: c, counts: counts, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
-		known: make(map[string]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan verdict), ended: make(chan struct{}),
+		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan verdict), ended: make(chan struct{}),
 	}
 	for _, f := range failures {
-		t.known[f.Key] = f
+		if !f.Unconfirmed {
+			t.known[f.Key] = append(t.known[f.Key], f)
+		} else if len(f.Damaged) == 0 {
+			t.unconfirmed = append(t.unconfirmed, f)
+		}
 		for _, d := range f.Damaged {
 			c.Logf("%v", d)
 		}
@@ -91,6 +99,11 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 // work confirms suspects until close.
 func (t *triage) work(ctx context.Context) {
 	defer close(t.ended)
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	if t.Time > 0 {
+		defer time.AfterFunc(t.Time+shrinkGrace, stop).Stop()
+	}
 	for s := range t.in {
 		f, note, err := t.confirm(ctx, s)
 		if f == nil || err != nil {
@@ -99,8 +112,8 @@ func (t *triage) work(ctx context.Context) {
 		}
 		found := *f // minimizing goes on with a copy of its own
 		t.out <- verdict{suspect: s, failure: &found}
-		if !t.Unminimized {
-			err = t.minimise(ctx, f)
+		if !t.Unminimized && (t.MayShrink == nil || t.MayShrink(ctx, f)) {
+			err = t.refine(ctx, limited, f)
 		}
 		t.out <- verdict{suspect: s, failure: f, minimised: true, err: err, last: true}
 	}
@@ -150,6 +163,7 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 type confirmation struct {
 	wire.Outcome
 	hits, runs int
+	exact      int // runs of a cluster that were the same as the one before, in every decision
 }
 
 // repeat counts how often the suspect fails in the same way. If it never does but
@@ -162,7 +176,9 @@ func (t *triage) repeat(ctx context.Context, s suspect) (confirmation, error) {
 		}
 		c.runs++
 		if o.Fault != wire.OK && (o.Key == c.Key || c.runs == 1) {
-			c.hits++
+			if c.hits++; o.Played != nil && c.Played != nil && c.runs > 1 && o.Played.Hash == c.Played.Hash {
+				c.exact++
+			}
 			c.Outcome = o
 		}
 		if t.enough(&s, &c) {
@@ -176,6 +192,8 @@ func (t *triage) repeat(ctx context.Context, s suspect) (confirmation, error) {
 func (t *triage) enough(s *suspect, c *confirmation) bool {
 	switch {
 	case s.pending && t.found[c.Key]:
+		return true
+	case t.ConfirmOnce && c.hits > 0, c.runs == confirmFirst && c.exact == c.runs-1:
 		return true
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout
@@ -207,20 +225,43 @@ func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
 	return "", nil
 }
 
+// earlier returns what earlier campaigns recorded of f, or nil. If they have its key only
+// with unlike messages, f gets a name of its own, so that it replaces none of them.
+func (t *triage) earlier(f *Failure) *Failure {
+	same := f.Same()
+	for _, old := range t.known[f.Key] {
+		if len(old.Damaged) > 0 || same(wire.Outcome{Fault: f.Fault, Key: old.Key, Text: old.Text}) {
+			f.Name, f.Known = old.Name, true
+			return old
+		}
+		f.Name = nameOf(f.Key+"\x00"+Message(f.Key, f.Text), f.Key)
+	}
+	return nil
+}
+
 // prefer takes the input of an earlier campaign if it is smaller and still
 // does it.
 func (t *triage) prefer(ctx context.Context, f *Failure) error {
-	old := t.known[f.Key]
-	if old == nil || len(old.Damaged) > 0 || len(old.Input) > len(f.Input) || old.Hits*f.Runs < f.Hits*old.Runs {
+	old := t.earlier(f)
+	if old == nil || len(old.Damaged) > 0 || longer(old, f) || old.Hits*f.Runs < f.Hits*old.Runs {
 		return nil
 	}
 	o, err := t.runner.Run(ctx, old.Input, false)
-	if err != nil || !o.FailsWith(f.Key) {
+	if err != nil || !f.Same()(o) {
 		return err
 	}
-	f.Input, f.Original, f.Size, f.Found = old.Input, old.Original, old.Size, old.Found
+	f.setInput(old.Input, t.desc)
+	f.Original, f.Found, f.FirstMessage = old.Original, old.Found, old.FirstMessage
 	f.Hits, f.Runs, f.Text = old.Hits, old.Runs, o.Text
 	return nil
+}
+
+// longer reports whether the input of a is longer than that of b.
+func longer(a, b *Failure) bool {
+	if a.Steps || b.Steps {
+		return a.Size > b.Size
+	}
+	return len(a.Input) > len(b.Input)
 }
 
 // killed reports whether somebody else may have ended the process.
@@ -233,12 +274,24 @@ func (t *triage) failure(c confirmation, input []byte) *Failure {
 	if c.hits == 0 {
 		c.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.runs)
 	}
-	n := busy(input, t.desc)
-	return &Failure{
-		Name: nameOf(c.Key, c.Key), Key: c.Key, Oracle: c.Oracle, State: c.State, Fault: c.Fault, Hits: c.hits, Runs: c.runs,
-		Size: n, Found: n, Events: t.desc.Record > 0, Text: c.Text, Input: input, Original: input,
-		Setting: t.Folder.info.Setting, Known: t.known[c.Key] != nil, InCopy: c.Oracle != "" && annotated(c.Oracle, t.desc),
+	f := t.newFailure(c.Outcome, input)
+	f.Hits, f.Runs = c.hits, c.runs
+	return f
+}
+
+// newFailure returns the failure of one run. It changes nothing in t.
+func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
+	f := &Failure{
+		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
+		Setting: t.Folder.info.Setting, InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
 	}
+	if s := written(input, t.desc); s != nil {
+		t.Folder.info.Stamp(s, t.Target.Dir, o)
+		input = s.Format()
+	}
+	f.setInput(input, t.desc)
+	f.Found = f.Size
+	return f
 }
 
 // record writes the failure of a suspect.
@@ -285,50 +338,4 @@ func (t *triage) rescue(f *Failure, err error) error {
 		return fmt.Errorf("%w, and the input that violates %q cannot be saved elsewhere: %w", err, f.Key, other)
 	}
 	return fmt.Errorf("%w; the input that violates %q is in %s", err, f.Key, filepath.Join(os.TempDir(), name))
-}
-
-// minimize makes the input of a recorded failure smaller and records that,
-// with what happens in its run.
-func (t *triage) minimise(ctx context.Context, f *Failure) error {
-	left := func(size int) { t.left.Store(int64(size)) }
-	left(f.Size)
-	defer left(0)
-	smaller, err := Minimize(ctx, t.runner, f, t.desc, t.counts, left)
-	if err != nil && !errors.Is(err, context.Canceled) {
-		return err
-	}
-	f.Input, f.Size = smaller, busy(smaller, t.desc)
-	if err == nil {
-		err = t.follow(ctx, f)
-	}
-	if err == nil {
-		err = t.script(ctx, f)
-	}
-	if err == nil && f.Shrinks() {
-		f.Near, err = neighborhood(ctx, t.runner, f, t.desc)
-	}
-	if err != nil && !errors.Is(err, context.Canceled) {
-		return err
-	}
-	return t.write(f)
-}
-
-// follow takes down the timeline of a run that fails with the key of f. There
-// is none of a hang, each run of which takes as long as the timeout, and of a
-// failure that no longer happens.
-func (t *triage) follow(ctx context.Context, f *Failure) error {
-	if !f.Shrinks() {
-		return nil
-	}
-	for range triesFor(f.Hits, f.Runs) {
-		o, err := Replay(ctx, t.runner, f.Input, t.desc)
-		if err != nil {
-			return err
-		}
-		if o.FailsWith(f.Key) {
-			f.Timeline, f.Records = o.Timeline, o.Records()
-			return nil
-		}
-	}
-	return nil
 }

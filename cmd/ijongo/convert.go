@@ -30,7 +30,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer s.runner.Fresh()
-	if !s.desc.Scenarios || s.written {
+	if !s.desc.Scenarios || s.written && !s.searched {
 		return fmt.Errorf("ijongo convert: %s is no byte input of a cluster (name one of a harness that calls cluster.Fuzz)", file)
 	}
 	converted, o, err := s.target.info.Scenario(ctx, s.runner, s.target.pkg.Dir, s.input)
@@ -56,10 +56,18 @@ func (s *schedule) shrinkScenario(ctx context.Context, out string, stdout io.Wri
 		return err
 	}
 	s.target.logf("shrinking %s, with seed %d", quote.Line(o.Key), f.Seed)
-	smaller, err := replay.Shrink(ctx, s.runner, f.Scenario, func(other wire.Outcome) bool {
-		return other.FailsWith(o.Key) && replay.Expected(f.Scenario, other)
+	if s.searched { // the result leaves the campaign
+		s.target.info.Stamp(f.Scenario, s.target.pkg.Dir, o)
+	}
+	failure := &campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Hits: 1, Runs: 1, Input: f.Format()}
+	text, err := s.minimize(ctx, failure, func(text string) bool {
+		return replay.Expected(f.Scenario, wire.Outcome{Fault: o.Fault, Key: o.Key, Text: text})
 	})
-	if err != nil && ctx.Err() == nil {
+	if err != nil {
+		return err
+	}
+	smaller, err := scenario.Parse(text)
+	if err != nil {
 		return err
 	}
 	if smaller.Expect == "" {
@@ -68,7 +76,9 @@ func (s *schedule) shrinkScenario(ctx context.Context, out string, stdout io.Wri
 	if smaller.Go, smaller.Tool = "", ""; o.Played != nil {
 		smaller.Machines, smaller.Go, smaller.Tool = o.Played.Machines, o.Played.Go, campaign.Version()
 	}
-	if out == "" {
+	if out == "" && s.searched {
+		out = s.path + ".min" + campaign.ScenarioExt
+	} else if out == "" {
 		out = s.path + ".min"
 	}
 	if err := wholefile.Write(out, smaller.Format(), 0o644); err != nil {

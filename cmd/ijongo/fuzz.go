@@ -94,6 +94,9 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 	if err != nil {
 		return nil, err
 	}
+	if err := t.recordVariables(); err != nil {
+		return nil, err
+	}
 	folder, bin, err := t.open(ctx)
 	if errors.Is(err, context.Canceled) {
 		return nil, errors.New("ijongo: interrupted before the search began")
@@ -115,7 +118,7 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: f.guides, Goal: f.goal,
 		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl,
 		AtOnce:   f.guided || f.given["-goal"] || f.given["-x feedback"],
-		Progress: out.progress, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
+		Progress: out.progress, Suspected: out.suspected, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
 	}
 	out.start(&c, bin.Manifest)
 	run := campaign.Run

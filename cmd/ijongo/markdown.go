@@ -50,6 +50,15 @@ func (o *reporter) markdown(r *campaign.Result) error {
 
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {
 	fmt.Fprintf(b, "\n### %s\n\n%s\n", quote.Markdown(f.Key), quote.Fence("text", f.Text))
+	for _, r := range remarks(f) {
+		fmt.Fprintf(b, "\n**%s:** %s\n", r.label, quote.Markdown(r.text))
+	}
+	if len(f.Chain) > 0 {
+		b.WriteString("\nThe states that led to it:\n\n")
+	}
+	for i, state := range chain(f) {
+		fmt.Fprintf(b, "%d. %s\n", i+1, quote.Code(state))
+	}
 	if len(f.Timeline) > 0 {
 		fmt.Fprintf(b, "\n<details><summary>What happens, in %s</summary>\n\n", f.Length())
 		var drawn strings.Builder

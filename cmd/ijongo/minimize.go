@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // rateRuns is how often the schedule is run to see whether it is flaky.
@@ -38,16 +39,30 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	if all.Hits == 0 {
 		return fmt.Errorf("ijongo minimize: %s does not fail (in %d runs)", file, rateRuns)
 	}
-	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Hits: all.Hits, Runs: rateRuns, Input: s.input}
+	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: rateRuns, Input: s.input}
 	s.target.logf("shrinking %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
-	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, nil, func(size int) { s.target.logf("%d left", size) })
-	if err != nil && ctx.Err() == nil {
+	smaller, err := s.minimize(ctx, f, nil)
+	if err != nil {
 		return err
 	}
 	if *out == "" {
 		*out = s.path + ".min"
 	}
 	return s.write(smaller, *out, stdout)
+}
+
+// minimize is campaign.Minimize with its progress on standard error. An interrupt is no error.
+func (s *schedule) minimize(ctx context.Context, f *campaign.Failure, counts func(text string) bool) ([]byte, error) {
+	before := f.Text
+	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, counts, func(size int) { s.target.logf("%d left", size) })
+	if ctx.Err() != nil {
+		s.target.logf("interrupted; the result is the smallest so far")
+		err = nil
+	}
+	if f.Fault == wire.Violated && campaign.Reworded(f.Key, before, f.Text) {
+		s.target.logf("the message has changed from %q to %q", campaign.Message(f.Key, before), campaign.Message(f.Key, f.Text))
+	}
+	return smaller, err
 }
 
 // write writes the smaller schedule in the format of the one that was read.

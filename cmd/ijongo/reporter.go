@@ -110,6 +110,10 @@ func (o *reporter) line(kind string, v any) {
 	}
 }
 
+func (o *reporter) suspected(f *campaign.Failure) {
+	o.target.logf("a run fails: %s; confirming %s", quote.Line(cmp.Or(campaign.Message(f.Key, f.Text), f.Key)), near(f.Dir))
+}
+
 func (o *reporter) failed(f *campaign.Failure) {
 	if o.json {
 		o.failure("found", f)
@@ -157,6 +161,16 @@ func (o *reporter) show(f *campaign.Failure) {
 	if f.Flaky() {
 		fmt.Fprintf(o.stdout, "    flaky:    fails in %s runs\n", f.Rate())
 	}
+	for _, r := range remarks(f) {
+		fmt.Fprintf(o.stdout, "    %-9s %s\n", r.label+":", quote.Line(r.text))
+	}
+	for i, state := range chain(f) {
+		label := "states:  "
+		if i > 0 {
+			label = "       ->"
+		}
+		fmt.Fprintf(o.stdout, "    %s %s\n", label, state)
+	}
 	fmt.Fprintf(o.stdout, "    file:     %s\n", near(file))
 	if f.GoFile != "" && o.plain(f) {
 		fmt.Fprintf(o.stdout, "    go test:  %s %s\n", goTest(o.target.pkg.Dir), quote.Shell("-run="+o.target.name+"/"+f.Name))
@@ -173,6 +187,37 @@ func (o *reporter) show(f *campaign.Failure) {
 			}
 		}
 	}
+}
+
+// A remark qualifies the report of a failure.
+type remark struct{ label, text string }
+
+func remarks(f *campaign.Failure) (list []remark) {
+	if f.Unconfirmed {
+		list = append(list, remark{"note", "not confirmed: it failed once, and the campaign ended (the next one confirms it)"})
+	}
+	if f.Unfinished {
+		list = append(list, remark{"note", "shrinking was stopped (ijongo minimize continues it)"})
+	}
+	if f.FirstMessage != "" {
+		list = append(list, remark{"changed", "before shrinking, the message was: " + f.FirstMessage})
+	}
+	return list
+}
+
+// chain returns the states that led to a failure, with repetitions counted.
+func chain(f *campaign.Failure) (states []string) {
+	for rest := f.Chain; len(rest) > 0; {
+		state, n := rest[0], 1
+		for n < len(rest) && rest[n] == state {
+			n++
+		}
+		if rest = rest[n:]; n > 1 {
+			state += fmt.Sprintf(" (%d times)", n)
+		}
+		states = append(states, state)
+	}
+	return states
 }
 
 // plain reports whether the input of a failure also fails in plain go test.

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -44,9 +45,12 @@ func (f *scenarioFile) errorf(at scenario.Pos, format string, args ...any) error
 // findScenario reads the scenario that s is, or that belongs to its byte input: the one in
 // the directory of its failure, or in testdata under the same name.
 func (s *schedule) findScenario() (err error) {
-	if scenario.Is(s.text) || strings.HasSuffix(s.path, campaign.ScenarioExt) {
+	if _, flat, err := args.ParseGoFile(s.text); err == nil && scenario.Is(flat) {
+		s.text = flat
+	}
+	if named := strings.HasSuffix(s.path, campaign.ScenarioExt); named || scenario.Is(s.text) {
 		s.scenario, err = parseScenario(s.path, s.text)
-		s.written = true
+		s.written, s.searched = true, !named && inCampaign(s.path) && (s.failure || err == nil && s.scenario.Test == "")
 		return err
 	}
 	dir, twin := filepath.Dir(s.path), ""
@@ -63,6 +67,16 @@ func (s *schedule) findScenario() (err error) {
 		s.scenario, err = parseScenario(twin, text)
 	}
 	return err
+}
+
+// inCampaign reports whether a file is below a campaign directory.
+func inCampaign(path string) bool {
+	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := campaign.ReadInfo(dir); !errors.Is(err, os.ErrNotExist) {
+			return true
+		}
+	}
+	return false
 }
 
 // inTestdata reports whether dir is PACKAGE/testdata/KIND/NAME.

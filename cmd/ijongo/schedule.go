@@ -34,6 +34,7 @@ type schedule struct {
 	recordedKey string        // of its failure, if that is known
 	scenario    *scenarioFile // that the file is, or that belongs to it; may be nil
 	written     bool          // it is
+	searched    bool          // and a search wrote it, into a campaign directory whose target it needs
 }
 
 // A variant is how a target is built, if not as in its campaign.
@@ -87,7 +88,7 @@ func (s *schedule) locate(ctx context.Context, stderr io.Writer) (err error) {
 	if err := s.findScenario(); err != nil {
 		return err
 	}
-	if s.written || s.scenario != nil && !s.failure {
+	if s.written && !s.searched || !s.written && s.scenario != nil && !s.failure {
 		s.target, err = s.scenario.target(ctx, stderr)
 		return err
 	}
@@ -104,6 +105,9 @@ func (s *schedule) locate(ctx context.Context, stderr io.Writer) (err error) {
 	}
 	if err == nil {
 		s.target.info.Setting, s.recordedKey = f.Setting, f.Key
+		if s.searched {
+			s.scenario.Expect = f.Key
+		}
 	}
 	return err
 }

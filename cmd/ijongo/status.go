@@ -123,7 +123,7 @@ func printFailures(w io.Writer, failures []*campaign.Failure) error {
 		if f.Fault == wire.Violated {
 			what = "violated"
 		}
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", what, quote.Line(f.Key), "again in "+f.Rate(), f.Length(), near(filepath.Join(f.Dir, "input")))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", what, quote.Line(f.Key), f.Confirmation(), f.Length(), near(filepath.Join(f.Dir, "input")))
 	}
 	return t.Flush()
 }

@@ -99,7 +99,8 @@ func (t *target) binary(ctx context.Context) (campaign.Target, error) {
 
 // built is the target in a binary.
 func (t *target) built(b *build.Binary) campaign.Target {
-	return campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name, MemLimit: t.info.MemLimit, Env: []string{wire.EnvKnown + "=" + t.info.Passes, abi.EnvDate + "=" + cmp.Or(t.info.Date, abi.FixedDate)}}
+	env := append(t.missingVariables(), wire.EnvKnown+"="+t.info.Passes, abi.EnvDate+"="+cmp.Or(t.info.Date, abi.FixedDate))
+	return campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name, MemLimit: t.info.MemLimit, Env: env}
 }
 
 // describe asks the target for its seeds and its layout.

@@ -21,7 +21,10 @@ const inapplicable = "the scenario no longer applies"
 // the verdict, after the timeline of the run that it is about if that is wanted.
 func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout io.Writer) error {
 	f := s.scenario
-	v, err := replay.Judge(ctx, s.runner, f.Scenario, cmp.Or(seeds, replay.Enough(f.Scenario)))
+	if seeds == 0 && (s.failure || !s.searched) { // an entry of the corpus stands for one run
+		seeds = replay.Enough(f.Scenario)
+	}
+	v, err := replay.Judge(ctx, s.runner, f.Scenario, seeds)
 	if err != nil {
 		return err
 	}
