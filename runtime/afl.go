@@ -8,6 +8,6 @@ import "github.com/ijongo/ijongo/runtime/afl"
 func init() {
 	if counterSize == 1 && injected.Module != "" {
 		afl.Start(afl.Program{Cov: covBytes(), First: CovBase, Counters: injected.Counters, Words: injected.Dictionary,
-			Plain: !injected.Declares && len(injected.Annotations)+len(injected.Groups) == 0})
+			Plain: !injected.Declares && !injected.annotated()})
 	}
 }

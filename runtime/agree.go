@@ -16,8 +16,9 @@ func Agree(id ID, by, hash uint64) {
 	if !on {
 		return
 	}
-	where := differs(id, by, some(hash))
+	where, again := differs(id, by, some(hash))
 	if where == "" {
+		nearAgreement(id, by, some(hash), again)
 		return
 	}
 	hitBin(propertyBin[id] + 1)
@@ -28,8 +29,9 @@ func Agree(id ID, by, hash uint64) {
 	fail(&Violation{Oracle: "agree " + a.Name, Pos: a.Pos, Detail: detail})
 }
 
-// differs notes the first value of a key. It returns where another one was, or "".
-func differs(id ID, by, value uint64) (where string) {
+// differs notes the first value of a key. It returns where another one was, or "", and
+// whether this process has had the key before.
+func differs(id ID, by, value uint64) (where string, again bool) {
 	switch i := insts.find(id, by); {
 	case i < 0:
 	case atomic.CompareAndSwapUint64(&insts.now[i], 0, value):
@@ -38,17 +40,17 @@ func differs(id ID, by, value uint64) (where string) {
 			traceAgreed(id, by, value)
 		}
 	case atomic.LoadUint64(&insts.now[i]) == value:
-		return ""
+		return "", true
 	case elsewhere == nil:
 		if event := atomic.LoadUint64(&insts.action[i]); event > 0 {
-			return fmt.Sprintf("in event %d", event)
+			return fmt.Sprintf("in event %d", event), true
 		}
-		return "before"
+		return "before", true
 	}
 	if elsewhere == nil {
-		return ""
+		return "", false
 	}
-	return elsewhere(keyOf(id, by), value)
+	return elsewhere(keyOf(id, by), value), false
 }
 
 // elsewhere compares the value of a key with what all processes of the run have.

@@ -46,7 +46,9 @@ func TestAgreeWithOthers(t *testing.T) {
 	leader := Declare(VerbAgree, "leader")
 	var asked int
 	OnAgree(func(key, value uint64) string {
-		asked++
+		if key == keyOf(leader, 1) || key == keyOf(leader, 2) {
+			asked++
+		}
 		if key == keyOf(leader, 2) && value != HashUint(Hash, 8) {
 			return "on b at 5s"
 		}

@@ -35,6 +35,16 @@ const (
 	VerbMaybe       Verb = "maybe"
 	VerbReachable   Verb = "reachable"
 	VerbUnreachable Verb = "unreachable"
+	VerbPlace       Verb = "place" // a failpoint; no directive has this verb
+)
+
+// An Origin is where an annotation comes from that was not written for ijongo.
+type Origin string
+
+// The origins.
+const (
+	FromGofail    Origin = "gofail"    // a comment of go.etcd.io/gofail
+	FromFailpoint Origin = "failpoint" // a call of github.com/pingcap/failpoint
 )
 
 // A NumKind is how to decode the slots of an annotation.
@@ -59,6 +69,7 @@ type Annotation struct {
 	Package string // import path; empty for a declared one
 	Expr    string // as written; empty if the name says it all
 	Cap     int    `json:",omitempty"` // distinct values before a set only observes; 0 is the default
+	From    Origin `json:",omitempty"` // empty for a directive and for a declared one
 	Clauses
 }
 

@@ -214,6 +214,9 @@ func SometimesGap(id ID, ok bool, gap uint64) {
 	}
 	if on {
 		raise(id, 0, ^gap)
+		if observer.Visit != nil && !ok {
+			near(id, margin(gap, 0))
+		}
 	}
 }
 

@@ -137,13 +137,26 @@ func raise(id ID, by, ord uint64) {
 		if old == 0 {
 			slots.touched.add(uint64(i))
 		}
-		if tracing() {
-			traceSlot(id, by, ord)
-		}
-		if observer.Visit != nil {
-			visitWith(id, Visit{Value: describe(id).Format(ord), By: by, Holds: true, Rank: ord})
+		if tracing() || observer.Visit != nil {
+			reportRecord(id, by, ord)
 		}
 		return
+	}
+}
+
+// reportRecord tells the timeline and the observer of a better value. Of a property, the
+// observer hears only near misses, so that its name stands for the property being true.
+func reportRecord(id ID, by, ord uint64) {
+	a := describe(id)
+	if a.Verb.hasNearMisses() && by == nearKey {
+		reportNear(&a, ord)
+		return
+	}
+	if tracing() {
+		traceSlot(id, by, ord)
+	}
+	if observer.Visit != nil && !a.Verb.hasNearMisses() {
+		visitWith(id, Visit{Value: a.Format(ord), By: by, Holds: true, Rank: ord})
 	}
 }
 

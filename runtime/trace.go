@@ -81,7 +81,7 @@ func keyText(by uint64) string {
 	if text, ok := notes.text[by]; ok {
 		return text
 	}
-	if by>>48 != 0 {
+	if !isInteger(by) {
 		return fmt.Sprintf("#%04x", uint16(by))
 	}
 	return fmt.Sprint(by)
@@ -169,6 +169,8 @@ func (a Annotation) Format(ord uint64) string {
 		return fmt.Sprint(64 - ord)
 	case VerbBits, VerbStrDist:
 		return fmt.Sprint(ord)
+	case VerbAlways, VerbAgree:
+		return fmt.Sprint(farthest - ord)
 	case VerbSometimes:
 		return fmt.Sprintf("gap %d", ^ord)
 	case VerbDist:

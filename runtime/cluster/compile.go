@@ -220,6 +220,9 @@ type declaredState struct {
 
 func declaredStates() (all []declaredState) {
 	for _, a := range ijon.Annotations() {
+		if near := a.NearName(); near != "" {
+			all = append(all, declaredState{name: near, anyValue: true, holds: true, ranked: true, Clauses: a.Clauses})
+		}
 		d := declaredState{name: a.StateName(), Clauses: a.Clauses}
 		switch a.Verb {
 		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
@@ -227,7 +230,7 @@ func declaredStates() (all []declaredState) {
 		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
 			d.hashed = a.Goal != ijon.ChangeGoal
 			d.anyValue, d.holds = d.hashed, d.hashed
-		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
+		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe, ijon.VerbPlace:
 		default:
 			d.anyValue, d.holds, d.ranked = true, true, true
 		}

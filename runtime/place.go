@@ -1,0 +1,15 @@
+package ijon
+
+// Place reports a visit of a failpoint. A place has no bins and gives no feedback: only an
+// [Observer] hears of it, and may inject a fault there.
+func Place(id ID) { visit(id) }
+
+// annotated reports whether the rewriter has injected more than places.
+func (in *Injected) annotated() bool {
+	for i := range in.Annotations {
+		if in.Annotations[i].Verb != VerbPlace {
+			return true
+		}
+	}
+	return len(in.Groups) > 0
+}
