@@ -14,7 +14,7 @@ require (
 	github.com/creack/pty v1.1.24
 	github.com/dave/dst v0.28.0
 	github.com/go-json-experiment/json v1.27.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20261226072055-ce9e8256c63d
+	github.com/ijongo/ijongo/runtime v0.0.0-20261226072440-7621da1cb4a1
 	github.com/rogpeppe/go-internal v1.16.0
 	golang.org/x/exp v0.0.0-20261009195045-ca0d7ba23607
 	golang.org/x/mod v0.42.0

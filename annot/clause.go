@@ -27,7 +27,7 @@ var clauses = []clauseRule{
 	{"at", "at entry|exit", nil},
 	{"until", "until COND", slotVerbs},
 	{"cap", "cap N", cellVerbs},
-	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs)},
+	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs, []Verb{Always, Agree})},
 	{"rare", "rare", binVerbs},
 	{"atleast", "atleast N", binVerbs},
 	{"weight", "weight N", binVerbs},

@@ -22,11 +22,7 @@ func (f *file) spotOf(d, typed *annot.Placed) expr.Spot {
 
 // spot is a position in a function, which go/types knows by pos.
 func (f *file) spot(fn string, in ast.Node, pos token.Pos) expr.Spot {
-	typed := f.ast
-	if f.cgo != nil {
-		typed = f.cgo
-	}
-	return expr.Spot{Package: f.pkg.Package, File: f.name, Source: f.ast, Typed: typed, Func: fn, In: in, Pos: pos}
+	return expr.Spot{Package: f.pkg.Package, File: f.name, Source: f.ast, Typed: f.typed(), Func: fn, In: in, Pos: pos}
 }
 
 // enclosingName is the declared function around an offset.

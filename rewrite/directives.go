@@ -17,7 +17,7 @@ type Directive struct {
 	Verb   string // a word that is no verb when Status is error
 	Name   string
 	Expr   string // arguments and clauses, as written
-	From   string // inline, or sidecar
+	From   string // inline, sidecar, or a runtime.Origin
 	Status Status
 	Reason string // of a warning or an error
 
@@ -38,7 +38,8 @@ const (
 )
 
 // Directives are all directives of the planned packages and of the sidecars,
-// by position and inline ones first, and the faults that belong to no directive.
+// by position and inline ones first, then what is adopted from other tools, and the faults
+// that belong to no directive.
 func (p *Plan) Directives() ([]*Directive, annot.Errors) {
 	var list []*Directive
 	for _, f := range p.prog.parsed {
@@ -57,7 +58,7 @@ func (p *Plan) Directives() ([]*Directive, annot.Errors) {
 			d.Reason = "other lines of its group are in error"
 		}
 	}
-	return list, rest
+	return append(list, p.adopted...), rest
 }
 
 func byPosition(a, b *Directive) int {

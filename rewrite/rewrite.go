@@ -35,8 +35,9 @@ func Instrument(ctx context.Context, c Config) (*Manifest, error) {
 // writing it, which Err returns.
 type Plan struct {
 	*Manifest
-	Faults annot.Errors // errors, and the warnings that are in the manifest too
-	prog   *program
+	Faults  annot.Errors // errors, and the warnings that are in the manifest too
+	prog    *program
+	adopted []*Directive
 }
 
 // NewPlan plans the copy and writes nothing. Out may be empty.
@@ -51,7 +52,8 @@ func NewPlan(ctx context.Context, c Config) (*Plan, error) {
 	if err := prog.plan(ctx); err != nil {
 		return nil, err
 	}
-	return &Plan{prog.manifest(), prog.faults, prog}, nil
+	adopted := prog.planAdopted()
+	return &Plan{prog.manifest(), prog.faults, prog, adopted}, nil
 }
 
 // Err is what forbids writing the copy, as annot.Errors.

@@ -41,8 +41,10 @@ func (c *caller) call(d *annot.Directive) string {
 		return c.Invoke("xor", c.Hash(args...))
 	case annot.Cover, annot.Reachable, annot.Unreachable:
 		return c.Invoke(string(d.Verb), idMark)
-	case annot.Always, annot.Maybe:
-		return c.Invoke(string(d.Verb), idMark, c.Boolean(args[0]))
+	case annot.Always:
+		return c.property("always", args[0], false)
+	case annot.Maybe:
+		return c.Invoke("maybe", idMark, c.Boolean(args[0]))
 	case annot.Agree:
 		return c.Invoke("agree", idMark, by, c.Hash(args...))
 	case annot.Sometimes:
@@ -217,12 +219,19 @@ func (c *caller) situation(verb string, keyed bool, by string, args []Operand) s
 	return c.Invoke(verb, idMark, h)
 }
 
+// property is an always or sometimes, for which a search wants that outcome.
+func (c *caller) property(verb string, x Operand, want bool) string {
+	if stmt := c.nearMiss(verb, x, want); stmt != "" {
+		return stmt
+	}
+	return c.Invoke(verb, idMark, c.Boolean(x))
+}
+
 // sometimes adds to a comparison of integers how far it is from being true.
 func (c *caller) sometimes(x Operand) string {
-	cond := c.Boolean(x)
 	cmp, ok := ast.Unparen(x.Expr.Node).(*ast.BinaryExpr)
-	if len(c.Errors) > 0 || !ok {
-		return c.Invoke("sometimes", idMark, cond)
+	if !ok {
+		return c.property("sometimes", x, true)
 	}
 	extra := "0" // what the gap is when the operands are equal
 	switch cmp.Op {
@@ -230,16 +239,17 @@ func (c *caller) sometimes(x Operand) string {
 		extra = "1"
 	case token.LEQ, token.GEQ, token.EQL:
 	default:
-		return c.Invoke("sometimes", idMark, cond)
+		return c.property("sometimes", x, true)
 	}
 	l, r := c.part(x, cmp.X), c.part(x, cmp.Y)
 	for _, k := range []Kind{Int, Uint} {
 		if (l.Kind == k || l.Value != nil && representable(l, k)) && (r.Kind == k || r.Value != nil && representable(r, k)) {
+			cond := c.Boolean(x)
 			gap := c.Invoke("gap"+kindLetter[k], idMark, cond, extra, c.Convert(l, k), c.Convert(r, k))
 			return c.Invoke("sometimesgap", idMark, cond, gap)
 		}
 	}
-	return c.Invoke("sometimes", idMark, cond)
+	return c.property("sometimes", x, true)
 }
 
 // part is an operand of a comparison.

@@ -22,8 +22,11 @@ import (
 //go:embed declarations.txt
 var text string
 
+//go:embed places.txt
+var placesText string // for near misses, and for what is adopted from other tools
+
 // known are the declarations by name, without the prefix ijongo_.
-var known = parse(text)
+var known = parse(text + "\n" + placesText)
 
 func parse(text string) map[string]string {
 	decls := map[string]string{}
