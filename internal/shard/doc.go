@@ -1,0 +1,48 @@
+// Package shard lets the shards of a campaign work together through an object store,
+// and reads their result. There is no coordinator.
+//
+// # Layout
+//
+// Format 1 has these objects, where I is the index of a shard in four digits:
+//
+//	shards/I/state/ORDER-SUM.json.gz    a [State]; the last one holds
+//	shards/I/corpus/ORDER-SUM.json.gz   a pack: corpus entries that the shard has found
+//	shards/I/files/ORDER-SUM.json.gz    the [Files] of a failure or a report; the state names them
+//	claims/JOB-FAILURE.K                the index of the shard that shrinks a failure; K is 1 or 2
+//
+// SUM is a hash of the object, so an object never changes, and damage shows. A shard
+// writes and deletes only below its own prefix, except for its claims. It writes an object
+// before the state that names it, and deletes one only after its replacement is stored.
+// So it can be killed at any time. Two processes must not be the same shard at once.
+//
+// # Rounds
+//
+// A shard synchronizes in rounds, beside its search. A round that fails is repeated
+// in the next period, and nothing is dropped meanwhile.
+//
+// New packs spread by gossip. A state lists the newest packs that its shard has heard
+// of, and in round r shard i reads the state of shard i + 2^(r mod ⌈log₂ n⌉). So news
+// reaches all n shards in ⌈log₂ n⌉ rounds, and the cost of a round does not depend on n.
+// It also reads the state of one shard at random, which bridges those that are missing.
+//
+// A worker has to run what is imported, so imports are limited to a share of the shard's
+// own runs: a quarter for news, newest first, and a sixteenth for older packs, which
+// it finds by listing one shard at a time. A fleet that finds more than that shares a sample.
+//
+// # Jobs
+//
+// A job is one use of the store, such as one night. A shard that starts again in the
+// same job continues its counts and keeps its failures. In another job it still restores
+// its corpus, and runs the inputs of its earlier failures, which count only if they
+// fail again.
+//
+// # Limits
+//
+// A shard keeps at most [Config.Limit] bytes in the store, and beyond that deletes its
+// oldest packs. Half of the limit may be failures, of which it keeps [maxFindings]; those
+// of earlier jobs go first. Small packs are merged when they are no longer news.
+//
+// Whatever is read is checked: its size before and after decompression, its hash, its
+// format and target, and every name in it. A shard skips a bad object with a warning,
+// unless that is its own state.
+package shard

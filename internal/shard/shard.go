@@ -1,0 +1,353 @@
+package shard
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/bucket"
+)
+
+// The defaults and bounds of Config.
+const (
+	DefaultPeriod = 5 * time.Second
+	DefaultLimit  = 64 << 20
+	MinLimit      = 4 << 20
+)
+
+const (
+	heartbeat    = 30 * time.Second
+	reportEvery  = 5 * time.Minute  // at least; more often at first
+	joinPatience = 30 * time.Second // before the search begins without the store
+	endPatience  = 2 * time.Minute  // for the last flush
+	stopPatience = 20 * time.Second // for it after a signal: Slurm and Kubernetes kill after 30 s
+)
+
+// Config describes a shard.
+type Config struct {
+	Bucket bucket.Bucket
+	ID
+	Target  Target
+	Job     string
+	Build   string // a shard continues its job only with the same
+	Limited bool   // the search ends by itself
+	Workers int
+	Period  time.Duration // between rounds
+	Limit   int64         // bytes in the store
+	Corpus  Corpus        // nil if there is none
+
+	Patience time.Duration // of Join and Close with a store that is down; 0 for the defaults
+
+	Report  func() (Files, error) // returns what readers need besides failures; may be nil
+	Restore func(Files) error     // gets the last report if Join continues a job; may be nil
+	Notify  func(Event)           // one call at a time
+	Now     func() time.Time      // nil for time.Now
+}
+
+// An Event is something that a shard has done or noticed.
+type Event struct {
+	Type    EventType `json:"-"`
+	Shard   int       `json:",omitempty"` // that wrote Object
+	Object  string    `json:",omitempty"`
+	Entries []string  `json:",omitempty"` // names
+	Failure string    `json:",omitempty"` // name
+	Error   string    `json:",omitempty"`
+}
+
+// An EventType is the type of an event.
+type EventType string
+
+// The types of events.
+const (
+	Stored   EventType = "stored"     // Entries or Failure will survive a kill
+	Imported EventType = "imported"   // Entries are in the local corpus
+	Evicted  EventType = "evicted"    // Object was deleted to keep the limit
+	Skipped  EventType = "skipped"    // Error says what was not read or stored
+	Down     EventType = "store-down" // a round has failed
+	Up       EventType = "store-up"   // and a later one has not
+)
+
+// A Shard is the link of one search to the store. Progress, Found, Claim and Failures may be
+// called concurrently with anything.
+type Shard struct {
+	Config
+	before Counts // of earlier starts in the job
+	began  bool   // Join has returned
+	joined bool   // the shard knows its earlier state
+	down   bool
+
+	state     State
+	stateKey  string
+	order     int64    // of the last state that was sent
+	changed   bool     // the state should not wait for the heartbeat
+	announce  []Event  // when the state is stored
+	obsolete  []string // keys to delete then
+	reportDue time.Time
+	reportGap time.Duration
+	packs
+	gossip
+
+	stop func() // ends the rounds, and waits for them
+
+	mu       sync.Mutex
+	counts   Counts
+	unsent   []unsent
+	claims   map[string]string // keys, by the name of the failure
+	failures map[string]bool   // names that count in this job
+}
+
+// Join joins the campaign in the store, and restores the shard's corpus. If the store
+// does not answer in time, that is left to later rounds. It returns an error if the store
+// refuses access or belongs to another target.
+func Join(ctx context.Context, c Config) (*Shard, error) {
+	if c.Now == nil {
+		c.Now = time.Now
+	}
+	s := &Shard{
+		Config: c, packs: newPacks(), gossip: newGossip(c.ID), reportGap: c.Period, stop: func() {},
+		claims: make(map[string]string), failures: make(map[string]bool),
+	}
+	patient, cancel := context.WithTimeout(ctx, cmp.Or(c.Patience, joinPatience))
+	defer cancel()
+	err := s.persist(patient, s.Round)
+	s.began = true
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if permanent(err) {
+		return nil, fmt.Errorf("%v: %w", s.Bucket, err)
+	}
+	return s, nil
+}
+
+// permanent reports whether a round would fail in the same way again.
+func permanent(err error) bool { return errors.Is(err, bucket.ErrRefused) || isBad(err) }
+
+// persist calls f until it succeeds, cannot succeed, or ctx ends.
+func (s *Shard) persist(ctx context.Context, f func(context.Context) error) error {
+	for {
+		err := f(ctx)
+		if err == nil || permanent(err) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(min(s.Period, time.Second)):
+		}
+	}
+}
+
+// Before returns the work of the shard's earlier starts in this job. Call it before Start.
+func (s *Shard) Before() Counts { return s.before }
+
+// OwnSeed returns the seed of this start of the shard. Call it before Start.
+func (s *Shard) OwnSeed(seed uint64) uint64 {
+	if !s.joined { // it may have started before, and must not repeat itself
+		const apart = 1 << 20
+		return s.Seed(seed, apart+int(s.Now().Unix()%apart))
+	}
+	return s.Seed(seed, s.state.Lives-1)
+}
+
+// Progress sets the work of this start.
+func (s *Shard) Progress(c Counts) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.counts = c
+}
+
+func (s *Shard) current() Counts {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.counts
+}
+
+// Start runs a round in each period, until Close.
+func (s *Shard) Start() {
+	ctx, cancel := context.WithCancel(context.Background())
+	var rounds sync.WaitGroup
+	s.stop = func() { cancel(); rounds.Wait() }
+	rounds.Go(func() {
+		tick := time.NewTicker(s.Period)
+		defer tick.Stop()
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-tick.C:
+				_ = s.Round(ctx) // it has notified, and Close returns what remains
+			}
+		}
+	})
+}
+
+// Round synchronizes once.
+func (s *Shard) Round(ctx context.Context) error {
+	return s.steps(ctx, s.restore, s.pushSome, s.storeFindings, s.listen, s.storeReport, s.publish, s.fetch, s.trim)
+}
+
+// steps runs the steps of a round, and returns the first error. One step does not hold
+// up the next: a pack that times out must not silence the heartbeat.
+func (s *Shard) steps(ctx context.Context, steps ...func(context.Context) error) error {
+	err := s.join(ctx)
+	for _, step := range steps {
+		if !s.joined {
+			break
+		}
+		if failed := step(ctx); err == nil {
+			err = failed
+		}
+	}
+	switch {
+	case errors.Is(ctx.Err(), context.Canceled), !s.began && permanent(err):
+	case err != nil && !s.down:
+		s.down = true
+		s.Notify(Event{Type: Down, Error: err.Error()})
+	case err == nil && s.down:
+		s.down = false
+		s.Notify(Event{Type: Up})
+	}
+	return err
+}
+
+// Close stores all that is left, and how the search has ended: with an error, by the
+// end of ctx, or by itself. After the end of ctx it waits less long for the store.
+func (s *Shard) Close(ctx context.Context, searchErr error) error {
+	s.stop()
+	phase, text := Ended, ""
+	if ctx.Err() != nil {
+		phase = Stopped
+	} else if searchErr != nil {
+		phase, text = Failed, cut(searchErr.Error())
+	}
+	patient, cancel := context.WithTimeout(context.WithoutCancel(ctx), cmp.Or(s.Patience, endPatience))
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopPatience, cancel) })()
+	flush := func(ctx context.Context) error {
+		s.reportDue = time.Time{}
+		err := errors.Join(s.storeFindings(ctx), s.pushAll(ctx), s.storeReport(ctx))
+		if err == nil { // a shard has not ended while anything is missing
+			s.state.Phase, s.state.Error, s.changed = phase, text, true
+		}
+		return errors.Join(err, s.publish(ctx))
+	}
+	err := s.persist(patient, func(ctx context.Context) error { return s.steps(ctx, flush, s.evict) })
+	if err != nil {
+		return fmt.Errorf("%v: not everything is stored: %w", s.Bucket, err)
+	}
+	return nil
+}
+
+// cut shortens a text for a state, which other shards read often.
+func cut(text string) string {
+	const longest = 300
+	if runes := []rune(text); len(runes) > longest {
+		return string(runes[:longest]) + "…"
+	}
+	return text
+}
+
+// put stores v under a new key.
+func (s *Shard) put(ctx context.Context, k kind, order int64, v any) (Ref, error) {
+	data, err := encode(k, v)
+	if err != nil {
+		return Ref{}, err
+	}
+	return s.putEncoded(ctx, k, order, data)
+}
+
+func (s *Shard) putEncoded(ctx context.Context, k kind, order int64, data []byte) (Ref, error) {
+	r := Ref{keyOf(s.Index, k, order, data), int64(len(data))}
+	s.obsolete = slices.DeleteFunc(s.obsolete, func(key string) bool { return key == r.Key })
+	err := s.Bucket.Put(ctx, r.Key, data)
+	if err != nil && len(s.obsolete) < maxObsolete {
+		s.obsolete = append(s.obsolete, r.Key) // it may have arrived
+	}
+	return r, err
+}
+
+// maxObsolete bounds what a long outage leaves to delete. The next start finds the rest.
+const maxObsolete = 64
+
+// publish stores the state if it is due, and deletes what only earlier states named.
+func (s *Shard) publish(ctx context.Context) error {
+	now := s.Now()
+	if !s.changed && now.Sub(s.state.Updated) < s.state.Heartbeat {
+		return nil
+	}
+	s.changed = true
+	s.state.Updated, s.state.Counts = now.UTC(), s.before.plus(s.current())
+	s.order++
+	r, err := s.put(ctx, stateKind, s.order, &s.state)
+	if err != nil {
+		return err
+	}
+	s.discard(s.stateKey)
+	s.stateKey, s.changed = r.Key, false
+	for _, e := range s.announce {
+		s.Notify(e)
+	}
+	s.announce = nil
+	for ; len(s.obsolete) > 0; s.obsolete = s.obsolete[1:] {
+		if err := s.Bucket.Delete(ctx, s.obsolete[0]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// discard deletes an object once a state that does not name it is stored.
+func (s *Shard) discard(key string) {
+	if key != "" {
+		s.obsolete = append(s.obsolete, key)
+	}
+}
+
+// storeReport stores the report if it is due, at growing intervals.
+func (s *Shard) storeReport(ctx context.Context) error {
+	now := s.Now()
+	if s.Report == nil || now.Before(s.reportDue) {
+		return nil
+	}
+	files, err := s.Report()
+	if err == nil {
+		err = s.storeFindings(ctx) // the report may call the runs that found them done
+	}
+	if err != nil {
+		return err
+	}
+	data, err := encode(filesKind, filesObject{s.state.header, files})
+	if err == nil && int64(len(data)) > s.Limit/4 {
+		err = fmt.Errorf("%d bytes are more than a quarter of the limit", len(data))
+	}
+	switch old := s.state.Report.Key; {
+	case err != nil:
+		s.Notify(Event{Type: Skipped, Error: "the report is not stored: " + err.Error()})
+	case old == "" || keyOf(s.Index, filesKind, orderOf(old), data) != old:
+		r, err := s.putEncoded(ctx, filesKind, now.UnixMilli(), data)
+		if err != nil {
+			return err
+		}
+		s.discard(old)
+		s.state.Report, s.changed = r, true
+	}
+	s.reportDue, s.reportGap = now.Add(s.reportGap), min(2*s.reportGap, reportEvery)
+	return nil
+}
+
+// skip reports a bad object and returns nil for it, as for one that is gone.
+func (s *Shard) skip(err error) error {
+	if bad, ok := errors.AsType[*BadObject](err); ok {
+		s.Notify(Event{Type: Skipped, Object: bad.Key, Error: bad.Error()})
+		return nil
+	}
+	if gone(err) {
+		return nil
+	}
+	return err
+}
