@@ -76,6 +76,9 @@ func State(group ID, by, hash uint64) {
 			action = atomic.LoadUint64(&insts.action[g])
 		}
 	}
+	if tracing() {
+		noteAround(hash, ofGroup(group, now, false), "", "")
+	}
 	step := HashUint(HashUint(now, before), action)
 	if touch(group, step) && tracing() {
 		traceState(group, before, now, action)
@@ -94,6 +97,9 @@ func ActionBy(group ID, by, hash uint64) {
 	}
 	if i := insts.find(group, by); i >= 0 {
 		atomic.StoreUint64(&insts.action[i], some(hash))
+	}
+	if tracing() {
+		noteAround(hash, ofGroup(group, some(hash), true), "", "")
 	}
 }
 

@@ -3,6 +3,7 @@ package ijon
 import (
 	"fmt"
 	"math"
+	"strings"
 	"sync"
 )
 
@@ -24,8 +25,18 @@ var noting bool
 // gets only the hash.
 var notes struct {
 	sync.Mutex
-	text map[uint64]string
+	text map[uint64]hashed
 }
+
+// A hashed is the text of a tuple.
+type hashed struct {
+	plain      string // with numbers for enumerations, as scenarios have it
+	head, last string // as the timeline has it: all values but the last, and that one
+}
+
+func (t hashed) String() string { return t.head + t.last }
+
+func hashedText(text string) hashed { return hashed{plain: text, last: text} }
 
 // maxNotes bounds the notes of a run that hashes much else.
 const maxNotes = 1 << 16
@@ -35,51 +46,63 @@ func note(h, out uint64, v interface{}) {
 	notes.Lock()
 	defer notes.Unlock()
 	if notes.text == nil || len(notes.text) == maxNotes {
-		notes.text = make(map[uint64]string)
+		notes.text = make(map[uint64]hashed)
 	}
-	text := fmt.Sprint(v)
+	t := hashedText(fmt.Sprint(v))
 	if before, ok := notes.text[h]; ok && h != Hash {
-		text = before + ", " + text
+		t.plain, t.head = before.plain+", "+t.plain, before.String()+", "
 	}
-	notes.text[out] = text
+	notes.text[out] = t
+}
+
+// noteName gives the last value of a tuple, which is a number, a name.
+func noteName(hash uint64, name string) {
+	notes.Lock()
+	defer notes.Unlock()
+	if t, ok := notes.text[hash]; ok && name != "" && name != t.last && !strings.HasSuffix(t.last, ")") {
+		t.last = name + " (" + t.last + ")"
+		notes.text[hash] = t
+	}
 }
 
 // noteKey remembers that out is the hash of a tuple for a key.
 func noteKey(hash, out, by uint64) {
-	text := fmt.Sprintf("[%s] %s", keyText(by), valuesOf(hash))
-	notes.Lock()
-	defer notes.Unlock()
-	if notes.text != nil {
-		notes.text[out] = text
-	}
+	noteAround(hash, out, "["+keyText(by)+"] ", "")
 }
 
 // noteContext remembers that out is the hash of a tuple in a context.
 func noteContext(hash, out, context uint64) {
-	text := fmt.Sprintf("%s in context #%04x", valuesOf(hash), uint16(context))
+	noteAround(hash, out, "", fmt.Sprintf(" in context #%04x", uint16(context)))
+}
+
+func noteAround(hash, out uint64, before, after string) {
+	t := hashedOf(hash)
 	notes.Lock()
 	defer notes.Unlock()
-	if notes.text != nil {
-		notes.text[out] = text
+	if notes.text != nil && len(notes.text) < maxNotes {
+		notes.text[out] = hashed{plain: before + t.plain + after, last: before + t.String() + after}
 	}
 }
 
-// valuesOf is the tuple that was hashed, or the hash if that is not known.
-func valuesOf(hash uint64) string {
+// hashedOf is the tuple that was hashed, or the hash if that is not known.
+func hashedOf(hash uint64) hashed {
 	notes.Lock()
 	defer notes.Unlock()
-	if text, ok := notes.text[hash]; ok {
-		return text
+	if t, ok := notes.text[hash]; ok {
+		return t
 	}
-	return fmt.Sprintf("#%04x", uint16(hash))
+	return hashedText(fmt.Sprintf("#%04x", uint16(hash)))
 }
+
+func valuesOf(hash uint64) string      { return hashedOf(hash).String() }
+func plainValuesOf(hash uint64) string { return hashedOf(hash).plain }
 
 // keyText is the key of a clause by: an integer, which is small, or something that was hashed.
 func keyText(by uint64) string {
 	notes.Lock()
 	defer notes.Unlock()
-	if text, ok := notes.text[by]; ok {
-		return text
+	if t, ok := notes.text[by]; ok {
+		return t.String()
 	}
 	if !isInteger(by) {
 		return fmt.Sprintf("#%04x", uint16(by))
@@ -118,15 +141,24 @@ func traceSet(id ID, hash uint64) {
 	trace(fmt.Sprintf("    ijon %s %s: %s", a.Verb, a.Name, valuesOf(hash)))
 }
 
+// ofGroup is the key of a note that is shown later, when another enumeration may have had
+// the same number.
+func ofGroup(group ID, hash uint64, action bool) uint64 {
+	if action {
+		group = ^group
+	}
+	return fold(hash, uint64(group)<<32|0x67726F75)
+}
+
 func traceState(id ID, before, now, action uint64) {
 	a := describe(id)
 	line := fmt.Sprintf("    ijon %s %s: ", a.Verb, a.Name)
 	if before != 0 {
-		line += valuesOf(before) + " => "
+		line += valuesOf(ofGroup(id, before, false)) + " => "
 	}
 	line += valuesOf(now)
 	if action != 0 {
-		line += " by " + valuesOf(action)
+		line += " by " + valuesOf(ofGroup(id, action, true))
 	}
 	trace(line)
 }

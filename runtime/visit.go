@@ -53,7 +53,7 @@ func visitValue(id ID, by, hash uint64) {
 
 func visitHash(id ID, by, hash uint64) {
 	if observer.Values && describe(id).Goal != ChangeGoal {
-		visitWith(id, Visit{Value: valuesOf(hash), By: by, Holds: true})
+		visitWith(id, Visit{Value: plainValuesOf(hash), By: by, Holds: true})
 	} else {
 		visitWith(id, Visit{By: by})
 	}

@@ -1,6 +1,8 @@
 package fuzz
 
 import (
+	"bytes"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -43,6 +45,7 @@ type yield struct {
 	cost     float64 // of these
 	visits   uint64  // in the runs that were looked at
 	unstable uint64  // second runs in which it differed
+	seen     bool    // some run has visited it
 
 	lastInput   int32  // input that it was a reason for last
 	lastFailure uint64 // failure that it was credited with last
@@ -179,10 +182,31 @@ func (n *notes) creditFailure() {
 // sampleEvery is how many runs there are for one whose visits are counted.
 const sampleEvery = 256
 
+// see notes what run number n, from 1, has visited. The first few runs are sampled more
+// often, for slow targets.
+func (n *notes) see(f *feedback, run uint64) {
+	n.reach(f)
+	if run%sampleEvery == 0 || run&(run-1) == 0 {
+		n.sample(f)
+	}
+}
+
+// reach notes which annotations a run has visited.
+func (n *notes) reach(f *feedback) {
+	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots, ijon.Bins} {
+		for i := range f.maps[m] {
+			n.source(f.maps[m][i].ID).yield.seen = true
+		}
+	}
+}
+
 // sample counts the visits of a run: of set and inc its hits, of an item those
 // of its bins. How often a max was visited nobody has counted.
 func (n *notes) sample(f *feedback) {
 	n.sampled++
+	if len(bytes.Trim(f.counters, "\x00")) > 0 {
+		n.source(edgesID).yield.seen = true
+	}
 	for _, m := range [...]ijon.Map{ijon.Values, ijon.Bins} {
 		for _, t := range f.maps[m] {
 			n.source(t.ID).yield.visits += t.Value
@@ -204,7 +228,7 @@ func (n *notes) why() *wire.Why {
 			Verb: s.verb, Name: s.name, Expr: s.expr, Pos: s.pos,
 			Admitted: y.admitted, Known: y.known, Led: y.led, Failures: y.failures,
 			Runs: y.runs, Cost: y.cost, Visits: y.visits, Values: s.values, Unstable: y.unstable,
-			Muted: s.mute, Observe: s.observe || !n.guided(ijon.ID(id)),
+			Seen: y.seen, Muted: s.mute, Observe: s.observe || !n.guided(ijon.ID(id)),
 		})
 	}
 	return w

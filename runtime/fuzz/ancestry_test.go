@@ -40,7 +40,7 @@ func TestAnAnnotationIsCreditedWithWhatItLedTo(t *testing.T) {
 	if y := yields["dead end"]; y.Admitted != 1 || y.Led > 1 || y.Failures != 0 || y.Runs == 0 {
 		t.Errorf("%+v", y)
 	}
-	if w := c.last.Why; w.Finds < 4 || w.Cost <= yields["opened"].Cost || w.Sampled != c.last.Execs/sampleEvery {
+	if w := c.last.Why; w.Finds < 4 || w.Cost <= yields["opened"].Cost || w.Sampled != 8+c.last.Execs/sampleEvery { // and runs 1, 2, 4 … 128
 		t.Errorf("%+v of %d runs", w, c.last.Execs)
 	}
 }

@@ -250,9 +250,7 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(c.input, s.stats.execs), Spent: s.stats.spent()})
 	}
-	if s.stats.execs%sampleEvery == 0 {
-		s.notes.sample(&s.feedback)
-	}
+	s.notes.see(&s.feedback, s.stats.execs)
 	cost = s.weigh(c, units)
 	s.total += cost
 	if again {
@@ -424,6 +422,7 @@ func (s *search) fail(c *candidate, o *wire.Outcome) {
 		s.violated[o.Oracle]++
 	}
 	s.notes.creditFailure()
+	s.notes.reach(&s.feedback)
 	found := *o
 	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
 	s.link.send(&wire.Message{Spent: s.stats.spent(), Failure: &found})

@@ -166,6 +166,7 @@ type Yield struct {
 	Visits   uint64 `json:",omitempty"` // in the sampled runs; those of max and its like are not counted
 	Values   int    `json:",omitempty"` // distinct ones of a set
 	Unstable uint64 `json:",omitempty"` // second runs in which it differed
+	Seen     bool   `json:",omitempty"` // some run, sampled or not, has visited it
 	Muted    bool   `json:",omitempty"` // it was new too often and only observes
 	Observe  bool   `json:",omitempty"` // it only observes: the user wants it so, or its channel does not guide
 }
