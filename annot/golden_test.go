@@ -116,8 +116,8 @@ func describeFile(t *testing.T, name string, src []byte) string {
 func describeSidecar(name string, src []byte) string {
 	s, errs := annot.ParseSidecar(name, src)
 	var b strings.Builder
-	if s.Module != "" {
-		fmt.Fprintf(&b, "module %s %q\n", s.Module, s.Versions)
+	for _, m := range s.Modules {
+		fmt.Fprintf(&b, "module %s %q\n", m.Path, m.Versions)
 	}
 	for _, pkg := range s.Packages {
 		fmt.Fprintf(&b, "package %s\n", pkg.Path)

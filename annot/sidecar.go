@@ -8,6 +8,7 @@ import (
 	"go/token"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/textfile"
@@ -30,14 +31,22 @@ import (
 //	skip FUNC, or skip FILE.go
 //
 // The first line says the version of the format. Blank lines and lines that
-// begin with # mean nothing; a # further on in a line is no comment. The module
-// line may be left out, as may VERSIONS, which is v3.6, v3.6.1 or a range with
-// both ends included, v3.6..v3.7: a version lies in v3.6 whatever its patch.
+// begin with # mean nothing; a # further on in a line is no comment. There may be
+// any number of module lines. VERSIONS is optional: v3.6, v3.6.1 or a range with
+// both ends included, v3.6..v3.7. A version lies in v3.6 whatever its patch.
 type Sidecar struct {
 	File     string
-	Module   string // empty when the file has no module line
-	Versions string // as written; empty accepts every version
+	Module   string // of the first module line; empty when there is none
+	Versions string // of the same
+	Modules  []*SidecarModule
 	Packages []*SidecarPackage
+}
+
+// A SidecarModule is a module line.
+type SidecarModule struct {
+	Pos      token.Position
+	Path     string
+	Versions string // as written; empty accepts every version
 
 	versions VersionRange
 }
@@ -248,25 +257,27 @@ func (p *sidecarParser) module(s span, args []span) {
 	case len(args) == 0 || len(args) > 2:
 		p.errorf(s.lo, "write module PATH v3.6..v3.7", "a module line needs a module path, and takes a version range")
 		return
-	case p.sidecar.Module != "":
-		p.errorf(s.lo, "put the other module into a file of its own", "a sidecar file has one module line")
-		return
 	case p.pkg != nil:
 		p.errorf(s.lo, "move it up", "the module line belongs above the first package line")
 		return
 	case !p.path(args[0]):
 		return
 	}
-	p.sidecar.Module = p.text(args[0])
-	if len(args) == 1 {
+	m := &SidecarModule{Pos: p.position(s.lo), Path: p.text(args[0])}
+	if slices.ContainsFunc(p.sidecar.Modules, func(old *SidecarModule) bool { return old.Path == m.Path }) {
+		p.errorf(s.lo, "leave one out", "module %s is given twice", m.Path)
 		return
 	}
-	r, err := ParseVersionRange(p.text(args[1]))
-	if err != nil {
-		p.errorf(args[1].lo, "write v3.6, v3.6.1 or v3.6..v3.7", "%v", err)
-		return
+	if len(args) == 2 {
+		if r, err := ParseVersionRange(p.text(args[1])); err != nil {
+			p.errorf(args[1].lo, "write v3.6, v3.6.1 or v3.6..v3.7", "%v", err)
+		} else {
+			m.Versions, m.versions = p.text(args[1]), r
+		}
 	}
-	p.sidecar.Versions, p.sidecar.versions = p.text(args[1]), r
+	if p.sidecar.Modules = append(p.sidecar.Modules, m); len(p.sidecar.Modules) == 1 {
+		p.sidecar.Module, p.sidecar.Versions = m.Path, m.Versions
+	}
 }
 
 func (p *sidecarParser) newPackage(s span, args []span) {
@@ -530,6 +541,11 @@ func (p *sidecarParser) inPackage(s span) bool {
 // Accepts reports whether the module version lies in the range of the module
 // line. What is not a version, such as that of a module replaced by a
 // directory, lies only in the empty range.
+func (m *SidecarModule) Accepts(version string) bool {
+	return m.versions.Contains(version)
+}
+
+// Accepts is [SidecarModule.Accepts] of the first module line, and true without one.
 func (s *Sidecar) Accepts(version string) bool {
-	return s.versions.Contains(version)
+	return len(s.Modules) == 0 || s.Modules[0].Accepts(version)
 }

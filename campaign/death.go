@@ -61,7 +61,7 @@ var (
 	creator   = regexp.MustCompile(`(?m)^(created by .* in goroutine )[0-9]+$`)
 	arguments = regexp.MustCompile(`(?m)^(\S.*)\((?:[^()\n]|\{[^}\n]*\})*\)$`)
 	register  = regexp.MustCompile(`(?m)^[a-z][a-z0-9]{1,5} +0x[0-9a-f]+\n`)
-	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/cluster\.(Fuzz|stop|observe|\(\*Cluster\)\.serve)|\S+\.ijongo_\w+)\b[.(].*\n\t.*\n?`)
+	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/cluster\.(Fuzz|stop|observe|\(\*Cluster\)\.serve)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
 	frame     = regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(\S+):([0-9]+)`)
 )
 

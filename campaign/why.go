@@ -37,7 +37,7 @@ func (y *Yield) Title() string { return strings.TrimSpace(y.Verb + " " + y.Name)
 
 // Reached reports whether a run has come to the annotation.
 func (y *Yield) Reached() bool {
-	return y.Admitted+y.Known+y.Unstable+y.Visits+y.Failures > 0 || y.Muted
+	return y.Admitted+y.Known+y.Unstable+y.Visits+y.Failures > 0 || y.Seen || y.Muted
 }
 
 // Advice says what to do about an annotation.
@@ -82,6 +82,7 @@ func addYield(sum *wire.Yield, y wire.Yield) {
 	sum.Visits += y.Visits
 	sum.Values = max(sum.Values, y.Values)
 	sum.Unstable += y.Unstable
+	sum.Seen = sum.Seen || y.Seen
 	sum.Muted = sum.Muted || y.Muted
 	sum.Observe = sum.Observe && y.Observe
 }
@@ -155,6 +156,8 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 		return Coarsen, "it was new in over a quarter of the runs, and is muted"
 	case !y.Reached():
 		return Keep, "it was never visited"
+	case kept == 0 && y.Failures == 0 && finds < fewFinds:
+		return Keep, "it was visited; the search has kept too few inputs to judge it"
 	case kept == 0 && y.Failures == 0:
 		return Delete, "it was visited, but was never new"
 	case dear && y.Led == 0 && y.Failures == 0 && y.Verb == "edges":

@@ -3,6 +3,7 @@ package rewrite
 import (
 	"fmt"
 	"go/token"
+	"regexp"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/expr"
@@ -47,6 +48,9 @@ type origin struct {
 	pos      string // as the manifest has it
 }
 
+// generatedReceiver matches what a watch puts before the fields of a type without methods.
+var generatedReceiver = regexp.MustCompile(`\bijongo[0-9]*_it\.`)
+
 // Register gives the directive its annotation: a new one, or for a NAME that
 // is known the same one.
 func (at origin) Register(d *annot.Directive, k expr.Kind) (int, *annot.Error) {
@@ -54,7 +58,7 @@ func (at origin) Register(d *annot.Directive, k expr.Kind) (int, *annot.Error) {
 	a.Kind, a.Expr, a.Cap, a.Clauses = ijon.NumKind(k), d.Text, d.Cap, d.Clauses
 	a.Pos, a.meaning = []string{at.pos}, meaning(d, k)
 	if d.Name == "" {
-		a.Name = annot.Text(d.Args)
+		a.Name = generatedReceiver.ReplaceAllString(annot.Text(d.Args), "")
 	}
 	if shared := d.Verb == annot.State || d.Name != "" && d.Verb != annot.Action; !shared {
 		site := at.path + "." + at.fn

@@ -26,7 +26,7 @@ const maxOperands = 6
 // The second one says that old and new code differ, if the old condition only reads.
 func (prog *program) planChanges(p *pkg) error {
 	for _, f := range p.files {
-		if f.skipped != "" || f.cgo != nil || ast.IsGenerated(f.ast) {
+		if f.skipped != "" || f.cgo != nil || ast.IsGenerated(f.ast) || !prog.links(p.PkgPath) {
 			continue
 		}
 		old, changed, err := prog.cfg.Before(f.name)
@@ -54,6 +54,9 @@ func (prog *program) planAims() error {
 		p := prog.packageByPath(path)
 		if p == nil {
 			return fmt.Errorf("there is no package %s (write its import path)", path)
+		}
+		if !prog.links(path) {
+			return errors.New(prog.notImported(token.Position{}, "package "+path).Text())
 		}
 		f, fn := p.function(function)
 		switch {

@@ -26,6 +26,14 @@ type Config struct {
 	// instrumented as well.
 	Hook bool
 
+	// Programs are the main packages that the clusters of the tests run. What they
+	// import counts as imported. One is instrumented if anything in it is.
+	Programs []string
+
+	// Harness says that only Programs and the tests of the first pattern will be
+	// built. A sidecar or aim for a package outside of those is then an error.
+	Harness bool
+
 	// Tests lets the tests in the test files of Patterns report to the runtime
 	// that they start, so that coverage is attributed to them.
 	Tests bool
@@ -74,10 +82,15 @@ func (c *Config) complete() error {
 	case c.Target == nil:
 		return errors.New("no runtime sources given")
 	}
-	for _, name := range c.Aims {
-		path, _, ok := annot.SplitFunc(name)
+	c.Aims = slices.Clone(c.Aims)
+	for i, name := range c.Aims {
+		path, function, ok := annot.SplitFunc(name)
 		if !ok {
 			return fmt.Errorf("%s is not the name of a function (write it as a stack trace does, such as example.com/kv.(*Store).Apply)", name)
+		}
+		if path == "main" && len(c.Programs) == 1 { // as a stack trace calls it
+			path = c.Programs[0]
+			c.Aims[i] = qualified(path, function)
 		}
 		c.Patterns = append(slices.Clip(c.Patterns), path)
 	}

@@ -28,6 +28,8 @@ type program struct {
 	tests    []*pkg // test packages to hook, or whose tests report
 	declares bool   // a package of it imports one of ijongo
 	sidecars []*sidecar
+	versions map[string]string // of the imported modules, by path
+	linked   map[string]bool   // with Config.Harness, the packages in its binaries
 
 	counters    []*cover.Edge
 	changed     map[function]bool
@@ -72,13 +74,10 @@ type file struct {
 	skipped  string              // why the configuration leaves it out; empty if it does not
 }
 
-// sidecar is an annotation file with the version of its module that the
-// build has.
+// sidecar is an annotation file.
 type sidecar struct {
 	*annot.Sidecar
-	found   bool
-	version string
-	unused  string // why nothing of it has an effect; empty if it has
+	unused string // why nothing of it has an effect; empty if it has
 }
 
 // addition is a Go file that a sidecar adds to a package. It goes into the
@@ -114,6 +113,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		Program:     &expr.Program{Fset: fset},
 		cfg:         c,
 		src:         map[string][]byte{},
+		versions:    map[string]string{},
 		changed:     map[function]bool{},
 		annotations: newAnnotations(),
 		groups:      covergroup.NewSet(),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"go/token"
 	"os"
 	"slices"
 	"strings"
@@ -17,8 +18,18 @@ import (
 
 // selection is the packages to instrument, as import paths.
 type selection struct {
-	roots  []string // matched by a pattern
-	others []string // imported by those
+	roots  []string // matched by a pattern, and loaded with their tests
+	others []string
+}
+
+func (sel *selection) has(path string) bool {
+	return slices.Contains(sel.roots, path) || slices.Contains(sel.others, path)
+}
+
+func (sel *selection) add(path string) {
+	if !sel.has(path) {
+		sel.others = append(sel.others, path)
+	}
 }
 
 // selectPackages resolves patterns and modules to packages.
@@ -28,30 +39,67 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := prog.packages(ctx, metadata, c.Hook || c.Tests || c.TestFiles || c.TestImports, patterns)
+	var more []string // whose tests are not built, and may need modules that go.sum lacks
+	if c.Harness {
+		patterns, more = patterns[:1], patterns[1:]
+	}
+	roots, err := prog.match(ctx, patterns, c.Hook || c.Tests || c.TestFiles || c.TestImports)
+	if err != nil {
+		return nil, err
+	}
+	others, err := prog.match(ctx, more, false)
+	if err != nil {
+		return nil, err
+	}
+	programs, err := prog.loadPrograms(ctx)
+	if err != nil {
+		return nil, err
+	}
+	sel := &selection{}
+	for _, p := range roots {
+		if !isTest(p) {
+			sel.roots = append(sel.roots, p.PkgPath)
+		}
+	}
+	if len(sel.roots) == 0 {
+		return nil, fmt.Errorf("no packages match %s", strings.Join(c.Patterns, " "))
+	}
+	for _, p := range others {
+		sel.add(p.PkgPath)
+	}
+	if c.Harness {
+		prog.noteLinked(slices.Concat(roots, programs))
+	}
+	if err := prog.addImported(sel, slices.Concat(roots, others, programs)); err != nil {
+		return nil, err
+	}
+	for _, p := range programs {
+		if err := prog.addProgram(sel, p); err != nil {
+			return nil, err
+		}
+	}
+	slices.Sort(sel.others)
+	return sel, nil
+}
+
+// match loads the metadata of packages that are to be instrumented.
+func (prog *program) match(ctx context.Context, patterns []string, tests bool) ([]*packages.Package, error) {
+	if len(patterns) == 0 {
+		return nil, nil
+	}
+	loaded, err := prog.packages(ctx, metadata, tests, patterns)
 	if err != nil {
 		return nil, err
 	}
 	if errs := loadErrors(loaded); len(errs) > 0 {
 		return nil, errs
 	}
-	sel := &selection{}
 	for _, p := range loaded {
-		if isTest(p) {
-			continue
-		}
-		if err := mayInstrument(p); err != nil {
+		if err := mayInstrument(p); err != nil && !isTest(p) {
 			return nil, err
 		}
-		sel.roots = append(sel.roots, p.PkgPath)
 	}
-	if len(sel.roots) == 0 {
-		return nil, fmt.Errorf("no packages match %s", strings.Join(c.Patterns, " "))
-	}
-	if err := prog.addImported(sel, loaded); err != nil {
-		return nil, err
-	}
-	return sel, nil
+	return loaded, nil
 }
 
 func isTest(p *packages.Package) bool { return p.ForTest != "" || strings.HasSuffix(p.ID, ".test") }
@@ -82,8 +130,10 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		wanted[m] = false
 	}
 	for _, s := range prog.sidecars {
-		if s.Module != "" && s.Module != prog.Main.Path {
-			wanted[s.Module] = false
+		for _, m := range s.Modules {
+			if m.Path != prog.Main.Path {
+				wanted[m.Path] = false
+			}
 		}
 	}
 	packages.Visit(loaded, nil, func(p *packages.Package) {
@@ -93,22 +143,19 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if isTestOnly(p) || mayInstrument(p) != nil {
 			return
 		}
-		prog.noteModule(p.Module)
+		prog.versions[p.Module.Path] = cmp.Or(replacement(p.Module), p.Module.Version)
 		_, want := wanted[p.Module.Path]
 		if want {
 			wanted[p.Module.Path] = true
 		}
 		if want || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.cfg.TestImports && prog.annotated(p.PkgPath)) {
-			if !slices.Contains(sel.roots, p.PkgPath) && !slices.Contains(sel.others, p.PkgPath) {
-				sel.others = append(sel.others, p.PkgPath)
-			}
+			sel.add(p.PkgPath)
 		}
 	})
-	slices.Sort(sel.others)
 	var errs []error
 	for _, m := range prog.cfg.Modules {
 		if !wanted[m] {
-			errs = append(errs, fmt.Errorf("module %s is not imported by %s", m, strings.Join(prog.cfg.Patterns, " ")))
+			errs = append(errs, errors.New(prog.notImported(token.Position{}, "module "+m).Text()))
 		}
 	}
 	return errors.Join(errs...)
@@ -137,15 +184,6 @@ func (prog *program) readSidecars() error {
 		prog.sidecars = append(prog.sidecars, read)
 	}
 	return nil
-}
-
-// noteModule notes which version of a sidecar's module the build has.
-func (prog *program) noteModule(m *packages.Module) {
-	for _, s := range prog.sidecars {
-		if s.Module == m.Path {
-			s.found, s.version = true, cmp.Or(replacement(m), m.Version)
-		}
-	}
 }
 
 // replacement is the version that replaces the one that is required, or "".

@@ -3,7 +3,6 @@ package rewrite
 import (
 	"fmt"
 	"go/ast"
-	"go/token"
 	"slices"
 	"strings"
 
@@ -18,7 +17,7 @@ func (prog *program) planSidecars() annot.Errors {
 		if s.unused != "" {
 			continue // one fault would bring others
 		}
-		if err := prog.checkModule(s); err != nil {
+		if err := prog.checkModules(s); err != nil {
 			s.unused = err.Msg
 			errs = append(errs, err)
 			continue
@@ -30,16 +29,15 @@ func (prog *program) planSidecars() annot.Errors {
 	return errs
 }
 
-func (prog *program) checkModule(s *sidecar) *annot.Error {
-	pos := token.Position{Filename: s.File, Line: 1, Column: 1}
-	switch {
-	case s.Module == "":
-		return nil
-	case !s.found:
-		return &annot.Error{Pos: pos, Msg: fmt.Sprintf("module %s is not imported by %s", s.Module, strings.Join(prog.cfg.Patterns, " "))}
-	case !s.Accepts(s.version):
-		return &annot.Error{Pos: pos, Hint: "check the annotations against that version, then widen the range",
-			Msg: fmt.Sprintf("the build has %s %s, this file is for %s", s.Module, s.version, s.Versions)}
+func (prog *program) checkModules(s *sidecar) *annot.Error {
+	for _, m := range s.Modules {
+		switch version, found := prog.versions[m.Path]; {
+		case !found:
+			return prog.notImported(m.Pos, "module "+m.Path)
+		case !m.Accepts(version):
+			return &annot.Error{Pos: m.Pos, Hint: "check the annotations against that version, then widen the range",
+				Msg: fmt.Sprintf("the build has %s %s, this file is for %s", m.Path, version, m.Versions)}
+		}
 	}
 	return nil
 }
@@ -49,6 +47,9 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	if p == nil {
 		return annot.Errors{{Pos: sp.Pos, Msg: fmt.Sprintf("package %s is not among the instrumented packages", sp.Path),
 			Hint: "is it imported, and does the module line name its module?"}}
+	}
+	if !prog.links(sp.Path) {
+		return annot.Errors{prog.notImported(sp.Pos, "package "+sp.Path)}
 	}
 	of, errs := sp.Groups()
 	for _, o := range sp.Skips {

@@ -10,6 +10,9 @@
 //	if m.Term > r.Term             a number that grows: the larger, the better
 //	if r.isLearner                 both
 //
+// A condition counts where it decides, also through a small method such as isLeader. So does
+// an index into a table of handlers.
+//
 // Fields that nobody writes after the start are settings, and are left out. So are those whose
 // writes cannot be seen, unless a method sets them.
 //

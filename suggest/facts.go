@@ -47,13 +47,14 @@ func (x *field) compared(key, text string) {
 type facts struct {
 	*packages.Package
 	fields  map[*types.Var]*field
-	getters map[*types.Func]*field // methods that only return one
+	getters map[*types.Func]*field     // methods that only return one
+	tests   map[*types.Func][]ast.Expr // small functions that return a condition, with their results
 	order   []*field
 }
 
 // gather reads a package.
 func gather(p *packages.Package) *facts {
-	f := &facts{Package: p, fields: map[*types.Var]*field{}, getters: map[*types.Func]*field{}}
+	f := &facts{Package: p, fields: map[*types.Var]*field{}, getters: map[*types.Func]*field{}, tests: map[*types.Func][]ast.Expr{}}
 	for _, name := range p.Types.Scope().Names() {
 		t, ok := p.Types.Scope().Lookup(name).(*types.TypeName)
 		if !ok || t.IsAlias() {
@@ -72,6 +73,7 @@ func gather(p *packages.Package) *facts {
 		}
 	}
 	f.each(f.access)
+	f.each(f.predicate)
 	f.each(func(fn *ast.FuncDecl) { ast.Inspect(fn.Body, func(n ast.Node) bool { f.visit(fn, n); return true }) })
 	return f
 }
@@ -147,6 +149,10 @@ func (f *facts) visit(fn *ast.FuncDecl, n ast.Node) {
 		f.decides(fn, n.Cond)
 	case *ast.ForStmt:
 		f.decides(fn, n.Cond)
+	case *ast.IndexExpr:
+		if isTable(f.TypesInfo.TypeOf(n.X)) {
+			f.decides(fn, n.Index)
+		}
 	case *ast.SwitchStmt:
 		f.decides(fn, n.Tag)
 		if n.Tag == nil {
@@ -242,7 +248,7 @@ func (f *facts) decides(fn *ast.FuncDecl, cond ast.Expr) {
 		return
 	}
 	seen := map[*field]bool{}
-	ast.Inspect(cond, func(n ast.Node) bool {
+	f.inspect(cond, map[*types.Func]bool{}, func(n ast.Node) {
 		if b, ok := n.(*ast.BinaryExpr); ok {
 			f.compares(b.X, b.Op, b.Y)
 			f.compares(b.Y, b.Op, b.X)
@@ -254,7 +260,6 @@ func (f *facts) decides(fn *ast.FuncDecl, cond ast.Expr) {
 				x.readers[fn] = true
 			}
 		}
-		return true
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/tools/go/packages"
 
@@ -145,18 +146,35 @@ func (x *field) bins() (bins []string, times int) {
 	values := slices.SortedFunc(maps.Values(x.special), func(a, b *special) int {
 		return cmp.Or(cmp.Compare(b.times, a.times), strings.Compare(a.text, b.text))
 	})
-	for i, v := range values {
+	taken := map[string]bool{}
+	for _, v := range values {
 		times += v.times
-		name := v.text
-		switch {
-		case v.text == "nil" || v.text == "0" || v.text == `""`:
-			name = "none"
-		case !token.IsIdentifier(v.text):
-			name = fmt.Sprintf("value%d", i)
+		name := binName(v.text)
+		for taken[name] {
+			name += "_"
 		}
+		taken[name] = true
 		bins = append(bins, fmt.Sprintf("%s: %s == %s", name, x.Name(), v.text))
 	}
 	return bins[:min(len(bins), mostStates)], times
+}
+
+// binName names the bin of a value after its text: None for pb.None, minus1 for -1.
+func binName(text string) string {
+	if text == "nil" || text == "0" || text == `""` {
+		return "none"
+	}
+	if pkg, name, ok := strings.Cut(text, "."); ok && token.IsIdentifier(pkg) && token.IsIdentifier(name) {
+		return name
+	}
+	if rest, ok := strings.CutPrefix(text, "-"); ok {
+		text = "minus" + rest
+	}
+	name := strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '_' }), "_")
+	if !token.IsIdentifier(name) {
+		return "is" + name
+	}
+	return name
 }
 
 // matters reports whether a field changes, and decides more than what is written to it: in

@@ -57,7 +57,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 	}
 	m, err := construct(ctx, p, o, dir, logf)
 	if err != nil {
-		return nil, p.blameC(ctx, err)
+		return nil, err
 	}
 	return &Binary{filepath.Join(dir, binary), m}, os.WriteFile(filepath.Join(dir, keyFile), []byte(key), 0o644)
 }
@@ -123,6 +123,8 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Sidecars:   slices.Concat(o.Annotations, o.More),
 		Out:        out,
 		Skip:       o.Skip,
+		Programs:   p.RequiredPrograms(),
+		Harness:    true,
 		Hook:       true,
 		Share:      true,
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
@@ -147,7 +149,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 			return nil, fmt.Errorf("-changed %s: %w", o.Changed, err)
 		}
 	}
-	m, err := rewrite.Instrument(ctx, c)
+	m, err := p.instrument(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +157,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if err := p.compilePrograms(ctx, out, dir); err != nil {
 		return nil, err
 	}
-	return m, compile(ctx, p, o.Target, out, filepath.Join(dir, binary))
+	return m, p.blameC(ctx, compile(ctx, p, o.Target, out, filepath.Join(dir, binary)))
 }
 
 func compile(ctx context.Context, p *Package, target, out, path string) error {

@@ -69,7 +69,7 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if revision.IsPatch(o.Changed) {
 		addFile(h, o.Changed)
 	}
-	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.requiredPrograms()...)...)
+	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.RequiredPrograms()...)...)
 	if err != nil {
 		return "", err
 	}

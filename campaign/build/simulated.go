@@ -6,13 +6,11 @@ import (
 	"fmt"
 	"go/ast"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -65,7 +63,7 @@ func isOrders(e ast.Expr) bool {
 
 // OwnPrograms returns the Programs in the main module, which are instrumented.
 func (p *Package) OwnPrograms() (own []string) {
-	for _, path := range p.requiredPrograms() {
+	for _, path := range p.RequiredPrograms() {
 		if strings.HasPrefix(path+"/", p.Module.Path+"/") {
 			own = append(own, path)
 		}
@@ -92,7 +90,7 @@ func (p *Package) compilePrograms(ctx context.Context, copied, dir string) error
 			return fmt.Errorf("%s: go.mod does not require its module (write go get -tool %s)", path, path)
 		}
 		if err != nil {
-			return err
+			return p.blame(ctx, err)
 		}
 	}
 	return nil
@@ -106,18 +104,4 @@ func (p *Package) simulation(ctx context.Context) ([]string, error) {
 	}
 	overlay, err := simulator.Overlay(ctx, p.Dir)
 	return []string{"-overlay=" + overlay}, err
-}
-
-// blameC adds to the error of a build which packages need C, if it was built without.
-func (p *Package) blameC(ctx context.Context, err error) error {
-	if err == nil || !p.Simulated || os.Getenv("CGO_ENABLED") != "0" {
-		return err
-	}
-	cmd := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test", "-f", "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}", ".")
-	cmd.Dir, cmd.Env = p.Dir, append(module.Env(p.Dir), "CGO_ENABLED=1")
-	out, failed := cmd.Output()
-	if packages := strings.Fields(string(out)); failed == nil && len(packages) > 0 {
-		return fmt.Errorf("%w\n%s: written in C, which cannot be simulated (use another package, or a build tag that leaves it out)", err, strings.Join(packages, ", "))
-	}
-	return err
 }

@@ -9,13 +9,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // isVersioned reports whether a program is written PATH@VERSION.
 func isVersioned(program string) bool { return strings.Contains(program, "@") }
 
-// requiredPrograms are those whose version is the one in the harness's go.mod.
-func (p *Package) requiredPrograms() []string {
+// RequiredPrograms returns the Programs whose version is the one in the harness's go.mod.
+func (p *Package) RequiredPrograms() []string {
 	return slices.DeleteFunc(slices.Clone(p.Programs), isVersioned)
 }
 
@@ -24,7 +26,7 @@ func (p *Package) requiredPrograms() []string {
 var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za-z]+)?|[0-9a-f]{7,40})$`)
 
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
-// version requires. Unlike go install, that works for a module with replace directives.
+// version requires or replaces. go install refuses a module with replace directives.
 func compileVersion(ctx context.Context, program, file string, flags []string) error {
 	path, version, _ := strings.Cut(program, "@")
 	if !fixedVersion.MatchString(version) {
@@ -41,11 +43,7 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 	defer os.RemoveAll(dir)
 	// The overlay does not apply to another toolchain, whose program would run outside the simulator.
 	env := append(os.Environ(), "GOWORK=off", "GOTOOLCHAIN=local", "PWD="+dir)
-	for _, args := range [][]string{
-		{"mod", "init", "program"},
-		{"get", program},
-		slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-ldflags=-w", "-o", file + ".new"}, flags, []string{path}),
-	} {
+	run := func(args ...string) error {
 		cmd := exec.CommandContext(ctx, "go", args...)
 		cmd.Dir, cmd.Env = dir, env
 		if out, err := cmd.CombinedOutput(); ctx.Err() != nil {
@@ -53,6 +51,23 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 		} else if err != nil {
 			return fmt.Errorf("%s does not build:\n%s", program, strings.TrimSpace(string(out)))
 		}
+		return nil
+	}
+	if err := run("mod", "init", "program"); err != nil {
+		return err
+	}
+	if err := run("get", program); err != nil {
+		return err
+	}
+	m, err := module.Providing(ctx, dir, path)
+	if err != nil {
+		return err
+	}
+	if err := m.RepeatReplacements(dir); err != nil {
+		return err
+	}
+	if err := run(slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-ldflags=-w", "-o", file + ".new"}, flags, []string{path})...); err != nil {
+		return err
 	}
 	return os.Rename(file+".new", file)
 }

@@ -56,6 +56,7 @@ func withSidecars(c rewrite.Config, harnesses ...harness) rewrite.Config {
 	for _, h := range harnesses {
 		c.Sidecars = slices.Concat(c.Sidecars, h.sidecars)
 		c.Patterns = slices.Concat(c.Patterns, h.OwnPrograms())
+		c.Programs = slices.Concat(c.Programs, h.RequiredPrograms())
 		c.TestImports = true
 	}
 	return c

@@ -99,6 +99,9 @@ func (r *resolver) keyed() (by *member) {
 func (r *resolver) ownInstance(at *Place) {
 	if r.by == nil {
 		r.g.object, r.g.Spec.By, at.by = true, at.Owner, at.Owner
+		if strings.HasPrefix(at.Owner, r.g.pkg.Prefix) { // a type without methods has no name for its receiver
+			r.g.Spec.By = r.g.name
+		}
 		return
 	}
 	key := make([]annot.Expr, len(r.by.By))

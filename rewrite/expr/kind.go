@@ -46,6 +46,20 @@ const integers kinds = 1<<Int | 1<<Uint
 // isInteger reports whether all values of a type are integers.
 func isInteger(t types.Type) bool { s := kindsOf(t); return s != 0 && s&^integers == 0 }
 
+// isEnum reports whether t is an integer type with a String method.
+func isEnum(t types.Type) bool {
+	named, ok := types.Unalias(t).(*types.Named)
+	if !ok || !isInteger(named) {
+		return false
+	}
+	m := types.NewMethodSet(named).Lookup(nil, "String")
+	if m == nil {
+		return false
+	}
+	sig := m.Type().(*types.Signature)
+	return sig.Params().Len() == 0 && sig.Results().Len() == 1 && types.Identical(sig.Results().At(0).Type(), types.Typ[types.String])
+}
+
 // kindsOf are the kinds of a type, and of all types of a constraint.
 func kindsOf(t types.Type) kinds {
 	if tp, ok := types.Unalias(t).(*types.TypeParam); ok {

@@ -61,6 +61,9 @@ func (b *Builder) Hash(args ...Operand) string {
 
 // fold is the hash h with one more value.
 func (b *Builder) fold(h string, x Operand) string {
+	if isEnum(x.Type) {
+		return b.Invoke("hashe", h, x.Text)
+	}
 	letter := map[Kind]string{Uint: "u", Int: "i", Float: "f", Bool: "b", String: "s"}[x.Kind]
 	if letter != "" {
 		return b.Invoke("hash"+letter, h, b.Convert(x, x.Kind))

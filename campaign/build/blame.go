@@ -1,0 +1,92 @@
+package build
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// instrument is rewrite.Instrument, with likely causes for packages that do not compile.
+// An error in an annotation has none.
+func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*rewrite.Manifest, error) {
+	plan, err := rewrite.NewPlan(ctx, c)
+	if errors.As(err, new(annot.Errors)) {
+		return nil, p.blame(ctx, err)
+	}
+	if err == nil {
+		err = plan.Err()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return plan.Manifest, plan.Write(ctx)
+}
+
+// blame adds likely causes to an error of the compiler.
+func (p *Package) blame(ctx context.Context, err error) error {
+	return errors.Join(append([]error{p.blameC(ctx, err)}, p.missingReplacements(ctx, err)...)...)
+}
+
+// blameC adds to an error of the compiler the packages in it that need C, if it was built without.
+func (p *Package) blameC(ctx context.Context, err error) error {
+	if err == nil || !p.Simulated || os.Getenv("CGO_ENABLED") != "0" {
+		return err
+	}
+	const format = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}\t{{.Name}}\t{{.Dir}}{{end}}"
+	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-e", "-deps", "-test", "-f", format, "."}, p.RequiredPrograms()...)...)
+	cmd.Dir, cmd.Env = p.Dir, append(module.Env(p.Dir), "CGO_ENABLED=1")
+	out, _ := cmd.Output() // without it the error stays as it is
+	var blamed []string
+	for line := range strings.SplitSeq(string(out), "\n") {
+		f := strings.Split(line, "\t")
+		if len(f) == 3 && mentions(err, f[0], f[1]+".", f[2]) {
+			blamed = append(blamed, f[0])
+		}
+	}
+	if len(blamed) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w\n%s: written in C, which cannot be simulated (use another package, or a build tag that leaves it out)", err, strings.Join(blamed, ", "))
+}
+
+// mentions reports whether a word of the error begins with one of the texts.
+func mentions(err error, texts ...string) bool {
+	for i, text := range texts {
+		texts[i] = regexp.QuoteMeta(text)
+	}
+	return regexp.MustCompile(`(^|\W)(` + strings.Join(texts, "|") + `)`).MatchString(err.Error())
+}
+
+// missingReplacements lists the replace lines that the modules of Programs have and the
+// harness lacks, unless the error is in the harness.
+func (p *Package) missingReplacements(ctx context.Context, cause error) (list []error) {
+	var errs annot.Errors
+	if errors.As(cause, &errs) && strings.HasSuffix(errs[0].Pos.Filename, "_test.go") {
+		return nil
+	}
+	seen := map[string]bool{}
+	for _, program := range p.RequiredPrograms() {
+		m, err := module.Providing(ctx, p.Dir, program)
+		if err != nil || m.Main || seen[m.Path] {
+			continue // the cause says what is wrong
+		}
+		seen[m.Path] = true
+		missing, err := m.MissingReplacements(ctx, p.Dir)
+		if err != nil {
+			continue
+		}
+		for _, r := range missing {
+			list = append(list, fmt.Errorf("the go.mod of %s replaces %s, and the go.mod of the harness has to do so too (write %s)",
+				m.Path, r.Old.Path, r.Line(p.Module.Dir)))
+		}
+	}
+	return list
+}

@@ -1,0 +1,110 @@
+package rewrite
+
+import (
+	"bytes"
+	"context"
+	"go/token"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// loadPrograms loads the metadata of Config.Programs. It leaves out those that are
+// missing: building them gives the better error.
+func (prog *program) loadPrograms(ctx context.Context) ([]*packages.Package, error) {
+	if len(prog.cfg.Programs) == 0 {
+		return nil, nil
+	}
+	loaded, err := prog.packages(ctx, metadata, false, prog.cfg.Programs)
+	return slices.DeleteFunc(loaded, func(p *packages.Package) bool { return mayInstrument(p) != nil }), err
+}
+
+// addProgram selects what is annotated or changed in a program. If anything in it is
+// selected, so is its main package, which hands the feedback to the harness.
+func (prog *program) addProgram(sel *selection, main *packages.Package) error {
+	var all, own []*packages.Package
+	for p := range packages.Postorder([]*packages.Package{main}) {
+		if mayInstrument(p) != nil {
+			continue
+		}
+		if all = append(all, p); p.Module.Path == main.Module.Path {
+			own = append(own, p)
+		}
+	}
+	// All of the module, as for a sidecar: any of its packages may write a watched field.
+	if slices.ContainsFunc(own, hasDirectives) {
+		for _, p := range own {
+			sel.add(p.PkgPath)
+		}
+	}
+	for _, p := range all {
+		changed, err := prog.hasChanged(p)
+		if err != nil {
+			return err
+		}
+		if changed || prog.annotated(p.PkgPath) {
+			sel.add(p.PkgPath)
+		}
+		if sel.has(p.PkgPath) {
+			sel.add(main.PkgPath)
+		}
+	}
+	return nil
+}
+
+// hasDirectives reports whether the source of p may have directives.
+func hasDirectives(p *packages.Package) bool {
+	return slices.ContainsFunc(p.GoFiles, func(name string) bool {
+		src, err := os.ReadFile(name)
+		return err != nil || bytes.Contains(src, []byte("ijon:")) // loading it reports the error
+	})
+}
+
+func (prog *program) hasChanged(p *packages.Package) (bool, error) {
+	if prog.cfg.Before == nil {
+		return false, nil
+	}
+	for _, name := range p.GoFiles {
+		if _, changed, err := prog.cfg.Before(name); changed || err != nil {
+			return changed, err
+		}
+	}
+	return false, nil
+}
+
+// noteLinked notes the packages in the binaries that will be built.
+func (prog *program) noteLinked(binaries []*packages.Package) {
+	prog.linked = map[string]bool{}
+	for p := range packages.Postorder(binaries) {
+		prog.linked[p.PkgPath] = true
+	}
+}
+
+// links reports whether a package may be in a binary that is built from the copy.
+func (prog *program) links(path string) bool { return prog.linked == nil || prog.linked[path] }
+
+// notImported is the error for a module or package in which annotations would have no effect.
+func (prog *program) notImported(pos token.Position, what string) *annot.Error {
+	c := prog.cfg
+	by := c.Patterns
+	if c.Harness {
+		by = by[:1]
+	}
+	e := &annot.Error{Pos: pos, Msg: what + " is not imported by " + strings.Join(slices.Concat(by, c.Programs), " ")}
+	if prog.linked[module.Runtime+"/cluster"] {
+		e.Hint = "a Program counts, unless it has @VERSION"
+	}
+	return e
+}
+
+// qualified names a function of a package as a stack trace does.
+func qualified(pkg, function string) string {
+	dir, base := path.Split(pkg)
+	return dir + strings.ReplaceAll(base, ".", "%2e") + "." + function
+}
