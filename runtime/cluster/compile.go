@@ -45,6 +45,7 @@ func (k *compiler) steps(steps []scenario.Step, from int) {
 	for i := from; i < len(steps); i++ {
 		k.out.steps[i] = step{number: i, seed: stepSeed(k.out.seed, steps[i].Seed)}
 		k.step(&k.out.steps[i], &steps[i])
+		k.out.steps[i].pause = steps[i].When != nil && !steps[i].When.Window() // a long chain is no hang
 	}
 	k.out.length = len(steps)
 }

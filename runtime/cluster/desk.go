@@ -5,6 +5,7 @@ import (
 	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // A desk is what a run and its runner say to each other. It lies in the memory that the
@@ -12,17 +13,21 @@ import (
 // the run, while that is paused, and after it.
 type desk struct {
 	status  status
-	lookout lookout
+	lookout steer.Lookout
 	script  script
 }
 
 // A status says where a run is.
 type status struct {
 	step      int           // whose cue is awaited, or has come; the script's length after the last
-	at        time.Duration // of the pause
+	due       time.Duration // the time of that step, if it has one
 	triggered bool          // the cue was a trigger, and it has come
 	it        int           // the machine of the latest trigger
 	trigger   abi.Trigger   // which that was
+
+	down     set  // the machines that do no work, or soon will not
+	lost     bool // one stays down for WithoutOne
+	versions [1 + maxMachines]int
 }
 
 // A desk has to fit.
@@ -38,7 +43,8 @@ func headOf(plan *abi.Plan) *abi.Head {
 // load puts a script on the desk of a run that has not begun. It touches no more of the
 // sparse file than it needs.
 func (d *desk) load(s *script) {
-	d.status, d.lookout.on = status{}, false
+	d.status = status{}
+	d.lookout.Reset()
 	d.script.settings, d.script.length = s.settings, s.length
 	copy(d.script.steps[:], s.steps[:s.length])
 }

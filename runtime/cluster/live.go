@@ -4,6 +4,7 @@ import (
 	"os"
 	"sync/atomic"
 
+	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
@@ -80,6 +81,7 @@ func (l *live) finish() (*os.ProcessState, error) {
 		if paused, err := l.wait(); !paused {
 			return l.ended, err
 		}
+		fuzz.Alive(nil)
 		l.resume()
 	}
 }

@@ -21,9 +21,10 @@ import (
 // A runner makes runs, one after the other.
 type runner struct {
 	*Cluster
-	test   string
-	folder folder
-	head   *abi.Head // of the run in the folder, if there is one
+	test    string
+	folder  folder
+	steerer *steerer  // of a search by protocol states
+	head    *abi.Head // of the run in the folder, if there is one
 
 	// Of a cluster in one process:
 	host     *host     // nil between two runs, unless it searches
@@ -37,7 +38,11 @@ type runner struct {
 // processes have touched.
 func (r *runner) run(t *testing.T, input []byte) {
 	t.Helper()
-	v, err := r.play(input)
+	play := r.play
+	if r.steerer != nil {
+		play = r.steerer.play
+	}
+	v, err := play(input)
 	if err == nil && (r.host == nil || !r.searches) {
 		err = r.clear()
 	}

@@ -5,6 +5,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -31,7 +32,7 @@ type step struct {
 
 	// Only a runner sets these; a scenario has no words for them.
 	pause bool // see live
-	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see lookout
+	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Lookout
 
 	cue     cue
 	trigger abi.Trigger
@@ -48,8 +49,7 @@ type step struct {
 	seed          uint64
 }
 
-// maxText bounds the file pattern or version of a step, and the name and value of a state
-// that a search finds.
+// maxText bounds the file pattern or version of a step.
 const maxText = 128
 
 // A cue is what a step waits for.
@@ -72,24 +72,13 @@ type target struct {
 // stepSeed returns what seeds the cluster from a step on.
 func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
 
-// keyOf returns what stands for the name or value of a state. That of "" is 0, which is any.
-func keyOf(text string) uint64 {
-	if text == "" {
-		return 0
-	}
-	h := uint64(0xcbf29ce484222325) // FNV-1a; each visit comes here, so it must not allocate
-	for i := 0; i < len(text); i++ {
-		h = (h ^ uint64(text[i])) * 0x100000001b3
-	}
-	return h | 1
-}
+// keyOf returns what stands for the name or value of a state.
+func keyOf(text string) uint64 { return steer.Key(text) }
 
-func (s *step) text() string { return textOf(&s.name) }
-
-func textOf(b *[maxText]byte) string {
+func (s *step) text() string {
 	n := 0
-	for n < len(b) && b[n] != 0 {
+	for n < len(s.name) && s.name[n] != 0 {
 		n++
 	}
-	return string(b[:n])
+	return string(s.name[:n])
 }

@@ -45,6 +45,10 @@ func (c *Cluster) search(f *testing.F) {
 			cacheInHugePages(built(path))
 		}
 	}
+	if config.Mode == wire.Search && config.Steer != "" && config.Steer != wire.SteerOff {
+		r.steerer = r.newSteerer(config)
+		fuzz.Steer(r.steerer)
+	}
 	go r.explainHang()
 	f.Cleanup(func() {
 		if err := r.clear(); err != nil {

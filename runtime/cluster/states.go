@@ -32,6 +32,10 @@ type holding struct {
 	name, by, value uint64
 }
 
+// claimMargin is how long before its time a step is no longer open. The harness has to hear of
+// a claim before its timer has any effect.
+const claimMargin = 5 * abi.MinLatency * time.Nanosecond
+
 // awaitTrigger waits until a deadline for the nth visit of a step's trigger, if it has one, and
 // reports whether that came.
 func (h *harness) awaitTrigger(s *step, deadline time.Duration) bool {
@@ -40,7 +44,7 @@ func (h *harness) awaitTrigger(s *step, deadline time.Duration) bool {
 	*t = s.trigger
 	t.Machines = uint64(h.counting(s, h.names.servers()))
 	if s.open && s.cue == timed {
-		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.lookout.calls
+		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.lookout.Calls
 	}
 	timer := time.NewTimer(deadline - now())
 	defer timer.Stop()
@@ -137,7 +141,7 @@ func (h *harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
 		visit := abi.Visit{Name: keyOf(v.Name), Value: keyOf(v.Value)}
-		h.desk.lookout.see(&visit, &v, h.desk.status.step)
+		h.desk.lookout.See(&visit, &v, h.desk.status.step)
 		fires = fires || s != nil && matches(&s.trigger, &visit)
 	}
 	if never != nil {

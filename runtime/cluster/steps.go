@@ -68,7 +68,7 @@ func (h *harness) cue(s *step, last time.Duration) (at time.Duration, came bool)
 		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.number), Count: uint32(h.visits)}, "", "")
 		return 0, false
 	}
-	h.pause(s, came)
+	h.pause(s, at, came)
 	if !came {
 		return at, true
 	}
@@ -84,9 +84,16 @@ func (h *harness) cue(s *step, last time.Duration) (at time.Duration, came bool)
 
 // pause lets the runner change the rest of the script, if the step asks for that. The cluster
 // pauses between two turns, so the harness yields at every step.
-func (h *harness) pause(s *step, triggered bool) {
+func (h *harness) pause(s *step, due time.Duration, triggered bool) {
 	status := &h.desk.status
-	status.at, status.triggered, status.it = now(), triggered, h.it
+	status.due, status.triggered, status.it, status.down, status.lost = due, triggered, h.it, 0, false
+	for m, at := 1, now(); m < len(h.names); m++ {
+		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
+			status.down |= only(m)
+		}
+		status.lost = status.lost || h.held(m, at+lead) == forever
+		status.versions[m] = h.lives[m].version
+	}
 	if s.pause {
 		h.head.Pause = abi.PauseAsked
 	}

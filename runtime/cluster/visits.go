@@ -71,8 +71,8 @@ func (r *reporter) visit(seen ijon.Visit) {
 	if r.plan.Watch.Census {
 		l.count(&v, seen)
 	}
-	if r.desk.lookout.see(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
-		r.desk.lookout.claim(t, &v, &seen)
+	if r.desk.lookout.See(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
+		r.desk.lookout.Claim(t, &v, &seen)
 	}
 	if v.Stops = set(t.Machines).has(m) && matches(t, &v); v.Stops || v.Changed && r.tracked(v.Name) {
 		sighting{Visit: v, rank: seen.Rank}.report()

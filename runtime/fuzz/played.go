@@ -4,8 +4,10 @@ import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 
 // exchange is what package cluster and a campaign say to each other about the run in progress.
 var exchange struct {
-	census bool
-	played *wire.Played
+	census  bool
+	played  *wire.Played
+	steerer Steerer
+	shared  *wire.Shared
 }
 
 // Census reports whether the run in progress is to record each state that it visits.

@@ -44,6 +44,7 @@ type runner struct {
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
+	exchange.shared = shared
 	return &runner{call: call, shared: shared, counters: ijon.Counters()}
 }
 

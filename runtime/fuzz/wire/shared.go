@@ -23,6 +23,7 @@ const (
 	offRunning = 8  // 1 while a run is in progress, atomic
 	offLen     = 16 // length of the input
 	offCount   = 24 // of the causes
+	offBeats   = 32 // signs of progress within runs, atomic
 	offInput   = 64
 	offCauses  = offInput + MaxInput
 	sharedSize = offCauses + 4*MaxCauses
@@ -95,6 +96,20 @@ func (s *Shared) Start(input []byte, causes []ijon.ID) {
 	atomic.StoreUint64(s.word(offRunning), 1)
 }
 
+// Beat records that the run in progress has got further, and its input if that is not nil.
+func (s *Shared) Beat(input []byte) {
+	if s == nil {
+		return
+	}
+	if input != nil {
+		binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(copy(s.mem[offInput:offCauses], input)))
+	}
+	atomic.AddUint64(s.word(offBeats), 1)
+}
+
+// Beats returns the number of calls of Beat.
+func (s *Shared) Beats() uint64 { return atomic.LoadUint64(s.word(offBeats)) }
+
 // Finish records that the run is over.
 func (s *Shared) Finish() {
 	if s != nil {
@@ -102,8 +117,8 @@ func (s *Shared) Finish() {
 	}
 }
 
-// Execs returns the number of runs started. If it stops increasing while Running
-// reports true, the target hangs.
+// Execs returns the number of runs started. If it and Beats stop increasing while
+// Running reports true, the target hangs.
 func (s *Shared) Execs() uint64 { return atomic.LoadUint64(s.word(offExecs)) }
 
 // Running reports whether a run is in progress.

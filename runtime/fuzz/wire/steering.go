@@ -7,6 +7,7 @@ type SteerMode string
 const (
 	SteerOn    SteerMode = "on"    // they are places to strike, and the search goes on from the rare ones
 	SteerBlind SteerMode = "blind" // they are places to strike, chosen at random; for measurements
+	SteerCheck SteerMode = "check" // as SteerOn, and each whole run is compared with its replay; for tests
 	SteerOff   SteerMode = "off"   // nothing
 )
 

@@ -1,0 +1,196 @@
+package cluster
+
+import (
+	"os"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A pilot makes the runs of the steered search, step by step. It is a steer.Cluster.
+type pilot struct {
+	*runner
+	live      *live // nil between two trips
+	declared  []declaredState
+	violation *violation // of the last run
+	cut       bool       // it has ended without the recovery
+	note      string     // why there are no snapshots
+}
+
+// Draw has the settings of a random schedule.
+func (p *pilot) Draw(r *mutate.RNG) *scenario.Scenario {
+	header := make([]byte, headerBytes)
+	r.Fill(header)
+	s := p.read(header)
+	return &scenario.Scenario{
+		Machines: p.roster()[1:], Seed: s.seed, Date: os.Getenv(abi.EnvDate), Think: s.pause, Watch: true,
+		Steps: []scenario.Step{{At: s.next + time.Millisecond}},
+	}
+}
+
+// Disturb converts a random event of a schedule.
+func (p *pilot) Disturb(r *mutate.RNG, s *scenario.Scenario) scenario.Step {
+	var b [3]byte
+	r.Fill(b[:])
+	now, open := &p.live.desk.status, s.Steps[len(s.Steps)-1]
+	c := &converter{
+		Cluster: p.Cluster, names: p.roster(), versions: now.versions, lose: len(p.without) > 0 && s.Seed%4 == 0 && !now.lost,
+		Scenario: &scenario.Scenario{Seed: s.Seed, Steps: []scenario.Step{{}, {At: now.due}}}, // no machine joins any more
+	}
+	for _, m := range now.down.numbers() {
+		c.up[m] = forever
+	}
+	p.drawKind(r).step(c, event{a: b[0], b: b[1], at: now.due, lasts: scale(b[2], 500*time.Microsecond)})
+	step := *c.step()
+	if step.When == nil {
+		step.At, step.Relative = open.At, open.Relative
+	}
+	return step
+}
+
+// drawKind returns a kind of event that the cluster allows, by weight.
+func (c *Cluster) drawKind(r *mutate.RNG) (chosen *eventKind) {
+	sum := 0
+	for i := range kinds {
+		if k := &kinds[i]; c.Faults&k.fault != 0 && (k.fault != Upgrade|Downgrade || len(c.upgrades) > 0) {
+			if sum += k.Weight; r.Intn(sum) < k.Weight {
+				chosen = k
+			}
+		}
+	}
+	return chosen
+}
+
+func (p *pilot) Applies(s *scenario.Scenario) bool {
+	k := p.compiler(new(script))
+	k.steps(s.Steps, 0)
+	return k.err == nil
+}
+
+func (p *pilot) compiler(out *script) *compiler {
+	if p.declared == nil {
+		p.declared = declaredStates()
+	}
+	return &compiler{Cluster: p.Cluster, names: p.roster(), out: out, declared: p.declared}
+}
+
+func (p *pilot) Play(s *scenario.Scenario, w *steer.Wants) (steer.Stop, error) {
+	last := len(s.Steps) - 1
+	open := func(d *desk) { d.script.steps[last].open, d.script.steps[last].pause = true, true }
+	var err error
+	if p.live == nil {
+		err = p.launch(s, w, open)
+	} else if err = p.rewrite(s, w); err == nil {
+		open(p.live.desk)
+		p.live.resume()
+	}
+	for paused := true; err == nil; p.live.resume() {
+		if paused, err = p.live.wait(); err != nil {
+			break
+		}
+		if !paused || p.live.desk.status.step == last {
+			return p.stop(s, paused)
+		}
+		fuzz.Alive(nil)
+	}
+	return steer.Stop{}, err
+}
+
+func (p *pilot) End(s *scenario.Scenario, w *steer.Wants, recover bool) (steer.Stop, error) {
+	if err := p.rewrite(s, w); err != nil {
+		return steer.Stop{}, err
+	}
+	p.live.desk.script.cut = !recover
+	if _, err := p.live.finish(); err != nil {
+		return steer.Stop{}, err
+	}
+	return p.stop(s, false)
+}
+
+// launch begins a run.
+func (p *pilot) launch(s *scenario.Scenario, w *steer.Wants, open func(*desk)) (err error) {
+	fuzz.Alive(s.Format())
+	script, mistake := p.compile(s)
+	if mistake != nil {
+		return mistake
+	}
+	if p.OneProcess && p.alone {
+		if err := p.clear(); err != nil {
+			return err
+		}
+	}
+	p.live, err = p.begin(&job{script: script, scenario: s}, func(d *desk) {
+		d.lookout.Want(w)
+		open(d)
+	})
+	return err
+}
+
+// rewrite replaces the script of the paused run, from the step at which it is.
+func (p *pilot) rewrite(s *scenario.Scenario, w *steer.Wants) error {
+	fuzz.Alive(s.Format())
+	d := p.live.desk
+	k := p.compiler(&d.script)
+	if k.steps(s.Steps, d.status.step); k.err != nil {
+		return k.err
+	}
+	d.lookout.Want(w)
+	d.status.trigger = abi.Trigger{}
+	return nil
+}
+
+// spareFaults are left for the last steps of a run, and for the harness.
+const spareFaults = 100
+
+// stop says where the run is. If it is over, its feedback becomes that of this process.
+func (p *pilot) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
+	l, last := p.live, len(s.Steps)-1
+	now := &l.desk.status
+	stop := steer.Stop{
+		Over: !paused, Cost: costOf(l.head, paused), Lookout: &l.desk.lookout,
+		Came: paused && now.triggered, It: now.it - 1, Down: uint64(now.down >> 1),
+		Full: l.head.Plan.Planned > abi.MaxFaults-spareFaults,
+	}
+	trigger := now.trigger
+	if !paused && trigger == (abi.Trigger{}) { // a failure may come between a claim and its report
+		trigger = l.head.Plan.Trigger
+	}
+	if step := &l.desk.script.steps[last]; now.step == last && step.open && step.cue == timed && (stop.Came || !paused) {
+		if stop.Claimed = trigger.Name != 0 || trigger.Call != 0; trigger.Call != 0 {
+			stop.Call = abi.RareCalls[trigger.Call-1]
+		}
+	}
+	if paused {
+		return stop, nil
+	}
+	p.live, p.cut = nil, l.desk.script.cut
+	var err error
+	if p.violation, _, err = p.verdict(l.ended, nil); err != nil {
+		return stop, err
+	}
+	stop.Failed = p.violation != nil
+	_, err = p.takeOver(&job{script: &l.desk.script, event: func(time.Duration) int { return 0 }})
+	return stop, err
+}
+
+// bootCost is that of starting a process, in scheduling steps.
+const bootCost = 700
+
+// costOf returns the work of a run since its start, in scheduling steps.
+func costOf(head *abi.Head, paused bool) float64 {
+	turns := head.Summary.Turns
+	for i := range head.State {
+		if turns += bootCost * uint64(head.State[i].Boots); paused {
+			turns += head.State[i].Turns
+		}
+	}
+	return float64(turns)
+}
+
+func (p *pilot) Branch(key string) (bool, error) { return false, nil }
+func (p *pilot) Keep(key string) (bool, error)   { return false, nil }
+func (p *pilot) Drop(key string)                 {}

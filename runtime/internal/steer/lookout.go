@@ -1,0 +1,176 @@
+package steer
+
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+// A Lookout tells the machines which states the search wants, and the search which ones they
+// have visited. It lies in their shared memory, and is how feedback crosses a pause.
+//
+// The first wanted visit during an open step claims that step: it makes itself the trigger. No
+// earlier visit of the same state can have come since the step before, as that would have been
+// wanted too. So the run is the one that "when STATE" makes, which needs no lookout.
+//
+// What the machines call must not allocate or take simulated time.
+type Lookout struct {
+	Wants
+
+	reached  [topicSlots]uint64 // the best rank of the run
+	claimed  glimpse
+	glimpses int
+	glimpsed [maxGlimpses]glimpse // new states, claimed or not
+}
+
+// Wants is the part of a [Lookout] that the search writes.
+type Wants struct {
+	On    bool   // or else nothing is noted
+	Calls uint32 // the wanted rare system calls, as in abi.Trigger
+
+	novel  bool // new states are wanted
+	topics [topicSlots]topicSlot
+	states [stateSlots]stateSlot
+}
+
+const (
+	// The tables are at most half full.
+	topicSlots = 1 << 11
+	stateSlots = 1 << 12
+
+	maxGlimpses = 32  // between two pauses; the others are still new when they come again
+	maxText     = 160 // of a name or value
+)
+
+// A topicSlot is a topic, by the Key of its name.
+type topicSlot struct {
+	key     uint64
+	valued  bool // a visit without a value cannot be named
+	changes bool // only visits that change the value count
+	grows   bool // it has room for new values
+	spans   bool // only the harness sees all its visits, so none can claim a step
+
+	// Of records:
+	bar  uint64 // the least wanted rank
+	best uint64 // of the search
+}
+
+// A stateSlot is a known state, by stateKey.
+type stateSlot struct {
+	key          uint64
+	wanted, seen bool
+}
+
+// A glimpse is a visit as text.
+type glimpse struct {
+	key, rank           uint64
+	step                int // whose cue the harness was waiting for
+	nameSize, valueSize int
+	name, value         [maxText]byte
+}
+
+// Key returns what stands for the name or value of a state. That of "" is 0, which is any.
+func Key(text string) uint64 {
+	if text == "" {
+		return 0
+	}
+	h := uint64(0xcbf29ce484222325) // FNV-1a; each visit comes here, so it must not allocate
+	for i := 0; i < len(text); i++ {
+		h = (h ^ uint64(text[i])) * 0x100000001b3
+	}
+	return h | 1
+}
+
+func stateKey(name, value uint64) uint64 { return (name*0x100000001b3 ^ value) | 1 }
+
+// spread scatters keys whose texts differ only in their last byte.
+func spread(key uint64) uint64 { return key * 0x9e3779b97f4a7c15 >> 40 }
+
+// topic returns the slot of a key, or the free one where it belongs.
+func (w *Wants) topic(key uint64) int {
+	i := spread(key) % topicSlots
+	for w.topics[i].key != key && w.topics[i].key != 0 {
+		i = (i + 1) % topicSlots
+	}
+	return int(i)
+}
+
+// state is like topic.
+func (w *Wants) state(key uint64) int {
+	i := spread(key) % stateSlots
+	for w.states[i].key != key && w.states[i].key != 0 {
+		i = (i + 1) % stateSlots
+	}
+	return int(i)
+}
+
+// Reset prepares the lookout for a new run, in which it notes nothing.
+func (l *Lookout) Reset() {
+	if l.On {
+		*l = Lookout{}
+	}
+}
+
+// Want prepares the lookout for the time until the next pause.
+func (l *Lookout) Want(w *Wants) { l.Wants, l.glimpses = *w, 0 }
+
+// See notes a visit while the harness waits for a step, and reports whether it is wanted.
+func (l *Lookout) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
+	if !l.On || len(seen.Name) > maxText || len(seen.Value) > maxText {
+		return false
+	}
+	i := l.topic(v.Name)
+	t := &l.topics[i]
+	if t.key == 0 || t.changes && !v.Changed || t.valued && v.Value == 0 {
+		return false
+	}
+	if seen.Rank != 0 {
+		if seen.Rank <= l.reached[i] {
+			return false
+		}
+		if l.reached[i] = seen.Rank; seen.Rank > t.best {
+			l.glimpse(v.Name, seen, step)
+		}
+		return seen.Rank >= t.bar
+	}
+	key := stateKey(v.Name, v.Value)
+	if s := &l.states[l.state(key)]; s.key != 0 {
+		s.seen = true
+		return s.wanted && !t.spans
+	}
+	if t.grows {
+		l.glimpse(key, seen, step)
+	}
+	return t.grows && l.novel && !t.spans
+}
+
+// glimpse notes the first visit of a new state, or the last record of a topic.
+func (l *Lookout) glimpse(key uint64, seen *ijon.Visit, step int) {
+	i := 0
+	for i < l.glimpses && l.glimpsed[i].key != key {
+		i++
+	}
+	switch {
+	case i == maxGlimpses:
+		return
+	case i == l.glimpses:
+		l.glimpses++
+	case seen.Rank == 0:
+		return
+	}
+	l.glimpsed[i].set(key, seen, step)
+}
+
+func (g *glimpse) set(key uint64, seen *ijon.Visit, step int) {
+	g.key, g.rank, g.step = key, seen.Rank, step
+	g.nameSize, g.valueSize = copy(g.name[:], seen.Name), copy(g.value[:], seen.Value)
+}
+
+func (g *glimpse) text() (name, value string) {
+	return string(g.name[:g.nameSize]), string(g.value[:g.valueSize])
+}
+
+// Claim makes a wanted visit the trigger of the open step.
+func (l *Lookout) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.Visit) {
+	*t = abi.Trigger{Machines: t.Machines, Name: v.Name, Value: v.Value, Becomes: l.topics[l.topic(v.Name)].changes}
+	l.claimed.set(v.Name, seen, 0)
+}

@@ -1,0 +1,134 @@
+package steer
+
+import (
+	"strconv"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A model is a Cluster without processes. Its time passes in ticks of 10 ms. In each it visits
+// "often", and in every hundredth "seldom". It has a lock: "ready" begins it, and the right
+// fault at each record of "step" sets the next record some ticks later.
+type model struct {
+	secret    []scenario.Verb
+	snapshots map[string]*world // nil: it cannot fork
+
+	now    *world
+	opened bool
+	work   float64
+}
+
+// A world is the state of a run.
+type world struct {
+	lookout Lookout
+	paused  int // at this step
+	tick    int
+	step    int    // of the lock
+	due     int    // the tick of the next record, or 0
+	at      string // the name of the latest trigger
+}
+
+const tick = 10 * time.Millisecond
+
+var modelTopics = []Topic{{Name: "often", Weight: 1}, {Name: "seldom", Weight: 1}, {Name: "step", Weight: 1, Ranked: true, Valued: true}}
+
+func (m *model) Draw(r *mutate.RNG) *scenario.Scenario {
+	return &scenario.Scenario{Machines: []string{"a", "b", "c"}, Seed: r.Next(), Watch: true, Steps: []scenario.Step{{At: tick}}}
+}
+
+func (m *model) Disturb(_ *mutate.RNG, s *scenario.Scenario) scenario.Step {
+	return s.Steps[len(s.Steps)-1]
+}
+func (m *model) Applies(*scenario.Scenario) bool { return true }
+func (m *model) Drop(key string)                 { delete(m.snapshots, key) }
+
+func (m *model) Branch(key string) (bool, error) {
+	if s := m.snapshots[key]; s != nil {
+		copied := *s
+		m.now = &copied
+	}
+	return m.now != nil, nil
+}
+
+func (m *model) Keep(key string) (bool, error) {
+	if m.snapshots != nil {
+		copied := *m.now
+		m.snapshots[key] = &copied
+	}
+	return m.snapshots != nil, nil
+}
+
+func (m *model) Play(s *scenario.Scenario, wants *Wants) (Stop, error) {
+	if m.now == nil {
+		m.now = &world{paused: -1}
+	}
+	w, stop := m.now, Stop{}
+	w.lookout.Want(wants)
+	for last := len(s.Steps) - 1; w.paused < last; {
+		if w.paused >= 0 {
+			m.act(&s.Steps[w.paused])
+		}
+		w.paused++
+		stop.Came = m.await(&s.Steps[w.paused], w.paused == last)
+		stop.Claimed = stop.Came && s.Steps[w.paused].When == nil
+	}
+	stop.Cost, stop.Lookout = float64(100*w.tick), &w.lookout
+	return stop, nil
+}
+
+func (m *model) End(_ *scenario.Scenario, wants *Wants, _ bool) (Stop, error) {
+	w := m.now
+	w.lookout.Want(wants)
+	m.now = nil
+	return Stop{Over: true, Cost: float64(100 * w.tick), Lookout: &w.lookout}, nil
+}
+
+func (m *model) act(s *scenario.Step) {
+	w := m.now
+	if s.When == nil {
+		return
+	}
+	if w.at == "step" && w.step <= len(m.secret) && s.Verb == m.secret[w.step-1] && s.Target.Kind == scenario.It && s.Delay == 0 {
+		w.due = w.tick + 5
+	}
+}
+
+// await lets time pass until a step's cue, and reports whether that was a trigger.
+func (m *model) await(s *scenario.Step, open bool) bool {
+	w, ticks := m.now, int(s.At/tick)
+	if s.When != nil {
+		ticks = int(patience / tick)
+	}
+	for ; ticks > 0; ticks-- {
+		seen := m.next()
+		v := abi.Visit{Name: Key(seen.Name), Value: Key(seen.Value)}
+		wanted := w.lookout.See(&v, &seen, w.paused)
+		if s.When == nil && open && wanted {
+			w.lookout.Claim(new(abi.Trigger), &v, &seen)
+		} else if s.When == nil || s.When.Name != seen.Name || s.When.Value != seen.Value {
+			continue
+		}
+		w.at = seen.Name
+		return true
+	}
+	return false
+}
+
+// next returns the visit of the next tick.
+func (m *model) next() ijon.Visit {
+	w := m.now
+	m.work++
+	switch w.tick++; {
+	case w.tick == 50 || w.tick == w.due:
+		w.step++
+		m.opened = m.opened || w.step > len(m.secret)
+		return ijon.Visit{Name: "step", Value: strconv.Itoa(w.step), Rank: uint64(w.step)}
+	case w.tick%100 == 0:
+		return ijon.Visit{Name: "seldom"}
+	}
+	return ijon.Visit{Name: "often"}
+}

@@ -1,0 +1,171 @@
+package steer
+
+import (
+	"bytes"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+var verbs = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Pause, scenario.Partition, scenario.FailDisk, scenario.Stop, scenario.Delay}
+
+func newLock(steps int, forks bool) *model {
+	m := new(model)
+	for i := 0; i < steps; i++ {
+		m.secret = append(m.secret, verbs[ijon.HashUint(1, uint64(i))%uint64(len(verbs))])
+	}
+	if forks {
+		m.snapshots = map[string]*world{}
+	}
+	return m
+}
+
+func searchOf(m *model, seed uint64, blind bool) *Search {
+	return New(m, Config{Topics: modelTopics, Machines: []string{"a", "b", "c"}, Verbs: verbs, RNG: mutate.NewRNG(seed, 0, 0), Order: seed, Parts: 1, Blind: blind})
+}
+
+// drive makes runs until the lock opens, and returns how many, and the ways for the corpus.
+func drive(t *testing.T, s *Search, m *model, most int) (runs int, finds []Find) {
+	t.Helper()
+	for ; runs < most && !m.opened; runs++ {
+		if !s.Due() {
+			s.Ran(50000)
+			continue
+		}
+		played, found, err := s.Run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := played.Format()
+		if again, err := scenario.Parse(text); err != nil || !bytes.Equal(again.Format(), text) {
+			t.Fatalf("%v in the scenario of a trip:\n%s", err, text)
+		}
+		finds = append(finds, found...)
+	}
+	return runs, finds
+}
+
+func TestAChainCostsTheSumOfItsSteps(t *testing.T) {
+	runs := map[int]int{}
+	for _, steps := range []int{6, 24} {
+		for seed := uint64(1); seed <= 5; seed++ {
+			m := newLock(steps, true)
+			n, _ := drive(t, searchOf(m, seed, false), m, 5000)
+			if runs[steps] += n; !m.opened {
+				t.Errorf("seed %d: a lock of %d steps is shut after %d runs", seed, steps, n)
+			}
+		}
+	}
+	if runs[24] > 6*runs[6] {
+		t.Errorf("four times the steps take %d runs instead of %d", runs[24], runs[6])
+	}
+}
+
+func TestBlindTriggersDoNotOpenTheLock(t *testing.T) {
+	m := newLock(12, true)
+	s := searchOf(m, 1, true)
+	if _, finds := drive(t, s, m, 1000); m.opened || len(finds)+len(m.snapshots) > 0 || s.Describe(new(wire.Stats)).Struck < 3 {
+		t.Errorf("opened: %v, %d ways, %d snapshots, %+v", m.opened, len(finds), len(m.snapshots), s.Describe(new(wire.Stats)))
+	}
+}
+
+func TestWithoutSnapshotsWaysAreReplayed(t *testing.T) {
+	forks, replays := newLock(12, true), newLock(12, false)
+	for _, m := range []*model{forks, replays} {
+		if drive(t, searchOf(m, 1, false), m, 5000); !m.opened {
+			t.Fatalf("snapshots %v: the lock is shut", m.snapshots != nil)
+		}
+	}
+	if forks.work >= replays.work {
+		t.Errorf("%v ticks with snapshots, %v without", forks.work, replays.work)
+	}
+}
+
+func TestAFrequentStateGetsNoMoreStrikes(t *testing.T) {
+	m := newLock(100, true)
+	s := searchOf(m, 1, false)
+	drive(t, s, m, 600)
+	if often, seldom := s.named["often"].strikes, s.named["seldom"].strikes; seldom < 50 || often > 2*seldom {
+		t.Errorf("%d strikes at a state of every tick, %d at one of every hundredth", often, seldom)
+	}
+}
+
+func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
+	first := newLock(12, true)
+	alone, finds := drive(t, searchOf(first, 1, false), first, 5000)
+	m := newLock(13, true)
+	s := searchOf(m, 2, false)
+	for _, f := range finds {
+		if !s.Adopt(f.Scenario) {
+			t.Fatalf("not a way:\n%s", f.Scenario.Format())
+		}
+	}
+	if runs, _ := drive(t, s, m, 5000); !m.opened || runs > alone/2 || s.stats.Adopted == 0 {
+		t.Errorf("opened: %v after %d runs with %d adopted ways; alone it took %d", m.opened, runs, s.stats.Adopted, alone)
+	}
+	if s.Adopt(&scenario.Scenario{Steps: []scenario.Step{{Action: scenario.Action{Verb: scenario.Heal}}}}) {
+		t.Error("a scenario that ends at no state is a way")
+	}
+}
+
+func TestPartsDivideTheSweep(t *testing.T) {
+	rows := rowsFor(verbs, 3)
+	const parts, each = 4, 400
+	var whole tries
+	divided := make([]tries, parts)
+	count := make([]int, len(rows))
+	for n := 0; n < each; n++ {
+		for p := range divided {
+			count[whole.next(rows, 7, 0, 1)]++
+			count[divided[p].next(rows, 7, p, parts)]--
+		}
+	}
+	for i, n := range count {
+		if n != 0 || whole.count[i] == 0 {
+			t.Errorf("row %d: tried %d times by one search, and %d less by its parts", i, whole.count[i], n)
+		}
+	}
+}
+
+func TestStrikesKeepToMostDown(t *testing.T) {
+	c, at := &Config{Machines: []string{"a", "b", "c"}, MostDown: 1}, &Stop{It: 0, Down: 1 << 1}
+	rows := rowsFor(verbs, 3)
+	for i := range rows {
+		try := try{row: &rows[i]}
+		if want := !try.stops || try.target == scenario.Named && try.next == 1; try.fits(c, at) != want {
+			t.Errorf("with b down, %v fits: %v", try.action(c.Machines, 0), !want)
+		}
+	}
+}
+
+func lookoutWith(name string) (*Lookout, *abi.Visit, *ijon.Visit) {
+	a, l := newAtlas(modelTopics), new(Lookout)
+	a.locate(name, "", 0)
+	l.Want(&a.wants)
+	return l, &abi.Visit{Name: Key(name)}, &ijon.Visit{Name: name}
+}
+
+func TestTheLookoutDoesNotAllocate(t *testing.T) {
+	l, known, seen := lookoutWith("often")
+	novel, trigger := &abi.Visit{Name: Key("seldom")}, new(abi.Trigger)
+	if n := testing.AllocsPerRun(10, func() {
+		l.See(known, seen, 0)
+		l.See(novel, seen, 0)
+		l.Claim(trigger, novel, seen)
+	}); n != 0 || l.glimpses != 1 {
+		t.Errorf("%v allocations, %d glimpses", n, l.glimpses)
+	}
+}
+
+func BenchmarkSee(b *testing.B) {
+	l, v, seen := lookoutWith("often")
+	b.ReportAllocs()
+	for i := 0; i < b.N; i++ {
+		v.Name = Key(seen.Name)
+		l.See(v, seen, 0)
+	}
+}
