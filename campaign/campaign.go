@@ -34,6 +34,8 @@ type Config struct {
 	Which     wire.Which    // failures count; the search skips the others
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
+	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
+
 	AtOnce      bool // guide from the first run on, without random ones before
 	Unmuted     bool // annotations guide even if they are new in most runs
 	Unminimized bool // failures stay as they were found
@@ -82,10 +84,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if d.Note != "" {
 		c.Logf("%s", d.Note)
 	}
-	if d.Random > 0 && c.Goal == "" && !c.AtOnce && c.AFL == nil {
-		c.Feedback = nil
-		c.Logf("the search is random (-changed, -aim and -goal aim it; with -guided it follows coverage and annotations)")
-	}
+	c.chooseSteering(d)
 	if err := c.Folder.describe(); err != nil {
 		return nil, err
 	}

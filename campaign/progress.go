@@ -40,12 +40,13 @@ type Progress struct {
 	Restarts   int            // of processes that died
 	Renewed    int            `json:",omitempty"` // processes that were replaced because they held too much memory
 	Failures   int
-	Known      uint64        `json:",omitempty"` // runs whose failure does not count
-	Costly     uint64        `json:",omitempty"` // runs that did many times the usual work
-	Minimising int           `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
-	AFL        *Instances    `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
-	LastFind   time.Duration // elapsed at the last find
-	LastFail   time.Duration // elapsed at the last failure, or 0
+	Known      uint64         `json:",omitempty"` // runs whose failure does not count
+	Costly     uint64         `json:",omitempty"` // runs that did many times the usual work
+	Minimising int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
+	AFL        *Instances     `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
+	Steering   *wire.Steering `json:",omitempty"` // of a simulated cluster
+	LastFind   time.Duration  // elapsed at the last find
+	LastFail   time.Duration  // elapsed at the last failure, or 0
 
 	// Deprecated: These are earlier names of Wanted and Cells.
 	Goals, Pairs int
@@ -68,6 +69,10 @@ const briefFinds = 3
 // brief returns the part of p for stats.jsonl.
 func (p Progress) brief() *Progress {
 	p.Mutators = nil
+	if p.Steering != nil {
+		totals := *p.Steering
+		totals.Topics, p.Steering = nil, &totals
+	}
 	p.Finds = p.Finds[max(0, len(p.Finds)-briefFinds):]
 	return &p
 }
@@ -138,7 +143,7 @@ func (p Progress) String() string {
 	if p.Wanted > 0 {
 		fmt.Fprintf(&b, ", bins: %d/%d", p.Bins, p.Wanted)
 	}
-	b.WriteString(p.extremes())
+	b.WriteString(p.struck() + p.extremes())
 	if p.AFL != nil {
 		fmt.Fprintf(&b, ", %v", p.AFL)
 	}

@@ -23,9 +23,9 @@ func (s *stall) period() time.Duration {
 	return min(max(s.timeout/20, time.Millisecond), 250*time.Millisecond)
 }
 
-// tick reports whether the same run has been in progress for the timeout.
+// tick reports whether a run has shown no progress for the timeout.
 func (s *stall) tick(shared *wire.Shared) bool {
-	execs := shared.Execs()
+	execs := shared.Execs() + shared.Beats()
 	if !shared.Running() || execs != s.execs {
 		s.execs, s.ticks = execs, 0
 		return false

@@ -119,7 +119,8 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Costly += last.Costly
 	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
 	t.past.Channels = addChannels(t.past.Channels, last.Channels)
-	last.Skipped, last.Channels = nil, nil
+	t.past.Steering = addSteering(t.past.Steering, last.Steering)
+	last.Skipped, last.Channels, last.Steering = nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
 }
 
@@ -143,7 +144,9 @@ func (t *tally) progress() Progress {
 		p.Arms = addArms(p.Arms, s.Arms, len(t.now))
 		p.Mutators = addArms(p.Mutators, s.Mutators, len(t.now))
 		p.Channels = addChannels(p.Channels, s.Channels)
+		p.Steering = addSteering(p.Steering, s.Steering)
 	}
+	p.Steering = addSteering(p.Steering, t.past.Steering)
 	p.Channels = addChannels(p.Channels, t.past.Channels)
 	p.Best = t.best()
 	p.Skipped = t.skipped()

@@ -95,7 +95,7 @@ func (w *worker) wire(restarts int) wire.Config {
 	c := wire.Config{
 		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.writer(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.KeepGoing, Which: w.Which,
-		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots,
+		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer,
 	}
 	if w.quota.runs > 0 {
 		c.Execs = w.quota.runs - w.ran

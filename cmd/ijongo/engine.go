@@ -27,6 +27,7 @@ var nativeOnly = [][2]string{
 	{"-x events", "afl-fuzz counts runs: use -execs"},
 	{"-x length", "afl-fuzz only changes inputs that it has"},
 	{"-x snapshots", "afl-fuzz runs every input from its beginning"},
+	{"-x steer", "afl-fuzz mutates schedules"},
 	{"-why", "afl-fuzz does not say why it keeps an input"},
 }
 

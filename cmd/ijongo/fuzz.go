@@ -38,6 +38,7 @@ type fuzzFlags struct {
 	time, timeout                                                           time.Duration
 	execs, events, seed                                                     uint64
 	workers, length                                                         int
+	steer                                                                   wire.SteerMode
 	guided, keepGoing, json, markdown, ui, why, snapshots                   bool
 	memLimit                                                                size
 	which                                                                   wire.Which
@@ -116,7 +117,7 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 		Target: t.built(bin),
 		Folder: folder, Testdata: f.testdata(t), Edges: bin.Manifest.Counters,
 		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: f.guides, Goal: f.goal,
-		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl,
+		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl, Steer: f.steer,
 		AtOnce:   f.guided || f.given["-goal"] || f.given["-x feedback"],
 		Progress: out.progress, Suspected: out.suspected, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
 	}
@@ -150,7 +151,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 		f.date = text
 		return err
 	})
-	fs.BoolVar(&f.guided, "guided", false, "use guidance from the first run; by default a search of schedules starts at random, and a search of a cluster stays random")
+	fs.BoolVar(&f.guided, "guided", false, "use guidance from the first run; for a cluster, mutate schedules by coverage instead of sweeping states")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.memLimit = campaign.DefaultMemLimit
 	fs.Var(&f.memLimit, "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")

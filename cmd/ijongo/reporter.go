@@ -266,6 +266,9 @@ func (o *reporter) result(r *campaign.Result) error {
 			o.show(f)
 		}
 	}
+	for _, line := range steeringLines(r.Steering) {
+		o.target.logf("%s", line)
+	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
 		o.blame(r.Progress)

@@ -1,0 +1,58 @@
+package campaign
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// chooseSteering decides how a simulated cluster is searched. Protocol states steer it, beside
+// random schedules, unless it is aimed at some code or is to mutate schedules by feedback.
+func (c *Config) chooseSteering(d *wire.Description) {
+	mutates := c.Goal == ijon.ChangeGoal || c.AtOnce && c.Goal == "" || c.Steer == wire.SteerOff && c.Goal != ""
+	if d.Random == 0 || c.AFL != nil || mutates {
+		c.Steer = wire.SteerOff
+		return
+	}
+	c.Feedback, c.Steer = nil, cmp.Or(c.Steer, wire.SteerOn)
+	if c.Steer == wire.SteerOff {
+		c.Logf("the search is random")
+	}
+}
+
+// addSteering adds the report of a process to a sum. Workers share their states, so counts of
+// those are the largest and not the sum.
+func addSteering(sum, s *wire.Steering) *wire.Steering {
+	if s == nil {
+		return sum
+	}
+	all := *s
+	all.Topics = slices.Clone(s.Topics)
+	if sum == nil {
+		return &all
+	}
+	all.States, all.Struck, all.Note = max(s.States, sum.States), max(s.Struck, sum.Struck), cmp.Or(s.Note, sum.Note)
+	all.Strikes += sum.Strikes
+	all.Branches += sum.Branches
+	all.Replays += sum.Replays
+	all.Adopted += sum.Adopted
+	for i := range min(len(all.Topics), len(sum.Topics)) { // all processes have the same
+		t, other := &all.Topics[i], sum.Topics[i]
+		t.States, t.Struck, t.Strikes = max(t.States, other.States), max(t.Struck, other.Struck), t.Strikes+other.Strikes
+		if other.Rank > t.Rank {
+			t.Best, t.Rank, t.Steps = other.Best, other.Rank, other.Steps
+		}
+	}
+	return &all
+}
+
+// struck returns the part of the progress line about the sweep of states.
+func (p Progress) struck() string {
+	if p.Steering == nil || p.Steering.Strikes == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", struck: %d/%d states", p.Steering.Struck, p.Steering.States)
+}
