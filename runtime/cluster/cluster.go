@@ -33,7 +33,8 @@ type Cluster struct {
 	Recovery time.Duration
 
 	// MayExit lets machines panic or exit by themselves. They are then started again
-	// after a second. Otherwise that fails the run, unless the disk was broken.
+	// after a second. Otherwise that fails the run, unless the disk was broken. Such
+	// failures are grouped by the panic, or by the last message that the machine printed.
 	MayExit bool
 
 	// Disks is what the disks of all machines are like. The default is as on ext4 and
@@ -65,6 +66,7 @@ type Cluster struct {
 	running  *harness       // in the process of the harness
 
 	provisions     []provision
+	signs          []sign
 	upgrades       []variable
 	operations     []func(machine string)
 	operationNames []string
@@ -73,7 +75,8 @@ type Cluster struct {
 type machine struct {
 	name string
 	abi.Program
-	versions []string // of a Program: its path, and those of Upgrade
+	versions  []string // of a Program: its path, and those of Upgrade
+	readiness []string // what it prints when it is ready
 }
 
 // A variable is a text that belongs to a machine, such as a variable of its environment.
@@ -121,9 +124,11 @@ const (
 func (c *Cluster) Machine(name string, main func()) {
 	c.machines = append(c.machines, machine{name: name, Program: abi.Program{Main: func() {
 		main()
-		fmt.Fprintln(os.Stderr, "main returns")
+		fmt.Fprintln(os.Stderr, mainReturns)
 	}}})
 }
+
+const mainReturns = "main returns"
 
 // Program adds a machine that runs another program than this test: the main package with an
 // import path, such as example.com/kv/cmd/server, and arguments. The path has to be a
@@ -289,6 +294,9 @@ func (c *Cluster) complete() error {
 		if err := c.checkProvision(p); err != nil {
 			return err
 		}
+	}
+	if err := c.postSigns(); err != nil {
+		return err
 	}
 	return c.environ()
 }

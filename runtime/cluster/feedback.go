@@ -80,6 +80,7 @@ func traceLine(line string) {
 func stop(v *ijon.Violation) {
 	ijon.Violated(v.Oracle)
 	print("panic: ", v.Error(), "\n\n", string(debug.Stack()))
+	forgetTail()
 	os.Exit(2)
 }
 

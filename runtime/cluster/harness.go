@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
@@ -30,10 +31,11 @@ type harness struct {
 	changed  chan struct{} // closed when what a goroutine may wait for has changed
 	end      time.Duration // of the faults
 
-	checking sync.Mutex // a check may wait, though it should not
-	doing    string     // the check in hand
-	healed   bool       // clients do no more
-	returned bool       // some client has done something
+	checking  sync.Mutex // a check may wait, though it should not
+	doing     string     // the check in hand
+	healed    bool       // clients do no more
+	returned  bool       // some client has done something
+	impatient bool       // clients no longer wait for machines to be ready
 }
 
 // lead is the run. It ends with os.Exit.
@@ -50,7 +52,7 @@ func (c *Cluster) lead() {
 	sleepUntil(h.end - lead)
 	h.healAll()
 	sleepUntil(h.end)
-	lifecycle("all faults are over")
+	lifecycle(faultsOver)
 	h.recover()
 	os.Exit(0)
 }
@@ -79,6 +81,7 @@ func (c *Cluster) newHarness() (h *harness, err error) {
 func (h *harness) recover() {
 	h.healed = true
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
+	h.checkReady()
 	for len(h.clients) > 0 && !h.returned {
 		time.Sleep(time.Second) // until the harness is stuck
 	}
@@ -88,6 +91,7 @@ func (h *harness) recover() {
 		}
 		h.release(lost, now())
 		h.end = now()
+		h.checkReady()
 	}
 	for _, check := range h.finally {
 		h.await(check)
@@ -140,7 +144,8 @@ func must(err error) {
 
 // work is a client.
 func (h *harness) work(do func(), pause time.Duration) {
-	for !h.healed {
+	h.awaitReady()
+	for first := true; first || !h.healed; first = false {
 		do()
 		h.returned = true
 		h.check(h.always)
@@ -162,18 +167,23 @@ func (h *harness) check(list []check) {
 }
 
 // fail ends the run, unless the failure is known.
-func (c *Cluster) fail(check, detail string) {
-	if text := check + ": " + detail; c.passes(text) {
+func (c *Cluster) fail(check, detail string) { c.failIn(check, "", detail) }
+
+// failIn is fail with a state, which tells the failures of one check apart.
+func (c *Cluster) failIn(check, state, detail string) {
+	if text := check + ": " + detail; c.passes(text) || state != "" && c.passes(ijon.ViolationKey(check, state)) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
 		return
 	}
-	end(check, detail)
+	endIn(check, state, detail)
 }
 
 // end ends the run with a failure.
-func end(check, detail string) {
+func end(check, detail string) { endIn(check, "", detail) }
+
+func endIn(check, state, detail string) {
 	record(abi.Record{Kind: abi.RecordViolation}, "", check+": "+detail)
-	must(os.WriteFile(ownFolder().result(), []byte(check+"\n"+detail), 0o600))
+	must(os.WriteFile(ownFolder().result(), []byte(check+"\n"+state+"\n"+detail), 0o600))
 	os.Exit(1)
 }
 
@@ -210,6 +220,8 @@ func (h *harness) listen() {
 			h.ended(from, at, text)
 		case abi.MailVisit:
 			h.visited(from, at-abi.MinLatency, parseSighting(text))
+		case abi.MailLine:
+			h.sawLine(from, text)
 		default:
 			h.told(from, at, text)
 		}

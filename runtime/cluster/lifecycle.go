@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -18,7 +19,8 @@ type life struct {
 	program abi.Program    // on the heap: the simulator keeps its address
 	chores  []func() error // before it does
 
-	provided int // how many of the cluster's provisions it has had
+	provided int      // how many of the cluster's provisions it has had
+	awaited  []string // what it has yet to print to be ready
 }
 
 // bootAll starts the machines, but for those that join later.
@@ -46,7 +48,7 @@ func (h *harness) boot(m int) {
 		l.program.File = built(machine.versions[l.version])
 	}
 	h.furnish(m)
-	l.up, l.began = true, now()
+	l.up, l.began, l.awaited = true, now(), machine.readiness
 	must(boot(m, &l.program))
 }
 
@@ -96,7 +98,7 @@ func (h *harness) release(machines set, at time.Duration) {
 
 // The checks that every cluster has.
 const (
-	exitCheck    = "no machine ends by itself"
+	exitCheck    = wire.ExitCheck
 	harnessCheck = "the harness ends in order"
 )
 
@@ -117,7 +119,11 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 	default:
 		lifecycle(h.names[m] + " has ended: " + cause)
 		if !h.MayExit && !h.had(m, l.began, at, abi.DiskError, abi.DiskFull) {
-			h.fail(exitCheck, h.names[m]+": "+cause+whyExit(cause))
+			var last message
+			if how == "exit" { // a panic speaks for itself
+				last = h.lastWords(m)
+			}
+			h.failIn(exitCheck, last.gist(h.names), h.names[m]+": "+cause+whyExit(cause)+last.quote(h.names[m]))
 		}
 		l.back += time.Second
 	}

@@ -26,11 +26,16 @@ func (c *Cluster) takeDown(verb scenario.Verb, machine string) {
 
 // Start starts a machine that is down, whatever has ended it. It returns when the process
 // has begun, which may be before it listens, or when another fault keeps the machine down.
-// See [Cluster.Kill].
+// With [Cluster.Ready] it also waits for that, up to [Cluster.Recovery]. See [Cluster.Kill].
 func (c *Cluster) Start(machine string) {
 	h, m := c.operate(scenario.Action{Verb: scenario.Start, Target: scenario.Machines(machine)})
 	for l := &h.lives[m]; !l.up && later(l.back, h.held(m, now())) <= now(); {
 		h.awaitChange(soonest())
+	}
+	if l := &h.lives[m]; l.starting() {
+		for until := now() + c.Recovery; l.starting() && now() < until; {
+			h.awaitChange(until)
+		}
 	}
 }
 

@@ -24,8 +24,15 @@ type transcript struct {
 	scenario *scenario.Scenario
 	records  []wire.Record
 	missed   *wire.Mistake
-	open     [1 + maxMachines]int // 1 + the record of each machine's unfinished line
-	at       time.Duration        // of the latest record
+	open     [1 + maxMachines]line
+	at       time.Duration // of the latest record
+	gaps     bool          // some machine's records are missing, so that at may be long ago
+}
+
+// A line is the unfinished one of a machine.
+type line struct {
+	record int // 1 + its index, or 0
+	text   strings.Builder
 }
 
 // recordKinds has the records that need no more than a new name.
@@ -74,11 +81,17 @@ func (t *transcript) unlabeled(text string) {
 
 func (t *transcript) frame(f *abi.Record, name, text string) {
 	t.at = time.Duration(f.At)
+	for i := len(t.records) - 1; t.gaps && i >= 0 && t.records[i].Kind == wire.Unlabeled && f.Kind != abi.RecordPrinted; i-- {
+		t.records[i].At = t.at
+	}
 	r := wire.Record{At: t.at, Kind: recordKinds[f.Kind], Machine: t.names[f.Machine], Step: int(f.Step), Name: name, Text: text}
 	switch f.Kind {
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
+	case abi.RecordOverflow:
+		t.gaps, t.open[f.Machine] = true, line{}
+		r.Kind, r.Text = wire.Remark, fmt.Sprintf("(%s has printed too much: of the rest only the end is kept)", r.Machine)
 	case abi.RecordTriggered:
 		trigger := *t.scenario.Steps[r.Step].When
 		trigger.On = scenario.Machines(text)
@@ -91,20 +104,20 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 }
 
 // printed makes lines of what a machine has written.
-func (t *transcript) printed(open *int, r wire.Record) {
+func (t *transcript) printed(open *line, r wire.Record) {
 	r.Kind = wire.Printed
 	for _, part := range strings.SplitAfter(r.Text, "\n") {
 		if part == "" {
 			continue
 		}
-		if *open == 0 {
-			r.Text = ""
+		if open.record == 0 {
 			t.records = append(t.records, r)
-			*open = len(t.records)
+			open.record = len(t.records)
 		}
-		t.records[*open-1].Text += strings.TrimSuffix(part, "\n")
+		open.text.WriteString(strings.TrimSuffix(part, "\n"))
+		t.records[open.record-1].Text = open.text.String()
 		if strings.HasSuffix(part, "\n") {
-			*open = 0
+			*open = line{}
 		}
 	}
 }
@@ -144,24 +157,6 @@ func ofCensus(records []wire.Record) (census []wire.Record) {
 		}
 	}
 	return census
-}
-
-// maxLines bounds the timeline of a run. What happens to machines is in it in any case.
-const maxLines = 10000
-
-// shorten leaves out what was printed early in a long run.
-func shorten(records []wire.Record) []wire.Record {
-	early := len(records) - maxLines
-	if early <= 0 {
-		return records
-	}
-	short := []wire.Record{{Kind: wire.Remark, Text: fmt.Sprintf("(of %d earlier lines only what happened to machines)", early)}}
-	for _, r := range records[:early] {
-		if r.Kind == wire.Injected || r.Kind == wire.Lifecycle {
-			short = append(short, r)
-		}
-	}
-	return append(short, records[early:]...)
 }
 
 var (

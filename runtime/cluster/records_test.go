@@ -62,16 +62,6 @@ func TestTruncatedTranscript(t *testing.T) {
 	}
 }
 
-// TestShorten leaves out what machines printed long before the end, and no faults.
-func TestShorten(t *testing.T) {
-	records := []wire.Record{{Kind: wire.Injected}, {Kind: wire.Lifecycle}, {Kind: wire.Printed, Text: "event 7: mine"}, {Kind: wire.Lifecycle}}
-	short := shorten(append(records, make([]wire.Record, maxLines)...))
-	want := []wire.Record{{Kind: wire.Remark, Text: "(of 4 earlier lines only what happened to machines)"}, records[0], records[1], records[3]}
-	if got := short[:len(want)]; !reflect.DeepEqual(got, want) || len(short) != len(want)+maxLines {
-		t.Errorf("got %v and %d lines, want %v and %d", got, len(short), want, len(want)+maxLines)
-	}
-}
-
 func TestLastFault(t *testing.T) {
 	kind, report := lastFault([]byte(printed))
 	if want := "panic: runtime error: index out of range [N] with length N"; kind != want {

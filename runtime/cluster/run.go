@@ -151,7 +151,10 @@ func (r *runner) trace(j *job, v *violation, output []byte) ([]wire.Record, erro
 		}
 	}
 	records := append(readTranscript(output, r.roster(), j.scenario).records, packets...)
-	records = append(shorten(inOrder(records)), last...)
+	if records = inOrder(records); os.Getenv(wire.EnvWholeTimeline) == "" {
+		records = shorten(records)
+	}
+	records = append(records, last...)
 	for _, record := range records {
 		for _, line := range strings.Split(record.String(), "\n") {
 			ijon.Logf("%s", line)
@@ -175,6 +178,11 @@ func (r *runner) verdict(ended *os.ProcessState, err error) (v *violation, outpu
 	}
 	if output, err = os.ReadFile(r.folder.output()); err != nil {
 		return nil, nil, err
+	}
+	if ijon.Tracing() {
+		if output, err = r.folder.appendLate(output, len(r.machines)); err != nil {
+			return nil, nil, err
+		}
 	}
 	v, err = r.judge(ended, output)
 	return v, output, err
@@ -269,17 +277,20 @@ func (r *runner) judge(ended *os.ProcessState, output []byte) (*violation, error
 		if ended == nil || ended.Success() && !r.OneProcess {
 			return nil, nil
 		}
-		text, err = []byte(harnessCheck+"\n"+ended.String()), nil
+		text, err = []byte(harnessCheck+"\n\n"+ended.String()), nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	lines := strings.SplitN(string(text), "\n", 2)
-	v := &violation{check: lines[0], detail: lines[1]}
-	if v.check == exitCheck || v.check == harnessCheck {
+	lines := strings.SplitN(string(text), "\n", 3)
+	v := &violation{check: lines[0], state: lines[1], detail: lines[2]}
+	if v.state == "" && (v.check == exitCheck || v.check == harnessCheck) {
 		var report string
 		v.state, report = lastFault(output)
 		v.detail += "\n" + report
+	}
+	if v.state == "" && v.check == exitCheck {
+		v.state = "without a message"
 	}
 	return v, nil
 }

@@ -260,7 +260,9 @@ type Outcome struct {
 }
 
 // FailsWith reports whether the run has failed, and with this key.
-func (o *Outcome) FailsWith(key string) bool { return o.Fault != OK && o.Key == key }
+func (o *Outcome) FailsWith(key string) bool {
+	return o.Fault != OK && (o.Key == key || refines(o.Key, key))
+}
 
 // Encode marshals v as one line.
 func Encode(v interface{}) ([]byte, error) {
