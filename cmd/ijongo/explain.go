@@ -29,7 +29,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if *runs < 0 {
 		return fmt.Errorf("ijongo explain: -n %d (at least 1)", *runs)
 	}
-	s, err := openSchedule(ctx, "explain", file, variant{}, *timeout, stderr)
+	s, err := openSchedule(ctx, "explain", file, variant{whole: *all}, *timeout, stderr)
 	if err != nil {
 		return err
 	}

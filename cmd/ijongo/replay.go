@@ -21,6 +21,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
 	var v variant
 	v.flags(flags)
+	flags.BoolVar(&v.whole, "all", false, "print all of a long timeline (simulated clusters only)")
 	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
 	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")

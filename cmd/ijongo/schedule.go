@@ -37,11 +37,12 @@ type schedule struct {
 	searched    bool          // and a search wrote it, into a campaign directory whose target it needs
 }
 
-// A variant is how a target is built, if not as in its campaign.
+// A variant is how a target is built and run, if not as in its campaign.
 type variant struct {
 	with  list   // other versions of dependencies
 	aims  list   // functions at which the search was aimed
 	known string // failures that it has skipped
+	whole bool   // a long timeline is not shortened
 }
 
 func (v *variant) flags(fs *flag.FlagSet) {
@@ -59,6 +60,9 @@ func openSchedule(ctx context.Context, command, file string, v variant, timeout 
 	t, err := s.target.binary(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if v.whole {
+		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
 	}
 	return s, s.prepare(ctx, t, timeout)
 }

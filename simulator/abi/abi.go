@@ -16,6 +16,7 @@ const (
 // The environment of a cluster, which package cluster reads.
 const (
 	EnvRun       = EnvPrefix + "RUN"       // the directory of the run
+	EnvSigns     = EnvPrefix + "SIGNS"     // texts, one a line: the harness gets the lines of the machine that have one
 	EnvProgram   = EnvPrefix + "PROGRAM"   // set for a machine that is not the test binary
 	EnvOrders    = EnvPrefix + "ORDERS"    // the first annotation for interleavings
 	EnvRecovery  = EnvPrefix + "RECOVERY"  // an upper bound on the time to recover
@@ -58,6 +59,7 @@ const (
 	MaxFaults  = 1201    // of a run
 	MaxMessage = 1 << 16 // bytes of OpTell
 	WhereSize  = 64      // see OpAgree
+	MaxSign    = 256     // bytes of a text in EnvSigns
 
 	// MinLatency is the least time from one machine to another, in nanoseconds. Their
 	// clocks never differ by more.
@@ -187,6 +189,7 @@ const (
 	RecordCalled
 	RecordActed
 	RecordStruck
+	RecordOverflow // the machine has reached OutputLimit
 )
 
 // A Program is what a machine runs.
@@ -210,11 +213,12 @@ const (
 	MailVisit          // to the harness, from OpVisit
 	MailResume         // from the harness, a Resume
 	MailPublish        // from the harness: faults have changed
+	MailLine           // to the harness: a line with a text of EnvSigns
 )
 
 // A Notice precedes the text of a message that OpHear returns.
 type Notice struct {
-	Kind uint32 // MailTell, MailGone or MailVisit
+	Kind uint32 // MailTell, MailGone, MailVisit or MailLine
 	From uint32
 	At   int64 // when it arrived
 }
@@ -224,6 +228,7 @@ type Shared struct {
 	Head
 	Mail   [Machines - 1]Mail
 	Agreed [1 << 16]Agreed
+	Output [Machines]Output
 }
 
 // Head is the part of Shared that the process which starts a run maps too.
@@ -272,6 +277,26 @@ type Mail struct {
 	From, To uint32 // the part of Text in use
 	_        [56]byte
 	Text     [MailSize]byte
+}
+
+// The bounds of what is kept of a machine's output, in bytes.
+const (
+	OutputLimit = 8 << 20 // in the output of a run; each write and each line counts as a Record more
+	TailSize    = 4 << 10
+)
+
+// Output is the end of what a machine has printed.
+type Output struct {
+	Spent   uint64 // of OutputLimit, by all its processes
+	Printed uint64 // by its latest process
+
+	// Beyond the limit its Records go to two halves, of which the older is overwritten.
+	Used  [2]uint32
+	Newer uint32
+	_     uint32
+
+	Tail [TailSize]byte // a ring of the last bytes of Printed
+	Late [2][128 << 10]byte
 }
 
 // Agreed is the first value that a key had, and where and when.

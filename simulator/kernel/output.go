@@ -18,9 +18,10 @@ import (
 //
 // For package cluster, which reads the file, each write has an abi.Record before it instead.
 type lines struct {
-	open   bool // whether the last one goes on
-	framed bool
-	frame  []byte // memory for a record
+	open  bool        // whether the last one goes on
+	out   *abi.Output // nil unless they are records
+	signs *signs
+	frame []byte // memory for a record
 }
 
 func (l *lines) label(text []byte, now time.Duration, name string) []byte {
@@ -42,14 +43,19 @@ func (k *Kernel) callWrite(a Args) (int, error) {
 		return k.callChange(a)
 	}
 	text := memory(a.B, a.C)
-	if k.files.printed.framed {
-		return len(text), k.record(abi.Record{Kind: abi.RecordPrinted, At: int64(k.net.now())}, "", unsafe.String(unsafe.SliceData(text), len(text)))
+	if k.files.printed.out != nil {
+		return len(text), k.print(unsafe.String(unsafe.SliceData(text), len(text)))
 	}
 	return len(text), writeOutput(a.A, k.files.printed.label(text, time.Duration(k.net.now()), k.name))
 }
 
 // record writes to the output of the run. It takes no simulated time.
 func (k *Kernel) record(r abi.Record, name, text string) error {
+	return writeOutput(2, k.frame(r, name, text))
+}
+
+// frame encodes a record. The result is valid until the next call.
+func (k *Kernel) frame(r abi.Record, name, text string) []byte {
 	name = name[:min(len(name), math.MaxUint16)]
 	copy(r.Mark[:], abi.RecordMark)
 	r.NameSize, r.TextSize = uint16(len(name)), uint32(len(text))
@@ -62,7 +68,7 @@ func (k *Kernel) record(r abi.Record, name, text string) error {
 	}
 	l.frame = append(l.frame[:0], unsafe.Slice((*byte)(unsafe.Pointer(&r)), unsafe.Sizeof(r))...)
 	l.frame = append(append(l.frame, name...), text...)
-	return writeOutput(2, l.frame)
+	return l.frame
 }
 
 func writeOutput(fd uintptr, b []byte) error {

@@ -52,7 +52,12 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	m.wake = make(chan struct{}, 1)
 	n.Faults = m.faults(make([]Fault, 0, abi.MaxFaults))
 	m.k = n.Machine(m.name(m.number), machineAddr(m.number))
-	_, m.k.files.printed.framed = syscall.Getenv(abi.EnvRun)
+	if _, ok := syscall.Getenv(abi.EnvRun); ok {
+		m.frameOutput()
+	}
+	if texts, ok := syscall.Getenv(abi.EnvSigns); ok {
+		m.watchOutput(texts)
+	}
 	if number > 0 {
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }

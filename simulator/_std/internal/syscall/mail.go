@@ -58,7 +58,7 @@ func (m *member) takeMail() {
 			m.refresh()
 		case abi.MailResume:
 			m.answer(message)
-		case abi.MailTell, abi.MailGone, abi.MailVisit:
+		case abi.MailTell, abi.MailGone, abi.MailVisit, abi.MailLine:
 			m.keep(noticeOf(kind, from, at, message))
 		case abi.MailEnd:
 			m.die("end", nil)

@@ -28,6 +28,7 @@ type inbox struct {
 
 // play makes a run, in which machine 0 runs a function. It returns when that exits with code 0.
 func play(seed uint64, harness func()) {
+	resetOutputs()
 	self.plan.Machines, self.plan.Planned = 0, 0
 	r := &run{seed: seed, over: make(chan struct{})}
 	for i := range r.mail {
@@ -56,6 +57,9 @@ func (r *run) boot(machine int, p *abi.Program) error {
 		for _, v := range p.Env {
 			if words, ok := strings.CutPrefix(v, abi.EnvDisk+"="); ok {
 				setDisk(m.k, words)
+			}
+			if texts, ok := strings.CutPrefix(v, abi.EnvSigns+"="); ok {
+				m.watchOutput(texts)
 			}
 		}
 		p.Main()

@@ -1,0 +1,33 @@
+package kernel
+
+import (
+	abi "internal/runtime"
+	"time"
+	"unsafe"
+)
+
+// outputs returns the part of the shared memory that bounds what machines print.
+func outputs(plan *abi.Plan) *[abi.Machines]abi.Output {
+	return &(*abi.Shared)(unsafe.Add(unsafe.Pointer(plan), -int(unsafe.Offsetof(abi.Shared{}.Plan)))).Output
+}
+
+// frameOutput makes what this process prints records of the run.
+func (m *member) frameOutput() {
+	o := &outputs(m.plan)[m.number]
+	o.Printed, m.k.files.printed.out = 0, o
+}
+
+// watchOutput sends the harness the lines that have one of the texts of abi.EnvSigns.
+func (m *member) watchOutput(texts string) {
+	m.k.files.printed.signs = newSigns(texts, func(line []byte) {
+		m.post(0, time.Duration(simNow())+least, abi.MailLine, line)
+	})
+}
+
+// resetOutputs forgets the output of the previous run in this process.
+func resetOutputs() {
+	for i := range 1 + self.machines() {
+		o := &outputs(self.plan)[i]
+		o.Spent, o.Printed, o.Used = 0, 0, [2]uint32{}
+	}
+}
