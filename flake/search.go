@@ -23,6 +23,11 @@ type Search struct {
 	Together Meeting
 	Groups   []*Trial // set by Run: tests that ran together; their flakes are with the tests that fail
 
+	// These let a search continue one that was killed. Each may be nil, and is called like Found.
+	// Tests that run together begin with the first seed again.
+	Before func(*Test) int         // returns how many seeds of a test are done; the last one always runs
+	Ran    func(t *Test, done int) // is called after each run; so many seeds are done, and their failures found
+
 	mu     sync.Mutex
 	change *sync.Cond // there may be something to do
 	trials []*Trial
@@ -94,6 +99,9 @@ func (s *Search) enter(list []*Test) {
 	peers := make([]*Trial, len(list))
 	for i, t := range list {
 		peers[i] = &Trial{Test: t, seeds: s.Seeds.N, peers: peers}
+		if s.Before != nil {
+			peers[i].skip(s.Before(t))
+		}
 	}
 	s.trials = append(s.trials, peers...)
 	if s.Together == Only && len(list) > 1 {
@@ -191,12 +199,13 @@ func (s *Search) idle() bool {
 // seed runs the next seed of a test.
 func (s *Search) seed(ctx context.Context, t *Trial) error {
 	n := t.started
-	seed, recipe := s.Seeds.at(n), s.Recipe
+	seed, recipe := s.Seeds.at(t.skipped+n), s.Recipe
 	if s.guides(t) {
 		seed, recipe = t.guide.next(n, seed)
 	}
 	t.started++
 	t.running++
+	t.pending = append(t.pending, n)
 	s.mu.Unlock()
 	r, err := t.seed(ctx, seed, recipe)
 	s.mu.Lock()
@@ -209,6 +218,10 @@ func (s *Search) seed(ctx context.Context, t *Trial) error {
 	}
 	r.Spots = nil // they are many, and the run may be kept
 	t.add(r, s.maxDelay())
+	t.finish(n, ctx.Err() == nil)
+	if s.Ran != nil && t.members == nil {
+		s.Ran(t.Test, t.done)
+	}
 	if s.Budget > 0 && t.started < t.seeds && !t.hopeless() && int64(t.CPU/s.Budget) >= int64(t.seeds) {
 		t.seeds, t.OverBudget = t.started, true
 	}

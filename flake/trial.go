@@ -22,6 +22,9 @@ type Trial struct {
 	guide      guide
 	seeds      int      // that it is to run
 	peers      []*Trial // the tests of its package
+	skipped    int      // seeds that an earlier search has run
+	done       int      // seeds, with those, before the first that is pending or unexplained
+	pending    []int    // runs that have started and are not counted
 	started    int
 	running    int
 	killed     int
@@ -56,6 +59,21 @@ func (t *Trial) ready() bool {
 		return false
 	}
 	return t.running == 0 || t.Runs > 0 && (t.started < enough || t.judged())
+}
+
+// skip leaves out the first n seeds, but not the last.
+func (t *Trial) skip(n int) {
+	t.skipped = max(0, min(n, t.seeds-1))
+	t.seeds, t.done = t.seeds-t.skipped, t.skipped
+}
+
+// finish notes that run n is counted. If the search is not live, an explanation may
+// have been abandoned.
+func (t *Trial) finish(n int, live bool) {
+	t.pending = slices.DeleteFunc(t.pending, func(k int) bool { return k == n })
+	if live && len(t.waiting) == 0 && !t.explaining {
+		t.done = t.skipped + slices.Min(append(t.pending, t.started))
+	}
 }
 
 // hopeless reports whether more seeds would be a waste.
