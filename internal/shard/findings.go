@@ -32,6 +32,11 @@ func (f *Finding) replaces(old *Finding) bool {
 	return f.Size <= old.Size
 }
 
+// settles reports whether f makes a suspect redundant.
+func (f *Finding) settles(suspect *Finding) bool {
+	return suspect.Suspect && !f.Suspect && f.Key == suspect.Key && (!f.Earlier || suspect.Earlier)
+}
+
 // Found hands a failure to the next round. A better record of it may follow.
 func (s *Shard) Found(f Finding, files Files) {
 	s.mu.Lock()
@@ -74,6 +79,10 @@ func (s *Shard) storeFindings(ctx context.Context) error {
 
 func (s *Shard) storeFinding(ctx context.Context, u unsent) error {
 	f, kept := u.Finding, slices.Clone(s.state.Findings)
+	if slices.ContainsFunc(kept, func(old Finding) bool { return old.settles(&f) }) {
+		return nil
+	}
+	kept = slices.DeleteFunc(kept, func(old Finding) bool { return f.settles(&old) })
 	if i := slices.IndexFunc(kept, func(old Finding) bool { return old.Name == f.Name }); i >= 0 {
 		if !f.replaces(&kept[i]) {
 			return nil

@@ -270,6 +270,21 @@ func TestFailureIsShrunkOnce(t *testing.T) {
 	}
 }
 
+func TestConfirmedFailureSettlesSuspects(t *testing.T) {
+	f := newFleet(t, 2)
+	for _, n := range f.Nodes {
+		n.Found(shard.Finding{Name: "unconfirmed-bug", Key: "bug", Suspect: true}, nil)
+	}
+	if f.rounds(1); len(f.result("").Failures) != 1 {
+		t.Error("the suspect is not in the result")
+	}
+	fail(f.Nodes[0], "bug", 1, false)
+	f.rounds(1)
+	if r := f.result(""); len(r.Failures) != 1 || r.Failures[0].Name != "bug" || len(r.Others) != 0 {
+		t.Errorf("%+v", r)
+	}
+}
+
 func TestNextJob(t *testing.T) {
 	f := newFleet(t, 4)
 	var names []string

@@ -12,7 +12,7 @@ import (
 const (
 	maxNews   = 48 // packs in a state
 	fetchEach = 4  // packs of news in a round
-	listEvery = 12 // rounds between listings of other shards' packs, once all have been listed
+	listEvery = 12 // rounds between listings, but for the first ones
 
 	newsShare    = 1.0 / 4 // of a worker's runs
 	backlogShare = 1.0 / 16
@@ -22,14 +22,15 @@ const (
 
 // gossip is what a shard knows of the others.
 type gossip struct {
-	rand    *rand.Rand
-	rounds  int
-	members []int           // shards that have objects
-	read    map[int]string  // the key of each one's last state that was read
-	idle    map[int]bool    // those that were not running then
-	listed  map[int]bool    // those whose packs have been listed
-	fetched map[string]bool // keys of packs
-	backlog []string        // keys of older packs to fetch
+	rand     *rand.Rand
+	rounds   int
+	members  []int           // shards that have objects
+	nextList int             // round in which they are listed again
+	read     map[int]string  // the key of each one's last state that was read
+	idle     map[int]bool    // those that were not running then
+	listed   map[int]bool    // those whose packs have been listed
+	fetched  map[string]bool // keys of packs
+	backlog  []string        // keys of older packs to fetch
 
 	runs                      uint64 // at the last round
 	newsCredit, backlogCredit credit
@@ -68,13 +69,14 @@ func (s *Shard) listen(ctx context.Context) error {
 	if s.Corpus == nil {
 		return nil
 	}
-	// The listing grows with the fleet, and so does the time between two.
-	if r := s.rounds; r&(r-1) == 0 || r%max(listEvery, s.Count/2) == 0 {
+	if s.rounds >= s.nextList {
 		all, err := members(ctx, s.Bucket)
 		if err != nil {
 			return err
 		}
 		s.members = slices.DeleteFunc(all, func(i int) bool { return i == s.Index })
+		// A longer listing is followed by a longer pause, so its cost per round is constant.
+		s.nextList = s.rounds + max(min(s.rounds, listEvery), len(s.members)/2)
 		clear(s.idle)
 	}
 	s.rounds++

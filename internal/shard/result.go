@@ -71,9 +71,7 @@ func Read(ctx context.Context, b bucket.Bucket, job string, now time.Time) (*Res
 	if err != nil {
 		return nil, fmt.Errorf("%v: %w", b, err)
 	}
-	last := slices.MaxFunc(states, func(a, b *State) int {
-		return cmp.Or(compareBool(a.Job == job, b.Job == job)*min(len(job), 1), a.Started.Compare(b.Started))
-	})
+	last := lastStarted(states, job)
 	r.Target, r.Job, r.Count = last.Target, cmp.Or(job, last.Job), last.Count
 	for i := range r.Count {
 		r.Shards = append(r.Shards, Status{Index: i + 1, State: Missing})
@@ -93,25 +91,30 @@ func Read(ctx context.Context, b bucket.Bucket, job string, now time.Time) (*Res
 			failures[f.Name] = failures[f.Name].with(f, s.Index)
 		}
 	}
-	byKey := func(a, b *Failure) int { return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Name, b.Name)) }
-	for _, f := range slices.SortedFunc(maps.Values(failures), byKey) {
-		if f.best.counts() {
-			r.Failures = append(r.Failures, f)
-		} else {
-			r.Others = append(r.Others, f)
-		}
-	}
+	r.addFailures(failures)
 	return r, nil
 }
 
-func compareBool(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return 1
+func (r *Result) addFailures(failures map[string]*Failure) {
+	byKey := func(a, b *Failure) int { return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Name, b.Name)) }
+	all := slices.SortedFunc(maps.Values(failures), byKey)
+	for _, f := range all {
+		switch {
+		case f.best.Suspect && slices.ContainsFunc(all, func(g *Failure) bool { return g.best.settles(&f.best) }):
+		case f.best.counts():
+			r.Failures = append(r.Failures, f)
+		default:
+			r.Others = append(r.Others, f)
+		}
 	}
-	return -1
+}
+
+// lastStarted returns the state of the shard that started last, in the job if it has any.
+func lastStarted(states []*State, job string) *State {
+	if in := slices.DeleteFunc(slices.Clone(states), func(s *State) bool { return job == "" || s.Job != job }); len(in) > 0 {
+		states = in
+	}
+	return slices.MaxFunc(states, func(a, b *State) int { return a.Started.Compare(b.Started) })
 }
 
 // readStates returns the states that can be read, at least one.

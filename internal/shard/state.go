@@ -70,6 +70,7 @@ type Finding struct {
 	Key     string // what fails, for people
 	Size    int    // smaller is better
 	Shrunk  bool
+	Suspect bool   `json:",omitempty"` // not confirmed; a confirmed finding with its key takes its place, whatever its name
 	Note    string `json:",omitempty"` // why it does not count as a failure
 	Earlier bool   `json:",omitempty"` // of an earlier job
 	Claim   string `json:",omitempty"` // key of the shard's claim to it
