@@ -36,9 +36,11 @@ type Config struct {
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
-	AtOnce      bool // guide from the first run on, without random ones before
-	Unmuted     bool // annotations guide even if they are new in most runs
-	Unminimized bool // failures stay as they were found
+	AtOnce        bool // guide from the first run on, without random ones before
+	Unmuted       bool // annotations guide even if they are new in most runs
+	Unminimized   bool // failures stay as they were found
+	Shard, Shards int  // this campaign is one of several, counted from 1, that divide the sweep of states; 0 if it is alone
+
 	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
 

@@ -97,6 +97,9 @@ func (w *worker) wire(restarts int) wire.Config {
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.KeepGoing, Which: w.Which,
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer,
 	}
+	if w.Shards > 0 {
+		c.Shard, c.Shards = w.Shard-1, w.Shards
+	}
 	if w.quota.runs > 0 {
 		c.Execs = w.quota.runs - w.ran
 	}

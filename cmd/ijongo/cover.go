@@ -30,6 +30,12 @@ var coverCommands = []command{
 
 // runCover prints a summary, or runs a subcommand.
 func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	for i, arg := range args {
+		var err error
+		if args[i], err = localDir(ctx, arg, stderr, coverageAndFailures); err != nil {
+			return fmt.Errorf("ijongo cover: %w", err)
+		}
+	}
 	if len(args) > 0 {
 		for _, c := range coverCommands {
 			if c.name == args[0] {
@@ -74,7 +80,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 func coverUsage(w io.Writer) {
 	fmt.Fprintln(w)
 	fmt.Fprintln(w, "A DIR is the directory of a campaign or of ijongo test, or one that")
-	fmt.Fprintln(w, "IJONGO_COVERDIR named. A FILE is a profile. Several are merged.")
+	fmt.Fprintln(w, "IJONGO_COVERDIR named, or the URL of a store. A FILE is a profile. Several are merged.")
 	fmt.Fprintln(w)
 	for _, c := range coverCommands {
 		if c.summary != deprecated {

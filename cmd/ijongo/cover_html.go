@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
+	"github.com/ijongo/ijongo/internal/shard/mirror"
 )
 
 // writeHTML writes the report of a profile that was read from paths. The report of a
@@ -47,6 +48,11 @@ func addCampaign(d *page.Data, dir string) error {
 		return notThere(err)
 	}
 	d.Title = info.Target + " of " + info.Package
+	if job, err := mirror.ResultOf(dir); err != nil {
+		return err
+	} else if job != nil {
+		d.Title += ", " + shardTally(job)
+	}
 	progress, err := campaign.LoadProgress(dir)
 	if notThere(err) != nil {
 		return err

@@ -45,6 +45,8 @@ type fuzzFlags struct {
 	pkg                                                                     string
 	given                                                                   map[string]bool // -time, -x length: what the command line has
 
+	shard shardFlags
+
 	patterns []string      // in place of pkg, if they may match several packages
 	inTurn   bool          // this is one of several searches, with one summary
 	guides   []string      // channels of -x feedback
@@ -79,6 +81,9 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 			return fmt.Errorf("ijongo fuzz: %w", err)
 		}
 	}
+	if err := f.openShard(ctx); err != nil {
+		return err
+	}
 	// A second interrupt ends the program at once.
 	context.AfterFunc(ctx, func() { signal.Reset(os.Interrupt, syscall.SIGTERM) })
 	if f.patterns != nil {
@@ -111,6 +116,10 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 	if f.goal == "" && places > 0 {
 		f.goal = ijon.ChangeGoal
 	}
+	member, err := f.joinStore(ctx, t, bin, stdout)
+	if err != nil {
+		return nil, err
+	}
 	t.logf("seed %d, %s%s, campaign directory %s", f.seed, plural.Of(f.workers, "worker"), with(f.afl.Name()), near(filepath.Join(t.dir, f.name)))
 	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: f.keepGoing && !f.ui && !f.markdown}
 	c := campaign.Config{
@@ -118,10 +127,14 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 		Folder: folder, Testdata: f.testdata(t), Edges: bin.Manifest.Counters,
 		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: f.guides, Goal: f.goal,
 		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl, Steer: f.steer,
+		Shard: f.shard.id.Index, Shards: f.shard.id.Count,
 		AtOnce:   f.guided || f.given["-goal"] || f.given["-x feedback"],
 		Progress: out.progress, Suspected: out.suspected, Failed: out.failed, Minimized: out.minimized, Logf: t.logf,
 	}
 	out.start(&c, bin.Manifest)
+	if member != nil {
+		return member.search(ctx, c, out)
+	}
 	run := campaign.Run
 	if f.ui {
 		run = out.onScreen
@@ -163,6 +176,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.BoolVar(&f.ui, "ui", false, "show the campaign on the full screen; q stops it")
 	fs.BoolVar(&f.why, "why", false, "print at the end which annotations helped, and what they cost")
 	fs.StringVar(&f.mutator, "mutator", "", "let afl-fuzz use the mutator in `FILE`, which ijongo mutator has built")
+	f.shard.flags(fs)
 	x := newExperiments(f)
 	fs.Var(x, "x", x.usage())
 	x.deprecatedFlags(fs)
@@ -278,7 +292,7 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 	}
 	dir := f.dir
 	if dir == "" {
-		dir = filepath.Join(pkg.Dir, results.Home, name) + versionSuffix(f.with)
+		dir = filepath.Join(pkg.Dir, results.Home, name) + versionSuffix(f.with) + f.shard.dirSuffix()
 	}
 	if dir, err = filepath.Abs(dir); err != nil {
 		return nil, err

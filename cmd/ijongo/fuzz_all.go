@@ -94,6 +94,9 @@ func (f *fuzzFlags) searchAll(ctx context.Context, stdout, stderr io.Writer) err
 		_, err := f.only(all[0]).search(ctx, stdout, stderr)
 		return err
 	}
+	if f.shard.bucket != nil {
+		return fmt.Errorf("ijongo fuzz: %d fuzz functions, and a store holds one (choose it with -run, and give each a URL)", len(all))
+	}
 	f.inTurn = true
 	endless := f.time == 0 && f.execs == 0 && f.events == 0
 	interrupted := false

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -10,17 +11,21 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 )
 
-func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error {
+func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("merge", flag.ContinueOnError)
 	out := flags.String("o", "", "merge into the campaign directory `DIR`, which may be new (default the first directory)")
-	if err := parseFlags(flags, args, "[-o DIR] DIR…", stdout); err != nil {
+	if err := parseFlags(flags, args, "[-o DIR] DIR|URL…", stdout); err != nil {
 		return err
 	}
 	from := flags.Args()
+	if bucket.IsURL(cmp.Or(*out, flags.Arg(0))) {
+		return errors.New("ijongo merge: only shards write to a store (write -o DIR URL to merge from one)")
+	}
 	if *out == "" && len(from) > 1 {
 		if _, err := campaign.ReadInfo(from[0]); errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("ijongo merge: %s: no campaign directory to merge into (write -o %s to make one)", from[0], quote.Shell(from[0]))
@@ -31,6 +36,10 @@ func runMerge(_ context.Context, args []string, stdout, stderr io.Writer) error 
 		return fmt.Errorf("ijongo merge: %d campaign directories (name several, or one and -o DIR)", flags.NArg())
 	}
 	for _, dir := range from {
+		dir, err := localDir(ctx, dir, stderr, everything)
+		if err != nil {
+			return fmt.Errorf("ijongo merge: %w", err)
+		}
 		if same(dir, *out) {
 			continue
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
@@ -153,6 +154,8 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 	outputs := map[string]any{
 		"status":        filled[*campaign.Status](),
+		"status-store":  &storeStatus{Result: filled[*shard.Result](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
+		"shard:event":   filled[shard.Event](),
 		"list":          filled[*listing](),
 		"cover":         filled[*table.Report](),
 		"cover-gaps":    filled[[]table.Gap](),

@@ -71,7 +71,10 @@ func openSchedule(ctx context.Context, command, file string, v variant, timeout 
 // search that has found it.
 func findSchedule(ctx context.Context, command, file string, v variant, stderr io.Writer) (*schedule, error) {
 	s := new(schedule)
-	err := s.read(file)
+	file, err := localFailure(ctx, file, stderr)
+	if err == nil {
+		err = s.read(file)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("ijongo %s: %w", command, err)
 	}

@@ -28,7 +28,7 @@ type seeding struct {
 	recipe   flake.Recipe
 	guided   bool
 	time     time.Duration
-	shard    string
+	shard    shardFlags
 	changed  string
 	slack    bool
 	leaks    bool
@@ -45,6 +45,7 @@ type seeding struct {
 	build, test    []string // flags for the go command and for the test binary
 	stdout, stderr io.Writer
 	began          time.Time
+	member         *seedShard     // nil without a store
 	groups         []*flake.Trial // tests that ran together
 	neighbor       bool           // the findings are of other seeds than -seed
 	unbuilt        []string       // packages, when the time was up
@@ -57,7 +58,7 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.Var(&s.recipe, "recipe", "with -seed, also inject the delays in `LIST`, as printed by a search")
 	fs.BoolVar(&s.guided, "guided", true, "in every second run, also inject a delay at a rarely delayed statement")
 	fs.DurationVar(&s.time, "for", 0, "run as many seeds as fit in `DURATION`")
-	fs.StringVar(&s.shard, "shard", "", "run part `I/N` of the seeds, on one of N machines")
+	s.shard.flags(fs)
 	fs.StringVar(&s.changed, "changed", "", "run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and preempt mostly in changed functions")
 	fs.BoolVar(&s.slack, "slack", false, "report how much slower the machine may be before each test fails")
 	fs.BoolVar(&s.leaks, "leaks", false, "with seeds, fail tests that leak goroutines")
@@ -92,7 +93,7 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
 			}
-		case "guided", "shard", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
+		case "guided", "shard", "store", "job", "sync", "store-limit", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -108,6 +109,9 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 // run runs the tests.
 func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) (err error) {
 	s.args, s.stdout, s.stderr, s.began = a, stdout, stderr, time.Now()
+	if err := s.openShard(ctx); err != nil {
+		return err
+	}
 	seeds, err := s.choose()
 	if err != nil {
 		return err
@@ -121,6 +125,11 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 	if s.build, s.test, err = a.ForBinary(); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
+	return s.inStore(ctx, func() error { return s.searchAll(ctx, seeds) })
+}
+
+// searchAll finds the packages, and searches them.
+func (s *seeding) searchAll(ctx context.Context, seeds flake.Seeds) (err error) {
 	scratch, err := flake.NewScratch()
 	if err != nil {
 		return err
@@ -135,7 +144,7 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 		return err
 	}
 	if len(packages) == 0 {
-		fmt.Fprintln(stderr, "ijongo: no tests to run")
+		fmt.Fprintln(s.stderr, "ijongo: no tests to run")
 		return nil
 	}
 	return s.search(ctx, c, packages, seeds)
@@ -158,6 +167,9 @@ func (s *seeding) search(ctx context.Context, c *suite.Config, packages []suite.
 	}
 	search := s.newSearch(seeds)
 	search.Guided, search.Recipe, search.For = s.guided && s.seed == "", s.recipe, s.time
+	if s.member != nil {
+		s.member.follow(search)
+	}
 	trials, err := search.Run(ctx, tests)
 	stop()
 	builder.Wait()
@@ -251,14 +263,10 @@ func (s *seeding) choose() (flake.Seeds, error) {
 		s.seeds = ciSeeds
 	}
 	all := flake.Upto(s.seeds)
-	if s.shard == "" {
-		return all, nil
+	if id := s.shard.id; id.Count > 0 {
+		return all.Shard(id.Index, id.Count), nil
 	}
-	var i, n int
-	if _, err := fmt.Sscanf(s.shard, "%d/%d", &i, &n); err != nil || i < 1 || i > n {
-		return flake.Seeds{}, fmt.Errorf("ijongo test: -shard %s (write 3/16 for the third of 16 machines)", s.shard)
-	}
-	return all.Shard(i, n), nil
+	return all, nil
 }
 
 // suite says how the tests are built.

@@ -15,8 +15,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -25,11 +27,21 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
 	why := flags.Bool("why", false, "print which annotations helped instead")
-	if err := parseFlags(flags, args, "[flags] DIR…", stdout); err != nil {
+	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
+	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
+	if err := parseFlags(flags, args, "[flags] DIR…|URL", stdout); err != nil {
 		return err
 	}
 	if flags.NArg() == 0 {
 		return errors.New("ijongo status: no directory (name that of a campaign, such as .ijongo/FuzzXxx)")
+	}
+	switch inStore := slices.ContainsFunc(flags.Args(), bucket.IsURL); {
+	case inStore && (flags.NArg() > 1 || *ui || *why || *asJSON && *markdown):
+		return errors.New("ijongo status: a store is shown alone, as text, -json or -markdown")
+	case inStore:
+		return printStoreStatus(ctx, flags.Arg(0), *job, *asJSON, *markdown, stdout)
+	case *markdown || *job != "":
+		return errors.New("ijongo status: -markdown and -job are for a store (give its URL)")
 	}
 	if *ui {
 		if flags.NArg() > 1 {

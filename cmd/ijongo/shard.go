@@ -1,0 +1,152 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/bucket/cloud"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/shard"
+)
+
+// shardFlags make a search one shard of a campaign on many machines.
+type shardFlags struct {
+	text, url, job string
+	period         time.Duration
+	limit          size
+
+	id     shard.ID      // zero without shards
+	bucket bucket.Bucket // nil without a store
+}
+
+const leastPeriod = 100 * time.Millisecond
+
+func (s *shardFlags) flags(fs *flag.FlagSet) {
+	fs.StringVar(&s.text, "shard", "", "run part `I/N` of the search, on one of N machines (with -store, the default comes from Slurm or Kubernetes)")
+	fs.StringVar(&s.url, "store", "", "share the campaign through the store at `URL`: file:///DIR or s3://BUCKET/PREFIX")
+	fs.StringVar(&s.job, "job", "", "with -store, the `ID` that tells this job from earlier ones (default $"+shard.EnvJob+", or that of Slurm or GitHub Actions)")
+	fs.DurationVar(&s.period, "sync", shard.DefaultPeriod, "with -store, synchronize every `D`")
+	s.limit = shard.DefaultLimit
+	fs.Var(&s.limit, "store-limit", "with -store, keep at most `SIZE` of this shard there, by deleting its oldest corpus entries")
+}
+
+// open checks the flags, and opens the store.
+func (s *shardFlags) open(ctx context.Context) (err error) {
+	if s.text != "" {
+		var ok bool
+		if s.id, ok = shard.Parse(s.text); !ok {
+			return fmt.Errorf("-shard %s (write 3/16 for the third of 16 machines)", s.text)
+		}
+	}
+	if s.url == "" {
+		if s.job != "" || s.period != shard.DefaultPeriod || s.limit != shard.DefaultLimit {
+			return errors.New("-job, -sync and -store-limit are for a store (add -store URL)")
+		}
+		return nil
+	}
+	if s.text == "" {
+		if s.id, err = shard.FromEnv(os.Getenv); err != nil {
+			return err
+		}
+	}
+	s.job = cmp.Or(s.job, shard.JobFromEnv(os.Getenv))
+	switch {
+	case s.id.Count > shard.MaxCount:
+		return fmt.Errorf("%d shards (a store takes %d)", s.id.Count, shard.MaxCount)
+	case s.period < leastPeriod:
+		return fmt.Errorf("-sync %v (at least %v)", s.period, leastPeriod)
+	case s.limit < shard.MinLimit:
+		return fmt.Errorf("-store-limit %v (at least %v)", s.limit, size(shard.MinLimit))
+	case len(s.job) > shard.MaxJob || quote.Line(s.job) != s.job:
+		return fmt.Errorf("the job is %.40q (write one line of at most %d bytes)", s.job, shard.MaxJob)
+	}
+	s.bucket, err = openStore(ctx, s.url)
+	return err
+}
+
+// openStore opens a store, and keeps its credentials from the processes that start later.
+func openStore(ctx context.Context, url string) (bucket.Bucket, error) {
+	b, err := cloud.Open(ctx, url)
+	if err != nil {
+		return nil, err
+	}
+	return b, cloud.HideSecrets()
+}
+
+// A member is a search that has joined a store.
+type member struct {
+	*shard.Shard
+	events reporter // for JSON
+	stderr io.Writer
+}
+
+// join joins the store with what the flags say, and the rest of c.
+func (s *shardFlags) join(ctx context.Context, c shard.Config, asJSON bool, stdout, stderr io.Writer) (m *member, err error) {
+	m = &member{events: reporter{stdout: stdout, json: asJSON}, stderr: stderr}
+	c.Bucket, c.ID, c.Period, c.Limit, c.Notify = s.bucket, s.id, s.period, int64(s.limit), m.notify
+	m.logf("shard %v of %v", s.id, s.bucket)
+	if m.Shard, err = shard.Join(ctx, c); err != nil {
+		return nil, err
+	}
+	if done := m.Before(); done.Runs > 0 {
+		m.logf("continuing the job after %s in %v", plural.Of(done.Runs, "run"), done.Elapsed.Round(time.Second))
+	}
+	return m, nil
+}
+
+func (m *member) logf(format string, args ...any) {
+	fmt.Fprintf(m.stderr, "ijongo: "+format+"\n", args...)
+}
+
+func (m *member) notify(e shard.Event) {
+	if m.events.json {
+		m.events.line(string(e.Type), e)
+	}
+	switch e.Type {
+	case shard.Down:
+		m.logf("the store is unavailable, and the search goes on: %s", quote.Line(e.Error))
+	case shard.Up:
+		m.logf("the store is available again")
+	case shard.Skipped:
+		m.logf("skipped: %s", quote.Line(e.Error))
+	case shard.Evicted:
+		m.logf("deleted %s from the store, to stay within -store-limit", e.Object)
+	}
+}
+
+// leave stores what is left. An error of the search is not repeated in the one that it returns.
+func (m *member) leave(ctx context.Context, searchErr error) error {
+	if err := m.Close(ctx, searchErr); err != nil {
+		return fmt.Errorf("ijongo: %w (run the same command again)", err)
+	}
+	return m.events.err
+}
+
+// verdict turns the success of one start into the exit code of the shard. A scheduler
+// must not take a shard for done that was preempted, or that has failed before.
+func (m *member) verdict(interrupted bool) error {
+	if names := m.Failures(); len(names) > 0 {
+		return &exitError{1, "ijongo: this shard has failed earlier in the job: " + strings.Join(names, ", ")}
+	}
+	if interrupted && m.Limited {
+		return errors.New("ijongo: the shard was stopped before its limit")
+	}
+	return nil
+}
+
+// remaining returns what earlier starts have left of a limit. It is 0 only for no limit.
+func remaining[N uint64 | time.Duration](limit, done N) N {
+	if limit == 0 {
+		return 0
+	}
+	return max(limit-min(limit, done), 1)
+}

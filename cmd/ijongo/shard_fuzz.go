@@ -1,0 +1,172 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/shard/mirror"
+)
+
+// openShard applies -shard and -store, as far as they do not depend on the target.
+func (f *fuzzFlags) openShard(ctx context.Context) error {
+	s := &f.shard
+	switch {
+	case s.url != "" && f.name != "":
+		return errors.New("ijongo fuzz: -name shares a directory, and -store does not (give each shard a -dir, or none)")
+	case s.url != "" && f.ui:
+		return errors.New("ijongo fuzz: -ui cannot show a shard (watch ijongo status URL)")
+	}
+	if err := s.open(ctx); err != nil {
+		return fmt.Errorf("ijongo fuzz: %w", err)
+	}
+	if s.bucket == nil && s.id.Count > 0 { // they may share a file system
+		f.seed = s.id.Seed(f.seed, 0)
+		if f.name == "" {
+			f.name = fmt.Sprint("shard-", s.id.Index)
+		}
+	}
+	return nil
+}
+
+// dirSuffix keeps apart the default directories of shards that share a file system.
+func (s *shardFlags) dirSuffix() string {
+	if s.bucket == nil {
+		return ""
+	}
+	return fmt.Sprint("+shard-", s.id.Index)
+}
+
+// A fuzzShard is a campaign that has joined a store.
+type fuzzShard struct {
+	*member
+	mu       sync.Mutex
+	declined map[string]bool // names of failures that another shard shrinks
+	err      error           // of reading a failure
+}
+
+// joinStore joins the store, and sets the seed and the limits of this start. It returns nil
+// if there is no store.
+func (f *fuzzFlags) joinStore(ctx context.Context, t *target, bin *build.Binary, stdout io.Writer) (*fuzzShard, error) {
+	if f.shard.bucket == nil {
+		return nil, nil
+	}
+	queues, err := shard.OpenQueues(t.dir)
+	if err != nil {
+		return nil, err
+	}
+	info := t.info
+	c := shard.Config{
+		Target: shard.Target{Package: info.Package, Target: info.Target}, Job: f.shard.job,
+		Limited: f.time > 0 || f.execs > 0 || f.events > 0, Workers: f.workers, Corpus: queues,
+		Report:  func() (shard.Files, error) { return mirror.Report(t.dir, info) },
+		Restore: func(report shard.Files) error { return mirror.Restore(t.dir, report) },
+	}
+	if c.Job == "" {
+		// Shards that are built apart agree on the counters, but not every fix moves those.
+		c.Job = codeName(bin.Manifest.Counters)
+		if c.Build, err = fileSum(bin.Path); err != nil {
+			return nil, err
+		}
+	}
+	m, err := f.shard.join(ctx, c, f.json, stdout, t.stderr)
+	if err != nil {
+		return nil, fmt.Errorf("ijongo fuzz: %w", err)
+	}
+	f.seed = m.OwnSeed(f.seed)
+	f.time, f.execs = remaining(f.time, m.Before().Elapsed), remaining(f.execs, m.Before().Runs)
+	return &fuzzShard{member: m, declined: make(map[string]bool)}, nil
+}
+
+// codeName names the code with these counters.
+func codeName(counters []*cover.Edge) string {
+	h := sha256.New()
+	for _, e := range counters {
+		fmt.Fprintln(h, e.Pos)
+	}
+	return fmt.Sprintf("code-%.4x", h.Sum(nil))
+}
+
+func fileSum(path string) (string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return "", err
+	}
+	defer f.Close()
+	h := sha256.New()
+	_, err = io.Copy(h, f)
+	return fmt.Sprintf("%.8x", h.Sum(nil)), err
+}
+
+// search runs and reports the campaign, and keeps the store up to date.
+func (s *fuzzShard) search(ctx context.Context, c campaign.Config, out *reporter) (*campaign.Result, error) {
+	c.MayShrink = s.mayShrink
+	c.Progress = both(c.Progress, func(p campaign.Progress) {
+		counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs}
+		if p.Steering != nil {
+			counts.Adopted = p.Steering.Adopted
+		}
+		s.Progress(counts)
+	})
+	c.Suspected = both(c.Suspected, func(f *campaign.Failure) { s.send(f, shard.Finding{Note: "not confirmed"}) })
+	c.Failed = both(c.Failed, func(f *campaign.Failure) { s.send(f, shard.Finding{}) })
+	c.Minimized = both(c.Minimized, s.minimized)
+	s.Start()
+	r, err := campaign.Run(ctx, c)
+	left := errors.Join(s.err, s.leave(ctx, errors.Join(err, s.err)))
+	if err != nil {
+		return r, errors.Join(err, left)
+	}
+	return r, cmp.Or(left, out.end(r), s.verdict(r.Interrupted)) // the result is printed in any case
+}
+
+func both[T any](first, second func(T)) func(T) {
+	return func(v T) {
+		first(v)
+		second(v)
+	}
+}
+
+func (s *fuzzShard) mayShrink(ctx context.Context, f *campaign.Failure) bool {
+	if !f.Shrinks() {
+		return true
+	}
+	holder, err := s.Claim(ctx, f.Name)
+	switch {
+	case err != nil && ctx.Err() == nil:
+		s.logf("cannot tell whether another shard shrinks %s: %v", quote.Line(f.Key), err)
+	case holder != s.Index:
+		s.logf("shard %d shrinks %s", holder, quote.Line(f.Key))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.declined[f.Name] = holder != s.Index
+	return holder == s.Index
+}
+
+func (s *fuzzShard) minimized(f *campaign.Failure) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.send(f, shard.Finding{Shrunk: f.Shrinks() && !s.declined[f.Name] && !f.Unfinished && !f.Unconfirmed})
+}
+
+// send hands the files of a failure to the shard.
+func (s *fuzzShard) send(f *campaign.Failure, n shard.Finding) {
+	files, err := mirror.Failure(f.Dir)
+	if err != nil {
+		s.err = errors.Join(s.err, err)
+		return
+	}
+	n.Name, n.Key, n.Size, n.Suspect = f.Name, f.Key, f.Size, f.Unconfirmed
+	s.Found(n, files)
+}

@@ -1,0 +1,249 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/shard/mirror"
+)
+
+// A storeStatus is what ijongo status says of a store.
+type storeStatus struct {
+	*shard.Result
+	Bins, Edges coveredOf `json:",omitzero"`
+
+	url   string
+	texts map[*shard.Failure]string // of the first failures
+}
+
+// coveredOf is how many of something are covered.
+type coveredOf struct{ Covered, Wanted int }
+
+const (
+	textFile = "text" // of a failure
+
+	// A comment on GitHub has at most 65,536 characters.
+	mostTexts    = 10
+	mostTextSize = 3000
+	mostListed   = 40 // shards and failures
+)
+
+// printStoreStatus prints the result of a job, and returns what makes the exit code.
+func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown bool, stdout io.Writer) error {
+	s, err := readStore(ctx, url, job)
+	if err != nil {
+		return fmt.Errorf("ijongo status: %w", err)
+	}
+	st := &storeStatus{Result: s.Result, url: s.url, texts: make(map[*shard.Failure]string)}
+	if err := errors.Join(st.readCoverage(ctx), st.readTexts(ctx)); err != nil {
+		return fmt.Errorf("ijongo status: %s: %w", s.url, err)
+	}
+	switch {
+	case asJSON:
+		err = json.NewEncoder(stdout).Encode(st)
+	case markdown:
+		_, err = io.WriteString(stdout, st.markdown(time.Now()))
+	default:
+		_, err = io.WriteString(stdout, st.text(time.Now()))
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(st.Failures)+st.Dropped > 0:
+		return errFound
+	case !st.Complete():
+		return &exitError{Code: 2} // the report says why
+	}
+	return nil
+}
+
+func (s *storeStatus) readCoverage(ctx context.Context) (err error) {
+	if s.Target == shard.Tests {
+		return nil
+	}
+	m := &mirror.Mirror{Result: s.Result}
+	if m.Dir, err = os.MkdirTemp("", "ijongo-status-"); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(m.Dir)) }()
+	homes, err := m.Coverage(ctx)
+	for _, bad := range m.Bad {
+		s.Problems = append(s.Problems, bad.Error())
+	}
+	if err != nil || len(homes) == 0 {
+		return err
+	}
+	p, _, err := cover.ReadAll(homes...)
+	if err != nil {
+		return err
+	}
+	bins, edges := p.Score(), cover.EdgeScore(p.Edges)
+	s.Bins, s.Edges = coveredOf{bins.Covered, bins.Wanted}, coveredOf{edges.Covered, edges.Wanted}
+	return nil
+}
+
+func (s *storeStatus) readTexts(ctx context.Context) error {
+	for _, f := range s.Failures[:min(len(s.Failures), mostListed)] {
+		files, err := s.Files(ctx, f)
+		if _, bad := errors.AsType[*shard.BadObject](err); bad {
+			s.Problems = append(s.Problems, err.Error())
+		} else if err != nil {
+			return err
+		}
+		text := strings.TrimSpace(string(files[textFile]))
+		if len(text) > mostTextSize {
+			text = strings.ToValidUTF8(text[:mostTextSize], "") + "…"
+		}
+		s.texts[f] = text
+	}
+	return nil
+}
+
+// facts returns the lines of the summary, each with a name.
+func (s *storeStatus) facts(escape func(string) string) [][2]string {
+	runs := fmt.Sprintf("%d in %v of all shards", s.Runs, s.Elapsed.Round(time.Second))
+	list := [][2]string{{"job", escape(cmp.Or(s.Job, "unnamed"))}, {"runs", runs}}
+	if s.Target != shard.Tests {
+		stored, imported := 0, 0
+		for _, one := range s.Shards {
+			stored, imported = stored+one.Stored, imported+one.Imported
+		}
+		covered := fmt.Sprintf("%d of %d edges", s.Edges.Covered, s.Edges.Wanted)
+		if s.Bins.Wanted > 0 {
+			covered += fmt.Sprintf(", %d of %d bins", s.Bins.Covered, s.Bins.Wanted)
+		}
+		list = append(list, [2]string{"corpus", fmt.Sprintf("%s stored, %d imported, %d adopted", plural.Of(stored, "entry"), imported, s.Adopted)}, [2]string{"covered", covered})
+	}
+	failures := fmt.Sprint(len(s.Failures))
+	if s.Dropped > 0 {
+		failures += fmt.Sprintf(", and %d for which shards had no room (see their logs)", s.Dropped)
+	}
+	return append(list, [2]string{"failures", failures})
+}
+
+// trouble returns a line for each shard or object that keeps the result from being complete.
+func (s *storeStatus) trouble(now time.Time) (lines []string) {
+	var missing []int
+	for _, one := range s.Shards {
+		switch {
+		case one.State == shard.Missing:
+			missing = append(missing, one.Index)
+		case one.State == shard.Failed:
+			lines = append(lines, fmt.Sprintf("shard %d could not go on: %s", one.Index, one.Error))
+		case !one.OK():
+			lines = append(lines, fmt.Sprintf("shard %d is %s, last heard of %v ago", one.Index, one.State, now.Sub(one.Updated).Round(time.Second)))
+		}
+	}
+	if missing != nil {
+		lines = slices.Insert(lines, 0, "nothing from "+shardRanges(missing))
+	}
+	if lines = append(lines, s.Problems...); len(lines) > mostListed {
+		lines = append(lines[:mostListed], fmt.Sprintf("and %d more (-json lists all)", len(lines)-mostListed))
+	}
+	return lines
+}
+
+// shardRanges names ascending shards: "shards 1-3, 7".
+func shardRanges(list []int) string {
+	var parts []string
+	for i, j := 0, 0; i < len(list); i = j + 1 {
+		for j = i; j+1 < len(list) && list[j+1] == list[j]+1; {
+			j++
+		}
+		if parts = append(parts, fmt.Sprint(list[i])); j > i {
+			parts[len(parts)-1] += fmt.Sprint("-", list[j])
+		}
+	}
+	if len(list) == 1 {
+		return "shard " + parts[0]
+	}
+	return "shards " + strings.Join(parts, ", ")
+}
+
+// origin says who has found a failure, and what has become of it.
+func origin(f *shard.Failure) string {
+	text := "found by " + shardRanges(f.Shards)
+	if len(f.Shards) > 8 {
+		text = "found by " + plural.Of(len(f.Shards), "shard")
+	}
+	switch {
+	case f.Earlier:
+		return text + " in an earlier job"
+	case f.Note != "":
+		return text + "; " + f.Note
+	case !f.Minimized:
+		return text + "; not shrunk"
+	}
+	return text
+}
+
+// replay returns the command that repeats a failure. That of a test is in its text.
+func (s *storeStatus) replay(f *shard.Failure) string {
+	if s.Target == shard.Tests {
+		return ""
+	}
+	return selfCommand("replay", s.url+"#"+f.Name)
+}
+
+func (s *storeStatus) text(now time.Time) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s in %s: %s\n", quote.Line(s.Target.String()), s.url, shardTally(s.Result))
+	for _, line := range s.trouble(now) {
+		fmt.Fprintf(&b, "  incomplete  %s\n", quote.Line(line))
+	}
+	for _, fact := range s.facts(quote.Line) {
+		fmt.Fprintf(&b, "  %-10s  %s\n", fact[0], fact[1])
+	}
+	for i, f := range slices.Concat(s.Failures, s.Others) {
+		if i == len(s.Failures) {
+			fmt.Fprintf(&b, "  %-10s  %d\n", "notes", len(s.Others))
+		}
+		fmt.Fprintf(&b, "    %s: %s\n", quote.Line(f.Key), quote.Line(origin(f)))
+		if details := cmp.Or(s.replay(f), s.texts[f]); details != "" {
+			fmt.Fprintln(&b, indent(indent(details)))
+		}
+	}
+	return b.String()
+}
+
+func (s *storeStatus) markdown(now time.Time) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "## %s\n\n%s.\n\n", quote.Markdown(s.Target.String()), shardTally(s.Result))
+	for _, fact := range s.facts(quote.Markdown) {
+		fmt.Fprintf(&b, "- %s: %s\n", fact[0], fact[1])
+	}
+	for _, line := range s.trouble(now) {
+		fmt.Fprintf(&b, "- **incomplete**: %s\n", quote.Markdown(line))
+	}
+	detailed := s.Failures[:min(len(s.Failures), mostTexts)]
+	for _, f := range detailed {
+		fmt.Fprintf(&b, "\n### %s\n\n%s\n\nIt was %s.", quote.Markdown(f.Key), quote.Fence("text", s.texts[f]), quote.Markdown(origin(f)))
+		if command := s.replay(f); command != "" {
+			fmt.Fprintf(&b, " To reproduce it, run %s.", quote.Code(command))
+		}
+		b.WriteString("\n")
+	}
+	rest := slices.Concat(s.Failures[len(detailed):], s.Others)
+	for i, f := range rest {
+		if i == 0 {
+			b.WriteString("\n### Also found\n\n")
+		} else if i == mostListed {
+			fmt.Fprintf(&b, "- and %d more\n", len(rest)-i)
+			break
+		}
+		fmt.Fprintf(&b, "- %s: %s\n", quote.Markdown(f.Key), quote.Markdown(origin(f)))
+	}
+	return b.String()
+}
