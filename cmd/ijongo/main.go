@@ -35,11 +35,12 @@ var commandGroups = []struct {
 	commands []command
 }{
 	{"Begin with one of these:", []command{
+		{"init", "[flags] PROGRAM [ARG…]", "write a cluster harness for a server, and run it once", runInit},
 		{"fuzz", "[flags] PACKAGES", "search for inputs and schedules that make a fuzz test fail", runFuzz},
 		{"test", "[flags] PACKAGES", "find flaky tests, or report which declared situations came up", runTest},
 	}},
 	{"Examine the results:", []command{
-		{"replay", "[flags] FILE", "print the timeline of a failing input", runReplay},
+		{"replay", "[flags] FILE", "print the timeline of an input, or of a run without faults", runReplay},
 		{"explain", "[flags] FILE", "draw a failing run as a sequence diagram", runExplain},
 		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
 		{"convert", "[flags] FILE", "print the byte input of a cluster as a scenario", runConvert},

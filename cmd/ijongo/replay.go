@@ -24,6 +24,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	flags.BoolVar(&v.whole, "all", false, "print all of a long timeline (simulated clusters only)")
 	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
 	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
+	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
 	timeout := timeoutFlag(flags)
 	file, err := oneFile(flags, argv, stdout)
@@ -36,7 +37,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if *seeds < 0 {
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
 	}
-	s, err := openSchedule(ctx, "replay", file, v, *timeout, stderr)
+	s, err := openReplay(ctx, file, *run, v, *timeout, stderr)
 	if err != nil {
 		return err
 	}

@@ -57,14 +57,22 @@ func openSchedule(ctx context.Context, command, file string, v variant, timeout 
 	if err != nil {
 		return nil, err
 	}
+	if err := s.build(ctx, v, timeout); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// build builds the target and makes it ready to run.
+func (s *schedule) build(ctx context.Context, v variant, timeout time.Duration) error {
 	t, err := s.target.binary(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if v.whole {
 		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
 	}
-	return s, s.prepare(ctx, t, timeout)
+	return s.prepare(ctx, t, timeout)
 }
 
 // findSchedule reads file, and finds its target. A failure has the setting of the
@@ -81,13 +89,17 @@ func findSchedule(ctx context.Context, command, file string, v variant, stderr i
 	if err := s.locate(ctx, stderr); err != nil {
 		return nil, err
 	}
+	return s, s.vary(ctx, v)
+}
+
+func (s *schedule) vary(ctx context.Context, v variant) error {
 	if len(v.aims) > 0 {
 		s.target.info.Changed, s.target.info.Aims = "", v.aims
 	}
 	if v.known != "" {
 		s.target.info.Passes = v.known
 	}
-	return s, s.target.useVersions(ctx, v.with)
+	return s.target.useVersions(ctx, v.with)
 }
 
 // locate finds the target, with the setting of the scenario or of the recorded failure.

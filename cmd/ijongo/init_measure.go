@@ -1,0 +1,96 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/scaffold"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A meter makes the runs in which ijongo init measures a harness.
+type meter struct {
+	timeout        time.Duration
+	stdout, stderr io.Writer
+}
+
+// report shows how the cluster in dir starts, and prints its times. It writes them into a
+// module that is new.
+func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Module) error {
+	s, err := openPackage(ctx, dir, run, variant{whole: true}, m.timeout, m.stderr)
+	if err != nil {
+		return err
+	}
+	defer s.runner.Fresh()
+	calm, err := s.runner.Run(ctx, []byte(scaffold.Calm), true)
+	if err != nil {
+		return err
+	}
+	if calm.Fault != wire.OK {
+		calm.Timeline = excerpt(calm.Records(), 1<<62)
+		return s.print(calm, "that was a run without faults\n", m.stdout)
+	}
+	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
+	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
+	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
+		shown += "the machines never talked to each other; if they should, give them their peers' names\n"
+	}
+	calm.Timeline = excerpt(calm.Records(), times.Startup)
+	if err := s.print(calm, shown, m.stdout); err != nil {
+		return err
+	}
+	if times.Recovery, err = m.recovery(ctx, s, times, calm.Played.Machines); err != nil {
+		return err
+	}
+	what := "for the harness"
+	if fresh != nil {
+		if done, err := fresh.SetTimes(times); err != nil {
+			return err
+		} else if done {
+			what = "written to the harness"
+		}
+	}
+	_, err = fmt.Fprintf(m.stdout, "\nTimes %s:\n\n%s\n", what, indent(strings.Join(times.Statements(), "\n")))
+	return err
+}
+
+// recovery returns the longest recovery from a few faults. One that fails is a first find, or
+// needs more time than the harness allows.
+func (m *meter) recovery(ctx context.Context, s *schedule, t scaffold.Times, machines []string) (longest time.Duration, err error) {
+	for _, fault := range scaffold.Faults(machines) {
+		o, err := s.runner.Run(ctx, []byte(t.Scenario(fault)), true)
+		switch {
+		case err != nil:
+			return 0, err
+		case o.Played != nil && o.Played.Refused != nil:
+			return 0, fmt.Errorf("%s: %s", fault, o.Played.Refused.Text)
+		case o.Fault != wire.OK:
+			fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", fault, indent(quote.Line(strings.SplitN(o.Text, "\n", 2)[0])))
+			continue
+		}
+		took := scaffold.Recovery(o.Records())
+		fmt.Fprintf(m.stdout, "after %q all checks hold within %v\n", fault, took.Round(time.Millisecond))
+		longest = max(longest, took)
+	}
+	return longest, nil
+}
+
+// excerpt returns what machines printed and went through until some time, or the ends of that.
+func excerpt(records []wire.Record, until time.Duration) (lines []string) {
+	const end = 15
+	for _, r := range records {
+		if r.At <= until && r.Kind != wire.Packet && r.Kind != wire.Annotation && r.Kind != wire.End {
+			lines = append(lines, r.String())
+		}
+	}
+	if n := len(lines) - 2*end; n > 1 {
+		return slices.Replace(lines, end, end+n, "("+plural.Of(n, "more line")+")")
+	}
+	return lines
+}

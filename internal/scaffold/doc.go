@@ -1,0 +1,10 @@
+// Package scaffold writes the module that ijongo init starts a user with: a go.mod that
+// builds a server as its own module would, a harness of three machines, and a sidecar.
+// It also measures the times that a harness has to state.
+//
+// The harness has a module of its own, so the server's go.mod stays as it is. The replace
+// lines of that file are repeated, and the other modules of the server's workspace are
+// replaced by their directories. Replace lines of a go.work are not repeated.
+//
+// Nothing that exists is overwritten: the directory must be new, or have only hidden files.
+package scaffold

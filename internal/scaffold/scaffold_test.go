@@ -1,0 +1,53 @@
+package scaffold
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+func TestExpression(t *testing.T) {
+	for arg, want := range map[string]string{
+		"":               `""`,
+		"{name}":         `name`,
+		"-bind={name}:1": `"-bind="+name+":1"`,
+		"{name}{name}":   `name+name`,
+		"a\"`\n{{.}}":    `"a\"` + "`" + `\n{{.}}"`,
+	} {
+		if got := expression(arg); got != want {
+			t.Errorf("expression(%q) = %s, want %s", arg, got, want)
+		}
+	}
+}
+
+func TestStartup(t *testing.T) {
+	line := func(ms time.Duration, machine, text string) wire.Record {
+		return wire.Record{At: ms * time.Millisecond, Kind: wire.Printed, Machine: machine, Text: text}
+	}
+	ready := wire.Record{At: 8 * time.Second, Kind: wire.Lifecycle, Text: "b is ready"}
+	for name, c := range map[string]struct {
+		records []wire.Record
+		want    time.Duration
+	}{
+		"silent":       {nil, 0},
+		"election":     {[]wire.Record{line(1, "a", "listening"), line(1900, "a", "leader of term 1")}, 1900},
+		"heartbeats":   {[]wire.Record{line(1, "a", "00:01 beat 7f3a"), line(1000, "a", "00:02 beat 9c01")}, 1},
+		"later upkeep": {[]wire.Record{line(1, "a", "listening"), line(15000, "a", "compacting")}, 1},
+		"clients":      {[]wire.Record{line(1, "a", "listening"), line(900, "harness", "add")}, 1},
+		"slow start":   {[]wire.Record{line(1, "a", "loading"), ready, line(9000, "a", "leader")}, 9000},
+	} {
+		if got := Startup(c.records); got != c.want*time.Millisecond {
+			t.Errorf("%s: %v, want %dms", name, got, c.want)
+		}
+	}
+}
+
+func TestStatements(t *testing.T) {
+	got := strings.Join(Times{Startup: 1210 * time.Millisecond, Recovery: 20100 * time.Millisecond}.Statements(), "\n")
+	want := "c.Startup = 1300 * time.Millisecond // measured: 1.21s\nc.Recovery = 61 * time.Second // measured: 20.1s, plus a margin"
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}

@@ -1,0 +1,142 @@
+package scaffold
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"go/build"
+	"os"
+	"path/filepath"
+	"strings"
+
+	xmodule "golang.org/x/mod/module"
+
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// A Server is the main package under test.
+type Server struct {
+	Path string // import path
+
+	query string           // the version to download, unless it is local
+	local []*module.Listed // modules in directories, its own first
+}
+
+// FindServer resolves the argument of ijongo init: a directory, or an import path with an
+// optional @VERSION. Without one it is the version that the module in the current directory
+// builds, or else the latest.
+func FindServer(ctx context.Context, arg string) (*Server, error) {
+	info, err := os.Stat(arg)
+	switch {
+	case err == nil && info.IsDir():
+		return localServer(ctx, arg)
+	case err == nil || build.IsLocalImport(arg) || filepath.IsAbs(arg):
+		return nil, fmt.Errorf("%s: not a directory (name the directory or the import path of a main package)", arg)
+	}
+	path, query, versioned := strings.Cut(arg, "@")
+	if xmodule.CheckImportPath(path) != nil || strings.Contains(path, "...") || versioned && query == "" {
+		return nil, fmt.Errorf("%s: not an import path (name one main package, such as example.com/kv/cmd/server@v1.2.0)", arg)
+	}
+	if versioned {
+		return &Server{Path: path, query: query}, nil
+	}
+	switch m, err := module.Providing(ctx, ".", path); {
+	case err != nil: // there is no module here, or it does not have the package
+		return &Server{Path: path, query: "latest"}, nil
+	case m.Main || m.Replace != nil:
+		return localServer(ctx, filepath.Join(m.Dir, filepath.FromSlash(strings.TrimPrefix(path, m.Path))))
+	default:
+		return &Server{Path: path, query: m.Version}, nil
+	}
+}
+
+func localServer(ctx context.Context, dir string) (*Server, error) {
+	out, err := module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", ".")
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w (name the directory of a main package)", dir, err)
+	}
+	var p struct {
+		ImportPath string
+		Module     *module.Listed
+	}
+	if err := json.Unmarshal(out, &p); err != nil {
+		return nil, fmt.Errorf("go list: %w", err)
+	}
+	if p.Module == nil {
+		return nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)
+	}
+	s := &Server{Path: p.ImportPath, local: []*module.Listed{p.Module}}
+	if out, err = module.Go(ctx, dir, "list", "-m", "-json"); err != nil { // several in a workspace
+		return nil, err
+	}
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+		m := new(module.Listed)
+		if err := d.Decode(m); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		if m.Path != p.Module.Path && m.Path != module.Runtime {
+			s.local = append(s.local, m)
+		}
+	}
+	return s, nil
+}
+
+// harnessModule is the path of the new module. That for a local server lies below the
+// server's, so that clients may import its internal packages.
+func (s *Server) harnessModule() string {
+	if len(s.local) > 0 {
+		return s.local[0].Path + "/ijongo-harness"
+	}
+	return "harness"
+}
+
+// require makes the go.mod in dir build the server.
+func (s *Server) require(ctx context.Context, dir string) error {
+	modules := s.local
+	if len(modules) == 0 {
+		if _, err := module.Go(ctx, dir, "get", s.Path+"@"+s.query); err != nil {
+			return err
+		}
+		m, err := module.Providing(ctx, dir, s.Path)
+		if err != nil {
+			return err
+		}
+		modules = []*module.Listed{m}
+	}
+	for _, m := range modules {
+		if err := m.RepeatReplacements(dir); err != nil {
+			return err
+		}
+	}
+	edit := []string{"mod", "edit", "-tool=" + s.Path}
+	for _, m := range s.local {
+		edit = append(edit, "-replace="+m.Path+"="+module.Relative(dir, m.Dir))
+	}
+	_, err := module.Go(ctx, dir, edit...)
+	return err
+}
+
+// packages returns those of the server's module that it is built from.
+func (s *Server) packages(ctx context.Context, dir string) (list []string, err error) {
+	out, err := module.Go(ctx, dir, "list", "-deps", "-json=ImportPath,Name,Module", s.Path)
+	if err != nil {
+		return nil, err
+	}
+	var p struct {
+		ImportPath, Name string
+		Module           struct{ Path string }
+	}
+	byModule := map[string][]string{}
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+		p.Module.Path = ""
+		if err := d.Decode(&p); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		byModule[p.Module.Path] = append(byModule[p.Module.Path], p.ImportPath)
+	}
+	if p.Name != "main" { // the server comes last
+		return nil, fmt.Errorf("%s: not a main package (name the server's command, which is often below cmd)", s.Path)
+	}
+	return byModule[p.Module.Path], nil
+}

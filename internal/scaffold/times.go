@@ -1,0 +1,117 @@
+package scaffold
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Times are what a cluster was measured to need, in simulated time.
+type Times struct {
+	Startup  time.Duration // until all machines are ready and log nothing new
+	Recovery time.Duration // from the end of a fault until all checks hold; 0 if none did
+}
+
+// unmeasured are the statements of a harness that is yet to be measured.
+var unmeasured = []string{"c.Recovery = 5 * time.Minute // not measured yet"}
+
+// A search finds worse faults than those measured, and a limit that is too low reports false
+// failures. So Recovery has a margin, and is never below the default.
+const (
+	margin        = 3
+	leastRecovery = 30 * time.Second
+)
+
+// Statements returns the lines of a harness that set the times.
+func (t Times) Statements() []string {
+	startup := fmt.Sprintf("c.Startup = %s // measured: %v", goDuration(t.Startup, 100*time.Millisecond), t.Startup.Round(time.Millisecond))
+	if t.Recovery == 0 {
+		return append([]string{startup}, unmeasured...)
+	}
+	limit := goDuration(max(margin*t.Recovery, leastRecovery), time.Second)
+	return []string{startup, fmt.Sprintf("c.Recovery = %s // measured: %v, plus a margin", limit, t.Recovery.Round(time.Millisecond))}
+}
+
+// goDuration writes d as Go, rounded up to a multiple of step.
+func goDuration(d, step time.Duration) string {
+	if d = (d + step - 1).Truncate(step); d%time.Second == 0 {
+		return fmt.Sprintf("%d * time.Second", d/time.Second)
+	}
+	return fmt.Sprintf("%d * time.Millisecond", d/time.Millisecond)
+}
+
+const header = "ijongo scenario 1\nthink 250ms\n"
+
+// Calm is the scenario without faults in which [Startup] is measured.
+const Calm = header + "until 20s\n"
+
+// Faults returns the actions after which [Recovery] is measured: a cold start, and a
+// partition that is long enough for peers to give each other up.
+func Faults(machines []string) []string {
+	list := []string{"kill all for 1s"}
+	if len(machines) > 1 {
+		list = append(list, "partition "+machines[0]+" from peers for 30s")
+	}
+	return list
+}
+
+// Scenario returns the scenario of one of the Faults.
+func (t Times) Scenario(fault string) string {
+	return fmt.Sprintf("%sat %v: %s\n", header, t.Startup+time.Second, fault)
+}
+
+// quiet is a pause that ends the startup. It is longer than common election timeouts.
+const quiet = 3 * time.Second
+
+// variable matches a word of a log line that may differ each time: one with a digit.
+var variable = regexp.MustCompile(`\S*[0-9]\S*`)
+
+// Startup returns when all machines of a run were ready and had logged their last new kind of
+// line before a pause. Servers log their elections and joins, and later only repeat themselves.
+func Startup(records []wire.Record) (at time.Duration) {
+	for _, r := range records {
+		if r.Kind == wire.Lifecycle && strings.HasSuffix(r.Text, " is ready") {
+			at = r.At
+		}
+	}
+	seen := map[[2]string]bool{}
+	for _, r := range records {
+		if r.At > at+quiet {
+			break
+		}
+		if r.Kind != wire.Printed || r.Machine == scenario.Clients {
+			continue
+		}
+		if kind := [2]string{r.Machine, variable.ReplaceAllString(r.Text, "")}; !seen[kind] {
+			seen[kind], at = true, max(at, r.At)
+		}
+	}
+	return at
+}
+
+// Recovery returns how long a run that passed went on after its faults. That is at least a
+// second, for which every run waits.
+func Recovery(records []wire.Record) time.Duration {
+	var over, end time.Duration
+	for _, r := range records {
+		switch {
+		case r.Kind == wire.Lifecycle && r.Text == "all faults are over":
+			over = r.At
+		case r.Kind == wire.End:
+			end = r.At
+		}
+	}
+	return end - over
+}
+
+// Connected reports whether any two servers of a run exchanged data.
+func Connected(records []wire.Record) bool {
+	return slices.ContainsFunc(records, func(r wire.Record) bool {
+		return r.Kind == wire.Packet && r.Machine != r.To && r.Machine != scenario.Clients && r.To != scenario.Clients
+	})
+}
