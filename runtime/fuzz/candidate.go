@@ -13,7 +13,6 @@ type candidate struct {
 	start int    // if positive, only so many units from its start are worth keeping
 
 	imported bool // it was read and not made
-	steered  bool // the steerer makes it while it runs
 	checked  bool // and a campaign has run it twice
 	hasty    bool // its run ends without the quiet phase
 	costly   bool // its run did many times the usual work

@@ -108,7 +108,9 @@ func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.cover = cover
+	if s.cover = cover; exchange.steerer != nil {
+		return &steered{search: s, steerer: exchange.steerer}, nil
+	}
 	return s, nil
 }
 

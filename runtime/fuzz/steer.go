@@ -28,25 +28,46 @@ func Steer(s Steerer) { exchange.steerer = s }
 // input is not nil, it is now that of the run.
 func Alive(input []byte) { exchange.shared.Beat(input) }
 
-// steer lets the steerer have the next run, if it is its turn.
-func (s *search) steer(c *candidate) bool {
-	if c.steered = exchange.steerer != nil && exchange.steerer.Due(); c.steered {
-		c.input = c.input[:0]
-		s.notes.ancestry.from(0, anyReason)
-	}
-	return c.steered
+// A steered is the driver of a search that takes turns with a Steerer.
+type steered struct {
+	*search
+	steerer Steerer
+	its     bool // is the run in progress
 }
 
-// steered takes the results of the steerer's run. Its ways are not run a second time: one that
-// does not lead to its state is dropped where it is used.
-func (s *search) steered(c *candidate) {
-	input, ways := exchange.steerer.Played()
-	c.input = append(c.input[:0], input...)
-	for _, w := range ways {
-		e := new(entry)
-		e.Data = w.Input
-		s.store(e, finds{channelArchive: 1}, []string{w.State})
+func (s *steered) next() ([]byte, bool) {
+	s.adopt()
+	c := &s.now
+	if s.its = !s.over(c) && !c.again && len(s.queue) == 0 && s.steerer.Due(); !s.its {
+		return s.search.next()
+	}
+	c.begin()
+	s.arms.length = -1
+	s.notes.begin()
+	s.notes.ancestry.from(0, anyReason)
+	return nil, true
+}
+
+// adopt takes the entries that the steerer wants from the front of the queue.
+func (s *steered) adopt() {
+	for ; len(s.queue) > 0 && s.queue[0].Name != ""; s.queue = s.queue[1:] {
+		if data, ok := s.pool.read(s.queue[0]); ok && !s.steerer.Adopt(data) {
+			return
+		}
 	}
 }
 
-func adopted(input []byte) bool { return exchange.steerer != nil && exchange.steerer.Adopt(input) }
+// done stores the steerer's ways without a second run: one that does not lead to its state is
+// dropped where it is used.
+func (s *steered) done(input []byte, o *wire.Outcome) {
+	if s.its {
+		played, ways := s.steerer.Played()
+		s.now.input = append(s.now.input[:0], played...)
+		for _, w := range ways {
+			e := new(entry)
+			e.Data = w.Input
+			s.store(e, finds{channelArchive: 1}, []string{w.State})
+		}
+	}
+	s.search.done(input, o)
+}
