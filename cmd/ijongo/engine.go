@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // The engines: our own, which is part of the target, and afl-fuzz.
@@ -36,6 +37,9 @@ var aflWords = []string{"edges", "set", "max", "bins", "levels", "slots"}
 
 // checkEngine refuses flags that the engine does not have.
 func (f *fuzzFlags) checkEngine() error {
+	if !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerCheck}, f.steer) {
+		return fmt.Errorf("ijongo fuzz: -x steer: no mode %q (write on, off, blind or check)", f.steer)
+	}
 	if f.engine == native {
 		if f.mutator != "" {
 			return errors.New("ijongo fuzz: -mutator is for -engine afl (the native engine has its own mutator)")

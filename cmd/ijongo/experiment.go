@@ -3,7 +3,6 @@ package main
 import (
 	"flag"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -21,12 +20,7 @@ func newExperiments(f *fuzzFlags) experiments {
 	x.StringVar(&f.feedback, "feedback", strings.Join(channels, ","), "let `LIST` guide the search: "+strings.Join(channels, ", ")+" and "+allPairs+", or none for random search")
 	x.IntVar(&f.length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
 	x.BoolVar(&f.snapshots, "snapshots", true, "replay prefixes instead of restoring snapshots: `false`")
-	x.Func("steer", "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)", func(mode string) error {
-		if f.steer = wire.SteerMode(mode); !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerBlind, wire.SteerCheck, wire.SteerOff}, f.steer) {
-			return fmt.Errorf("no mode %q (write on, off, blind or check)", mode)
-		}
-		return nil
-	})
+	x.StringVar((*string)(&f.steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)")
 	return experiments{x}
 }
 
