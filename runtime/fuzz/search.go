@@ -410,14 +410,15 @@ func (s *search) fail(c *candidate, o *wire.Outcome) {
 		s.stats.known++
 		return
 	}
-	if s.keys[o.Key] || s.tooFine(o) {
+	kind := s.config.Which.Kind(o)
+	if s.keys[kind] || s.tooFine(o) {
 		return
 	}
 	if c.resumed > 0 {
 		c.again, c.failed, c.start = true, true, 0
 		return
 	}
-	s.keys[o.Key] = true
+	s.keys[kind] = true
 	if o.State != "" {
 		s.violated[o.Oracle]++
 	}
