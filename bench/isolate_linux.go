@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"syscall"
@@ -16,11 +17,19 @@ const isolatedName = "bench (isolated)"
 // people's tests can neither signal a stranger nor reach a real socket. It reports whether the
 // caller is that second process; the first returns when the second has ended.
 func isolate(ctx context.Context) (inside bool, err error) {
-	if os.Args[0] == isolatedName && os.Getpid() == 1 {
+	if isolated() {
 		return true, furnish()
 	}
-	cmd := exec.CommandContext(ctx, "/proc/self/exe", os.Args[1:]...)
-	cmd.Args[0], cmd.Stdout, cmd.Stderr = isolatedName, os.Stdout, os.Stderr
+	return false, runIsolated(ctx, os.Args[1:], nil, os.Stdout)
+}
+
+// isolated reports whether this is the first process of such namespaces.
+func isolated() bool { return os.Args[0] == isolatedName && os.Getpid() == 1 }
+
+// runIsolated runs the command with some arguments in new namespaces.
+func runIsolated(ctx context.Context, args []string, stdin io.Reader, stdout io.Writer) error {
+	cmd := exec.CommandContext(ctx, "/proc/self/exe", args...)
+	cmd.Args[0], cmd.Stdin, cmd.Stdout, cmd.Stderr = isolatedName, stdin, stdout, os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // it has files to remove
 	attr := &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNET | syscall.CLONE_NEWNS}
 	if os.Getuid() != 0 {
@@ -30,9 +39,9 @@ func isolate(ctx context.Context) (inside bool, err error) {
 	}
 	cmd.SysProcAttr = attr
 	if err := cmd.Start(); err != nil {
-		return false, fmt.Errorf("namespaces for the tests: %w (run as root, or allow user namespaces)", err)
+		return fmt.Errorf("namespaces for the tests: %w (run as root, or allow user namespaces)", err)
 	}
-	return false, cmd.Wait()
+	return cmd.Wait()
 }
 
 // furnish gives new namespaces their /proc and their loopback interface.

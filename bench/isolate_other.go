@@ -5,8 +5,13 @@ package main
 import (
 	"context"
 	"errors"
+	"io"
 )
 
-func isolate(context.Context) (inside bool, err error) {
-	return false, errors.New("namespaces need Linux")
-}
+var errNoNamespaces = errors.New("namespaces need Linux")
+
+func isolate(context.Context) (inside bool, err error) { return false, errNoNamespaces }
+
+func isolated() bool { return false }
+
+func runIsolated(context.Context, []string, io.Reader, io.Writer) error { return errNoNamespaces }

@@ -1,0 +1,211 @@
+package steer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// The arms are the values of ijongo fuzz -x steer. goalArm+NAME is the default with -goal NAME.
+const (
+	Random  = string(wire.SteerOff)
+	Blind   = string(wire.SteerBlind)
+	Default = string(wire.SteerOn)
+	goalArm = "goal-"
+)
+
+// A Job is one campaign.
+type Job struct {
+	Subject Subject
+	Arm     string
+	Seed    uint64
+	Limit   time.Duration // of CPU time
+
+	Target campaign.Target // built for the subject
+	Edges  []*cover.Edge   // of its counters
+}
+
+// timeout is for one run, also on a busy machine.
+const timeout = 10 * time.Minute
+
+// config is the campaign as ijongo fuzz -workers 1 -keep-going would set it up.
+func (j *Job) config() campaign.Config {
+	c := campaign.Config{
+		Target: j.Target, Edges: j.Edges, Seed: j.Seed, Workers: 1, Timeout: timeout,
+		KeepGoing: true, Unminimized: true, ConfirmOnce: true,
+		Feedback: []string{"edges", "set", "max", "bins", "archive"}, Which: j.Subject.sought(),
+	}
+	c.Target.Name, c.Target.MemLimit = j.Subject.Test, campaign.DefaultMemLimit
+	c.Target.Env = slices.Concat(j.Subject.Env, []string{wire.EnvKnown + "=" + j.Subject.Known})
+	c.Steer = wire.SteerMode(j.Arm)
+	if goal, ok := strings.CutPrefix(j.Arm, goalArm); ok {
+		c.Steer, c.Goal, c.AtOnce = wire.SteerOn, goal, true
+	}
+	return c
+}
+
+// sought selects the failures of the bugs and no others.
+func (s *Subject) sought() wire.Which {
+	var patterns []string
+	for _, b := range s.Bugs {
+		patterns = append(patterns, b.Failure)
+	}
+	const nothing = `[^\s\S]`
+	return wire.Which{Sought: cmp.Or(strings.Join(patterns, "|"), nothing), Apart: s.Apart}
+}
+
+// Run runs the campaign in an empty directory.
+func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
+	c := j.config()
+	d, err := campaign.Describe(ctx, c.Target, timeout)
+	if err != nil {
+		return nil, err
+	}
+	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+		return nil, err
+	}
+	defer c.Folder.Close()
+	runner := campaign.NewRunner(c.Target, timeout)
+	defer runner.Fresh()
+	w := newWatcher(j, d, func(input []byte, trace bool) (wire.Outcome, error) { return runner.Run(ctx, input, trace) })
+	searching, stop := context.WithCancel(ctx)
+	defer stop()
+	c.Received = func(m wire.Message) {
+		if w.receive(m); w.over {
+			stop()
+		}
+	}
+	r, err := campaign.Run(searching, c)
+	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
+		return nil, err
+	}
+	if !w.over {
+		return nil, errors.New("the campaign ended before its limit")
+	}
+	w.Runs = r.Runs
+	return &w.Record, nil
+}
+
+// A watcher makes a record of the messages of a worker.
+type watcher struct {
+	Record
+	bugs   []Bug
+	desc   *wire.Description
+	bins   []string // names of those that are timed, by number; empty for the others
+	replay func(input []byte, trace bool) (wire.Outcome, error)
+	over   bool
+	err    error
+}
+
+func newWatcher(j *Job, d *wire.Description, replay func([]byte, bool) (wire.Outcome, error)) *watcher {
+	w := &watcher{bugs: j.Subject.Bugs, desc: d, replay: replay}
+	w.Record = Record{Subject: j.Subject.Name, Arm: j.Arm, Seed: j.Seed, First: map[string]float64{}, Best: map[string][]Level{}}
+	w.Limit = j.Limit.Seconds()
+	if j.Subject.Set == Goals {
+		w.bins = binNames(d.Items)
+	}
+	return w
+}
+
+// binNames names the wanted bins of crosses, each beginning with its goal and a colon.
+func binNames(items []ijon.Item) (names []string) {
+	for _, i := range items {
+		for _, b := range i.Bins {
+			name := ""
+			if i.Kind == "cross" && b.Kind == ijon.Wanted {
+				name = fmt.Sprintf("%s: %s %s", i.Goal, i.Group, b.Name)
+			}
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func (w *watcher) receive(m wire.Message) {
+	at := m.Spent.CPU.Seconds()
+	w.Charged = max(w.Charged, at)
+	if w.over {
+		return
+	}
+	w.CPU = min(at, w.Limit)
+	if w.over = at > w.Limit; w.over {
+		return // the run that passes the limit does not count
+	}
+	if m.Stats != nil {
+		w.climb(m.Stats)
+	}
+	if m.Covered != nil && w.bins != nil {
+		for _, bin := range m.Covered.First {
+			w.note(w.bins[bin])
+		}
+	}
+	if m.Failure != nil {
+		w.err = w.classify(m.Failure)
+		w.Complete = len(w.bugs) > 0 && len(w.First) == len(w.bugs)
+		w.over = w.err != nil || w.Complete
+	}
+}
+
+// note records the first time of a name.
+func (w *watcher) note(name string) {
+	if _, known := w.First[name]; !known && name != "" {
+		w.First[name] = w.CPU
+	}
+}
+
+// climb records new values of the max annotations.
+func (w *watcher) climb(s *wire.Stats) {
+	for _, b := range s.Best {
+		w.raise(w.desc.Annotations[b.ID].Name, b.Value)
+	}
+	if s.Steering != nil {
+		for _, t := range s.Steering.Topics {
+			w.raise(t.Name, t.Best)
+		}
+	}
+}
+
+func (w *watcher) raise(name, value string) {
+	isMax := slices.ContainsFunc(w.desc.Annotations, func(a ijon.Annotation) bool { return a.Name == name && a.Verb == ijon.VerbMax })
+	v, err := strconv.ParseFloat(strings.TrimSpace(value), 64)
+	if levels := w.Best[name]; isMax && err == nil && (levels == nil || v > levels[len(levels)-1].Value) {
+		w.Best[name] = append(levels, Level{v, w.CPU})
+	}
+}
+
+// classify credits a failure to the bug that it shows, if a replay from the start shows the same.
+func (w *watcher) classify(o *wire.Outcome) error {
+	for _, b := range w.bugs {
+		if _, found := w.First[b.Name]; found || !b.matches(o) {
+			continue
+		}
+		again, err := w.replay(o.Input, b.Evidence != "")
+		if err != nil {
+			return fmt.Errorf("replaying %s: %w", b.Name, err)
+		}
+		switch {
+		case !b.matches(&again):
+			w.Notes = append(w.Notes, fmt.Sprintf("a failure like %s, after %.0f s, did not replay", b.Name, w.CPU))
+		case b.Evidence != "" && !slices.ContainsFunc(again.Timeline, regexp.MustCompile(b.Evidence).MatchString):
+			w.Notes = append(w.Notes, fmt.Sprintf("a failure like %s, after %.0f s, lacked %q", b.Name, w.CPU, b.Evidence))
+		default:
+			w.note(b.Name)
+		}
+	}
+	return nil
+}
+
+func (b *Bug) matches(o *wire.Outcome) bool {
+	return o.Fault != wire.OK && regexp.MustCompile(b.Failure).MatchString(o.Text)
+}

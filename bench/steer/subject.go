@@ -1,0 +1,114 @@
+package steer
+
+// A Subject is a harness with its settings. Paths are relative to the root of the repository.
+type Subject struct {
+	Name  string
+	Set   string
+	Build Build
+	Test  string   // the fuzz function
+	Env   []string `json:",omitempty"`
+	Known string   `json:",omitempty"` // failed checks that do not end a run, so that they mask no bug
+	Apart string   `json:",omitempty"` // tells apart two bugs that fail the same check; see wire.Which
+	Bugs  []Bug    `json:",omitempty"` // a campaign ends when it has found all
+}
+
+// A Build is what subjects can share a binary for.
+type Build struct {
+	Name     string
+	Dir      string
+	With     []string `json:",omitempty"` // MODULE@VERSION
+	Sidecars []string `json:",omitempty"` // in FrozenDir
+}
+
+// FrozenDir has the annotations.
+const FrozenDir = "bench/steer/frozen"
+
+// A Bug is a kind of failure. Its patterns are regular expressions.
+type Bug struct {
+	Name     string
+	Failure  string // the text of the failure
+	Evidence string `json:",omitempty"` // a line of its timeline, where the text could have another cause
+}
+
+// The sets of subjects.
+const (
+	Toy     = "toy"
+	Tuning  = "tuning"   // hard bugs on which the search may be tuned
+	HeldOut = "held-out" // hard bugs on which it may not
+	Shallow = "shallow"
+	Further = "further" // hard bugs that take a campaign each, and count in no mean of the others
+	Depth   = "depth"
+	Goals   = "goals"
+)
+
+var (
+	lock      = Build{Name: "lock", Dir: "bench/testdata/lock"}
+	register  = Build{Name: "register", Dir: "examples/register"}
+	hashicorp = Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: []string{"hashicorp-raft.ijon"}}
+	etcd      = Build{Name: "etcd", Dir: "examples/etcd", Sidecars: []string{"etcd.ijon", "etcd-raft.ijon"}}
+	etcdTerm  = Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: []string{"term.ijon"}}
+	etcdGoals = Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: []string{"goals.ijon"}}
+	oldEtcd   = Build{
+		Name: "etcd-v3.5.1", Dir: "examples/etcd/v3.5", Sidecars: []string{"etcd-v3.5.ijon"},
+		With: []string{"go.etcd.io/etcd/server/v3@v3.5.1", "go.etcd.io/etcd/client/v3@v3.5.1"},
+	}
+	nats = Build{
+		Name: "nats-v2.11.8", Dir: "examples/nats", Sidecars: []string{"nats.ijon"},
+		With: []string{"github.com/nats-io/nats-server/v2@v2.11.8"},
+	}
+)
+
+// The toy's bug, and the length of its combination.
+const (
+	lockOpens = "the lock opens"
+	lockSteps = 12
+)
+
+// Subjects are all that is measured.
+var Subjects = []Subject{
+	{Name: "lock", Set: Toy, Build: lock, Test: "FuzzLock", Env: []string{"STEPS=12"}, Bugs: []Bug{
+		{Name: lockOpens, Failure: "the lock stays shut"},
+	}},
+
+	{Name: "raft-operator", Set: Tuning, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=nosnapshots,operator"}, Apart: "transfer in progress", Bugs: []Bug{
+		{Name: "hashicorp/raft 661", Failure: "always votesForTheNewest"},
+		{Name: "hashicorp/raft 695", Failure: "agree author"},
+		{Name: "hashicorp/raft 696", Failure: "no server leads.*leadership transfer in progress"},
+		{Name: "hashicorp/raft, sole voter", Failure: "no server leads, a: not the leader, b: not the leader, c: not the leader"},
+	}},
+
+	{Name: "raft-wal", Set: HeldOut, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []Bug{
+		{Name: "raft-wal, full file", Failure: "all servers catch up|what was written", Evidence: "segment is sealed"},
+	}},
+	{Name: "etcd-crowd", Set: HeldOut, Build: etcd, Test: "FuzzCrowd", Known: "revoked", Bugs: []Bug{
+		{Name: "etcd 18055", Failure: "failed to open snapshot backend"},
+		{Name: "etcd 22442", Failure: "always termsRise"},
+	}},
+	{Name: "etcd-v3.5.1", Set: HeldOut, Build: oldEtcd, Test: "FuzzEtcd", Known: "watch|revoked|back", Bugs: []Bug{
+		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
+		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)"},
+	}},
+
+	{Name: "register", Set: Shallow, Build: register, Test: "FuzzRegister", Bugs: []Bug{
+		{Name: "register, no repair", Failure: "reads never go back"},
+	}},
+	{Name: "raft-snapshots", Set: Shallow, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV="}, Bugs: []Bug{
+		{Name: "hashicorp/raft 697", Failure: "restored again and again"},
+	}},
+	{Name: "etcd-lease", Set: Shallow, Build: etcd, Test: "FuzzEtcd", Bugs: []Bug{
+		{Name: "etcd, renewed lease", Failure: "a lease that was revoked is gone"},
+	}},
+	{Name: "etcd-first-start", Set: Shallow, Build: etcd, Test: "FuzzAlone", Bugs: []Bug{
+		{Name: "etcd, first start", Failure: "what was written is there: context deadline exceeded"},
+	}},
+
+	{Name: "etcd-database", Set: Further, Build: etcd, Test: "FuzzAlone", Known: "what was written", Bugs: []Bug{
+		{Name: "etcd, half-initialized database", Failure: "failed to open database|Page expected|invalid freelist page"},
+	}},
+	{Name: "nats-stream", Set: Further, Build: nats, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
+		{Name: "nats-server 7297", Failure: "agree sender"},
+	}},
+
+	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Known: "revoked"},
+	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
+}
