@@ -254,8 +254,10 @@ func (s *search) further(c *candidate) {
 	}
 	start := s.maker.Prefix(best.from.Data, best.events)
 	s.goOn(c, start, best.from.base)
-	c.input = s.maker.Extend(append(c.input[:0], start...))
-	if s.rng.Intn(how.long) == 0 {
+	c.input = append(c.input[:0], start...)
+	repeats := s.rng.Intn(2) == 0 && s.repeat(c)
+	c.input = s.maker.Extend(c.input)
+	if !repeats && s.rng.Intn(how.long) == 0 {
 		c.input = s.maker.Grow(c.input, s.rng.Intn(s.sizes[s.rng.Intn(len(s.sizes))]))
 	}
 }
