@@ -48,7 +48,7 @@ func (s *Build) Run(ctx context.Context, t campaign.Target, p Plan) (Campaign, e
 	r, err := campaign.Run(enough, campaign.Config{
 		Target: t, Folder: folder, Events: uint64(p.Budget), Seed: p.Seed, Workers: 1, Timeout: campaign.DefaultTimeout,
 		Feedback: p.Arm.feedback, Goal: p.Arm.goal, Length: p.Arm.length, AtOnce: p.Arm.atOnce,
-		Unmuted: p.Arm.unmuted, NoSnapshots: p.Arm.noSnapshots,
+		Unminimized: true, Unmuted: p.Arm.unmuted, NoSnapshots: p.Arm.noSnapshots,
 		KeepGoing: p.Measure == States, Received: w.heard, Failed: w.failed,
 	})
 	if err == nil {
