@@ -9,7 +9,7 @@ import (
 
 const (
 	convergeTicks  = 4    // a heartbeat, a probe, a snapshot, and the entries after it
-	convergeSweeps = 1000 // one message may hold one entry
+	convergeSweeps = 1000 // beyond those for the backlog
 )
 
 // converge checks the leader at the end of the quiet phase. Its transport wrongly
@@ -44,7 +44,7 @@ func (c *cluster) converge() *sim.Violation {
 // deliverAll delivers until nothing waits.
 func (c *cluster) deliverAll() {
 	all := set(1)<<len(c.nodes) - 1
-	for range convergeSweeps {
+	for range convergeSweeps + 2*c.backlog() {
 		if c.net.InFlight() == 0 || c.violation != nil {
 			return
 		}

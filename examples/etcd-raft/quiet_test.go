@@ -46,7 +46,7 @@ func (c *cluster) Settle() *sim.Violation {
 		if c.stuck() {
 			break
 		}
-		if c.wait(g, ticks+c.catchUp(), c.undisturbed()) {
+		if c.wait(g, ticks+c.catchUp()+c.backlog(), c.undisturbed()) {
 			return c.converge()
 		}
 	}
