@@ -35,6 +35,7 @@ const (
 	VerbMaybe       Verb = "maybe"
 	VerbReachable   Verb = "reachable"
 	VerbUnreachable Verb = "unreachable"
+	VerbBuggify     Verb = "buggify"
 	VerbPlace       Verb = "place" // a failpoint; no directive has this verb
 )
 
@@ -43,8 +44,9 @@ type Origin string
 
 // The origins.
 const (
-	FromGofail    Origin = "gofail"    // a comment of go.etcd.io/gofail
-	FromFailpoint Origin = "failpoint" // a call of github.com/pingcap/failpoint
+	FromGofail     Origin = "gofail"     // a comment of go.etcd.io/gofail
+	FromFailpoint  Origin = "failpoint"  // a call of github.com/pingcap/failpoint
+	FromAntithesis Origin = "antithesis" // a call of github.com/antithesishq/antithesis-sdk-go
 )
 
 // A NumKind is how to decode the slots of an annotation.

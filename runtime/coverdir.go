@@ -181,8 +181,9 @@ func (c *coverDir) noteForgotten(items []int) {
 
 // StartTest marks the start of a test: bins first hit from now on are attributed to
 // it, and all groups forget their instances. Instrumented tests call it on entry. It
-// is a no-op unless the process writes coverage.
+// is a no-op unless the process writes coverage or has [EnvBuggify].
 func StartTest(name string) {
+	seedTest(name)
 	if c := coverage; c != nil {
 		if err := c.startTest(name); err != nil {
 			dieUncovered(err)

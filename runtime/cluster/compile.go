@@ -231,7 +231,8 @@ func declaredStates() (all []declaredState) {
 		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
 			d.hashed = a.Goal != ijon.ChangeGoal
 			d.anyValue, d.holds = d.hashed, d.hashed
-		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe, ijon.VerbPlace:
+		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
+		case ijon.VerbPlace, ijon.VerbBuggify:
 		default:
 			d.anyValue, d.holds, d.ranked = true, true, true
 		}

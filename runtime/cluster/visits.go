@@ -37,6 +37,7 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 		o.Sample = r.sample
 	}
 	ijon.Run{}.Observe(o)
+	ijon.Run{}.Simulate(worldOf(plan))
 	return r
 }
 

@@ -1,0 +1,58 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"syscall"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+// worldOf returns what annotations need to know of the run that has a plan.
+func worldOf(plan *abi.Plan) *ijon.World {
+	script := &deskOf(headOf(plan)).script
+	return &ijon.World{
+		Seed: func() uint64 { return script.seed },
+		Instant: func() uint64 {
+			m, _ := who()
+			return uint64(now())*(1+maxMachines) + uint64(m)
+		},
+		Awaits: func(name string) bool { return plan.Trigger.Name != 0 && plan.Trigger.Name == keyOf(name) },
+		Injected: func(details ijon.Details) bool {
+			m, _ := who()
+			return m > 0 && injected(plan.Faults[:plan.Planned], m, int64(now()), details)
+		},
+	}
+}
+
+// diskErrors are those that faults cause.
+var diskErrors = map[abi.FaultKind]syscall.Errno{abi.DiskError: syscall.EIO, abi.DiskFull: syscall.ENOSPC}
+
+// injected reports whether details mention the error of a disk fault that a machine has had
+// until some time. A server may remember an error long after the fault.
+func injected(faults []abi.Fault, machine int, until int64, details ijon.Details) bool {
+	for _, f := range faults {
+		if errno, ok := diskErrors[f.Kind]; ok && set(f.From).has(machine) && f.At <= until && mentions(details, errno) {
+			return true
+		}
+	}
+	return false
+}
+
+func mentions(details ijon.Details, errno syscall.Errno) bool {
+	for _, value := range details {
+		text, _ := value.(string)
+		if err, ok := value.(error); ok {
+			if errors.Is(err, errno) {
+				return true
+			}
+			text = fmt.Sprint(err)
+		}
+		if strings.Contains(text, errno.Error()) {
+			return true
+		}
+	}
+	return false
+}

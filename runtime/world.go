@@ -1,0 +1,20 @@
+package ijon
+
+// A World is what a simulator knows about a run and this package does not. The simulator
+// runs one goroutine at a time.
+type World struct {
+	Seed     func() uint64          // of the run; the same in all its processes
+	Instant  func() uint64          // differs between machines, and between times
+	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
+	Injected func(Details) bool     // whether an assertion is about an error that was injected
+}
+
+// world is nil outside of a simulator.
+var world *World
+
+// Simulate says that this process is part of a simulated run. Call it between runs.
+func (Run) Simulate(w *World) { world = w }
+
+// Seeded reports whether random numbers have to come from [Rand] for a run to replay. In a
+// simulator all sources are deterministic, and without an engine none has to be.
+func Seeded() bool { return on && world == nil }
