@@ -38,6 +38,8 @@ type Directive struct {
 	Trans  *Transitions // of a trans
 	Seq    *Sequence    // of a seq
 
+	Unusual *Unusual // of a buggify
+
 	argOff              int // offset after the verb
 	atOff, ifOff, byOff int // offsets of clauses
 }

@@ -95,6 +95,9 @@ func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
 	case rule.verb == Group || rule.verb.Member():
 		p.coverage(d, rule, seg)
 		return
+	case rule.verb == Buggify:
+		p.buggify(d, rule, seg)
+		return
 	case rule.max == 0:
 		p.nameAlone(d, rule, seg)
 		return

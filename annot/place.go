@@ -186,6 +186,8 @@ func (p *parser) watching(d *Directive, off int) bool {
 	switch {
 	case d.Verb.Control() || d.Verb == Ctx:
 		p.errorf(off, "put it into a function", "%s is about a block, and a field has none", d.Verb)
+	case d.Verb == Buggify:
+		p.errorf(off, "put it into a function", "buggify changes what a function does, and cannot watch a field")
 	case d.Verb == Group:
 		p.errorf(off, "put it into a function; a point of a field that names no group is sampled after each write", "a field is not where a group is sampled")
 	case d.Verb == Cross || d.Verb == Seq:

@@ -26,6 +26,7 @@ const (
 	Maybe       Verb = "maybe"
 	Reachable   Verb = "reachable"
 	Unreachable Verb = "unreachable"
+	Buggify     Verb = "buggify"
 	Group       Verb = "group"
 	Point       Verb = "point"
 	Cross       Verb = "cross"
@@ -76,6 +77,7 @@ var verbs = []verbRule{
 	{Maybe, "[NAME =] COND", 1, 1, byName},
 	{Reachable, "NAME", 0, 0, byName},
 	{Unreachable, "NAME", 0, 0, byName},
+	{Buggify, "NAME: X = V {, W}, or above an if NAME: true or NAME: false", 1, many, byName},
 	{Group, "G", 0, 0, ""},
 	{Point, "[G.]P = X", 1, 1, ""},
 	{Cross, "[[G.]C =] P*Q {*R}", 1, 1, byGroup},

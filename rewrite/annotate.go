@@ -9,9 +9,12 @@ import (
 )
 
 // statement makes the Go statement of a directive and registers its annotation.
-// Level is that of a ctx. It is empty when there are errors.
+// Level is that of a ctx. It is empty when there are errors, or the directive needs none.
 func (prog *program) statement(f *file, at expr.Spot, d *annot.Directive, level int, exit bool) (string, annot.Errors) {
 	from := origin{prog.annotations, f.pkg.PkgPath, at.Func, prog.At(d.Pos)}
+	if d.Verb == annot.Buggify && d.Unusual.Variable == nil {
+		return "", prog.planDecision(f, at, from, d)
+	}
 	return expr.Statement(prog.Program, at, from, d, level, exit)
 }
 

@@ -23,6 +23,7 @@ import (
 type testFlags struct {
 	dir         string
 	annotations list
+	buggify     uint64
 	with        list
 	gates       gates
 	seeding     seeding
@@ -32,6 +33,7 @@ func (f *testFlags) set() *flag.FlagSet {
 	fs := flag.NewFlagSet("test", flag.ContinueOnError)
 	fs.StringVar(&f.dir, "dir", "", "keep the copy and the coverage in `DIR` (default "+gotest.DefaultDir+" in the root of the module)")
 	fs.Var(&f.annotations, "annotations", "annotate by this `FILE.ijon` instead of those beside the packages; may be repeated")
+	fs.Uint64Var(&f.buggify, "buggify", 1, "the `SEED` that decides where //ijon:buggify fires; 0 is nowhere")
 	withFlag(fs, &f.with)
 	f.gates.flags(fs)
 	f.seeding.flags(fs)
@@ -88,7 +90,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 
 // cover runs go test on an instrumented copy, and reports what it has covered.
 func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) error {
-	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
+	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: func(format string, args ...any) { fmt.Fprintf(stderr, "ijongo: "+format+"\n", args...) },
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}

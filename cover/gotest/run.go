@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -25,6 +26,7 @@ type Config struct {
 	Args
 	Dir         string   // the folder; empty is .ijongo/test in the root of the module
 	Annotations []string // sidecar files; nil is every *.ijon file in the folders of the packages
+	Buggify     uint64   // the seed of the buggify annotations; with 0 none fires
 
 	Stdout, Stderr io.Writer // of go test
 	Logf           func(format string, args ...any)
@@ -128,6 +130,9 @@ func (r *runner) instrument(ctx context.Context) error {
 		return err
 	}
 	r.Warn(m)
+	if r.Buggify != 0 && slices.ContainsFunc(m.Annotations, func(a rewrite.Annotation) bool { return a.Verb == ijon.VerbBuggify }) {
+		r.Logf("buggify with seed %d (-buggify N takes another, 0 none)", r.Buggify)
+	}
 	return nil
 }
 
@@ -184,7 +189,7 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 	}
 	cmd := exec.CommandContext(ctx, "go", append(args, r.Rest...)...)
 	cmd.Dir = dir
-	cmd.Env = append(module.Env(dir), "IJONGO_COVERDIR="+r.raw)
+	cmd.Env = append(module.Env(dir), "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
 	cmd.Stdout, cmd.Stderr = r.Stdout, r.Stderr
 	endTogether(cmd)
 	err = cmd.Run()

@@ -21,6 +21,9 @@ type caller struct {
 // call is the call for a directive; what it is when there are errors does not
 // matter.
 func (c *caller) call(d *annot.Directive) string {
+	if d.Verb == annot.Buggify {
+		return c.buggify(d)
+	}
 	args := c.Operands(d.Args)
 	by := c.Key(c.Operands(d.By))
 	if len(c.Errors) > 0 || c.constant(d, args) {

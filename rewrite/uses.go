@@ -1,0 +1,91 @@
+package rewrite
+
+import (
+	"cmp"
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+
+	"golang.org/x/tools/go/types/typeutil"
+)
+
+// A use is one of a function of another package.
+type use struct {
+	fn   *types.Func
+	node ast.Node
+	call *ast.CallExpr // nil if the function is taken as a value
+}
+
+// usesOf returns the uses of the functions of a package.
+func (f *file) usesOf(path string) (uses []use) {
+	if f.pkg.Imports[path] == nil {
+		return nil
+	}
+	info := f.pkg.TypesInfo
+	belongs := func(fn *types.Func) bool {
+		return fn != nil && fn.Pkg() != nil && fn.Pkg().Path() == path && fn.Signature().Recv() == nil
+	}
+	var called token.Pos // the end of the function of the latest call
+	for n := range ast.Preorder(f.typed()) {
+		switch n := n.(type) {
+		case *ast.CallExpr:
+			if fn := typeutil.StaticCallee(info, n); belongs(fn) {
+				uses, called = append(uses, use{fn, n, n}), n.Fun.End()
+			}
+		case *ast.Ident:
+			if fn, _ := info.Uses[n].(*types.Func); belongs(fn) && n.Pos() >= called {
+				uses = append(uses, use{fn: fn, node: n})
+			}
+		}
+	}
+	return uses
+}
+
+// unusable says why the arguments of a use cannot be edited, if they cannot.
+func (u use) unusable(f *file) string {
+	switch {
+	case u.call == nil:
+		return "the function is not called here"
+	case len(u.call.Args) == 1 && isTuple(f.pkg.TypesInfo.TypeOf(u.call.Args[0])):
+		return "its arguments are the results of a call"
+	case f.cgo != nil: // the typed syntax has other offsets
+		return "the file uses cgo"
+	}
+	return ""
+}
+
+func isTuple(t types.Type) bool { _, ok := t.(*types.Tuple); return ok }
+
+// stringArgument returns the argument for the first parameter of type string, or nil.
+func (u use) stringArgument() ast.Expr {
+	params := u.fn.Signature().Params()
+	for i := range min(params.Len(), len(u.call.Args)) {
+		if types.Identical(params.At(i).Type(), types.Typ[types.String]) {
+			return u.call.Args[i]
+		}
+	}
+	return nil
+}
+
+// constantString returns the value of e if that is a constant string, and else "".
+func (f *file) constantString(e ast.Expr) string {
+	if v := f.pkg.TypesInfo.Types[e].Value; v != nil && v.Kind() == constant.String {
+		return constant.StringVal(v)
+	}
+	return ""
+}
+
+// wrap makes what is between two positions the last arguments of a call that begins with opening.
+func (f *file) wrap(from, to token.Pos, opening string) {
+	f.InsertFirst(f.tok.Offset(from), opening)
+	f.Insert(f.tok.Offset(to), ")")
+}
+
+// typed returns the syntax that was type-checked.
+func (f *file) typed() *ast.File { return cmp.Or(f.cgo, f.ast) }
+
+// position returns where a node of the typed syntax is in the source.
+func (prog *program) position(f *file, n ast.Node) token.Position {
+	return prog.Fset.PositionFor(n.Pos(), f.cgo != nil)
+}
