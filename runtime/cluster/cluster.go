@@ -67,6 +67,7 @@ type Cluster struct {
 
 	provisions     []provision
 	signs          []sign
+	protocols      []protocol
 	upgrades       []variable
 	operations     []func(machine string)
 	operationNames []string

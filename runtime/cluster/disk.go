@@ -23,7 +23,7 @@ func (h *harness) wipe(m int, _ *step) error {
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
 func (h *harness) corrupt(m int, s *step) error {
 	what, err := corruptBlock(ownFolder().disk(h.names[m]), s.text(), rand.New(rand.NewSource(int64(s.seed))))
-	lifecycle(h.names[m] + ": " + what)
+	h.tellOf(m, ": "+what)
 	return err
 }
 

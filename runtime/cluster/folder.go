@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"encoding/binary"
+	"encoding/hex"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -35,8 +36,10 @@ func (f folder) machines() string           { return f.file("machines") } // of 
 // end returns the last records of the timeline: what may differ in the next run, and
 // a hash of all decisions.
 func (f folder) end() (records []wire.Record, err error) {
-	err = f.reports("leak", func(machine string, fields []string) {
-		records = append(records, wire.Record{Kind: wire.Remark, Text: "the next run may differ: " + machine + " " + fields[0]})
+	err = f.reports(func(machine, kind string, fields []string) {
+		if kind == "leak" {
+			records = append(records, wire.Record{Kind: wire.Remark, Text: "the next run may differ: " + machine + " " + fields[0]})
+		}
 	})
 	if err != nil {
 		return nil, err
@@ -55,29 +58,58 @@ func (f folder) summary() (sum abi.Summary, err error) {
 	return sum, err
 }
 
-// packets returns a record for each packet with data, at the time when it arrives.
-func (f folder) packets(names roster) (records []wire.Record, err error) {
-	err = f.reports("packet", func(_ string, fields []string) {
-		if len(fields) < 5 { // half of a line, by a process that has crashed
-			return
+// packets returns the records of all that machines have sent, and that their disks have lost.
+func (f folder) packets(names roster, protocols []protocol) ([]wire.Record, error) {
+	dir, err := os.Getwd()
+	if err != nil {
+		return nil, err
+	}
+	t, l := newTraffic(names, protocols), &losses{names: names, dir: dir}
+	err = f.reports(func(_, kind string, line []string) {
+		fields := &fields{rest: line}
+		switch kind {
+		case "connect":
+			t.connect(fields)
+		case "packet":
+			t.packet(fields)
+		case "rare", "last", "lost", "torn":
+			l.add(kind, fields)
 		}
-		from, _ := strconv.Atoi(fields[0])
-		to, _ := strconv.Atoi(fields[1])
-		at, _ := strconv.ParseInt(fields[2], 10, 64)
-		text := strings.TrimRight(fields[4], " ")
-		if text == "" {
-			text = fields[3] + " bytes"
-		} else if text[0] == ' ' { // names among them
-			text = fields[3] + " bytes:" + text
-		}
-		records = append(records, wire.Record{At: time.Duration(at), Kind: wire.Packet, Machine: names[from], To: names[to], Text: text})
 	})
-	return records, err
+	return append(t.records(), l.records()...), err
 }
 
-// reports calls f for each line of a kind in the reports of the simulation, with the
-// machine that it is of and its other fields.
-func (f folder) reports(kind string, each func(machine string, fields []string)) error {
+// fields reads those of a line. A process that has crashed may have written half of one.
+type fields struct {
+	rest []string
+	bad  bool
+}
+
+func (f *fields) text() string {
+	if len(f.rest) == 0 {
+		f.bad = true
+		return ""
+	}
+	text := f.rest[0]
+	f.rest = f.rest[1:]
+	return text
+}
+
+func (f *fields) number() uint64 {
+	n, err := strconv.ParseUint(f.text(), 10, 64)
+	f.bad = f.bad || err != nil
+	return n
+}
+
+func (f *fields) bytes() []byte {
+	b, err := hex.DecodeString(f.text())
+	f.bad = f.bad || err != nil
+	return b
+}
+
+// reports calls f for each line in the reports of the simulation, with the
+// machine that it is of, its first field and the others.
+func (f folder) reports(each func(machine, kind string, fields []string)) error {
 	files, err := filepath.Glob(f.report() + "*")
 	if err != nil {
 		return err
@@ -88,8 +120,8 @@ func (f folder) reports(kind string, each func(machine string, fields []string))
 			return err
 		}
 		for _, line := range strings.Split(string(text), "\n") {
-			if fields := strings.Split(line, "\t"); fields[0] == kind && len(fields) > 1 {
-				each(machineOf(name[len(f.report()):]), fields[1:])
+			if fields := strings.Split(line, "\t"); len(fields) > 1 {
+				each(machineOf(name[len(f.report()):]), fields[0], fields[1:])
 			}
 		}
 	}

@@ -232,7 +232,7 @@ func (h *harness) told(from int, at time.Duration, text string) {
 	i := strings.IndexByte(text, 0)
 	topic, m := text[:i], Message{Machine: h.names[from], At: at, Text: text[i+1:]}
 	h.heard[topic] = append(h.heard[topic], m)
-	record(abi.Record{Kind: abi.RecordSaid}, "", m.Machine+" says "+topic+": "+m.Text)
+	record(abi.Record{Kind: abi.RecordSaid}, m.Machine, m.Machine+" says "+topic+": "+m.Text)
 	h.check(h.always)
 }
 

@@ -66,7 +66,7 @@ func (h *harness) restart(m int) {
 		must(chore())
 	}
 	l.chores = nil
-	lifecycle("start " + h.names[m])
+	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], "start "+h.names[m])
 	h.boot(m)
 	h.notify()
 }
@@ -113,11 +113,11 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 	}
 	switch {
 	case how == "kill" || how == "power":
-		lifecycle(h.names[m] + " is down")
+		h.tellOf(m, " is down")
 	case how == "exit" && h.had(m, at, at, abi.Terminate):
-		lifecycle(h.names[m] + " is down: " + cause)
+		h.tellOf(m, " is down: "+cause)
 	default:
-		lifecycle(h.names[m] + " has ended: " + cause)
+		h.tellOf(m, " has ended: "+cause)
 		if !h.MayExit && !h.had(m, l.began, at, abi.DiskError, abi.DiskFull) {
 			var last message
 			if how == "exit" { // a panic speaks for itself
@@ -150,3 +150,8 @@ func (h *harness) lost() (machines set) {
 }
 
 func lifecycle(text string) { record(abi.Record{Kind: abi.RecordLifecycle}, "", text) }
+
+// tellOf records the name of a machine and what has become of it, for that machine's lane.
+func (h *harness) tellOf(m int, what string) {
+	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], h.names[m]+what)
+}

@@ -86,7 +86,7 @@ func (h *harness) sawLine(m int, line string) {
 		}
 	}
 	if len(l.awaited) > 0 && len(awaited) == 0 {
-		lifecycle(name + " is ready")
+		record(abi.Record{Kind: abi.RecordLifecycle}, name, name+" is ready")
 		h.notify()
 	}
 	l.awaited = awaited

@@ -91,7 +91,7 @@ func (r *runner) play(input []byte) (*violation, error) {
 		return nil, nil
 	}
 	j.watch.Census = fuzz.Census()
-	v, output, err := r.once(j)
+	v, output, err := r.onceOrDebug(j)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +131,7 @@ func (r *runner) trace(j *job, v *violation, output []byte) ([]wire.Record, erro
 	if err != nil {
 		return nil, err
 	}
-	packets, err := r.folder.packets(r.roster())
+	packets, err := r.folder.packets(r.roster(), r.protocols)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (r *runner) trace(j *job, v *violation, output []byte) ([]wire.Record, erro
 		}
 		if again.key() == v.key() {
 			output = annotated
-			if packets, err = r.folder.packets(r.roster()); err != nil {
+			if packets, err = r.folder.packets(r.roster(), r.protocols); err != nil {
 				return nil, err
 			}
 		} else {
@@ -229,7 +229,9 @@ func (r *runner) harness(seed uint64, date string) (*exec.Cmd, *os.File, error) 
 		return nil, nil, err
 	}
 	packets := "/" // a name of the same length, so that the processes have the same memory
-	if ijon.Tracing() {
+	if ijon.Tracing() && len(r.protocols) > 0 {
+		packets = "*"
+	} else if ijon.Tracing() {
 		packets = "+"
 	}
 	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + r.folder.machines(),

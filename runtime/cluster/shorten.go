@@ -58,7 +58,7 @@ func shorten(records []wire.Record) []wire.Record {
 func distances(records []wire.Record) []int {
 	distance, d := make([]int, len(records)), 0
 	for i, r := range records {
-		if d++; r.Kind == wire.Injected || r.Kind == wire.Lifecycle || r.Kind == wire.Remark {
+		if d++; r.Kind == wire.Injected || r.Kind == wire.Lifecycle || r.Kind == wire.Disk || r.Kind == wire.Remark {
 			d = 0
 		}
 		distance[i] = d

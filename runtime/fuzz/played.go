@@ -8,6 +8,8 @@ var exchange struct {
 	played  *wire.Played
 	steerer Steerer
 	shared  *wire.Shared
+	stop    *wire.Stop
+	link    *link
 }
 
 // Census reports whether the run in progress is to record each state that it visits.
@@ -15,3 +17,9 @@ func Census() bool { return exchange.census }
 
 // Report adds to the outcome of the run in progress. It is for package cluster.
 func Report(p *wire.Played) { exchange.played = p }
+
+// Stop returns where the run in progress is to wait for a debugger, or nil.
+func Stop() *wire.Stop { return exchange.stop }
+
+// Stopped tells the campaign that it does.
+func Stopped(s wire.Stopped) { exchange.link.send(&wire.Message{Stopped: &s}) }

@@ -32,6 +32,7 @@ func (s *server) next() ([]byte, bool) {
 	}
 	s.timeline, s.touch = nil, request.Touch
 	exchange.census, exchange.played = request.Census, nil
+	exchange.stop, exchange.link = request.Stop, s.link
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
 		ijon.Trace(func(line string) { s.timeline = append(s.timeline, line) })

@@ -33,8 +33,9 @@ type Record struct {
 	Machine string `json:",omitempty"`
 	To      string `json:",omitempty"` // of a Packet
 	Step    int    `json:",omitempty"` // from 0, of the kinds that belong to a step
-	Name    string `json:",omitempty"` // of a state
+	Name    string `json:",omitempty"` // of a state; or the machine that a Lifecycle or Said record is about
 	Text    string `json:",omitempty"`
+	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
 }
 
 // A RecordKind says what a Record is.
@@ -45,6 +46,7 @@ const (
 	Printed    RecordKind = "printed"    // a line of a machine's output
 	Unlabeled  RecordKind = "unlabeled"  // a line that the Go runtime wrote, such as one of a panic
 	Packet     RecordKind = "packet"     // data arrives at To
+	Disk       RecordKind = "disk"       // what a power cut has lost, or the operation before a fault
 	Annotation RecordKind = "annotation" // an annotation has a new value
 	Said       RecordKind = "said"       // what a machine has told the harness
 	Injected   RecordKind = "injected"   // a trigger or a fault of a Step

@@ -86,6 +86,7 @@ type Message struct {
 	Covered     *Covered     `json:",omitempty"`
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
+	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
 	Error       string       `json:",omitempty"` // the target cannot continue
 	InCorpus    bool         `json:",omitempty"` // with Error: the corpus cannot be read or written, as on a full disk
@@ -216,6 +217,8 @@ type Request struct {
 
 	// Census asks a simulated cluster for the states that the run visits, and for its scenario.
 	Census bool `json:",omitempty"`
+
+	Stop *Stop `json:",omitempty"` // for a debugger
 }
 
 // A Fault is how a run failed.
