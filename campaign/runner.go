@@ -16,12 +16,13 @@ import (
 type Runner struct {
 	Timeout time.Duration // of one run, 0 is none; waiting for a core does not count
 
-	target Target
-	cover  *coverage           // counts the runs; may be nil
-	first  func(*wire.Covered) // receives what they hit first; may be nil
-	p      *process
-	slow   bool      // the last run took long
-	others []*Runner // for runs at the same time
+	target  Target
+	cover   *coverage           // counts the runs; may be nil
+	first   func(*wire.Covered) // receives what they hit first; may be nil
+	stopped func(wire.Stopped)  // for a request with a Stop
+	p       *process
+	slow    bool      // the last run took long
+	others  []*Runner // for runs at the same time
 }
 
 // errIdle is a process that died before it ran its input.
@@ -43,6 +44,9 @@ var errBusy = errors.New("the machine is too busy to distinguish a hang from a s
 func NewRunner(t Target, timeout time.Duration) *Runner {
 	return &Runner{Timeout: timeout, target: t}
 }
+
+// Target returns what the Runner runs.
+func (r *Runner) Target() Target { return r.target }
 
 // Fresh ends the process, so that the next run gets a new one. Call it to close a
 // Runner too.
@@ -127,6 +131,9 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			}
 			if m.Covered != nil && r.first != nil {
 				r.first(m.Covered)
+			}
+			if m.Stopped != nil && r.stopped != nil {
+				r.stopped(*m.Stopped)
 			}
 			if m.Outcome != nil {
 				return settled(*m.Outcome), nil

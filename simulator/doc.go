@@ -70,7 +70,8 @@
 //	IJONGO_DISK=...    a folder for the files of the process, and what its disk loses:
 //	                   root=DIR,cut=100 (see kernel/diskenv.go)
 //	IJONGO_REPORT=F    a file for what happened: disturbances, and how it ended;
-//	                   +F: and what each machine has sent to others
+//	                   +F: and what machines have sent, and their disks have lost;
+//	                   *F: the same, with all bytes of each packet
 //	IJONGO_TRACE=F     a file with a line for each turn
 //	IJONGO_TEST_SEED=N, IJONGO_TEST_WORLD=...
 //	                   in a test binary, replace the seed and the world after the last init

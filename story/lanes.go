@@ -42,6 +42,10 @@ func (l *lanes) draw(row *Row) string {
 		cells[l.at[row.Machine]] = '●'
 	case Log, Act:
 		cells[l.at[row.Machine]] = '○'
+	case Violated:
+		if row.Machine >= 0 {
+			cells[l.at[row.Machine]] = '✗'
+		}
 	}
 	return string(cells)
 }

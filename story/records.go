@@ -1,8 +1,6 @@
 package story
 
 import (
-	"slices"
-
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -15,7 +13,7 @@ func Of(records []wire.Record, timeline []string) *Story {
 	var names []string
 	for _, rec := range records {
 		if _, drawn := rowKinds[rec.Kind]; drawn {
-			names = append(names, rec.Machine, rec.To)
+			names = append(names, rec.Machine, rec.To, subject(rec))
 		}
 	}
 	r := &reader{Story: &Story{Machines: inLanes(names)}, event: -1}
@@ -27,7 +25,7 @@ func Of(records []wire.Record, timeline []string) *Story {
 
 // rowKinds has the kinds of record that are drawn.
 var rowKinds = map[wire.RecordKind]Kind{
-	wire.Printed: Log, wire.Said: Log, wire.Lifecycle: Log, wire.Packet: Message,
+	wire.Printed: Log, wire.Said: Log, wire.Lifecycle: Log, wire.Packet: Message, wire.Disk: Act,
 	wire.Injected: Note, wire.Unlabeled: Note, wire.Remark: Note, wire.Violation: Violated,
 }
 
@@ -40,10 +38,19 @@ func (r *reader) record(rec wire.Record) {
 		r.event = rec.Step
 	}
 	machine := -1
-	if slices.Contains([]Kind{Log, Message}, kind) {
-		machine = r.number(rec.Machine)
+	if kind != Note && (kind != Violated || rec.Machine != clients) {
+		machine = r.number(subject(rec))
 	}
-	if row := r.add(kind, machine, rec.Text); kind == Message {
-		row.To = r.number(rec.To)
+	row := r.add(kind, machine, rec.Text)
+	if row.vital = rec.Kind == wire.Disk; kind == Message {
+		row.To, row.hash = r.number(rec.To), rec.Hash
 	}
+}
+
+// subject returns the machine in whose lane a record is: the harness writes some about others.
+func subject(rec wire.Record) string {
+	if rec.Name != "" && (rec.Kind == wire.Lifecycle || rec.Kind == wire.Said) {
+		return rec.Name
+	}
+	return rec.Machine
 }

@@ -20,7 +20,9 @@ type Row struct {
 	Machine int // that it happens on, or that sends a message; -1 for none
 	To      int // that a message is for
 	Text    string
-	again   int // rows that are left out here because they come again
+	again   int    // rows that are left out here because they come again
+	hash    uint32 // of the bytes of a message
+	vital   bool   // no brief story leaves it out
 }
 
 // Kind is what happens in a row.

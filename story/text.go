@@ -54,7 +54,7 @@ func (s *Story) Brief(first, last int) *Story {
 		if row.Event != event {
 			event, at = row.Event, i
 		}
-		matters := row.Kind == Note && row.again == 0
+		matters := row.Kind == Note && row.again == 0 || row.vital
 		if row.Kind == Log {
 			like := number.ReplaceAllString(row.Text, "N")
 			matters = !printed[like]
@@ -82,7 +82,11 @@ func folded(rows []Row) (all []Row) {
 		length, times := refrain(rows)
 		all = append(all, rows[:length]...)
 		if times > 1 {
-			all = append(all, Row{Event: rows[0].Event, Machine: -1, Text: fmt.Sprintf("… the same %d more times", times-1), again: length * (times - 1)})
+			text := fmt.Sprintf("… the same %d more times", times-1)
+			if !slices.Equal(rows[:length*(times-1)], rows[length:length*times]) {
+				text = fmt.Sprintf("… %d more times, with other bytes", times-1)
+			}
+			all = append(all, Row{Event: rows[0].Event, Machine: -1, Text: text, again: length * (times - 1)})
 		}
 		rows = rows[length*times:]
 	}
@@ -94,7 +98,7 @@ func folded(rows []Row) (all []Row) {
 func refrain(rows []Row) (length, times int) {
 	for length := 1; length <= longestRefrain; length++ {
 		times := 1
-		for end := length * (times + 1); end <= len(rows) && slices.Equal(rows[:length], rows[end-length:end]); end += length {
+		for end := length * (times + 1); end <= len(rows) && slices.EqualFunc(rows[:length], rows[end-length:end], lookAlike); end += length {
 			times++
 		}
 		if times > 2 {
@@ -102,4 +106,10 @@ func refrain(rows []Row) (length, times int) {
 		}
 	}
 	return 1, 1
+}
+
+// lookAlike reports whether two rows are drawn alike. Their messages may differ in what is not shown.
+func lookAlike(a, b Row) bool {
+	a.hash = b.hash
+	return a == b
 }

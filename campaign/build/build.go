@@ -157,15 +157,15 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if err := p.compilePrograms(ctx, out, dir); err != nil {
 		return nil, err
 	}
-	return m, p.blameC(ctx, compile(ctx, p, o.Target, out, filepath.Join(dir, binary)))
+	return m, p.blameC(ctx, compile(ctx, p, linkTarget(o.Target, false), out, filepath.Join(dir, binary)))
 }
 
-func compile(ctx context.Context, p *Package, target, out, path string) error {
+func compile(ctx context.Context, p *Package, ldflags, out, path string) error {
 	flags, err := p.simulation(ctx)
 	if err != nil {
 		return err
 	}
-	return goBuild(ctx, out, p.ImportPath, path, append([]string{"test", "-c", "-vet=off", linkTarget(target)}, flags...))
+	return goBuild(ctx, out, p.ImportPath, path, append([]string{"test", "-c", "-vet=off", ldflags}, flags...))
 }
 
 // goBuild lets the go command build a package of a copy, in place of the file that is there.
@@ -188,17 +188,22 @@ func goBuild(ctx context.Context, out, pkg, path string, args []string) error {
 	return os.Rename(path+".new", path) // a process that runs the old one keeps it
 }
 
-// linkTarget returns the flag that puts the fuzz function into the binary, and leaves out
+// linkTarget returns the flag that puts the fuzz function into the binary, and may leave out
 // what only a debugger reads: that takes a third of the time of a small build. It repeats
 // the linker flags in the user's GOFLAGS, which the command line would replace.
-func linkTarget(target string) string {
+func linkTarget(target string, dwarf bool) string {
 	flags := ""
 	for _, f := range strings.Fields(os.Getenv("GOFLAGS")) {
 		if v, ok := strings.CutPrefix(strings.TrimLeft(f, "-"), "ldflags="); ok {
 			flags = v + " "
 		}
 	}
-	return "-ldflags=-w " + flags + "-X " + targetVariable + "=" + target
+	if dwarf { // the flags are part of the program, so both forms have the same length
+		flags += "-s=0 -w=0 "
+	} else {
+		flags = "-s=0 -w=1 " + flags
+	}
+	return "-ldflags=" + flags + "-X " + targetVariable + "=" + target
 }
 
 const targetVariable = "github.com/ijongo/ijongo/runtime/afl.target"

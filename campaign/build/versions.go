@@ -66,7 +66,7 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 	if err := m.RepeatReplacements(dir); err != nil {
 		return err
 	}
-	if err := run(slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-ldflags=-w", "-o", file + ".new"}, flags, []string{path})...); err != nil {
+	if err := run(slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-o", file + ".new"}, flags, []string{path})...); err != nil {
 		return err
 	}
 	return os.Rename(file+".new", file)

@@ -26,7 +26,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 3
+const Version = 4
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -239,6 +239,16 @@ type Head struct {
 	Pause   uint32 // a futex
 	_       uint32
 	Desk    [1 << 16]uint64 // belongs to package cluster
+
+	Breakpoint Breakpoint
+}
+
+// A Breakpoint stops the process of a machine for a debugger, before its first turn from an
+// instant on. Like a pause, it leaves no trace in the run.
+type Breakpoint struct {
+	State   uint32 // a futex with the values of Head.Pause
+	Machine int32
+	At      int64 // the machine sets it to when it has stopped
 }
 
 // The values of Head.Pause. A pause takes no simulated time, and leaves no trace in the run.

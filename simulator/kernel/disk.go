@@ -22,6 +22,8 @@ type disk struct {
 	synced  instant  // the latest sync
 	rare    bool     // an operation was one after which faults do more harm than after others
 
+	latest, latestRare Operation
+
 	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
 	idle  bool   // a sync does nothing
 	cutAt int    // the operation at which the power fails, or 0
@@ -115,7 +117,7 @@ func (d *disk) save(p place, i *inode) (back, last func()) {
 		at := d.lost + "/" + decimal(d.saved)
 		if link(p.real, at) == nil {
 			i.saved++
-			return func() { rename(at, p.real) }, func() { i.saved--; remove(at, 0) }
+			return func() { i.saved--; rename(at, p.real) }, func() { i.saved--; remove(at, 0) }
 		}
 	}
 	return func() {}, func() {}
@@ -129,7 +131,7 @@ func (d *disk) renamed(p place, c change) {
 	c.number, c.to = d.count+1, p.name
 	d.changes = append(d.changes, c)
 	d.next()
-	d.rare = d.rare || c.last != nil
+	d.did(c.operation(), c.last != nil)
 	if len(d.changes) > 1000 { // the disk does not wait for ever
 		d.last(d.changes[500].number, nil)
 	}
@@ -164,7 +166,7 @@ func (d *disk) syncPart(o *file, part span) error {
 	}
 	d.f.sleep(takes)
 	now := d.f.k.net.now()
-	d.rare = d.rare || o.is(syscall.S_IFDIR) || now-d.synced > quiet
+	d.did(Operation{Call: "fsync", Name: or(o.name, "/")}, o.is(syscall.S_IFDIR) || now-d.synced > quiet)
 	d.synced = now
 	if d.suffers(DiskError) != nil {
 		o.inode.drop(&d.f.k.random)
@@ -197,6 +199,7 @@ func (d *disk) syncAll() {
 		i.capture(everything, upto)
 	}
 	d.f.sleep(d.f.latency())
+	d.did(Operation{Call: "sync"}, false)
 	if d.idle {
 		return
 	}
@@ -216,6 +219,7 @@ func (k *Kernel) PowerCut(seed uint64) {
 	if d == nil {
 		return
 	}
+	k.report("last", d.latest)
 	k.files.stamp()
 	for _, i := range d.dirty {
 		if i.unsure() {
@@ -231,7 +235,12 @@ func (k *Kernel) PowerCut(seed uint64) {
 		// If later changes are durable, a link may be where a directory was.
 		if c, t := d.changes[n], k.files.tree; t.reaches(c.to) && t.reaches(c.from) {
 			c.undo()
+			k.report("lost", c.operation())
 		}
+	}
+	for _, i := range d.dirty { // only now it is known which files there are
+		k.reportLosses(i)
+		i.writes = nil
 	}
 }
 

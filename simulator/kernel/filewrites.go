@@ -81,6 +81,7 @@ func (d *disk) write(o *file, a Args) (int, error) {
 		d.before(i, fd, i.length, 0, at+size)
 	default:
 		d.next()
+		d.did(Operation{Call: "write", Name: o.name, At: at, Size: size}, false)
 	}
 	n, err := raw(a)
 	if err != nil || int64(n) < size {
@@ -168,7 +169,6 @@ func (d *disk) truncate(i *inode, fd int, to int64) error {
 		return nil
 	}
 	if to < i.length {
-		d.rare = true
 		i.capture(everything, d.count)
 		defer i.reimage()
 	}
@@ -218,6 +218,7 @@ func (d *disk) truncateAt(p place, to int64) error {
 	defer closeRaw(fd)
 	i := d.f.inodeAt(p)
 	i.measure(d.f.stat.Size)
+	i.name = p.name
 	defer i.release()
 	return d.truncate(i, fd, to)
 }

@@ -23,6 +23,7 @@ type inode struct {
 	fifo                *pipe
 
 	// For a file on a disk that may be full, or lose what was not synced:
+	name      string // its latest, for reports
 	length    int64
 	measured  bool     // allocated is known
 	allocated spans    // where a write needs no new block

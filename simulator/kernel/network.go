@@ -147,6 +147,9 @@ type Kernel struct {
 	// Rare is called after an operation of the disk that is rare, such as a rename. It may be nil.
 	Rare func()
 
+	// Report is told by PowerCut which operation was the "last", and which are "lost" or "torn". It may be nil.
+	Report func(fate string, op Operation)
+
 	net       *Network
 	remote    *remote // if this one only stands in for it
 	since     instant // when it was started

@@ -128,6 +128,7 @@ func (f *files) opened(fd int, p place, flags uintptr) (*file, error) {
 	i.measure(st.Size)
 	i.own = i.own || p.own && f.disk != nil
 	i.opened++
+	i.name = or(p.name, i.name)
 	p.mode = st.Mode
 	o := &file{place: p, flags: flags, inode: i, refs: 1}
 	f.open[fd] = o

@@ -45,7 +45,7 @@ func (k *Kernel) callRenameat2(a Args) (int, error) {
 	case flags == renameExchange:
 		return 0, f.exchange(from, to)
 	}
-	return 0, f.rename(from, to, flags)
+	return 0, f.rename(i, from, to, flags)
 }
 
 func renameAt(from, to place, flags uintptr) error {
@@ -85,7 +85,8 @@ func (f *files) renamable(from, to place, flags uintptr) error {
 	return nil
 }
 
-func (f *files) rename(from, to place, flags uintptr) error {
+// rename gives the file i another name.
+func (f *files) rename(i *inode, from, to place, flags uintptr) error {
 	t := f.tree
 	hide := t.hider(from, to)
 	if err := f.claim(&from); err != nil {
@@ -113,8 +114,10 @@ func (f *files) rename(from, to place, flags uintptr) error {
 	to.own, to.mode = !to.outside, from.mode
 	f.moved(from, to, v.inode)
 	f.unlinked(v)
+	i.name = to.name
 	f.disk.renamed(to, change{from: from.name, last: last, undo: func() {
 		rename(to.real, from.real)
+		i.name = from.name
 		back()
 		hide(false)
 	}})

@@ -16,6 +16,8 @@ type write struct {
 	old      []byte // what lay there
 	from, to int64  // length of the file
 	pinned   bool   // msync has made it durable, but not those before it
+
+	dropped, redone bool // some of it, by lose
 }
 
 // Linux writes by itself what has waited for long or is much.
@@ -28,6 +30,10 @@ const (
 // if that is 0. Fd is a descriptor of the file.
 func (d *disk) before(i *inode, fd int, at, size, to int64) {
 	w := write{number: d.next(), at: at, size: size, from: i.length, to: to}
+	if o := d.f.open[fd]; o != nil {
+		i.name = o.name // a directory may have been renamed
+	}
+	d.did(w.operation(i), to < i.length)
 	end := i.length
 	if size > 0 {
 		end = min(end, at+size)
@@ -157,7 +163,6 @@ func (i *inode) lose(seed *uint64) {
 		}
 		i.writes[n].redo(i.held, done[n], each, seed)
 	}
-	i.writes = nil
 }
 
 // A fate is how much of a write, or of all writes of a file, gets to the disk.
@@ -173,7 +178,11 @@ const (
 
 // redo does a write again.
 func (w *write) redo(fd int, b []byte, how fate, seed *uint64) {
-	gets := func() bool { return how == whole || how != missing && draw(seed)&1 == 0 }
+	gets := func() bool {
+		got := how == whole || how != missing && draw(seed)&1 == 0
+		w.dropped, w.redone = w.dropped || !got, w.redone || got
+		return got
+	}
 	if w.size == 0 && gets() {
 		resize(fd, w.to)
 	}
@@ -193,6 +202,7 @@ func (i *inode) drop(seed *uint64) {
 		return
 	}
 	i.lose(seed)
+	i.writes = nil
 	resize(i.held, i.length)
 	i.reimage()
 	i.last(0)

@@ -10,7 +10,8 @@ import (
 type simFile struct {
 	name string
 	open bool
-	more bool // packets too: its name was given as +NAME
+	more bool // packets and disks too: its name was given as +NAME, or as *NAME
+	all  bool // the latter: packets with all their bytes
 	fd   int32
 	n    int
 	text [1 << 14]byte
@@ -25,7 +26,8 @@ func (f *simFile) create() {
 		return
 	}
 	name := f.name
-	if f.more = name[0] == '+'; f.more {
+	f.all = name[0] == '*'
+	if f.more = f.all || name[0] == '+'; f.more {
 		name = name[1:]
 	}
 	const flags = 0x241                                // O_WRONLY|O_CREAT|O_TRUNC
@@ -142,98 +144,6 @@ func simLeak(what string) {
 		f.string(what)
 		f.string("\n")
 	}
-}
-
-// simReportPacket notes what a program sends to another machine, and when it arrives: the
-// number of bytes, the words that they begin with, and those after an empty line, where HTTP
-// has the body. Of other protocols it notes the names in the bytes, such as a key.
-//
-//go:linkname simReportPacket
-func simReportPacket(from, to int32, at int64, data []byte) {
-	f := &simReport
-	if !f.more {
-		return
-	}
-	f.string("packet\t")
-	f.number(uint64(from))
-	f.string("\t")
-	f.number(uint64(to))
-	f.string("\t")
-	f.number(uint64(at))
-	f.string("\t")
-	f.number(uint64(len(data)))
-	f.string("\t")
-	if !f.words(data, simNameSize) && !f.frames(data) {
-		f.names(data)
-	}
-	for i := 3; i < len(data); i++ {
-		if data[i-3] == '\r' && data[i-2] == '\n' && data[i-1] == '\r' && data[i] == '\n' {
-			if body := data[i+1:]; len(body) > 0 && ' ' < body[0] && body[0] <= '~' {
-				f.string(" ")
-				f.words(body, 1)
-			}
-			break
-		}
-	}
-	f.string("\n")
-}
-
-// words writes the beginning of data, as long as it is text. It reports false if that is too short.
-func (f *simFile) words(data []byte, least int) bool {
-	n := 0
-	for n < len(data) && n < 100 && ' ' <= data[n] && data[n] <= '~' {
-		n++
-	}
-	if n < least {
-		return false
-	}
-	f.string(unsafe.String(unsafe.SliceData(data), n))
-	return true
-}
-
-// frames writes the names in frames of HTTP/2, without those of headers, which are compressed. It
-// reports false if data is something else.
-func (f *simFile) frames(data []byte) bool {
-	const head, headers, continuation = 9, 1, 9
-	for pass := range 2 { // to see whether all are frames, and then to write
-		for rest := data; len(rest) > 0; {
-			if len(rest) < head || rest[3] > continuation {
-				return false
-			}
-			end := head + int(rest[0])<<16 + int(rest[1])<<8 + int(rest[2])
-			if end > len(rest) {
-				return false
-			}
-			if pass == 1 && rest[3] != headers && rest[3] != continuation {
-				f.names(rest[head:end])
-			}
-			rest = rest[end:]
-		}
-	}
-	return true
-}
-
-// simNameSize is the length from which on bytes are a name. Shorter ones are found anywhere.
-const simNameSize = 4
-
-// names writes the first names in data, each after a space.
-func (f *simFile) names(data []byte) {
-	for i, n := 0, 0; i < len(data) && n < 8; i++ {
-		end := i
-		for end < len(data) && simInName(data[end]) {
-			end++
-		}
-		if end-i >= simNameSize {
-			f.string(" ")
-			f.string(unsafe.String(&data[i], min(end-i, 32)))
-			n++
-		}
-		i = end
-	}
-}
-
-func simInName(c byte) bool {
-	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || c == '_' || c == '-' || c == '/' || c == '.'
 }
 
 func simReportEnd(cause string, code int) {

@@ -51,6 +51,7 @@ func simPick(pp *p) *g {
 		if simClock.now >= simCluster.until {
 			simPassTo(simClock.now)
 		}
+		simAwaitDebugger()
 		if gp := simMailman(); gp != nil {
 			t.holder.set(gp)
 			return gp

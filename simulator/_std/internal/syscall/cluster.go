@@ -44,9 +44,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	n.Number, n.Least, n.Label = m.number, least, true
 	n.Start = time.Now().Add(-time.Duration(simNow()))
 	n.Wire = func(to int, at time.Duration, message []byte) {
-		if p := parsePacket(message); p.kind == packetData || p.kind == packetDatagram {
-			simReportPacket(int32(number), int32(to), int64(at), p.data)
-		}
+		m.reportPacket(to, at, parsePacket(message))
 		m.post(to, at, abi.MailPacket, message)
 	}
 	m.wake = make(chan struct{}, 1)
@@ -61,6 +59,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	if number > 0 {
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }
+		m.k.Report = m.reportDisk
 		m.root()
 	}
 	go m.takeMail()
@@ -155,7 +154,7 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpHear:
 		return m.hear(memory(a.B, a.C)), nil
 	case abi.OpMark:
-		m.rare(uint64(a.B))
+		m.rare(uint64(a.B), false)
 		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil

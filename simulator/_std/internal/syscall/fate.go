@@ -143,7 +143,8 @@ func (m *member) crash(f Fault) {
 
 // rare is called when a goroutine does something that the program seldom does, and faults wait for
 // that. If it runs code at which the search is aimed, place says which, and others wait for it.
-func (m *member) rare(place uint64) {
+// Call says that it was a system call.
+func (m *member) rare(place uint64, call bool) {
 	now := instant(simNow())
 	for i := range m.k.net.Faults {
 		f := &m.k.net.Faults[i]
@@ -151,13 +152,13 @@ func (m *member) rare(place uint64) {
 			continue
 		}
 		if f.strikes(Late, m.number, now) {
-			m.struck(i)
+			m.struck(i, call)
 			defer time.Sleep(time.Duration(f.Arg))
 		}
 		if !f.strikes(RareKill, m.number, now) && !f.strikes(RarePower, m.number, now) {
 			continue
 		}
-		m.struck(i)
+		m.struck(i, call)
 		m.over(i)
 		if f.Arg == 0 { // at once: the program does nothing more
 			simKeeps()

@@ -58,7 +58,12 @@ func simSetAtPanic(f func())
 func simReports() (report, trace, shared string)
 
 //go:linkname simReportPacket runtime.simReportPacket
-func simReportPacket(from, to int32, at int64, data []byte)
+//go:noescape
+func simReportPacket(numbers []uint64, data []byte)
+
+//go:linkname simReportFields runtime.simReportFields
+//go:noescape
+func simReportFields(kind, word, name, other string, numbers []uint64)
 
 //go:linkname simWatchOrders runtime.simWatchOrders
 func simWatchOrders(first *abi.Orders)

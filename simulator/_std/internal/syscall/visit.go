@@ -69,9 +69,10 @@ func (m *member) rareCall(trap uintptr) {
 		*t = abi.Trigger{Machines: t.Machines, Call: uint32(1 + n)}
 	}
 	if t.Call == uint32(1+n) && t.Machines>>uint(m.number)&1 != 0 {
+		m.reportDisk("rare", m.k.LatestRare())
 		m.visit(bytesOf(&abi.Visit{Call: t.Call, Stops: true}))
 	}
-	m.rare(0)
+	m.rare(0, true)
 }
 
 // rareKind returns the one of abi.RareCalls that a system call belongs to, on any architecture.
@@ -87,8 +88,11 @@ func rareKind(call string) string {
 	return "truncate" // also by open
 }
 
-// struck records, for a census, that a fault with a window strikes now.
-func (m *member) struck(fault int) {
+// struck records that a fault with a window strikes now, perhaps after a system call.
+func (m *member) struck(fault int, call bool) {
+	if call {
+		m.reportDisk("rare", m.k.LatestRare())
+	}
 	if m.plan.Watch.Census {
 		m.note(abi.Record{Kind: abi.RecordStruck, Step: int32(m.plan.Faults[fault].Step)}, "")
 	}

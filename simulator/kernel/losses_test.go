@@ -1,0 +1,56 @@
+//go:build linux
+
+package kernel
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/synctest"
+)
+
+// What a power cut reports is what the next process finds.
+func TestLosses(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range uint64(60) {
+		synctest.Test(t, func(t *testing.T) {
+			own, dir := t.TempDir(), t.TempDir()
+			k := boot(t, own)
+			for _, text := range []string{"old", "fresh"} {
+				fd := must[int](t)(call(k, syscall.SYS_OPENAT, atCWD, dir+"/next", syscall.O_CREAT|syscall.O_WRONLY, 0o600))
+				must[int](t)(call(k, syscall.SYS_WRITE, fd, text, len(text)))
+				must[int](t)(call(k, syscall.SYS_CLOSE, fd))
+				must[int](t)(call(k, sysRenameat2, atCWD, dir+"/next", atCWD, dir+"/file", 0))
+			}
+			var reports []string
+			k.Report = func(fate string, op Operation) {
+				reports = append(reports, strings.ReplaceAll(fmt.Sprint(fate, " ", op), dir+"/", ""))
+			}
+			k.PowerCut(seed)
+			end(k)
+			check(t, "the first report", reports[0], "last {rename next file 0 0}")
+			k = boot(t, own)
+			defer end(k)
+			for _, name := range []string{"file", "next"} {
+				size := -1
+				if fd, err := call(k, syscall.SYS_OPENAT, atCWD, dir+"/"+name, syscall.O_RDONLY, 0); err == nil {
+					size = int(length(fd))
+				}
+				lost := slices.ContainsFunc(reports, func(r string) bool { return strings.HasPrefix(r, "lost {write "+name+" ") })
+				if lost != (size == 0) {
+					t.Errorf("seed %d: %s has size %d, and the reports are %q", seed, name, size, reports)
+				}
+			}
+			for _, r := range reports {
+				seen[r] = true
+			}
+		})
+	}
+	for _, want := range []string{"lost {write file  0 5}", "lost {write file  0 3}", "lost {rename next file 0 0}", "lost {create next  0 0}"} {
+		if !seen[want] {
+			t.Errorf("no seed reports %q", want)
+		}
+	}
+}
