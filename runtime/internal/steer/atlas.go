@@ -72,22 +72,33 @@ const (
 func newAtlas(topics []Topic) *atlas {
 	a := &atlas{named: map[string]*topic{}}
 	a.wants.On = true
-	for _, t := range topics {
-		if a.named[t.Name] == nil && len(a.topics) < topicSlots/2 {
-			a.addTopic(&topic{Topic: t, values: map[string]*cell{}})
-		}
-	}
+	a.Learn(topics)
 	return a
 }
 
-func (a *atlas) addTopic(t *topic) {
-	a.topics = append(a.topics, t)
+// Learn adds the topics that are new. A program may declare some during a search.
+func (a *atlas) Learn(topics []Topic) {
+	for _, t := range topics {
+		if a.named[t.title()] == nil && len(a.topics) < topicSlots/2 {
+			a.addTopic(&topic{Topic: t, values: map[string]*cell{}})
+		}
+	}
+}
+
+func (t *Topic) title() string {
 	if t.Call {
-		a.named[callName(t.Name)] = t
+		return callName(t.Name)
+	}
+	return t.Name
+}
+
+func (a *atlas) addTopic(t *topic) {
+	a.topics, a.named[t.title()] = append(a.topics, t), t
+	if t.Call {
 		a.cell(t, "")
 		return
 	}
-	a.named[t.Name], t.slot = t, a.wants.topic(Key(t.Name))
+	t.slot = a.wants.topic(Key(t.Name))
 	a.wants.topics[t.slot] = topicSlot{key: Key(t.Name), valued: t.Valued, changes: t.Changes, grows: true, spans: t.Spans}
 	if t.Ranked {
 		t.ladder = &ladder{topic: t, stride: 1}

@@ -184,15 +184,13 @@ func (t *trip) nextTry(c *cell) try {
 			return hint
 		}
 	}
-	for { // to wait always fits
+	for range t.rows {
 		i := c.tries.next(t.rows, t.Order^stateKey(Key(c.topic.Name), Key(c.value)), t.Part, t.Parts)
-		if try := t.rows[i].draw(t.RNG); try.fits(&t.Config, &t.at) || t.RNG.Intn(len(t.rows)) == 0 {
-			if !try.fits(&t.Config, &t.at) {
-				try = t.rows[0].draw(t.RNG)
-			}
+		if try := t.rows[i].draw(t.RNG); try.fits(&t.Config, &t.at) {
 			return try
 		}
 	}
+	return t.rows[0].draw(t.RNG) // to wait always fits
 }
 
 // disturb chooses the action of a timed step: a second fault around the machine of the last
