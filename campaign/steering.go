@@ -39,8 +39,13 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 	all.Branches += sum.Branches
 	all.Replays += sum.Replays
 	all.Adopted += sum.Adopted
-	for i := range min(len(all.Topics), len(sum.Topics)) { // all processes have the same
-		t, other := &all.Topics[i], sum.Topics[i]
+	for _, other := range sum.Topics {
+		i := slices.IndexFunc(all.Topics, func(t wire.Topic) bool { return t.Name == other.Name })
+		if i < 0 {
+			all.Topics = append(all.Topics, other)
+			continue
+		}
+		t := &all.Topics[i]
 		t.States, t.Struck, t.Strikes = max(t.States, other.States), max(t.Struck, other.Struck), t.Strikes+other.Strikes
 		if other.Rank > t.Rank {
 			t.Best, t.Rank, t.Steps = other.Best, other.Rank, other.Steps

@@ -1,0 +1,51 @@
+package campaign
+
+import (
+	"reflect"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+func TestChooseSteering(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		config  Config
+		cluster bool
+		want    wire.SteerMode
+		mutates bool
+	}{
+		{"a cluster", Config{}, true, wire.SteerOn, false},
+		{"with a goal", Config{Goal: "election", AtOnce: true}, true, wire.SteerOn, false},
+		{"at random", Config{Steer: wire.SteerOff}, true, wire.SteerOff, false},
+		{"aimed", Config{Goal: ijon.ChangeGoal}, true, wire.SteerOff, true},
+		{"guided", Config{AtOnce: true}, true, wire.SteerOff, true},
+		{"a library", Config{}, false, wire.SteerOff, true},
+	} {
+		d := new(wire.Description)
+		if c.cluster {
+			d.Random = 1
+		}
+		c.config.Feedback = []string{"edges"}
+		c.config.fill()
+		if c.config.chooseSteering(d); c.config.Steer != c.want || (c.config.Feedback != nil) != c.mutates {
+			t.Errorf("%s: mode %q with feedback %v", c.name, c.config.Steer, c.config.Feedback)
+		}
+	}
+}
+
+func TestAddSteering(t *testing.T) {
+	a := &wire.Steering{States: 3, Struck: 2, Strikes: 10, Adopted: 1, Topics: []wire.Topic{
+		{Name: "term", States: 2, Struck: 2, Strikes: 10, Best: "9", Rank: 9, Steps: 7}, {Name: "elected", States: 1},
+	}}
+	b := &wire.Steering{States: 4, Struck: 1, Strikes: 5, Note: "cgo", Topics: []wire.Topic{
+		{Name: "term", States: 4, Struck: 1, Strikes: 5, Best: "5", Rank: 5, Steps: 3},
+	}}
+	want := &wire.Steering{States: 4, Struck: 2, Strikes: 15, Adopted: 1, Note: "cgo", Topics: []wire.Topic{
+		{Name: "term", States: 4, Struck: 2, Strikes: 15, Best: "9", Rank: 9, Steps: 7}, {Name: "elected", States: 1},
+	}}
+	if got := addSteering(addSteering(addSteering(nil, a), nil), b); !reflect.DeepEqual(got, want) || b.Topics[0].Strikes != 5 {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
