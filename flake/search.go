@@ -222,7 +222,7 @@ func (s *Search) seed(ctx context.Context, t *Trial) error {
 	if s.Ran != nil && t.members == nil {
 		s.Ran(t.Test, t.done)
 	}
-	if s.Budget > 0 && t.started < t.seeds && !t.hopeless() && int64(t.CPU/s.Budget) >= int64(t.seeds) {
+	if s.Budget > 0 && t.members == nil && t.started < t.seeds && !t.hopeless() && int64(t.CPU/s.Budget) >= int64(t.seeds) {
 		t.seeds, t.OverBudget = t.started, true
 	}
 	if n == 0 && t.members == nil && s.Together != Never && !slices.ContainsFunc(t.peers, func(p *Trial) bool { return p.Runs == 0 }) {
