@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/results"
 )
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -44,7 +42,7 @@ func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target
 	if t, err := targetOf(ctx, dir, stderr); t != nil || err != nil {
 		return t, err
 	}
-	pkg, err := build.Find(ctx, arg)
+	pkg, err := findPackage(ctx, arg)
 	if source, _ := filepath.Glob(filepath.Join(dir, "*.go")); err != nil && len(source) == 0 {
 		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", campaign.NoFolder(arg))
 	}
@@ -55,7 +53,7 @@ func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target
 	if err != nil {
 		return nil, err
 	}
-	dir = filepath.Join(pkg.Dir, results.Home, name)
+	dir = defaultDir(pkg, name)
 	t, err := targetOf(ctx, dir, stderr)
 	if t == nil && err == nil {
 		err = fmt.Errorf("ijongo cmin: %s: no campaign directory (run ijongo fuzz first, or name the directory)", dir)

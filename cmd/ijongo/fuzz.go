@@ -23,7 +23,6 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -231,6 +230,9 @@ func (f *fuzzFlags) take(args []string) error {
 }
 
 func (f *fuzzFlags) check(args []string) error {
+	if len(args) == 0 && bundled != nil {
+		args = []string{"./..."}
+	}
 	if several(args) {
 		f.patterns, args = args, args[:1]
 	}
@@ -279,7 +281,7 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 	if err := useTags(f.tags); err != nil {
 		return nil, err
 	}
-	pkg, err := build.Find(ctx, f.pkg)
+	pkg, err := findPackage(ctx, f.pkg)
 	if err != nil {
 		return nil, err
 	}
@@ -292,7 +294,7 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 	}
 	dir := f.dir
 	if dir == "" {
-		dir = filepath.Join(pkg.Dir, results.Home, name) + versionSuffix(f.with) + f.shard.dirSuffix()
+		dir = defaultDir(pkg, name) + versionSuffix(f.with) + f.shard.dirSuffix()
 	}
 	if dir, err = filepath.Abs(dir); err != nil {
 		return nil, err
@@ -301,7 +303,7 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 	if pkg.Simulated {
 		info.Date = cmp.Or(f.date, simulator.FormatDate(simulator.Today()))
 	}
-	if f.changed != "" {
+	if info.Changed = f.changed; f.changed != "" && bundled == nil {
 		if info.Changed, err = change.Resolve(ctx, pkg.Dir, f.changed); err != nil {
 			return nil, fmt.Errorf("-changed %s: %w (write a branch, tag or commit, FILE.diff or FILE.patch, or MODULE@VERSION of a dependency)", f.changed, err)
 		}
@@ -317,13 +319,15 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 		}
 		info.Annotations = append(info.Annotations, a)
 	}
-	return &target{pkg: pkg, name: name, dir: dir, as: f.name, info: info, stderr: stderr}, nil
+	t := &target{pkg: pkg, name: name, dir: dir, as: f.name, info: info, stderr: stderr}
+	t.adoptSettings()
+	return t, nil
 }
 
 // testdata is the folder in which go test looks for inputs, or empty if nothing may be
 // written beside the package. What fails with other versions does not belong there.
 func (f *fuzzFlags) testdata(t *target) string {
-	if f.dir != "" || len(f.with) > 0 {
+	if f.dir != "" || bundled != nil || len(f.with) > 0 {
 		return ""
 	}
 	return filepath.Join(t.pkg.Dir, "testdata", "fuzz", t.name)

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
 )
 
@@ -50,17 +49,11 @@ func (f *fuzzFlags) functions(ctx context.Context) (list []*fuzzed, err error) {
 	if err := useTags(f.tags); err != nil {
 		return nil, err
 	}
-	packages, err := build.List(ctx, f.patterns...)
+	packages, err := ownPackages(ctx, f.patterns)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range packages {
-		if !p.InMainModule() {
-			continue
-		}
-		if err := p.Scan(); err != nil {
-			return nil, err
-		}
 		for _, name := range p.Targets {
 			if run.MatchString(name) {
 				list = append(list, &fuzzed{Package: p.ImportPath, Target: name, dir: p.Dir})

@@ -60,6 +60,7 @@ var commandGroups = []struct {
 		{"strip", "[flags] PACKAGES", "remove every annotation from the source", runStrip},
 	}},
 	{"Other tools:", []command{
+		{"bundle", "[flags] PACKAGES", "build once, for machines without Go or the source", runBundle},
 		{"build", "[flags] PACKAGE", "build a fuzz test as one binary for afl-fuzz", runBuild},
 		{"mutator", "[flags] PACKAGE", "build a custom mutator for afl-fuzz", runMutator},
 		{"overlay", "", "print the build overlay for deterministic simulation", runOverlay},
@@ -136,6 +137,9 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	for _, g := range commandGroups {
 		for _, c := range g.commands {
 			if c.name == name {
+				if err := openOwnBundle(); err != nil {
+					return err
+				}
 				return c.run(ctx, rest, stdout, stderr)
 			}
 		}

@@ -7,12 +7,14 @@ import (
 	"os"
 	"path/filepath"
 	"time"
-
-	"github.com/ijongo/ijongo/campaign/build"
 )
 
 // isPackage reports whether path is a directory with tests, and not that of a failure.
 func isPackage(path string) bool {
+	if bundled != nil {
+		_, err := bundled.Match(path)
+		return err == nil
+	}
 	tests, _ := filepath.Glob(filepath.Join(globQuote(path), "*_test.go")) // the pattern is right
 	_, err := os.Stat(filepath.Join(path, "input"))
 	return len(tests) > 0 && err != nil
@@ -21,7 +23,7 @@ func isPackage(path string) bool {
 // openPackage builds the cluster harness in dir whose name matches run. Its input is empty,
 // which makes a run without faults.
 func openPackage(ctx context.Context, dir, run string, v variant, timeout time.Duration, stderr io.Writer) (*schedule, error) {
-	pkg, err := build.Find(ctx, dir)
+	pkg, err := findPackage(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -33,6 +35,7 @@ func openPackage(ctx context.Context, dir, run string, v variant, timeout time.D
 	if s.target, err = targetBeside(ctx, pkg.Dir, name, stderr); err != nil {
 		return nil, err
 	}
+	s.target.adoptSettings()
 	if err := s.vary(ctx, v); err != nil {
 		return nil, err
 	}

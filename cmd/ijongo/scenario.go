@@ -86,24 +86,24 @@ func inTestdata(dir, kind string) (pkg, name string, ok bool) {
 	return filepath.Dir(testdata), filepath.Base(dir), filepath.Base(parent) == kind && filepath.Base(testdata) == "testdata"
 }
 
-// home returns the package of a scenario, and its fuzz function if the place of the file says
-// which. A file that is in no package belongs to the current directory.
-func (f *scenarioFile) home() (pkg, name string) {
+// home returns the package of a scenario, and its import path and fuzz function if the place of
+// the file tells them. A file that is in no package belongs to the current directory.
+func (f *scenarioFile) home() (pkg, importPath, name string) {
 	if pkg, name, ok := inTestdata(filepath.Dir(f.path), "scenarios"); ok {
-		return pkg, name
+		return pkg, "", name
 	}
 	for dir := filepath.Dir(f.path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if info, err := campaign.ReadInfo(dir); err == nil {
-			return info.PackageDir(dir), info.Target
+			return info.PackageDir(dir), info.Package, info.Target
 		}
 		if tests, _ := filepath.Glob(filepath.Join(globQuote(dir), "*_test.go")); len(tests) > 0 {
-			return dir, ""
+			return dir, "", ""
 		}
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
 			break
 		}
 	}
-	return ".", ""
+	return ".", "", ""
 }
 
 func globQuote(path string) string {
@@ -128,8 +128,8 @@ func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, e
 	if err := useTags(f.Build.Tags); err != nil {
 		return nil, err
 	}
-	dir, name := f.home()
-	pkg, err := build.Find(ctx, dir)
+	dir, importPath, name := f.home()
+	pkg, err := packageOf(ctx, dir, importPath, cmp.Or(f.Test, name))
 	if err != nil {
 		return nil, fmt.Errorf("the package of %s: %w", f.path, err)
 	}
@@ -140,7 +140,7 @@ func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, e
 		return nil, f.errorf(scenario.Pos{}, "no fuzz function %q in %s (write a line: test NAME, with one of %s)", name, pkg.ImportPath, strings.Join(pkg.Targets, ", "))
 	}
 	t := &target{pkg: pkg, name: name, stderr: stderr, scenario: f}
-	t.dir = filepath.Join(pkg.Dir, results.Home, name+scenarioSuffix) + versionSuffix(f.Build.With)
+	t.dir = defaultDir(pkg, name) + scenarioSuffix + versionSuffix(f.Build.With)
 	t.info = campaign.Info{Target: name, Package: pkg.ImportPath, Dir: pkg.Dir, Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
 	t.info.Use(f.Scenario, pkg.Dir)
 	return t, useVersions(ctx, pkg.Dir, t.info.With)

@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -221,7 +219,7 @@ func targetOf(ctx context.Context, dir string, stderr io.Writer) (*target, error
 	if err := useTags(info.Tags); err != nil {
 		return nil, err
 	}
-	pkg, err := build.Find(ctx, info.Dir)
+	pkg, err := packageOf(ctx, info.Dir, info.Package, info.Target)
 	if err != nil {
 		return nil, fmt.Errorf("the package of the campaign in %s: %w", dir, err)
 	}
@@ -231,22 +229,22 @@ func targetOf(ctx context.Context, dir string, stderr io.Writer) (*target, error
 	if !slices.Contains(pkg.Targets, info.Target) {
 		return nil, fmt.Errorf("%s: there is no %s any more", pkg.ImportPath, info.Target)
 	}
-	return &target{pkg: pkg, name: info.Target, dir: dir, info: *info, stderr: stderr}, nil
+	return &target{pkg: pkg, name: info.Target, dir: dir, info: info.Moved(pkg.Dir), stderr: stderr}, nil
 }
 
 // targetBeside is the fuzz function name of the package in dir.
 func targetBeside(ctx context.Context, dir, name string, stderr io.Writer) (*target, error) {
-	home := filepath.Join(dir, results.Home, name)
+	pkg, err := packageOf(ctx, dir, "", name)
+	if err != nil {
+		return nil, err
+	}
+	home := defaultDir(pkg, name)
 	t, err := targetOf(ctx, home, stderr)
 	if t != nil {
 		t.info.Setting = campaign.Setting{} // the campaign was perhaps another one
 	}
 	if t != nil || err != nil {
 		return t, err
-	}
-	pkg, err := build.Find(ctx, dir)
-	if err != nil {
-		return nil, err
 	}
 	if !slices.Contains(pkg.Targets, name) {
 		return nil, fmt.Errorf("%s: no fuzz function %s", pkg.ImportPath, name)

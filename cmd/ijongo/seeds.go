@@ -135,11 +135,7 @@ func (s *seeding) searchAll(ctx context.Context, seeds flake.Seeds) (err error) 
 		return err
 	}
 	defer func() { err = errors.Join(err, scratch.Remove()) }()
-	c, err := s.suite(ctx, scratch)
-	if err != nil {
-		return err
-	}
-	packages, err := c.Packages(ctx)
+	c, packages, err := s.packages(ctx, scratch)
 	if err != nil {
 		return err
 	}
@@ -269,17 +265,19 @@ func (s *seeding) choose() (flake.Seeds, error) {
 	return all, nil
 }
 
-// suite says how the tests are built.
-func (s *seeding) suite(ctx context.Context, scratch *flake.Scratch) (*suite.Config, error) {
-	overlay, err := simulator.Overlay(ctx, ".")
-	if err != nil {
-		return nil, err
-	}
-	return &suite.Config{
-		Patterns: s.args.Packages, Flags: s.build, Overlay: overlay, Changed: s.changed,
+// packages returns those to test, and how they are built.
+func (s *seeding) packages(ctx context.Context, scratch *flake.Scratch) (c *suite.Config, list []suite.Package, err error) {
+	c = &suite.Config{
+		Patterns: s.args.Packages, Flags: s.build, Changed: s.changed,
 		Run: s.args.Value("run"), Skip: s.args.Value("skip"),
 		Args: slices.Concat(s.test, s.args.Rest[min(len(s.args.Rest), 1):]), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
-	}, nil
+	}
+	if bundled != nil {
+		list, err = s.bundledPackages(c)
+	} else if c.Overlay, err = simulator.Overlay(ctx, "."); err == nil {
+		list, err = c.Packages(ctx)
+	}
+	return c, list, err
 }
 
 // workers is how many processes run at a time: as many as go test -p says.

@@ -29,6 +29,7 @@ type seedGate struct {
 	github   bool
 
 	known *baseline.File
+	lines map[string][]string // in a bundle, the source that known quotes
 }
 
 const (
@@ -65,7 +66,7 @@ func (g *seedGate) open(ctx context.Context, set map[string]bool) (err error) {
 	}
 	g.github = g.github || g.ci && !set["github"] && os.Getenv("GITHUB_ACTIONS") == "true"
 	g.known = new(baseline.File)
-	if g.file == "" && (g.ci || g.update) {
+	if g.file == "" && (g.ci || g.update) && bundled == nil {
 		root, err := moduleOf(ctx, []string{"."})
 		if err != nil { // as in the root of a workspace
 			root = "."
@@ -90,7 +91,7 @@ func (g *seedGate) open(ctx context.Context, set map[string]bool) (err error) {
 // note says why a finding does not fail the command, or nothing if it does.
 func (g *seedGate) note(f *flake.Flake) string {
 	switch {
-	case g.known.Has(baseline.Of(f, g.maxDelay)):
+	case g.known.HasAt(baseline.Of(f, g.maxDelay), f.Failure, g.lines):
 		return "known, listed in " + near(g.file)
 	case !g.bounded:
 		return ""

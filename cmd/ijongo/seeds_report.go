@@ -1,13 +1,11 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -119,13 +117,13 @@ func (s *seeding) untested(trials []*flake.Trial) bool {
 // overBudget names the tests that ran fewer seeds than were asked for.
 func (s *seeding) overBudget(trials []*flake.Trial) {
 	var names []string
-	for _, t := range slices.Concat(trials, s.groups) {
+	for _, t := range trials {
 		if t.OverBudget {
-			names = append(names, fmt.Sprintf("%s (%d)", cmp.Or(t.Name, "tests of "+t.Binary.Package+" together"), t.Runs))
+			names = append(names, fmt.Sprintf("%s (%d)", t.Name, t.Runs))
 		}
 	}
 	if names != nil {
-		fmt.Fprintf(s.stderr, "ijongo: fewer seeds for what needs more than %v of CPU time per seed: %s (raise -budget)\n", s.gate.budget, strings.Join(names, ", "))
+		fmt.Fprintf(s.stderr, "ijongo: fewer seeds for tests that need more than %v of CPU time per seed: %s (raise -budget)\n", s.gate.budget, strings.Join(names, ", "))
 	}
 }
 
@@ -171,7 +169,7 @@ func (s *seeding) writeJUnit(trials []*flake.Trial) error {
 
 // again is the command that runs a flake again from the current directory.
 func (s *seeding) again(f *flake.Flake) string {
-	words := append(strings.Fields(self()), "test", "-seed", fmt.Sprint(f.Seed))
+	words := []string{"test", "-seed", fmt.Sprint(f.Seed)}
 	if f.Recipe != nil {
 		words = append(words, "-recipe", f.Recipe.String())
 	}
@@ -197,11 +195,11 @@ func (s *seeding) again(f *flake.Flake) string {
 	for _, flag := range s.test {
 		words = append(words, strings.Replace(flag, "-test.", "-", 1))
 	}
-	dir := near(f.Dir)
-	if !filepath.IsAbs(dir) && dir != "." {
-		dir = "./" + dir
+	pkg := localPath(near(f.Dir))
+	if bundled != nil {
+		pkg = f.Package
 	}
-	return quote.Shell(append(append(words, dir), s.args.Rest...)...)
+	return selfCommand(append(append(words, pkg), s.args.Rest...)...)
 }
 
 // keep copies the binary of the one test that was run out of the directory that is

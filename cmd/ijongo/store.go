@@ -14,7 +14,6 @@ import (
 
 	"golang.org/x/mod/module"
 
-	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/bucket/cloud"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -80,7 +79,7 @@ func (s *store) mirror(ctx context.Context, stderr io.Writer, fill download) (di
 // packageDir finds the target's package. Only a replay needs it, and reports if it is not there.
 func (s *store) packageDir(ctx context.Context, fallback string) string {
 	if module.CheckImportPath(s.Package) == nil {
-		if pkg, err := build.Find(ctx, s.Package); err == nil {
+		if pkg, err := findPackage(ctx, s.Package); err == nil {
 			return pkg.Dir
 		}
 	}

@@ -14,6 +14,8 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/bundle"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -58,6 +60,9 @@ func (t *target) open(ctx context.Context) (*campaign.Folder, *build.Binary, err
 
 // build builds the target in dir, with the places that its scenario waits for.
 func (t *target) build(ctx context.Context, dir string) (*build.Binary, error) {
+	if bundled != nil {
+		return t.bundledBinary()
+	}
 	o := t.options()
 	if t.scenario == nil {
 		return build.Build(ctx, t.pkg, o, dir, t.logf)
@@ -84,6 +89,8 @@ func (t *target) binary(ctx context.Context) (campaign.Target, error) {
 	switch {
 	case err == nil:
 		err = f.Close()
+	case errors.Is(err, campaign.ErrLocked) && bundled != nil:
+		b, err = t.bundledBinary()
 	case errors.Is(err, campaign.ErrLocked):
 		var current error
 		b, current = build.Current(ctx, t.pkg, t.options(), filepath.Join(t.dir, "build"))
@@ -111,7 +118,7 @@ func (t *target) describe(ctx context.Context, b *build.Binary) (*wire.Descripti
 // aside returns the target of the campaign directory if that is current. Otherwise it builds
 // one in a temporary directory, which remove deletes.
 func (t *target) aside(ctx context.Context) (b *build.Binary, remove func() error, err error) {
-	if t.scenario == nil {
+	if t.scenario == nil && bundled == nil {
 		b, err = build.Current(ctx, t.pkg, t.options(), filepath.Join(t.dir, "build"))
 	}
 	if b != nil || err != nil {
@@ -144,7 +151,7 @@ func withFlag(fs *flag.FlagSet, versions *list) {
 // useVersions makes all go commands build the module around dir with other versions of its
 // dependencies, and not with those of an earlier call.
 func useVersions(ctx context.Context, dir string, versions []string) error {
-	if len(versions) == 0 {
+	if len(versions) == 0 || bundled != nil {
 		return nil
 	}
 	if err := module.Use(ctx, dir, versions); err != nil {
@@ -173,6 +180,9 @@ func versionSuffix(versions []string) (suffix string) {
 
 // self is the command with which the user has called this program.
 func self() string {
+	if bundled != nil {
+		return quote.Shell(localPath(near(filepath.Join(bundled.Dir, bundle.Command))))
+	}
 	path, err := os.Executable()
 	if err != nil || !strings.Contains(filepath.ToSlash(path), "/go-build") {
 		return "ijongo"

@@ -47,6 +47,9 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
+	if bundled != nil {
+		return f.runBundled(ctx, fs, a, stdout, stderr)
+	}
 	if err := useTags(a.Tags); err != nil {
 		return err
 	}

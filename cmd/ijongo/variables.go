@@ -15,7 +15,7 @@ func (t *target) recordVariables() error {
 	if !t.pkg.Simulated {
 		return nil
 	}
-	names, err := t.pkg.Variables()
+	names, err := t.variables()
 	for _, name := range names {
 		switch value, set := os.LookupEnv(name); {
 		case !set || checkScenarioVariable(name) != nil:

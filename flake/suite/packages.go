@@ -19,6 +19,7 @@ import (
 type Package struct {
 	ImportPath string
 	Dir        string
+	Binary     string   // its test binary, if that is built already
 	Done       bool     // Build has built it, or failed to
 	deps       []string // what the tests are built of
 }

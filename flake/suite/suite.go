@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -30,7 +31,10 @@ type Config struct {
 	Scratch   *flake.Scratch
 	Date      time.Time // when the clock starts; zero is the simulator's fixed date
 
-	goroot  string
+	// GOROOT is that of the packages' binaries if they are built already. The go command is
+	// then not needed.
+	GOROOT string
+
 	sources []string       // the Go files of the main module
 	base    *revision.Base // of Changed; nil without
 }
@@ -57,13 +61,10 @@ func (c *Config) Packages(ctx context.Context) ([]Package, error) {
 // and only one processor. Build returns how many were done when ctx ended.
 func (c *Config) Build(ctx context.Context, packages []Package, tests chan<- []*flake.Test) (done int, err error) {
 	defer close(tests)
-	goroot, err := goCommand(ctx, c.Dir, "env", "GOROOT")
-	if err != nil {
-		return 0, err
-	}
-	c.goroot = strings.TrimSpace(string(goroot))
-	if c.Overlay, err = c.preemptible(ctx); err != nil {
-		return 0, err
+	if slices.ContainsFunc(packages, func(p Package) bool { return p.Binary == "" }) {
+		if err := c.prepare(ctx); err != nil {
+			return 0, err
+		}
 	}
 	var (
 		mu      sync.Mutex
@@ -100,11 +101,9 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 	}
 	b := &flake.Binary{
 		Package: p.ImportPath, Dir: p.Dir, Path: filepath.Join(dir, path.Base(p.ImportPath)+".test"),
-		Args: slices.Clone(c.Args), GOROOT: c.goroot, Wall: c.Wall, Leaks: c.Leaks, Forks: true, Date: c.Date, Scratch: c.Scratch,
+		Args: slices.Clone(c.Args), GOROOT: c.GOROOT, Wall: c.Wall, Leaks: c.Leaks, Forks: true, Date: c.Date, Scratch: c.Scratch,
 	}
-	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
-	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", b.Path}, c.Flags...)
-	if _, err := goCommand(ctx, c.Dir, append(args, p.ImportPath)...); err != nil {
+	if err := c.compile(ctx, p, b.Path); err != nil {
 		return err
 	}
 	list, err := b.Tests(ctx, c.Run, c.Skip)
@@ -117,4 +116,26 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// prepare does what all builds share.
+func (c *Config) prepare(ctx context.Context) error {
+	goroot, err := goCommand(ctx, c.Dir, "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	c.GOROOT = strings.TrimSpace(string(goroot))
+	c.Overlay, err = c.preemptible(ctx)
+	return err
+}
+
+// compile puts the test binary at file, a name that tests see and that is the same on all machines.
+func (c *Config) compile(ctx context.Context, p Package, file string) error {
+	if p.Binary != "" {
+		return os.Symlink(p.Binary, file)
+	}
+	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
+	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", file}, c.Flags...)
+	_, err := goCommand(ctx, c.Dir, append(args, p.ImportPath)...)
+	return err
 }
