@@ -19,6 +19,8 @@
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
 //	go run ./bench clusters     run random schedules of whole servers twice, compare them, and say what they cost
 //	go run ./bench reuse        many runs of a small cluster in one process: are they the same, what do they cost, does it grow
+//	go run ./bench shards       the runs of two shards, and of one campaign with two workers
+//	go run ./bench traffic      the requests and bytes of a shard, in simulated fleets of up to 256
 //	go run ./bench systems      how soon random and guided search find bugs of released versions of servers
 //	go run ./bench long         what a random and a guided campaign find in a server within an hour
 //	go run ./bench steer FIGURE the search that states steer against random search, on whole servers: toy, bugs, depth or goals
@@ -54,9 +56,9 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "reuse": reuse, "systems": systems, "long": long, "steer": steered, "recipes": recipes}
+	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "reuse": reuse, "shards": shards, "traffic": traffic, "systems": systems, "long": long, "steer": steered, "recipes": recipes}
 	if commands[args[0]] == nil {
-		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, std, planted, recipes, disks, clusters, reuse, systems, long and steer)", args[0])
+		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, std, planted, recipes, disks, clusters, reuse, shards, traffic, systems, long and steer)", args[0])
 	}
 	return commands[args[0]](ctx, args[1:])
 }

@@ -135,13 +135,13 @@ func testShardCluster(t *testing.T) {
 		t.Skip("clusters need Linux")
 	}
 	t.Parallel()
-	pkg, err := filepath.Abs("../../examples/register")
+	pkg, err := filepath.Abs("../../bench/testdata/lock")
 	if err != nil {
 		t.Fatal(err)
 	}
 	f := newTestFleet(t, pkg)
 	for _, id := range []string{"1/2", "2/2"} {
-		f.start(id, "-run", "FuzzRepaired", "-seed", "1", "-execs", "100").end(0, 0)
+		f.start(id, "-seed", "1", "-execs", "40", "-seek", "the lock stays shut").end(0, 0)
 	}
 	r := f.status(0)
 	if first, second := r.Shards[0], r.Shards[1]; first.Stored == 0 || first.Adopted != 0 || second.Imported == 0 || second.Adopted == 0 {
