@@ -68,6 +68,8 @@ stage_examples() {
 	done
 	# It shares the harness of examples/etcd, which has to compile with both releases.
 	go -C examples/etcd/v3.5 vet ./...
+	# Kubernetes' types are large, so they are neither optimized nor analyzed.
+	go -C examples/fleet/check test -vet=off -gcflags='k8s.io/...=-N -l'
 }
 
 # Tests that begin at the same time would each compile the simulated standard library.

@@ -1,0 +1,90 @@
+// Package check validates the files in the directory above. It is a module of its own, so that
+// Kubernetes and actionlint are no dependencies of ijongo.
+package check
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rhysd/actionlint"
+	batch "k8s.io/api/batch/v1"
+	core "k8s.io/api/core/v1"
+	"sigs.k8s.io/json"
+	"sigs.k8s.io/yaml"
+)
+
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func lint(t *testing.T, name, workflow string) []*actionlint.Error {
+	t.Helper()
+	linter, err := actionlint.NewLinter(io.Discard, new(actionlint.LinterOptions))
+	if err != nil {
+		t.Fatal(err)
+	}
+	found, err := linter.Lint(name, []byte(workflow), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return found
+}
+
+func TestWorkflows(t *testing.T) {
+	for _, name := range []string{"pull-request.yml", "nightly.yml"} {
+		workflow := read(t, name)
+		for _, err := range lint(t, name, workflow) {
+			t.Error(err)
+		}
+		if len(lint(t, name, strings.ReplaceAll(workflow, "${{ github.", "${{ github.x"))) == 0 {
+			t.Errorf("%s: a misspelled expression passes", name)
+		}
+	}
+}
+
+// decode is as strict as the API server: names are case-sensitive, and none is unknown or repeated.
+func decode(manifest string) (job batch.Job, err error) {
+	text, err := yaml.YAMLToJSONStrict([]byte(manifest))
+	if err != nil {
+		return job, err
+	}
+	strict, err := json.UnmarshalStrict(text, &job)
+	return job, errors.Join(append(strict, err)...)
+}
+
+func TestJob(t *testing.T) {
+	manifest := read(t, "kubernetes.yaml")
+	if _, err := decode(strings.Replace(manifest, "workingDir", "workingdir", 1)); err == nil {
+		t.Error("a misspelled field passes")
+	}
+	job, err := decode(manifest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	spec, pod := job.Spec, job.Spec.Template.Spec
+	count := core.EnvVar{Name: "IJONGO_SHARDS", Value: fmt.Sprint(*spec.Completions)}
+	for want, ok := range map[string]bool{
+		"a Job of batch/v1":                   job.GroupVersionKind() == batch.SchemeGroupVersion.WithKind("Job"),
+		"indexed completion":                  *spec.CompletionMode == batch.IndexedCompletion,
+		"as many shards as completions":       slices.Contains(pod.Containers[0].Env, count),
+		"one copy of a shard at a time":       *spec.PodReplacementPolicy == batch.Failed,
+		"no restarts, for the failure policy": pod.RestartPolicy == core.RestartPolicyNever,
+		"evictions ignored":                   spec.PodFailurePolicy.Rules[0].Action == batch.PodFailurePolicyActionIgnore,
+		"no retry after a finding":            spec.PodFailurePolicy.Rules[1].Action == batch.PodFailurePolicyActionFailIndex && spec.BackoffLimitPerIndex != nil,
+	} {
+		if !ok {
+			t.Error("want", want)
+		}
+	}
+}

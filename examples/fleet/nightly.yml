@@ -1,0 +1,77 @@
+# Copy to .github/workflows. It builds once, searches on eight runners, and reports one result.
+# Set the variables IJONGO_STORE (s3://BUCKET/PREFIX), AWS_ROLE and AWS_REGION of the repository.
+name: ijongo nightly
+on:
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+  id-token: write # for the credentials of the store
+
+concurrency: ijongo-nightly
+
+env:
+  STORE: ${{ vars.IJONGO_STORE }}
+  IJONGO_JOB: ${{ github.run_id }}
+
+jobs:
+  bundle:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - run: ijongo bundle -o bundle -run FuzzCluster ./raft
+      - run: tar -cf bundle.tar bundle # artifacts lose file modes
+      - uses: actions/upload-artifact@v6
+        with:
+          name: bundle
+          path: bundle.tar
+
+  search:
+    needs: bundle
+    runs-on: ubuntu-latest
+    timeout-minutes: 270
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: bundle
+      - run: tar -xf bundle.tar
+      - uses: aws-actions/configure-aws-credentials@v5
+        with:
+          role-to-assume: ${{ vars.AWS_ROLE }}
+          aws-region: ${{ vars.AWS_REGION }}
+          role-duration-seconds: 18000 # longer than the search; the role must allow it
+      - run: bundle/ijongo fuzz -store "$STORE" -shard "$SHARD" -keep-going -time 4h
+        env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+
+  report:
+    needs: [bundle, search]
+    if: ${{ !cancelled() && needs.bundle.result == 'success' }}
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6 # for the source in the report
+      - uses: actions/download-artifact@v7
+        with:
+          name: bundle
+      - run: tar -xf bundle.tar
+      - uses: aws-actions/configure-aws-credentials@v5
+        with:
+          role-to-assume: ${{ vars.AWS_ROLE }}
+          aws-region: ${{ vars.AWS_REGION }}
+      - run: bundle/ijongo cover export -html report.html "$STORE"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: report
+          path: report.html
+      - run: bundle/ijongo status -markdown "$STORE" >>"$GITHUB_STEP_SUMMARY"
+        if: ${{ !cancelled() }}

@@ -1,0 +1,47 @@
+# Copy to .github/workflows. It looks for races in the tests that a pull request can affect,
+# and aims the fuzz functions at its changes.
+name: ijongo
+on: pull_request
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ijongo-${{ github.ref }}
+  cancel-in-progress: true
+
+env:
+  BASE: origin/${{ github.base_ref }}
+
+jobs:
+  flaky:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # -changed reads the base
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - run: ijongo test -ci -changed "$BASE" ./...
+
+  fuzz:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - run: ijongo fuzz -changed "$BASE" -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: failures
+          path: "**/.ijongo/*/failures"
+          include-hidden-files: true
