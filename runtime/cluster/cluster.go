@@ -46,6 +46,8 @@ type Cluster struct {
 	// for a channel, and for an atomic variable in instrumented code; and which of two messages from
 	// different machines arrives first, by sender and size. The same two the other way round are
 	// another value.
+	//
+	// Deprecated: Interleavings have shown no gain as feedback. Annotate protocol states, which steer by default.
 	Orders bool
 
 	// OneProcess runs all machines, clients and checks in one process, which is much faster for
