@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/bench/stat"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 const root = "../.."
@@ -68,6 +69,25 @@ func TestClassifiers(t *testing.T) {
 		for _, b := range subject(c.subject).Bugs {
 			if got := b.matches(&wire.Outcome{Fault: wire.Violated, Text: text}); got != (b.Name == c.bug) {
 				t.Errorf("%s is %s: %v", c.story, b.Name, got)
+			}
+		}
+	}
+}
+
+// These have no recorded failure, but a scenario that another test replays.
+func TestClassifiersAcceptWhatScenariosExpect(t *testing.T) {
+	for file, bug := range map[string]string{"sole-voter": "hashicorp/raft, sole voter", "torn-vote": "hashicorp/raft 661"} {
+		text, err := os.ReadFile(filepath.Join(root, "examples/hashicorp-raft/found", file+".scenario"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := scenario.Parse(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, b := range subject("raft-operator").Bugs {
+			if got := b.matches(&wire.Outcome{Fault: wire.Violated, Text: s.Expect}); got != (b.Name == bug) {
+				t.Errorf("%s is %s: %v", file, b.Name, got)
 			}
 		}
 	}

@@ -74,7 +74,7 @@ var Subjects = []Subject{
 		{Name: "hashicorp/raft 661", Failure: "always votesForTheNewest"},
 		{Name: "hashicorp/raft 695", Failure: "agree author"},
 		{Name: "hashicorp/raft 696", Failure: "no server leads.*leadership transfer in progress"},
-		{Name: "hashicorp/raft, sole voter", Failure: "no server leads, a: not the leader, b: not the leader, c: not the leader"},
+		{Name: "hashicorp/raft, sole voter", Failure: "no server leads(, [abc]: [^,]*not the leader){3}"},
 	}},
 
 	{Name: "raft-wal", Set: HeldOut, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []Bug{
