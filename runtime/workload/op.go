@@ -34,8 +34,10 @@ func (o *op) String() string {
 	head := fmt.Sprintf("#%d %s at %s: ", o.number, o.what, o.machine)
 	outcome := o.result
 	switch {
+	case o.err == ErrRejected:
+		outcome = "rejected"
 	case o.rejected():
-		outcome = o.err.Error()
+		outcome = "rejected: " + o.err.Error()
 	case o.err != nil:
 		outcome = "indeterminate: " + o.err.Error()
 	case !o.ok():

@@ -57,8 +57,8 @@ func or(n, fallback int) int {
 var ErrRejected = errors.New("rejected")
 
 // Rejected marks err as the error of an operation that certainly has no effect, such as a
-// request to a server that is not the leader. The result matches both err and
-// [ErrRejected]. Rejected(nil) is nil.
+// request to a server that is not the leader. The result has the text of err, and
+// matches both it and [ErrRejected]. Rejected(nil) is nil.
 func Rejected(err error) error {
 	if err == nil {
 		return nil
@@ -68,7 +68,6 @@ func Rejected(err error) error {
 
 type rejection struct{ error }
 
-func (r rejection) Error() string        { return "rejected: " + r.error.Error() }
 func (r rejection) Unwrap() error        { return r.error }
 func (r rejection) Is(target error) bool { return target == ErrRejected }
 
