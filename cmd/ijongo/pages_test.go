@@ -155,7 +155,7 @@ func TestExcerpts(t *testing.T) {
 		blocks         int
 		examples       []string
 	}{
-		{"servers.md", "go", 5, []string{"register/register_test.go", "hashicorp-raft/linearizable_test.go"}},
+		{"servers.md", "go", 3, []string{"register/register_test.go", "hashicorp-raft/server_test.go"}},
 		{"library.md", "go", 3, []string{"small-raft/raft_test.go"}},
 		{"failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {

@@ -15,7 +15,9 @@ import (
 	"github.com/hashicorp/raft"
 
 	kv "github.com/ijongo/ijongo/examples/hashicorp-raft"
+	"github.com/ijongo/ijongo/linearizable"
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/workload"
 )
 
 // option reports whether KV has a word that changes the servers, to see what the checks are
@@ -42,9 +44,6 @@ func FuzzServers(f *testing.F) {
 		for n := range 8 {
 			c.Client(w.writer(n))
 		}
-		for range 3 {
-			c.Client(w.use)
-		}
 		for _, o := range orders {
 			c.Operation(o.name, func(name string) { o.give(name) })
 		}
@@ -70,7 +69,15 @@ func FuzzServers(f *testing.F) {
 		c.Finally("all servers catch up", soon(func() error {
 			return errors.Join(w.isOn("a"), w.isOn("b"), w.isOn("c"))
 		}))
-		c.Finally("the store is linearizable", w.history.check)
+		workload.Register{
+			Read: func(name, key string) (string, error) { return do("GET", name, key, "") },
+			Write: func(name, key, value string) error {
+				_, err := do("PUT", name, key, value)
+				return err
+			},
+			Check:   linearizable.Check,
+			Options: workload.Options{Writers: 1},
+		}.Attach(c)
 	})
 }
 
@@ -102,7 +109,6 @@ func serve(name string) {
 // work is what clients have done.
 type work struct {
 	written []string // keys that were written once: they are there for ever, also if a request is late or comes twice
-	history history  // of those that are written again and again
 }
 
 // writer returns a client that writes. It stays with a server as long as that answers.
@@ -117,27 +123,6 @@ func (w *work) writer(n int) func() {
 			return
 		}
 		w.written = append(w.written, key)
-	}
-}
-
-// use is a client that reads and writes a few keys, again and again. It asks all servers
-// until one is the leader.
-func (w *work) use() {
-	in, method := input{key: fmt.Sprint("key", rand.IntN(3))}, "GET"
-	if rand.IntN(2) == 0 {
-		in.value, method = fmt.Sprint(len(w.history)), "PUT"
-	}
-	operation := w.history.begin(in)
-	for _, n := range rand.Perm(len(names)) {
-		value, err := do(method, names[n], in.key, in.value)
-		if err == errNotLeader {
-			continue
-		}
-		fmt.Println(method, in.key, in.value, "at", names[n], "gives", value, err)
-		if err == nil {
-			end(operation, value)
-		}
-		return
 	}
 }
 
@@ -220,7 +205,7 @@ func soon(holds func() error) func() error {
 	}
 }
 
-var errNotLeader = errors.New("not the leader")
+var errNotLeader = workload.Rejected(errors.New("not the leader"))
 
 var client = http.Client{Timeout: 100 * time.Millisecond}
 
