@@ -1,12 +1,13 @@
 package cluster
 
 import (
-	"math/bits"
 	"os"
 	"os/exec"
 	"runtime"
 	"syscall"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/fork"
 )
 
 // This file asks the real machine for what makes runs faster. A run is the same without it,
@@ -27,17 +28,11 @@ func runTogether(cmd *exec.Cmd) error {
 
 // stayHere binds this thread to the processor that Linux has just found free for it.
 func stayHere() {
-	getcpu, ok := map[string]uintptr{"amd64": 309, "arm64": 168}[runtime.GOARCH] // package syscall lacks the first
+	core, ok := fork.Core()
 	if !ok {
 		return
 	}
-	var cpu uint32
-	if _, _, err := syscall.RawSyscall(getcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0); err != 0 {
-		return
-	}
-	set := make([]uint, 1+cpu/bits.UintSize)
-	set[cpu/bits.UintSize] = 1 << (cpu % bits.UintSize)
-	syscall.RawSyscall(syscall.SYS_SCHED_SETAFFINITY, 0, uintptr(len(set)*bits.UintSize/8), uintptr(unsafe.Pointer(&set[0])))
+	fork.Bind(0, core)
 
 	// With SCHED_BATCH who gets the turn does not preempt who gives it, and is about to sleep.
 	const batch = 3

@@ -3,9 +3,11 @@ package cluster
 import (
 	"os"
 	"sync/atomic"
+	"syscall"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fork"
 )
 
 // A live is a run in progress. It pauses at the steps that ask for it, when their cue has come
@@ -14,9 +16,11 @@ import (
 //
 // A runner has one at a time. Its head is valid until the runner is cleared.
 type live struct {
-	head *abi.Head
-	desk *desk
-	over chan struct{}
+	runner *runner
+	head   *abi.Head
+	desk   *desk
+	branch *fork.Branch // nil if it has been played from the start
+	over   chan struct{}
 
 	// Set when it is over.
 	ended *os.ProcessState // nil if the process goes on to make other runs
@@ -33,18 +37,22 @@ func (r *runner) begin(j *job, prepare func(*desk)) (*live, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &live{head: r.head, desk: deskOf(r.head)}
+	l := r.newLive()
 	if l.desk.load(j.script); prepare != nil {
 		prepare(l.desk)
 	}
+	atomic.StoreUint32(&l.head.Pause, abi.Running)
 	l.follow(play)
 	return l, nil
 }
 
+func (r *runner) newLive() *live {
+	r.live = &live{runner: r, head: r.head, desk: deskOf(r.head), over: make(chan struct{})}
+	return r.live
+}
+
 // follow calls play, which returns when the run is over, in a goroutine.
 func (l *live) follow(play func() (*os.ProcessState, error)) {
-	l.over = make(chan struct{})
-	atomic.StoreUint32(&l.head.Pause, abi.Running)
 	go func() {
 		defer close(l.over)
 		l.ended, l.err = play()
@@ -90,4 +98,12 @@ func (l *live) finish() (*os.ProcessState, error) {
 func (l *live) cut() (*os.ProcessState, error) {
 	l.desk.script.cut = true
 	return l.finish()
+}
+
+// abandon ends a run that is paused or over. It is cheaper than cut, and gives no feedback.
+func (l *live) abandon() {
+	if atomic.LoadUint32(&l.head.Pause) == abi.Paused {
+		syscall.Kill(int(l.head.State[0].PID), syscall.SIGKILL) // an error means that it has ended
+	}
+	<-l.over
 }

@@ -18,7 +18,6 @@ type pilot struct {
 	declared  []declaredState
 	violation *violation // of the last run
 	cut       bool       // it has ended without the recovery
-	note      string     // why there are no snapshots
 }
 
 // Draw has the settings of a random schedule.
@@ -191,6 +190,18 @@ func costOf(head *abi.Head, paused bool) float64 {
 	return float64(turns)
 }
 
-func (p *pilot) Branch(key string) (bool, error) { return false, nil }
-func (p *pilot) Keep(key string) (bool, error)   { return false, nil }
-func (p *pilot) Drop(key string)                 {}
+func (p *pilot) Branch(key string) (bool, error) {
+	if p.shelf.get(key) == nil {
+		return false, nil
+	}
+	p.live = p.branchOf(key)
+	return p.live != nil, nil
+}
+
+func (p *pilot) Keep(key string) (kept bool, err error) {
+	before := p.live
+	p.live, err = before.keep(key)
+	return p.live != before && err == nil, err
+}
+
+func (p *pilot) Drop(key string) { p.shelf.drop(key) }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fork"
 )
 
 // A cluster with [Cluster.OneProcess] can make many runs in that process. They are alike only
@@ -212,8 +213,12 @@ func (r *runner) renew(date string) error {
 	return nil
 }
 
-// clear ends the process if there is one, and removes the folder.
+// clear ends the run and its processes, if there are any, and removes the directory.
 func (r *runner) clear() error {
+	if l := r.live; l != nil {
+		r.live = nil
+		l.abandon()
+	}
 	if p := r.host; p != nil {
 		r.host = nil
 		p.cmd.Process.Kill() // an error means that it has ended
@@ -223,6 +228,7 @@ func (r *runner) clear() error {
 	}
 	if head := r.head; head != nil {
 		r.head = nil
+		fork.ReapAll(head)
 		if err := unmapHead(head); err != nil {
 			return err
 		}

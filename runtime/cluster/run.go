@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -25,6 +26,8 @@ type runner struct {
 	folder  folder
 	steerer *steerer  // of a search by protocol states
 	head    *abi.Head // of the run in the folder, if there is one
+	live    *live
+	shelf   *shelf
 
 	// Of a cluster in one process:
 	host     *host     // nil between two runs, unless it searches
@@ -91,7 +94,7 @@ func (r *runner) play(input []byte) (*violation, error) {
 		return nil, nil
 	}
 	j.watch.Census = fuzz.Census()
-	v, output, err := r.onceOrDebug(j)
+	v, output, err := r.onceBy(fuzz.Shortcut(), j, played)
 	if err != nil {
 		return nil, err
 	}
@@ -99,6 +102,7 @@ func (r *runner) play(input []byte) (*violation, error) {
 	if err != nil {
 		return nil, err
 	}
+	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.written || j.watch.Census {
 		t := readTranscript(output, r.roster(), j.scenario)
 		if played.Missed = t.missed; j.watch.Census {

@@ -2,13 +2,10 @@ package cluster
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -23,7 +20,7 @@ func (c *Cluster) search(f *testing.F) {
 	if os.Getenv(abi.EnvRun) != "" {
 		f.Fatal("cluster.Fuzz: the simulation has not begun")
 	}
-	r := &runner{Cluster: c, test: f.Name(), folder: folder(fmt.Sprintf("%s%08d", folders(), os.Getpid()))}
+	r := &runner{Cluster: c, test: f.Name(), folder: folderOf(os.Getpid())}
 	tidy()
 	text, engine := os.LookupEnv(wire.EnvConfig)
 	simulates := engine || r.simulates()
@@ -50,14 +47,20 @@ func (c *Cluster) search(f *testing.F) {
 		fuzz.Steer(r.steerer)
 	}
 	go r.explainHang()
+	dismiss, err := startJanitor()
+	if err != nil {
+		f.Fatalf("cluster.Fuzz: %v", err)
+	}
+	r.shelf = r.newShelf(config)
+	fuzz.Charge(r.shelf.cpu)
 	f.Cleanup(func() {
-		if err := r.clear(); err != nil {
+		defer dismiss()
+		if err := also(also(r.clear(), r.shelf.close()), r.folder.removeAll()); err != nil {
 			f.Errorf("cluster.Fuzz: %v", err)
 		}
 	})
 	layout := c.layout()
 	if config.Mode == wire.Describe {
-		var err error
 		if layout.Note, err = r.note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)
 		}
@@ -65,30 +68,6 @@ func (c *Cluster) search(f *testing.F) {
 	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
 	fuzz.Hook(f)(r.run)
-}
-
-// folders is how the names of the directories of runs begin; a process ID follows. They are in
-// memory where that is possible. Containers may share that place, and an ID means nothing
-// outside its namespace, so the names say which that is.
-func folders() string {
-	parent := "/dev/shm"
-	if info, err := os.Stat(parent); err != nil || !info.IsDir() {
-		parent = os.TempDir()
-	}
-	link, _ := os.Readlink("/proc/self/ns/pid") // "pid:[4026531836]", or nothing without namespaces
-	return filepath.Join(parent, fmt.Sprintf("ijongo-run-%010s-", strings.Trim(link, "pid:[]")))
-}
-
-// tidy removes folders of processes that were killed. Those of other users and of other
-// PID namespaces stay.
-func tidy() {
-	found, _ := filepath.Glob(folders() + "*") // the pattern is right
-	for _, name := range found {
-		pid, err := strconv.Atoi(name[len(folders()):])
-		if err == nil && (pid == os.Getpid() || syscall.Kill(pid, 0) == syscall.ESRCH) {
-			os.RemoveAll(name)
-		}
-	}
 }
 
 // simulates reports whether this program was built with the simulation: then it writes

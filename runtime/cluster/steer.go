@@ -163,6 +163,6 @@ func (s *steerer) Adopt(input []byte) bool {
 }
 
 func (s *steerer) Describe(r *wire.Stats) {
-	s.search.Describe(r).Note = s.pilot.note
+	s.search.Describe(r).Note = s.pilot.shelf.off()
 	r.Checked, r.Equal = r.Checked+s.checked, r.Equal+s.equal
 }

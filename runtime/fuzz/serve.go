@@ -31,7 +31,7 @@ func (s *server) next() ([]byte, bool) {
 		return nil, false
 	}
 	s.timeline, s.touch = nil, request.Touch
-	exchange.census, exchange.played = request.Census, nil
+	exchange.census, exchange.shortcut, exchange.played = request.Census, request.Shortcut, nil
 	exchange.stop, exchange.link = request.Stop, s.link
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {

@@ -61,9 +61,16 @@ func (s *search) tick() {
 	}
 }
 
+// unreaped returns the CPU time of child processes that getrusage does not count yet.
+var unreaped = func() time.Duration { return 0 }
+
+// Charge lets a harness that keeps child processes from one run to the next say how much CPU
+// time those have used. The function is called between runs.
+func Charge(living func() time.Duration) { unreaped = living }
+
 // spent is what the search has cost until now.
 func (st *stats) spent() *wire.Spent {
-	spent := &wire.Spent{Events: st.events}
+	spent := &wire.Spent{Events: st.events, CPU: unreaped()}
 	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
 		var u syscall.Rusage
 		if syscall.Getrusage(who, &u) == nil { // it fails for other arguments only

@@ -12,6 +12,11 @@ type Played struct {
 	Scenario string   `json:",omitempty"` // the input as text, for a Request with Census
 	Machines []string // of the harness
 	Go       string   // the version that built it
+	Digest   Digest
+
+	// For a Request with a Shortcut:
+	Skipped     int    `json:",omitempty"` // steps whose cue a snapshot has saved it
+	NoSnapshots string `json:",omitempty"` // why the run could not become one
 
 	// Refused is a name in a scenario that the harness or the program does not have. There was no run.
 	Refused *Mistake `json:",omitempty"`

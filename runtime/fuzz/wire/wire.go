@@ -74,6 +74,8 @@ type Config struct {
 	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
 	Cover       *Size    `json:",omitempty"` // of the Coverage to count in, if there is one
 
+	SnapshotMemory int64 `json:",omitempty"` // of a simulated cluster, in bytes; 0 is DefaultSnapshotMemory
+
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that divide the sweep of states
 }
@@ -217,6 +219,8 @@ type Request struct {
 
 	// Census asks a simulated cluster for the states that the run visits, and for its scenario.
 	Census bool `json:",omitempty"`
+
+	Shortcut *Shortcut `json:",omitempty"` // nil is a run from the start
 
 	Stop *Stop `json:",omitempty"` // for a debugger
 }
