@@ -31,6 +31,10 @@ type Target struct {
 	Env []string // NAME=VALUE, in addition to those of this process
 
 	MemLimit int64 // of a process, in bytes; 0 is none
+
+	// SnapshotMemory bounds the snapshots that a process keeps of a simulated cluster, in bytes.
+	// 0 is wire.DefaultSnapshotMemory, and with a negative number it keeps none.
+	SnapshotMemory int64
 }
 
 // Command returns the command that starts the target.
@@ -55,6 +59,7 @@ type process struct {
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
 	p := &process{ended: make(chan struct{})}
 	config.Target, config.MemLimit = t.Name, t.MemLimit
+	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {
 		path, err := tempFile()
 		if err != nil {

@@ -16,6 +16,10 @@ import (
 type Runner struct {
 	Timeout time.Duration // of one run, 0 is none; waiting for a core does not count
 
+	// Note, if not nil, is told once if a simulated cluster cannot have snapshots.
+	Note  func(text string)
+	noted bool
+
 	target  Target
 	cover   *coverage           // counts the runs; may be nil
 	first   func(*wire.Covered) // receives what they hit first; may be nil
@@ -115,7 +119,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {
 	sent := time.Now()
 	begin, waitedBefore := sent, starved(r.p.cmd.Process.Pid)
-	begun, limit := false, min(r.Timeout, startPoll)
+	begun, limit, beats := false, min(r.Timeout, startPoll), r.p.shared.Beats()
 	for {
 		var expired <-chan time.Time
 		if r.Timeout > 0 {
@@ -143,9 +147,10 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			r.fresh()
 			return wire.Outcome{}, ctx.Err()
 		case <-expired:
-			if !begun {
+			if now := r.p.shared.Beats(); !begun || now != beats {
 				// Until now the process may have been starting, which does not
-				// count as part of the run.
+				// count as part of the run, or the run has made progress.
+				beats = now
 				begin, waitedBefore = time.Now(), starved(r.p.cmd.Process.Pid)
 				begun = r.p.shared.Execs() != before || time.Since(sent) > startFactor*r.Timeout
 				if begun {

@@ -72,7 +72,8 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	err = errors.Join(p.unreadable, inputErr, causesErr, p.release())
 	w.ran += runs
 	w.spent.Events += w.now.Events
-	w.spent.CPU += p.cmd.ProcessState.UserTime() + p.cmd.ProcessState.SystemTime()
+	// A process that is killed has not reaped its snapshots.
+	w.spent.CPU += max(p.cmd.ProcessState.UserTime()+p.cmd.ProcessState.SystemTime(), w.now.CPU)
 	w.now = wire.Spent{}
 	w.events <- event{worker: w.index, ended: true, runs: runs}
 	switch {

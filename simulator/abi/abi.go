@@ -26,7 +26,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 4
+const Version = 5
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -241,6 +241,7 @@ type Head struct {
 	Desk    [1 << 16]uint64 // belongs to package cluster
 
 	Breakpoint Breakpoint
+	Snapshot   Snapshot // the last field, which a branch does not inherit
 }
 
 // A Breakpoint stops the process of a machine for a debugger, before its first turn from an
@@ -257,6 +258,69 @@ const (
 	PauseAsked // by the harness; the cluster pauses when the turn ends
 	Paused     // until the process that has started the run sets Running
 	RunOver    // set by that process for itself
+	Freezing   // set by that process: the harness is to become part of a Snapshot
+)
+
+// TurnFreeze in State.Turn tells a machine to become part of a Snapshot.
+const TurnFreeze = 2
+
+// The bits of State.Ties: why a process cannot be forked.
+const (
+	TieC     = 1 << iota // it has called C
+	TieChild             // it has started a process
+)
+
+// A Snapshot is how a runner gives orders to the frozen processes of a paused run. It sets
+// Pending, and each process counts that down when it has frozen. For a branch the runner copies
+// the run's directory, sets Copies and Pending, and increments Order. Each process forks and
+// counts down; each fork takes its handles again, counts down, and maps the copy of Shared.
+type Snapshot struct {
+	Parent  uint32 // the runner's process
+	Order   uint32 // a futex
+	Pending uint32 // a futex
+	Copied  uint32 // how many of Copies are in use
+	Device  uint64 // of the run's directory
+
+	Processes [Machines]Frozen
+	Copies    [MaxCopies]Copy // sorted by Of
+	Handles   [1 << 12]Handle
+	Names     [1 << 19]byte // each ends with a zero byte
+}
+
+// MaxCopies is how many files a Snapshot can have.
+const MaxCopies = 1 << 14
+
+// Frozen is a process of a Snapshot.
+type Frozen struct {
+	From, To uint32 // its part of Handles
+	PID      uint32
+	Branch   uint32 // its latest fork
+	Errno    uint32 // why an order has failed
+	_        uint32
+	CPU      int64 // nanoseconds, with those of the children that it has reaped
+}
+
+// A Copy is an inode that stands for another in a branch.
+type Copy struct{ Of, Inode uint64 }
+
+// A Handle is something that a process holds on a file.
+type Handle struct {
+	Kind         uint32
+	FD           int32
+	Flags        uint32
+	Name         uint32 // where it begins in Names
+	Offset, Size int64
+	Address      uint64
+}
+
+// The kinds of Handle, and their fields.
+const (
+	HandleDescriptor = 1 + iota // FD, Name, Offset, Flags of open
+	HandleMapping               // Address, Size, Name, Offset, Flags of mprotect
+	HandleDirectory             // Name of the working directory
+	HandleFlock                 // FD, Flags of flock
+	HandleLock                  // FD, Offset, Size, and the type in Flags
+	HandleOFDLock               // the same
 )
 
 // A Summary is complete when the harness has ended.
@@ -277,7 +341,7 @@ type State struct {
 	Next    int64  // when it has work
 	Hash    uint64 // of the decisions of its processes
 	PID     uint32
-	_       [4]byte
+	Ties    uint32
 	Turns   uint64 // of its process, until it last passed the turn
 	_       [16]byte
 }

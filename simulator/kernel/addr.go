@@ -14,7 +14,7 @@ type Addr struct {
 	IP   netip.Addr
 	Port uint16
 	Path string
-	file identity // of a unix socket that has one
+	file uint64 // the simulated number of the inode, if a unix socket has one
 }
 
 // Inet is the address that s says, such as 127.0.0.1:80 or [::1]:0.

@@ -13,11 +13,11 @@ type port struct {
 	kind   int
 	number uint16
 	path   string
-	file   identity
+	file   uint64
 }
 
 func (a Addr) port(kind int) port {
-	if (a.file != identity{}) {
+	if a.file != 0 {
 		return port{file: a.file}
 	}
 	return port{kind: kind, number: a.Port, path: a.Path}

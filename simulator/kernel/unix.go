@@ -43,7 +43,7 @@ func (f *files) locate(a *Addr) error {
 	if _, err := rawPath(sysFstatat, or(p.real, a.Path), uintptr(unsafe.Pointer(&f.stat)), 0, 0); err != nil {
 		return err
 	}
-	a.file = identity{uint64(f.stat.Dev), f.stat.Ino}
+	a.file = f.number(f.inode(&f.stat)) // the real one is another in each run and branch
 	return nil
 }
 

@@ -8,9 +8,10 @@ import (
 
 // A simulated process can be forked, and the child continues the same simulation:
 //
-//	if simFreeze() {            // once; the process is now a snapshot and must run no more Go code
-//		pid, errno := simClone() // any number of times; 0 in the child
-//		simStartMonitor()        // in the child, unless it is over within moments
+//	if simFreeze() {             // once; the process is now a snapshot and must run no more Go code
+//		pid, errno := simClone(0) // any number of times; 0 in the child
+//		simDieWith(parent)        // in the child
+//		simStartMonitor()         // in the child, unless it is over within moments
 //	}
 //
 // They are called on the system stack by the thread that has the processor. A child can be
@@ -88,25 +89,38 @@ func simAllSleep() bool {
 }
 
 const (
-	simSysClone = 56*goarch.IsAmd64 + 220*goarch.IsArm64
-	simSysDup3  = 292*goarch.IsAmd64 + 24*goarch.IsArm64
+	simSysClone   = 56*goarch.IsAmd64 + 220*goarch.IsArm64
+	simSysGetppid = 110*goarch.IsAmd64 + 173*goarch.IsArm64
+	simSysDup3    = 292*goarch.IsAmd64 + 24*goarch.IsArm64
 
 	simWaitAll = 0x40000000 // __WALL
 )
 
-// simClone forks a frozen process. The child dies with its parent, and sends no signal
-// when it ends: wait for it with simWaitAll.
-func simClone() (pid, errno uintptr) {
-	if pid, _, errno = linux.Syscall6(simSysClone, 0, 0, 0, 0, 0, 0); pid != 0 {
+// simClone forks a frozen process. Without flags the child sends no signal when it ends: wait
+// for it with simWaitAll.
+func simClone(flags uintptr) (pid, errno uintptr) {
+	if pid, _, errno = linux.Syscall6(simSysClone, flags, 0, 0, 0, 0, 0); pid != 0 {
 		return pid, errno
 	}
-	const setDeathSignal = 1
-	simMust(linux.SYS_PRCTL, setDeathSignal, _SIGKILL, 0)
 	getg().m.procid = uint64(gettid())
 	if netpollinited() {
 		simOwnPoller()
 	}
 	return 0, 0
+}
+
+// simDieWith makes this process end when its parent does, which may have happened.
+func simDieWith(parent uintptr) {
+	const setDeathSignal = 1
+	simMust(linux.SYS_PRCTL, setDeathSignal, _SIGKILL, 0)
+	if simParent() != parent {
+		exit(2)
+	}
+}
+
+func simParent() uintptr {
+	pid, _, _ := linux.Syscall6(simSysGetppid, 0, 0, 0, 0, 0, 0)
+	return pid
 }
 
 // simStartMonitor gives a child its sysmon, which notices a goroutine that spins.

@@ -125,8 +125,16 @@ func simGiveTurn(machine int32) {
 func simAwaitTurn() {
 	c := &simCluster
 	s := &c.shared.State[c.machine]
-	for atomic.Load(&s.Turn) == 0 {
-		simFutexWait(&s.Turn, 0)
+	for {
+		switch atomic.Load(&s.Turn) {
+		case 0:
+			simFutexWait(&s.Turn, 0)
+		case simabi.TurnFreeze:
+			s.Turn = 0
+			systemstack(simBecomeSnapshot)
+		default:
+			return
+		}
 	}
 }
 
@@ -153,7 +161,7 @@ func simFutexWake(p *uint32)               { futex(unsafe.Pointer(p), 1, 1<<30, 
 //go:linkname simStarts
 func simStarts(machine int32) (boots uint32) {
 	s := &simCluster.shared.State[machine]
-	s.Alive, s.Started, s.Turn = true, 0, 0
+	s.Alive, s.Started, s.Turn, s.Ties = true, 0, 0, 0
 	s.Next = simClock.now
 	s.Boots++
 	simCluster.until = min(simCluster.until, simClock.now+simabi.MinLatency)

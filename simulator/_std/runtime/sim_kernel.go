@@ -1,6 +1,9 @@
 package runtime
 
-import "unsafe"
+import (
+	simabi "internal/runtime"
+	"unsafe"
+)
 
 // simMember reports whether the calling goroutine is in the simulation.
 //
@@ -68,6 +71,7 @@ func simNetwork() (seed uint64, latency int64, on bool) {
 func simCallsC(fn unsafe.Pointer) {
 	if getg().sim != 0 && !simCalledC && fn != _cgo_notify_runtime_init_done {
 		simCalledC = true
+		simTie(simabi.TieC)
 		simLeak("calls C")
 	}
 }

@@ -12,10 +12,18 @@ func simPause() {
 	if !c.on || c.shared.Pause != simabi.PauseAsked {
 		return
 	}
+	simAwaitBoots() // a snapshot needs all processes
 	c.shared.State[c.machine].Turns = simTurn.n
 	atomic.Store(&c.shared.Pause, simabi.Paused)
 	simFutexWake(&c.shared.Pause)
-	for atomic.Load(&c.shared.Pause) == simabi.Paused {
-		simFutexWait(&c.shared.Pause, simabi.Paused)
+	for {
+		switch atomic.Load(&c.shared.Pause) {
+		case simabi.Paused:
+			simFutexWait(&c.shared.Pause, simabi.Paused)
+		case simabi.Freezing:
+			simBecomeSnapshot()
+		default:
+			return
+		}
 	}
 }

@@ -70,7 +70,7 @@ func simServe(args []string, forkable bool) {
 		exit(0)
 	}
 	simReply(simabi.ForkReply{})
-	for {
+	for server := uintptr(getpid()); ; {
 		n := read(simabi.ForkSocket, unsafe.Pointer(&simTests.request), int32(len(simTests.request)))
 		if n == -_EINTR {
 			continue
@@ -78,7 +78,7 @@ func simServe(args []string, forkable bool) {
 		if n <= 0 {
 			exit(0)
 		}
-		pid, errno := simClone()
+		pid, errno := simClone(0)
 		switch {
 		case errno != 0:
 			simReply(simabi.ForkReply{Errno: int64(errno)})
@@ -86,6 +86,7 @@ func simServe(args []string, forkable bool) {
 			simReply(simabi.ForkReply{PID: int64(pid)})
 			simReply(simReap(pid))
 		default:
+			simDieWith(server)
 			simTakeRequest(unsafe.String(&simTests.request[0], n), args)
 			return
 		}
@@ -101,14 +102,18 @@ func simReply(r simabi.ForkReply) {
 // simReap waits for a child.
 func simReap(pid uintptr) simabi.ForkReply {
 	var status uint32
-	var usage [18]int64 // struct rusage begins with two timevals
+	var usage simUsage
 	errno := uintptr(_EINTR)
 	for errno == _EINTR {
 		_, _, errno = linux.Syscall6(simSysWait4, pid, uintptr(unsafe.Pointer(&status)), simWaitAll, uintptr(unsafe.Pointer(&usage)), 0, 0)
 	}
-	cpu := (usage[0]+usage[2])*1e9 + (usage[1]+usage[3])*1e3
-	return simabi.ForkReply{PID: int64(pid), Errno: int64(errno), Status: int64(status), CPU: cpu}
+	return simabi.ForkReply{PID: int64(pid), Errno: int64(errno), Status: int64(status), CPU: usage.cpu()}
 }
+
+// A simUsage is a struct rusage, which begins with two timevals.
+type simUsage [18]int64
+
+func (u *simUsage) cpu() (ns int64) { return (u[0]+u[2])*1e9 + (u[1]+u[3])*1e3 }
 
 // simSmallPages is called before there is a heap. A server has no huge pages, which each fork
 // would have to split.

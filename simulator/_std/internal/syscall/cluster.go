@@ -61,6 +61,8 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 		m.k.Rare = func() { m.wasRare = true }
 		m.k.Report = m.reportDisk
 		m.root()
+	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
+		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
 	}
 	go m.takeMail()
 }
@@ -218,7 +220,7 @@ func (m *member) boot(machine int, p *abi.Program) error {
 	if m.run != nil {
 		return m.run.boot(machine, p)
 	}
-	if err := reap(m.pids[machine]); err != nil {
+	if err := reap(m.pid(machine)); err != nil {
 		return err
 	}
 	m.pids[machine] = 0
@@ -252,16 +254,5 @@ func (m *member) boot(machine int, p *abi.Program) error {
 		return err
 	}
 	m.pids[machine] = pid
-	return nil
-}
-
-// reap waits until Linux has cleaned up after a process that has ended. Until then its locks
-// on files are not free.
-func reap(pid int) error {
-	for pid != 0 {
-		if _, err := raw(Args{Trap: syscall.SYS_WAIT4, A: uintptr(pid)}); err != syscall.EINTR {
-			return err
-		}
-	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	abi "internal/runtime"
 	"syscall"
 	_ "unsafe"
 )
@@ -25,5 +26,6 @@ func init() {
 // startChild starts a process for the machine of the calling goroutine.
 func startChild(name string, args []string, attr *syscall.ProcAttr, start starter) (pid int, err error) {
 	defer Leave(Enter())
+	simTie(abi.TieChild)
 	return Machine().Start(name, args, attr, start)
 }

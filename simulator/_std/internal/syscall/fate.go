@@ -221,8 +221,8 @@ func (m *member) exit() {
 			}
 		}
 		simLast()
-		for _, pid := range m.pids {
-			if pid != 0 { // or one that is stuck in its own end would keep the run from ending
+		for i := range m.pids {
+			if pid := m.pid(i); pid != 0 { // or one that is stuck in its own end would keep the run from ending
 				raw(Args{Trap: syscall.SYS_KILL, A: uintptr(pid), B: uintptr(syscall.SIGKILL)})
 				reap(pid) // or it stays as a zombie where nobody else reaps it, as in a container
 			}
