@@ -47,6 +47,7 @@ const (
 	FromGofail     Origin = "gofail"     // a comment of go.etcd.io/gofail
 	FromFailpoint  Origin = "failpoint"  // a call of github.com/pingcap/failpoint
 	FromAntithesis Origin = "antithesis" // a call of github.com/antithesishq/antithesis-sdk-go
+	FromSuggest    Origin = "suggest"    // it stands in for annotations
 )
 
 // A NumKind is how to decode the slots of an annotation.

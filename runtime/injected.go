@@ -16,6 +16,7 @@ type Injected struct {
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
 	Dictionary  []string     // the constants that the code compares with
+	Functions   []string     // those that call Enter, each after FuncPrefix
 }
 
 // injected is empty here. An instrumented copy has a package that defines this

@@ -7,13 +7,18 @@ type World struct {
 	Instant  func() uint64          // differs between machines, and between times
 	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
+	Entries  *Entries
 }
 
 // world is nil outside of a simulator.
 var world *World
 
 // Simulate says that this process is part of a simulated run. Call it between runs.
-func (Run) Simulate(w *World) { world = w }
+func (Run) Simulate(w *World) {
+	if world, entries = w, nil; w != nil {
+		entries = w.Entries
+	}
+}
 
 // Seeded reports whether random numbers have to come from [Rand] for a run to replay. In a
 // simulator all sources are deterministic, and without an engine none has to be.

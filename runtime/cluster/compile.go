@@ -76,7 +76,7 @@ func (k *compiler) step(out *step, s *scenario.Step) {
 			}
 		default:
 			out.cue, out.trigger = triggered, k.state(t.State, t.Becomes)
-			out.trigger.Becomes = t.Becomes
+			out.trigger.Becomes, out.function = t.Becomes, 1+functionOf(t.State)
 		}
 	}
 	k.action(out, &s.Action, s.Pos)
@@ -171,6 +171,9 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 		return abi.Trigger{Call: uint32(1 + n)}
 	}
 	k.out.watch.Visits = true
+	if f := functionOf(s); f >= 0 && !held {
+		return abi.Trigger{Name: keyOf(ijon.Functions()[f])}
+	}
 	name, value := s.Name, s.Value
 	if s.Kind == scenario.Func {
 		name, value = s.Place(), ""

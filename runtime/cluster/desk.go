@@ -4,6 +4,7 @@ import (
 	"time"
 	"unsafe"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
@@ -14,6 +15,7 @@ import (
 type desk struct {
 	status  status
 	lookout steer.Lookout
+	entries ijon.Entries
 	script  script
 }
 
@@ -47,4 +49,6 @@ func (d *desk) load(s *script) {
 	d.lookout.Reset()
 	d.script.settings, d.script.length = s.settings, s.length
 	copy(d.script.steps[:], s.steps[:s.length])
+	d.forgetEntries()
+	d.hear(nil)
 }

@@ -34,12 +34,13 @@ type step struct {
 	pause bool // see live
 	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Lookout
 
-	cue     cue
-	trigger abi.Trigger
-	on      target
-	nth     int
-	closes  time.Duration // the window
-	delay   time.Duration
+	cue      cue
+	trigger  abi.Trigger
+	function int // 1 + the index of the one whose entry the trigger is, or 0
+	on       target
+	nth      int
+	closes   time.Duration // the window
+	delay    time.Duration
 
 	verb          scenario.Verb
 	target, other target

@@ -12,9 +12,10 @@ import (
 
 // worldOf returns what annotations need to know of the run that has a plan.
 func worldOf(plan *abi.Plan) *ijon.World {
-	script := &deskOf(headOf(plan)).script
+	d := deskOf(headOf(plan))
 	return &ijon.World{
-		Seed: func() uint64 { return script.seed },
+		Entries: &d.entries,
+		Seed:    func() uint64 { return d.script.seed },
 		Instant: func() uint64 {
 			m, _ := who()
 			return uint64(now())*(1+maxMachines) + uint64(m)

@@ -3,7 +3,9 @@ package steer
 import (
 	"math"
 	"strconv"
+	"strings"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -180,6 +182,9 @@ func (c *cell) trigger() *scenario.Trigger { return c.topic.trigger(c.value) }
 func (t *topic) trigger(value string) *scenario.Trigger {
 	if t.Call {
 		return &scenario.Trigger{State: scenario.State{Kind: scenario.Syscall, Name: t.Name}, Nth: 1}
+	}
+	if t.Func {
+		return &scenario.Trigger{State: scenario.State{Kind: scenario.Func, Name: strings.TrimPrefix(t.Name, ijon.FuncPrefix)}, Nth: 1}
 	}
 	return &scenario.Trigger{State: scenario.State{Name: t.Name, Value: value}, Becomes: t.Changes, Nth: 1}
 }

@@ -51,6 +51,7 @@ type Topic struct {
 	Weight  float64
 	Most    int  // values; later ones are ignored
 	Call    bool // a rare system call
+	Func    bool // the entry of a function; its name begins with ijon.FuncPrefix
 	Ranked  bool // its values are records
 	Valued  bool // each visit has a value
 	Changes bool // its state is that the value changes

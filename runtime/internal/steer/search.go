@@ -3,6 +3,7 @@ package steer
 import (
 	"strings"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -226,8 +227,11 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 	}
 	when := from.Steps[n].When
 	t := s.named[when.Name]
-	if when.Kind == scenario.Syscall {
+	switch when.Kind {
+	case scenario.Syscall:
 		t = s.named[callName(when.Name)]
+	case scenario.Func:
+		t = s.named[ijon.FuncPrefix+when.Name]
 	}
 	if t == nil || s.Blind || n+1 >= maxSteps || strings.Join(from.Machines, " ") != strings.Join(s.Machines, " ") || !s.cluster.Applies(from) {
 		return true
