@@ -11,30 +11,23 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// An adopter makes annotations of what the code says to other tools. That was not written for
+// planAdopted makes annotations of what the code says to other tools. That was not written for
 // us, so what cannot be used is listed with the reason, and is no fault.
-type adopter struct {
-	*program
-	listed []*Directive
-}
-
-func (prog *program) planAdopted() []*Directive {
-	a := adopter{program: prog}
+func (prog *program) planAdopted() {
 	for _, p := range prog.pkgs {
 		for _, f := range p.files {
-			a.planGofail(f)
-			a.planFailpoints(f)
-			a.planSDK(f)
+			prog.planGofail(f)
+			prog.planFailpoints(f)
+			prog.planSDK(f)
 		}
 	}
 	if prog.cfg.Hook || prog.cfg.TestFiles { // a harness may be a workload that was written for the SDK
 		for _, p := range prog.tests {
 			for _, f := range p.files {
-				a.planSDK(f)
+				prog.planSDK(f)
 			}
 		}
 	}
-	return a.listed
 }
 
 // An adoption is a comment or call that is to become an annotation.
@@ -46,7 +39,7 @@ type adoption struct {
 
 // adopt lists an adoption, and returns the ID of its annotation unless it is left out. Those of
 // a package that have the same origin, verb and name are one. One without a verb has no ID.
-func (prog *adopter) adopt(f *file, a adoption) (id string, ok bool) {
+func (prog *program) adopt(f *file, a adoption) (id string, ok bool) {
 	a.Package, a.Key = f.pkg.PkgPath, fmt.Sprintf("%s:%s %s %s", f.pkg.PkgPath, a.From, a.Verb, a.Name)
 	all := prog.annotations
 	n, known := all.ids[a.Key]
@@ -59,7 +52,7 @@ func (prog *adopter) adopt(f *file, a adoption) (id string, ok bool) {
 		a.leftOut = fmt.Sprintf("more than %d annotations", maxAnnotations)
 	}
 	d := &Directive{Pos: a.pos, Verb: cmp.Or(string(a.Verb), "replace"), Name: a.Name, From: string(a.From), Status: Injected}
-	prog.listed = append(prog.listed, d)
+	prog.adopted = append(prog.adopted, d)
 	if a.leftOut != "" {
 		d.Status, d.Reason = Warned, a.leftOut
 		return "", false
@@ -75,7 +68,7 @@ func (prog *adopter) adopt(f *file, a adoption) (id string, ok bool) {
 	return strconv.Itoa(n), true
 }
 
-func (prog *adopter) planGofail(f *file) {
+func (prog *program) planGofail(f *file) {
 	for _, fp := range annot.Failpoints(prog.Fset, f.ast, f.Src) {
 		place := ijon.Annotation{Verb: ijon.VerbPlace, Name: fp.Name, From: ijon.FromGofail}
 		if id, ok := prog.adopt(f, adoption{place, fp.Pos, fp.LeftOut}); ok {
@@ -90,7 +83,7 @@ const failpointPackage = "github.com/pingcap/failpoint"
 //
 //	failpoint.Inject("slow-commit", func() { … })
 //	failpoint.Inject(ijongo_failpoint(7, "slow-commit"), func() { … })
-func (prog *adopter) planFailpoints(f *file) {
+func (prog *program) planFailpoints(f *file) {
 	for _, u := range f.usesOf(failpointPackage) {
 		if !slices.Contains([]string{"Inject", "InjectContext", "InjectCall"}, u.fn.Name()) {
 			continue

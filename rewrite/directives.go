@@ -58,7 +58,7 @@ func (p *Plan) Directives() ([]*Directive, annot.Errors) {
 			d.Reason = "other lines of its group are in error"
 		}
 	}
-	return append(list, p.adopted...), rest
+	return append(list, p.prog.adopted...), rest
 }
 
 func byPosition(a, b *Directive) int {

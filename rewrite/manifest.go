@@ -26,6 +26,7 @@ type Manifest struct {
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
+	StandIns    *StandIns `json:",omitempty"` // if the program has no annotations of its own
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
 	Race       bool     // as in Config

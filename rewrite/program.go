@@ -34,6 +34,8 @@ type program struct {
 	counters    []*cover.Edge
 	changed     map[function]bool
 	annotations *annotations
+	adopted     []*Directive // what the code says to other tools
+	functions   []string     // whose entries stand in for annotations, as the runtime has them
 	watches     []*watch
 	groups      *covergroup.Set
 	words       dictionary.Dictionary

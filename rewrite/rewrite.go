@@ -35,9 +35,8 @@ func Instrument(ctx context.Context, c Config) (*Manifest, error) {
 // writing it, which Err returns.
 type Plan struct {
 	*Manifest
-	Faults  annot.Errors // errors, and the warnings that are in the manifest too
-	prog    *program
-	adopted []*Directive
+	Faults annot.Errors // errors, and the warnings that are in the manifest too
+	prog   *program
 }
 
 // NewPlan plans the copy and writes nothing. Out may be empty.
@@ -49,11 +48,15 @@ func NewPlan(ctx context.Context, c Config) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	return prog.newPlan(ctx)
+}
+
+func (prog *program) newPlan(ctx context.Context) (*Plan, error) {
 	if err := prog.plan(ctx); err != nil {
 		return nil, err
 	}
-	adopted := prog.planAdopted()
-	return &Plan{prog.manifest(), prog.faults, prog, adopted}, nil
+	prog.planAdopted()
+	return &Plan{prog.manifest(), prog.faults, prog}, nil
 }
 
 // Err is what forbids writing the copy, as annot.Errors.

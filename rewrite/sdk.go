@@ -12,7 +12,7 @@ import (
 )
 
 // planSDK plans the uses of the Antithesis SDK in a file.
-func (prog *adopter) planSDK(f *file) {
+func (prog *program) planSDK(f *file) {
 	for _, name := range antithesis.Packages {
 		for _, u := range f.usesOf(antithesis.Module + "/" + name) {
 			if full := name + "." + u.fn.Name(); !antithesis.Neutral(full) {
@@ -22,7 +22,7 @@ func (prog *adopter) planSDK(f *file) {
 	}
 }
 
-func (prog *adopter) planSDKUse(f *file, u use, name string) {
+func (prog *program) planSDKUse(f *file, u use, name string) {
 	fn, known := antithesis.Functions[name]
 	a := adoption{Annotation: ijon.Annotation{Verb: fn.Verb, Name: name, From: ijon.FromAntithesis}, pos: prog.position(f, u.node)}
 	switch a.Rare, a.leftOut = fn.Optional, u.unusable(f); {

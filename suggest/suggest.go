@@ -34,11 +34,7 @@ func Find(ctx context.Context, dir string, patterns []string, n int) ([]Suggesti
 	if err != nil {
 		return nil, err
 	}
-	var all []Suggestion
-	for _, p := range loaded {
-		all = append(all, suggestions(p)...)
-	}
-	slices.SortStableFunc(all, func(a, b Suggestion) int { return cmp.Compare(b.score, a.score) })
+	all := ranked(loaded)
 	var good []Suggestion
 	for len(good) < n && len(all) > 0 {
 		some := min(len(all), 2*n)
@@ -49,6 +45,15 @@ func Find(ctx context.Context, dir string, patterns []string, n int) ([]Suggesti
 		good, all = append(good, checked...), all[some:]
 	}
 	return good[:min(n, len(good))], nil
+}
+
+// ranked returns the suggestions for packages, the best first.
+func ranked(loaded []*packages.Package) (all []Suggestion) {
+	for _, p := range loaded {
+		all = append(all, suggestions(p)...)
+	}
+	slices.SortStableFunc(all, func(a, b Suggestion) int { return cmp.Compare(b.score, a.score) })
+	return all
 }
 
 func suggestions(p *packages.Package) (all []Suggestion) {

@@ -338,6 +338,9 @@ func describeBinary(t *target, b *build.Binary) {
 	printWarnings(t.stderr, b.Manifest.Warnings)
 	t.logf("%s of %s: %s, %s in %s", t.name, t.pkg.ImportPath,
 		plural.Of(len(b.Manifest.Counters), "counter"), plural.Of(b.Manifest.Annotated(), "annotation"), first(b.Manifest.Packages, 4))
+	if in := b.Manifest.StandIns; in != nil {
+		t.logf("%s", describeStandIns(in))
+	}
 }
 
 // first names the first n packages, and says how many others there are.

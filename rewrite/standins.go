@@ -1,0 +1,157 @@
+package rewrite
+
+import (
+	"context"
+	"fmt"
+	"go/ast"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// StandIns are what steers the search of a cluster whose program has no annotations.
+type StandIns struct {
+	Functions int      // that report their entries; the search chooses rare ones
+	Suggested []string // the annotations and items of the manifest, which are all suggestions
+}
+
+// WithStandIns returns p if its program has annotations, and else a plan with stand-ins, after
+// which p is of no use. Suggest returns the text of a sidecar for each suggestion; those that
+// cannot be used are dropped.
+func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
+	written := func(a Annotation) bool { return a.Verb != ijon.VerbCover || !a.Observe } // not for a scenario's func
+	if p.Err() != nil || len(p.Groups) > 0 || slices.ContainsFunc(p.Annotations, written) {
+		return p, nil
+	}
+	var linked []*packages.Package
+	for _, q := range p.prog.pkgs {
+		if p.prog.links(q.PkgPath) {
+			linked = append(linked, q.Package.Package)
+		}
+	}
+	with := p
+	if suggestions := suggest(linked); len(suggestions)+len(p.Annotations) > 0 {
+		var err error
+		if with, err = planSuggested(ctx, p.prog.cfg, suggestions); err != nil {
+			return nil, err
+		}
+	}
+	with.prog.faults = p.Faults // the user cannot act on warnings about suggestions
+	return with.prog.standingIn(), nil
+}
+
+// planSuggested plans a program again, with as many of the suggestions as have no errors.
+func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan, error) {
+	prog, err := load(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	prog.dropEntryRequests()
+	name := func(i int) string { return filepath.Join(prog.Main.Dir, fmt.Sprintf("suggestion %d", 1+i)) }
+	for i, text := range suggestions {
+		if s, errs := annot.ParseSidecar(name(i), []byte(text)); len(errs) == 0 {
+			prog.sidecars = append(prog.sidecars, &sidecar{Sidecar: s})
+		}
+	}
+	p, err := prog.newPlan(ctx)
+	if err != nil || !p.Faults.Fatal(false) || len(suggestions) == 0 {
+		return p, err
+	}
+	var rest []string
+	for i, text := range suggestions {
+		if !slices.ContainsFunc(p.Faults, func(e *annot.Error) bool { return !e.Warning && e.Pos.Filename == name(i) }) {
+			rest = append(rest, text)
+		}
+	}
+	if len(rest) == len(suggestions) { // it is not known which is to blame
+		rest = nil
+	}
+	return planSuggested(ctx, c, rest)
+}
+
+// standingIn completes the plan of a program that has only suggestions.
+func (prog *program) standingIn() *Plan {
+	in := new(StandIns)
+	for _, e := range prog.entries() {
+		e.f.Insert(e.f.tok.Offset(e.fn.Body.Lbrace)+1, fmt.Sprintf("%s(%d); ", e.f.pkg.Use("enter"), in.Functions))
+		prog.functions, in.Functions = append(prog.functions, ijon.FuncPrefix+e.name()), in.Functions+1
+	}
+	for _, a := range prog.annotations.list {
+		if !a.Observe {
+			a.From, in.Suggested = ijon.FromSuggest, append(in.Suggested, a.Name)
+		}
+	}
+	for _, g := range prog.groups.Sampled {
+		g.Spec.Rare = true // no coverage gate fails for what nobody has asked for
+		for _, point := range g.Spec.Points {
+			in.Suggested = append(in.Suggested, g.Spec.Name+"."+point.Name)
+		}
+	}
+	m := prog.manifest()
+	if in.Functions+len(in.Suggested) > 0 {
+		m.StandIns = in
+	}
+	return &Plan{m, prog.faults, prog}
+}
+
+// An entry is that of a function which may stand in.
+type entry struct {
+	f  *file
+	fn *ast.FuncDecl
+}
+
+func (e entry) name() string { return qualified(e.f.pkg.PkgPath, annot.FuncName(e.fn)) }
+
+func (prog *program) entries() (list []entry) {
+	for _, p := range prog.pkgs {
+		for _, f := range p.files {
+			if f.skipped != "" || ast.IsGenerated(f.ast) || !prog.links(p.PkgPath) {
+				continue
+			}
+			for _, d := range f.ast.Decls {
+				if fn, ok := d.(*ast.FuncDecl); ok && isSubstantial(fn) && !f.excluded(fn.Body.Lbrace) {
+					list = append(list, entry{f, fn})
+				}
+			}
+		}
+	}
+	return list[:min(len(list), ijon.MaxFunctions)]
+}
+
+// leastStatements leaves out accessors, which say nothing and have to stay inlinable.
+const leastStatements = 3
+
+// isSubstantial reports whether the entry of a function may be a step of a protocol.
+func isSubstantial(fn *ast.FuncDecl) bool {
+	isPragma := func(c *ast.Comment) bool { return strings.HasPrefix(c.Text, "//go:nosplit") }
+	if fn.Body == nil || slices.Contains([]string{"_", "init", "String", "Error"}, fn.Name.Name) || fn.Doc != nil && slices.ContainsFunc(fn.Doc.List, isPragma) {
+		return false
+	}
+	statements := 0
+	for n := range ast.Preorder(fn.Body) {
+		if statements += len(annot.Statements(n)); statements >= leastStatements {
+			return true
+		}
+	}
+	return false
+}
+
+// dropEntryRequests removes the annotations that a scenario asks for at functions which report
+// their entries anyway. So its replay has the same program as the search that wrote it.
+func (prog *program) dropEntryRequests() {
+	requests := map[string]bool{}
+	for _, e := range prog.entries() {
+		requests[scenario.State{Name: e.name()}.Place()] = true
+	}
+	for _, s := range prog.sidecars {
+		for _, p := range s.Packages {
+			p.Anchors = slices.DeleteFunc(p.Anchors, func(a *annot.Anchor) bool { return requests[a.Directive.Name] })
+		}
+	}
+}

@@ -1,0 +1,19 @@
+package suggest
+
+import (
+	"golang.org/x/tools/go/packages"
+)
+
+// mostStandIns keeps the states of a search few.
+const mostStandIns = 8
+
+// StandIns returns the best suggestions for loaded packages, unchecked and each as a sidecar,
+// for [rewrite.Plan.WithStandIns].
+func StandIns(loaded []*packages.Package) (sidecars []string) {
+	all := ranked(loaded)
+	for _, s := range all[:min(len(all), mostStandIns)] {
+		s.Module = "" // its package is instrumented already
+		sidecars = append(sidecars, Sidecar([]Suggestion{s}))
+	}
+	return sidecars
+}
