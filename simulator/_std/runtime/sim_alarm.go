@@ -28,3 +28,16 @@ func simRing(arg any, _ uintptr, _ int64) {
 	newg.simKeeps = true
 	runqput(gp.m.p.ptr(), newg, false)
 }
+
+// simGoKeeper is like "go f()" for a goroutine that keeps the machine. It does so before it first
+// runs: the program may reach a trigger, and stand still, earlier than that.
+//
+//go:linkname simGoKeeper
+func simGoKeeper(f func()) {
+	gp, pc := getg(), sys.GetCallerPC()
+	systemstack(func() {
+		newg := newproc1(*(**funcval)(unsafe.Pointer(&f)), gp, pc, false, waitReasonZero)
+		newg.simKeeps = true
+		runqput(gp.m.p.ptr(), newg, true)
+	})
+}

@@ -2,6 +2,9 @@ package kernel
 
 import _ "unsafe"
 
+//go:linkname simGoKeeper runtime.simGoKeeper
+func simGoKeeper(f func())
+
 //go:linkname simAlarm runtime.simAlarm
 func simAlarm(at int64, f func()) (cancel func() bool)
 

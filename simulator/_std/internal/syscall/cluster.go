@@ -64,7 +64,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
 		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
 	}
-	go m.takeMail()
+	simGoKeeper(m.takeMail)
 }
 
 // root gives the machine a folder for its files, in that of the run.
@@ -117,7 +117,7 @@ func (m *member) know() {
 			m.k.net.Remote(i, m.name(i), machineAddr(i))
 		}
 	}
-	go m.suffer()
+	simGoKeeper(m.suffer)
 }
 
 // call is what a program asks of the simulation itself.

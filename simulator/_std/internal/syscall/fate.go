@@ -23,7 +23,6 @@ const forever = time.Duration(1<<63 - 1)
 // suffer is a goroutine that does to this machine what the faults say. Those that it does
 // not handle are looked up when they matter.
 func (m *member) suffer() {
-	simKeeps()
 	m.born = time.Duration(simNow())
 	rouse := m.rouse
 	for {

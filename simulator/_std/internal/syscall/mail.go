@@ -44,7 +44,6 @@ func (m *member) take() (from int32, at int64, message []byte) {
 
 // takeMail is a goroutine that takes what other machines have sent.
 func (m *member) takeMail() {
-	simKeeps()
 	var copied []byte
 	for {
 		from, at, message := m.take()
