@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"strings"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -60,6 +62,9 @@ func topics(goal string) (all []steer.Topic) {
 		t := steer.Topic{
 			Name: d.name, Weight: 1, Ranked: d.ranked, Valued: d.anyValue || len(d.bins) > 0,
 			Changes: d.holds && len(d.bins) > 0, Spans: d.group != 0,
+		}
+		if strings.HasPrefix(d.name, "near(") { // nobody has asked for it, and there is one for each property
+			t.Weight = 0.25
 		}
 		if d.Weight > 0 {
 			t.Weight = float64(d.Weight)
