@@ -14,7 +14,6 @@ import (
 // What a scenario may leave out.
 const (
 	defaultThink    = 16 * time.Millisecond
-	defaultTimeout  = 30 * time.Second
 	defaultDeadline = 10 * time.Second // of a stop
 	upgradeDeadline = time.Second
 )
@@ -34,7 +33,7 @@ func (c *Cluster) compile(s *scenario.Scenario) (*script, *scenario.Error) {
 	k := &compiler{Cluster: c, names: c.roster(), out: new(script)}
 	k.out.settings = settings{
 		seed: s.Seed, watch: abi.Watch{Visits: s.Watch, Values: s.Watch},
-		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, defaultTimeout),
+		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, scenario.DefaultTimeout),
 	}
 	k.steps(s.Steps, 0)
 	return k.out, k.err

@@ -7,6 +7,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A desk is what a run and its runner say to each other. It lies in the memory that the
@@ -21,6 +22,8 @@ type desk struct {
 
 // A status says where a run is.
 type status struct {
+	acted [scenario.MaxSteps]time.Duration // when each step has, or 0
+
 	step      int           // whose cue is awaited, or has come; the script's length after the last
 	due       time.Duration // the time of that step, if it has one
 	triggered bool          // the cue was a trigger, and it has come
@@ -30,6 +33,14 @@ type status struct {
 	down     set  // the machines that do no work, or soon will not
 	lost     bool // one stays down for WithoutOne
 	versions [1 + maxMachines]int
+}
+
+// times returns when the steps have acted, as far as the run has got.
+func (s *status) times() (all []time.Duration) {
+	for i := 0; i < len(s.acted) && s.acted[i] != 0; i++ {
+		all = append(all, s.acted[i])
+	}
+	return all
 }
 
 // A desk has to fit.

@@ -46,6 +46,8 @@
 //	visits.go     reports protocol states, on each machine
 //	states.go     follows them, in the harness
 //	lifecycle.go  starts machines again
+//	snapshot.go   freezes a paused run and branches from it; shelf.go keeps snapshots
+//	shortcut.go   continues a scenario from the snapshot of its longest known prefix
 //	records.go    reads what the run has written
 //
 // # What is sound and what is not

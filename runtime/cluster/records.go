@@ -124,7 +124,7 @@ func (t *transcript) printed(open *line, r wire.Record) {
 
 // missed says what a step has waited for in vain.
 func missed(s *scenario.Scenario, r *abi.Record) *wire.Mistake {
-	step, waited := &s.Steps[r.Step], or(s.Timeout, defaultTimeout)
+	step, waited := &s.Steps[r.Step], or(s.Timeout, scenario.DefaultTimeout)
 	if r.Kind == abi.RecordVacant {
 		t := step.Target
 		if t.Kind != scenario.Holder {

@@ -102,6 +102,7 @@ func (r *runner) play(input []byte) (*violation, error) {
 	if err != nil {
 		return nil, err
 	}
+	played.Acted = deskOf(r.head).status.times()
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.written || j.watch.Census {
 		t := readTranscript(output, r.roster(), j.scenario)

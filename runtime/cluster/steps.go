@@ -33,6 +33,7 @@ func (h *harness) play() (end time.Duration) {
 			break
 		}
 		last = later(at, soonest())
+		h.desk.status.acted[i] = last
 		h.inject(s, fault{kind: abi.Reseed, from: clients | h.names.servers(), at: last, until: last, arg: s.seed})
 		h.act(s, last, from, to)
 		if h.script.watch.Census {

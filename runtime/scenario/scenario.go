@@ -18,6 +18,9 @@ const (
 	MaxSize     = 1 << 20        // of the text, in bytes
 )
 
+// DefaultTimeout is how long a step waits for its trigger, unless the scenario says otherwise.
+const DefaultTimeout = 30 * time.Second
+
 // A Scenario is all that a run of a cluster depends on, but for the code.
 type Scenario struct {
 	Test     string   // the fuzz function

@@ -13,6 +13,7 @@ type Played struct {
 	Machines []string // of the harness
 	Go       string   // the version that built it
 	Digest   Digest
+	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 
 	// For a Request with a Shortcut:
 	Skipped     int    `json:",omitempty"` // steps whose cue a snapshot has saved it
