@@ -18,6 +18,8 @@
 //	go run ./bench recipes      how many failures seeds find in the tests of well-known modules, guided and not
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
 //	go run ./bench clusters     run random schedules of whole servers twice, compare them, and say what they cost
+//	go run ./bench branches     continue whole servers from snapshots, and compare each branch with its replay
+//	go run ./bench shrink       what shrinking a failure of etcd costs, with snapshots and without
 //	go run ./bench reuse        many runs of a small cluster in one process: are they the same, what do they cost, does it grow
 //	go run ./bench shards       the runs of two shards, and of one campaign with two workers
 //	go run ./bench traffic      the requests and bytes of a shard, in simulated fleets of up to 256
@@ -56,7 +58,7 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "reuse": reuse, "shards": shards, "traffic": traffic, "systems": systems, "long": long, "steer": steered, "recipes": recipes}
+	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "branches": branches, "shrink": shrink, "reuse": reuse, "shards": shards, "traffic": traffic, "systems": systems, "long": long, "steer": steered, "recipes": recipes}
 	if commands[args[0]] == nil {
 		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, std, planted, recipes, disks, clusters, reuse, shards, traffic, systems, long and steer)", args[0])
 	}

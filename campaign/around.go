@@ -28,9 +28,9 @@ func Around(ctx context.Context, r *Runner, input []byte, d *wire.Description, n
 		}, false)
 	}
 	parent := &mutate.Parent{Data: input}
-	return r.Each(ctx, varied(d, n, func(m mutate.Maker, buf []byte) []byte {
+	return r.eachLike(ctx, input, d, varied(d, n, func(m mutate.Maker, buf []byte) []byte {
 		return m.Mutate(append(buf, input...), parent, mutate.None)
-	}), false)
+	}))
 }
 
 // Random runs n random inputs, of the lengths that a search tries.

@@ -84,3 +84,33 @@ func (r *Runner) note(text string) {
 		r.Note(text)
 	}
 }
+
+// eachLike is Each for inputs that begin like a schedule. In a simulated cluster they continue
+// from snapshots of what they share with it.
+func (r *Runner) eachLike(ctx context.Context, like []byte, d *wire.Description, inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
+	if !d.Scenarios {
+		return r.Each(ctx, inputs, false)
+	}
+	return brancher{r}.Branches(ctx, func(yield func(replay.Trial) bool) {
+		group := 0
+		for input := range inputs {
+			if !yield(replay.Trial{Input: input, Shortcut: wire.Shortcut{Shared: sharedSteps(input, like, d)}, Group: group}) {
+				return
+			}
+			group++
+		}
+	})
+}
+
+// sharedSteps returns how many cues two schedules have in common. That of an event follows from
+// the header and the events before it.
+func sharedSteps(a, b []byte, d *wire.Description) int {
+	n := 0
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	if n < d.Header {
+		return 0
+	}
+	return (n-d.Header)/d.Record + 1
+}

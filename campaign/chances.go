@@ -2,19 +2,27 @@ package campaign
 
 import (
 	"context"
+	"iter"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/replay"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Chances says how likely a failure has become after each event of its schedule: how many of
 // runs random schedules that begin in the same way fail with the same key. The first number is
 // that before the first event. An event between two with about the same number has that of
 // the earlier one, and no run is spent on it.
+//
+// For a scenario the events are its steps, and the other runs differ in the seeds of later ones.
 func Chances(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string, runs int) ([]int, error) {
-	c := &chances{r, input, d, key, runs, make([]int, size(input, d)+1)}
+	c := &chances{r, input, d, key, runs, make([]int, size(input, d)+1), written(input, d)}
+	if c.scenario != nil {
+		c.of = make([]int, len(c.scenario.Steps)+1)
+	}
 	last := len(c.of) - 1
 	for _, n := range []int{0, last} {
 		if err := c.try(ctx, n); err != nil {
@@ -31,6 +39,8 @@ type chances struct {
 	key  string
 	runs int
 	of   []int
+
+	scenario *scenario.Scenario // if the input is one
 }
 
 // between fills in what is between two events that have been tried.
@@ -54,11 +64,31 @@ func (c *chances) between(ctx context.Context, from, to int) error {
 	return c.between(ctx, middle, to)
 }
 
-// try plays random schedules that begin with the first n events.
+// continuations runs inputs that begin with the first n events.
+func (c *chances) continuations(ctx context.Context, n int) iter.Seq2[wire.Outcome, error] {
+	if c.scenario == nil {
+		begin := prefix(c.input, n, c.Description)
+		return c.eachLike(ctx, begin, c.Description, varied(c.Description, c.runs, func(m mutate.Maker, buf []byte) []byte {
+			return m.Extend(append(buf, begin...))
+		}))
+	}
+	return brancher{c.Runner}.Branches(ctx, func(yield func(replay.Trial) bool) {
+		for i := range c.runs {
+			other := replay.Reseeded(c.scenario, n, uint64(1+i))
+			if !yield(replay.Trial{Input: other.Format(), Shortcut: wire.Shortcut{Shared: n + 1}, Group: i}) {
+				return
+			}
+		}
+	})
+}
+
+// try measures the chance after the first n events.
 func (c *chances) try(ctx context.Context, n int) error {
-	begin := prefix(c.input, n, c.Description)
-	random := varied(c.Description, c.runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, begin...)) })
-	for o, err := range c.Each(ctx, random, false) {
+	if c.scenario != nil && n == len(c.scenario.Steps) { // that is the failing run
+		c.of[n] = c.runs
+		return nil
+	}
+	for o, err := range c.continuations(ctx, n) {
 		if err != nil {
 			return err
 		}
@@ -80,7 +110,7 @@ func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, ke
 			}
 		}
 	}
-	for o, err := range r.Each(ctx, without, false) {
+	for o, err := range r.eachLike(ctx, input, d, without) {
 		if err != nil {
 			return 0, err
 		}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"runtime"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
@@ -171,13 +170,13 @@ func (m *minimizing) with(ctx context.Context, r *Runner, take accept) (err erro
 // ahead is for long runs. While a candidate runs, so do the ones that come next if it passes,
 // as most do.
 func (m *minimizing) ahead(ctx context.Context, r *Runner, take accept) error {
-	first := m.best
+	first, latest := m.best, m.best
 	known := map[string]bool{} // whether a candidate fails
 	for {
 		var next [][]byte
 		fuzz.Minimize(first, m.desc.Declared(), m.runs, func(input []byte) bool {
 			fails, there := known[string(input)]
-			if !there && len(next) < runtime.GOMAXPROCS(0) {
+			if !there && len(next) < laneCount() {
 				next = append(next, bytes.Clone(input))
 				known[string(input)] = false
 			}
@@ -187,7 +186,7 @@ func (m *minimizing) ahead(ctx context.Context, r *Runner, take accept) error {
 			return nil
 		}
 		var failing *wire.Outcome
-		for o, err := range r.Each(ctx, slices.Values(next), false) {
+		for o, err := range r.eachLike(ctx, latest, m.desc, slices.Values(next)) {
 			if err != nil {
 				return err
 			}
@@ -200,7 +199,7 @@ func (m *minimizing) ahead(ctx context.Context, r *Runner, take accept) error {
 			delete(known, string(input))
 		}
 		if failing != nil {
-			known[string(failing.Input)] = true
+			known[string(failing.Input)], latest = true, failing.Input
 			if err := take(*failing); err != nil {
 				return err
 			}
@@ -223,7 +222,9 @@ func (m *minimizing) fails(ctx context.Context, r *Runner, input []byte) (o wire
 func (r *Runner) hasty() *Runner {
 	t := r.target
 	t.Env = append(slices.Clone(t.Env), abi.EnvRecovery+"=4s")
-	return NewRunner(t, r.Timeout)
+	hasty := NewRunner(t, r.Timeout)
+	hasty.Note = r.note
+	return hasty
 }
 
 // triesFor returns the least n with (1-hits/runs)^n below 1/20.

@@ -151,7 +151,7 @@ func (t *triage) shrinkScript(ctx context.Context, f *Failure) error {
 // shrinkScenario is [replay.Shrink], and also returns the text of the result's failure, if it ran.
 func shrinkScenario(ctx context.Context, r *Runner, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, string, error) {
 	texts := map[uint64]string{} // by the hash of the run
-	s, err := replay.Shrink(ctx, r, s, func(o wire.Outcome) bool {
+	s, err := replay.Shrink(ctx, brancher{r}, s, func(o wire.Outcome) bool {
 		fails := same(o)
 		if fails && o.Played != nil {
 			texts[o.Played.Hash] = o.Text

@@ -83,6 +83,7 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 		Config: c, counts: counts, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan verdict), ended: make(chan struct{}),
 	}
+	t.runner.Note = func(text string) { c.Logf("%s", text) }
 	for _, f := range failures {
 		if !f.Unconfirmed {
 			t.known[f.Key] = append(t.known[f.Key], f)

@@ -70,17 +70,19 @@ type explanation struct {
 	runs    int
 	chances []int // after each event, of so many runs; none for an input without events
 	spare   int   // events that can be left out; -1 if that is not known
+
+	scenario bool // its events are steps, and the other runs differ in seeds only
 }
 
 func (s *schedule) explain(ctx context.Context, o wire.Outcome, runs int) (e *explanation, err error) {
-	e = &explanation{runs: runs, spare: -1}
+	e = &explanation{runs: runs, spare: -1, scenario: s.written}
 	if runs == 0 {
 		e.runs = campaign.Others(s.desc)
 	}
-	if s.written || s.desc.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
+	if s.desc.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
 		return e, nil
 	}
-	if e.events, _ = campaign.Size(s.input, s.desc); e.events <= e.runs {
+	if e.events, _ = campaign.Size(s.input, s.desc); e.events <= e.runs && !s.written {
 		if e.spare, err = campaign.Spare(ctx, s.runner, s.input, s.desc, o.Key); err != nil {
 			return nil, err
 		}
@@ -103,11 +105,14 @@ func (e *explanation) conclusion() string {
 	if len(e.chances) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("\nBeside each event: the failure rate of %d random continuations of the schedule up to there.\n", e.runs)
 	sure := len(e.chances)
 	for sure > 0 && e.chances[sure-1] == e.runs {
 		sure--
 	}
+	if e.scenario {
+		return e.luck(sure)
+	}
+	text := fmt.Sprintf("\nBeside each event: the failure rate of %d random continuations of the schedule up to there.\n", e.runs)
 	switch {
 	case sure == 0:
 		text += "They fail whatever the events are.\n"
@@ -125,4 +130,13 @@ func (e *explanation) conclusion() string {
 		text += fmt.Sprintf("It takes %d of its %s: each of the others can be removed (ijongo minimize does it).\n", e.events-e.spare, plural.Of(e.events, "event"))
 	}
 	return text
+}
+
+// luck is the conclusion for a scenario whose runs all fail if its first steps keep their seeds.
+func (e *explanation) luck(steps int) string {
+	text := fmt.Sprintf("\nBeside each event: the failure rate of %d runs in which the later steps have other seeds.\n", e.runs)
+	if steps == 0 {
+		return text + "They fail whatever the seeds of the steps are.\n"
+	}
+	return text + fmt.Sprintf("The last chance to pass is between event %d and what follows it.\n", steps-1)
 }

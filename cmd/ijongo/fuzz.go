@@ -39,7 +39,7 @@ type fuzzFlags struct {
 	workers, length                                                         int
 	steer                                                                   wire.SteerMode
 	guided, keepGoing, json, markdown, ui, why, snapshots                   bool
-	memLimit                                                                size
+	memLimit, snapshotMemory                                                size
 	which                                                                   wire.Which
 	pkg                                                                     string
 	given                                                                   map[string]bool // -time, -x length: what the command line has
@@ -122,7 +122,7 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 	t.logf("seed %d, %s%s, campaign directory %s", f.seed, plural.Of(f.workers, "worker"), with(f.afl.Name()), near(filepath.Join(t.dir, f.name)))
 	out := &reporter{target: t, places: places, added: added, comment: f.markdown, causes: bin.Manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: f.keepGoing && !f.ui && !f.markdown}
 	c := campaign.Config{
-		Target: t.built(bin),
+		Target: f.limit(t.built(bin)),
 		Folder: folder, Testdata: f.testdata(t), Edges: bin.Manifest.Counters,
 		Time: f.time, Execs: f.execs, Events: f.events, Length: f.length, Seed: f.seed, Workers: f.workers, Feedback: f.guides, Goal: f.goal,
 		Timeout: f.timeout, KeepGoing: f.keepGoing, Which: f.which, NoSnapshots: !f.snapshots, AFL: f.afl, Steer: f.steer,
@@ -165,6 +165,8 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	})
 	fs.BoolVar(&f.guided, "guided", false, "use guidance from the first run; for a cluster, mutate schedules by coverage instead of sweeping states")
 	fs.DurationVar(&f.timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
+	f.snapshotMemory = wire.DefaultSnapshotMemory
+	fs.Var(&f.snapshotMemory, "snapshotmem", "keep up to `SIZE` of snapshots of a simulated cluster in each worker; 0 keeps none")
 	f.memLimit = campaign.DefaultMemLimit
 	fs.Var(&f.memLimit, "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")
 	fs.BoolVar(&f.keepGoing, "keep-going", false, "continue after a failure")
@@ -322,6 +324,14 @@ func (f *fuzzFlags) target(ctx context.Context, stderr io.Writer) (*target, erro
 	t := &target{pkg: pkg, name: name, dir: dir, as: f.name, info: info, stderr: stderr}
 	t.adoptSettings()
 	return t, nil
+}
+
+// limit bounds the snapshots of a target, in the search and in minimizing.
+func (f *fuzzFlags) limit(t campaign.Target) campaign.Target {
+	if t.SnapshotMemory = int64(f.snapshotMemory); t.SnapshotMemory == 0 || !f.snapshots {
+		t.SnapshotMemory = -1
+	}
+	return t
 }
 
 // testdata is the folder in which go test looks for inputs, or empty if nothing may be

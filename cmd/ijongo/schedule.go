@@ -144,6 +144,7 @@ func (s *schedule) prepare(ctx context.Context, t campaign.Target, timeout time.
 		return s.scenario.errorf(scenario.Pos{}, "%s is no simulated cluster (write a line: test NAME, with a fuzz function that calls cluster.Fuzz)", s.target.name)
 	}
 	s.runner = campaign.NewRunner(t, timeout)
+	s.runner.Note = func(text string) { s.target.logf("%s", text) }
 	return nil
 }
 

@@ -30,6 +30,16 @@ func (m *model) Each(_ context.Context, inputs iter.Seq[[]byte], _ bool) iter.Se
 	}
 }
 
+func (m *model) Branches(ctx context.Context, trials iter.Seq[Trial]) iter.Seq2[wire.Outcome, error] {
+	return m.Each(ctx, func(yield func([]byte) bool) {
+		for t := range trials {
+			if !yield(t.Input) {
+				return
+			}
+		}
+	}, false)
+}
+
 func (m *model) Census(_ context.Context, input []byte) (wire.Outcome, error) {
 	return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}, Records: m.census(parse(string(input)))}}, nil
 }

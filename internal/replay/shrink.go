@@ -1,9 +1,11 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -41,41 +43,113 @@ func Convert(ctx context.Context, p Player, input []byte) (*scenario.Scenario, w
 }
 
 // Shrink returns a scenario that fails as s does with its seed, has no step that it does not
-// need, and waits for states instead of instants. Each change is kept only if the result fails
-// with at least as many seeds. When ctx ends, Shrink returns its error and the best so far.
-func Shrink(ctx context.Context, p Player, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, error) {
-	k := &shrinker{ctx: ctx, player: p, same: same, best: s.Clone(), left: budget}
-	k.seeds = append([]uint64{s.Seed}, otherSeeds(s.Seed, 1, trialSeeds-1)...)
-	if !k.try(k.best) {
+// need, and waits for states instead of instants. When ctx ends, it returns its error and the
+// best so far.
+//
+// A long scenario is first reduced to the steps without which it does not fail at all. After that
+// a change is kept only if the result fails with at least as many seeds. Candidates continue from
+// snapshots, and end soon after the time of the failure; the result is checked from its start.
+func Shrink(ctx context.Context, p Brancher, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, error) {
+	k := &shrinker{ctx: ctx, player: p, same: same, left: budget}
+	if !k.begin(s.Clone()) {
 		return s, k.err
 	}
-	k.drop()
-	k.trigger()
-	k.simplify()
-	if k.err != nil {
-		return k.best, k.err
+	k.bound()
+	reduced := k.last()-k.first() > fewSteps
+	if reduced {
+		k.reduce()
 	}
-	fails, err := Rate(ctx, p, k.best, rateSeeds, same)
+	k.seeds = append([]uint64{s.Seed}, otherSeeds(s.Seed, 1, trialSeeds-1)...)
+	k.try(k.best.Scenario)
+	k.dropIdle()
+	if !reduced {
+		k.dropEach()
+	}
+	k.trigger()
+	k.simplify(s)
+	if k.err != nil {
+		return k.best.Scenario, k.err
+	}
+	if !k.begin(k.best.Scenario) && k.err == nil { // a branch has differed from its replay
+		k.begin(s.Clone())
+	}
+	if k.err != nil {
+		return k.best.Scenario, k.err
+	}
+	fails, err := Rate(ctx, p, k.best.Scenario, rateSeeds, same)
 	if err == nil {
 		k.best.Fails, k.best.Seeds = fails, rateSeeds
 	}
-	return k.best, err
+	return k.best.Scenario, err
 }
 
 // A shrinker has the best scenario so far.
 type shrinker struct {
 	ctx    context.Context
-	player Player
+	player Brancher
 	same   func(wire.Outcome) bool
-	seeds  []uint64
-	best   *scenario.Scenario // with a seed that fails
-	score  int                // of seeds with which it does
-	left   int                // of the budget
+	best   witness
+	cut    bool // its last step is a horizon: the failure comes before, and runs end there
 	err    error
+
+	seeds    []uint64
+	score    int  // of seeds with which the best fails
+	left     int  // of the budget
+	insisted bool // in vain
 }
 
 func (k *shrinker) fails(o wire.Outcome) bool {
-	return k.same(o) && o.Played != nil && o.Played.Missed == nil
+	return o.Played != nil && o.Played.Missed == nil && k.same(o)
+}
+
+// begin makes s the best if it fails in a run from its start.
+func (k *shrinker) begin(s *scenario.Scenario) (fails bool) {
+	for o, err := range k.player.Each(k.ctx, withSeeds(s, []uint64{s.Seed}), false) {
+		if k.err = err; err == nil && o.Played != nil && k.same(o) {
+			k.best, fails = witnessOf(s, o), true
+		}
+	}
+	return fails
+}
+
+// leastPatience is how long a candidate waits at least, for a trigger and for the failure.
+const leastPatience = 500 * time.Millisecond
+
+// bound keeps candidates from playing what does not matter. It drops the steps after the failure,
+// and shortens the wait for a trigger that does not come. Unless the failure needs the recovery,
+// it adds the horizon.
+func (k *shrinker) bound() {
+	w, longest := k.best, time.Duration(0)
+	reached := min(len(w.acted), len(w.Steps))
+	for i := range reached {
+		longest = max(longest, w.span(i, i+1))
+	}
+	c, timeout := w.Clone(), max(3*round(longest), 10*leastPatience)
+	c.Timeout = min(timeout, cmp.Or(w.Timeout, scenario.DefaultTimeout))
+	after := w.length - w.before(reached)
+	ended := c.Clone()
+	ended.Steps = append(ended.Steps[:reached], scenario.Step{At: round(after + min(after, 2*time.Second) + leastPatience), Relative: true, Seed: scenario.DefaultSeed(reached)})
+	if k.cut = reached < scenario.MaxSteps && k.once(ended, true); k.cut {
+		return
+	}
+	if reached < len(w.Steps) && triggered(w.Steps[reached]) { // it has not come
+		c.Steps = append(c.Steps[:reached], scenario.Step{At: cmp.Or(w.Timeout, scenario.DefaultTimeout), Relative: true})
+	}
+	k.once(c, false)
+}
+
+// once makes c the best if it fails with its own seed.
+func (k *shrinker) once(c *scenario.Scenario, cut bool) (fails bool) {
+	if k.err != nil {
+		return false
+	}
+	trial := Trial{Input: c.Format(), Shortcut: wire.Shortcut{Shared: len(c.Steps) - 1, Cut: cut}}
+	for o, err := range k.player.Branches(k.ctx, slices.Values([]Trial{trial})) {
+		if k.err = err; err == nil && k.fails(o) {
+			k.best, fails = witnessOf(c, o), true
+		}
+	}
+	return fails
 }
 
 // try makes c the best if it fails with as many seeds, and reports whether it does.
@@ -85,15 +159,16 @@ func (k *shrinker) tryFor(c *scenario.Scenario, least int) bool {
 	if k.err != nil || k.left <= 0 || least > len(k.seeds) {
 		return false
 	}
-	c = c.Clone()
+	var first witness
 	score, runs := 0, 0
-	for o, err := range k.player.Each(k.ctx, withSeeds(c.Clone(), k.seeds), false) {
+	for o, err := range k.player.Branches(k.ctx, k.trials(c, k.seeds, min(common(c, k.best.Scenario)+1, k.last()))) {
 		if k.err = err; err != nil {
 			return false
 		}
 		if k.fails(o) {
 			if score++; score == 1 {
-				c.Seed, c.Run = k.seeds[runs], o.Played.Hash
+				first = witnessOf(c.Clone(), o)
+				first.Seed = k.seeds[runs]
 			}
 		}
 		k.left--
@@ -101,69 +176,73 @@ func (k *shrinker) tryFor(c *scenario.Scenario, least int) bool {
 			return false
 		}
 	}
-	k.best, k.score = c, score
+	k.best, k.score = first, score
 	return true
 }
 
-// drop leaves out steps: at once all that do nothing in the failing run, then each in turn.
-func (k *shrinker) drop() {
-	if c := k.census(); c != nil {
-		idle := k.best.Clone()
-		idle.Steps = nil
-		for i, step := range k.best.Steps {
-			if c.didSomething(i, step) {
-				step.Seed = scenario.DefaultSeed(len(idle.Steps))
-				idle.Steps = append(idle.Steps, step)
-			}
-		}
-		if !k.try(idle) && k.score == 1 {
-			k.reseed(idle)
-		}
-	}
-	// Most of the budget is for triggers.
-	for i := len(k.best.Steps) - 1; i >= 0 && k.left > budget*2/3; i-- {
-		if step := k.best.Steps[i]; step.Verb != scenario.Wait || step.When != nil {
-			k.try(without(k.best, i))
+// trials returns the runs of c with some seeds. Each seed stays with one process.
+func (k *shrinker) trials(c *scenario.Scenario, seeds []uint64, shared int) func(func(Trial) bool) {
+	shortcut := wire.Shortcut{Shared: shared, Cut: k.cut}
+	return func(yield func(Trial) bool) {
+		for i := 0; i < len(seeds) && yield(Trial{WithSeed(c, seeds[i]), shortcut, i}); i++ {
 		}
 	}
 }
 
-// reseed makes c the best if one of some more seeds fails with it. A failure that is rare
-// among seeds is lost with any change, even that of a step which only waits.
-func (k *shrinker) reseed(c *scenario.Scenario) {
-	if k.err != nil {
+// dropIdle leaves out all steps that do nothing in the failing run.
+func (k *shrinker) dropIdle() {
+	if !slices.ContainsFunc(k.best.Steps[k.first():max(k.first(), k.last())], func(s scenario.Step) bool { return isWait(s) || s.When.Window() }) {
 		return
 	}
+	c := k.census()
+	if c == nil {
+		return
+	}
+	idle := k.best.Clone()
+	idle.Steps = nil
+	for i, step := range k.best.Steps {
+		if i < k.first() || i >= k.last() || c.didSomething(i, step) {
+			step.Seed = scenario.DefaultSeed(len(idle.Steps))
+			idle.Steps = append(idle.Steps, step)
+		}
+	}
+	if len(idle.Steps) < len(k.best.Steps) {
+		k.insist(idle)
+	}
+}
+
+// dropEach leaves out each step in turn, from the end. Most of the budget is for triggers.
+func (k *shrinker) dropEach() {
+	for i := k.last() - 1; i >= 0 && k.left > budget*2/3; i-- {
+		if c := without(k.best.Scenario, i); c != k.best.Scenario && !isWait(k.best.Steps[i]) {
+			k.try(c)
+		}
+	}
+}
+
+// insist is try, with more seeds for a failure that is rare among them. That is lost with any
+// change, even that of a step which only waits.
+func (k *shrinker) insist(c *scenario.Scenario) bool {
+	if k.try(c) {
+		return true
+	}
+	if k.err != nil || k.score > 1 || k.insisted {
+		return false
+	}
+	k.insisted = true
 	seeds, runs := otherSeeds(c.Seed, firstSpareSeed, spareSeeds), 0
-	for o, err := range k.player.Each(k.ctx, withSeeds(c, seeds), false) {
+	for o, err := range k.player.Branches(k.ctx, k.trials(c, seeds, 0)) {
 		if k.err = err; err != nil {
-			return
+			return false
 		}
 		if k.left--; k.fails(o) {
-			k.best, k.seeds[0] = c, seeds[runs]
-			c.Seed, c.Run = seeds[runs], o.Played.Hash
-			return
+			c.Seed, k.seeds[0] = seeds[runs], seeds[runs]
+			k.best, k.insisted = witnessOf(c, o), false
+			return true
 		}
 		runs++
 	}
-}
-
-// without returns s without a step. The others keep their times.
-func without(s *scenario.Scenario, i int) *scenario.Scenario {
-	c, gone := s.Clone(), s.Steps[i]
-	c.Steps = slices.Delete(c.Steps, i, i+1)
-	if i < len(c.Steps) && c.Steps[i].Relative && gone.When == nil {
-		c.Steps[i].At, c.Steps[i].Relative = c.Steps[i].At+gone.At, gone.Relative
-	}
-	for j := i; j < len(c.Steps); j++ {
-		if c.Steps[j].Seed == scenario.DefaultSeed(j+1) {
-			c.Steps[j].Seed = scenario.DefaultSeed(j)
-		}
-	}
-	if _, err := scenario.Parse(c.Format()); err != nil { // a later step says "it"
-		return s
-	}
-	return c
+	return false
 }
 
 // trigger replaces the instant or window of each step by the best of a few triggers.
@@ -171,7 +250,7 @@ func (k *shrinker) trigger() {
 	var c *census
 	for i := 0; i < len(k.best.Steps) && k.left > 0; i++ {
 		step := k.best.Steps[i]
-		if step.When != nil && !step.When.Window() || step.Verb == scenario.Wait || step.Verb == scenario.Join {
+		if triggered(step) || step.Verb == scenario.Wait || step.Verb == scenario.Join {
 			continue
 		}
 		if c == nil {
@@ -180,7 +259,7 @@ func (k *shrinker) trigger() {
 			}
 		}
 		least, moved := max(k.score, 1), false
-		for _, candidate := range c.candidates(k.best, i) {
+		for _, candidate := range c.candidates(k.best.Scenario, i) {
 			if k.tryFor(candidate, least) {
 				least, moved = k.score+1, true
 			}
@@ -191,25 +270,54 @@ func (k *shrinker) trigger() {
 	}
 }
 
-// simplify drops the waits that are left, and settings that make no difference.
-func (k *shrinker) simplify() {
-	k.left = max(k.left, 2*trialSeeds)
-	c := k.best.Clone()
+// simplify takes out what makes no difference: the horizon and the other waits, the seeds of
+// steps, and settings. It tries all at once, and else one after the other.
+func (k *shrinker) simplify(original *scenario.Scenario) {
+	changes := []func(*scenario.Scenario) *scenario.Scenario{withoutWaits, withDefaultSeeds, withDefaults}
+	if k.cut {
+		changes = slices.Insert(changes, 0, func(c *scenario.Scenario) *scenario.Scenario { return without(c, len(c.Steps)-1) })
+	}
+	k.cut, k.left = false, max(k.left, (len(changes)+1)*trialSeeds)
+	k.best.Timeout = original.Timeout // it has not ended a wait in that run
+	all := k.best.Clone()
+	for _, change := range changes {
+		all = change(all)
+	}
+	tried := map[string]bool{string(k.best.Format()): true}
+	fresh := func(c *scenario.Scenario) bool {
+		text := string(c.Format())
+		defer func() { tried[text] = true }()
+		return !tried[text]
+	}
+	if fresh(all) && k.insist(all) {
+		return
+	}
+	for _, change := range changes {
+		if c := change(k.best.Clone()); fresh(c) && k.try(c) {
+			fresh(k.best.Scenario)
+		}
+	}
+}
+
+func withoutWaits(c *scenario.Scenario) *scenario.Scenario {
 	for i := len(c.Steps) - 1; i >= 0; i-- {
-		if c.Steps[i].Verb == scenario.Wait && c.Steps[i].When == nil {
+		if isWait(c.Steps[i]) {
 			c = without(c, i)
 		}
 	}
+	return c
+}
+
+func withDefaultSeeds(c *scenario.Scenario) *scenario.Scenario {
 	for i := range c.Steps {
 		c.Steps[i].Seed = scenario.DefaultSeed(i)
 	}
-	if string(c.Format()) != string(k.best.Format()) {
-		k.try(c)
-	}
-	if c = k.best.Clone(); c.Think != 0 || c.Until != 0 {
-		c.Think, c.Until = 0, 0
-		k.try(c)
-	}
+	return c
+}
+
+func withDefaults(c *scenario.Scenario) *scenario.Scenario {
+	c.Think, c.Until, c.Watch = 0, 0, false
+	return c
 }
 
 // Rate returns with how many of n seeds a scenario fails. Shrink compares by none of them.
