@@ -109,6 +109,8 @@ func (f *fake) play() {
 		f.failIf(f.order()%3 == 1, "m_test.go:11: wrong order")
 	case "TestMostly": // it passes in one order of three
 		f.failIf(f.order()%3 != 2, "m_test.go:12: wrong order")
+	case "TestHasty": // it passes only if somebody is late
+		f.failIf(!early, "m_test.go:21: too fast")
 	case "TestWorld":
 		f.failIf(f.inWorld, "m_test.go:13: no such thing in a world")
 	case "TestBusy": // in plain go test it fails once, for another reason

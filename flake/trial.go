@@ -205,10 +205,10 @@ func (t *Trial) why(ctx context.Context, r *Run, runs int, always bool) (*Flake,
 	return t.always(ctx, r)
 }
 
-// passes reports whether the test passes in one of so many orders of its goroutines.
-func (t *Trial) passes(ctx context.Context, orders int) (bool, error) {
-	for seed := range max(orders, 0) {
-		r, err := t.run(ctx, t.calmWorld(uint64(seed+1)))
+// passes reports whether the test passes with one of so many seeds, as a longer search would run them.
+func (t *Trial) passes(ctx context.Context, seeds int) (bool, error) {
+	for seed := range max(seeds, 0) {
+		r, err := t.run(ctx, t.World(uint64(seed+1), nil))
 		if err != nil || !r.Failed() {
 			return err == nil, err
 		}

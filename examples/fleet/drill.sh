@@ -139,8 +139,8 @@ drill() {
 	say "killing shard 2"
 	kill_shard 2
 	say "stopping the store for 20 s"
-	kill "$server"
-	wait "$server" || true
+	kill -KILL "$server"
+	wait "$server" 2>/dev/null || true
 	sleep 20
 	start_store
 	say "the store is up again"

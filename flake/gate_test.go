@@ -47,3 +47,11 @@ func TestRaceExplainsCondition(t *testing.T) {
 		}
 	}
 }
+
+// One seed of a test that passes only when it is disturbed does not blame the simulator.
+func TestOneSeedOfHastyTest(t *testing.T) {
+	const want = "RACY TestHasty, 0 needed: m_test.go:21: too fast\n"
+	if got, _ := search(t, 1, fakes(t, "TestHasty")...); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
