@@ -10,6 +10,7 @@ import (
 var (
 	printLine = fmt.Println
 	intn      = rand.Intn
+	sleep     = time.Sleep
 )
 
 // A driver is what all workloads share: it runs the clients and records their operations.
@@ -97,7 +98,7 @@ func (d *driver) client(do func()) {
 		d.busy++
 		do()
 		d.busy--
-		time.Sleep(d.Pause)
+		sleep(d.Pause)
 	})
 }
 
@@ -113,17 +114,23 @@ func (d *driver) anywhere(do action) (last *op) {
 	return last
 }
 
-// finally adds a check that waits for the last operations of the clients. It gets three
-// attempts even if earlier checks have used up the time to recover, since the first requests
-// may take pooled connections that a fault has broken.
+// grace is how long a final check is retried even if earlier checks have used up the time
+// to recover. Its first requests may meet an election, or a pooled connection that is broken.
+const grace = 3 * time.Second
+
+// finally adds a check that waits for the last operations of the clients.
 func (d *driver) finally(name string, holds func() error) {
+	var until time.Duration
 	d.cluster.Finally(name, func() error {
 		for d.busy > 0 {
-			time.Sleep(10 * time.Millisecond)
+			sleep(10 * time.Millisecond)
+		}
+		if until == 0 {
+			until = d.cluster.Now() + grace
 		}
 		err := holds()
-		for attempt := 1; attempt < 3 && err != nil; attempt++ {
-			err = holds()
+		for ; err != nil && d.cluster.Now() < until; err = holds() {
+			sleep(200 * time.Millisecond)
 		}
 		return err
 	})

@@ -36,7 +36,8 @@ var patient = Options{Timeout: time.Hour}
 func newFake(t *testing.T, seed int64, bug string) *fake {
 	f := &fake{Rand: rand.New(rand.NewSource(seed)), bug: bug, parked: make(chan struct{})}
 	printLine, intn = func(a ...interface{}) (int, error) { return fmt.Fprintln(&f.log, a...) }, f.Intn
-	t.Cleanup(func() { printLine, intn = fmt.Println, rand.Intn })
+	sleep = func(d time.Duration) { f.now += d }
+	t.Cleanup(func() { printLine, intn, sleep = fmt.Println, rand.Intn, time.Sleep })
 	return f
 }
 
@@ -76,11 +77,7 @@ func (f *fake) run(turns int) string {
 	}
 	f.faulty = false
 	for _, c := range f.checks {
-		err := c.holds()
-		for try := 0; try < 100 && err != nil; try++ {
-			err = c.holds()
-		}
-		if err != nil {
+		if err := c.holds(); err != nil {
 			f.Violated(c.name, "%v", err)
 		}
 	}

@@ -95,6 +95,21 @@ func TestPlantedFaults(t *testing.T) {
 	}
 }
 
+// TestGrace has a store that is briefly unavailable when the final checks begin, and a cluster
+// that calls each only once.
+func TestGrace(t *testing.T) {
+	f := newFake(t, 1, "")
+	Convergence{Options: patient, Read: func(string) (string, error) {
+		if f.now < time.Second {
+			return "", errors.New("no leader")
+		}
+		return "same", nil
+	}}.Attach(f)
+	if failure := f.run(0); failure != "" {
+		t.Error(failure)
+	}
+}
+
 func TestUnreachableServerFails(t *testing.T) {
 	for name := range workloads {
 		if failure, _ := play(t, name, "unreachable", 1, patient); !strings.Contains(failure, "indeterminate: connection refused") {
