@@ -26,6 +26,10 @@ const (
 	maxHints   = 3
 	longStreak = 4
 
+	// A ladder of more than manyRecords is probably endless, as that of a term is. It still gets
+	// its turns, but its records no longer take effort from the sweep.
+	manyRecords = 32
+
 	// ladderWeight is that of a ladder among the starts of chains; a rare cover has 1.
 	ladderWeight = 8
 )
@@ -42,6 +46,8 @@ func (l *lead) charge(cost float64, found bool) {
 		l.fruitless = 0
 	}
 }
+
+func (l *ladder) endless() bool { return l.topic.states > manyRecords }
 
 var noLevel cell
 
@@ -67,7 +73,9 @@ func (l *ladder) level(value string, rank uint64) (c *cell, record bool) {
 		l.levels = append(l.levels[:0], l.levels[1:]...)
 	}
 	c = &cell{topic: l.topic, value: value, rank: rank}
-	l.levels, l.fruitless = append(l.levels, c), 0
+	if l.levels = append(l.levels, c); !l.endless() {
+		l.fruitless = 0
+	}
 	l.topic.values[value] = nil // it is known, for Adopt
 	l.topic.states++
 	return c, true

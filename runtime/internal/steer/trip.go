@@ -270,7 +270,7 @@ func (t *trip) stopped(stop Stop) {
 			continue // arrive has a better way
 		}
 		if c, fresh := t.locate(name, value, g.rank); fresh {
-			t.credit()
+			t.credit(c)
 			if !t.Blind && g.step < maxSteps {
 				t.offer(c, t.newWay(t.s, g.step, c.trigger(), t.behind, stop.Cost))
 			}
@@ -278,8 +278,11 @@ func (t *trip) stopped(stop Stop) {
 	}
 }
 
-// credit notes that the trip has found something.
-func (t *trip) credit() {
+// credit notes that the trip has found a state.
+func (t *trip) credit(c *cell) {
+	if c.topic.Ranked && c.topic.ladder.endless() {
+		return
+	}
 	if t.found = true; t.struck != nil {
 		t.struck.barren = 0
 	}
@@ -300,7 +303,7 @@ func (t *trip) arrive() (*cell, error) {
 		return c, nil
 	}
 	if fresh {
-		if t.credit(); c.topic.Ranked {
+		if t.credit(c); c.topic.Ranked {
 			c.topic.ladder.rose(t.tried)
 		}
 	}
