@@ -70,5 +70,6 @@ type Config struct {
 	Part, Parts int    // this search takes one in Parts of the tries of each state
 
 	Blind  bool // triggers are chosen at random, and no way is kept
+	Goal   bool // the topics are those of a goal
 	AtOnce bool // few random runs come first
 }

@@ -72,7 +72,7 @@ func (l *ladder) level(value string, rank uint64) (c *cell, record bool) {
 	if len(l.levels) == maxLevels {
 		l.levels = append(l.levels[:0], l.levels[1:]...)
 	}
-	c = &cell{topic: l.topic, value: value, rank: rank}
+	c = &cell{topic: l.topic, value: value, rank: rank, tries: tries{broad: true}}
 	if l.levels = append(l.levels, c); !l.endless() {
 		l.fruitless = 0
 	}

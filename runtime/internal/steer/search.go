@@ -71,6 +71,10 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 		return nil, nil, err
 	}
 	s.shares.charge(due, t.arm, t.cost, t.found)
+	// Large crosses always have another rare bin. That earns chains more only if it was asked for.
+	if t.arm == armChain && t.found && (t.climbs != nil || s.Goal) {
+		s.shares.climbed()
+	}
 	if b := &s.bursts[t.arm]; t.start != nil {
 		b.debt += 2*t.replayed - (t.cost - t.replayed)
 		if t.found || t.start.way() == nil {
@@ -93,12 +97,12 @@ func (s *Search) plan(due arm) *trip {
 		t.arm = armSweep
 	}
 	if t.arm == armSweep {
-		t.left, t.recovers = 12, true
+		t.left, t.recovers = 24, true
 		if !s.Blind && s.trips >= rareTrips && s.RNG.Intn(freshTrips) > 0 {
 			s.depart(t, s.leastLoaded)
 		}
 		if t.start != nil {
-			t.left = []int{1, 2, 4, 8}[s.RNG.Intn(4)]
+			t.left = []int{1, 3, 8, 16}[s.RNG.Intn(4)]
 		}
 	}
 	return t
@@ -137,7 +141,7 @@ func (s *Search) leastLoaded() (least *cell) {
 		try(c)
 	}
 	for _, t := range s.topics {
-		if t.Ranked && s.RNG.Intn(4) == 0 { // or each record would take the sweep from the others
+		if t.Ranked && !t.ladder.endless() && s.RNG.Intn(4) == 0 { // or each record would take the sweep from the others
 			try(t.ladder.top())
 		}
 	}

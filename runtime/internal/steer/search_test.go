@@ -114,7 +114,7 @@ func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
 
 func TestPartsDivideTheSweep(t *testing.T) {
 	rows := rowsFor(verbs, 3)
-	const parts, each = 4, 400
+	const parts, each = 4, 2000
 	var whole tries
 	divided := make([]tries, parts)
 	count := make([]int, len(rows))

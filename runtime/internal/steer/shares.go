@@ -18,14 +18,14 @@ const (
 	// Most bugs are shallow, and random runs are the cheapest way to those. They are the first
 	// runs of a search, then half of its cost, and after some more a quarter.
 	openingRuns = 20
-	shallowRuns = 100
+	shallowRuns = 60
 
 	// leastRuns show what a run usually costs.
 	leastRuns = 3
 
 	// Chains get between these shares of the steered cost, by how lately they have found something.
 	leastChains, mostChains = 0.12, 0.7
-	trustRuns               = 10 // for the cost of so many runs they need not find anything
+	trustRuns               = 6 // for the cost of so many runs they need not find anything
 
 	// branchCost is that of forking a cluster, in scheduling steps.
 	branchCost = 1500
@@ -39,7 +39,7 @@ type shares struct {
 
 	runs, finds [numArms]uint64
 	cost, owed  [numArms]float64
-	fruitful    float64 // the cost of chains at their latest find
+	fruitful    float64 // the cost of chains when they last got further
 }
 
 // usual returns the mean cost of a random run.
@@ -81,13 +81,13 @@ func (s *shares) charge(due, a arm, cost float64, found bool) {
 	s.owed[due] -= cost
 	s.cost[a] += cost
 	s.runs[a]++
-	if !found {
-		return
-	}
-	if s.finds[a]++; a == armChain {
-		s.fruitful = s.cost[a]
+	if found {
+		s.finds[a]++
 	}
 }
+
+// climbed notes that a chain has just got further.
+func (s *shares) climbed() { s.fruitful = s.cost[armChain] }
 
 func (s *shares) describe() (arms []wire.Arm) {
 	for a, share := range s.now() {

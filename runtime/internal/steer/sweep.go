@@ -109,14 +109,20 @@ func targetsOf(f *fault, machines int) []row {
 type tries struct {
 	count []uint32
 	due   []float64
+
+	// The tries of a row grow with the root of its weight, so that the lightest come before the
+	// heaviest have had many. That is for a record: its few ways make repetitions alike.
+	broad bool
 }
 
-// next returns the index of the row that is tried least for its weight. The tries of a row grow
-// with the root of that, so the lightest come before the heaviest have had many.
+// next returns the index of the row that is tried least for its weight.
 func (t *tries) next(rows []row, key uint64, part, parts int) (mine int) {
 	due := func(i int) float64 {
 		n := float64(t.count[i]) + 0.5 + float64(ijon.HashUint(key, uint64(i))%1024)/2048
-		return n * n / rows[i].weight
+		if t.broad {
+			n *= n
+		}
+		return n / rows[i].weight
 	}
 	if t.count == nil {
 		t.count, t.due = make([]uint32, len(rows)), make([]float64, len(rows))
@@ -160,11 +166,15 @@ func between(r *mutate.RNG, least, most time.Duration) time.Duration {
 	return d.Round(unit)
 }
 
-func (r *row) draw(rng *mutate.RNG) try {
-	t := try{row: r, after: between(rng, r.delay.least, r.delay.most), lasts: between(rng, 25*time.Millisecond, 4*time.Second)}
+// paces are the longest faults of a trip. Short ones allow more strikes for the cost, and long
+// ones let machines fall behind.
+var paces = []time.Duration{300 * time.Millisecond, time.Second, 4 * time.Second, 4 * time.Second}
+
+func (r *row) draw(rng *mutate.RNG, pace time.Duration) try {
+	t := try{row: r, after: between(rng, r.delay.least, r.delay.most), lasts: between(rng, 25*time.Millisecond, pace)}
 	switch r.verb {
 	case scenario.Delay:
-		t.by = between(rng, 5*time.Millisecond, 6*time.Second)
+		t.by = between(rng, 10*time.Millisecond, 6*time.Second)
 		t.lasts = t.by
 	case scenario.Stop, scenario.Slow, scenario.SlowDisk:
 		t.by = between(rng, 2*time.Millisecond, time.Second)

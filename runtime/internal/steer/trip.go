@@ -17,6 +17,7 @@ type trip struct {
 	lead     *lead   // that pays for it
 	left     int     // strikes
 	recovers bool
+	pace     time.Duration
 
 	s      *scenario.Scenario // so far; the action of the last step is open
 	at     Stop
@@ -50,6 +51,7 @@ const (
 )
 
 func (t *trip) run() error {
+	t.pace = paces[t.RNG.Intn(len(paces))]
 	c, err := t.begin()
 	for stops := 4 * t.left; err == nil && !t.at.Over; stops-- {
 		if c == nil && t.left <= 0 || stops < 0 && !t.rising(c) || t.spent() {
@@ -170,8 +172,11 @@ func (t *trip) strike(c *cell) time.Duration {
 	c.barren++
 	c.topic.strikes++
 	t.struck, t.tried = c, &try
-	if t.left--; t.left > 0 && t.RNG.Intn(2) == 0 { // the next fault overlaps this one
+	if t.left--; t.left > 0 && t.RNG.Intn(3) > 0 { // the next fault overlaps this one
 		return between(t.RNG, time.Millisecond, try.lasts+2*time.Millisecond)
+	}
+	if t.left > 0 {
+		return try.lasts + between(t.RNG, 50*time.Millisecond, t.pace)
 	}
 	return try.lasts + between(t.RNG, 120*time.Millisecond, 2*time.Second)
 }
@@ -186,11 +191,11 @@ func (t *trip) nextTry(c *cell) try {
 	}
 	for range t.rows {
 		i := c.tries.next(t.rows, t.Order^stateKey(Key(c.topic.Name), Key(c.value)), t.Part, t.Parts)
-		if try := t.rows[i].draw(t.RNG); try.fits(&t.Config, &t.at) {
+		if try := t.rows[i].draw(t.RNG, t.pace); try.fits(&t.Config, &t.at) {
 			return try
 		}
 	}
-	return t.rows[0].draw(t.RNG) // to wait always fits
+	return t.rows[0].draw(t.RNG, t.pace) // to wait always fits
 }
 
 // disturb chooses the action of a timed step: a second fault around the machine of the last
@@ -217,7 +222,7 @@ func (t *trip) followUp() try {
 			}
 		}
 	}
-	return chosen.draw(t.RNG)
+	return chosen.draw(t.RNG, t.pace)
 }
 
 // await adds an open step and plays until it. It returns the state that has claimed it, or nil.
