@@ -16,6 +16,7 @@ type pilot struct {
 	*runner
 	live      *live // nil between two trips
 	declared  []declaredState
+	standIns  *standIns
 	violation *violation // of the last run
 	cut       bool       // it has ended without the recovery
 }
@@ -124,6 +125,7 @@ func (p *pilot) launch(s *scenario.Scenario, w *steer.Wants, open func(*desk)) (
 	}
 	p.live, err = p.begin(&job{script: script, scenario: s}, func(d *desk) {
 		d.lookout.Want(w)
+		d.hear(p.standIns.chosen)
 		open(d)
 	})
 	return err
@@ -138,6 +140,7 @@ func (p *pilot) rewrite(s *scenario.Scenario, w *steer.Wants) error {
 		return k.err
 	}
 	d.lookout.Want(w)
+	d.hear(p.standIns.chosen)
 	d.status.trigger = abi.Trigger{}
 	return nil
 }

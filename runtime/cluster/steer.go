@@ -41,7 +41,7 @@ func (r *runner) newSteerer(config wire.Config) *steerer {
 	if config.Shards > 1 { // their seeds differ
 		c.Order, c.Part, c.Parts = 0, c.Part*config.Shards+config.Shard, c.Parts*config.Shards
 	}
-	p := &pilot{runner: r}
+	p := &pilot{runner: r, standIns: newStandIns(len(ijon.Functions()))}
 	return &steerer{search: steer.New(p, c), pilot: p, nextCheck: firstCheck, checksAll: config.Steer == wire.SteerCheck}
 }
 
@@ -108,6 +108,9 @@ func (s *steerer) play(input []byte) (*violation, error) {
 		v, err := p.play(input)
 		if err == nil && p.head != nil && !scenario.Is(input) {
 			s.search.Ran(costOf(p.head, false))
+			for _, f := range p.standIns.learn(deskOf(p.head).entries.Counts[:]) {
+				s.standIn(f)
+			}
 		}
 		return v, err
 	}
@@ -164,7 +167,20 @@ func (s *steerer) Adopt(input []byte) bool {
 		return false
 	}
 	way, err := scenario.Parse(input)
-	return err == nil && s.search.Adopt(way) // the run of any other input says what is wrong with it
+	if err != nil {
+		return false // its run says what is wrong with it
+	}
+	for _, state := range way.States() { // what another search has chosen
+		if f := functionOf(state); f >= 0 && s.pilot.standIns.choose(f) {
+			s.standIn(f)
+		}
+	}
+	return s.search.Adopt(way)
+}
+
+// standIn makes the entry of a function a state of the search.
+func (s *steerer) standIn(function int) {
+	s.search.Learn([]steer.Topic{{Name: ijon.Functions()[function], Weight: 1, Func: true}})
 }
 
 func (s *steerer) Describe(r *wire.Stats) {
