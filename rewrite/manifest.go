@@ -57,8 +57,11 @@ func (m *Manifest) SkippedFiles() (n int) {
 }
 
 // Annotated is how many annotations the program has, with its groups and what
-// belongs to them.
+// belongs to them. Stand-ins do not count.
 func (m *Manifest) Annotated() int {
+	if m.StandIns != nil {
+		return 0
+	}
 	n := len(m.Annotations)
 	for _, g := range m.Groups {
 		n += 1 + len(g.Points) + len(g.Crosses) + len(g.Trans) + len(g.Seqs)

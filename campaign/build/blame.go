@@ -12,14 +12,18 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/suggest"
 )
 
-// instrument is rewrite.Instrument, with likely causes for packages that do not compile.
-// An error in an annotation has none.
+// instrument is rewrite.Instrument, with stand-ins for a cluster, and with likely causes for
+// packages that do not compile. An error in an annotation has none.
 func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*rewrite.Manifest, error) {
 	plan, err := rewrite.NewPlan(ctx, c)
 	if errors.As(err, new(annot.Errors)) {
 		return nil, p.blame(ctx, err)
+	}
+	if err == nil && p.Simulated && !c.NoCounters {
+		plan, err = plan.WithStandIns(ctx, suggest.StandIns)
 	}
 	if err == nil {
 		err = plan.Err()

@@ -16,5 +16,5 @@ func describeStandIns(in *rewrite.StandIns) string {
 	if len(in.Suggested) > 0 {
 		parts = append(parts, first(in.Suggested, 4)+" from ijongo suggest")
 	}
-	return "no annotations; standing in: " + strings.Join(parts, ", and ")
+	return "in place of annotations: " + strings.Join(parts, ", and ")
 }
