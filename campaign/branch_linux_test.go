@@ -128,6 +128,33 @@ func TestBranches(t *testing.T) {
 			t.Errorf("%d steps skipped", p.Skipped)
 		}
 	})
+	t.Run("living snapshots are charged", func(t *testing.T) {
+		r := runner("FuzzFiles")
+		p, err := r.target.launch(wire.Config{
+			Mode: wire.Search, Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 40,
+			Feedback: []string{"archive"}, Steer: wire.SteerOn, AtOnce: true,
+		}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer p.release()
+		var last wire.Message
+		for m := range p.messages {
+			if m.Stats != nil {
+				last = m
+			}
+		}
+		<-p.ended
+		if last.Stats == nil || last.Stats.Steering == nil || last.Stats.Steering.Branches == 0 {
+			t.Fatalf("no branch: %+v\n%s", last.Stats, &p.output)
+		}
+		// The rest is the cost of ending them.
+		if all := p.cmd.ProcessState.UserTime() + p.cmd.ProcessState.SystemTime(); last.Spent.CPU > all || last.Spent.CPU < all*8/10 {
+			t.Errorf("it reports %v of %v", last.Spent.CPU, all)
+		} else {
+			t.Logf("it reports %v of %v", last.Spent.CPU, all)
+		}
+	})
 	t.Run("runner killed", func(t *testing.T) {
 		r := runner("FuzzFiles")
 		equalsReplay(t, r, steps)

@@ -258,16 +258,29 @@ func (k *shrinker) trigger() {
 				return
 			}
 		}
-		least, moved := max(k.score, 1), false
+		moved, remoteBefore := false, remote(k.best.Scenario)
 		for _, candidate := range c.candidates(k.best.Scenario, i) {
-			if k.tryFor(candidate, least) {
-				least, moved = k.score+1, true
+			least := max(k.score, 1)
+			if moved || remote(candidate) > remoteBefore {
+				least = k.score + 1
 			}
+			moved = k.tryFor(candidate, least) || moved
 		}
 		if moved { // perhaps to a later place: look at this one again
 			c, i = nil, i-1
 		}
 	}
+}
+
+// remote counts the steps that act long after their trigger. Such a trigger explains nothing,
+// unless it makes the failure more frequent.
+func remote(s *scenario.Scenario) (n int) {
+	for _, step := range s.Steps {
+		if triggered(step) && step.Delay > 500*time.Millisecond {
+			n++
+		}
+	}
+	return n
 }
 
 // simplify takes out what makes no difference: the horizon and the other waits, the seeds of
