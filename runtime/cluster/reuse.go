@@ -49,6 +49,7 @@ func repeat(describe func(*Cluster)) {
 type host struct {
 	cmd         *exec.Cmd
 	ask, answer *os.File
+	theirs      []*os.File // the files of the process, until it starts
 	runs        int
 }
 
@@ -165,7 +166,14 @@ func (r *runner) next(j *job) (*os.ProcessState, error) {
 	if err := p.answer.SetReadDeadline(r.deadline); err != nil {
 		return nil, err
 	}
-	if _, err := p.ask.Write(seed); err == nil {
+	_, err := p.ask.Write(seed)
+	if p.cmd.Process == nil { // only now: a process that has waited for its first seed makes another run
+		if err := p.start(); err != nil {
+			r.host = nil
+			return nil, err
+		}
+	}
+	if err == nil {
 		if _, err := p.answer.Read(seed); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 			return nil, err
 		}
@@ -185,32 +193,40 @@ func (f folder) sweep() error {
 	return os.Truncate(f.output(), 0)
 }
 
-// renew starts a process in a new folder.
+// renew prepares a process in a new folder. The next run starts it.
 func (r *runner) renew(date string) error {
 	cmd, output, err := r.harness(1, date) // keys of hash functions are the same in all runs
 	if err != nil {
 		return err
 	}
-	defer output.Close()
 	asked, ask, err := os.Pipe()
 	if err != nil {
+		closeAll(output)
 		return err
 	}
-	defer asked.Close()
 	answer, answers, err := os.Pipe()
 	if err != nil {
-		ask.Close()
+		closeAll(output, asked, ask)
 		return err
 	}
-	defer answers.Close()
 	cmd.ExtraFiles = []*os.File{asked, answers}
-	if err := cmd.Start(); err != nil {
-		ask.Close()
-		answer.Close()
-		return err
-	}
-	r.host = &host{cmd: cmd, ask: ask, answer: answer}
+	r.host = &host{cmd: cmd, ask: ask, answer: answer, theirs: []*os.File{output, asked, answers}}
 	return nil
+}
+
+func (p *host) start() error {
+	err := p.cmd.Start()
+	if closeAll(p.theirs...); err != nil {
+		closeAll(p.ask, p.answer)
+	}
+	return err
+}
+
+// closeAll closes files that have nothing to write.
+func closeAll(files ...*os.File) {
+	for _, f := range files {
+		f.Close()
+	}
 }
 
 // clear ends the run and its processes, if there are any, and removes the directory.
@@ -219,7 +235,10 @@ func (r *runner) clear() error {
 		r.live = nil
 		l.abandon()
 	}
-	if p := r.host; p != nil {
+	if p := r.host; p != nil && p.cmd.Process == nil {
+		r.host = nil
+		closeAll(append(p.theirs, p.ask, p.answer)...)
+	} else if p != nil {
 		r.host = nil
 		p.cmd.Process.Kill() // an error means that it has ended
 		if _, err := p.wait(); err != nil {
