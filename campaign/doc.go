@@ -17,8 +17,10 @@
 //
 // # Suspects and failures
 //
-// An input that a worker reports, or died of, is a suspect. It runs up to 20 times
-// alone in a fresh process ([Runner]):
+// An input that a worker reports, or died of, is a suspect. It is saved at once, as
+// failures/unconfirmed-NAME; if the campaign ends before it is confirmed, the next one does that.
+// It runs up to 20 times alone in a fresh process ([Runner]), or three times if those are the same
+// run of a simulated cluster:
 //
 //   - If it fails each time, it is a failure.
 //   - If it fails sometimes or never, it is a failure with a rate, "12 of 20". It may
@@ -35,8 +37,13 @@
 // Failures are grouped by key. That is the violated oracle, or the message of the
 // runtime and the first function of the user on the stack. Each failure is recorded
 // as it was found, and again when it has been minimized. A smaller input counts only
-// if it fails with the same key. For a flaky failure each candidate runs several
+// if it fails with the same key and a similar message ([Failure.Same]); if the words change
+// all the same, the failure keeps the first ones too. For a flaky failure each candidate runs several
 // times, so many that an equally flaky candidate is missed once in twenty times.
+// Minimizing stops with the context, or five seconds after [Config.Time].
+//
+// The input of a cluster is a schedule of bytes, or the text of a scenario. Text is shrunk by
+// its steps, and is never mutated as bytes.
 //
 // # The directory
 //

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"strings"
+
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -17,10 +19,25 @@ func Of(records []wire.Record, timeline []string) *Story {
 		}
 	}
 	r := &reader{Story: &Story{Machines: inLanes(names)}, event: -1}
-	for _, rec := range records {
+	for _, rec := range withoutStacks(records) {
 		r.record(rec)
 	}
 	return r.Story
+}
+
+// withoutStacks returns the records without the goroutines that the Go runtime prints after a
+// panic. They would crowd out what led to it, and the text of the failure has the one that matters.
+func withoutStacks(records []wire.Record) (kept []wire.Record) {
+	inStacks := false
+	for _, rec := range records {
+		if rec.Kind != wire.Unlabeled {
+			inStacks = false
+		} else if inStacks = inStacks || strings.HasPrefix(rec.Text, "goroutine "); inStacks || rec.Text == "" {
+			continue
+		}
+		kept = append(kept, rec)
+	}
+	return kept
 }
 
 // rowKinds has the kinds of record that are drawn.

@@ -16,6 +16,8 @@ func TestRecords(t *testing.T) {
 		{Kind: wire.Injected, Machine: "harness", Text: "cut the power of a"},
 		{Kind: wire.Disk, Machine: "a", Text: "the power cut loses create f"},
 		packet(1), packet(1), packet(2),
+		{Kind: wire.Unlabeled, Text: "goroutine 1 [running]:"},
+		{Kind: wire.Unlabeled, Text: "main.main()"},
 		{Kind: wire.Lifecycle, Machine: "harness", Name: "c", Text: "c has ended: panic 2"},
 		{Kind: wire.Violation, Machine: "b", Text: "terms stay small"},
 	}

@@ -26,6 +26,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
 	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
+	stop := stopFlags(flags)
 	timeout := timeoutFlag(flags)
 	file, err := oneFile(flags, argv, stdout)
 	if err != nil {
@@ -37,11 +38,17 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if *seeds < 0 {
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
 	}
+	if err := checkStop(flags, stop); err != nil {
+		return err
+	}
 	s, err := openReplay(ctx, file, *run, v, *timeout, stderr)
 	if err != nil {
 		return err
 	}
 	defer s.runner.Fresh()
+	if stop.Machine != "" {
+		return s.debug(ctx, *stop, stdout)
+	}
 	if *diff {
 		return s.diff(ctx, stdout)
 	}
