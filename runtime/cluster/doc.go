@@ -37,15 +37,18 @@
 // # The input
 //
 // A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
-// and inject a fault. The search mutates schedules, which are bytes (schedule.go) and convert
-// to scenarios (convert.go). Each step reseeds the cluster, and no machine knows of a fault
-// before its time. So a change late in an input leaves the run before it as it was.
+// and inject a fault. Random schedules are bytes (schedule.go) and convert to scenarios
+// (convert.go). The steered search writes its scenario while the run goes on. Each step reseeds
+// the cluster, and no machine knows of a fault before its time. So a change late in an input
+// leaves the run before it as it was.
 //
 //	compile.go    looks up a scenario's names; the result is a script
 //	steps.go      takes its steps, in the harness
 //	visits.go     reports protocol states, on each machine
 //	states.go     follows them, in the harness
 //	lifecycle.go  starts machines again
+//	live.go       pauses a run, so that its script can be rewritten on the desk (desk.go)
+//	steer.go      gives the states to the steered search; pilot.go makes its runs
 //	snapshot.go   freezes a paused run and branches from it; shelf.go keeps snapshots
 //	shortcut.go   continues a scenario from the snapshot of its longest known prefix
 //	records.go    reads what the run has written

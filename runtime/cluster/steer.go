@@ -33,7 +33,7 @@ func (r *runner) newSteerer(config wire.Config) *steerer {
 		Topics: topics(config.Goal), Machines: r.roster()[1:], Verbs: r.verbs(), MostDown: r.MostDown,
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
-		Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
+		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
 	}
 	if c.Parts < 1 {
 		c.Parts = 1

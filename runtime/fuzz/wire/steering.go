@@ -31,6 +31,7 @@ type Topic struct {
 	States  int
 	Struck  int
 	Strikes uint64
+	Led     uint64 `json:",omitempty"` // new states that have come after those
 
 	// Of max and its like:
 	Best  string `json:",omitempty"` // the record

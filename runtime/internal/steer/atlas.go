@@ -27,6 +27,7 @@ type topic struct {
 	states  int
 	struck  int
 	strikes uint64
+	led     uint64 // new states after its strikes
 }
 
 // A cell is a state, and what has been tried there.

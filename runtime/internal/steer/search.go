@@ -256,7 +256,7 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	all := s.stats
 	for _, t := range s.topics {
-		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.struck, Strikes: t.strikes}
+		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.struck, Strikes: t.strikes, Led: t.led}
 		if t.Ranked {
 			top := t.ladder.top()
 			if topic.Best, topic.Rank = top.value, top.rank; len(top.ways) > 0 {

@@ -290,6 +290,7 @@ func (t *trip) credit(c *cell) {
 	}
 	if t.found = true; t.struck != nil {
 		t.struck.barren = 0
+		t.struck.topic.led++
 	}
 }
 
