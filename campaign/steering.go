@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -47,7 +48,7 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 		}
 		t := &all.Topics[i]
 		t.States, t.Struck, t.Strikes = max(t.States, other.States), max(t.Struck, other.Struck), t.Strikes+other.Strikes
-		if other.Rank > t.Rank {
+		if t.Led += other.Led; other.Rank > t.Rank {
 			t.Best, t.Rank, t.Steps = other.Best, other.Rank, other.Steps
 		}
 	}
@@ -60,4 +61,31 @@ func (p Progress) struck() string {
 		return ""
 	}
 	return fmt.Sprintf(", struck: %d/%d states", p.Steering.Struck, p.Steering.States)
+}
+
+// creditSteering tells of each annotation that was a place to strike what came of that. The
+// channels of the engine know nothing of it: for them it only observes.
+func (w *Why) creditSteering(s *wire.Steering) {
+	if s == nil {
+		return
+	}
+	for i := range w.Yields {
+		y := &w.Yields[i]
+		k := slices.IndexFunc(s.Topics, func(t wire.Topic) bool { return t.Name == y.Name })
+		if k < 0 {
+			continue
+		}
+		t := s.Topics[k]
+		y.Observe, y.Admitted, y.Led, y.Runs = false, uint64(t.States), t.Led, t.Strikes
+		switch y.Advice = Keep; {
+		case t.Strikes > 0:
+			y.Share = float64(t.Strikes) / float64(s.Strikes)
+			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "strike"), t.Struck, plural.Of(t.States, "state"))
+		case y.Reached():
+			y.Reason = "it was visited, and not yet struck"
+		default:
+			y.Reason = "it was never visited"
+		}
+	}
+	slices.SortStableFunc(w.Yields, func(a, b Yield) int { return cmp.Compare(b.Share, a.Share) })
 }

@@ -104,7 +104,9 @@ func (t *tally) sumWhy() *Why {
 	for _, w := range t.why {
 		sum = addWhy(sum, w)
 	}
-	return newWhy(sum)
+	why := newWhy(sum)
+	why.creditSteering(t.steering())
+	return why
 }
 
 // ended notes the end of a process and its number of runs.
@@ -144,15 +146,23 @@ func (t *tally) progress() Progress {
 		p.Arms = addArms(p.Arms, s.Arms, len(t.now))
 		p.Mutators = addArms(p.Mutators, s.Mutators, len(t.now))
 		p.Channels = addChannels(p.Channels, s.Channels)
-		p.Steering = addSteering(p.Steering, s.Steering)
 	}
-	p.Steering = addSteering(p.Steering, t.past.Steering)
+	p.Steering = t.steering()
 	p.Channels = addChannels(p.Channels, t.past.Channels)
 	p.Best = t.best()
 	p.Skipped = t.skipped()
 	p.AFL = t.instances()
 	p.PerSec = t.rate(p.Runs)
 	return p
+}
+
+// steering sums up the sweeps of all processes. It is nil if no cluster is steered.
+func (t *tally) steering() *wire.Steering {
+	sum := addSteering(nil, t.past.Steering)
+	for _, s := range t.now {
+		sum = addSteering(sum, s.Steering)
+	}
+	return sum
 }
 
 // shortest is the shortest time for which a rate makes sense.
