@@ -10,8 +10,10 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/internal/shard/shardtest"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -220,6 +222,46 @@ func TestOutage(t *testing.T) {
 	if down, up := len(n.Seen(shard.Down)), len(n.Seen(shard.Up)); down != 1 || up != 1 {
 		t.Errorf("the outage is reported %d times, its end %d times", down, up)
 	}
+}
+
+// A stalling bucket answers no listing until it is opened.
+type stalling struct {
+	bucket.Bucket
+	open chan struct{}
+}
+
+func (s stalling) List(ctx context.Context, dir string) ([]string, error) {
+	select {
+	case <-s.open:
+		return s.Bucket.List(ctx, dir)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+func TestSlowStoreDoesNotHoldUpTheSearch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, open := fleet{shardtest.New(1), t}, make(chan struct{})
+		f.Edit = func(c *shard.Config) { c.Bucket, c.Now = stalling{c.Bucket, open}, nil }
+		begin := time.Now()
+		n := f.start(1)
+		if waited := time.Since(begin); waited > 30*time.Second {
+			t.Errorf("the search begins after %v", waited)
+		}
+		name := n.Find([]byte("entry"))
+		n.Start()
+		for runs := range 20 {
+			n.Progress(shard.Counts{Runs: uint64(runs + 1)})
+			fail(n, "bug", 20-runs, false)
+			if time.Sleep(time.Minute); runs == 10 {
+				close(open)
+			}
+		}
+		if r := f.result(""); !f.stored()[name] || r.Runs != 20 || len(r.Failures) != 1 || r.Failures[0].Size != 1 {
+			t.Errorf("stored %t, %+v", f.stored()[name], r)
+		}
+		f.check(n.Close(t.Context(), nil))
+	})
 }
 
 func TestStates(t *testing.T) {
