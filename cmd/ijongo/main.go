@@ -182,5 +182,6 @@ func shortPaths(msg string) string {
 	if err != nil || wd == filepath.Dir(wd) {
 		return msg
 	}
-	return strings.ReplaceAll(msg, wd+string(filepath.Separator), "")
+	wd += string(filepath.Separator)
+	return strings.NewReplacer("file://"+wd, "file://"+wd, wd, "").Replace(msg) // a URL stays whole
 }
