@@ -51,13 +51,18 @@
 //	steer.go      gives the states to the steered search; pilot.go makes its runs
 //	snapshot.go   freezes a paused run and branches from it; shelf.go keeps snapshots
 //	shortcut.go   continues a scenario from the snapshot of its longest known prefix
+//	files.go      puts files on their disks
+//	lines.go      follows the lines that make them ready, or are forbidden
+//	lastwords.go  finds the message that says why one has exited
 //	records.go    reads what the run has written
 //
 // # What is sound and what is not
 //
 // What package simulator says of a simulated process goes for each machine. The
 // network loses, delays and reorders, and never corrupts. A run in which a machine
-// uses C, or starts a process, may not come again.
+// uses C, or starts a process, may not come again. Only writes to descriptors 1 and 2 are
+// searched and bounded as a machine's output: not those of the builtin println, or to a
+// duplicate or an opened /dev/stderr.
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package cluster
