@@ -21,17 +21,28 @@ const Placeholder = "{name}"
 
 // harness returns the source of the harness, with statements that set its times.
 func (c *Config) harness(times []string) (string, error) {
-	var args []string
-	for _, arg := range c.Args {
-		args = append(args, expression(arg))
-	}
 	var b strings.Builder
-	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Args": args, "Ready": c.Ready, "Times": times}
+	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Times": times}
 	if err := harnessTemplate.Execute(&b, data); err != nil {
 		return "", err
 	}
 	src, err := format.Source([]byte(b.String()))
 	return string(src), err
+}
+
+// arguments returns those of the call of Program after the name, in lines of moderate length.
+// A line begins with a flag.
+func arguments(path string, args []string) string {
+	const width = 60
+	text := strconv.Quote(path)
+	for _, arg := range args {
+		separator := ", "
+		if len(text)-strings.LastIndexByte(text, '\n') > width && strings.HasPrefix(arg, "-") {
+			separator = ",\n"
+		}
+		text += separator + expression(arg)
+	}
+	return text
 }
 
 // expression turns an argument into Go: "-node="+name for -node={name}.

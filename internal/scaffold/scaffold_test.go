@@ -1,6 +1,7 @@
 package scaffold
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,19 @@ func TestExpression(t *testing.T) {
 	} {
 		if got := expression(arg); got != want {
 			t.Errorf("expression(%q) = %s, want %s", arg, got, want)
+		}
+	}
+}
+
+func TestLongArguments(t *testing.T) {
+	c := Config{Server: &Server{Path: "example.com/kv"}, Args: slices.Repeat([]string{"-peer", "{name}:7000"}, 20)}
+	src, err := c.harness(unmeasured)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(src) {
+		if len(line) > 120 {
+			t.Errorf("a long line: %s", line)
 		}
 	}
 }
