@@ -133,7 +133,7 @@ func (s *steering) jobs() (list []steer.Job) {
 	for n := range uint64(s.seeds) {
 		for _, subject := range s.subjects {
 			for _, arm := range s.Arms {
-				list = append(list, steer.Job{Subject: subject, Arm: arm, Seed: s.first + n, Limit: s.Limit})
+				list = append(list, steer.Job{Subject: subject, Arm: arm, Seed: s.first + n, Limit: s.Limit, Finds: filepath.Join(s.dir, "finds")})
 			}
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -34,6 +36,7 @@ type Job struct {
 
 	Target campaign.Target // built for the subject
 	Edges  []*cover.Edge   // of its counters
+	Finds  string          // a directory for the input and timeline of each failure that looks like a bug
 }
 
 // timeout is for one run, also on a busy machine.
@@ -78,7 +81,13 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 	defer c.Folder.Close()
 	runner := campaign.NewRunner(c.Target, timeout)
 	defer runner.Fresh()
-	w := newWatcher(j, d, func(input []byte, trace bool) (wire.Outcome, error) { return runner.Run(ctx, input, trace) })
+	w := newWatcher(j, d, func(b *Bug, input []byte) (wire.Outcome, error) {
+		o, err := runner.Run(ctx, input, true)
+		if err != nil {
+			return o, err
+		}
+		return o, j.save(b, input, &o)
+	})
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
 	c.Received = func(m wire.Message) {
@@ -97,18 +106,33 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 	return &w.Record, nil
 }
 
+var nonWord = regexp.MustCompile(`\W+`)
+
+// save keeps a replayed failure, so that a reader can check that it is the bug.
+func (j *Job) save(b *Bug, input []byte, o *wire.Outcome) error {
+	if err := os.MkdirAll(j.Finds, 0o755); err != nil {
+		return err
+	}
+	name := filepath.Join(j.Finds, nonWord.ReplaceAllString(fmt.Sprintf("%s %s %d", b.Name, j.Arm, j.Seed), "-"))
+	text := o.Text + "\n" + strings.Join(o.Timeline, "\n") + "\n"
+	return errors.Join(os.WriteFile(name+".input", input, 0o644), os.WriteFile(name+".txt", []byte(text), 0o644))
+}
+
+// A replayer runs an input from the start, with a timeline.
+type replayer func(b *Bug, input []byte) (wire.Outcome, error)
+
 // A watcher makes a record of the messages of a worker.
 type watcher struct {
 	Record
 	bugs   []Bug
 	desc   *wire.Description
 	bins   []string // names of those that are timed, by number; empty for the others
-	replay func(input []byte, trace bool) (wire.Outcome, error)
+	replay replayer
 	over   bool
 	err    error
 }
 
-func newWatcher(j *Job, d *wire.Description, replay func([]byte, bool) (wire.Outcome, error)) *watcher {
+func newWatcher(j *Job, d *wire.Description, replay replayer) *watcher {
 	w := &watcher{bugs: j.Subject.Bugs, desc: d, replay: replay}
 	w.Record = Record{Subject: j.Subject.Name, Arm: j.Arm, Seed: j.Seed, First: map[string]float64{}, Best: map[string][]Level{}}
 	w.Limit = j.Limit.Seconds()
@@ -190,7 +214,7 @@ func (w *watcher) classify(o *wire.Outcome) error {
 		if _, found := w.First[b.Name]; found || !b.matches(o) {
 			continue
 		}
-		again, err := w.replay(o.Input, b.Evidence != "")
+		again, err := w.replay(&b, o.Input)
 		if err != nil {
 			return fmt.Errorf("replaying %s: %w", b.Name, err)
 		}

@@ -102,7 +102,7 @@ func failure(seconds int, text, again string) wire.Message {
 
 func watch(bugs []Bug, messages ...wire.Message) *watcher {
 	d := &wire.Description{Annotations: []ijon.Annotation{{Verb: ijon.VerbMax, Name: "term"}, {Verb: ijon.VerbMin, Name: "lag"}}}
-	w := newWatcher(&Job{Subject: Subject{Bugs: bugs}, Limit: time.Minute}, d, func(input []byte, _ bool) (wire.Outcome, error) {
+	w := newWatcher(&Job{Subject: Subject{Bugs: bugs}, Limit: time.Minute}, d, func(_ *Bug, input []byte) (wire.Outcome, error) {
 		return wire.Outcome{Fault: wire.Violated, Text: string(input), Timeline: strings.Fields(string(input))}, nil
 	})
 	for _, m := range messages {
