@@ -35,7 +35,7 @@ func branches(ctx context.Context, args []string) error {
 		return err
 	}
 	defer remove()
-	fmt.Println("| example | branches | from nested snapshots | that differ from their replay | CPU ms of a branch | of its replay |\n|---|---|---|---|---|---|")
+	fmt.Println("| example | branches | that differ from their replay | CPU ms of a branch | of its replay |\n|---|---|---|---|---|")
 	differ := 0
 	for i, e := range branchExamples {
 		if !which.MatchString(e.dir) {
@@ -53,7 +53,7 @@ func branches(ctx context.Context, args []string) error {
 			return fmt.Errorf("%s: %w", e.dir, err)
 		}
 		each := func(d time.Duration) float64 { return d.Seconds() * 1e3 / float64(len(g.branches)) }
-		fmt.Printf("| %s | %d | %d | %d | %.0f | %.0f |\n", e.dir, len(g.branches), g.nested, g.differ, each(g.growing), each(g.replaying))
+		fmt.Printf("| %s | %d | %d | %.0f | %.0f |\n", e.dir, len(g.branches), g.differ, each(g.growing), each(g.replaying))
 		differ += g.differ
 	}
 	if differ > 0 {
@@ -72,13 +72,14 @@ func buildAnnotated(ctx context.Context, dir, name, out string) (campaign.Target
 	return t, d, err
 }
 
-// A grove is trees of random schedules, each of which continues an earlier one.
+// A grove is trees of random schedules, each of which continues an earlier one. There is a
+// snapshot at each shared step, so they nest.
 type grove struct {
 	layout   ijon.Layout
 	rng      *rand.Rand
 	branches []branch
 
-	nested, differ     int
+	differ             int
 	growing, replaying time.Duration // CPU time; the first includes roots and snapshots
 }
 
@@ -119,9 +120,6 @@ func (g *grove) grow(ctx context.Context, t campaign.Target, n int) error {
 			return errors.New(o.Played.NoSnapshots)
 		case o.Played.Skipped > 0:
 			g.branches = append(g.branches, branch{o, s.Cut})
-		}
-		if o.Played.Skipped > 1 {
-			g.nested++
 		}
 		if i%deepenEvery == deepenEvery-1 && o.Fault == wire.OK {
 			parent = input

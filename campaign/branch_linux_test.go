@@ -118,6 +118,22 @@ func TestBranches(t *testing.T) {
 			t.Errorf("%d steps skipped, %d processes; want %d, and a janitor and one snapshot", p.Skipped, n, len(steps))
 		}
 	})
+	t.Run("memory is bounded", func(t *testing.T) {
+		const limit = 64 << 20
+		r := runner("FuzzFiles")
+		r.target.SnapshotMemory = limit
+		var chain []string
+		most := 0
+		for i := range 18 { // later one snapshot alone exceeds the limit
+			chain = append(chain, fmt.Sprint("after 500ms: wait, seed ", i))
+			branch(t, r, scenarioOf(chain...), wire.Shortcut{Shared: len(chain), Always: true, Cut: true})
+			most = max(most, anonymousMemory(t, slices.DeleteFunc(descendants(t, r), isJanitor)))
+		}
+		t.Logf("at most %d kB", most>>10)
+		if most > limit || most < limit/2 {
+			t.Errorf("the snapshots took up to %d MB of %d", most>>20, limit>>20)
+		}
+	})
 	t.Run("snapshots killed", func(t *testing.T) {
 		r := runner("FuzzFiles")
 		equalsReplay(t, r, steps)
@@ -190,6 +206,20 @@ func descendants(t *testing.T, r *Runner) (pids []int) {
 	return pids
 }
 
+// anonymousMemory returns the bytes that some processes have together, without files.
+func anonymousMemory(t *testing.T, pids []int) (sum int) {
+	for _, pid := range pids {
+		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/smaps_rollup", pid))
+		_, value, _ := strings.Cut(string(text), "Pss_Anon:")
+		kB := 0
+		if _, bad := fmt.Sscan(value, &kB); err != nil || bad != nil {
+			t.Fatal(err, bad)
+		}
+		sum += kB << 10
+	}
+	return sum
+}
+
 // statOf returns the fields of /proc/PID/stat from the state on, or nil.
 func statOf(pid int) []string {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
@@ -198,6 +228,9 @@ func statOf(pid int) []string {
 	}
 	return strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
 }
+
+// isJanitor reports whether a process leads a session.
+func isJanitor(pid int) bool { return statOf(pid)[3] == strconv.Itoa(pid) }
 
 func gone(pid int) bool {
 	f := statOf(pid)
