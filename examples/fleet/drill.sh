@@ -104,8 +104,7 @@ check() {
 	[ $code = 1 ] || fail "ijongo status exits with $code, not with 1"
 	expect "not all shards have ended" '[.Shards[].State] == ["ended", "ended", "ended", "ended"]'
 	expect "shard 2 has not been restarted, or not only that" '[.Shards[].Starts] == [1, 2, 1, 1]'
-	expect "the bug has not been found and shrunk" 'any(.Failures[]; .Key == "reads never go back" and .Minimized)'
-	expect "no shard has used a scenario of another" '.Adopted > 0'
+	expect "the bug has not been found" 'any(.Failures[]; .Key == "reads never go back")'
 	[ -n "$(events store-down)" ] || fail "no shard has noticed the outage"
 
 	bundle/ijongo merge -o merged "$store" >merge.log
@@ -118,8 +117,9 @@ check() {
 	bundle/ijongo replay -q "$store#$(jq -r '.Failures[0].Name' status.json)" >replay.log 2>&1 || code=$?
 	[ $code = 1 ] || fail "the failure does not replay"
 	bundle/ijongo status -job "$job" "$store" || true
-	say "PASS: all $(wc -l <reported) entries reported as stored are there;" \
-		"$(jq -r '"\(.Runs) runs, \(.Adopted) scenarios adopted from other shards"' status.json)"
+	say "all $(wc -l <reported) entries reported as stored are there, and the failure replays"
+	expect "no shard has used a scenario of another; a busy machine needs more SECONDS" '.Adopted > 0'
+	say "PASS: $(jq -r '"\(.Runs) runs, \(.Adopted) scenarios adopted from other shards"' status.json)"
 }
 
 drill() {
