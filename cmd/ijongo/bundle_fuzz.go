@@ -149,11 +149,6 @@ func (t *target) adoptSettings() {
 
 // bundledBinary returns the bundle's binary, if that is the one that would be built for t.
 func (t *target) bundledBinary() (*build.Binary, error) {
-	if t.scenario != nil {
-		if places := t.scenario.places(); len(places) > 0 {
-			return nil, t.scenario.errorf(places[0].Pos, "waiting for a place in a function takes a build, which a bundle cannot do (replay it in a checkout)")
-		}
-	}
 	p, built := t.inBundle()
 	for _, s := range buildSettings {
 		want, have := reflect.ValueOf(s.field(&t.info)).Elem(), reflect.ValueOf(s.field(&built)).Elem()
@@ -163,7 +158,16 @@ func (t *target) bundledBinary() (*build.Binary, error) {
 			return nil, fmt.Errorf("%s needs a build %s, but the bundle was made %s (make another bundle, or use a checkout)", t.name, withValue(s.flag, want), withValue(s.flag, have))
 		}
 	}
-	return p.Binary()
+	b, err := p.Binary()
+	if err != nil || t.scenario == nil {
+		return b, err
+	}
+	for _, place := range t.scenario.places() {
+		if b.Manifest.StandIns == nil || place.Value != "" { // with stand-ins, functions report their entries
+			return nil, t.scenario.errorf(place.Pos, "waiting for a place in a function takes a build, which a bundle cannot do (replay it in a checkout)")
+		}
+	}
+	return b, nil
 }
 
 func withValue(flag string, v reflect.Value) string {
