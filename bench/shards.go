@@ -22,6 +22,7 @@ import (
 
 // shards compares two shards of one worker each with one campaign of two workers. It counts
 // runs per CPU second of all processes, which other work on the machine does not distort.
+// Arguments after -- go to ijongo fuzz.
 func shards(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("shards", flag.ContinueOnError)
 	pkg := flags.String("package", "bench/testdata/lock", "fuzz the package in `DIR`")
@@ -38,8 +39,8 @@ func shards(ctx context.Context, args []string) error {
 		return err
 	}
 	// No failure counts, so that no time goes into shrinking.
-	fuzz := func(flags ...string) []string {
-		return slices.Concat([]string{tool, "fuzz", "-json", "-known", ".", "-run", *run}, flags, []string{"."})
+	fuzz := func(own ...string) []string {
+		return slices.Concat([]string{tool, "fuzz", "-json", "-known", ".", "-run", *run}, own, flags.Args(), []string{"."})
 	}
 	homes := []string{filepath.Join(dir, "both"), filepath.Join(dir, "1"), filepath.Join(dir, "2")}
 	for _, home := range homes { // so that builds do not count
