@@ -7,6 +7,12 @@
 // credentials are those that the AWS SDK finds. A URL must not hold any, and they are
 // cut from errors.
 //
-// Each driver is compiled by everyone who installs the command, so only S3 is linked;
-// docs/results.md has the cost of the others. Google Cloud Storage has an S3 endpoint.
+// Everyone who installs the command compiles its drivers, so only S3 is linked. With
+// gocloud.dev v0.49.0, go build of one package after the other takes these CPU seconds on
+// a loaded machine:
+//
+//	blob       25
+//	s3blob     26   with blob, 81 MB of modules
+//	azureblob  42   not linked
+//	gcsblob    66   not linked; Google Cloud Storage has an S3 endpoint
 package cloud
