@@ -410,15 +410,14 @@ func (s *search) fail(c *candidate, o *wire.Outcome) {
 		s.stats.known++
 		return
 	}
-	kind := s.config.Which.Kind(o)
-	if s.keys[kind] || s.tooFine(o) {
+	if s.keys[o.Key] && !s.config.Which.Repeats(o.Text) || s.tooFine(o) {
 		return
 	}
 	if c.resumed > 0 {
 		c.again, c.failed, c.start = true, true, 0
 		return
 	}
-	s.keys[kind] = true
+	s.keys[o.Key] = true
 	if o.State != "" {
 		s.violated[o.Oracle]++
 	}

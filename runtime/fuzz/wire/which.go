@@ -11,18 +11,13 @@ type Which struct {
 	Known  string `json:",omitempty"` // not those that match
 	Sought string `json:",omitempty"` // only those that match
 
-	// Apart is a text, and no expression. A worker reports one failure of each key. With Apart it
-	// reports two: one that contains the text, and one that does not. It is for measurements.
+	// Apart is a text, and no expression. A worker reports one failure of each key, but every one
+	// that contains this text. It is for measurements, which tell several bugs of one key apart.
 	Apart string `json:",omitempty"`
 }
 
-// Kind returns what a worker reports one failure of.
-func (w Which) Kind(o *Outcome) string {
-	if w.Apart != "" && strings.Contains(o.Text, w.Apart) {
-		return o.Key + "\x00" + w.Apart
-	}
-	return o.Key
-}
+// Repeats reports whether a worker reports a failure even if it has reported its key.
+func (w Which) Repeats(text string) bool { return w.Apart != "" && strings.Contains(text, w.Apart) }
 
 // Counts returns a function that reports whether a failure with a text counts.
 func (w Which) Counts() (func(text string) bool, error) {
