@@ -218,16 +218,32 @@ func (w *watcher) classify(o *wire.Outcome) error {
 		if err != nil {
 			return fmt.Errorf("replaying %s: %w", b.Name, err)
 		}
-		switch {
-		case !b.matches(&again):
-			w.Notes = append(w.Notes, fmt.Sprintf("a failure like %s, after %.0f s, did not replay", b.Name, w.CPU))
-		case b.Evidence != "" && !slices.ContainsFunc(again.Timeline, regexp.MustCompile(b.Evidence).MatchString):
-			w.Notes = append(w.Notes, fmt.Sprintf("a failure like %s, after %.0f s, lacked %q", b.Name, w.CPU, b.Evidence))
-		default:
+		if doubt := b.doubt(&again); doubt == "" {
 			w.note(b.Name)
+		} else if note := "a failure like " + b.Name + " " + doubt; !slices.Contains(w.Notes, note) {
+			w.Notes = append(w.Notes, note)
 		}
 	}
 	return nil
+}
+
+// lastLines is the end of a timeline.
+const lastLines = 100
+
+// doubt says why a replay does not show the bug, or is empty if it does.
+func (b *Bug) doubt(o *wire.Outcome) string {
+	has := func(lines []string, pattern string) bool {
+		return slices.ContainsFunc(lines, regexp.MustCompile(pattern).MatchString)
+	}
+	switch {
+	case !b.matches(o):
+		return "did not replay"
+	case b.Evidence != "" && !has(o.Timeline, b.Evidence):
+		return fmt.Sprintf("lacked %q", b.Evidence)
+	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):
+		return fmt.Sprintf("ended with %q", b.Absent)
+	}
+	return ""
 }
 
 func (b *Bug) matches(o *wire.Outcome) bool {

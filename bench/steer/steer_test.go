@@ -127,6 +127,15 @@ func TestWatcherTimesConfirmedFinds(t *testing.T) {
 	}
 }
 
+func TestWatcherWaitsForTheRightEnd(t *testing.T) {
+	recovered := "stuck candidate" + strings.Repeat(" idle", lastLines)
+	w := watch([]Bug{{Name: "A", Failure: "stuck", Absent: "candidate"}},
+		failure(1, "stuck", "stuck candidate"), failure(2, "stuck", "stuck candidate"), failure(3, "stuck", recovered))
+	if len(w.Notes) != 1 || w.cost("A") != (stat.Cost{Value: 3}) {
+		t.Errorf("%+v", w.Record)
+	}
+}
+
 func TestWatcherRecordsMaxima(t *testing.T) {
 	best := func(seconds int, id int32, value string) wire.Message {
 		return wire.Message{Spent: spent(seconds), Stats: &wire.Stats{Best: []wire.Best{{ID: id, Value: value}}}}

@@ -8,7 +8,7 @@ type Subject struct {
 	Test  string   // the fuzz function
 	Env   []string `json:",omitempty"`
 	Known string   `json:",omitempty"` // failed checks that do not end a run, so that they mask no bug
-	Apart string   `json:",omitempty"` // tells apart two bugs that fail the same check; see wire.Which
+	Apart string   `json:",omitempty"` // in the failures of a check that several bugs fail; see wire.Which
 	Bugs  []Bug    `json:",omitempty"` // a campaign ends when it has found all
 }
 
@@ -28,6 +28,7 @@ type Bug struct {
 	Name     string
 	Failure  string // the text of the failure
 	Evidence string `json:",omitempty"` // a line of its timeline, where the text could have another cause
+	Absent   string `json:",omitempty"` // no line at the end of its timeline, likewise
 }
 
 // The sets of subjects.
@@ -70,11 +71,12 @@ var Subjects = []Subject{
 		{Name: lockOpens, Failure: "the lock stays shut"},
 	}},
 
-	{Name: "raft-operator", Set: Tuning, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=nosnapshots,operator"}, Apart: "transfer in progress", Bugs: []Bug{
+	{Name: "raft-operator", Set: Tuning, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=nosnapshots,operator"}, Apart: "no server leads", Bugs: []Bug{
 		{Name: "hashicorp/raft 661", Failure: "always votesForTheNewest"},
 		{Name: "hashicorp/raft 695", Failure: "agree author"},
 		{Name: "hashicorp/raft 696", Failure: "no server leads.*leadership transfer in progress"},
-		{Name: "hashicorp/raft, sole voter", Failure: "no server leads(, [abc]: [^,]*not the leader){3}"},
+		// A candidate that campaigns in vain is a shallower bug: the leader of two voters has demoted itself.
+		{Name: "hashicorp/raft, sole voter", Failure: "no server leads(, [abc]: [^,]*not the leader){3}", Absent: "entering candidate state"},
 	}},
 
 	{Name: "raft-wal", Set: HeldOut, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []Bug{
