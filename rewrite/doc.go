@@ -9,6 +9,7 @@
 //	edge         which edges of the control flow need a counter
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
+//	antithesis   what the calls of the Antithesis SDK become
 //	dictionary   the words that an input may have to contain
 //	glue         what inserted text calls
 //	edit         text inserted at an offset
