@@ -16,6 +16,8 @@ type caller struct {
 	ids    IDs
 	level  int  // of a ctx, in its function
 	number Kind // of the annotation
+
+	observes bool // it must not guide
 }
 
 // call is the call for a directive; what it is when there are errors does not
@@ -224,8 +226,10 @@ func (c *caller) situation(verb string, keyed bool, by string, args []Operand) s
 
 // property is an always or sometimes, for which a search wants that outcome.
 func (c *caller) property(verb string, x Operand, want bool) string {
-	if stmt := c.nearMiss(verb, x, want); stmt != "" {
-		return stmt
+	if !c.observes {
+		if stmt := c.nearMiss(verb, x, want); stmt != "" {
+			return stmt
+		}
 	}
 	return c.Invoke(verb, idMark, c.Boolean(x))
 }

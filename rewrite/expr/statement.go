@@ -11,7 +11,7 @@ import (
 // Level is how many contexts a ctx opens in its function, and at an exit the
 // statement is a deferred one. It is empty when there are errors.
 func Statement(prog *Program, at Spot, ids IDs, d *annot.Directive, level int, exit bool) (string, annot.Errors) {
-	c := caller{Builder: &Builder{Program: prog, Spot: at, Vouched: d.Pure}, ids: ids, level: level}
+	c := caller{Builder: &Builder{Program: prog, Spot: at, Vouched: d.Pure}, ids: ids, level: level, observes: d.Observe}
 	call := c.call(d)
 	guard := Guard{Follows: c.Followed()}
 	if d.If != nil {
