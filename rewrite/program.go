@@ -102,6 +102,7 @@ type watch struct {
 	call   string // name of the function in its own package, which exports it
 	pos    token.Position
 	writes int
+	unseen int // writes that it cannot follow
 }
 
 // parsed is a file that was searched for directives.

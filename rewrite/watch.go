@@ -115,6 +115,16 @@ func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt s
 	w.file.Insert(w.file.tok.Offset(w.decl.End()), watch.declaration(recv, stmt))
 }
 
+// Unseen returns how many writes to a field of a type its watches cannot follow. Each is a warning.
+func (p *Plan) Unseen(pkg, typ, field string) (n int) {
+	for _, w := range p.prog.watches {
+		if w.pkg.PkgPath == pkg && w.typ == typ && w.fields[field] {
+			n += w.unseen
+		}
+	}
+	return n
+}
+
 // exported is the prefix of added names that other packages use.
 func (p *pkg) exported() string { return strings.ToUpper(p.Prefix[:1]) + p.Prefix[1:] }
 

@@ -289,6 +289,7 @@ func (w *writer) inMap(e ast.Expr) bool {
 func (w *writer) call(t target, at token.Pos, lhs []ast.Expr) string {
 	if why := w.unsteady(t.base, lhs); why != "" {
 		w.warn(at, fmt.Sprintf("the watch does not see this write to a field of %s: %s", t.typ, why))
+		t.unseen++
 		return ""
 	}
 	name := w.watchName(t.watch, at)

@@ -12,6 +12,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
+// mostUnseen is how many writes a suggested watch may miss. Every build warns of each.
+const mostUnseen = 3
+
 // check leaves out what cannot be instrumented, such as a field whose writes cannot be seen.
 func check(ctx context.Context, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
 	temp, err := os.MkdirTemp("", "ijongo-suggest-")
@@ -36,6 +39,9 @@ func check(ctx context.Context, dir string, patterns []string, list []Suggestion
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(list), func(s Suggestion) bool {
+		if s.watched != nil && p.Unseen(s.Package, s.watched.owner, s.watched.Name()) > mostUnseen {
+			return true
+		}
 		return slices.ContainsFunc(s.lines(), func(line string) bool { return bad[line] })
 	}), nil
 }

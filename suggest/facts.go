@@ -174,7 +174,7 @@ func (f *facts) writes(fn *ast.FuncDecl, to ast.Expr) {
 }
 
 // messages are ends of names of types that are filled in, and then sent or passed on.
-var messages = regexp.MustCompile(`(?i)(request|response|message|msg|args|reply|event|config|options|params|settings)$`)
+var messages = regexp.MustCompile(`(?i)(request|response|message|msg|packet|header|args|reply|event|config|options|params|settings)$`)
 
 // livesOn reports whether a variable of a function leads to something that was there before
 // the function and may be there after it.

@@ -2,6 +2,7 @@ package suggest
 
 import (
 	"go/ast"
+	"go/token"
 	"go/types"
 
 	"golang.org/x/tools/go/types/typeutil"
@@ -20,10 +21,22 @@ func (f *facts) predicate(fn *ast.FuncDecl) {
 		return
 	}
 	for _, s := range fn.Body.List {
-		if ret, ok := s.(*ast.ReturnStmt); ok {
+		if ret, ok := s.(*ast.ReturnStmt); ok && !f.relates(ret) {
 			f.tests[obj] = append(f.tests[obj], ret.Results...)
 		}
 	}
+}
+
+// relates reports whether a statement compares two variables. Such a predicate, like that a
+// buffer is full, is about a quantity and names no state.
+func (f *facts) relates(s ast.Stmt) bool {
+	varies := func(e ast.Expr) bool { v := f.TypesInfo.Types[e]; return v.Value == nil && !v.IsNil() }
+	for n := range ast.Preorder(s) {
+		if b, ok := n.(*ast.BinaryExpr); ok && b.Op.Precedence() == token.EQL.Precedence() && varies(b.X) && varies(b.Y) {
+			return true
+		}
+	}
+	return false
 }
 
 // inspect visits the nodes of a condition, and of the predicates that it calls.

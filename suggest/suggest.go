@@ -26,6 +26,7 @@ type Suggestion struct {
 	Directives      []string       // what would follow //ijon:
 	Reason          string
 	score           int
+	watched         *field // or nil
 }
 
 // Find returns the n situations that are most worth declaring in packages, the best first.
@@ -108,6 +109,8 @@ func (f *facts) field(x *field) *Suggestion {
 	}
 	if x.setter != nil {
 		f.atSetter(x, s)
+	} else {
+		s.watched = x
 	}
 	return s
 }
