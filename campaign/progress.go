@@ -3,6 +3,7 @@ package campaign
 import (
 	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -189,9 +190,17 @@ func (p Progress) extremes() string {
 			b.WriteString(", …")
 			break
 		}
-		fmt.Fprintf(&b, ", %s %s: %s", best.Verb, best.Name, best.Value)
+		fmt.Fprintf(&b, ", %s %s: %s", best.Verb, best.Name, rounded(best.Value))
 	}
 	return b.String()
+}
+
+// rounded shortens a value with a long fraction.
+func rounded(value string) string {
+	if f, err := strconv.ParseFloat(value, 64); err == nil && strings.Contains(value, ".") {
+		return strconv.FormatFloat(f, 'g', 6, 64)
+	}
+	return value
 }
 
 // Steady returns the share of inputs that gave the same feedback a second time.

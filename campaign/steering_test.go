@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -47,5 +48,12 @@ func TestAddSteering(t *testing.T) {
 	}}
 	if got := addSteering(addSteering(addSteering(nil, a), nil), b); !reflect.DeepEqual(got, want) || b.Topics[0].Strikes != 5 {
 		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestProgressLineOfACluster(t *testing.T) {
+	p := Progress{Runs: 30, Steering: &wire.Steering{States: 9, Struck: 7, Strikes: 27}, Best: []Best{{"max", "load", "0.3333333333333333"}, {"max", "index", "123456789"}}}
+	if got, want := p.String(), ", struck: 7/9 states, max load: 0.333333, max index: 123456789, failures: 0"; !strings.HasSuffix(got, want) {
+		t.Errorf("%q does not end in %q", got, want)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -27,6 +28,7 @@ type reporter struct {
 	why            bool // print at the end which annotations helped
 	atOnce         bool // print failures when they are found, not at the end
 	warned         bool
+	last           campaign.Progress
 	inTurn         bool // a summary of several campaigns follows
 	comment        bool // print Markdown at the end
 	places         int  // at which the search is aimed
@@ -55,9 +57,10 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 func (o *reporter) progress(p campaign.Progress) {
 	if o.json {
 		o.line("progress", p)
-	} else {
+	} else if p.Minimising == 0 || p.Minimising != o.last.Minimising || p.Runs != o.last.Runs { // a cluster shrinks for minutes
 		fmt.Fprintln(o.stderr, p)
 	}
+	o.last = p
 	const enough = 200 // second runs
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
@@ -181,10 +184,16 @@ func (o *reporter) show(f *campaign.Failure) {
 	}
 	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
 		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
+		reseeds := 0
 		for _, step := range s.Steps {
-			if step.Verb != scenario.Wait || step.When != nil || step.Relative { // or it only reseeds
+			if step.Verb != scenario.Wait || step.When != nil || step.Relative {
 				fmt.Fprintf(o.stdout, "        %v\n", step)
+			} else {
+				reseeds++
 			}
+		}
+		if reseeds > 0 {
+			fmt.Fprintf(o.stdout, "        (and %s)\n", plural.Of(reseeds, "wait"))
 		}
 	}
 }
