@@ -174,7 +174,9 @@ func (p *pilot) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
 	if p.violation, _, err = p.verdict(l.ended, nil); err != nil {
 		return stop, err
 	}
-	stop.Failed = p.violation != nil
+	if stop.Failed = p.violation != nil; stop.Failed && p.OneProcess {
+		return stop, nil // what counts is its run in a new process
+	}
 	_, err = p.takeOver(&job{script: &l.desk.script, event: func(time.Duration) int { return 0 }})
 	return stop, err
 }

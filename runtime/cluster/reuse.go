@@ -115,6 +115,11 @@ func (r *runner) inOne(j *job) (v *violation, output []byte, err error) {
 			return nil, output, err
 		}
 	}
+	return r.afresh(j, first)
+}
+
+// afresh makes a run in a new process. First is how it has failed after other runs, or nil.
+func (r *runner) afresh(j *job, first *violation) (v *violation, output []byte, err error) {
 	t, err := r.settle(j, 1<<63)
 	if v, output, err = r.verdict(t.ended, err); first != nil && v == nil {
 		fuzz.Unstable(fmt.Sprintf("the failure %q, which came only after other runs in its process", first.check))

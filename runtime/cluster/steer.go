@@ -123,7 +123,10 @@ func (s *steerer) play(input []byte) (*violation, error) {
 	for _, f := range finds {
 		s.finds = append(s.finds, fuzz.Way{State: f.State, Input: f.Scenario.Format()})
 	}
-	if p.cut {
+	switch {
+	case p.violation != nil && p.OneProcess:
+		return s.confirm()
+	case p.cut:
 		return p.violation, nil
 	}
 	if s.whole++; s.checksAll || s.whole == s.nextCheck && !p.OneProcess { // there the caches differ
@@ -131,6 +134,20 @@ func (s *steerer) play(input []byte) (*violation, error) {
 		err = s.check()
 	}
 	return p.violation, err
+}
+
+// confirm repeats a trip that has failed in a process with other runs before it.
+func (s *steerer) confirm() (*violation, error) {
+	p := s.pilot
+	j, mistake := p.prepare(s.played)
+	if mistake != nil {
+		return nil, mistake
+	}
+	v, _, err := p.afresh(j, p.violation)
+	if err == nil {
+		_, err = p.takeOver(j)
+	}
+	return v, err
 }
 
 // firstCheck is the first whole trip that is compared with its replay.
