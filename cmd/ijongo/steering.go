@@ -20,7 +20,7 @@ func steeringLines(s *wire.Steering) (lines []string) {
 		return nil
 	}
 	if s.Strikes == 0 {
-		return []string{"no state was struck: the first 20 runs of a search are random"}
+		return []string{"no state was struck yet (the first 20 runs are random)"}
 	}
 	topics := slices.Clone(s.Topics)
 	slices.SortStableFunc(topics, func(a, b wire.Topic) int { return cmp.Compare(b.Strikes, a.Strikes) })
