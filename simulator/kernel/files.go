@@ -125,6 +125,8 @@ func (k *Kernel) own(name string) string {
 		return k.name + "\n"
 	case "/proc/sys/net/core/somaxconn": // the longest backlog
 		return "4096\n"
+	case "/proc/self/cpuset", "/proc/1000/cpuset": // generators of IDs hash it
+		return "/\n"
 	case "/proc/self/stat", "/proc/1000/stat": // 100 MB, of which half are in use, and no time
 		return "1000 (program) R 1 1000 1000 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 4 0 1 104857600 12800" + strings.Repeat(" 0", 28) + "\n"
 	}
