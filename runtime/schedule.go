@@ -11,8 +11,8 @@ type Layout struct {
 	Kinds  []Kind // the kinds of event
 	Most   int    // events of the longest schedule; 0 is any number
 
-	// Random is positive if guidance alone does not help. The search is then random by
-	// default, and an aimed search starts with this many random runs.
+	// Random is positive if mutating schedules by feedback does not help, as for a cluster. The
+	// engine's own runs are then random by default, and an aimed search starts with this many.
 	Random int
 
 	// Lengths are the lengths of random schedules, in increasing order. They share the
