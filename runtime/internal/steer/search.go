@@ -148,7 +148,8 @@ func (s *Search) leastLoaded() (least *cell) {
 	return least
 }
 
-// planChain plans a short trip from the lead whose turn it is. It reports false if there is none.
+// planChain plans a short trip from the ladder or rare state whose turn it is. It reports
+// false if there is none.
 func (s *Search) planChain(t *trip) bool {
 	s.depart(t, func() *cell {
 		l, c := s.nextLead()
@@ -178,10 +179,8 @@ func (s *Search) planChain(t *trip) bool {
 func (s *Search) nextLead() (l *ladder, c *cell) {
 	least := 0.0
 	first := func(turn float64) bool {
-		if l != nil || c != nil {
-			if turn >= least {
-				return false
-			}
+		if (l != nil || c != nil) && turn >= least {
+			return false
 		}
 		least = turn
 		return true

@@ -83,13 +83,13 @@ func (t *trip) last() *scenario.Step { return &t.s.Steps[len(t.s.Steps)-1] }
 // begin plays the trip's way, and returns the state at its end. If that does not come, the trip
 // is over and the way is forgotten.
 func (t *trip) begin() (*cell, error) {
-	t.want(settling, nil)
 	w := t.along
 	if w == nil {
 		t.s = t.cluster.Draw(t.RNG)
 		t.wantNothing()
 		return nil, t.play()
 	}
+	t.want(settling, nil)
 	t.s = w.Clone()
 	exact, err := t.branch(w)
 	if err == nil && !exact {
@@ -305,8 +305,7 @@ func (t *trip) arrive() (*cell, error) {
 	*t.last() = scenario.Step{When: t.named[name].trigger(value)}
 	c, fresh := t.locate(name, value, g.rank)
 	if c == nil { // it is a place all the same
-		c = &cell{topic: t.named[name], value: value, strikes: 1}
-		return c, nil
+		return &cell{topic: t.named[name], value: value, strikes: 1}, nil
 	}
 	if fresh {
 		if t.credit(c); c.topic.Ranked {
