@@ -24,9 +24,11 @@ func (c *Copy) checkRuntime(gomod *modfile.File) error {
 	if err != nil || strings.TrimSpace(string(provider)) != root {
 		return err
 	}
+	// The advice names no version of the runtime. Its latest may be lower than the one that the
+	// root module requires, and go get refuses the two together.
 	return annot.Errors{{
 		Pos:  modPosition(gomod.Syntax.Name, gomod.Require[i].Syntax),
 		Msg:  gomod.Require[i].Mod.String() + " is older than the runtime module",
-		Hint: "run go get " + root + "@latest " + Runtime + "@latest",
+		Hint: "run go get " + root + "@latest && go get " + Runtime,
 	}}
 }
