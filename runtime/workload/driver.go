@@ -33,6 +33,7 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	d := &driver{Options: o.withDefaults(), cluster: c, name: name}
 	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
 		"an option is negative (write 0 for the default)")
+	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
 	return d
 }
 

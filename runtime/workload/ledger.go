@@ -7,6 +7,7 @@ import "fmt"
 type ledger struct {
 	*driver
 	entries []*entry // in the order of their calls
+	acked   []*entry // those whose write was acknowledged
 	byValue map[string]*entry
 }
 
@@ -14,6 +15,8 @@ type entry struct {
 	value       string
 	write       *op
 	first, last *op // the reads that have returned it
+	removals    int // that were not rejected
+	removed     *op // the first of them to be acknowledged
 }
 
 func newLedger(d *driver) *ledger { return &ledger{driver: d, byValue: map[string]*entry{}} }
@@ -24,7 +27,9 @@ func (l *ledger) writer(verb string, write func(machine, value string) error) ac
 		e := &entry{value: l.newValue()}
 		e.write = l.begin(machine, verb+" "+e.value)
 		l.entries, l.byValue[e.value] = append(l.entries, e), e
-		l.perform(e.write, func() (string, error) { return "", write(machine, e.value) })
+		if l.perform(e.write, func() (string, error) { return "", write(machine, e.value) }) {
+			l.acked = append(l.acked, e)
+		}
 		l.violated(checkWritten, e.resurrected())
 		return e.write
 	}
@@ -55,15 +60,26 @@ func (l *ledger) saw(read *op, value string) *entry {
 	return e
 }
 
+// stale reports a value that a read has in spite of its removal, or else one that it lacks.
+// The read must be the last one seen.
+func (l *ledger) stale(read *op, monotonic bool) error {
+	for _, e := range l.entries {
+		if e.last == read && e.removed != nil && e.removed.precedes(read) {
+			return conflictOf(fmt.Sprintf("#%d has %s, which was removed", read.number, e.value), e.write, e.removed, read)
+		}
+	}
+	return l.lacks(read, monotonic)
+}
+
 // lacks reports the first value that was acknowledged before a read and is not in it. With
-// monotonic, so does one that an earlier read had. The read must be the last one seen.
+// monotonic, so does one that an earlier read had.
 func (l *ledger) lacks(read *op, monotonic bool) error {
 	var first *entry
 	var witness *op
 	missing := 0
 	for _, e := range l.entries {
 		seen := monotonic && e.first != nil && e.first.precedes(read)
-		if e.last == read || !seen && !e.write.precedes(read) {
+		if e.last == read || e.removals > 0 || !seen && !e.write.precedes(read) {
 			continue
 		}
 		if missing++; first == nil {
@@ -93,9 +109,9 @@ type collection struct {
 	inspect  func(read *op, entries []*entry) // further checks, or nil
 }
 
-// attach adds the clients and checks.
-func (c *collection) attach(write action) {
-	c.clients(c.Writers, write)
+// attach adds the clients and checks. The writers repeat change; write is the final one.
+func (c *collection) attach(change, write action) {
+	c.clients(c.Writers, change)
 	c.clients(c.Readers, func(machine string) *op {
 		o, values := c.fetch(machine)
 		if o.ok() && c.afford(len(values)+len(c.entries)) {
@@ -128,7 +144,7 @@ func (c *collection) check(read *op, values []string) {
 		}
 	}
 	if !c.eventual {
-		c.violated(checkFresh, c.lacks(read, true))
+		c.violated(checkFresh, c.stale(read, true))
 	}
 	if c.inspect != nil {
 		c.inspect(read, entries)
@@ -142,5 +158,5 @@ func (c *collection) complete(machine string) (*op, error) {
 		return o, nil
 	}
 	c.check(o, values)
-	return o, c.lacks(o, false)
+	return o, c.stale(o, false)
 }

@@ -25,7 +25,8 @@ func (s List) Attach(c Cluster) {
 		l.violated(checkOrder, longest.extend(read, entries))
 		l.violated(checkRealTime, reordered(read, entries))
 	}
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, inspect: inspect}).attach(l.writer("append", s.Append))
+	write := l.writer("append", s.Append)
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, inspect: inspect}).attach(write, write)
 }
 
 // An order is the longest list that was read.

@@ -39,7 +39,13 @@ func (s Queue) Attach(c Cluster) {
 		o, _ := q.dequeue(machine)
 		return o
 	})
-	l.finallyWrites(enqueue)
+	l.finallyWrites(func(machine string) *op {
+		o := enqueue(machine)
+		if !o.ok() { // a bounded queue may be full
+			q.dequeue(machine)
+		}
+		return o
+	})
 	l.finally(checkDelivered, q.drain)
 	l.conclude()
 }
@@ -138,8 +144,8 @@ func (q *queue) drain() error {
 		last = append(last, o)
 	}
 	var missing []*entry
-	for _, e := range q.entries {
-		if e.write.ok() && e.first == nil {
+	for _, e := range q.acked {
+		if e.first == nil {
 			missing = append(missing, e)
 		}
 	}

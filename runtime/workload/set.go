@@ -7,6 +7,11 @@ type Set struct {
 	Add  func(machine, value string) error
 	Read func(machine string) ([]string, error) // in any order
 
+	// Remove, if not nil, makes up half of the changes. It gets a value whose Add was
+	// acknowledged, and succeeds if that is already gone. No later read may have the value.
+	// After an indeterminate Remove any read may have it or not.
+	Remove func(machine, value string) error
+
 	// Eventual allows stale reads. In the end every machine must have what was acknowledged.
 	Eventual bool
 
@@ -17,5 +22,23 @@ type Set struct {
 func (s Set) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "Set", s.Options))
 	l.require(s.Add != nil && s.Read != nil, "a function is missing (set Add and Read)")
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(l.writer("add", s.Add))
+	add := l.writer("add", s.Add)
+	change := func(machine string) *op {
+		if s.Remove != nil && len(l.acked) > 0 && intn(2) == 0 {
+			return s.remove(l, machine, l.acked[intn(len(l.acked))])
+		}
+		return add(machine)
+	}
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(change, add)
+}
+
+func (s Set) remove(l *ledger, machine string, e *entry) *op {
+	o := l.begin(machine, "remove "+e.value)
+	e.removals++
+	if l.perform(o, func() (string, error) { return "", s.Remove(machine, e.value) }) && e.removed == nil {
+		e.removed = o
+	} else if o.rejected() {
+		e.removals--
+	}
+	return o
 }

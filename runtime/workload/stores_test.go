@@ -53,6 +53,23 @@ func sets(f *fake, o Options, eventual bool) attacher {
 	return Set{Add: s.add, Read: s.read, Eventual: eventual, Options: o}
 }
 
+// shrinkingSets are sets with removals.
+func shrinkingSets(f *fake, o Options, eventual bool) attacher {
+	s := &logStore{fake: f}
+	remove := func(_, value string) error {
+		return f.request(func() {
+			var rest []string
+			for _, v := range s.values {
+				if v != value || f.has("keeps") {
+					rest = append(rest, v)
+				}
+			}
+			s.values = rest
+		})
+	}
+	return Set{Add: s.add, Remove: remove, Read: s.read, Eventual: eventual, Options: o}
+}
+
 func lists(f *fake, o Options, eventual bool) attacher {
 	s := &logStore{fake: f}
 	return List{Append: s.add, Read: s.read, Eventual: eventual, Options: o}

@@ -16,12 +16,16 @@ type Cluster interface {
 
 // Options are the settings that all workloads have. The zero value suits most systems.
 type Options struct {
-	// Machines are those that serve the operations. The default is all.
+	// Machines are those that serve the operations. The default is all. If the client
+	// library picks the server, give one name that stands for them, such as "etcd".
 	Machines []string
 
 	// Writers and Readers are the numbers of concurrent clients. The default is 2 of each.
 	// A queue's readers dequeue. [Lock] and [Convergence] have only writers.
 	Writers, Readers int
+
+	// NoReaders leaves out the readers, so that nothing is read until the faults are over.
+	NoReaders bool
 
 	// Pause is added to the short pause that a cluster makes between a client's operations.
 	Pause time.Duration
@@ -40,6 +44,9 @@ type Options struct {
 
 func (o Options) withDefaults() Options {
 	o.Writers, o.Readers, o.Budget = or(o.Writers, 2), or(o.Readers, 2), or(o.Budget, 20_000_000)
+	if o.NoReaders {
+		o.Readers = 0
+	}
 	if o.Timeout == 0 {
 		o.Timeout = 5 * time.Second
 	}

@@ -12,7 +12,8 @@ import (
 
 var workloads = map[string]func(f *fake, o Options, eventual bool) attacher{
 	"set": sets, "list": lists, "counter": counters, "convergence": replicas, "register": registers, "bank": accounts,
-	"queue": queues(false, false), "fifo": queues(false, true), "pop": queues(true, true),
+	"shrinking set": shrinkingSets,
+	"queue":         queues(false, false), "fifo": queues(false, true), "pop": queues(true, true),
 	"lock": locks(0), "lease": locks(8 * time.Millisecond),
 }
 
@@ -25,6 +26,7 @@ func play(t *testing.T, name, bug string, seed int64, o Options) (failure, timel
 
 func TestCorrectStores(t *testing.T) {
 	cases := map[string]string{"eventual set": "stale", "eventual list": "stale", "eventual counter": "stale", "eventual bank": "stale"}
+	cases["eventual shrinking set"] = "stale"
 	for name := range workloads {
 		cases[name] = ""
 	}
@@ -51,6 +53,9 @@ func TestPlantedFaults(t *testing.T) {
 		{"set", "rejects but applies", checkWritten, `which was rejected\n(.*\n)?#\d+ add v\d+ at .: rejected: not the leader`},
 		{"eventual set", "loses", checkDurable, `lacks v\d+ and \d+ other values\n#\d+ add`},
 		{"eventual set", "c stays behind", checkDurable, `\n#\d+ read at c`},
+		{"shrinking set", "keeps", checkFresh, `#\d+ has v\d+, which was removed\n#\d+ add .*\n#\d+ remove v\d+ at .: ok .*\n#\d+ read`},
+		{"shrinking set", "loses", checkFresh, `lacks v`},
+		{"eventual shrinking set", "keeps", checkDurable, `which was removed`},
 		{"list", "loses", checkFresh, `lacks v`},
 		{"list", "inserts", checkOrder, `at index \d+, #\d+ has v\d+ and #\d+ has v\d+(\n#.*){4}$`},
 		{"list", "backwards", checkRealTime, `has v\d+ before v\d+(\n#.*){3}$`},
@@ -174,6 +179,51 @@ func TestLateDequeue(t *testing.T) {
 	}
 }
 
+// TestRejectedRemove has a set that loses a value whose removal it rejects.
+func TestRejectedRemove(t *testing.T) {
+	f := newFake(t, 1, "")
+	s := &logStore{fake: f}
+	Set{Add: s.add, Read: s.read, Options: patient, Remove: func(_, _ string) error {
+		s.values = nil
+		return ErrRejected
+	}}.Attach(f)
+	if failure := f.run(40); !strings.Contains(failure, " lacks v") {
+		t.Errorf("failure %q", failure)
+	}
+}
+
+func TestNoReaders(t *testing.T) {
+	o := patient
+	o.NoReaders = true
+	failure, timeline := play(t, "set", "", 1, o)
+	if reads := strings.Count(timeline, " read at "); failure != "" || reads != 3 {
+		t.Errorf("failure %q; %d reads, want one for each machine", failure, reads)
+	}
+}
+
+// TestFullQueue has a bounded queue that is full when the faults are over.
+func TestFullQueue(t *testing.T) {
+	f, o, slot := newFake(t, 1, ""), patient, ""
+	o.NoReaders = true
+	Queue{
+		Enqueue: func(_, value string) error {
+			if slot != "" {
+				return Rejected(errors.New("full"))
+			}
+			slot = value
+			return nil
+		},
+		Dequeue: func(string) (value string, err error) {
+			value, slot = slot, ""
+			return value, nil
+		},
+		Options: o,
+	}.Attach(f)
+	if failure := f.run(3); failure != "" {
+		t.Error(failure)
+	}
+}
+
 func TestRejected(t *testing.T) {
 	if err := fmt.Errorf("put: %w", Rejected(io.EOF)); !errors.Is(err, ErrRejected) || !errors.Is(err, io.EOF) || Rejected(nil) != nil {
 		t.Errorf("%v does not match both errors, or nil is rejected", err)
@@ -185,6 +235,7 @@ func TestMistakes(t *testing.T) {
 	for want, w := range map[string]attacher{
 		"workload.Set: a function is missing (set Add and Read)": Set{},
 		"workload.List: an option is negative":                   List{Options: Options{Writers: -1}},
+		"workload.Set: both Readers and NoReaders are set":       Set{Options: Options{Readers: 1, NoReaders: true}},
 		"workload.Register: Check is missing (go get ":           Register{Read: read, Write: write},
 	} {
 		func() {
