@@ -26,6 +26,7 @@
 //	go run ./bench systems      how soon random and guided search find bugs of released versions of servers
 //	go run ./bench long         what a random and a guided campaign find in a server within an hour
 //	go run ./bench steer FIGURE the search that states steer against random search, on whole servers: toy, bugs, depth or goals
+//	go run ./bench stages FILE  the chance of a search to time each step of a failing scenario
 //
 // Rates are compared only within one run, in which they are measured in turn.
 package main
@@ -35,9 +36,11 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 )
@@ -54,13 +57,19 @@ func main() {
 	}
 }
 
+var commands = map[string]func(context.Context, []string) error{
+	"afl": underAFL, "branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find,
+	"instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
+	"shards": shards, "shrink": shrink, "soak": soak, "speed": speed, "stages": stages, "std": std, "steer": steered,
+	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,
+}
+
 func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	commands := map[string]func(context.Context, []string) error{"find": find, "speed": speed, "instrument": instrument, "overhead": overhead, "coverage": coverage, "soak": soak, "afl": underAFL, "witness": witness, "tests": tests, "std": std, "planted": planted, "disks": disks, "clusters": clusters, "branches": branches, "shrink": shrink, "reuse": reuse, "shards": shards, "traffic": traffic, "systems": systems, "long": long, "steer": steered, "recipes": recipes}
 	if commands[args[0]] == nil {
-		return fmt.Errorf("no command %s (there are find, speed, instrument, overhead, coverage, soak, afl, witness, tests, std, planted, recipes, disks, clusters, reuse, shards, traffic, systems, long and steer)", args[0])
+		return fmt.Errorf("no command %s (there are %s)", args[0], strings.Join(slices.Sorted(maps.Keys(commands)), ", "))
 	}
 	return commands[args[0]](ctx, args[1:])
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -26,13 +25,9 @@ func shrink(ctx context.Context, args []string) error {
 		return err
 	}
 	defer remove()
-	text, err := os.ReadFile(*file)
+	known, err := readScenario(*file)
 	if err != nil {
 		return err
-	}
-	known, err := scenario.Parse(text)
-	if err != nil {
-		return fmt.Errorf("%s:%w", *file, err)
 	}
 	t, d, err := buildAnnotated(ctx, *example, known.Test, dir)
 	if err != nil {

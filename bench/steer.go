@@ -80,7 +80,7 @@ func parseSteering(args []string) (*steering, error) {
 	flags.Func("arms", "run the arms in `LIST`, and compare them with the first (default "+strings.Join(known, ",")+")", listOf(&s.Arms, known))
 	flags.Func("current", "for the arms in `LIST`, ignore results of other commits", listOf(&s.current, known))
 	sets := s.Sets
-	s.Sets = slices.DeleteFunc(slices.Clone(sets), func(set string) bool { return set == steer.Further })
+	s.Sets = slices.DeleteFunc(slices.Clone(sets), func(set string) bool { return set == steer.Further || set == steer.Fixed })
 	flags.Func("sets", "run the subjects of the sets in `LIST` (default "+strings.Join(s.Sets, ",")+")", listOf(&s.Sets, sets))
 	only := regexp.MustCompile("")
 	flags.Func("only", "leave out subjects whose names do not match `REGEXP`", func(text string) (err error) {

@@ -23,7 +23,7 @@ type Figure struct {
 // Figures are the measurements by name.
 var Figures = map[string]Figure{
 	"toy":   {[]string{Toy}, []string{Random, Blind, Default}, 3 * time.Minute, (*report).toy},
-	"bugs":  {[]string{Tuning, HeldOut, Shallow, Further}, []string{Random, Blind, Default}, 5 * time.Minute, (*report).bugs},
+	"bugs":  {[]string{Tuning, HeldOut, Shallow, Further, Fixed}, []string{Random, Blind, Default}, 5 * time.Minute, (*report).bugs},
 	"depth": {[]string{Depth}, []string{Random, Default}, 5 * time.Minute, (*report).depth},
 	"goals": {[]string{Goals}, []string{Default, goalArm + "election", goalArm + "recovery", goalArm + "membership"}, 5 * time.Minute, (*report).goals},
 }

@@ -113,7 +113,7 @@ func (j *Job) save(b *Bug, input []byte, o *wire.Outcome) error {
 	if err := os.MkdirAll(j.Finds, 0o755); err != nil {
 		return err
 	}
-	name := filepath.Join(j.Finds, nonWord.ReplaceAllString(fmt.Sprintf("%s %s %d", b.Name, j.Arm, j.Seed), "-"))
+	name := filepath.Join(j.Finds, nonWord.ReplaceAllString(fmt.Sprintf("%s %s %s %d", j.Subject.Name, b.Name, j.Arm, j.Seed), "-"))
 	text := o.Text + "\n" + strings.Join(o.Timeline, "\n") + "\n"
 	return errors.Join(os.WriteFile(name+".input", input, 0o644), os.WriteFile(name+".txt", []byte(text), 0o644))
 }

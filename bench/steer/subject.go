@@ -38,6 +38,7 @@ const (
 	HeldOut = "held-out" // hard bugs on which it may not
 	Shallow = "shallow"
 	Further = "further" // hard bugs that take a campaign each, and count in no mean of the others
+	Fixed   = "fixed"   // the releases that fix hard bugs: a find there is another bug with the same symptom
 	Depth   = "depth"
 	Goals   = "goals"
 )
@@ -49,15 +50,30 @@ var (
 	etcd      = Build{Name: "etcd", Dir: "examples/etcd", Sidecars: []string{"etcd.ijon", "etcd-raft.ijon"}}
 	etcdTerm  = Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: []string{"term.ijon"}}
 	etcdGoals = Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: []string{"goals.ijon"}}
-	oldEtcd   = Build{
-		Name: "etcd-v3.5.1", Dir: "examples/etcd/v3.5", Sidecars: []string{"etcd-v3.5.ijon"},
-		With: []string{"go.etcd.io/etcd/server/v3@v3.5.1", "go.etcd.io/etcd/client/v3@v3.5.1"},
-	}
-	nats = Build{
-		Name: "nats-v2.11.8", Dir: "examples/nats", Sidecars: []string{"nats.ijon"},
-		With: []string{"github.com/nats-io/nats-server/v2@v2.11.8"},
-	}
 )
+
+// oldEtcd is a release of etcd 3.5, searched for the bugs of v3.5.1.
+func oldEtcd(version, set string) Subject {
+	b := Build{
+		Name: "etcd-" + version, Dir: "examples/etcd/v3.5", Sidecars: []string{"etcd-v3.5.ijon"},
+		With: []string{"go.etcd.io/etcd/server/v3@" + version, "go.etcd.io/etcd/client/v3@" + version},
+	}
+	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Known: "watch|revoked|back", Bugs: []Bug{
+		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
+		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)"},
+	}}
+}
+
+// nats is a release of nats-server, searched for the bug of v2.11.8.
+func nats(version, set string) Subject {
+	b := Build{
+		Name: "nats-" + version, Dir: "examples/nats", Sidecars: []string{"nats.ijon"},
+		With: []string{"github.com/nats-io/nats-server/v2@" + version},
+	}
+	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
+		{Name: "nats-server 7297", Failure: "agree sender"},
+	}}
+}
 
 // The toy's bug, and the length of its combination.
 const (
@@ -86,10 +102,7 @@ var Subjects = []Subject{
 		{Name: "etcd 18055", Failure: "failed to open snapshot backend"},
 		{Name: "etcd 22442", Failure: "always termsRise"},
 	}},
-	{Name: "etcd-v3.5.1", Set: HeldOut, Build: oldEtcd, Test: "FuzzEtcd", Known: "watch|revoked|back", Bugs: []Bug{
-		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
-		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)"},
-	}},
+	oldEtcd("v3.5.1", HeldOut),
 
 	{Name: "register", Set: Shallow, Build: register, Test: "FuzzRegister", Bugs: []Bug{
 		{Name: "register, no repair", Failure: "reads never go back"},
@@ -107,9 +120,10 @@ var Subjects = []Subject{
 	{Name: "etcd-database", Set: Further, Build: etcd, Test: "FuzzAlone", Known: "what was written", Bugs: []Bug{
 		{Name: "etcd, half-initialized database", Failure: "failed to open database|Page expected|invalid freelist page"},
 	}},
-	{Name: "nats-stream", Set: Further, Build: nats, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
-		{Name: "nats-server 7297", Failure: "agree sender"},
-	}},
+	nats("v2.11.8", Further),
+
+	oldEtcd("v3.5.3", Fixed),
+	nats("v2.11.10", Fixed),
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
