@@ -217,6 +217,7 @@ type declaredState struct {
 	hashed      bool   // they are known as text only on request
 	holds       bool   // a machine keeps its value
 	ranked      bool   // its values are records
+	near        bool   // they are near misses of a property
 	group       uint64 // if it crosses two machines
 	ijon.Clauses
 }
@@ -224,7 +225,7 @@ type declaredState struct {
 func declaredStates() (all []declaredState) {
 	for _, a := range ijon.Annotations() {
 		if near := a.NearName(); near != "" {
-			all = append(all, declaredState{name: near, anyValue: true, holds: true, ranked: true, Clauses: a.Clauses})
+			all = append(all, declaredState{name: near, anyValue: true, holds: true, ranked: true, near: true, Clauses: a.Clauses})
 		}
 		d := declaredState{name: a.StateName(), Clauses: a.Clauses}
 		switch a.Verb {

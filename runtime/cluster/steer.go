@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"strings"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -63,7 +61,7 @@ func topics(goal string) (all []steer.Topic) {
 			Name: d.name, Weight: 1, Ranked: d.ranked, Valued: d.anyValue || len(d.bins) > 0,
 			Changes: d.holds && len(d.bins) > 0, Spans: d.group != 0,
 		}
-		if strings.HasPrefix(d.name, "near(") { // nobody has asked for it, and there is one for each property
+		if d.near { // every property has one, whether or not it was meant to steer
 			t.Weight = 0.25
 		}
 		if d.Weight > 0 {

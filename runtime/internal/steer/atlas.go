@@ -46,7 +46,7 @@ type cell struct {
 	strikes int
 	effort  float64 // strikes, and the cost of playing its ways again
 	barren  int     // strikes since one brought something
-	lead            // as the start of a chain
+	account         // as the start of a chain
 }
 
 // A way is a scenario whose last step waits for a state.

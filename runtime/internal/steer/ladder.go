@@ -10,7 +10,7 @@ import (
 type ladder struct {
 	topic  *topic
 	levels []*cell // the best last
-	lead
+	account
 
 	// A counter sets a record in every trip, whatever is tried. Stopping at each would use up
 	// the steps of a scenario, so the stride grows with a streak of records.
@@ -34,14 +34,16 @@ const (
 	ladderWeight = 8
 )
 
-// A lead is what chains from a ladder or a rare state have cost.
-type lead struct{ spent, fruitless float64 }
+// An account is what chains from a ladder or a rare state have cost.
+type account struct{ spent, fruitless float64 }
 
-// turn orders leads: the one that has been fruitless for the least time goes first, but one
+// turn orders accounts: the one that has been fruitless for the least time goes first, but one
 // that always finds something does not keep the others waiting for ever.
-func (l *lead) turn(weight float64) float64 { return (l.fruitless + l.spent/8 + branchCost) / weight }
+func (l *account) turn(weight float64) float64 {
+	return (l.fruitless + l.spent/8 + branchCost) / weight
+}
 
-func (l *lead) charge(cost float64, found bool) {
+func (l *account) charge(cost float64, found bool) {
 	if l.spent, l.fruitless = l.spent+cost, l.fruitless+cost; found {
 		l.fruitless = 0
 	}

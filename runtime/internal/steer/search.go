@@ -81,8 +81,8 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 			b.debt = 0
 		}
 	}
-	if t.lead != nil {
-		t.lead.charge(t.cost, t.found)
+	if t.account != nil {
+		t.account.charge(t.cost, t.found)
 	}
 	if t.climbs != nil {
 		t.climbs.stalled()
@@ -152,7 +152,7 @@ func (s *Search) leastLoaded() (least *cell) {
 // false if there is none.
 func (s *Search) planChain(t *trip) bool {
 	s.depart(t, func() *cell {
-		l, c := s.nextLead()
+		l, c := s.nextChain()
 		if l != nil && l.pending != nil {
 			t.climbs, t.along, l.pending = l, l.pending, nil
 			return nil
@@ -166,17 +166,17 @@ func (s *Search) planChain(t *trip) bool {
 	case t.along == nil:
 		return false
 	case t.start != nil:
-		t.climbs, t.lead = t.start.topic.ladder, &t.start.lead
+		t.climbs, t.account = t.start.topic.ladder, &t.start.account
 	}
 	if t.climbs != nil {
-		t.lead = &t.climbs.lead
+		t.account = &t.climbs.account
 	}
 	t.left, t.recovers = []int{1, 1, 1, 1, 1, 1, 2, 3}[s.RNG.Intn(8)], s.RNG.Intn(8) == 0
 	return true
 }
 
-// nextLead returns a ladder or a rare state, or neither.
-func (s *Search) nextLead() (l *ladder, c *cell) {
+// nextChain returns a ladder or a rare state, or neither.
+func (s *Search) nextChain() (l *ladder, c *cell) {
 	least := 0.0
 	first := func(turn float64) bool {
 		if (l != nil || c != nil) && turn >= least {

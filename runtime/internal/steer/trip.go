@@ -11,11 +11,11 @@ import (
 type trip struct {
 	*Search
 	arm      arm
-	start    *cell   // nil for a new cluster, and for a ladder's pending way
-	along    *way    // by which it begins
-	climbs   *ladder // whose records it looks for
-	lead     *lead   // that pays for it
-	left     int     // strikes
+	start    *cell    // nil for a new cluster, and for a ladder's pending way
+	along    *way     // by which it begins
+	climbs   *ladder  // whose records it looks for
+	account  *account // that pays for it
+	left     int      // strikes
 	recovers bool
 	pace     time.Duration
 
