@@ -44,7 +44,7 @@ func measureStages(ctx context.Context, file, out string, runs int) (*steer.Stag
 	if err != nil {
 		return nil, err
 	}
-	t, err := makeTarget(ctx, filepath.Dir(filepath.Dir(file)), s.Test+"$", build.Options{Target: s.Test}, out)
+	t, err := makeTarget(ctx, filepath.Dir(filepath.Dir(file)), s.Test+"$", build.Options{}, out)
 	if err != nil {
 		return nil, err
 	}
