@@ -58,7 +58,8 @@ func (r *reader) record(rec wire.Record) {
 	if kind != Note && (kind != Violated || rec.Machine != clients) {
 		machine = r.number(subject(rec))
 	}
-	row := r.add(kind, machine, rec.Text)
+	line, _, _ := strings.Cut(rec.Text, "\n") // a failure may go on, and is printed in full elsewhere
+	row := r.add(kind, machine, line)
 	if row.vital = rec.Kind == wire.Disk; kind == Message {
 		row.To, row.hash = r.number(rec.To), rec.Hash
 	}

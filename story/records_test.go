@@ -19,7 +19,7 @@ func TestRecords(t *testing.T) {
 		{Kind: wire.Unlabeled, Text: "goroutine 1 [running]:"},
 		{Kind: wire.Unlabeled, Text: "main.main()"},
 		{Kind: wire.Lifecycle, Machine: "harness", Name: "c", Text: "c has ended: panic 2"},
-		{Kind: wire.Violation, Machine: "b", Text: "terms stay small"},
+		{Kind: wire.Violation, Machine: "b", Text: "terms stay small\n#1 vote at b: ok"},
 	}
 	const want = `
 harness  a   b   c
