@@ -79,7 +79,7 @@ func traceLine(line string) {
 // stop ends this process like a panic that nobody recovers from.
 func stop(v *ijon.Violation) {
 	ijon.Violated(v.Oracle)
-	print("panic: ", v.Error(), "\n\n", string(debug.Stack()))
+	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+v.Error()+"\n\n"+string(debug.Stack()))
 	forgetTail()
 	os.Exit(2)
 }

@@ -125,6 +125,9 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 			}
 			h.failIn(exitCheck, last.gist(h.names), h.names[m]+": "+cause+whyExit(cause)+last.quote(h.names[m]))
 		}
+		if how == "panic" {
+			h.checkCrash(m)
+		}
 		l.back += time.Second
 	}
 	h.notify()

@@ -73,12 +73,7 @@ func (c *Cluster) postSigns() error {
 // sawLine takes a line that has a sign.
 func (h *harness) sawLine(m int, line string) {
 	name, l := h.names[m], &h.lives[m]
-	for _, s := range h.signs {
-		if s.forbidden && s.appliesTo(name) && strings.Contains(line, s.text) {
-			h.failIn(forbiddenCheck, gist(line, h.names), name+": "+plain(line))
-			break
-		}
-	}
+	h.checkLine(name, line)
 	var awaited []string
 	for _, text := range l.awaited {
 		if !strings.Contains(line, text) {
@@ -90,6 +85,30 @@ func (h *harness) sawLine(m int, line string) {
 		h.notify()
 	}
 	l.awaited = awaited
+}
+
+// checkLine fails the run if a machine must not print a line.
+func (h *harness) checkLine(machine, line string) {
+	for _, s := range h.signs {
+		if s.forbidden && s.appliesTo(machine) && strings.Contains(line, s.text) {
+			h.failIn(forbiddenCheck, gist(line, h.names), machine+": "+plain(line))
+			return
+		}
+	}
+}
+
+// checkCrash is checkLine for the message of a panic or fatal error. That bypasses the machine's
+// kernel, and ends the tail of its output.
+func (h *harness) checkCrash(m int) {
+	if len(h.signs) == 0 {
+		return
+	}
+	tail := tailOf(outputOf(h.shared, m))
+	if all := faultLine.FindAllStringIndex(tail, -1); len(all) > 0 {
+		for _, line := range strings.Split(tail[all[len(all)-1][0]:], "\n") {
+			h.checkLine(h.names[m], line)
+		}
+	}
 }
 
 // starting reports whether a machine is up, and not ready yet.

@@ -50,7 +50,8 @@ func readTranscript(output []byte, names roster, s *scenario.Scenario) *transcri
 	return t
 }
 
-// frames calls one function for each record in output, and the other for the text between them.
+// frames calls one function for each record in output, and the other for the text between them
+// and for reports of crashes.
 func frames(output []byte, between func(string), each func(r *abi.Record, name, text string)) {
 	const size = int(unsafe.Sizeof(abi.Record{}))
 	for len(output) > 0 {
@@ -68,7 +69,11 @@ func frames(output []byte, between func(string), each func(r *abi.Record, name, 
 		if r.Kind == 0 || n > len(output) { // the end, or a process was killed while it wrote
 			return
 		}
-		each(&r, string(output[:r.NameSize]), string(output[r.NameSize:n]))
+		if name, text := string(output[:r.NameSize]), string(output[r.NameSize:n]); r.Kind == abi.RecordCrash {
+			between(text)
+		} else {
+			each(&r, name, text)
+		}
 		output = output[n:]
 	}
 }
