@@ -237,6 +237,12 @@ func runtime_pollUnblock(ctx uintptr)
 	{file: "runtime/traceback.go", in: "func tracebacksomeothers(", replace: "isSystemGoroutine(gp, false) && level < 2", with: "(isSystemGoroutine(gp, false) || simHidesGoroutine(gp)) && level < 2",
 		why: "and count goroutines"},
 
+	// Output.
+	{file: "runtime/print.go", in: "func gwrite(", replace: "\t\twriteErr(b)\n", with: "\t\tif !simPrints(gp, b) {\n\t\t\twriteErr(b)\n\t\t}\n",
+		why: "println is output of a machine like any other"},
+	{file: "runtime/print.go", in: "func printunlock(", before: "\tmp.printlock--\n", add: "\tif mp.printlock == 1 {\n\t\tsimPrinted()\n\t}\n",
+		why: "one write for each statement"},
+
 	// The end.
 	{file: "runtime/proc.go", in: "func runExitHooks(code int) {", replace: "\texithook.Run(code)\n", with: "\tsimExits(code)\n\tcode = simLeft(code)\n\texithook.Run(code)\n\tsimEnds(code, \"exit\")\n",
 		why: "says what the run was like, and what is left of it"},

@@ -190,6 +190,7 @@ const (
 	RecordActed
 	RecordStruck
 	RecordOverflow // the machine has reached OutputLimit
+	RecordCrash    // like the report of a panic, which has no Record
 )
 
 // A Program is what a machine runs.

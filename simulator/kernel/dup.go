@@ -26,6 +26,11 @@ func (l *aliases) resolve(fd int) int {
 	return fd
 }
 
+func (l *aliases) add(fd, to int) {
+	l.list = append(l.list, alias{fd, to})
+	l.any.Store(true)
+}
+
 // Resolve returns the descriptor that stands behind fd, which is fd itself unless dup3
 // has put a socket or pipe in the place of a file, or a file in theirs.
 func (k *Kernel) Resolve(fd int) int {
@@ -41,6 +46,8 @@ func (k *Kernel) Resolve(fd int) int {
 // callAlias makes a call whose first argument is an alias of the descriptor to.
 func (k *Kernel) callAlias(a Args, to int) (int, error) {
 	switch {
+	case to == closedFD:
+		return 0, syscall.EBADF
 	case a.Trap == syscall.SYS_CLOSE:
 		k.files.Lock()
 		k.dropAlias(int(a.A))
@@ -75,11 +82,14 @@ func (k *Kernel) closeAny(fd int) {
 
 // callDup is for the calls that return another descriptor of a real file.
 func (k *Kernel) callDup(a Args) (int, error) {
+	f, from := k.files, int(int32(a.A))
 	fd, err := raw(a)
-	if o := k.files.open[int(int32(a.A))]; o != nil && err == nil {
-		k.files.open[fd] = o
+	if o := f.open[from]; o != nil && err == nil {
+		f.open[fd] = o
 		o.refs++
 		o.inode.opened++
+	} else if err == nil && f.isOutput(from) {
+		err = f.copiedOutput(fd)
 	}
 	return fd, err
 }
@@ -90,7 +100,7 @@ func (k *Kernel) callDup3(a Args) (int, error) {
 	if from == to || a.C&^syscall.O_CLOEXEC != 0 {
 		return 0, syscall.EINVAL
 	}
-	if !Simulated(from) && !Simulated(to) {
+	if !Simulated(from) && !Simulated(to) && !f.reserved(to) {
 		if _, err := f.fstat(from); err != nil {
 			return 0, err
 		}
@@ -110,8 +120,7 @@ func (k *Kernel) callDup3(a Args) (int, error) {
 		k.closeAny(private)
 		return 0, err
 	}
-	f.aliases.list = append(f.aliases.list, alias{to, private})
-	f.aliases.any.Store(true)
+	f.aliases.add(to, private)
 	return to, nil
 }
 

@@ -38,6 +38,8 @@ type file struct {
 	inode *inode
 	list  *listing // once a directory was read
 	refs  int      // descriptors
+
+	output bool // it is that of a run: see stdio.go
 }
 
 func (o *file) writable() bool {

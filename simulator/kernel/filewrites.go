@@ -20,6 +20,9 @@ func (k *Kernel) callWriteFile(a Args) (int, error) {
 // callChange is for all calls that write to a file.
 func (k *Kernel) callChange(a Args) (n int, err error) {
 	f, fd := k.files, int(int32(a.A))
+	if f.isOutput(fd) {
+		return k.printCall(a)
+	}
 	o := f.open[fd]
 	if o == nil {
 		return 0, errPass

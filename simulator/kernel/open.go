@@ -44,6 +44,9 @@ func (k *Kernel) callOpenat(a Args) (int, error) {
 	case p.is(syscall.S_IFIFO) && !p.open && flags&(pathOnly|syscall.O_DIRECTORY) == 0 && p.path() == p.real:
 		return f.openFIFO(p, flags)
 	}
+	if fd, ok := p.descriptor(); ok {
+		return k.reopen(p, fd, flags, a.D)
+	}
 	return f.openAt(p, flags, a.D)
 }
 
@@ -149,7 +152,12 @@ func (k *Kernel) callMemfdCreate(a Args) (int, error) {
 }
 
 func (k *Kernel) callCloseFile(a Args) (int, error) {
-	k.files.closed(int(int32(a.A)))
+	f, fd := k.files, int(int32(a.A))
+	if f.reserved(fd) {
+		f.aliases.add(fd, closedFD)
+		return 0, nil
+	}
+	f.closed(fd)
 	return 0, errPass
 }
 

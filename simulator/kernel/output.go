@@ -39,13 +39,10 @@ func (l *lines) label(text []byte, now time.Duration, name string) []byte {
 
 // callWrite writes to a file.
 func (k *Kernel) callWrite(a Args) (int, error) {
-	if !k.net.Label || a.A != 1 && a.A != 2 {
+	if !k.net.Label || k.files.printed.out != nil || a.A != 1 && a.A != 2 {
 		return k.callChange(a)
 	}
 	text := memory(a.B, a.C)
-	if k.files.printed.out != nil {
-		return len(text), k.print(unsafe.String(unsafe.SliceData(text), len(text)))
-	}
 	return len(text), writeOutput(a.A, k.files.printed.label(text, time.Duration(k.net.now()), k.name))
 }
 

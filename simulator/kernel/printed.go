@@ -15,22 +15,22 @@ import (
 const maxPiece = 32 << 10
 
 // print takes a write to standard output or standard error.
-func (k *Kernel) print(text string) error {
+func (k *Kernel) print(text string, now instant) error {
 	l := &k.files.printed
 	l.signs.scan(text)
 	keepTail(l.out, text)
 	for len(text) > 0 {
 		piece := text[:min(len(text), maxPiece)]
 		text = text[len(piece):]
-		if err := k.printPiece(piece); err != nil {
+		if err := k.printPiece(piece, now); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (k *Kernel) printPiece(text string) error {
-	o, r := k.files.printed.out, abi.Record{Kind: abi.RecordPrinted, At: int64(k.net.now())}
+func (k *Kernel) printPiece(text string, now instant) error {
+	o, r := k.files.printed.out, abi.Record{Kind: abi.RecordPrinted, At: int64(now)}
 	if o.Spent >= abi.OutputLimit {
 		keepLate(o, k.frame(r, "", text))
 		return nil

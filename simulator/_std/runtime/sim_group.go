@@ -13,6 +13,8 @@ type simGroup struct {
 	exit      func(cause string, code int) // returns only if the process is to end
 	transport any                          // its http.DefaultTransport
 
+	output simOutput
+
 	still simStill
 	skew  int64 // by how much its clock on the wall is off
 	procs int   // what it has set GOMAXPROCS to, or 0
@@ -72,8 +74,10 @@ func simExits(code int) {
 func simGroupPanics(group *simGroup) {
 	stack := make([]byte, 16<<10)
 	stack = stack[:Stack(stack, false)]
+	simPrinter.direct = true
 	printpanics(getg()._panic)
 	print("\n", unsafe.String(&stack[0], len(stack)))
+	simPrinter.direct = false
 	runningPanicDefers.Add(-1)
 	group.exit("panic", 2)
 	simEnds(2, "panic")

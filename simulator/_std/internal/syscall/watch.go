@@ -6,6 +6,9 @@ import (
 	"unsafe"
 )
 
+//go:linkname simSetOutput runtime.simSetOutput
+func simSetOutput(o *abi.Output, print func(text string))
+
 // outputs returns the part of the shared memory that bounds what machines print.
 func outputs(plan *abi.Plan) *[abi.Machines]abi.Output {
 	return &(*abi.Shared)(unsafe.Add(unsafe.Pointer(plan), -int(unsafe.Offsetof(abi.Shared{}.Plan)))).Output
@@ -15,6 +18,10 @@ func outputs(plan *abi.Plan) *[abi.Machines]abi.Output {
 func (m *member) frameOutput() {
 	o := &outputs(m.plan)[m.number]
 	o.Printed, m.k.files.printed.out = 0, o
+	simSetOutput(o, func(text string) {
+		// The instant is that of Network.now, which the runtime cannot call while it holds a lock.
+		m.k.print(text, instant(simNow()+1)) // println has no way to fail
+	})
 }
 
 // watchOutput sends the harness the lines that have one of the texts of abi.EnvSigns.
