@@ -119,12 +119,16 @@ func (w World) String() string {
 // MarshalText is String, for JSON.
 func (w World) MarshalText() ([]byte, error) { return []byte(w.String()), nil }
 
+// oneArena keeps glibc from mapping a heap for each thread, which every fork would copy and unmap.
+// The threads of a world do not run at the same time.
+const oneArena = "MALLOC_ARENA_MAX=1"
+
 // Environment is what makes a process this world.
 func (w World) Environment() []string {
 	seed := strconv.FormatUint(w.Seed, 10)
 	env := []string{abi.EnvSeed + "=" + seed, abi.EnvWorld + "=" + w.String()}
 	if w.Shared {
-		env = []string{abi.EnvSeed + "=0", abi.EnvTestSeed + "=" + seed, abi.EnvTestWorld + "=" + w.String()}
+		env = []string{abi.EnvSeed + "=0", abi.EnvTestSeed + "=" + seed, abi.EnvTestWorld + "=" + w.String(), oneArena}
 	}
 	if !w.Date.IsZero() {
 		env = append(env, abi.EnvDate+"="+simulator.FormatDate(w.Date))

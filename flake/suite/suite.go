@@ -136,6 +136,8 @@ func (c *Config) compile(ctx context.Context, p Package, file string) error {
 	}
 	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
 	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", file}, c.Flags...)
-	_, err := goCommand(ctx, c.Dir, append(args, p.ImportPath)...)
-	return err
+	if _, err := goCommand(ctx, c.Dir, append(args, p.ImportPath)...); err != nil {
+		return err
+	}
+	return recache(file)
 }
