@@ -123,8 +123,8 @@ var shortTests = []struct{ name, imports, body string }{
 	{"an HTTP handler", `"net/http"; "net/http/httptest"`, `http.NotFound(httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil))`},
 }
 
-// rates compares the seeds per CPU second of two commands. All their processes count, less
-// what a search with one seed costs.
+// rates compares the seeds per CPU second of two commands. They take turns, as the load of a
+// machine changes the CPU time of the same work.
 func (v *survey) rates(ctx context.Context, commands []string, seeds int) error {
 	if err := os.Mkdir(v.dir, 0o777); err != nil {
 		return err
@@ -137,18 +137,28 @@ func (v *survey) rates(ctx context.Context, commands []string, seeds int) error 
 				return err
 			}
 		}
-		var rates []float64
+		var each []func() (float64, error)
 		for _, ijongo := range commands {
-			var cpu [3]time.Duration
-			for i, n := range []int{1, 1, 1 + seeds} { // the first fills the build cache
-				var err error
-				if _, cpu[i], err = seeded(ctx, ijongo, v.dir, fmt.Sprint("-seeds=", n), "."); err != nil {
-					return err
-				}
+			if _, _, err := seeded(ctx, ijongo, v.dir, "-seeds=1", "."); err != nil { // fills the build cache
+				return err
 			}
-			rates = append(rates, float64(seeds)/(cpu[2]-cpu[1]).Seconds())
+			each = append(each, func() (float64, error) { return v.rate(ctx, ijongo, seeds) })
+		}
+		rates, err := inTurn(3, each...)
+		if err != nil {
+			return err
 		}
 		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, rates[0], rates[1], rates[0]/rates[1])
 	}
 	return nil
+}
+
+// rate returns the seeds per CPU second of all processes, less what a search with one seed costs.
+func (v *survey) rate(ctx context.Context, ijongo string, seeds int) (float64, error) {
+	_, one, err := seeded(ctx, ijongo, v.dir, "-seeds=1", ".")
+	if err != nil {
+		return 0, err
+	}
+	_, all, err := seeded(ctx, ijongo, v.dir, fmt.Sprint("-seeds=", 1+seeds), ".")
+	return float64(seeds) / (all - one).Seconds(), err
 }
