@@ -14,6 +14,11 @@ const CovBase = 4096
 
 // Counters returns the edge counters, one byte each. An engine clears them
 // before a run.
-func Counters() []byte { return Cov[CovBase : CovBase+injected.Counters] }
+func Counters() []byte {
+	if remote.on {
+		return remote.counters
+	}
+	return Cov[CovBase : CovBase+injected.Counters]
+}
 
 const counterSize = 1 // bytes

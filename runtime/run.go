@@ -7,11 +7,11 @@ import "sync/atomic"
 type Run struct{}
 
 // Enable switches the annotation calls on, for the life of the process. An
-// engine calls it before its first run.
+// engine calls it before its first run. After [Remote] it switches on only [Step].
 func Enable() {
 	Items() // are known from the first hit on
 	stopCoverDir()
-	on, counting = true, true
+	on, counting = !remote.on, !remote.on
 }
 
 // Begin starts a run: it clears what the run before it touched. The seed

@@ -79,7 +79,7 @@ var event uint32
 // Step ends an event of the schedule: what is observed from now on belongs to
 // the next one.
 func Step() {
-	if !on {
+	if !on && !remote.on {
 		return
 	}
 	pairUp()

@@ -65,6 +65,9 @@ func (c *Cluster) search(f *testing.F) {
 			f.Fatalf("cluster.Fuzz: %v", err)
 		}
 	}
+	if config.Target == f.Name() { // not for AFL++, which maps its memory over the program's counters
+		ijon.Remote()
+	}
 	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
 	fuzz.Hook(f)(r.run)
