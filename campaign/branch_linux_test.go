@@ -96,6 +96,9 @@ func TestBranches(t *testing.T) {
 	runner := buildCluster(t, "./testdata/branch")
 	steps := []string{"at 500ms: kill a for 1ms", "at 700ms: wait", "at 900ms: wait"}
 	t.Run("files", func(t *testing.T) { growTree(t, runner("FuzzFiles"), 16) })
+	t.Run("the runner's goroutines do not count", func(t *testing.T) {
+		equalsReplay(t, runner("FuzzBackground"), steps)
+	})
 	t.Run("refused", func(t *testing.T) {
 		for name, why := range map[string]string{
 			"FuzzPrivate":   "machine a has a private mapping of /data/private",

@@ -206,3 +206,8 @@ func FuzzOne(f *testing.F) {
 		c.Machine("a", func() { time.Sleep(time.Hour) })
 	})
 }
+
+func FuzzBackground(f *testing.F) {
+	go tick()
+	fuzzOne(f, func() any { return 1 })
+}
