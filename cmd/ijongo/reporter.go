@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
@@ -28,7 +29,7 @@ type reporter struct {
 	why            bool // print at the end which annotations helped
 	atOnce         bool // print failures when they are found, not at the end
 	warned         bool
-	last           campaign.Progress
+	last, shown    campaign.Progress
 	inTurn         bool // a summary of several campaigns follows
 	comment        bool // print Markdown at the end
 	places         int  // at which the search is aimed
@@ -57,8 +58,9 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 func (o *reporter) progress(p campaign.Progress) {
 	if o.json {
 		o.line("progress", p)
-	} else if p.Minimising == 0 || p.Minimising != o.last.Minimising || p.Runs != o.last.Runs { // a cluster shrinks for minutes
+	} else if due(o.shown, p) {
 		fmt.Fprintln(o.stderr, p)
+		o.shown = p
 	}
 	o.last = p
 	const enough = 200 // second runs
@@ -68,6 +70,16 @@ func (o *reporter) progress(p campaign.Progress) {
 			100*p.Steady(), strings.Join(p.Unstable, ", "))
 		o.blame(p)
 	}
+}
+
+// due reports whether p is worth a line after the last one shown. The intervals grow, so that
+// failures do not scroll away.
+func due(shown, p campaign.Progress) bool {
+	const longest = 10 * time.Second
+	if p.Minimising > 0 && p.Minimising == shown.Minimising && p.Runs == shown.Runs { // a cluster shrinks for minutes
+		return false
+	}
+	return p.Failures != shown.Failures || p.Elapsed-shown.Elapsed >= min(shown.Elapsed/4, longest)
 }
 
 // blame names what is likely to make two runs of one input differ.
@@ -266,6 +278,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 
 // result prints what was found, for a person.
 func (o *reporter) result(r *campaign.Result) error {
+	if o.last.String() != o.shown.String() {
+		fmt.Fprintln(o.stderr, o.last)
+	}
 	if o.comment {
 		o.doubts(r.Progress)
 		return o.markdown(r)

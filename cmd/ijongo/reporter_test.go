@@ -1,0 +1,33 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+)
+
+// TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
+func TestProgressThinsOut(t *testing.T) {
+	var b strings.Builder
+	o := &reporter{target: &target{stderr: &b}, stdout: &b, stderr: &b}
+	var p campaign.Progress
+	for p.Elapsed < 75*time.Second {
+		if p.Elapsed += time.Second; p.Elapsed == 20*time.Second {
+			p.Failures++
+		}
+		o.progress(p)
+	}
+	if err := o.end(&campaign.Result{Progress: p}); err != nil {
+		t.Fatal(err)
+	}
+	var times []string
+	for _, m := range regexp.MustCompile(`elapsed: (\w+)`).FindAllStringSubmatch(b.String(), -1) {
+		times = append(times, m[1])
+	}
+	if got, want := strings.Join(times, " "), "1s 2s 3s 4s 5s 7s 9s 12s 15s 19s 20s 25s 32s 40s 50s 1m0s 1m10s 1m15s"; got != want {
+		t.Errorf("lines at\n%s, want\n%s", got, want)
+	}
+}
