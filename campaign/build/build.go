@@ -153,6 +153,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if err != nil {
 		return nil, err
 	}
+	p.logVersions(ctx, logf)
 	logf("building %s", p.ImportPath)
 	if err := p.compilePrograms(ctx, out, dir); err != nil {
 		return nil, err
