@@ -15,29 +15,44 @@ import (
 	"github.com/ijongo/ijongo/internal/scaffold"
 )
 
+const initSynopsis = `[flags] PROGRAM [ARG…]
+
+PROGRAM is the server's main package: a directory, or an import path with an optional @VERSION.
+The arguments after it are the server's; {name} in them is the machine: a, b, c and so on.
+
+	ijongo init -ready 'listening on' ./cmd/server -id {name} -peers a,b,c
+`
+
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("init", flag.ContinueOnError)
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
 	ready := fs.String("ready", "", "a machine is ready once it logs a line with `TEXT`")
-	again := fs.Bool("measure", false, "write nothing: measure the times of the harness in the current directory, or in that of -o")
+	const usual = 3
+	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
+	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
 	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
 	timeout := timeoutFlag(fs)
 	// Flags after PROGRAM are the server's, so parseFlags only reports.
 	if fs.SetOutput(io.Discard); fs.Parse(args) != nil {
-		return parseFlags(fs, args, "[flags] PROGRAM [ARG…]", stdout)
+		return parseFlags(fs, args, initSynopsis, stdout)
 	}
 	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
 	switch {
-	case *again && (fs.NArg() > 0 || *ready != ""):
-		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM and -ready; -o names its directory)")
+	case *again && (fs.NArg() > 0 || *ready != "" || *machines != usual):
+		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -machines and -ready; -o names its directory)")
 	case *again:
 		return m.report(ctx, cmp.Or(*dir, "."), *run, nil)
 	case *run != "":
 		return errors.New("ijongo init: -run is for -measure")
+	case *machines < 1 || *machines > scaffold.MaxMachines:
+		return fmt.Errorf("ijongo init: -machines %d is out of range (write 1 to %d)", *machines, scaffold.MaxMachines)
+	case *dir == "" && scaffold.IsHarness("."):
+		return fmt.Errorf("ijongo init: this directory has a harness already (edit %s and run %s, or name a new directory with -o)",
+			scaffold.HarnessFile, measureCommand("."))
 	case fs.NArg() == 0:
 		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0)")
 	}
-	mod, err := writeHarness(ctx, scaffold.Config{Dir: *dir, Args: fs.Args()[1:], Ready: *ready}, fs.Arg(0), stderr)
+	mod, err := writeHarness(ctx, scaffold.Config{Dir: *dir, Machines: *machines, Args: fs.Args()[1:], Ready: *ready}, fs.Arg(0), stderr)
 	if err != nil {
 		return fmt.Errorf("ijongo init: %w", err)
 	}

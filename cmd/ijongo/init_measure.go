@@ -4,13 +4,16 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/scaffold"
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -39,7 +42,7 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
 	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
-		shown += "the machines never talked to each other; if they should, give them their peers' names\n"
+		shown += "the machines never talked to each other (give them their peers' names, or keep one if they do not replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
 	if err := s.print(calm, shown, m.stdout); err != nil {
@@ -48,7 +51,14 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 	if times.Recovery, err = m.recovery(ctx, s, times, calm.Played.Machines); err != nil {
 		return err
 	}
-	what := "for the harness"
+	if fresh == nil { // a new harness has no checks yet
+		took, err := m.random(ctx, s)
+		if err != nil {
+			return err
+		}
+		times.Recovery = max(times.Recovery, took)
+	}
+	what := "to copy into the harness"
 	if fresh != nil {
 		if done, err := fresh.SetTimes(times); err != nil {
 			return err
@@ -71,7 +81,7 @@ func (m *meter) recovery(ctx context.Context, s *schedule, t scaffold.Times, mac
 		case o.Played != nil && o.Played.Refused != nil:
 			return 0, fmt.Errorf("%s: %s", fault, o.Played.Refused.Text)
 		case o.Fault != wire.OK:
-			fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", fault, indent(quote.Line(strings.SplitN(o.Text, "\n", 2)[0])))
+			fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", fault, indent(headline(o)))
 			continue
 		}
 		took := scaffold.Recovery(o.Records())
@@ -79,6 +89,49 @@ func (m *meter) recovery(ctx context.Context, s *schedule, t scaffold.Times, mac
 		longest = max(longest, took)
 	}
 	return longest, nil
+}
+
+// random returns the longest recovery from some random schedules. Those that fail are saved in
+// the campaign directory, one for each kind of failure.
+func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration, err error) {
+	schedules, passed, seen := scaffold.Schedules(s.desc.Layout), 0, map[string]bool{}
+	for i, input := range schedules {
+		switch o, err := s.runner.Run(ctx, input, true); {
+		case err != nil:
+			return 0, err
+		case o.Fault == wire.OK:
+			passed++
+			longest = max(longest, scaffold.Recovery(o.Records()))
+		case !seen[o.Key]:
+			seen[o.Key] = true
+			fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(o)))
+			file := filepath.Join(s.target.dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
+			if err := s.saveScenario(ctx, input, file); err != nil {
+				s.target.logf("the run is not saved: %v", err)
+			} else {
+				fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
+			}
+		}
+	}
+	if passed > 0 {
+		fmt.Fprintf(m.stdout, "after %d of %d random schedules all checks hold within %v\n", passed, len(schedules), longest.Round(time.Millisecond))
+	}
+	return longest, nil
+}
+
+// saveScenario writes the scenario that makes the same run as input.
+func (s *schedule) saveScenario(ctx context.Context, input []byte, file string) error {
+	converted, _, err := s.target.info.Scenario(ctx, s.runner, s.target.pkg.Dir, input)
+	if err != nil {
+		return err
+	}
+	return wholefile.Write(file, converted.Format(), 0o644)
+}
+
+// headline says in one line how a run failed.
+func headline(o wire.Outcome) string {
+	line, _, _ := strings.Cut(o.Text, "\n")
+	return quote.Line(line)
 }
 
 // excerpt returns what machines printed and went through until some time, or the ends of that.

@@ -1,5 +1,5 @@
 // Package scaffold writes the module that ijongo init starts a user with: a go.mod that
-// builds a server as its own module would, a harness of three machines, and a sidecar.
+// builds a server as its own module would, a harness, and a sidecar.
 // It also measures the times that a harness has to state.
 //
 // The harness has a module of its own, so the server's go.mod stays as it is. The replace

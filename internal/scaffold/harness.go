@@ -19,10 +19,22 @@ const Target = "FuzzCluster"
 // Placeholder stands for the name of the machine in an argument of the server.
 const Placeholder = "{name}"
 
+// MaxMachines is the size of the largest cluster.
+const MaxMachines = 16
+
+// names returns those of n machines, as the elements of a slice literal.
+func names(n int) string {
+	list := make([]string, n)
+	for i := range list {
+		list[i] = strconv.Quote(string(rune('a' + i)))
+	}
+	return strings.Join(list, ", ")
+}
+
 // harness returns the source of the harness, with statements that set its times.
 func (c *Config) harness(times []string) (string, error) {
 	var b strings.Builder
-	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Times": times}
+	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Times": times}
 	if err := harnessTemplate.Execute(&b, data); err != nil {
 		return "", err
 	}

@@ -17,11 +17,12 @@ import (
 
 // A Config describes a harness module.
 type Config struct {
-	Dir     string // absolute
-	Server  *Server
-	Args    []string // of the server, with [Placeholder]
-	Ready   string   // for Cluster.Ready, or ""
-	Runtime string   // the version of the runtime to require; "" if this command has no released one
+	Dir      string // absolute
+	Machines int    // at most [MaxMachines]
+	Server   *Server
+	Args     []string // of the server, with [Placeholder]
+	Ready    string   // for Cluster.Ready, or ""
+	Runtime  string   // the version of the runtime to require; "" if this command has no released one
 }
 
 // A Module is a harness module that has been written.
@@ -44,6 +45,12 @@ func Vacant(dir string) (bool, error) {
 		return true, nil
 	}
 	return !slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") }), err
+}
+
+// IsHarness reports whether dir has a module that [Write] wrote.
+func IsHarness(dir string) bool {
+	src, err := os.ReadFile(filepath.Join(dir, HarnessFile))
+	return err == nil && isModule(dir) && strings.HasPrefix(string(src), "// Package harness tests ")
 }
 
 // Write writes the module, without sidecar and measured times. After an error nothing of it

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -24,7 +25,7 @@ func TestExpression(t *testing.T) {
 }
 
 func TestLongArguments(t *testing.T) {
-	c := Config{Server: &Server{Path: "example.com/kv"}, Args: slices.Repeat([]string{"-peer", "{name}:7000"}, 20)}
+	c := Config{Machines: MaxMachines, Server: &Server{Path: "example.com/kv"}, Args: slices.Repeat([]string{"-peer", "{name}:7000"}, 20)}
 	src, err := c.harness(unmeasured)
 	if err != nil {
 		t.Fatal(err)
@@ -63,5 +64,19 @@ func TestStatements(t *testing.T) {
 	want := "c.Startup = 1300 * time.Millisecond // measured: 1.21s\nc.Recovery = 61 * time.Second // measured: 20.1s, plus a margin"
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+// TestSchedules: a kind of fault that the harness leaves out is not used.
+func TestSchedules(t *testing.T) {
+	l := wire.Layout{Header: 3, Record: 2, Kinds: []ijon.Kind{{Name: "wait"}, {Name: "kill", Weight: -1}, {Name: "cut", Weight: 2}}}
+	var uses [3]int
+	for _, input := range Schedules(l) {
+		for record := range slices.Chunk(input[l.Header:], l.Record) {
+			uses[record[0]]++
+		}
+	}
+	if uses[0] == 0 || uses[1] != 0 || uses[2] <= uses[0] {
+		t.Errorf("wait, kill and cut are used %v times", uses)
 	}
 }

@@ -8,10 +8,12 @@ import (
 	"go/build"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	xmodule "golang.org/x/mod/module"
 
+	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -32,7 +34,7 @@ func FindServer(ctx context.Context, arg string) (*Server, error) {
 	case err == nil && info.IsDir():
 		return localServer(ctx, arg)
 	case err == nil || build.IsLocalImport(arg) || filepath.IsAbs(arg):
-		return nil, fmt.Errorf("%s: not a directory (name the directory or the import path of a main package)", arg)
+		return nil, offer(fmt.Errorf("%s: not a directory (name the directory or the import path of a main package)", arg), arg, localCommands(arg))
 	}
 	path, query, versioned := strings.Cut(arg, "@")
 	if xmodule.CheckImportPath(path) != nil || strings.Contains(path, "...") || versioned && query == "" {
@@ -43,6 +45,9 @@ func FindServer(ctx context.Context, arg string) (*Server, error) {
 	}
 	switch m, err := module.Providing(ctx, ".", path); {
 	case err != nil: // there is no module here, or it does not have the package
+		if err := missingHere(ctx, path); err != nil {
+			return nil, err
+		}
 		return &Server{Path: path, query: "latest"}, nil
 	case m.Main || m.Replace != nil:
 		return localServer(ctx, filepath.Join(m.Dir, filepath.FromSlash(strings.TrimPrefix(path, m.Path))))
@@ -51,10 +56,23 @@ func FindServer(ctx context.Context, arg string) (*Server, error) {
 	}
 }
 
+// missingHere returns an error if path is a slip for a main package of the module in the current
+// directory. A download would fail too, and not say why.
+func missingHere(ctx context.Context, path string) error {
+	var m module.Listed
+	if out, err := module.Go(ctx, ".", "list", "-m", "-json"); err != nil || json.Unmarshal(out, &m) != nil || m.Dir == "" || !strings.HasPrefix(path, m.Path+"/") {
+		return nil // no module, several, or another one
+	}
+	if list := commands(m.Dir, m.Path); annot.Nearest(path, list) != "" && !slices.Contains(list, path) {
+		return offer(fmt.Errorf("%s: no such package in %s", path, m.Path), path, list)
+	}
+	return nil
+}
+
 func localServer(ctx context.Context, dir string) (*Server, error) {
 	out, err := module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", ".")
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w (name the directory of a main package)", dir, err)
+		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package)", dir, err), dir, localCommands(dir))
 	}
 	var p struct {
 		ImportPath string
@@ -96,10 +114,17 @@ func (s *Server) require(ctx context.Context, dir string) error {
 	modules := s.local
 	if len(modules) == 0 {
 		if _, err := module.Go(ctx, dir, "get", s.Path+"@"+s.query); err != nil {
+			if strings.Contains(err.Error(), "does not contain package") {
+				return offer(err, s.Path, releasedCommands(ctx, dir, s.Path, s.query))
+			}
 			return err
 		}
 		m, err := module.Providing(ctx, dir, s.Path)
 		if err != nil {
+			if strings.Contains(err.Error(), "no required module provides") { // go get also takes a module
+				err = fmt.Errorf("%s: a module, not a package (name the server's command)", s.Path)
+				return offer(err, s.Path, releasedCommands(ctx, dir, s.Path, s.query))
+			}
 			return err
 		}
 		modules = []*module.Listed{m}
@@ -125,7 +150,7 @@ func (s *Server) packages(ctx context.Context, dir string) (list []string, err e
 	}
 	var p struct {
 		ImportPath, Name string
-		Module           struct{ Path string }
+		Module           struct{ Path, Dir string }
 	}
 	byModule := map[string][]string{}
 	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
@@ -136,7 +161,7 @@ func (s *Server) packages(ctx context.Context, dir string) (list []string, err e
 		byModule[p.Module.Path] = append(byModule[p.Module.Path], p.ImportPath)
 	}
 	if p.Name != "main" { // the server comes last
-		return nil, fmt.Errorf("%s: not a main package (name the server's command, which is often below cmd)", s.Path)
+		return nil, offer(fmt.Errorf("%s: not a main package (name the server's command)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
 	}
 	return byModule[p.Module.Path], nil
 }

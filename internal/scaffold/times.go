@@ -1,7 +1,9 @@
 package scaffold
 
 import (
+	"bytes"
 	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,11 +53,33 @@ const header = "ijongo scenario 1\nthink 250ms\n"
 const Calm = header + "until 20s\n"
 
 // Faults returns the actions after which [Recovery] is measured: a cold start, and a
-// partition that is long enough for peers to give each other up.
+// partition and an outage that are long enough for peers to give each other up.
 func Faults(machines []string) []string {
 	list := []string{"kill all for 1s"}
 	if len(machines) > 1 {
-		list = append(list, "partition "+machines[0]+" from peers for 30s")
+		list = append(list, "partition "+machines[0]+" from peers for 30s", "kill "+machines[0]+" for 30s")
+	}
+	return list
+}
+
+// Schedules returns random inputs after which [Recovery] is measured too. They are like the
+// first ones of a search: they combine the kinds of fault that the harness allows. They are
+// the same each time.
+func Schedules(l wire.Layout) [][]byte {
+	const schedules, events = 8, 25
+	var kinds []byte
+	for i, k := range l.Kinds {
+		kinds = append(kinds, bytes.Repeat([]byte{byte(i)}, k.Share())...)
+	}
+	source := rand.NewChaCha8([32]byte{})
+	r := rand.New(source)
+	list := make([][]byte, schedules)
+	for i := range list {
+		list[i] = make([]byte, l.Header+events*l.Record)
+		source.Read(list[i])
+		for at := l.Header; at < len(list[i]); at += l.Record {
+			list[i][at] = kinds[r.IntN(len(kinds))]
+		}
 	}
 	return list
 }
