@@ -38,7 +38,8 @@ func stages(ctx context.Context, args []string) error {
 	return nil
 }
 
-// measureStages plays a scenario in the example above its directory.
+// measureStages plays a scenario in the example above its directory. Its triggers must be
+// annotations of that example.
 func measureStages(ctx context.Context, file, out string, runs int) (*steer.Stages, error) {
 	s, err := readScenario(file)
 	if err != nil {

@@ -128,7 +128,7 @@ func (s *Stages) Report(name string) string {
 	}
 	timed, timedApart := s.cost(func(stage Stage) int { return stage.Timed })
 	atState, atStateApart := s.cost(func(stage Stage) int { return stage.AtState })
-	r.row("runs to guess all at once", math.Round(timed), math.Round(atState))
-	r.row("runs to guess one by one", math.Round(timedApart), math.Round(atStateApart))
+	fmt.Fprintf(&r, "| runs to guess all at once | %.0f | %.0f |\n", timed, atState)
+	fmt.Fprintf(&r, "| runs to guess one by one | %.0f | %.0f |\n", timedApart, atStateApart)
 	return r.String()
 }
