@@ -165,7 +165,8 @@ func (f *facts) visit(fn *ast.FuncDecl, n ast.Node) {
 	}
 }
 
-// writes notes that a function changes a field. One that makes the struct only sets it up.
+// writes notes that a function changes a field. One that makes the struct, or a functional
+// option for it, only sets it up.
 func (f *facts) writes(fn *ast.FuncDecl, to ast.Expr) {
 	if x := f.of(to); x != nil && !f.makes(fn, x) {
 		x.writers[fn] = true
@@ -235,12 +236,24 @@ func (f *facts) makes(fn *ast.FuncDecl, x *field) bool {
 		return false
 	}
 	for _, r := range fn.Type.Results.List {
-		if annot.TypeName(r.Type) == x.owner {
+		if annot.TypeName(r.Type) == x.owner || isOption(f.TypesInfo.TypeOf(r.Type)) {
 			return true
 		}
 	}
 	return false
 }
+
+// isOption reports whether a type is a function or an interface that is named like Option.
+func isOption(t types.Type) bool {
+	named, ok := t.(interface{ Obj() *types.TypeName })
+	if !ok {
+		return false
+	}
+	_, isFunc := t.Underlying().(*types.Signature)
+	return (isFunc || types.IsInterface(t)) && options.MatchString(named.Obj().Name())
+}
+
+var options = regexp.MustCompile(`(?i)(option|opt)(func|fn)?$`)
 
 // decides notes the fields in a condition.
 func (f *facts) decides(fn *ast.FuncDecl, cond ast.Expr) {

@@ -70,8 +70,8 @@ func suggestions(p *packages.Package) (all []Suggestion) {
 	return append(all, f.switches()...)
 }
 
-// The weights of what a field may be, for each branch that it decides. An expert looks at
-// enumerations first: somebody has already named the situations.
+// The weights of what a field may be, for each branch that it decides. Enumerations come
+// first: the code has already named their situations.
 const (
 	enumWeight    = 4
 	specialWeight = 2

@@ -6,16 +6,16 @@ import (
 	"testing"
 )
 
-// TestExperts compares the first ten suggestions for two systems with what somebody who knows
-// them has written down before there was this package.
-func TestExperts(t *testing.T) {
+// TestKnownStates compares the first ten suggestions for two systems with lists of their states.
+// The lists are model-labelled, and older than this package.
+func TestKnownStates(t *testing.T) {
 	if testing.Short() {
 		t.Skip("loads two large packages")
 	}
 	for _, c := range []struct {
 		dir      string
 		packages []string
-		expert   []string
+		states   []string
 		least    int
 	}{
 		{"../examples/etcd-raft", []string{"go.etcd.io/raft/v3", "go.etcd.io/raft/v3/tracker"}, []string{
@@ -31,14 +31,14 @@ func TestExperts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		found := slices.DeleteFunc(slices.Clone(c.expert), func(want string) bool {
+		found := slices.DeleteFunc(slices.Clone(c.states), func(want string) bool {
 			return !slices.ContainsFunc(list, func(s Suggestion) bool {
 				return slices.ContainsFunc(s.lines(), func(line string) bool { return strings.Contains(line, want+" ") || strings.HasSuffix(line, want) })
 			})
 		})
-		t.Logf("%s: %d of %d: %v", c.packages[0], len(found), len(c.expert), found)
+		t.Logf("%s: %d of %d: %v", c.packages[0], len(found), len(c.states), found)
 		if len(found) < c.least {
-			t.Errorf("%d of %d, want %d:\n%s", len(found), len(c.expert), c.least, Sidecar(list))
+			t.Errorf("%d of %d, want %d:\n%s", len(found), len(c.states), c.least, Sidecar(list))
 		}
 	}
 }
