@@ -42,9 +42,8 @@ func (s *shardFlags) flags(fs *flag.FlagSet) {
 // open checks the flags, and opens the store.
 func (s *shardFlags) open(ctx context.Context) (err error) {
 	if s.text != "" {
-		var ok bool
-		if s.id, ok = shard.Parse(s.text); !ok {
-			return fmt.Errorf("-shard %s (write 3/16 for the third of 16 machines)", s.text)
+		if s.id, err = shard.Parse(s.text); err != nil {
+			return fmt.Errorf("-shard %s: %w", quote.Line(s.text), err)
 		}
 	}
 	if s.url == "" {

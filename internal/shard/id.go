@@ -21,13 +21,32 @@ func (id ID) String() string { return fmt.Sprintf("%d/%d", id.Index, id.Count) }
 
 func (id ID) valid() bool { return 1 <= id.Index && id.Index <= id.Count }
 
-// Parse parses I/N.
-func Parse(text string) (ID, bool) {
+// Parse parses I/N. Its error says what is wrong, without repeating the text.
+func Parse(text string) (ID, error) {
+	const example = "write 3/16 for the third of 16 machines"
 	index, count, _ := strings.Cut(text, "/")
-	i, errI := strconv.Atoi(index)
-	n, errN := strconv.Atoi(count)
-	id := ID{i, n}
-	return id, errI == nil && errN == nil && id.valid()
+	if index == "" || count == "" || strings.Contains(count, "/") {
+		return ID{}, fmt.Errorf("not two numbers with a slash between them (%s)", example)
+	}
+	var numbers [2]int
+	for i, part := range []string{index, count} {
+		var err error
+		if numbers[i], err = strconv.Atoi(part); errors.Is(err, strconv.ErrRange) {
+			return ID{}, fmt.Errorf("%.40s is out of range (%s)", part, example)
+		} else if err != nil {
+			return ID{}, fmt.Errorf("%.40q is not a whole number (%s)", part, example)
+		}
+	}
+	id := ID{numbers[0], numbers[1]}
+	switch {
+	case id.Count < 1:
+		return ID{}, fmt.Errorf("there must be at least one shard (%s)", example)
+	case id.Index < 1:
+		return ID{}, fmt.Errorf("shards count from 1 (write %v for the first)", ID{1, id.Count})
+	case id.Index > id.Count:
+		return ID{}, fmt.Errorf("there is no shard %d of %d (write %v for the last)", id.Index, id.Count, ID{id.Count, id.Count})
+	}
+	return id, nil
 }
 
 // Environment variables for what a scheduler does not tell.

@@ -32,12 +32,25 @@ func TestFromEnv(t *testing.T) {
 }
 
 func TestParse(t *testing.T) {
-	if id, ok := Parse("3/16"); !ok || id != (ID{3, 16}) {
-		t.Errorf("3/16 is %v, %t", id, ok)
+	if id, err := Parse("3/16"); err != nil || id != (ID{3, 16}) {
+		t.Errorf("3/16 is %v, %v", id, err)
 	}
-	for _, text := range []string{"", "3", "0/2", "3/2", "1/2/3", "1/2x", "-1/-1"} {
-		if _, ok := Parse(text); ok {
-			t.Errorf("%q is accepted", text)
+	for text, want := range map[string]string{
+		"":                       "not two numbers",
+		"3":                      "not two numbers",
+		"3/":                     "not two numbers",
+		"/3":                     "not two numbers",
+		"1/2/3":                  "not two numbers",
+		"1/2x":                   `"2x" is not a whole number`,
+		"$I/4":                   `"$I" is not a whole number`,
+		"1/99999999999999999999": "99999999999999999999 is out of range",
+		"0/0":                    "there must be at least one shard",
+		"-1/-1":                  "there must be at least one shard",
+		"0/2":                    "shards count from 1 (write 1/2 for the first)",
+		"5/4":                    "there is no shard 5 of 4 (write 4/4 for the last)",
+	} {
+		if _, err := Parse(text); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", text, err, want)
 		}
 	}
 }
