@@ -35,6 +35,7 @@ type Cluster struct {
 	// MayExit lets machines panic or exit by themselves. They are then started again
 	// after a second. Otherwise that fails the run, unless the disk was broken. Such
 	// failures are grouped by the panic, or by the last message that the machine printed.
+	// A violated annotation always ends the run.
 	MayExit bool
 
 	// Disks is what the disks of all machines are like. The default is as on ext4 and

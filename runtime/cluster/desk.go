@@ -33,6 +33,7 @@ type status struct {
 	down     set  // the machines that do no work, or soon will not
 	lost     bool // one stays down for WithoutOne
 	versions [1 + maxMachines]int
+	violator set // machines that are ending because an annotation does not hold
 }
 
 // times returns when the steps have acted, as far as the run has got.

@@ -55,7 +55,7 @@ func observe(f folder, oneProcess bool) (*reporter, error) {
 		if ending {
 			select {} // what happens on a dying machine does not count
 		}
-		stop(v)
+		stop(v, deskOf(headOf(plan)))
 	})
 	return r, last(func() func() {
 		ending = true
@@ -77,8 +77,10 @@ func traceLine(line string) {
 }
 
 // stop ends this process like a panic that nobody recovers from.
-func stop(v *ijon.Violation) {
+func stop(v *ijon.Violation, d *desk) {
 	ijon.Violated(v.Oracle)
+	machine, _ := who()
+	d.status.violator |= only(machine)
 	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+v.Error()+"\n\n"+string(debug.Stack()))
 	forgetTail()
 	os.Exit(2)

@@ -112,6 +112,10 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 		os.Exit(1)
 	}
 	switch {
+	case h.desk.status.violator.has(m):
+		// Nothing excuses this. Even a known violation ends the run, as it would hide any later failure.
+		h.tellOf(m, " has ended: "+cause)
+		end(exitCheck, h.names[m]+": "+cause)
 	case how == "kill" || how == "power":
 		h.tellOf(m, " is down")
 	case how == "exit" && h.had(m, at, at, abi.Terminate):
