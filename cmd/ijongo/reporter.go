@@ -207,6 +207,9 @@ func (o *reporter) show(f *campaign.Failure) {
 		if reseeds > 0 {
 			fmt.Fprintf(o.stdout, "        (and %s)\n", plural.Of(reseeds, "wait"))
 		}
+		if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
+			fmt.Fprintf(o.stdout, "    note:     it rests on one seed; the input before shrinking may fail more reliably: %s\n", near(filepath.Join(f.Dir, "original")))
+		}
 	}
 }
 

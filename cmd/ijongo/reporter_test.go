@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
 )
 
 // TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
@@ -29,5 +30,17 @@ func TestProgressThinsOut(t *testing.T) {
 	}
 	if got, want := strings.Join(times, " "), "1s 2s 3s 4s 5s 7s 9s 12s 15s 19s 20s 25s 32s 40s 50s 1m0s 1m10s 1m15s"; got != want {
 		t.Errorf("lines at\n%s, want\n%s", got, want)
+	}
+}
+
+// TestRestsOnOneSeed: a scenario that fails with no other seed comes with the input as it was found.
+func TestRestsOnOneSeed(t *testing.T) {
+	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
+		var b strings.Builder
+		o := &reporter{target: &target{pkg: &build.Package{}}, stdout: &b}
+		o.show(&campaign.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
+		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(b.String()); got != want {
+			t.Errorf("with %q the report is\n%s", rate, &b)
+		}
 	}
 }
