@@ -88,21 +88,21 @@ func (l *losses) records() (records []wire.Record) {
 		case shown[cut] > mostLosses:
 			continue
 		}
-		records = append(records, wire.Record{At: x.at, Kind: wire.Disk, Machine: l.names[x.machine], Text: text})
+		records = append(records, wire.Record{At: x.at, Kind: wire.Disk, Machine: l.names[x.machine], Name: x.fate, Text: text})
 	}
 	return records
 }
 
 var lossIntros = map[string]string{
-	"rare": "rare operation: ",
-	"last": "the power fails after ",
-	"lost": "the power cut loses ",
-	"torn": "the power cut tears ",
+	wire.DiskRare: "rare operation: ",
+	wire.DiskLast: "the power fails after ",
+	wire.DiskLost: "the power cut loses ",
+	wire.DiskTorn: "the power cut tears ",
 }
 
 func (x *loss) rank() int {
 	switch {
-	case x.fate == "rare" || x.fate == "last":
+	case x.fate == wire.DiskRare || x.fate == wire.DiskLast:
 		return 0
 	case x.call == "write" || x.call == "truncate":
 		return 1

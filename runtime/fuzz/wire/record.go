@@ -39,7 +39,7 @@ type Record struct {
 	Machine string `json:",omitempty"`
 	To      string `json:",omitempty"` // of a Packet
 	Step    int    `json:",omitempty"` // from 0, of the kinds that belong to a step
-	Name    string `json:",omitempty"` // of a state; or the machine that a Lifecycle or Said record is about
+	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; or the machine that a Lifecycle or Said record is about
 	Text    string `json:",omitempty"`
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
 }
@@ -70,6 +70,14 @@ const (
 	Capped  RecordKind = "capped"  // further visits of this state and value are not recorded
 	Acted   RecordKind = "acted"   // Step takes its action, or opens its window
 	Struck  RecordKind = "struck"  // the window of Step strikes, at Machine's latest visit or call
+)
+
+// The names of Disk records.
+const (
+	DiskRare = "rare" // the rare operation at which a fault was aimed
+	DiskLast = "last" // the operation before a power cut
+	DiskLost = "lost" // operations that it has undone
+	DiskTorn = "torn" // or undone in part
 )
 
 // String returns the record as a line of a timeline.
