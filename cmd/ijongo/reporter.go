@@ -186,6 +186,11 @@ func (o *reporter) show(f *campaign.Failure) {
 		}
 		fmt.Fprintf(o.stdout, "    %s %s\n", label, state)
 	}
+	label := "power:"
+	for _, line := range losses(f.Records) {
+		fmt.Fprintf(o.stdout, "    %-9s %s\n", label, line)
+		label = ""
+	}
 	fmt.Fprintf(o.stdout, "    file:     %s\n", near(file))
 	if f.GoFile != "" && o.plain(f) {
 		fmt.Fprintf(o.stdout, "    go test:  %s %s\n", goTest(o.target.pkg.Dir), quote.Shell("-run="+o.target.name+"/"+f.Name))
