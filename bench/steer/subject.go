@@ -114,10 +114,10 @@ var Subjects = []Subject{
 		{Name: "etcd, renewed lease", Failure: "a lease that was revoked is gone"},
 	}},
 	{Name: "etcd-first-start", Set: Shallow, Build: etcd, Test: "FuzzAlone", Bugs: []Bug{
-		{Name: "etcd, first start", Failure: "what was written is there: context deadline exceeded"},
+		{Name: "etcd, first start", Failure: `writes succeed after the faults: .*\n.*context deadline exceeded`},
 	}},
 
-	{Name: "etcd-database", Set: Further, Build: etcd, Test: "FuzzAlone", Known: "what was written", Bugs: []Bug{
+	{Name: "etcd-database", Set: Further, Build: etcd, Test: "FuzzAlone", Known: "writes succeed|what was written", Bugs: []Bug{
 		{Name: "etcd, half-initialized database", Failure: "failed to open database|Page expected|invalid freelist page"},
 	}},
 	nats("v2.11.8", Further),

@@ -2,12 +2,12 @@ package etcd
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/workload"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
@@ -28,35 +28,26 @@ func write(f *testing.F, startup time.Duration, servers ...string) {
 		}
 
 		etcd := sync.OnceValue(func() *clientv3.Client { return connect(servers...) })
-		n, written := 0, []string{}
-		c.Client(func() {
-			time.Sleep(150 * time.Millisecond)
-			ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
-			defer cancel()
-			n++
-			key := fmt.Sprint("key", n) // each one once: without an answer it may still come
-			if _, err := etcd().Put(ctx, key, ""); err == nil {
-				written = append(written, key)
-			}
-		})
-
-		c.Finally("what was written is there", func() error {
-			ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
-			defer cancel()
-			r, err := etcd().Get(ctx, "key", clientv3.WithPrefix())
-			if err != nil {
+		workload.Set{
+			Add: func(_, value string) error {
+				ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+				defer cancel()
+				_, err := etcd().Put(ctx, value, "")
 				return err
-			}
-			found := map[string]bool{}
-			for _, kv := range r.Kvs {
-				found[string(kv.Key)] = true
-			}
-			for _, key := range written {
-				if !found[key] {
-					return fmt.Errorf("%s was written", key)
+			},
+			Read: func(string) (keys []string, err error) {
+				ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+				defer cancel()
+				r, err := etcd().Get(ctx, "", clientv3.WithPrefix())
+				if err != nil {
+					return nil, err
 				}
-			}
-			return nil
-		})
+				for _, kv := range r.Kvs {
+					keys = append(keys, string(kv.Key))
+				}
+				return keys, nil
+			},
+			Options: workload.Options{Machines: []string{"etcd"}, Writers: 1, NoReaders: true, Pause: 150 * time.Millisecond},
+		}.Attach(c)
 	})
 }

@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -88,16 +89,16 @@ func (s *stream) change() {
 	case n < 10 && s.last > 0:
 		s.delete(1 + rand.Uint64N(s.last))
 	default:
-		s.publish()
+		s.published++
+		s.publish(fmt.Sprint("order ", s.published))
 	}
 }
 
 // stepDown makes another server the leader of the stream.
 const stepDown = "$JS.API.STREAM.LEADER.STEPDOWN.orders"
 
-func (s *stream) publish() {
-	s.published++
-	text, before := fmt.Sprint("order ", s.published), s.last
+func (s *stream) publish(text string) error {
+	before := s.last
 	m := &nats.Msg{Subject: "orders", Data: []byte(text), Header: nats.Header{nats.MsgIdHdr: {text}}}
 	if s.config.MaxBytes > 0 {
 		m.Header.Set("Padding", strings.Repeat("x", 4000))
@@ -107,7 +108,7 @@ func (s *stream) publish() {
 		ack, err = s.js.PublishMsg(m)
 	}
 	if err != nil || ack.Sequence == 0 { // old releases do not say which message it repeats
-		return
+		return cmp.Or(err, errors.New("no sequence number"))
 	}
 	fmt.Printf("message %d is %q\n", ack.Sequence, text)
 	if ack.Sequence <= before && !ack.Duplicate {
@@ -115,6 +116,7 @@ func (s *stream) publish() {
 	}
 	s.acked[ack.Sequence] = text
 	s.last = max(s.last, ack.Sequence)
+	return nil
 }
 
 func (s *stream) delete(n uint64) {
