@@ -1,6 +1,6 @@
 package ijon
 
-// remote is set in a process that only merges the feedback of others.
+// remote is what [Remote] sets.
 var remote struct {
 	on       bool
 	counters []byte
