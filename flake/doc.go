@@ -36,4 +36,9 @@
 //
 // Most runs are forks of a process that has initialized its packages (fork.go). A new process
 // with the same [World] makes the same run.
+//
+// The CPU time of a short seed is mostly that of Linux: page faults, exit and fork take about a
+// fifth each, and this package a sixth. So the binary's mappings are kept few (world.go) and cheap
+// to fill (suite/pagecache.go). Keeping the log and the report in memory would save another
+// twentieth, but a test that prints without end would fill it.
 package flake
