@@ -40,7 +40,7 @@ func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drif
 		}
 	}
 	if own == nil {
-		return nil, nil, fmt.Errorf("%s is in no module", program)
+		return nil, nil, noModule(program)
 	}
 	if own.Main || own.GoMod == "" { // a vendor directory has no go.mod files
 		return own, nil, nil

@@ -33,10 +33,12 @@ func Providing(ctx context.Context, dir, pkg string) (*Listed, error) {
 		return nil, fmt.Errorf("go list %s: %w", pkg, err)
 	}
 	if p.Module == nil {
-		return nil, errors.New(pkg + " is in no module")
+		return nil, noModule(pkg)
 	}
 	return p.Module, nil
 }
+
+func noModule(pkg string) error { return errors.New(pkg + " is in no module") }
 
 // A Replacement is a replace line. The go command obeys those of the main module only, so a
 // module that builds the program of another has to repeat them.
