@@ -125,6 +125,9 @@ func (r *report) bugs() {
 	for _, s := range r.subjects {
 		for _, b := range s.Bugs {
 			cells := []any{b.Name, s.Set}
+			if b.Ambiguous {
+				cells[0] = b.Name + ", or another bug (in no mean)"
+			}
 			for _, arm := range r.arms {
 				cells = append(cells, times(r.of(s.Name, arm).costs(b.Name)))
 			}
@@ -143,7 +146,9 @@ func (r *report) bugContests(sets []string, arm string) (list []contest) {
 	for _, s := range r.subjects {
 		var names []string
 		for _, b := range s.Bugs {
-			names = append(names, b.Name)
+			if !b.Ambiguous {
+				names = append(names, b.Name)
+			}
 		}
 		if slices.Contains(sets, s.Set) {
 			list = append(list, newContest(r.of(s.Name, r.arms[0]), r.of(s.Name, arm), names))

@@ -233,6 +233,10 @@ func TestReports(t *testing.T) {
 			`held-out half \| on \| 1 \| 3.00`,
 		},
 		{
+			"bugs", "etcd-v3.5.1", slices.Concat(campaigns("etcd-v3.5.1", Random, first("etcd 13766", 60)), campaigns("etcd-v3.5.1", Default, first("etcd 13766", 20))),
+			`(?s)13766, or another bug .* 20.0 .* by off alone \|\n[-|]+\n\nAll processes`,
+		},
+		{
 			"goals", "etcd-members", slices.Concat(campaigns("etcd-members", Default, first("election: a", 60)), campaigns("etcd-members", "goal-election", first("election: a", 12))),
 			`election \| goal-election \| 1 \| 5.00`,
 		},

@@ -29,6 +29,9 @@ type Bug struct {
 	Failure  string // the text of the failure
 	Evidence string `json:",omitempty"` // a line of its timeline, where the text could have another cause
 	Absent   string `json:",omitempty"` // no line at the end of its timeline, likewise
+
+	// The fixed release fails in the same way, so a find need not be this bug. It counts in no mean.
+	Ambiguous bool `json:",omitempty"`
 }
 
 // The sets of subjects.
@@ -60,7 +63,7 @@ func oldEtcd(version, set string) Subject {
 	}
 	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Known: "watch|revoked|back", Bugs: []Bug{
 		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
-		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)"},
+		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)", Ambiguous: true},
 	}}
 }
 
