@@ -44,7 +44,7 @@ func checkout() string {
 	f := runtime.FuncForPC(reflect.ValueOf(ijon.Declare).Pointer())
 	file, _ := f.FileLine(f.Entry())
 	dir := filepath.Dir(file)
-	if _, err := os.Stat(filepath.Join(dir, "go.mod")); err != nil || !filepath.IsAbs(dir) {
+	if !isModule(dir) || !filepath.IsAbs(dir) {
 		return ""
 	}
 	return dir
