@@ -33,6 +33,8 @@ func (b *Binary) command(args, env []string, out *os.File) *exec.Cmd {
 	// The race detector would sleep for a real second at exit. The user's options come last and win.
 	cmd.Env = append(append(outside(os.Environ()), env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
 	cmd.Stdout, cmd.Stderr = out, out
+	// What a shell has left open would change the numbers of the test's files.
+	cmd.ExtraFiles = make([]*os.File, abi.ForkSocket-3)
 	cmd.SysProcAttr = attributes()
 	return cmd
 }

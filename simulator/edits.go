@@ -45,6 +45,8 @@ var edits = []edit{
 		why: "the turn goes with iter.Pull"},
 	{file: "runtime/proc.go", in: "func schedinit() {", before: "\tif procresize(procs) != nil {\n", add: "\tprocs = simProcs(procs)\n",
 		why: "one goroutine runs at a time"},
+	{file: "runtime/proc.go", in: "func schedinit() {", replace: "\tdefaultGOMAXPROCSInit()\n", with: "\tif !sim.asked {\n\t\tdefaultGOMAXPROCSInit()\n\t}\n",
+		why: "the files of the cgroup would take up to two descriptors, depending on the host"},
 	{file: "runtime/mheap.go", in: "func (h *mheap) grow(", after: "\tsysMap(unsafe.Pointer(v), nBase-v, &gcController.heapReleased, \"heap\")\n", add: "\tif sim.asked {\n\t\tsysHugePageOS(unsafe.Pointer(v), nBase-v)\n\t}\n",
 		why: "a process lives for a second, and spent a tenth of it on faults of small pages"},
 	{file: "runtime/debug.go", in: "func GOMAXPROCS(n int) int {", after: "func GOMAXPROCS(n int) int {\n", add: "\tif sim.on {\n\t\treturn simMaxProcs(n)\n\t}\n",

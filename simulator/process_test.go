@@ -2,7 +2,9 @@ package simulator
 
 import (
 	"bytes"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,11 +13,12 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// TestProcess runs the tests of testdata/process, which are about clocks and children.
+// TestProcess runs the tests of testdata/process, which are about clocks, descriptors and children.
 func TestProcess(t *testing.T) {
 	binary := build(t, "process", true, "test", "-c")
 	t.Run("clocks", func(t *testing.T) { testClocks(t, binary) })
 	t.Run("date", func(t *testing.T) { testDate(t, binary) })
+	t.Run("descriptors", func(t *testing.T) { testDescriptors(t, binary) })
 	t.Run("children", func(t *testing.T) {
 		isolated(t, binary, nil, "-test.run=TestChild") // Linux is the reference
 		for _, world := range []string{"", "switches=200000", "switches=50000,delays=20000,delaymax=4ms"} {
@@ -71,5 +74,18 @@ func testDate(t *testing.T, binary string) {
 	t.Setenv(abi.EnvDate, "2031-02-30")
 	if r := run(t, binary, "1", ""); r.code != 2 || !strings.HasPrefix(r.out, "ijongo: IJONGO_DATE: 2031-02-30 is no date (write ") {
 		t.Errorf("exit code %d: %s", r.code, r.out)
+	}
+}
+
+// Files have real descriptors, so those of the runtime must not depend on the host or on what is recorded.
+func testDescriptors(t *testing.T, binary string) {
+	report, trace := abi.EnvReport+"="+filepath.Join(t.TempDir(), "report"), abi.EnvTrace+"="+filepath.Join(t.TempDir(), "trace")
+	for _, env := range [][]string{nil, {report}, {report, trace}, {"GODEBUG=containermaxprocs=0"}} {
+		cmd := exec.Command(binary, "-test.run=TestDescriptors")
+		cmd.Env = append(env, abi.EnvSeed+"=1")
+		cmd.ExtraFiles = make([]*os.File, 8) // closes what the shell may have left open
+		if out, err := cmd.CombinedOutput(); err != nil || string(out) != "descriptor 7\ndescriptor 8\nPASS\n" {
+			t.Errorf("%v: %v\n%s", env, err, out)
+		}
 	}
 }

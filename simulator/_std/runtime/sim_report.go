@@ -21,8 +21,11 @@ type simFile struct {
 // simTrace gets one for each turn.
 var simReport, simTrace simFile
 
+// create opens the file. One that is not asked for takes a descriptor all the same, so that
+// the program's are numbered alike with and without it.
 func (f *simFile) create() {
 	if f.name == "" {
+		open(unsafe.StringData("/dev/null\x00"), _O_RDONLY|_O_CLOEXEC, 0) // a failure only shifts the numbers
 		return
 	}
 	name := f.name

@@ -132,11 +132,12 @@ func simAbandon(s *simabi.Snapshot, errno uintptr) {
 }
 
 // simCPUTime returns the nanoseconds that this process and its reaped children have used.
-func simCPUTime() (ns int64) {
-	for _, who := range [...]uintptr{0, ^uintptr(0)} {
-		var usage simUsage
-		linux.Syscall6(simSysGetrusage, who, uintptr(unsafe.Pointer(&usage)), 0, 0, 0, 0) // it fails for other arguments only
-		ns += usage.cpu()
-	}
-	return ns
+func simCPUTime() (ns int64) { return simCPUOf(simSelf) + simCPUOf(simReaped) }
+
+const simSelf, simReaped = 0, ^uintptr(0) // RUSAGE_SELF, RUSAGE_CHILDREN
+
+func simCPUOf(who uintptr) (ns int64) {
+	var usage simUsage
+	linux.Syscall6(simSysGetrusage, who, uintptr(unsafe.Pointer(&usage)), 0, 0, 0, 0) // it fails for other arguments only
+	return usage.cpu()
 }

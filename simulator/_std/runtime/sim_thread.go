@@ -1,19 +1,17 @@
 package runtime
 
-import "unsafe"
-
 // What a program sees must not depend on when threads come, when a goroutine is
 // preempted and how long a system call takes. The order of maps with pointers as
 // keys follows from where objects are, so even one that the runtime allocates for
-// itself matters.
+// itself matters. So does a descriptor that it opens, however briefly: the program
+// is given the lowest that is free.
 
 // simWatch is what sysmon has seen, which looks each 10 ms.
 var simWatch struct {
 	turn  uint64
 	seen  int   // how often it was the same one
-	began int64 // what the process had used of a processor when it was noticed
+	began int64 // the CPU time of the process when it was noticed
 	spins bool  // and now it is too much
-	text  [512]byte
 }
 
 // simPatient reports whether sysmon is to leave the processor to who has it. Nobody
@@ -26,11 +24,11 @@ func simPatient() bool {
 	if w.turn != simTurn.n || w.seen == 0 {
 		w.turn, w.seen, w.spins = simTurn.n, 0, false
 	}
-	const often, most = 50, 300
+	const often, most = 50, 3e9
 	if w.seen++; w.seen == often {
-		w.began = simUsed()
+		w.began = simCPUOf(simSelf)
 	} else if w.seen%often == 0 {
-		w.spins = simUsed()-w.began > most
+		w.spins = simCPUOf(simSelf)-w.began > most
 	}
 	return !w.spins
 }
@@ -49,37 +47,6 @@ func simPreempted(gp *g) {
 	simClock.now += 1e9
 	t.holder = 0
 	t.yielded.set(gp)
-}
-
-// simUsed is how long the process has run on a processor, in 10 ms.
-func simUsed() int64 {
-	fd := open(unsafe.StringData("/proc/self/stat\x00"), 0, 0)
-	if fd < 0 {
-		return 0
-	}
-	text := &simWatch.text
-	n := read(fd, unsafe.Pointer(text), int32(len(text)))
-	closefd(fd)
-	// PID (NAME) STATE ...: the name may have spaces in it, and after it the times are the
-	// 12th and the 13th field.
-	field, used, value := 0, int64(0), int64(0)
-	for i := range text {
-		switch c := text[i]; {
-		case i >= int(n):
-			return used
-		case c == ')':
-			field, used = 0, 0
-		case c == ' ':
-			if field == 12 || field == 13 {
-				used += value
-			}
-			field++
-			value = 0
-		case '0' <= c && c <= '9':
-			value = value*10 + int64(c-'0')
-		}
-	}
-	return used
 }
 
 // simSettle allocates what the runtime would need sooner or later, depending on
@@ -104,7 +71,8 @@ func simSettle() {
 			unlock(&sched.lock)
 		}
 	})
-	// The runtime itself sleeps now and then, by the real clock.
+	// The runtime itself sleeps now and then, by the real clock. Its first timer would open the poller.
+	netpollGenericInit()
 	heap := make([]timerWhen, 0, 16)
 	ts := &getg().m.p.ptr().timers
 	ts.lock()

@@ -8,6 +8,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -105,6 +106,10 @@ func TestForeverPanics(t *testing.T) {
 
 func TestForeverSpins(t *testing.T) {
 	forever(t)
+	// The runtime has to notice without opening a file, which would take a number from the program.
+	if err := syscall.Setrlimit(syscall.RLIMIT_NOFILE, new(syscall.Rlimit)); err != nil {
+		t.Fatal(err)
+	}
 	var done atomic.Bool
 	go done.Store(true)
 	for !done.Load() {
