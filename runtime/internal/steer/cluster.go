@@ -69,7 +69,7 @@ type Config struct {
 	Order       uint64 // seeds the order of the sweep; the same in all parts
 	Part, Parts int    // this search takes one in Parts of the tries of each state
 
-	Blind  bool // triggers are chosen at random, and no way is kept
+	Blind  bool // all trips scatter, and no way is kept
 	Goal   bool // the topics are those of a goal
 	AtOnce bool // few random runs come first
 }

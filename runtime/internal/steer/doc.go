@@ -29,6 +29,11 @@
 // sets a record is frozen there and goes on, so the cost of a chain is the sum of its steps and
 // not their product. A chain ends at some 380 steps, the length of a scenario.
 //
+// Scatter trips begin with a new cluster, strike at states that are chosen at random, and play
+// the recovery. They wait for nothing rare and play no way again, so they strike more often
+// for the cost. They are for bugs that need one strike in a narrow window of a common state,
+// which the sweep, being fair to all states, is slow to repeat.
+//
 // Random schedules, which the engine makes, have the first runs and then at least a quarter of
 // the cost (shares.go). Cost is counted in scheduling steps, never in time, so one worker with a
 // seed is deterministic while its snapshots fit in memory.

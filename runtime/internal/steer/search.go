@@ -48,7 +48,7 @@ const (
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) *Search {
 	s := &Search{Config: c, atlas: newAtlas(c.Topics), cluster: cluster, rows: rowsFor(c.Verbs, len(c.Machines))}
-	if s.shares = (shares{opening: openingRuns, blind: c.Blind}); c.AtOnce {
+	if s.shares = (shares{opening: openingRuns, split: splitOf(&c)}); c.AtOnce {
 		s.shares.opening = leastRuns
 	}
 	return s
@@ -96,14 +96,15 @@ func (s *Search) plan(due arm) *trip {
 	if due == armChain && !s.planChain(t) {
 		t.arm = armSweep
 	}
-	if t.arm == armSweep {
-		t.left, t.recovers = 24, true
-		if !s.Blind && s.trips >= rareTrips && s.RNG.Intn(freshTrips) > 0 {
-			s.depart(t, s.leastLoaded)
-		}
-		if t.start != nil {
-			t.left = []int{1, 3, 8, 16}[s.RNG.Intn(4)]
-		}
+	if t.arm == armChain {
+		return t
+	}
+	t.left, t.recovers = 24, true
+	if t.arm == armSweep && s.trips >= rareTrips && s.RNG.Intn(freshTrips) > 0 {
+		s.depart(t, s.leastLoaded)
+	}
+	if t.start != nil {
+		t.left = []int{1, 3, 8, 16}[s.RNG.Intn(4)]
 	}
 	return t
 }

@@ -94,6 +94,27 @@ func TestAFrequentStateGetsNoMoreStrikes(t *testing.T) {
 	}
 }
 
+// A ladder that never stops rising must not take the time of the trips that play the recovery.
+func TestScatterKeepsItsShare(t *testing.T) {
+	m := newLock(100, true)
+	s := searchOf(m, 1, false)
+	drive(t, s, m, 600)
+	cost := s.shares.cost
+	if got := cost[armScatter] / (cost[armScatter] + cost[armSweep] + cost[armChain]); got < 0.35 || got > 0.45 {
+		t.Errorf("scatter has %.2f of the steered cost: %v", got, cost)
+	}
+}
+
+func TestAGoalDoesNotScatter(t *testing.T) {
+	m := newLock(100, true)
+	c := searchOf(m, 1, false).Config
+	c.Goal = true
+	s := New(m, c)
+	if drive(t, s, m, 200); s.shares.runs[armScatter] > 0 || s.shares.runs[armChain] == 0 {
+		t.Errorf("runs of %v: %v", armNames, s.shares.runs)
+	}
+}
+
 func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
 	first := newLock(12, true)
 	alone, finds := drive(t, searchOf(first, 1, false), first, 5000)

@@ -9,10 +9,11 @@ const (
 	armRandom arm = iota
 	armSweep
 	armChain
+	armScatter
 	numArms
 )
 
-var armNames = [numArms]string{"random", "sweep", "chains"}
+var armNames = [numArms]string{"random", "sweep", "chains", "scatter"}
 
 const (
 	// Most bugs are shallow, and random runs are the cheapest way to those. They are the first
@@ -23,19 +24,39 @@ const (
 	// leastRuns show what a run usually costs.
 	leastRuns = 3
 
-	// Chains get between these shares of the steered cost, by how lately they have found something.
-	leastChains, mostChains = 0.12, 0.7
-	trustRuns               = 6 // for the cost of so many runs they need not find anything
+	trustRuns = 6 // for the cost of so many runs chains need not find anything
 
 	// branchCost is that of forking a cluster, in scheduling steps.
 	branchCost = 1500
 )
 
+// A split divides the cost that is not random's. The sweep gets what it leaves.
+type split struct {
+	scatter                 float64
+	leastChains, mostChains float64 // by how lately they have found something
+}
+
+var (
+	usualSplit = split{0.4, 0.12, 0.45}
+	goalSplit  = split{0, 0.12, 0.7} // the user has said where to look
+	blindSplit = split{scatter: 1}
+)
+
+func splitOf(c *Config) split {
+	switch {
+	case c.Blind:
+		return blindSplit
+	case c.Goal:
+		return goalSplit
+	}
+	return usualSplit
+}
+
 // shares divides the cost of a search among its arms. It draws no lots: next is the arm that
 // lacks most of its share.
 type shares struct {
 	opening uint64
-	blind   bool
+	split
 
 	runs, finds [numArms]uint64
 	cost, owed  [numArms]float64
@@ -54,12 +75,11 @@ func (s *shares) now() (share [numArms]float64) {
 	default:
 		share[armRandom] = 0.25
 	}
-	chains, trust := 0.0, trustRuns*s.usual()
-	if !s.blind {
-		chains = leastChains + (mostChains-leastChains)*(s.fruitful+trust)/(s.cost[armChain]+trust)
-	}
-	share[armChain] = (1 - share[armRandom]) * chains
-	share[armSweep] = (1 - share[armRandom]) * (1 - chains)
+	steered, trust := 1-share[armRandom], trustRuns*s.usual()
+	chains := s.leastChains + (s.mostChains-s.leastChains)*(s.fruitful+trust)/(s.cost[armChain]+trust)
+	share[armChain] = steered * chains
+	share[armScatter] = steered * s.scatter
+	share[armSweep] = steered * (1 - chains - s.scatter)
 	return share
 }
 

@@ -10,14 +10,14 @@ import (
 func (t *trip) want(p phase, after *cell) {
 	w := &t.wants
 	t.wantNothing()
-	w.novel = t.climbs == nil && !t.Blind
+	w.novel = t.climbs == nil && !t.scatters()
 	for _, topic := range t.topics {
 		l := topic.ladder
 		switch {
 		case l == nil:
-		case t.Blind && p == seeking && t.RNG.Intn(len(t.topics)) == 0:
+		case t.scatters() && p == seeking && t.RNG.Intn(len(t.topics)) == 0:
 			w.topics[topic.slot].bar = 0
-		case !t.Blind && (t.climbs == nil || t.climbs == l):
+		case !t.scatters() && (t.climbs == nil || t.climbs == l):
 			w.topics[topic.slot].bar = l.bar(t.climbs == l)
 		}
 	}
@@ -31,6 +31,9 @@ func (t *trip) want(p phase, after *cell) {
 		}
 	}
 }
+
+// scatters reports whether the trip chooses its states at random.
+func (t *trip) scatters() bool { return t.arm == armScatter }
 
 func (t *trip) wantNothing() {
 	w := &t.wants
@@ -51,12 +54,12 @@ func (t *trip) wantNothing() {
 // the common ones that have had least.
 func (t *trip) wanted(p phase) (list []*cell) {
 	switch {
-	case t.Blind && p == seeking:
+	case t.scatters() && p == seeking:
 		for n := 1 + len(t.cells)/8; n > 0 && len(t.cells) > 0; n-- {
 			list = append(list, t.cells[t.RNG.Intn(len(t.cells))])
 		}
 		return list
-	case t.Blind || t.left <= 0:
+	case t.scatters() || t.left <= 0:
 		return nil
 	}
 	all := t.byLoad()
