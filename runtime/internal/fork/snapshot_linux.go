@@ -57,6 +57,10 @@ func (s *Snapshot) inspect() (err error) {
 	if err := prepare(); err != nil {
 		return err
 	}
+	// A machine that has had no turn in a branch may still be taking its files.
+	if err := s.await(s.alive); err != nil {
+		return err
+	}
 	if s.resolved, err = filepath.EvalSymlinks(s.dir); err != nil {
 		return err
 	}
@@ -102,7 +106,7 @@ func (s *Snapshot) Freeze(kept string, release func()) error {
 		store(&s.head.State[p.machine].Turn, abi.TurnFreeze)
 	}
 	store(&s.head.Pause, abi.Freezing)
-	err := s.await(s.freezing)
+	err := s.await(s.alive)
 	for _, p := range s.processes {
 		if frozen := int(orders.Processes[p.machine].PID); frozen != 0 {
 			p.pid = frozen
@@ -120,9 +124,9 @@ func (s *Snapshot) Freeze(kept string, release func()) error {
 	return s.keep(kept)
 }
 
-// freezing reports whether all processes are alive. One that replaces itself by a fork names
-// that before it ends.
-func (s *Snapshot) freezing() bool {
+// alive reports whether all processes are alive. One that replaces itself by a fork names that
+// before it ends.
+func (s *Snapshot) alive() bool {
 	for _, p := range s.processes {
 		if !running(p.pid) && !running(int(atomic.LoadUint32(&s.head.Snapshot.Processes[p.machine].PID))) {
 			return false
@@ -231,7 +235,7 @@ func (s *Snapshot) Fork(head *abi.Head) (*Branch, error) {
 	for k, i := range s.originals {
 		orders.Copies[k] = abi.Copy{Of: s.tree.entries[i].stat.Ino, Inode: s.tree.entries[i].copy}
 	}
-	head.Pause = abi.Paused
+	head.Pause, head.Snapshot.Pending = abi.Paused, uint32(len(s.processes))
 	for k := range head.State {
 		head.State[k].PID, orders.Processes[k].Branch = 0, 0
 	}
