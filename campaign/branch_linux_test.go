@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -96,6 +97,16 @@ func TestBranches(t *testing.T) {
 	runner := buildCluster(t, "./testdata/branch")
 	steps := []string{"at 500ms: kill a for 1ms", "at 700ms: wait", "at 900ms: wait"}
 	t.Run("files", func(t *testing.T) { growTree(t, runner("FuzzFiles"), 16) })
+	t.Run("slow forks", func(t *testing.T) {
+		r := runner("FuzzFiles")
+		r.target.Binary = slowed(t, r.target.Binary, "mmap")
+		// No machine runs between these steps, so nothing but a snapshot waits for its fork.
+		steps := append([]string{"at 500ms: wait"}, slices.Repeat([]string{"after 0s: wait"}, 4)...)
+		equalsReplay(t, r, steps)
+		if p := equalsReplay(t, r, steps); p.Skipped != len(steps) || p.NoSnapshots != "" {
+			t.Errorf("a run has skipped %d steps of %d (%s)", p.Skipped, len(steps), p.NoSnapshots)
+		}
+	})
 	t.Run("the runner's goroutines do not count", func(t *testing.T) {
 		equalsReplay(t, runner("FuzzBackground"), steps)
 	})
@@ -192,6 +203,19 @@ func TestBranches(t *testing.T) {
 			}
 		}
 	})
+}
+
+// slowed returns a program that runs a binary with a system call delayed, as on a busy machine.
+func slowed(t *testing.T, binary, call string) string {
+	strace := fmt.Sprintf("strace -D -f -qq --seccomp-bpf -o /dev/null -e trace=%s -e inject=%[1]s:delay_enter=2000", call)
+	if out, err := exec.Command("sh", "-c", strace+" true").CombinedOutput(); err != nil {
+		t.Skipf("needs strace and ptrace: %v: %s", err, out)
+	}
+	name := filepath.Join(t.TempDir(), "slowed")
+	if err := os.WriteFile(name, fmt.Appendf(nil, "#!/bin/sh\nexec %s %q \"$@\"\n", strace, binary), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	return name
 }
 
 // descendants returns the children of a runner's process. Between runs they have none.

@@ -274,7 +274,8 @@ const (
 // A Snapshot is how a runner gives orders to the frozen processes of a paused run. It sets
 // Pending, and each process counts that down when it has frozen. For a branch the runner copies
 // the run's directory, sets Copies and Pending, and increments Order. Each process forks and
-// counts down; each fork takes its handles again, counts down, and maps the copy of Shared.
+// counts down; each fork takes its handles again, counts down, and maps the copy of Shared. Then it
+// counts down the copy's Pending: until that is 0, procfs may show what a fork is about to drop.
 type Snapshot struct {
 	Parent  uint32 // the runner's process
 	Order   uint32 // a futex

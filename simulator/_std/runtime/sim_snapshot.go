@@ -115,6 +115,7 @@ func simBecomeBranch(s *simabi.Snapshot) {
 	}
 	closefd(int32(fd))
 	simStartMonitor()
+	simArrive(s) // in the branch's memory, which is at the same address
 }
 
 // simArrive reports that this process has carried out an order.
