@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -61,8 +62,9 @@ func goEnvironment(env *testscript.Env) error {
 	for i, name := range names {
 		env.Setenv(name, values[i])
 	}
-	env.Setenv("PLAINFLAGS", strings.ReplaceAll(env.Getenv("GOFLAGS"), trimpath, ""))
-	env.Setenv("GOFLAGS", env.Getenv("PLAINFLAGS")+trimpath)
+	plain := slices.DeleteFunc(strings.Fields(env.Getenv("GOFLAGS")), func(flag string) bool { return flag == trimpath })
+	env.Setenv("PLAINFLAGS", strings.Join(plain, " "))
+	env.Setenv("GOFLAGS", strings.Join(append(plain, trimpath), " "))
 	caches, err := os.UserCacheDir()
 	if err != nil {
 		return err
@@ -77,7 +79,7 @@ func goEnvironment(env *testscript.Env) error {
 	return nil
 }
 
-const trimpath = " -trimpath"
+const trimpath = "-trimpath"
 
 // envAFL502 names the directory with the commands of AFL++ 5.02c.
 const envAFL502 = "AFL_TOOLS_502"

@@ -188,7 +188,7 @@ func (f *testFleet) wipe(dir string) {
 func (f *testFleet) command(args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(f.t.Context(), "ijongo", args...)
 	cmd.Dir = f.pkg
-	cmd.Env = slices.Concat(os.Environ(), f.s3.Env(), []string{"AWS_MAX_ATTEMPTS=1", shard.EnvJob + "=", "GOFLAGS=" + os.Getenv("GOFLAGS") + trimpath})
+	cmd.Env = slices.Concat(os.Environ(), f.s3.Env(), []string{"AWS_MAX_ATTEMPTS=1", shard.EnvJob + "=", "GOFLAGS=" + os.Getenv("GOFLAGS") + " " + trimpath})
 	return cmd
 }
 
