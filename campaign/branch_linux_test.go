@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -212,7 +213,7 @@ func slowed(t *testing.T, binary, call string) string {
 		t.Skipf("needs strace and ptrace: %v: %s", err, out)
 	}
 	name := filepath.Join(t.TempDir(), "slowed")
-	if err := os.WriteFile(name, fmt.Appendf(nil, "#!/bin/sh\nexec %s %q \"$@\"\n", strace, binary), 0o755); err != nil {
+	if err := os.WriteFile(name, fmt.Appendf(nil, "#!/bin/sh\nexec %s %s \"$@\"\n", strace, quote.Shell(binary)), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	return name
