@@ -19,8 +19,10 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/bundle"
 	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 var record = flag.Bool("record", false, "add the current commands, flags and JSON fields to the lists in api/")
@@ -169,6 +171,8 @@ func jsonOutputs(t *testing.T) map[string]any {
 		"failure.json":  filled[*campaign.Failure](),
 		"manifest.json": filled[*rewrite.Manifest](),
 		"coverage.json": json.RawMessage(profile),
+		"timeline.json": filled[wire.Record](),
+		bundle.Index:    filled[*bundle.Bundle](),
 	}
 
 	var out bytes.Buffer
