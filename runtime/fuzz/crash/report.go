@@ -1,0 +1,120 @@
+package crash
+
+import "strings"
+
+// Report returns the part of the output in which the Go runtime says why it ends the process,
+// or "". A program may also print panics that it recovered, so the part begins with the last
+// such line above the stack of a goroutine.
+func Report(output string) string {
+	first, last, above := -1, -1, -1
+	for at := 0; at < len(output); {
+		line := firstLine(output[at:])
+		switch {
+		case beginsReport(line):
+			if last = at; first < 0 {
+				first = at
+			}
+		case isHeader(line):
+			above = last
+		}
+		at += len(line) + 1
+	}
+	switch {
+	case above >= 0:
+		return output[above:]
+	case first >= 0:
+		return output[first:]
+	}
+	return ""
+}
+
+func beginsReport(line string) bool {
+	if name := strings.TrimPrefix(line, "SIG"); name != line {
+		rest := strings.TrimLeft(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
+		return rest != name && strings.HasPrefix(rest, ": ")
+	}
+	return hasPrefix(line, "panic: ", "fatal error: ", "runtime: goroutine stack exceeds", "WARNING: DATA RACE")
+}
+
+// isHeader reports whether a line is like "goroutine 7 [running]:".
+func isHeader(line string) bool {
+	return strings.HasPrefix(line, "goroutine ") && strings.Contains(line, " [") && strings.HasSuffix(line, "]:")
+}
+
+// Stacks returns the stack of each goroutine in a text, with its header. In a report the first
+// is the one that has failed. The Go runtime's own, goroutine 0, is left out.
+func Stacks(text string) (stacks []string) {
+	for at := 0; at < len(text); {
+		part := firstLine(text[at:])
+		if isHeader(part) && !strings.HasPrefix(part, "goroutine 0 ") {
+			part = before(text[at:], "\n\n")
+			stacks = append(stacks, part)
+		}
+		at += len(part) + 1
+	}
+	return stacks
+}
+
+// A Frame is a call in a stack.
+type Frame struct {
+	Func    string // with its import path: example.com/m.(*T).F
+	Pos     string // file:line
+	Creator bool   // it is the go statement that started the goroutine
+}
+
+// Frames returns the calls of a stack as the Go runtime and the race detector print it,
+// innermost first:
+//
+//	example.com/m.(*T).F(0xc000012345)
+//		/home/me/m/t.go:12 +0x1d
+func Frames(stack string) (frames []Frame) {
+	lines := strings.Split(stack, "\n")
+	for i := 1; i < len(lines); i++ {
+		call, pos := strings.TrimSpace(lines[i-1]), position(lines[i])
+		if pos == "" {
+			continue
+		}
+		if name := strings.TrimPrefix(call, "created by "); name != call {
+			frames = append(frames, Frame{before(name, " in goroutine "), pos, true})
+		} else if open := strings.LastIndexByte(call, '('); open > 0 && strings.HasSuffix(call, ")") {
+			frames = append(frames, Frame{call[:open], pos, false})
+		}
+	}
+	return frames
+}
+
+// position returns the file and line in the second line of a frame, or "".
+func position(line string) string {
+	pos := before(before(strings.TrimSpace(line), " +0x"), " fp=0x")
+	file := strings.TrimRight(pos, "0123456789")
+	if !hasPrefix(line, " ", "\t") || file == pos || !strings.HasSuffix(file, ":") {
+		return ""
+	}
+	return pos
+}
+
+// pkg returns the import path of the frame's package.
+func (f Frame) pkg() string {
+	name := before(f.Func, "[")
+	slash := strings.LastIndexByte(name, '/') + 1
+	return name[:slash] + before(name[slash:], ".")
+}
+
+func firstLine(text string) string { return before(text, "\n") }
+
+// before returns the text before sep, or all of it.
+func before(text, sep string) string {
+	if i := strings.Index(text, sep); i >= 0 {
+		return text[:i]
+	}
+	return text
+}
+
+func hasPrefix(text string, prefixes ...string) bool {
+	for _, p := range prefixes {
+		if strings.HasPrefix(text, p) {
+			return true
+		}
+	}
+	return false
+}
