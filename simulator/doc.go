@@ -65,6 +65,7 @@
 // # Environment
 //
 //	IJONGO_SEED=N      a decimal number below 2^64
+//	IJONGO_USED=N      set by a simulated process: one that inherits it ignores the seed N
 //	IJONGO_DATE=D      when the clock starts: YYYY-MM-DD or RFC 3339; without it 2026-12-17
 //	IJONGO_WORLD=...   what disturbs the run: delays=1000,switches=500 (see sim_env.go)
 //	IJONGO_DISK=...    a folder for the files of the process, and what its disk loses:

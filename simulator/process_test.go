@@ -24,6 +24,7 @@ func TestProcess(t *testing.T) {
 		for _, world := range []string{"", "switches=200000", "switches=50000,delays=20000,delaymax=4ms"} {
 			isolated(t, binary, []string{abi.EnvSeed + "=1", abi.EnvWorld + "=" + world}, "-test.run=TestChild")
 		}
+		isolated(t, binary, []string{abi.EnvSeed + "=0", abi.EnvTestSeed + "=7"}, "-test.run=TestChildIsReal")
 	})
 	t.Run("confinement", func(t *testing.T) { isolated(t, binary, nil, "-test.run=TestOutside") })
 }

@@ -7,6 +7,10 @@ const (
 	EnvForks     = EnvPrefix + "FORKS"      // if set, both come from requests on ForkSocket
 )
 
+// EnvUsed has the seed of a simulated process, in its own environment. A process that inherits it
+// with an equal EnvSeed is not simulated. The two names have the same length.
+const EnvUsed = EnvPrefix + "USED"
+
 // EnvLinger is a duration for which a process without a seed sleeps before it exits with code 0.
 const EnvLinger = EnvPrefix + "LINGER"
 

@@ -165,6 +165,7 @@ type Kernel struct {
 	discarded rights
 	files     *files
 	family    *family // nil until it starts a child
+	parent    bool    // it has started one; unlike family, this outlasts the end of the program
 	random    uint64  // for calls that draw
 }
 

@@ -78,7 +78,7 @@ func (k *Kernel) found(name string, start starter) (*family, error) {
 			return nil, err
 		}
 	}
-	k.family = f
+	k.family, k.parent = f, true
 	return f, nil
 }
 
@@ -128,7 +128,12 @@ func (t *tree) ownTemp() (string, error) {
 // environment leaves out the variables that make this process a simulation: a child is an
 // ordinary process, also if it is the same program. What the program has set itself stays.
 func environment(env []string) []string {
-	return slices.DeleteFunc(slices.Clone(env), func(v string) bool { return slices.Contains(inherited, v) })
+	used, _ := syscall.Getenv(abi.EnvUsed) // the seed of the tests, which may not be the inherited one
+	return slices.DeleteFunc(slices.Clone(env), func(v string) bool {
+		name, value, _ := strings.Cut(v, "=")
+		ours := name == abi.EnvSeed && (value == used || slices.Contains(env, abi.EnvUsed+"="+value))
+		return ours || name == abi.EnvUsed || slices.Contains(inherited, v)
+	})
 }
 
 // inherited are those variables, as the process got them. The runtime hides the others.

@@ -10,12 +10,12 @@ package runtime
 import (
 	simabi "internal/runtime"
 	"internal/stringslite"
-	"unsafe"
 )
 
 // sim is the simulation. GOMAXPROCS is 1: whoever runs may use it without a lock.
 var sim struct {
-	asked bool // IJONGO_SEED is set
+	asked bool   // IJONGO_SEED is set
+	given string // its value
 	on    bool
 	seed  uint64 // hashed, so that neighbours have nothing in common
 
@@ -27,18 +27,16 @@ var sim struct {
 // simSeed looks for IJONGO_SEED when the process starts, long before the
 // environment can be read as usual: the keys of hash functions are drawn now.
 func simSeed(random *[32]byte) {
-	const name = simabi.EnvSeed + "="
 	for i := argc + 1; argv_index(argv, i) != nil; i++ {
-		p := argv_index(argv, i)
-		s := unsafe.String(p, findnull(p))
-		if !stringslite.HasPrefix(s, name) || len(s) == len(name) {
+		seed, ok := stringslite.CutPrefix(gostringnocopy(argv_index(argv, i)), simSeedPrefix)
+		if !ok || seed == "" || simInherited(seed) {
 			continue
 		}
-		n, ok := simNumber(s[len(name):])
+		n, ok := simNumber(seed)
 		if !ok {
 			simBadEnv(simabi.EnvSeed, "want a decimal number")
 		}
-		sim.asked = true
+		sim.asked, sim.given = true, seed
 		simSmallPages()
 		sim.seed = simMix(&n)
 		for x, k := sim.seed, 0; k < len(random); k++ {

@@ -20,7 +20,8 @@ func simEnvironment() bool {
 			n++
 		}
 	}
-	envs = make([]string, 0, (n+64)&^63)
+	seed := simSeedVariables(sim.given)
+	envs = append(make([]string, 0, (n+len(seed)+63)&^63), seed[:]...)
 	for i := argc + 1; argv_index(argv, i) != nil; i++ {
 		if s := gostringnocopy(argv_index(argv, i)); !simTakeVariable(s) {
 			envs = append(envs, s)
@@ -32,6 +33,9 @@ func simEnvironment() bool {
 // simTakeVariable reports whether NAME=VALUE is hidden from the program, and then keeps the value.
 func simTakeVariable(s string) bool {
 	switch name, value, _ := simCut(s, '='); name {
+	case simabi.EnvSeed:
+		simUseSeed(s)
+	case simabi.EnvUsed:
 	case simabi.EnvReport:
 		simReport.name = value
 	case simabi.EnvTrace:

@@ -20,8 +20,7 @@ var simTests struct {
 	children func() bool       // it has started some
 	restart  func(seed uint64) // likewise
 
-	request  [simabi.MaxForkRequest]byte
-	variable [len(simabi.EnvSeed + "=18446744073709551615")]byte
+	request [simabi.MaxForkRequest]byte
 }
 
 //go:linkname simSetRestart
@@ -30,14 +29,14 @@ func simSetRestart(forkable, children func() bool, restart func(seed uint64)) {
 }
 
 // simBeginTests is called between the last init function and TestMain, with os.Args. A fork
-// replaces the arguments, unless they are fixed as flags have been parsed. It returns the new
-// IJONGO_SEED=N, if there is one.
+// replaces the arguments, unless they are fixed as flags have been parsed. It returns the
+// variables for the new seed, if there is one.
 //
 //go:linkname simBeginTests
-func simBeginTests(args []string, fixed bool) (variable string) {
+func simBeginTests(args []string, fixed bool) (variables [2]string) {
 	t := &simTests
 	if !sim.on || t.seed == "" && t.server == "" {
-		return ""
+		return variables
 	}
 	forkable := t.forkable() && !fixed && !simCalledC
 	if t.server != "" {
@@ -52,9 +51,7 @@ func simBeginTests(args []string, fixed bool) (variable string) {
 	simSetBudget()
 	forEachG(func(gp *g) { gp.simRank = simRankOf(gp.simStep.name) })
 	t.restart(sim.seed)
-	size := copy(t.variable[:], simabi.EnvSeed+"=")
-	size += copy(t.variable[size:], t.seed)
-	return unsafe.String(&t.variable[0], size)
+	return simSeedVariables(t.seed)
 }
 
 const (

@@ -8,14 +8,16 @@ import (
 
 //go:linkname simBeginTests runtime.simBeginTests
 //go:noescape
-func simBeginTests(args []string, fixed bool) (variable string)
+func simBeginTests(args []string, fixed bool) (variables [2]string)
 
 //go:linkname simReplaceEnv syscall.simReplaceEnv
 func simReplaceEnv(variable string)
 
 // simBegin switches to the seed of the tests, if that is not the seed of the initialisation.
 func simBegin() {
-	if variable := simBeginTests(os.Args, flag.Parsed()); variable != "" {
-		simReplaceEnv(variable)
+	for _, variable := range simBeginTests(os.Args, flag.Parsed()) {
+		if variable != "" {
+			simReplaceEnv(variable)
+		}
 	}
 }

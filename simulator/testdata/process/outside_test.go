@@ -21,6 +21,11 @@ import (
 
 // roles are what this program does instead of testing if $ROLE is set.
 var roles = map[string]func(args []string) error{
+	// pid prints the number of the process, and the seed that it sees.
+	"pid": func([]string) error {
+		_, err := fmt.Print(os.Getpid(), " ", os.Getenv("IJONGO_SEED"))
+		return err
+	},
 	// shell runs a script.
 	"shell": func(args []string) error {
 		cmd := exec.Command("sh", append([]string{"-c"}, args...)...)

@@ -11,5 +11,5 @@ func simListings() bool
 // This runs before the init function of sim.go, which makes the kernel.
 func init() {
 	shufflesListings = simListings
-	simSetRestart(func() bool { return self.k.forkable() }, func() bool { return self.k.family != nil }, func(seed uint64) { self.k.restart(seed) })
+	simSetRestart(func() bool { return self.k.forkable() }, func() bool { return self.k.parent }, func(seed uint64) { self.k.restart(seed) })
 }
