@@ -70,6 +70,9 @@ func (f *Flake) simpler(g *Flake, maxDelay time.Duration) bool {
 	if (f.Late() > maxDelay) != (g.Late() > maxDelay) {
 		return f.Late() < g.Late()
 	}
+	if f.Kind == Racy && g.Kind == Racy {
+		return f.Choice != "" && g.Choice == ""
+	}
 	return cmp.Or(cmp.Compare(len(f.Needed)+len(f.Conditions), len(g.Needed)+len(g.Conditions)), cmp.Compare(f.Late(), g.Late())) < 0
 }
 

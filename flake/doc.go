@@ -28,9 +28,10 @@
 // passing run that lacks the last of them.
 //
 // The delays that are left are shortened, and the variations of clock, pools and listings are
-// left out one by one (vary.go). If a stall remains, more seeds look for the same failure without
-// one; each cause is a [Flake] of its own (cause.go). A failure of tests that run together is first
-// shrunk to the tests that it takes (together.go).
+// left out one by one (vary.go). What remains is checked against controls (control.go). If nothing
+// remains, the deciding [Choice] is searched (lost.go). If a stall remains, more seeds look for the
+// same failure without one; each cause is a [Flake] of its own (cause.go). A failure of tests that
+// run together is first shrunk to the tests that it takes (together.go).
 //
 // # Forks
 //

@@ -223,3 +223,17 @@ func TestScratch(t *testing.T) {
 		t.Errorf("left over: %v, %v", left, err)
 	}
 }
+
+func TestFrameString(t *testing.T) {
+	for name, want := range map[string]string{
+		"example.com/m.(*T).M":                                    "(*T).M",
+		"example.com/m.(*T[...]).M":                               "(*T).M",
+		"example.com/m.T[...].M.func1":                            "T.M.func1",
+		"example.com/m.F[...].func2":                              "F.func2",
+		"example.com/m.(*T[go.shape.map[string]net/url.URL]).Get": "(*T).Get",
+	} {
+		if got := (Frame{name, "/m/m.go:3"}).String(); got != want+" (m.go:3)" {
+			t.Errorf("%s is shown as %s, want %s", name, got, want)
+		}
+	}
+}

@@ -109,6 +109,12 @@ func (f *fake) play() {
 		f.failIf(f.order()%3 == 1, "m_test.go:11: wrong order")
 	case "TestMostly": // it passes in one order of three
 		f.failIf(f.order()%3 != 2, "m_test.go:12: wrong order")
+	case "TestDrawn": // one draw in eight fails, and a delay shifts the draws
+		draw, _ := strconv.Atoi(f.settings["draws"])
+		if early {
+			draw += 7
+		}
+		f.failIf(draw%8 == 7, "m_test.go:22: unlucky")
 	case "TestHasty": // it passes only if somebody is late
 		f.failIf(!early, "m_test.go:21: too fast")
 	case "TestWorld":
@@ -151,6 +157,10 @@ func (f *fake) play() {
 func (f *fake) order() uint64 {
 	turn, seed, ok := strings.Cut(f.settings["fork"], ".")
 	if at, _ := strconv.Atoi(turn); !ok || at > fakeTurns/2 {
+		return f.seed
+	}
+	seed, only, _ := strings.Cut(seed, ".")
+	if only != "" && Choice(only) != Schedule {
 		return f.seed
 	}
 	n, _ := strconv.ParseUint(seed, 10, 64)

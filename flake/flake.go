@@ -16,7 +16,7 @@ type Kind string
 
 const (
 	Flaky  Kind = "FLAKY"  // it needs a delay, a preemption, a condition or another test
-	Racy   Kind = "RACY"   // some goroutine order fails without injected delays
+	Racy   Kind = "RACY"   // it fails without injected delays, by the order of goroutines or another Choice
 	Broken Kind = "FAILS"  // it fails with every seed, and in plain go test
 	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test
 	Loose  Kind = "UNSURE" // the seed does not reproduce the run, or a run was killed for its real time
@@ -38,6 +38,7 @@ type Flake struct {
 	With       []string    `json:",omitempty"` // the other tests that it takes in the same process
 	After      bool        `json:",omitempty"` // they have ended when it begins
 	Conditions []Condition `json:",omitempty"`
+	Choice     Choice      `json:",omitempty"` // of one that is Racy: what decides, if that was found
 	Note       string      `json:",omitempty"` // why it does not count as a failure; set by who judges the search
 
 	World  World  // with the fewest disturbances that make it fail
@@ -151,15 +152,17 @@ func (f *Flake) reduce(ctx context.Context, r *reduction) error {
 	if err := f.findConditions(ctx, r); err != nil {
 		return err
 	}
-	switch {
+	switch needed = r.failing.numbers(); {
 	case len(needed) > 0:
 		err = r.compare(ctx, needed)
 	case len(f.Conditions) > 0:
 	case r.test.members != nil:
 		r.passing = nil
 	default:
-		f.Kind, r.passing = Racy, nil
-		err = r.lost(ctx)
+		f.Kind = Racy
+		if f.Choice, err = r.lost(ctx); f.Choice == "" {
+			r.passing = nil
+		}
 	}
 	if r.test.show(f, r.failing); r.passing == nil || err != nil {
 		return err
@@ -169,11 +172,16 @@ func (f *Flake) reduce(ctx context.Context, r *reduction) error {
 	return err
 }
 
-// findConditions finds the variations that the shrunk run needs.
+// findConditions checks the causes of the shrunk run against controls, and finds the variations that it needs.
 func (f *Flake) findConditions(ctx context.Context, r *reduction) error {
 	dated, err := r.shrinkClock(ctx)
 	if err != nil {
 		return err
+	}
+	if !f.Rough {
+		if err := r.control(ctx); err != nil {
+			return err
+		}
 	}
 	f.Conditions, err = r.dropVariations(ctx)
 	if i := slices.IndexFunc(f.Conditions, func(c Condition) bool { return c.Name == "clock" }); dated && i >= 0 {

@@ -83,15 +83,21 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 	if one, err := r.single(ctx); one != nil || err != nil {
 		return one, err
 	}
-	all := make(Set, len(r.failing.Disturbances))
-	for i, d := range r.failing.Disturbances {
-		all[i] = d.Number
-	}
+	all := r.failing.numbers()
 	last, err := r.last(ctx, all)
 	if err != nil || last == 0 {
 		return all, err
 	}
 	return r.thin(ctx, all[:last-1], all[last-1])
+}
+
+// numbers returns the disturbances of a run as a set.
+func (r *Run) numbers() Set {
+	all := make(Set, len(r.Disturbances))
+	for i, d := range r.Disturbances {
+		all[i] = d.Number
+	}
+	return all
 }
 
 // shorten bisects for the shortest delays that fail, to within a sixteenth. It ignores the

@@ -157,11 +157,24 @@ func TestLost(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := reduceFrom(test, failed)
-	if err := r.lost(t.Context()); err != nil {
-		t.Fatal(err)
+	if choice, err := r.lost(t.Context()); choice != Schedule || err != nil {
+		t.Fatal(choice, err)
 	}
 	if f := r.passing.World.Fork; f == nil || f.Turn != fakeTurns/2 {
 		t.Errorf("got %+v, want turn %d", f, fakeTurns/2)
+	}
+}
+
+// A delay that only changes what a test draws is not the cause of its failure.
+func TestControl(t *testing.T) {
+	test := fakes(t, "TestDrawn")[0]
+	failed, err := test.run(t.Context(), World{Seed: 1, Delays: 10_000})
+	if err != nil || !failed.Failed() {
+		t.Fatal(failed, err)
+	}
+	f, err := test.explain(t.Context(), failed)
+	if err != nil || f.Kind != Racy || len(f.Needed) > 0 || f.Choice != "" || f.Split != nil {
+		t.Errorf("got %+v, %v", f, err)
 	}
 }
 

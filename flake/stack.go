@@ -11,13 +11,15 @@ import (
 // String is the function without its package and type parameters, and the file
 // without its folder: (*Raft).run (raft.go:169).
 func (f Frame) String() string {
-	name, _, _ := strings.Cut(f.Func, "[")
-	name = path.Base(name)
+	name := path.Base(typeArguments.ReplaceAllString(f.Func, ""))
 	if _, short, ok := strings.Cut(name, "."); ok {
 		name = short
 	}
 	return fmt.Sprintf("%s (%s)", name, path.Base(f.Pos))
 }
+
+// typeArguments are [...] in a traceback, and spelled out by the race detector.
+var typeArguments = regexp.MustCompile(`\[.*\]`)
 
 var call = regexp.MustCompile(`(?m)^\s*(?:created by )?(\S.*?)(?:\([^()]*\)| in goroutine \d+)\n\s+(\S+\.go:\d+)`)
 

@@ -96,11 +96,18 @@ type Condition struct {
 	Text string
 }
 
+// without returns the world of the failing run without a variation, and reports whether it had it.
+func (r *reduction) without(v variation) (World, bool) {
+	w := r.failing.World
+	v.drop(&w, r.test.shared)
+	return w, w.String() != r.failing.World.String() || w.Shared != r.failing.World.Shared
+}
+
 // dropVariations leaves out the variations without which the run still fails, and returns the others.
 func (r *reduction) dropVariations(ctx context.Context) (needed []Condition, err error) {
 	for _, v := range variations {
-		w := r.failing.World
-		if v.drop(&w, r.test.shared); w.String() == r.failing.World.String() && w.Shared == r.failing.World.Shared {
+		w, ok := r.without(v)
+		if !ok {
 			continue
 		}
 		fails, err := r.try(ctx, w)

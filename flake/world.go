@@ -29,6 +29,7 @@ type World struct {
 	Pools    bool          // sync.Pool.Get misses the latest Put now and then
 	Listings bool          // directories list their entries in shuffled order
 	Shared   bool          // packages are initialised with seed 0, so that the run can be a fork
+	Draws    uint64        // changes map orders, select and random numbers, but not the schedule
 	Recipe   Recipe
 	Keep     *Set  // the disturbances to make; nil is all
 	Fork     *Fork // nil is none
@@ -42,6 +43,7 @@ const leakPatience = time.Second
 type Fork struct {
 	Turn int
 	Seed uint64
+	Only Choice // if not empty, the other kinds of choice stay as they are
 }
 
 // Calm returns a world without disturbances.
@@ -95,6 +97,9 @@ func (w World) String() string {
 	if w.Listings {
 		list = append(list, "listings=1")
 	}
+	if w.Draws > 0 {
+		list = append(list, fmt.Sprintf("draws=%d", w.Draws))
+	}
 	if w.Depth > 0 {
 		list = append(list, fmt.Sprintf("depth=%d,length=%d", w.Depth, w.Length))
 	}
@@ -111,7 +116,7 @@ func (w World) String() string {
 		list = append(list, "keep="+w.Keep.String())
 	}
 	if w.Fork != nil {
-		list = append(list, fmt.Sprintf("fork=%d.%d", w.Fork.Turn, w.Fork.Seed))
+		list = append(list, strings.TrimSuffix(fmt.Sprintf("fork=%d.%d.%s", w.Fork.Turn, w.Fork.Seed, w.Fork.Only), "."))
 	}
 	return strings.Join(list, ",")
 }

@@ -118,3 +118,20 @@ func TestJUnit(t *testing.T) {
 		t.Errorf("got %s", b.String())
 	}
 }
+
+// Goroutines of the runtime and of package testing are not blamed for a race.
+func TestOrder(t *testing.T) {
+	turn := func(name string) *flake.Turn {
+		return &flake.Turn{At: time.Millisecond, Where: flake.Frame{Func: name, Pos: "f.go:1"}}
+	}
+	for _, c := range []struct{ failing, passing, want string }{
+		{"m.a", "m.b", "the race is lost when a (f.go:1) resumes at 1ms, before b (f.go:1)"},
+		{"m.a", "runtime.runCleanups", "the race is lost when a (f.go:1) resumes at 1ms"},
+		{"testing.(*T).Run", "m.b", "the race is lost unless b (f.go:1) resumes at 1ms"},
+		{"testing.(*T).Run", "runtime.runCleanups", "no decisive scheduling step was found"},
+	} {
+		if got := order(&flake.Split{One: turn(c.failing), Other: turn(c.passing)}); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}

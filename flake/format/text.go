@@ -64,7 +64,7 @@ func explanation(f *flake.Flake, again func(*flake.Flake) string) []string {
 func Why(f *flake.Flake) []string {
 	switch f.Kind {
 	case flake.Racy:
-		return []string{"fails without injected delays: " + order(f.Split)}
+		return []string{"fails without injected delays: " + cmp.Or(choices[f.Choice], order(f.Split))}
 	case flake.Broken:
 		if f.Plain == nil {
 			return []string{"fails with every seed"}
@@ -135,15 +135,29 @@ func unsure(f *flake.Flake) string {
 	return "this seed does not reproduce the run: " + loose(f)
 }
 
+// choices describes those that are not a scheduling step.
+var choices = map[flake.Choice]string{
+	flake.MapOrder: "it depends on the order of a map",
+	flake.Select:   "it depends on which ready case a select takes, or which of two equal timers fires first",
+	flake.Random:   "it depends on a random number",
+}
+
 // order says when a race was lost.
 func order(s *flake.Split) string {
 	switch {
-	case s == nil || s.One == nil:
+	case s == nil || s.One == nil || bystander(s.One) && bystander(s.Other):
 		return "no decisive scheduling step was found"
-	case s.Other == nil || s.Other.Where == s.One.Where:
+	case bystander(s.One):
+		return fmt.Sprintf("the race is lost unless %s resumes at %s", s.Other.Where, at(s.Other.At))
+	case bystander(s.Other) || s.Other.Where == s.One.Where:
 		return fmt.Sprintf("the race is lost when %s resumes at %s", s.One.Where, at(s.One.At))
 	}
 	return fmt.Sprintf("the race is lost when %s resumes at %s, before %s", s.One.Where, at(s.One.At), s.Other.Where)
+}
+
+// bystander reports whether a turn is missing, or only runs the runtime or package testing.
+func bystander(t *flake.Turn) bool {
+	return t == nil || strings.HasPrefix(t.Where.Func, "runtime.") || strings.HasPrefix(t.Where.Func, "testing.")
 }
 
 // loose says what makes two runs with one seed differ.

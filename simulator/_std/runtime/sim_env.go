@@ -130,13 +130,28 @@ func simSet(key, value string) (ok bool) {
 	case "turns":
 		simTurn.most, ok = simNumber(value)
 	case "fork":
-		turn, seed, _ := simCut(value, '.')
-		var isNumber bool
-		simFork.turn, ok = simNumber(turn)
-		simFork.seed, isNumber = simNumber(seed)
-		ok = ok && isNumber && simFork.turn > 0
+		ok = simSetFork(value)
+	case "draws":
+		var seed uint64
+		seed, ok = simNumber(value)
+		simStreams.draws = simMix(&seed)
 	}
 	return ok
+}
+
+// simSetFork reads TURN.SEED, or TURN.SEED.CHOICE.
+func simSetFork(s string) bool {
+	first, s, _ := simCut(s, '.')
+	second, choice, _ := simCut(s, '.')
+	turn, ok1 := simNumber(first)
+	seed, ok2 := simNumber(second)
+	for only, name := range &simChoiceNames {
+		if name == choice {
+			simFork.turn, simFork.seed, simFork.only = turn, seed, simChoice(only)
+			return ok1 && ok2 && turn > 0
+		}
+	}
+	return false
 }
 
 func simRate(s string, rate *uint32) bool {

@@ -8,18 +8,76 @@ import _ "unsafe"
 var simStreams struct {
 	schedule uint64 // who is next; this one and disturb are keys for simStep.random
 	disturb  uint64 // who is disturbed
+	ranks    uint64 // of new goroutines
+	draws    uint64 // changes the streams of each step, and not the keys above
 
-	step    simStep // whose streams these are
-	program uint64  // math/rand and crypto/rand
-	runtime uint64  // names of temporary files, seeds of hashes
-	maps    uint64  // seeds of maps, and where their iteration begins
-	order   uint64  // select, and timers of one instant
+	step simStep // whose streams these are
+	simStepStreams
+}
+
+type simStepStreams struct {
+	program uint64 // math/rand and crypto/rand
+	runtime uint64 // names of temporary files, seeds of hashes
+	maps    uint64 // seeds of maps, and where their iteration begins
+	order   uint64 // select, and timers of one instant
+}
+
+//go:nosplit
+func (s *simStepStreams) begin(step *simStep, seed uint64) {
+	x := step.random(seed ^ simStreams.draws)
+	s.program = simMix(&x)
+	s.runtime = simMix(&x)
+	s.maps = simMix(&x)
+	s.order = simMix(&x)
 }
 
 // simFork changes the seed at a turn. Until then the run is as it was.
 var simFork struct {
 	turn uint64
 	seed uint64
+	only simChoice // if not 0, other choices keep the seed that they had
+	key  uint64    // then what sim.seed would be, from the turn on
+}
+
+// A simChoice is a kind of decision. A fork of one kind shows whether a failure depends on it.
+type simChoice uint8
+
+const (
+	simChoiceSchedule simChoice = 1 + iota
+	simChoiceMap
+	simChoiceSelect
+	simChoiceRandom
+)
+
+var simChoiceNames = [...]string{simChoiceSchedule: "schedule", simChoiceMap: "map", simChoiceSelect: "select", simChoiceRandom: "random"}
+
+// simForkNow is called when the turn of the fork begins.
+func simForkNow() {
+	f, s := &simFork, &simStreams
+	seed, schedule, disturb := sim.seed, s.schedule, s.disturb
+	if simReseed(f.seed); f.only == 0 {
+		return
+	}
+	f.key, sim.seed, s.disturb = sim.seed, seed, disturb
+	if f.only != simChoiceSchedule {
+		s.schedule, s.ranks = schedule, seed
+	}
+}
+
+// simForkStep gives one stream of the current step the seed of the fork.
+//
+//go:nosplit
+func simForkStep() {
+	s := &simStreams
+	var forked simStepStreams
+	switch forked.begin(&s.step, simFork.key); simFork.only {
+	case simChoiceMap:
+		s.maps = forked.maps
+	case simChoiceSelect:
+		s.order = forked.order
+	case simChoiceRandom:
+		s.program = forked.program
+	}
 }
 
 // simReseed makes all that is drawn from now on follow from seed.
@@ -30,6 +88,7 @@ func simReseed(seed uint64) {
 	x := sim.seed
 	simStreams.schedule = simMix(&x)
 	simStreams.disturb = simMix(&x)
+	simStreams.ranks = sim.seed
 	simStreams.step = simStep{}
 }
 
@@ -48,11 +107,9 @@ func simNext(stream *uint64) uint64 {
 	s := &simStreams
 	if here := getg().simStep; here != s.step {
 		s.step = here
-		x := here.random(sim.seed)
-		s.program = simMix(&x)
-		s.runtime = simMix(&x)
-		s.maps = simMix(&x)
-		s.order = simMix(&x)
+		if s.begin(&s.step, sim.seed); simFork.key != 0 {
+			simForkStep()
+		}
 	}
 	return simMix(stream)
 }

@@ -40,7 +40,7 @@ func simRankInit(depth, points uint64) {
 
 // simRankOf gives a new member its rank.
 func simRankOf(name uint32) uint32 {
-	x := sim.seed ^ uint64(name)<<32
+	x := simStreams.ranks ^ uint64(name)<<32
 	return uint32(simMix(&x)) | simRankHigh
 }
 

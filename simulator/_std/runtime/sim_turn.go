@@ -77,7 +77,7 @@ func simPick(pp *p) *g {
 			fatal("the simulation has made all its turns")
 		}
 		if t.n == simFork.turn {
-			simReseed(simFork.seed)
+			simForkNow()
 		}
 		t.holder.set(gp)
 		t.last.set(gp)
