@@ -54,9 +54,9 @@ func (k *setting) repeats() bool {
 func (k *setting) read(l *line, s *Scenario) {
 	switch field := k.field(s).(type) {
 	case *string:
-		*field = k.text(l)
+		*field = k.text(l, s)
 	case *[]string:
-		*field = append(*field, k.text(l))
+		*field = append(*field, k.text(l, s))
 	case *time.Duration:
 		*field = l.duration(k.example)
 	case value:
@@ -65,7 +65,7 @@ func (k *setting) read(l *line, s *Scenario) {
 }
 
 // text reads a string. Marks need no quotes here: KEY=value is one.
-func (k *setting) text(l *line) string {
+func (k *setting) text(l *line, s *Scenario) string {
 	at := l.pos()
 	plain := l.word() != ""
 	text := l.text("a value", k.example)
@@ -78,6 +78,7 @@ func (k *setting) text(l *line) string {
 			l.fail(at, "%s (write, for example: %s)", wrong, k.example)
 		}
 	}
+	s.values = append(s.values, placedValue{at, k.key, text})
 	return text
 }
 

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf16"
+
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 const magic = "ijongo scenario"
@@ -111,7 +113,9 @@ func (p *parser) setting() {
 		k.read(p.line, p.s)
 		return
 	}
-	p.fail(at, "unknown word %q (a step begins with at, after, when or from; the settings are %s)", shorten(p.tokens[0].text), strings.Join(keys, ", "))
+	word := p.tokens[0].text
+	p.fail(at, "unknown word %q (%sa step begins with at, after, when or from; the settings are %s)",
+		shorten(word), spell.Hint(word, append(keys, "at", "after", "when", "from")), strings.Join(keys, ", "))
 }
 
 func (p *parser) step() {
@@ -290,6 +294,12 @@ func (p *parser) verb(a *Action) *form {
 		if verbs[v] = forms[v].verb; p.take(verbs[v]) {
 			a.Verb = Verb(v)
 			return &forms[v]
+		}
+	}
+	meant := spell.Nearest(p.word(), verbs)
+	for _, f := range forms {
+		if f.verb == meant {
+			p.fail(p.pos(), "unknown action %q (did you mean %s? write, for example: %s)", shorten(p.word()), meant, f.example)
 		}
 	}
 	p.missing("one of "+strings.Join(verbs, ", "), forms[Kill].example)

@@ -40,6 +40,25 @@ type Scenario struct {
 	Fails, Seeds int    // it failed with Fails of Seeds other seeds
 	Run          uint64 // the hash of the run with Seed; 0 is unknown
 	Go, Tool     string // the versions of Go and ijongo
+
+	values []placedValue
+}
+
+// A placedValue is the text of a setting, and where the parser has found it.
+type placedValue struct {
+	Pos
+	key, text string
+}
+
+// PosOf returns where the setting with a key, such as "tags", has a value. It is zero if
+// no line has it.
+func (s *Scenario) PosOf(key, value string) Pos {
+	for _, v := range s.values {
+		if v.key == key && v.text == value {
+			return v.Pos
+		}
+	}
+	return Pos{}
 }
 
 // Build is how the target is built and started: the flags of ijongo fuzz of the same names.

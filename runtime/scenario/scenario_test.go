@@ -86,6 +86,8 @@ func TestMistakes(t *testing.T) {
 		"at 1s kill a":                           `2:7: want ":", found "kill"`,
 		"at -1s: kill a":                         "2:4: negative duration",
 		"at 25h: kill a":                         "2:4: duration 25h is too long",
+		"at 1s: partiton a from b":               "2:8: unknown action \"partiton\" (did you mean partition? write, for example: partition a from b c for 1s)",
+		"expcet torn":                            "2:1: unknown word \"expcet\" (did you mean expect? ",
 		"at 1s: crash a":                         "2:8: want one of wait, kill, powercut,",
 		"at 1s: kill":                            "2:12: want a machine, it, peers, peer, all or whoever, found the end of the line",
 		"at 1s: kill it":                         "2:8: it and its peers need a trigger",
