@@ -4,7 +4,6 @@ package kernel
 
 import (
 	"path"
-	"strings"
 	"syscall"
 	"time"
 )
@@ -29,22 +28,6 @@ type disk struct {
 	cutAt int    // the operation at which the power fails, or 0
 }
 
-// A change of names, such as a new one, and how to take it back.
-type change struct {
-	number   int
-	from, to string // from is "" if nothing was renamed
-	undo     func()
-	last     func() // called when it lasts; nil if the change has made a file
-}
-
-// in reports whether the change is one of names in a directory.
-func (c change) in(directory string) bool { return path.Dir(c.to) == directory }
-
-// of reports whether a file has the changed name, had it, or lies below it.
-func (c change) of(file string) bool {
-	return c.to == file || c.from == file || strings.HasPrefix(file, c.to+"/")
-}
-
 // quiet is how long nothing was synced before a sync is rare.
 const quiet = instant(time.Second)
 
@@ -56,13 +39,14 @@ func (k *Kernel) Root(dir string, real ...string) error {
 	t.top, t.own, t.real, t.hidden, t.dirs = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}, map[string]place{}
 	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
+	t.readHidden()
+	d.losePageCache()
 	removeAll(d.lost)
 	for _, dir := range []string{dir, t.own, d.lost} {
 		if err := mkdir(dir, 0o700); err != nil && err != syscall.EEXIST {
 			return err
 		}
 	}
-	t.readHidden()
 	return nil
 }
 
@@ -105,33 +89,15 @@ func (d *disk) room(p place) error {
 	return nil
 }
 
-// save keeps the file i at a place before it goes: back puts it there again, and last
-// lets it go for good.
-func (d *disk) save(p place, i *inode) (back, last func()) {
-	switch {
-	case d == nil || !p.own || i == nil:
-	case p.is(syscall.S_IFDIR):
-		return func() { mkdir(p.real, p.mode&0o7777) }, func() {}
-	default:
-		d.saved++
-		at := d.lost + "/" + decimal(d.saved)
-		if link(p.real, at) == nil {
-			i.saved++
-			return func() { i.saved--; rename(at, p.real) }, func() { i.saved--; remove(at, 0) }
-		}
-	}
-	return func() {}, func() {}
-}
-
 // renamed notes a change of the name of a place.
 func (d *disk) renamed(p place, c change) {
 	if d == nil || p.outside {
 		return
 	}
-	c.number, c.to = d.count+1, p.name
+	c.number, c.to, c.realTo = d.count+1, p.name, p.real
 	d.changes = append(d.changes, c)
 	d.next()
-	d.did(c.operation(), c.last != nil)
+	d.did(c.operation(), c.kind != created)
 	if len(d.changes) > 1000 { // the disk does not wait for ever
 		d.last(d.changes[500].number, nil)
 	}
@@ -143,8 +109,8 @@ func (d *disk) last(upto int, some func(change) bool) {
 	for _, c := range d.changes {
 		if c.number > upto || some != nil && !some(c) {
 			left = append(left, c)
-		} else if c.last != nil {
-			c.last()
+		} else {
+			c.replaced.discard()
 		}
 	}
 	for i := len(left); i < len(d.changes); i++ {
@@ -215,10 +181,13 @@ func (d *disk) syncAll() {
 func (k *Kernel) PowerCut(seed uint64) {
 	k.net.powerOff()
 	k.endChildren()
-	d := k.files.disk
-	if d == nil {
-		return
+	if d := k.files.disk; d != nil {
+		d.powerCut(seed)
 	}
+}
+
+func (d *disk) powerCut(seed uint64) {
+	k := d.f.k
 	k.report("last", d.latest)
 	k.files.stamp()
 	for _, i := range d.dirty {
@@ -234,7 +203,7 @@ func (k *Kernel) PowerCut(seed uint64) {
 	for n := len(d.changes) - 1; n >= kept; n-- {
 		// If later changes are durable, a link may be where a directory was.
 		if c, t := d.changes[n], k.files.tree; t.reaches(c.to) && t.reaches(c.from) {
-			c.undo()
+			c.undo(t)
 			k.report("lost", c.operation())
 		}
 	}

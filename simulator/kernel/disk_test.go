@@ -30,23 +30,62 @@ func end(k *Kernel) {
 	}
 }
 
+// bootAfterPowerCut is boot for a machine whose power was cut at the instant 0.
+func bootAfterPowerCut(t *testing.T, dir string, seed uint64) *Kernel {
+	t.Helper()
+	n := NewNetwork(1)
+	n.Faults = []Fault{{Kind: PowerCut, From: 1, Arg: seed}}
+	k := n.Machine("a", Inet("10.0.0.1:0").IP)
+	if err := k.Root(dir); err != nil {
+		t.Fatal(err)
+	}
+	return k
+}
+
+// A power cut from before a process began takes nothing of what that process wrote.
+func TestEarlierPowerCut(t *testing.T) {
+	for seed := range uint64(15) {
+		synctest.Test(t, func(t *testing.T) {
+			own, dir := t.TempDir(), t.TempDir()
+			k := boot(t, own)
+			put(t, k, dir+"/file", "unsynced")
+			k.SavePageCache(time.Second)
+			end(k)
+			k = bootAfterPowerCut(t, own, seed)
+			defer end(k)
+			check(t, "the file", contents(k, dir+"/file"), "unsynced")
+		})
+	}
+}
+
 // fates cuts the power after a program has run, with many seeds, and returns what
-// the next process may find.
+// the next process may find. That has to be the same if the program was killed first.
 func fates(t *testing.T, names string, program func(t *testing.T, k *Kernel, dir string), find func(k *Kernel, dir string) string) []string {
 	t.Helper()
-	found := map[string]bool{}
-	for seed := range uint64(60) {
+	fate := func(seed uint64, killed bool) (found string) {
 		synctest.Test(t, func(t *testing.T) {
 			own, dir := t.TempDir(), t.TempDir()
 			k := boot(t, own)
 			k.files.disk.names = names
 			program(t, k, dir)
-			k.PowerCut(seed)
+			if killed {
+				k.SavePageCache(0)
+			} else {
+				k.PowerCut(seed)
+			}
 			end(k)
-			k = boot(t, own)
-			found[find(k, dir)] = true
+			k = bootAfterPowerCut(t, own, seed)
+			found = find(k, dir)
 			end(k)
 		})
+		return found
+	}
+	found := map[string]bool{}
+	for seed := range uint64(60) {
+		want := fate(seed, false)
+		if found[want] = true; seed < 15 {
+			check(t, "found after a kill and a power cut", fate(seed, true), want)
+		}
 	}
 	all := []string{}
 	for s := range found {

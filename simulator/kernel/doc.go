@@ -39,7 +39,8 @@
 // ([Kernel.Root]): each name is resolved to a place (place.go), and a real file is
 // copied there before it changes (copyup.go). A power cut ([Kernel.PowerCut]) undoes
 // what was not synced: writes, any part of them, and names. An fsync of any file makes
-// earlier names durable, as on ext4 and xfs.
+// earlier names durable, as on ext4 and xfs. That holds while the machine is down, too
+// (pagecache.go).
 //
 // A child process is real. The simulation stands still while it computes, and so sees
 // the same each time if the child does the same; while it sleeps, simulated time

@@ -20,7 +20,7 @@ func (c *change) operation() Operation {
 	switch {
 	case c.from != "":
 		return Operation{Call: "rename", Name: c.from, To: c.to}
-	case c.last != nil:
+	case c.kind == unlinked:
 		return Operation{Call: "unlink", Name: c.to}
 	}
 	return Operation{Call: "create", Name: c.to}

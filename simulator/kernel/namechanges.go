@@ -52,7 +52,7 @@ func (f *files) make(p place, call func() (int, error)) (int, error) {
 		}
 	}
 	f.entryChanged(p, syscall.IN_CREATE, 0)
-	f.disk.renamed(p, change{undo: func() { removeAll(p.real) }})
+	f.disk.renamed(p, change{kind: created})
 	return n, nil
 }
 
@@ -159,14 +159,15 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 		return 0, err
 	}
 	delete(t.dirs, p.name)
-	back, last := f.disk.save(p, v.inode)
+	c := change{kind: unlinked, replaced: f.disk.save(p, v.inode)}
 	if p.own || !hides {
 		if _, err := p.call(a.Trap, a.C, 0, 0); err != nil {
-			last()
+			c.replaced.discard()
 			return 0, err
 		}
 	}
 	if hides {
+		c.hidden = []string{p.name}
 		if err := t.hide(p.name, true); err != nil {
 			return 0, err
 		}
@@ -176,12 +177,7 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 	}
 	f.unlinked(v)
 	f.entryChanged(p, syscall.IN_DELETE, 0)
-	f.disk.renamed(p, change{last: last, undo: func() {
-		back()
-		if hides {
-			t.hide(p.name, false)
-		}
-	}})
+	f.disk.renamed(p, c)
 	return 0, nil
 }
 

@@ -88,7 +88,7 @@ func (f *files) renamable(from, to place, flags uintptr) error {
 // rename gives the file i another name.
 func (f *files) rename(i *inode, from, to place, flags uintptr) error {
 	t := f.tree
-	hide := t.hider(from, to)
+	hidden := t.covered(from, to)
 	if err := f.claim(&from); err != nil {
 		return err
 	}
@@ -102,31 +102,26 @@ func (f *files) rename(i *inode, from, to place, flags uintptr) error {
 	if err != nil {
 		return err
 	}
-	back, last := f.disk.save(to, v.inode)
+	replaced := f.disk.save(to, v.inode)
 	if err := renameAt(from, to, flags); err != nil {
-		last()
+		replaced.discard()
 		return err
 	}
 	for _, o := range f.open {
 		o.moved(from, to)
 	}
-	err = hide(true)
+	err = t.hideAll(hidden, true)
 	to.own, to.mode = !to.outside, from.mode
 	f.moved(from, to, v.inode)
 	f.unlinked(v)
 	i.name = to.name
-	f.disk.renamed(to, change{from: from.name, last: last, undo: func() {
-		rename(to.real, from.real)
-		i.name = from.name
-		back()
-		hide(false)
-	}})
+	f.disk.renamed(to, change{kind: renamed, from: from.name, realFrom: from.real, moved: i, replaced: replaced, hidden: hidden})
 	return err
 }
 
 // exchange swaps two names.
 func (f *files) exchange(a, b place) error {
-	hide := f.tree.hider(a, b)
+	hidden := f.tree.covered(a, b)
 	for _, p := range []*place{&a, &b} {
 		if err := f.claim(p); err != nil {
 			return err
@@ -140,34 +135,33 @@ func (f *files) exchange(a, b place) error {
 			o.moved(b, a)
 		}
 	}
-	err := hide(true)
+	err := f.tree.hideAll(hidden, true)
 	newA, newB := a, b
 	newA.mode, newB.mode = b.mode, a.mode
 	f.moved(a, newB, nil)
 	f.moved(b, newA, nil)
-	f.disk.renamed(b, change{from: a.name, last: func() {}, undo: func() {
-		renameAt(place{real: a.real}, place{real: b.real}, renameExchange)
-		hide(false)
-	}})
+	f.disk.renamed(b, change{kind: exchanged, from: a.name, realFrom: a.real, hidden: hidden})
 	return err
 }
 
-// hider returns a function that hides the real files behind two places, or shows them again.
-func (t *tree) hider(a, b place) func(hidden bool) error {
-	var names []string
+// covered returns the names of those of two places that have a real file behind them.
+func (t *tree) covered(a, b place) (names []string) {
 	for _, p := range []place{a, b} {
 		if t.whole() && t.behind(p) != 0 {
 			names = append(names, p.name)
 		}
 	}
-	return func(hidden bool) error {
-		for _, name := range names {
-			if err := t.hide(name, hidden); err != nil {
-				return err
-			}
+	return names
+}
+
+// hideAll hides real files, or shows them again.
+func (t *tree) hideAll(names []string, hidden bool) error {
+	for _, name := range names {
+		if err := t.hide(name, hidden); err != nil {
+			return err
 		}
-		return nil
 	}
+	return nil
 }
 
 // moved gives an open file its new name, and reports whether it has one.

@@ -10,9 +10,10 @@ import (
 type suffering struct {
 	wake     chan struct{} // the faults or the stops have changed
 	begun    [abi.MaxFaults]bool
-	born     time.Duration // earlier faults were those of the process before
-	deadline time.Duration // after a SIGTERM, or 0
-	stops    []*stop       // visits at which it waits for the harness
+	fired    [abi.MaxFaults]bool // of those with a window
+	born     time.Duration       // earlier faults were those of the process before
+	deadline time.Duration       // after a SIGTERM, or 0
+	stops    []*stop             // visits at which it waits for the harness
 	standing bool
 	skew     uint64
 	wasRare  bool // the system call in progress
@@ -135,7 +136,7 @@ func (m *member) rouse() {
 
 func (m *member) crash(f Fault) {
 	if f.Kind == Kill || f.Kind == RareKill {
-		m.die("kill", m.k.CloseAll)
+		m.die("kill", m.leave)
 	}
 	m.die("power", func() { m.k.PowerCut(f.Arg) })
 }
@@ -212,7 +213,7 @@ func (m *member) exit() {
 		return
 	}
 	last := m.end()
-	m.k.CloseAll()
+	m.leave()
 	if m.number == 0 && m.machines() > 0 {
 		for i := 1; i <= m.machines(); i++ {
 			if simAlive(int32(i)) {
@@ -229,6 +230,12 @@ func (m *member) exit() {
 	}
 	m.leaveMail()
 	last()
+}
+
+// leave does what Linux does for a process that ends while the power is on.
+func (m *member) leave() {
+	m.k.CloseAll()
+	m.k.SavePageCache(m.born)
 }
 
 // end says that this machine ends. It returns the last thing to do.

@@ -92,7 +92,7 @@ func (m *member) exitGroup(cause string, code int) {
 	simKeeps()
 	switch {
 	case m.number > 0:
-		m.dieAlone(cause, code, m.k.CloseAll)
+		m.dieAlone(cause, code, m.leave)
 	case code != 0:
 		m.end()()
 		return

@@ -88,12 +88,14 @@ func rareKind(call string) string {
 	return "truncate" // also by open
 }
 
-// struck records that a fault with a window strikes now, perhaps after a system call.
+// struck records that a fault with a window strikes now, perhaps after a system call: the first
+// time, and in a census each time.
 func (m *member) struck(fault int, call bool) {
 	if call {
 		m.reportDisk("rare", m.k.LatestRare())
 	}
-	if m.plan.Watch.Census {
+	if m.plan.Watch.Census || !m.fired[fault] {
+		m.fired[fault] = true
 		m.note(abi.Record{Kind: abi.RecordStruck, Step: int32(m.plan.Faults[fault].Step)}, "")
 	}
 }
