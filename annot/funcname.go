@@ -5,6 +5,8 @@ import (
 	"go/token"
 	"net/url"
 	"strings"
+
+	"golang.org/x/mod/module"
 )
 
 // FuncName spells a declared function as anchors do: "F", "(*T).M" for a
@@ -35,7 +37,7 @@ func SplitFunc(name string) (path, function string, ok bool) {
 	slash := strings.LastIndex(name, "/") + 1
 	last, function, ok := strings.Cut(strings.ReplaceAll(name[slash:], "[...]", ""), ".")
 	path, err := url.PathUnescape(name[:slash] + last)
-	if !ok || err != nil {
+	if !ok || err != nil || module.CheckImportPath(path) != nil {
 		return "", "", false
 	}
 	first, method, _ := strings.Cut(function, ".")
@@ -43,7 +45,8 @@ func SplitFunc(name string) (path, function string, ok bool) {
 	if method == "" || strings.HasPrefix(method, "func") {
 		return path, first, token.IsIdentifier(first)
 	}
-	return path, "(" + strings.Trim(first, "()") + ")." + method, token.IsIdentifier(method)
+	receiver := strings.Trim(first, "()")
+	return path, "(" + receiver + ")." + method, token.IsIdentifier(strings.TrimPrefix(receiver, "*")) && token.IsIdentifier(method)
 }
 
 // TypeName is the name of a type, or of what a pointer to it points to, without its

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/textfile"
 )
 
 // Expand is the instrumented source of one file as a person would read it: the
@@ -76,7 +77,7 @@ func isDir(name string) bool {
 // wrong with the files is found later.
 func (c *Config) addAnnotated() error {
 	for _, name := range c.Sidecars {
-		src, err := os.ReadFile(name)
+		src, err := textfile.Read(name, textfile.MaxSize)
 		if err != nil {
 			return err
 		}

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"go/token"
-	"os"
 	"slices"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/textfile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -171,7 +171,7 @@ func (prog *program) annotated(path string) bool {
 // readSidecars parses the annotation files.
 func (prog *program) readSidecars() error {
 	for _, name := range prog.cfg.Sidecars {
-		src, err := os.ReadFile(name)
+		src, err := textfile.Read(name, textfile.MaxSize)
 		if err != nil {
 			return err
 		}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/textfile"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -102,7 +103,7 @@ func addPackage(h hash.Hash, l listed) {
 // errors in it.
 func addSidecar(h hash.Hash, path string) {
 	addFile(h, path)
-	src, err := os.ReadFile(path)
+	src, err := textfile.Read(path, textfile.MaxSize)
 	if err != nil {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"go/token"
 	"io"
 	"os"
 	"path/filepath"
@@ -18,9 +19,13 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/untrusted"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // A scenarioFile is a scenario on disk.
@@ -59,7 +64,7 @@ func (s *schedule) findScenario() (err error) {
 	} else if f, err := campaign.LoadFailure(dir); err == nil && filepath.Base(s.path) == "input" {
 		twin = f.ScenarioPath()
 	}
-	text, err := os.ReadFile(twin)
+	text, err := textfile.Read(twin, scenario.MaxSize)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
@@ -116,14 +121,8 @@ const scenarioSuffix = "+scenario"
 // target returns the target as the scenario wants it built. It has a directory of its own,
 // so that a campaign keeps its settings and its binary.
 func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, error) {
-	for _, v := range f.Build.Env {
-		key, value, _ := strings.Cut(v, "=")
-		if err := checkScenarioVariable(key); err != nil {
-			return nil, f.errorf(scenario.Pos{}, "%v", err)
-		}
-		if err := os.Setenv(key, value); err != nil {
-			return nil, err
-		}
+	if r := untrusted.Check(f.Build); r != nil {
+		return nil, f.errorf(f.PosOf(r.Key, r.Value), "%v", r)
 	}
 	if err := useTags(f.Build.Tags); err != nil {
 		return nil, err
@@ -137,24 +136,43 @@ func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, e
 		name = pkg.Targets[0]
 	}
 	if !slices.Contains(pkg.Targets, name) {
-		return nil, f.errorf(scenario.Pos{}, "no fuzz function %q in %s (write a line: test NAME, with one of %s)", name, pkg.ImportPath, strings.Join(pkg.Targets, ", "))
+		return nil, f.errorf(f.PosOf("test", name), "no fuzz function %q in %s (%swrite a line: test NAME, with one of %s)",
+			name, pkg.ImportPath, spell.Hint(name, pkg.Targets), strings.Join(pkg.Targets, ", "))
+	}
+	if bundled == nil { // a bundle has no source, and compares the settings with its own
+		if err := f.checkFiles(pkg.Dir); err != nil {
+			return nil, err
+		}
 	}
 	t := &target{pkg: pkg, name: name, stderr: stderr, scenario: f}
 	t.dir = defaultDir(pkg, name) + scenarioSuffix + versionSuffix(f.Build.With)
 	t.info = campaign.Info{Target: name, Package: pkg.ImportPath, Dir: pkg.Dir, Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
 	t.info.Use(f.Scenario, pkg.Dir)
+	t.noteBuildVariables()
 	return t, useVersions(ctx, pkg.Dir, t.info.With)
 }
 
-// toolVariable matches variables that change what programs the build runs, or the simulator.
-var toolVariable = regexp.MustCompile(`^(PATH|HOME|CC|CXX|AR|FC|PKG_CONFIG|BASH_ENV|ENV|GO[A-Z0-9]+|(CGO|LD|DYLD|GIT|SSH|XDG|IJONGO)_.*)$`)
-
-// checkScenarioVariable keeps a scenario, which may come from a bug report, to configuring the harness.
-func checkScenarioVariable(key string) error {
-	if toolVariable.MatchString(key) && key != "GODEBUG" && key != "GOEXPERIMENT" {
-		return fmt.Errorf("env %s: a scenario cannot configure the tools (set it in your shell)", key)
+// checkFiles returns an error unless the sidecars and the patch that the scenario names are
+// regular files. A pipe would keep the build waiting.
+func (f *scenarioFile) checkFiles(pkgDir string) error {
+	check := func(key, name string) error {
+		path := filepath.FromSlash(name)
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(pkgDir, path)
+		}
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+			return f.errorf(f.PosOf(key, name), "%s %q: no such regular file (write a path relative to the package, %s)", key, name, near(pkgDir))
+		}
+		return nil
 	}
-	return nil
+	var errs []error
+	for _, name := range f.Build.Annotations {
+		errs = append(errs, check("annotations", name))
+	}
+	if revision.IsPatch(f.Build.Changed) {
+		errs = append(errs, check("changed", f.Build.Changed))
+	}
+	return errors.Join(errs...)
 }
 
 // places returns the functions that the scenario waits for, each once.
@@ -177,7 +195,7 @@ func (f *scenarioFile) annotate(o *build.Options, dir string) error {
 	b.WriteString("ijon 1\n")
 	for _, s := range places { // two lines each: see blame
 		path, function, ok := annot.SplitFunc(s.Name)
-		if !ok || strings.ContainsAny(s.Name+s.Value, "`\n") {
+		if !ok || !token.IsIdentifier(s.Place()) || strings.ContainsAny(s.Value, "`\n") { // all of it becomes text of a sidecar
 			return f.errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
 		}
 		where := "at " + function + " entry"

@@ -10,9 +10,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/untrusted"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -120,13 +123,23 @@ func (s *schedule) locate(ctx context.Context, stderr io.Writer) (err error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	if err == nil {
-		s.target.info.Setting, s.recordedKey = f.Setting, f.Key
-		if s.searched {
-			s.scenario.Expect = f.Key
-		}
+	if err != nil {
+		return err
 	}
-	return err
+	s.target.info.Setting, s.recordedKey = f.Setting, f.Key
+	if s.searched {
+		s.scenario.Expect = f.Key
+	}
+	return checkStored(folder, &s.target.info)
+}
+
+// checkStored checks the settings that were read from a directory. Like a scenario, it may
+// come from a bug report or a shared store.
+func checkStored(dir string, i *campaign.Info) error {
+	if r := untrusted.Check(scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Tags: i.Tags}); r != nil {
+		return fmt.Errorf("%s: the recorded %w", dir, r)
+	}
+	return nil
 }
 
 // prepare makes it ready to run in a target that is built.
@@ -160,7 +173,7 @@ func (s *schedule) read(file string) error {
 	s.path = abs
 	_, err = os.Stat(filepath.Join(filepath.Dir(abs), "failure.json"))
 	s.failure = err == nil
-	s.text, err = os.ReadFile(abs)
+	s.text, err = textfile.Read(abs, sizeLimit(abs))
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s: no input there (name a file, such as .ijongo/FuzzXxx/failures/NAME/input or testdata/fuzz/FuzzXxx/NAME)", file)
 	}
@@ -168,6 +181,15 @@ func (s *schedule) read(file string) error {
 		return err
 	}
 	return campaign.CheckInput(abs, s.text)
+}
+
+// sizeLimit returns how many bytes the file of an input may have. The corpus format of go test
+// takes up to four for a byte of a string, and more for numbers.
+func sizeLimit(path string) int64 {
+	if strings.HasSuffix(path, campaign.ScenarioExt) {
+		return scenario.MaxSize
+	}
+	return 16 * wire.MaxInput
 }
 
 // decode is the flat input of a file in either format.
@@ -214,6 +236,9 @@ func targetOf(ctx context.Context, dir string, stderr io.Writer) (*target, error
 		return nil, nil
 	}
 	if err != nil {
+		return nil, err
+	}
+	if err := checkStored(dir, info); err != nil {
 		return nil, err
 	}
 	info.Dir = info.PackageDir(dir)

@@ -106,7 +106,7 @@ func (t *target) binary(ctx context.Context) (campaign.Target, error) {
 
 // built is the target in a binary.
 func (t *target) built(b *build.Binary) campaign.Target {
-	env := append(t.missingVariables(), wire.EnvKnown+"="+t.info.Passes, abi.EnvDate+"="+cmp.Or(t.info.Date, abi.FixedDate))
+	env := append(t.harnessVariables(), wire.EnvKnown+"="+t.info.Passes, abi.EnvDate+"="+cmp.Or(t.info.Date, abi.FixedDate))
 	return campaign.Target{Binary: b.Path, Dir: t.pkg.Dir, Name: t.name, MemLimit: t.info.MemLimit, Env: env}
 }
 

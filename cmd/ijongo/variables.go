@@ -4,6 +4,9 @@ import (
 	"os"
 	"regexp"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/untrusted"
 )
 
 // secretVariable matches names of variables whose values do not belong in a file that is shared.
@@ -18,7 +21,7 @@ func (t *target) recordVariables() error {
 	names, err := t.variables()
 	for _, name := range names {
 		switch value, set := os.LookupEnv(name); {
-		case !set || checkScenarioVariable(name) != nil:
+		case !set || untrusted.ConfiguresTools(name):
 		case secretVariable.MatchString(name):
 			t.logf("the harness reads $%s, which may be a secret and is not recorded (set it to replay a failure)", name)
 		default:
@@ -28,13 +31,23 @@ func (t *target) recordVariables() error {
 	return err
 }
 
-// missingVariables returns the recorded variables that the user has not set.
-func (t *target) missingVariables() (env []string) {
+// harnessVariables returns the variables that the harness gets beside those of this process: all
+// of a scenario, and of a campaign those that the user has not set. No build sees them.
+func (t *target) harnessVariables() (env []string) {
 	for _, v := range t.info.Env {
 		name, _, _ := strings.Cut(v, "=")
-		if _, set := os.LookupEnv(name); !set && checkScenarioVariable(name) == nil {
+		if _, set := os.LookupEnv(name); (!set || t.scenario != nil) && !untrusted.ConfiguresTools(name) {
 			env = append(env, v)
 		}
 	}
 	return env
+}
+
+// noteBuildVariables says so if a scenario has a variable that only a build would read.
+func (t *target) noteBuildVariables() {
+	for _, v := range t.info.Env {
+		if value, ok := strings.CutPrefix(v, "GOEXPERIMENT="); ok && value != os.Getenv("GOEXPERIMENT") {
+			t.logf("the variables of a scenario do not reach the build (set GOEXPERIMENT=%s in your shell)", quote.Shell(value))
+		}
+	}
 }

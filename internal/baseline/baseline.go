@@ -73,7 +73,7 @@ type File struct {
 
 // Read reads a baseline.
 func Read(name string) (*File, error) {
-	text, err := os.ReadFile(name)
+	text, err := textfile.Read(name, textfile.MaxSize)
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"github.com/bluekeyes/go-gitdiff/gitdiff"
+
+	"github.com/ijongo/ijongo/internal/textfile"
 )
 
 // IsPatch reports whether a revision is the name of a file with a patch.
@@ -25,7 +27,7 @@ func IsPatch(revision string) bool {
 // sincePatch is Since for a patch that has been applied. Only Go files are
 // reverted: of the others it is enough to know that they have changed.
 func sincePatch(dir, name string) (*Base, error) {
-	data, err := os.ReadFile(name)
+	data, err := textfile.Read(name, textfile.MaxSize)
 	if err != nil {
 		return nil, err
 	}

@@ -85,7 +85,7 @@ func (r *reader) readDir(dir string) error {
 			continue
 		}
 		name := filepath.Join(dir, e.Name())
-		word, err := os.ReadFile(name)
+		word, err := textfile.Read(name, textfile.MaxSize)
 		if err != nil {
 			return err
 		}
@@ -101,7 +101,7 @@ func (r *reader) readDir(dir string) error {
 var entry = regexp.MustCompile(`^[^"@]*(?:@(\d*))?[^"]*"(.*)"$`)
 
 func (r *reader) readFile(name string) error {
-	text, err := os.ReadFile(name)
+	text, err := textfile.Read(name, textfile.MaxSize)
 	if err != nil {
 		return err
 	}
