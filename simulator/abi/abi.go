@@ -237,8 +237,8 @@ type Head struct {
 	Summary Summary
 	State   [Machines]State
 	Plan    Plan
-	Pause   uint32 // a futex
-	_       uint32
+	Pause   uint32          // a futex
+	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
 	Desk    [1 << 16]uint64 // belongs to package cluster
 
 	Breakpoint Breakpoint

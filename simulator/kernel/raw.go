@@ -16,11 +16,18 @@ var realCall = syscall.RawSyscall6
 // raw makes the real system call. Nobody else runs meanwhile.
 func raw(a Args) (int, error) {
 	r, _, e := realCall(a.Trap, Locate(a.A), Locate(a.B), Locate(a.C), Locate(a.D), Locate(a.E), Locate(a.F))
-	if e != 0 {
-		return 0, e
+	if e == 0 {
+		return int(r), nil
 	}
-	return int(r), nil
+	if hostLacks != nil && (e == syscall.ENOSPC || e == syscall.EDQUOT || e == syscall.EMFILE || e == syscall.ENFILE) {
+		hostLacks(e)
+	}
+	return 0, e
 }
+
+// hostLacks is called when Linux has no more space or descriptors, which no fault has asked
+// for. It is nil unless the process is part of a cluster.
+var hostLacks func(syscall.Errno)
 
 // atCWD stands for the working directory in calls that take a directory and a name.
 const atCWD = ^uintptr(99)

@@ -27,5 +27,9 @@ func init() {
 func startChild(name string, args []string, attr *syscall.ProcAttr, start starter) (pid int, err error) {
 	defer Leave(Enter())
 	simTie(abi.TieChild)
-	return Machine().Start(name, args, attr, start)
+	pid, err = Machine().Start(name, args, attr, start)
+	if hostLacks != nil && (err == syscall.EAGAIN || err == syscall.ENOMEM || err == syscall.EMFILE) {
+		hostLacks(err.(syscall.Errno))
+	}
+	return pid, err
 }

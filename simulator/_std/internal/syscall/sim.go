@@ -28,8 +28,16 @@ func simLocate(p uintptr) uintptr
 //go:linkname Enter runtime.simOutOfBubble
 func Enter() unsafe.Pointer
 
-//go:linkname Leave runtime.simIntoBubble
-func Leave(unsafe.Pointer)
+// Leave has to be deferred: it keeps a panic of the kernel from reaching the program.
+func Leave(bubble unsafe.Pointer) {
+	if v := recover(); v != nil {
+		abortPanic(v)
+	}
+	simIntoBubble(bubble)
+}
+
+//go:linkname simIntoBubble runtime.simIntoBubble
+func simIntoBubble(unsafe.Pointer)
 
 //go:linkname simSetKernel syscall.simSetKernel
 func simSetKernel(
@@ -55,6 +63,7 @@ func init() {
 	Locate = simLocate
 	n := newNetwork(seed)
 	if number, plan := simPlan(); number >= 0 {
+		watchHost()
 		self.join(n, int(number), plan)
 		simSetAtPanic(self.exit)
 	} else {
