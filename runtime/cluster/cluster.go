@@ -126,6 +126,7 @@ const (
 // digits and hyphens. main is what main would be in a program for it. It is called
 // again after each crash, in a new process unless there is only one ([Cluster.OneProcess]).
 func (c *Cluster) Machine(name string, main func()) {
+	main = orMisuse("Machine", main)
 	c.machines = append(c.machines, machine{name: name, Program: abi.Program{Main: func() {
 		main()
 		fmt.Fprintln(os.Stderr, mainReturns)
@@ -157,7 +158,7 @@ func (c *Cluster) Now() time.Duration { return now() }
 // Client adds a client. One operation is one call of do, which is called again and
 // again, with short pauses, until the last fault is over. Package workload has clients
 // and checks for common data types.
-func (c *Cluster) Client(do func()) { c.clients = append(c.clients, do) }
+func (c *Cluster) Client(do func()) { c.clients = append(c.clients, orMisuse("Client", do)) }
 
 // Always adds a check that has to hold all the time. It is called after each fault,
 // each operation of a client and each message ([Say]), and should not wait.
@@ -187,6 +188,9 @@ func (c *Cluster) WithoutOne(name string, holds func() error) {
 
 // add adds a check, unless it is known to fail.
 func (c *Cluster) add(list *[]check, name string, holds func() error) {
+	if holds == nil {
+		holds = func() error { orMisuse("the check "+name, nil)(); return nil }
+	}
 	if !c.passes(name) {
 		*list = append(*list, check{name, holds})
 	}

@@ -39,7 +39,7 @@ func (c *Cluster) CopyFS(machine, dir string, fsys fs.FS) {
 
 func (c *Cluster) provide(p provision) {
 	if c.running != nil {
-		must(c.checkProvision(p))
+		misused(c.checkProvision(p))
 	}
 	c.provisions = append(c.provisions, p)
 }

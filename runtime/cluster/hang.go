@@ -1,12 +1,14 @@
 package cluster
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -25,6 +27,9 @@ func (r *runner) explainHang() {
 	machine, pid := 0, 0
 	if err == nil {
 		machine, pid, err = r.folder.busy()
+		if own := r.ownHang(machine, pid); own != nil {
+			err = own
+		}
 	}
 	for try := 0; try < 20 && err == nil; try++ {
 		time.Sleep(10 * time.Millisecond)
@@ -47,6 +52,28 @@ func (r *runner) explainHang() {
 	syscall.Kill(pid, syscall.SIGQUIT) // an error means that it has ended: it says nothing then
 	fmt.Fprintf(os.Stderr, "%s:\n%s\n", who, stackIn(output))
 	os.Exit(2)
+}
+
+// ownHang returns an error if ijongo or the host is why a run does not go on: a process that
+// dies before it has joined the cluster, or of SIGKILL, keeps the turn for ever. The machine
+// with the turn has a process unless pid is 0.
+func (r *runner) ownHang(machine, pid int) error {
+	if pid != 0 && wasKilled(pid) {
+		return r.killed(r.roster()[machine])
+	}
+	output, _ := os.ReadFile(r.folder.output()) // a run that has ended meanwhile has not crashed
+	if err := r.crashed(nil, output); err != nil {
+		return err
+	}
+	return r.folder.full()
+}
+
+// wasKilled reports whether a process has died of SIGKILL, and has not been reaped.
+func wasKilled(pid int) bool {
+	const state, exitCode = 0, 49 // fields 3 and 52 in proc_pid_stat(5)
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
+	return len(fields) > exitCode && fields[state] == "Z" && fields[exitCode] == strconv.Itoa(int(syscall.SIGKILL))
 }
 
 // busy finds the machine that has the turn, and its process, in the memory that the

@@ -135,13 +135,6 @@ func (h *harness) await(c check) {
 
 func sleepUntil(at time.Duration) { time.Sleep(at - now()) }
 
-// must ends a run that cannot go on because of the simulation itself.
-func must(err error) {
-	if err != nil {
-		panic("cluster: " + err.Error())
-	}
-}
-
 // work is a client.
 func (h *harness) work(do func(), pause time.Duration) {
 	h.awaitReady()

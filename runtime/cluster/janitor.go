@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
@@ -25,12 +26,8 @@ const envJanitor = abi.EnvPrefix + "JANITOR"
 // memory where that is possible. Containers may share that place, and an ID means nothing
 // outside its namespace, so the names say which that is.
 func folders() string {
-	parent := "/dev/shm"
-	if info, err := os.Stat(parent); err != nil || !info.IsDir() {
-		parent = os.TempDir()
-	}
 	link, _ := os.Readlink("/proc/self/ns/pid") // "pid:[4026531836]", or nothing without namespaces
-	return filepath.Join(parent, fmt.Sprintf("ijongo-run-%010s-", strings.Trim(link, "pid:[]")))
+	return filepath.Join(crash.SharedMemory(), fmt.Sprintf("ijongo-run-%010s-", strings.Trim(link, "pid:[]")))
 }
 
 func folderOf(pid int) folder { return folder(fmt.Sprintf("%s%08d", folders(), pid)) }

@@ -103,9 +103,8 @@ func (h *harness) checkCrash(m int) {
 	if len(h.signs) == 0 {
 		return
 	}
-	tail := tailOf(outputOf(h.shared, m))
-	if all := faultLine.FindAllStringIndex(tail, -1); len(all) > 0 {
-		for _, line := range strings.Split(tail[all[len(all)-1][0]:], "\n") {
+	if report := panicIn(tailOf(outputOf(h.shared, m))); report != "" {
+		for _, line := range strings.Split(report, "\n") {
 			h.checkLine(h.names[m], line)
 		}
 	}

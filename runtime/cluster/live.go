@@ -47,6 +47,7 @@ func (r *runner) begin(j *job, prepare func(*desk)) (*live, error) {
 }
 
 func (r *runner) newLive() *live {
+	r.unplayed = 0
 	r.live = &live{runner: r, head: r.head, desk: deskOf(r.head), over: make(chan struct{})}
 	return r.live
 }

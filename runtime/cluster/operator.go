@@ -70,6 +70,9 @@ func (c *Cluster) Crashed() (machines []string) {
 // Operation adds something that the step "do NAME on MACHINE" of a scenario does, such as to
 // ask a server for a snapshot. It runs on the machine of the clients, in a goroutine of its own.
 func (c *Cluster) Operation(name string, do func(machine string)) {
+	if do == nil {
+		do = func(string) { orMisuse("Operation", nil)() }
+	}
 	c.operationNames, c.operations = append(c.operationNames, name), append(c.operations, do)
 }
 

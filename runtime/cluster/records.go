@@ -9,6 +9,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -164,24 +165,23 @@ func ofCensus(records []wire.Record) (census []wire.Record) {
 	return census
 }
 
-var (
-	faultLine = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
-	number    = regexp.MustCompile(`0x[0-9a-f]+|[0-9]+`)
-)
+var number = regexp.MustCompile(`0x[0-9a-f]+|[0-9]+`)
+
+// panicIn returns the report of a panic or fatal error in a text, or "".
+func panicIn(text string) string {
+	if report := crash.Report(text); strings.HasPrefix(report, "panic: ") || strings.HasPrefix(report, "fatal error: ") {
+		return report
+	}
+	return ""
+}
 
 // lastFault finds why a program has ended, if the Go runtime says it: the first line
-// without its numbers, and the whole report.
+// without its numbers, and the report with the first stack.
 func lastFault(output []byte) (kind, report string) {
 	frames(output, func(text string) {
-		if all := faultLine.FindAllStringIndex(text, -1); len(all) > 0 {
-			at := all[len(all)-1]
-			kind, report = number.ReplaceAllString(text[at[0]:at[1]], "N"), text[at[0]:]
+		if found := panicIn(text); found != "" {
+			report = found
 		}
 	}, func(*abi.Record, string, string) {})
-	if i := strings.Index(report, "\n\ngoroutine "); i > 0 { // the stack of the first goroutine is enough
-		if end := strings.Index(report[i+2:], "\n\n"); end > 0 {
-			report = report[:i+2+end]
-		}
-	}
-	return kind, strings.TrimSpace(report)
+	return number.ReplaceAllString(strings.SplitN(report, "\n", 2)[0], "N"), crash.Brief(report)
 }

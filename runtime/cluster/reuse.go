@@ -37,7 +37,7 @@ func repeat(describe func(*Cluster)) {
 		}
 		must(inside(binary.LittleEndian.Uint64(seed), func() {
 			c, err := newCluster(describe)
-			must(err)
+			misused(err)
 			c.lead()
 		}))
 		_, err := answer.Write(seed[:1])

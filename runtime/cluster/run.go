@@ -14,6 +14,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -28,6 +29,10 @@ type runner struct {
 	head    *abi.Head // of the run in the folder, if there is one
 	live    *live
 	shelf   *shelf
+
+	memLimit int64  // of each process; 0 is none
+	oomKills uint64 // of the host, before the first run
+	unplayed int    // inputs since the latest run began
 
 	// Of a cluster in one process:
 	host     *host     // nil between two runs, unless it searches
@@ -49,8 +54,11 @@ func (r *runner) run(t *testing.T, input []byte) {
 	if err == nil && (r.host == nil || !r.searches) {
 		err = r.clear()
 	}
+	if err == nil {
+		err = r.countInput()
+	}
 	if err != nil {
-		t.Fatalf("cluster.Fuzz: %v", err)
+		fuzz.Abort(t, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err)))
 	}
 	if v != nil {
 		ijon.ViolatedIn(v.check, v.state)
@@ -184,12 +192,17 @@ func (r *runner) verdict(ended *os.ProcessState, err error) (v *violation, outpu
 	if output, err = os.ReadFile(r.folder.output()); err != nil {
 		return nil, nil, err
 	}
+	if err := r.ownFault(ended, output); err != nil {
+		return nil, nil, err
+	}
 	if ijon.Tracing() {
 		if output, err = r.folder.appendLate(output, len(r.machines)); err != nil {
 			return nil, nil, err
 		}
 	}
-	v, err = r.judge(ended, output)
+	if v, err = r.judge(ended, output); v != nil {
+		err = r.folder.full()
+	}
 	return v, output, err
 }
 
@@ -290,6 +303,9 @@ func (r *runner) judge(ended *os.ProcessState, output []byte) (*violation, error
 		return nil, err
 	}
 	lines := strings.SplitN(string(text), "\n", 3)
+	if len(lines) < 3 {
+		return nil, fmt.Errorf("%s is truncated", r.folder.result())
+	}
 	v := &violation{check: lines[0], state: lines[1], detail: lines[2]}
 	if v.state == "" && (v.check == exitCheck || v.check == harnessCheck) {
 		var report string

@@ -10,6 +10,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
@@ -32,6 +33,7 @@ func (c *Cluster) search(f *testing.F) {
 	}
 	var config wire.Config
 	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
+	r.memLimit, r.oomKills = config.MemLimit, crash.OOMKills()
 	r.searches = config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != ""
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.machines {

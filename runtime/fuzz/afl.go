@@ -47,7 +47,7 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature) {
 		ijon.Enable()
 		d := &aflDriver{child: c, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
 		if err := newRunner(caller(fn, signature), nil).loop(t, d); err != nil {
-			t.Fatal(err)
+			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
 		}
 	})
 }

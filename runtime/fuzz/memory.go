@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // limitMemory makes the kernel refuse memory beyond limit bytes. A run that takes
@@ -31,7 +33,11 @@ func limitMemory(limit int64) error {
 	if unused := (data - resident) * int64(os.Getpagesize()); unused > 0 {
 		most += unused
 	}
-	return syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: uint64(most), Max: uint64(most)})
+	err = syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: uint64(most), Max: uint64(most)})
+	if err == syscall.EPERM {
+		return &crash.Error{Lack: crash.Memory, Detail: "ulimit -d is lower than -memlimit", Err: err}
+	}
+	return err
 }
 
 // A gauge reads how much memory is in use between runs, by the target and by

@@ -49,26 +49,34 @@ func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
 }
 
 // loop makes all runs of the driver as subtests of host.
-func (r *runner) loop(host *testing.T, d driver) error {
+func (r *runner) loop(host *testing.T, d driver) (err error) {
+	defer catch(&err)
 	in := inspect(host)
 	defer in.fuzzing()()
 	for !r.last {
 		var sub *testing.T
 		returned := false
 		host.Run("", func(t *testing.T) {
+			defer catch(&err)
 			sub = t
 			r.batch(t, d)
 			returned = true
 		})
+		if err != nil {
+			return err
+		}
 		if sub == nil {
 			return errors.New("testing runs no subtests (a campaign cannot use -test.failfast or -test.skip)")
 		}
 		output := in.takeOutput()
 		if r.open {
 			r.settle(sub.Failed(), sub.Skipped(), output)
+			if err := r.ownFault(); err != nil {
+				return err
+			}
 			d.done(r.input, &r.res)
-		} else if !returned { // while it fuzzes, package testing recovers from every panic
-			return errors.New("the search has panicked between two runs:\n" + output)
+		} else if !returned {
+			return errors.New("the test has ended itself between two runs:\n" + output)
 		}
 	}
 	return d.err()

@@ -40,6 +40,7 @@ type search struct {
 	violated        map[string]int  // states of each oracle
 
 	stats  stats
+	skips  skipping
 	failed error
 	ended  bool
 	leaves bool // the process holds too much memory; another one goes on
@@ -176,6 +177,9 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	again := c.again
 	c.again = false
 	cost := s.account(c, again)
+	if err := s.skips.count(o, len(s.pool.all)); err != nil {
+		s.failed, s.ended = err, true
+	}
 	switch {
 	case o.Fault != wire.OK:
 		// A failing run teaches nothing but its failure.

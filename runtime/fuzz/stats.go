@@ -142,6 +142,7 @@ func (s *search) report() *wire.Stats {
 		Forgotten: ijon.Run{}.Forgotten(nil),
 		Known:     s.stats.known,
 		Costly:    s.stats.costly,
+		Untested:  !s.skips.tested && s.stats.execs > 0,
 		Mutators:  s.maker.Mixture(),
 	}
 	if (ijon.Run{}).CtxAmbiguous() {

@@ -33,9 +33,24 @@ func isBug(report string) bool {
 		return false
 	}
 	invalid := hasPrefix(report, "panic: runtime error: ", "fatal error: fault", "fatal error: unexpected signal")
-	for _, f := range belowPanic(Frames(stacks[0])) {
+	frames := belowPanic(Frames(stacks[0]))
+	if strings.Contains(firstLine(report), "nil pointer dereference") && ofNilCluster(frames) {
+		return false
+	}
+	for _, f := range frames {
 		if o := f.owner(); o == engine || o == user || o == scheduler && invalid {
 			return o != user
+		}
+	}
+	return false
+}
+
+// ofNilCluster reports whether the user has called a method of Cluster that has not got past the
+// methods of that type, as if its receiver were nil.
+func ofNilCluster(frames []Frame) bool {
+	for i, f := range frames {
+		if !strings.HasPrefix(f.Func, module+"/cluster.(*Cluster).") {
+			return i > 0 && f.owner() == user
 		}
 	}
 	return false

@@ -52,6 +52,7 @@ func TestWhoseFault(t *testing.T) {
 		{"started by us", traceback("panic: sync: negative WaitGroup counter", "sync.(*WaitGroup).Done", "created by ~/cluster.(*harness).act in goroutine 1"), theirs},
 		{"a violation", traceback("panic: ijon: violated: always short", "~/cluster.stop", "~.fail", "m.step"), theirs},
 		{"a misuse", traceback("panic: cluster: Kill is for a run", "~/cluster.(*Cluster).harness", "m.serve"), theirs},
+		{"a nil cluster", traceback(invalid, "~/cluster.(*Cluster).passes", "~/cluster.(*Cluster).Violated", "m.serve"), theirs},
 		{"a misused workload", traceback("panic: workload.Register: no Read", "~/workload.(*driver).check", "~/cluster.(*harness).work"), theirs},
 		{"a wrong fuzz function", traceback("panic: testing: unsupported type", "testing.(*F).Fuzz", "~/fuzz.hosted.func1"), theirs},
 		{"their recursion", traceback("fatal error: stack overflow", "internal/syscall.call", "syscall.Write", "m.walk", "m.walk"), theirs},
@@ -68,6 +69,8 @@ func TestWhoseFault(t *testing.T) {
 		{"our mapping", traceback("fatal error: fault\n[signal SIGBUS: bus error code=0x2]", "runtime.throw", "runtime.memmove", "~/cluster.(*desk).load"), Space},
 		{"a thread", traceback("runtime: failed to create new OS thread (have 2 already; errno=11)\nfatal error: newosproc", "m.f"), Processes},
 		{"a thread of C", traceback("runtime/cgo: pthread_create failed: Resource temporarily unavailable\nSIGABRT: abort", "m.f"), Processes},
+		{"the shared file", "ijongo: IJONGO_MACHINE: cannot map /dev/shm/machines\n", Memory},
+		{"said by a child", "--- FAIL: FuzzKV\n    " + (&Error{Lack: Space, Detail: "mkdir"}).Error(), Space},
 		{"the poller", traceback("runtime: epollcreate failed with 24\nfatal error: runtime: netpollinit failed", "m.f"), Descriptors},
 	} {
 		got, e := theirs, new(Error)

@@ -26,10 +26,28 @@ type Error struct {
 }
 
 func (e *Error) Error() string {
-	if e.Lack == "" {
-		return Prefix + "internal error, not a failure of the code under test (please report it): " + e.Detail
+	if e.Detail == "" {
+		return e.Lack.heading()
 	}
-	return Prefix + "the host has run out of " + string(e.Lack) + " (" + e.Lack.remedy() + "): " + e.Detail
+	return e.Lack.heading() + ": " + e.Detail
+}
+
+func (r Resource) heading() string {
+	if r == "" {
+		return Prefix + "internal error, not a failure of the code under test (please report it)"
+	}
+	return Prefix + "the host has run out of " + string(r) + " (" + r.remedy() + ")"
+}
+
+// printedIn returns the [Error] that another process has printed, or nil.
+func printedIn(text string) error {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors} {
+		heading := lack.heading() + ": "
+		if i := strings.Index(text, heading); i >= 0 {
+			return &Error{Lack: lack, Detail: strings.TrimSpace(text[i+len(heading):])}
+		}
+	}
+	return nil
 }
 
 func (e *Error) Unwrap() error { return e.Err }
@@ -66,11 +84,14 @@ func lackIn(text string) Resource {
 	return ""
 }
 
-// Explain returns an error of ijongo's own work as an [Error] if it is due to a lack of
-// resources, and otherwise as it is. It goes by the text, as that of a child process has no type.
+// Explain returns an error of ijongo's own work as an [Error] if it is due to a lack of resources
+// or quotes one, and otherwise as it is. It goes by the text, as that of a child process has no type.
 func Explain(err error) error {
 	if err == nil || errors.As(err, new(*Error)) {
 		return err
+	}
+	if e := printedIn(err.Error()); e != nil {
+		return e
 	}
 	if lack := lackIn(err.Error()); lack != "" {
 		return &Error{Lack: lack, Detail: err.Error(), Err: err}
@@ -91,15 +112,32 @@ func (p Process) Err() error {
 	if p.Killed() && OOMKills() > p.OOMKills {
 		return &Error{Lack: Memory, Detail: "the kernel's OOM killer has ended a process"}
 	}
+	if err := printedIn(p.Output); err != nil {
+		return err
+	}
 	report := Report(p.Output)
 	if report == "" {
-		return nil
+		return unstarted(p.Output)
 	}
 	if lack, detail := p.lack(report); lack != "" {
 		return &Error{Lack: lack, Detail: detail}
 	}
 	if isBug(report) {
 		return &Error{Detail: Brief(report)}
+	}
+	return nil
+}
+
+// unstarted returns an [Error] if the simulator could not get the files with which a process begins.
+func unstarted(output string) error {
+	const prefix = Prefix + "IJONGO_"
+	switch line := firstLine(output[len(before(output, prefix)):]); {
+	case strings.Contains(line, ": cannot map "):
+		return &Error{Lack: Memory, Detail: line[len(Prefix):]}
+	case strings.Contains(line, ": cannot open "):
+		return &Error{Lack: Descriptors, Detail: line[len(Prefix):]}
+	case strings.Contains(line, ": cannot write "):
+		return &Error{Lack: Space, Detail: line[len(Prefix):]}
 	}
 	return nil
 }

@@ -4,16 +4,14 @@ import "strings"
 
 // Report returns the part of the output in which the Go runtime says why it ends the process,
 // or "". A program may also print panics that it recovered, so the part begins with the last
-// such line above the stack of a goroutine.
+// such line above the stack of a goroutine, or the last of all if there is no stack.
 func Report(output string) string {
-	first, last, above := -1, -1, -1
+	last, above := -1, -1
 	for at := 0; at < len(output); {
 		line := firstLine(output[at:])
 		switch {
 		case beginsReport(line):
-			if last = at; first < 0 {
-				first = at
-			}
+			last = at
 		case isHeader(line):
 			above = last
 		}
@@ -22,8 +20,8 @@ func Report(output string) string {
 	switch {
 	case above >= 0:
 		return output[above:]
-	case first >= 0:
-		return output[first:]
+	case last >= 0:
+		return output[last:]
 	}
 	return ""
 }

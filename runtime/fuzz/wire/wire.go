@@ -132,6 +132,7 @@ type Stats struct {
 	Channels  []Channel
 	Known     uint64    `json:",omitempty"` // runs whose failure does not count
 	Costly    uint64    `json:",omitempty"` // runs that did many times the usual work
+	Untested  bool      `json:",omitempty"` // every run was skipped
 	Held      int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs
 	Why       *Why      `json:",omitempty"` // every few seconds, and at the end
 	Steering  *Steering `json:",omitempty"` // of a simulated cluster
