@@ -9,17 +9,38 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
+
+// ownFault returns an error if a target has ended because of ijongo or the host.
+func (p *process) ownFault() error {
+	printed := p.output.String()
+	if err := (crash.Process{Output: printed, State: p.cmd.ProcessState, MemLimit: p.memLimit, OOMKills: p.oomKills}).Err(); err != nil {
+		return err
+	}
+	return crash.Behind(lastWords(printed))
+}
+
+// lastWords returns why a program says that it ends: the message of its panic, or its last
+// line. Errors before that may have been handled.
+func lastWords(printed string) string {
+	if report := crash.Report(printed); report != "" {
+		message, _, _ := strings.Cut(report, "\n\n")
+		return message
+	}
+	printed = strings.TrimSpace(printed)
+	return printed[strings.LastIndexByte(printed, '\n')+1:]
+}
 
 // died returns the outcome of a run that ended the target. Its text begins at the
 // fault, and its key is the same for equal faults.
 func died(state *os.ProcessState, printed string) wire.Outcome {
-	report := faultReport(printed)
+	report := crash.Report(printed)
 	if report == "" {
 		return silent(state, printed)
 	}
-	if outOfMemory.MatchString(report) {
+	if crash.OutOfMemory(report) {
 		return wire.Outcome{Fault: wire.Memory, Key: memoryKey(report), Text: steady(report)}
 	}
 	o := wire.Outcome{Fault: wire.Crash, Key: crashKey(report), Text: steady(report)}
@@ -45,41 +66,17 @@ func silent(state *os.ProcessState, printed string) wire.Outcome {
 }
 
 var (
-	faultLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |SIG[A-Z]+: |runtime: goroutine stack exceeds|WARNING: DATA RACE)`)
-	// The Go runtime prints this when the kernel gives it no more memory. Its garbage
-	// collector uses what it got for a queue without a look.
-	outOfMemory = regexp.MustCompile(`^fatal error: .*(out of memory|cannot allocate memory)|` +
-		`^SIGSEGV: .*\nPC=.* addr=0x[0-9a-f]{1,4}\n\ngoroutine 0 .*\nruntime\.\(\*spanQueue\)`)
-
 	// An annotation that fails on a goroutine of its own ends the process.
 	violation = regexp.MustCompile(`^panic: ijon: violated: (.+?)(?: \(\S+:[0-9]+:[0-9]+\))?(?: \[recovered\])?\n`)
 
 	address   = regexp.MustCompile(`0x[0-9a-f]{2,}\??`)
 	number    = regexp.MustCompile(`[0-9]+`)
 	routine   = regexp.MustCompile(`(?m)^goroutine [0-9]+ (gp=\S+ m=\S+ (mp=\S+ )?)?\[`)
-	running   = regexp.MustCompile(`(?m)^goroutine [1-9]`) // not the stack of the Go runtime itself
 	creator   = regexp.MustCompile(`(?m)^(created by .* in goroutine )[0-9]+$`)
 	arguments = regexp.MustCompile(`(?m)^(\S.*)\((?:[^()\n]|\{[^}\n]*\})*\)$`)
 	register  = regexp.MustCompile(`(?m)^[a-z][a-z0-9]{1,5} +0x[0-9a-f]+\n`)
 	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/cluster\.(Fuzz|stop|observe|\(\*Cluster\)\.serve)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
-	frame     = regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(\S+):([0-9]+)`)
 )
-
-// faultReport returns the part of the output in which the Go runtime says why it ends
-// the process. A program may also print panics that it recovered, so the part begins
-// with the last such line above the stack of a goroutine.
-func faultReport(printed string) string {
-	starts := faultLine.FindAllStringIndex(printed, -1)
-	if len(starts) == 0 {
-		return ""
-	}
-	for i := len(starts) - 1; i >= 0; i-- {
-		if routine.MatchString(printed[starts[i][0]:]) {
-			return printed[starts[i][0]:]
-		}
-	}
-	return printed[starts[0][0]:]
-}
 
 // crashKey returns the first line of a report without its numbers, and the first
 // function of the user on the stack.
@@ -110,14 +107,13 @@ var notUsers = []string{
 }
 
 func userFrame(report string) string {
-	at := running.FindStringIndex(report)
-	if at == nil {
+	stacks := crash.Stacks(report)
+	if len(stacks) == 0 {
 		return ""
 	}
-	stack, _, _ := strings.Cut(report[at[0]:], "\n\n") // of the first goroutine
-	for _, f := range frame.FindAllStringSubmatch(stack, -1) {
-		if !slices.ContainsFunc(notUsers, func(begin string) bool { return strings.HasPrefix(f[1], begin) }) {
-			return fmt.Sprintf("%s (%s:%s)", f[1], path.Base(f[2]), f[3])
+	for _, f := range crash.Frames(stacks[0]) {
+		if !f.Creator && !slices.ContainsFunc(notUsers, func(begin string) bool { return strings.HasPrefix(f.Func, begin) }) {
+			return fmt.Sprintf("%s (%s)", f.Func, path.Base(f.Pos))
 		}
 	}
 	return ""

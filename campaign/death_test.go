@@ -6,6 +6,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -50,12 +51,12 @@ example.com/m.f()
 		{"no stack", "fatal error: out of memory", "fatal error: out of memory"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			if got := crashKey(faultReport(tt.printed)); got != tt.key {
+			if got := crashKey(crash.Report(tt.printed)); got != tt.key {
 				t.Errorf("key %q\nwant %q", got, tt.key)
 			}
 		})
 	}
-	if r := faultReport("PASS\n"); r != "" {
+	if r := crash.Report("PASS\n"); r != "" {
 		t.Errorf("fault report of a passing test: %q", r)
 	}
 }

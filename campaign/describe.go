@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -76,9 +77,11 @@ func undescribed(t Target, p *process) error {
 	switch {
 	case p.unreadable != nil:
 		return p.unreadable
+	case p.ownFault() != nil:
+		return p.ownFault()
 	case strings.Contains(printed, "testing: warning: no tests to run"):
 		return &TargetError{What: fmt.Sprintf("the target has no fuzz function %s", t.Name)}
-	case faultReport(printed) != "":
+	case crash.Report(printed) != "":
 		return &TargetError{"the target panicked " + before, printed}
 	case !p.cmd.ProcessState.Success():
 		return &TargetError{fmt.Sprintf("the target ended %s (%v)", before, p.cmd.ProcessState), printed}

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -52,12 +53,14 @@ type process struct {
 	output     output
 	ended      chan struct{} // closed when the target has ended and all its output was read
 	unreadable error         // why reading messages ended early
+	memLimit   int64
+	oomKills   uint64 // of the host, before it started
 }
 
 // launch starts the target in the mode of config. It counts coverage in the file
 // coverage, which may be nil.
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
-	p := &process{ended: make(chan struct{})}
+	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills()}
 	config.Target, config.MemLimit = t.Name, t.MemLimit
 	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {

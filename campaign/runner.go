@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -131,7 +132,8 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 				return r.death(before)
 			}
 			if m.Error != "" {
-				return wire.Outcome{}, errors.New("the target cannot run the input: " + m.Error)
+				r.fresh()
+				return wire.Outcome{}, crash.Explain(errors.New("the target cannot run the input: " + m.Error))
 			}
 			if m.Covered != nil && r.first != nil {
 				r.first(m.Covered)
@@ -161,7 +163,7 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			waited := time.Since(begin)
 			used := waited - max(0, starved(r.p.cmd.Process.Pid)-waitedBefore)
 			if used >= r.Timeout {
-				return r.hang(), nil
+				return r.hang()
 			}
 			if waited > busyFactor*r.Timeout {
 				r.p.kill()
@@ -195,17 +197,23 @@ func (r *Runner) death(before uint64) (wire.Outcome, error) {
 	if p.unreadable != nil {
 		return wire.Outcome{}, p.unreadable
 	}
+	if err := p.ownFault(); err != nil {
+		return wire.Outcome{}, err
+	}
 	if !begun {
 		return wire.Outcome{}, fmt.Errorf("%w (%v)", errIdle, &TargetError{p.cmd.ProcessState.String(), p.output.String()})
 	}
 	return died(p.cmd.ProcessState, p.output.String()), nil
 }
 
-func (r *Runner) hang() wire.Outcome {
-	r.p.dump()
-	text := hangText(r.Timeout, r.p.output.String())
+func (r *Runner) hang() (wire.Outcome, error) {
+	p := r.p
+	p.dump()
 	r.fresh()
-	return wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: text}
+	if err := p.ownFault(); err != nil {
+		return wire.Outcome{}, err
+	}
+	return wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: hangText(r.Timeout, p.output.String())}, nil
 }
 
 // hangKey is the key of all hangs.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -196,6 +197,7 @@ func (s *search) receive(e event) {
 	switch {
 	case e.stats != nil:
 		s.cover.forgot(e.stats.Forgotten)
+		s.noteUntested(e)
 		s.tally.receive(e.worker, *e.stats)
 		s.tally.receiveAFL(e.worker, e.afl)
 	case e.find != nil:
@@ -220,6 +222,13 @@ func (s *search) receive(e event) {
 		}
 		s.fail(e.err)
 		s.fail(s.addPending()) // crashes of the last instance
+	}
+}
+
+// noteUntested warns if the first worker ends without a run that was not skipped.
+func (s *search) noteUntested(e event) {
+	if e.worker == 0 && e.stats.Done && e.stats.Untested {
+		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.stats.Execs, "run"))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -86,7 +87,11 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	case end.held > 0:
 		w.events <- event{worker: w.index, held: end.held}
 		return w.exhausted(), nil
-	case runs == 0:
+	}
+	if err := p.ownFault(); err != nil {
+		return true, err
+	}
+	if runs == 0 {
 		return false, w.diedIdle(p)
 	}
 	return w.suspect(w.outcome(p, end, input), causes, runs)
@@ -150,7 +155,7 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.InCorpus:
 		end.problem = fmt.Errorf("%s (%s)", m.Error, resume(w.Folder.Dir))
 	case m.Error != "":
-		end.problem = errors.New(m.Error)
+		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
 		if !w.KeepGoing {
 			end.done = true
