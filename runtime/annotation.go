@@ -72,6 +72,7 @@ type Annotation struct {
 	Package string // import path; empty for a declared one
 	Expr    string // as written; empty if the name says it all
 	Cap     int    `json:",omitempty"` // distinct values before a set only observes; 0 is the default
+	Until   bool   `json:",omitempty"` // each value is followed by a call of [Until]
 	From    Origin `json:",omitempty"` // empty for a directive and for a declared one
 	Clauses
 }

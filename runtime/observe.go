@@ -169,6 +169,9 @@ func Until(id ID, by uint64, ok bool) {
 	if on && ok {
 		retire(id, by)
 	}
+	if on && observer.Visit != nil {
+		visitRecord(id, by)
+	}
 }
 
 // Cover hits a named coverage bin.

@@ -15,6 +15,7 @@ type slotMap struct {
 	value   [numSlots]uint64
 	event   [numSlots]uint32 // in which it got its value
 	retired [numSlots]uint32 // whether until was true
+	unseen  [numSlots]bool   // the observer has yet to hear of the value
 	touched list             // slots with a value
 }
 
@@ -23,6 +24,7 @@ func (s *slotMap) clear() {
 		i := s.touched.at(k)
 		atomic.StoreUint64(&s.value[i], 0)
 		atomic.StoreUint32(&s.retired[i], 0)
+		s.unseen[i] = false
 	}
 	s.touched.empty()
 }
@@ -138,7 +140,7 @@ func raise(id ID, by, ord uint64) {
 			slots.touched.add(uint64(i))
 		}
 		if tracing() || observer.Visit != nil {
-			reportRecord(id, by, ord)
+			reportRecord(i, id, by, ord)
 		}
 		return
 	}
@@ -146,7 +148,7 @@ func raise(id ID, by, ord uint64) {
 
 // reportRecord tells the timeline and the observer of a better value. Of a property, the
 // observer hears only near misses, so that its name stands for the property being true.
-func reportRecord(id ID, by, ord uint64) {
+func reportRecord(slot int, id ID, by, ord uint64) {
 	a := describe(id)
 	if a.Verb.hasNearMisses() && by == nearKey {
 		reportNear(&a, ord)
@@ -155,9 +157,24 @@ func reportRecord(id ID, by, ord uint64) {
 	if tracing() {
 		traceSlot(id, by, ord)
 	}
-	if observer.Visit != nil && !a.Verb.hasNearMisses() {
-		visitWith(id, Visit{Value: a.Format(ord), By: by, Holds: true, Rank: ord})
+	if observer.Visit == nil || a.Verb.hasNearMisses() {
+		return
 	}
+	// A fault at the visit may end the process, so the condition of until is evaluated first.
+	if slots.unseen[slot] = true; !a.Until {
+		visitRecord(id, by)
+	}
+}
+
+// visitRecord tells the observer of the value of (id, by), unless it has heard of that.
+func visitRecord(id ID, by uint64) {
+	i := slots.find(id, by)
+	if i < 0 || !slots.unseen[i] {
+		return
+	}
+	slots.unseen[i] = false
+	ord := atomic.LoadUint64(&slots.value[i])
+	visitWith(id, Visit{Value: describe(id).Format(ord), By: by, Holds: true, Rank: ord, Retired: atomic.LoadUint32(&slots.retired[i]) == 1})
 }
 
 // retire marks the slot of (id, by), if it has a value.

@@ -9,6 +9,8 @@ type Visit struct {
 
 	// Rank orders the records of max and its like: a better one has a higher rank. It is 0 for other visits.
 	Rank uint64
+	// Retired says of a record that the condition of [Until] has been true for its instance.
+	Retired bool
 }
 
 // An Observer hears of each visit. It is for a simulator that injects faults at protocol

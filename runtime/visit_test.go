@@ -1,6 +1,7 @@
 package ijon
 
 import (
+	"fmt"
 	"reflect"
 	"testing"
 )
@@ -46,14 +47,33 @@ func TestObserverHearsEachVisit(t *testing.T) {
 		visitedGroup.Sample(1, 0, 1)
 	})
 	want := []Visit{
-		{"visited cover", "", 0, false, 0}, {"visited cover", "", 0, false, 0},
-		{"visited set", "x, true", 7, true, 0},
-		{"visited max", "3", 0, true, 4}, {"visited max", "4", 0, true, 5},
-		{"visited.role", "follower", 1, true, 0},
-		{"visited.role", "leader", 1, true, 0}, {"visited.change", "follower=>leader", 1, false, 0},
+		{"visited cover", "", 0, false, 0, false}, {"visited cover", "", 0, false, 0, false},
+		{"visited set", "x, true", 7, true, 0, false},
+		{"visited max", "3", 0, true, 4, false}, {"visited max", "4", 0, true, 5, false},
+		{"visited.role", "follower", 1, true, 0, false},
+		{"visited.role", "leader", 1, true, 0, false}, {"visited.change", "follower=>leader", 1, false, 0, false},
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %v\nwant %v", got, want)
+	}
+}
+
+// A fault at a visit may end the process, so the visit has to know already what until says.
+func TestARecordIsVisitedWithItsUntil(t *testing.T) {
+	id := Declare(VerbMin, "visited until")
+	declared.all[int(id)-len(injected.Annotations)].Until = true
+	got, _ := underObserver(func() {
+		for _, v := range []uint64{5, 6, 3, 2} {
+			MinUint(id, 7, v)
+			Until(id, 7, v == 3)
+		}
+	})
+	var values []string
+	for _, v := range got {
+		values = append(values, fmt.Sprint(v.Value, " ", v.Retired))
+	}
+	if want := []string{"5 false", "3 true", "2 true"}; !reflect.DeepEqual(values, want) {
+		t.Errorf("got %q, want %q", values, want)
 	}
 }
 

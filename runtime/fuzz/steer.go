@@ -51,9 +51,16 @@ func (s *steered) next() ([]byte, bool) {
 // adopt takes the entries that the steerer wants from the front of the queue.
 func (s *steered) adopt() {
 	for ; len(s.queue) > 0 && s.queue[0].Name != ""; s.queue = s.queue[1:] {
-		if data, ok := s.pool.read(s.queue[0]); ok && !s.steerer.Adopt(data) {
+		data, ok := s.pool.read(s.queue[0])
+		if !ok {
+			continue
+		}
+		if !s.steerer.Adopt(data) {
 			return
 		}
+		e := new(entry)
+		e.Data = data
+		s.pool.keep(e, finds{channelArchive: 1}) // as the steerer's own, so that reports count it
 	}
 }
 

@@ -7,7 +7,7 @@ type SteerMode string
 const (
 	SteerOn    SteerMode = "on"    // they are places to strike, and the search goes on from the rare ones
 	SteerBlind SteerMode = "blind" // they are places to strike, chosen at random; for measurements
-	SteerCheck SteerMode = "check" // as SteerOn, and each whole run is compared with its replay; for tests
+	SteerCheck SteerMode = "check" // as SteerOn, and each steered run is compared with its replay; for tests
 	SteerOff   SteerMode = "off"   // nothing
 )
 
@@ -22,8 +22,16 @@ type Steering struct {
 	Adopted  uint64 // scenarios of other workers, shards or campaigns that it has gone on from
 
 	Topics []Topic `json:",omitempty"` // by name
-	Note   string  `json:",omitempty"` // why there are no snapshots
+	Note   string  `json:",omitempty"` // why there are no snapshots, or why the latest was refused
+
+	Runs     uint64 // steered ones; the others are random
+	Compared uint64 // steered runs that were compared with their replay
+	Differed uint64 // those that were not equal to it
+	Differs  string `json:",omitempty"` // the scenario of the first one
 }
+
+// UnstableSteering is in Stats.Unstable if a steered run has differed from its replay.
+const UnstableSteering = "a steered run and its replay"
 
 // A Topic is an annotation, item or system call whose values are states.
 type Topic struct {
@@ -34,7 +42,8 @@ type Topic struct {
 	Led     uint64 `json:",omitempty"` // new states that have come after those
 
 	// Of max and its like:
-	Best  string `json:",omitempty"` // the record
-	Rank  uint64 `json:",omitempty"` // a better record has a higher one
-	Steps int    `json:",omitempty"` // of the scenario that has set it
+	Best    string `json:",omitempty"` // the record of all runs, steered or not
+	Rank    uint64 `json:",omitempty"` // a better record has a higher one
+	Steps   int    `json:",omitempty"` // of a scenario that ends at it, if the search has one
+	Retired bool   `json:",omitempty"` // the condition of its until has been true
 }

@@ -17,6 +17,8 @@ type atlas struct {
 	cells  []*cell // but for records, which are on their ladders
 	wants  Wants
 	trips  int
+
+	retired int // instances in wants
 }
 
 type topic struct {
@@ -34,8 +36,8 @@ type topic struct {
 type cell struct {
 	topic *topic
 	value string
-	slot  int    // in Wants.states; for a call its index in abi.RareCalls
-	rank  uint64 // of a record
+	slot  int // in Wants.states; for a call its index in abi.RareCalls
+	score     // of a record
 
 	ways   []*way
 	stored int // ways that the corpus has got
@@ -138,12 +140,12 @@ func (a *atlas) cell(t *topic, value string) (c *cell, fresh bool) {
 
 // locate returns the cell of any visit, and whether it is new or a record. It is nil if the
 // search does not keep that state.
-func (a *atlas) locate(name, value string, rank uint64) (c *cell, fresh bool) {
+func (a *atlas) locate(name, value string, record score) (c *cell, fresh bool) {
 	switch t := a.named[name]; {
-	case t == nil:
+	case t == nil, t.Ranked && !a.wants.guides(t.slot, record.by):
 		return nil, false
 	case t.Ranked:
-		c, fresh = t.ladder.level(value, rank)
+		c, fresh = t.ladder.level(value, record)
 		a.wants.topics[t.slot].best = t.ladder.top().rank
 		return c, fresh
 	default:
@@ -231,6 +233,9 @@ func (c *cell) way() (best *way) {
 	}
 	return best
 }
+
+// value returns that of the state at which the way ends.
+func (w *way) value() string { return w.Steps[len(w.Steps)-1].When.Value }
 
 // price prefers ways that have had few tries, and short ones.
 func (w *way) price() float64 { return float64(w.tries+1) * math.Sqrt(w.cost+1) }

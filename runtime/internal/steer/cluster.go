@@ -53,6 +53,7 @@ type Topic struct {
 	Call    bool // a rare system call
 	Func    bool // the entry of a function; its name begins with ijon.FuncPrefix
 	Ranked  bool // its values are records
+	Falls   bool // a smaller one is better
 	Valued  bool // each visit has a value
 	Changes bool // its state is that the value changes
 	Spans   bool // it crosses instances on two machines

@@ -27,7 +27,8 @@
 // Chains (ladder.go) are short trips from the best records of a max, and from rare states, that
 // look for the next step. The one that has been barren for the least time goes first. A trip that
 // sets a record is frozen there and goes on, so the cost of a chain is the sum of its steps and
-// not their product. A chain ends at some 380 steps, the length of a scenario.
+// not their product. A chain ends at some 380 steps, the length of a scenario, or when the
+// until of its annotation has been true: from then on the records of that instance are no states.
 //
 // Scatter trips begin with a new cluster, strike at states that are chosen at random, and play
 // the recovery. They wait for nothing rare and play no way again, so they strike more often

@@ -2,7 +2,10 @@ package steer
 
 import (
 	"math"
+	"sort"
+	"strconv"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 )
 
@@ -17,13 +20,19 @@ type ladder struct {
 	stride uint64
 	streak int
 
-	hints   []try // that have led to records, the latest last
-	pending *way  // from the corpus; its rank is known only when it has been played
+	hints   []try  // that have led to records, the latest last
+	pending []*way // from the corpus, the best last; a rank is known only when its way has been played
+
+	// Of all runs, also the random ones:
+	best    string
+	rank    uint64
+	retired bool // the until of some instance has been true
 }
 
 const (
 	maxLevels  = 3
 	maxHints   = 3
+	maxPending = maxLevels * maxWays
 	longStreak = 4
 
 	// A ladder of more than manyRecords is probably endless, as that of a term is. It still gets
@@ -62,25 +71,103 @@ func (l *ladder) top() *cell {
 
 // level returns the cell of a rank, and whether that is a record. It is nil for a lower rank
 // that is not on the ladder.
-func (l *ladder) level(value string, rank uint64) (c *cell, record bool) {
+func (l *ladder) level(value string, s score) (c *cell, record bool) {
 	for _, c := range l.levels {
-		if c.rank == rank {
+		if c.rank == s.rank {
 			return c, false
 		}
 	}
-	if rank <= l.top().rank {
+	if s.rank <= l.top().rank {
 		return nil, false
 	}
 	if len(l.levels) == maxLevels {
 		l.levels = append(l.levels[:0], l.levels[1:]...)
 	}
-	c = &cell{topic: l.topic, value: value, rank: rank, tries: tries{broad: true}}
+	c = &cell{topic: l.topic, value: value, score: s, tries: tries{broad: true}}
 	if l.levels = append(l.levels, c); !l.endless() {
 		l.fruitless = 0
 	}
 	l.topic.values[value] = nil // it is known, for Adopt
 	l.topic.states++
+	if s.rank > l.rank {
+		l.best, l.rank = value, s.rank
+	}
+	for len(l.pending) > 0 && !l.better(l.pending[0].value(), value) {
+		l.pending = l.pending[1:]
+	}
 	return c, true
+}
+
+// better reports whether one value is better than another. The corpus has no ranks.
+func (l *ladder) better(a, b string) bool {
+	x, errX := strconv.ParseFloat(a, 64)
+	y, errY := strconv.ParseFloat(b, 64)
+	if l.topic.Falls {
+		x, y = y, x
+	}
+	return errX == nil && errY == nil && x > y
+}
+
+// adopt adds a way from the corpus, if it promises a record. The best one may no longer lead
+// there, so some others are kept.
+func (l *ladder) adopt(w *way) {
+	if _, known := l.topic.values[w.value()]; known || w.value() == "" || l.better(l.top().value, w.value()) {
+		return
+	}
+	l.pending, l.fruitless = append(l.pending, w), 0
+	sort.SliceStable(l.pending, func(i, j int) bool { return l.better(l.pending[j].value(), l.pending[i].value()) })
+	if len(l.pending) > maxPending {
+		l.pending = l.pending[1:]
+	}
+}
+
+// nextPending removes the best way from the corpus, and returns it.
+func (l *ladder) nextPending() *way {
+	w := l.pending[len(l.pending)-1]
+	l.pending = l.pending[:len(l.pending)-1]
+	return w
+}
+
+// Note takes the best value that an instance of a ranked topic has had in a run, steered or not.
+func (s *Search) Note(v ijon.Visit) {
+	t := s.named[v.Name]
+	if t == nil || !t.Ranked {
+		return
+	}
+	if l := t.ladder; v.Rank >= l.rank {
+		l.best, l.rank = v.Value, v.Rank
+	}
+	s.retire(t, scoreOf(&v))
+}
+
+// retire stops the records of an instance from guiding, if its until has been true. Those of
+// other instances go on, from the levels that are left.
+func (s *Search) retire(t *topic, record score) {
+	w := &s.wants
+	if !record.last || !t.Ranked || !w.guides(t.slot, record.by) {
+		return
+	}
+	if s.retired == retiredSlots/2 {
+		w.topics[t.slot].retired = true
+	} else {
+		i, key := w.instance(t.slot, record.by)
+		w.retired[i] = key
+		s.retired++
+	}
+	l := t.ladder
+	left := l.levels[:0]
+	for _, c := range l.levels {
+		if w.guides(t.slot, c.by) {
+			left = append(left, c)
+			continue
+		}
+		for _, way := range c.ways {
+			s.cluster.Drop(way.key)
+		}
+		c.ways = nil // which ends a burst
+	}
+	l.levels, l.retired = left, true
+	w.topics[t.slot].best = l.top().rank
 }
 
 // bar returns the least rank at which a trip is to stop. One that climbs the ladder stops at
@@ -137,5 +224,5 @@ func (l *ladder) ready() bool {
 			return true
 		}
 	}
-	return l.pending != nil
+	return len(l.pending) > 0
 }

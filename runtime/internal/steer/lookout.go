@@ -16,7 +16,7 @@ import (
 type Lookout struct {
 	Wants
 
-	reached  [topicSlots]uint64 // the best rank of the run
+	reached  [topicSlots]score // the best of the run
 	claimed  glimpse
 	glimpses int
 	glimpsed [maxGlimpses]glimpse // new states, claimed or not
@@ -30,12 +30,15 @@ type Wants struct {
 	novel  bool // new states are wanted
 	topics [topicSlots]topicSlot
 	states [stateSlots]stateSlot
+
+	retired [retiredSlots]uint64 // the instances whose records no longer count
 }
 
 const (
 	// The tables are at most half full.
-	topicSlots = 1 << 11
-	stateSlots = 1 << 12
+	topicSlots   = 1 << 11
+	stateSlots   = 1 << 12
+	retiredSlots = 1 << 10
 
 	maxGlimpses = 32  // between two pauses; the others are still new when they come again
 	maxText     = 160 // of a name or value
@@ -50,8 +53,9 @@ type topicSlot struct {
 	spans   bool // only the harness sees all its visits, so none can claim a step
 
 	// Of records:
-	bar  uint64 // the least wanted rank
-	best uint64 // of the search
+	retired bool   // for all instances
+	bar     uint64 // the least wanted rank
+	best    uint64 // of the search
 }
 
 // A stateSlot is a known state, by stateKey.
@@ -60,9 +64,18 @@ type stateSlot struct {
 	wanted, seen bool
 }
 
+// A score is the rank of a record, and the instance that has set it.
+type score struct {
+	rank, by uint64
+	last     bool // the condition of until has been true
+}
+
+func scoreOf(v *ijon.Visit) score { return score{v.Rank, v.By, v.Retired} }
+
 // A glimpse is a visit as text.
 type glimpse struct {
-	key, rank           uint64
+	score
+	key                 uint64
 	step                int // whose cue the harness was waiting for
 	nameSize, valueSize int
 	name, value         [maxText]byte
@@ -103,6 +116,22 @@ func (w *Wants) state(key uint64) int {
 	return int(i)
 }
 
+// instance is like topic, for an instance of a ranked topic. It also returns the key.
+func (w *Wants) instance(topic int, by uint64) (slot int, key uint64) {
+	key = ijon.HashUint(w.topics[topic].key, by) | 1
+	i := spread(key) % retiredSlots
+	for w.retired[i] != key && w.retired[i] != 0 {
+		i = (i + 1) % retiredSlots
+	}
+	return int(i), key
+}
+
+// guides reports whether the records of an instance still count.
+func (w *Wants) guides(topic int, by uint64) bool {
+	i, _ := w.instance(topic, by)
+	return w.retired[i] == 0 && !w.topics[topic].retired
+}
+
 // Reset prepares the lookout for a new run, in which it notes nothing.
 func (l *Lookout) Reset() {
 	if l.On {
@@ -124,10 +153,10 @@ func (l *Lookout) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 		return false
 	}
 	if seen.Rank != 0 {
-		if seen.Rank <= l.reached[i] {
+		if seen.Rank <= l.reached[i].rank || !l.guides(i, seen.By) {
 			return false
 		}
-		if l.reached[i] = seen.Rank; seen.Rank > t.best {
+		if l.reached[i] = scoreOf(seen); seen.Rank > t.best {
 			l.glimpse(v.Name, seen, step)
 		}
 		return seen.Rank >= t.bar
@@ -161,7 +190,7 @@ func (l *Lookout) glimpse(key uint64, seen *ijon.Visit, step int) {
 }
 
 func (g *glimpse) set(key uint64, seen *ijon.Visit, step int) {
-	g.key, g.rank, g.step = key, seen.Rank, step
+	g.key, g.score, g.step = key, scoreOf(seen), step
 	g.nameSize, g.valueSize = copy(g.name[:], seen.Name), copy(g.value[:], seen.Value)
 }
 

@@ -16,6 +16,7 @@ import (
 type model struct {
 	secret    []scenario.Verb
 	snapshots map[string]*world // nil: it cannot fork
+	until     int               // the step from which its until is true, or 0
 
 	now    *world
 	opened bool
@@ -126,7 +127,7 @@ func (m *model) next() ijon.Visit {
 	case w.tick == 50 || w.tick == w.due:
 		w.step++
 		m.opened = m.opened || w.step > len(m.secret)
-		return ijon.Visit{Name: "step", Value: strconv.Itoa(w.step), Rank: uint64(w.step)}
+		return ijon.Visit{Name: "step", Value: strconv.Itoa(w.step), Rank: uint64(w.step), Retired: m.until > 0 && w.step >= m.until}
 	case w.tick%100 == 0:
 		return ijon.Visit{Name: "seldom"}
 	}

@@ -29,7 +29,7 @@ type Find struct {
 	Scenario *scenario.Scenario
 }
 
-// A burst is some trips along one way. They repay the cost of playing it again.
+// A burst is some trips along one way. They repay the cost of playing it again. The zero value is none.
 type burst struct {
 	cell *cell
 	way  *way
@@ -75,11 +75,8 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 	if t.arm == armChain && t.found && (t.climbs != nil || s.Goal) {
 		s.shares.climbed()
 	}
-	if b := &s.bursts[t.arm]; t.start != nil {
-		b.debt += 2*t.replayed - (t.cost - t.replayed)
-		if t.found || t.start.way() == nil {
-			b.debt = 0
-		}
+	if t.start != nil {
+		s.bursts[t.arm] = s.bursts[t.arm].after(t)
 	}
 	if t.account != nil {
 		t.account.charge(t.cost, t.found)
@@ -88,6 +85,18 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 		t.climbs.stalled()
 	}
 	return t.s, s.finds, nil
+}
+
+// after returns what is left of a burst after a trip from a state. That begins a new one if it has
+// taken another way.
+func (b burst) after(t *trip) burst {
+	if b.way != t.along {
+		b = burst{cell: t.start, way: t.along}
+	}
+	if b.debt += 2*t.replayed - (t.cost - t.replayed); b.debt <= 0 || t.found || t.start.way() == nil {
+		return burst{}
+	}
+	return b
 }
 
 // plan chooses where the next trip of an arm begins, and how long it is.
@@ -111,14 +120,11 @@ func (s *Search) plan(due arm) *trip {
 
 // depart lets a trip continue its arm's burst, or begin one at the chosen state.
 func (s *Search) depart(t *trip, choose func() *cell) {
-	b := &s.bursts[t.arm]
-	if b.debt <= 0 || !b.cell.has(b.way) {
-		if *b = (burst{cell: choose()}); b.cell == nil {
-			return
-		}
-		b.way = b.cell.way()
+	if b := s.bursts[t.arm]; b.cell != nil && b.cell.has(b.way) {
+		t.start, t.along = b.cell, b.way
+	} else if t.start = choose(); t.start != nil {
+		t.along = t.start.way()
 	}
-	t.start, t.along = b.cell, b.way
 }
 
 func (c *cell) has(w *way) bool {
@@ -154,8 +160,8 @@ func (s *Search) leastLoaded() (least *cell) {
 func (s *Search) planChain(t *trip) bool {
 	s.depart(t, func() *cell {
 		l, c := s.nextChain()
-		if l != nil && l.pending != nil {
-			t.climbs, t.along, l.pending = l, l.pending, nil
+		if l != nil && len(l.pending) > 0 {
+			t.climbs, t.along = l, l.nextPending()
 			return nil
 		}
 		if l != nil {
@@ -243,9 +249,7 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 	w := s.newWay(from, n, t.trigger(when.Value), nil, 0)
 	w.foreign, w.stored = true, true
 	if t.Ranked {
-		if _, known := t.values[when.Value]; !known && (t.ladder.pending == nil || len(t.ladder.pending.Steps) <= n+1) {
-			t.ladder.pending, t.ladder.fruitless = w, 0
-		}
+		t.ladder.adopt(w)
 	} else if c, _ := s.cell(t, when.Value); c != nil && s.offer(c, w) {
 		c.stored++
 	}
@@ -255,15 +259,19 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 // Describe adds the state of the search to a report.
 func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	all := s.stats
+	all.Runs = uint64(s.trips)
 	for _, t := range s.topics {
 		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.struck, Strikes: t.strikes, Led: t.led}
-		if t.Ranked {
-			top := t.ladder.top()
-			if topic.Best, topic.Rank = top.value, top.rank; len(top.ways) > 0 {
+		if t.Call { // only a strike shows that it has come
+			topic.States = t.struck
+		}
+		if l := t.ladder; l != nil {
+			topic.Best, topic.Rank, topic.Retired = l.best, l.rank, l.retired
+			if top := l.top(); top.rank == l.rank && len(top.ways) > 0 {
 				topic.Steps = len(top.ways[0].Steps)
 			}
 		}
-		all.States, all.Struck, all.Strikes = all.States+t.states, all.Struck+t.struck, all.Strikes+t.strikes
+		all.States, all.Struck, all.Strikes = all.States+topic.States, all.Struck+t.struck, all.Strikes+t.strikes
 		all.Topics = append(all.Topics, topic)
 	}
 	r.Steering, r.Arms, r.Cells = &all, s.shares.describe(), all.States

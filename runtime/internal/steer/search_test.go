@@ -165,7 +165,7 @@ func TestStrikesKeepToMostDown(t *testing.T) {
 
 func lookoutWith(name string) (*Lookout, *abi.Visit, *ijon.Visit) {
 	a, l := newAtlas(modelTopics), new(Lookout)
-	a.locate(name, "", 0)
+	a.locate(name, "", score{})
 	l.Want(&a.wants)
 	return l, &abi.Visit{Name: Key(name)}, &ijon.Visit{Name: name}
 }

@@ -274,11 +274,12 @@ func (t *trip) stopped(stop Stop) {
 		if claimed, v := l.claimed.text(); stop.Claimed && stop.Call == "" && name == claimed && value == v {
 			continue // arrive has a better way
 		}
-		if c, fresh := t.locate(name, value, g.rank); fresh {
+		if c, fresh := t.locate(name, value, g.score); fresh {
 			t.credit(c)
 			if !t.Blind && g.step < maxSteps {
 				t.offer(c, t.newWay(t.s, g.step, c.trigger(), t.behind, stop.Cost))
 			}
+			t.retire(c.topic, g.score)
 		}
 	}
 }
@@ -303,8 +304,9 @@ func (t *trip) arrive() (*cell, error) {
 		name, value = callName(t.at.Call), ""
 	}
 	*t.last() = scenario.Step{When: t.named[name].trigger(value)}
-	c, fresh := t.locate(name, value, g.rank)
-	if c == nil { // it is a place all the same
+	c, fresh := t.locate(name, value, g.score)
+	defer t.retire(t.named[name], g.score) // when the corpus has the way
+	if c == nil {                          // it is a place all the same
 		return &cell{topic: t.named[name], value: value, strikes: 1}, nil
 	}
 	if fresh {
