@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"os"
 	"time"
 
@@ -18,7 +19,9 @@ type pilot struct {
 	declared  []declaredState
 	standIns  *standIns
 	violation *violation // of the last run
+	output    []byte     // of the last run
 	cut       bool       // it has ended without the recovery
+	missed    bool       // it was cut because the trigger of its last step had not come
 }
 
 // Draw has the settings of a random schedule.
@@ -80,7 +83,11 @@ func (p *pilot) compiler(out *script) *compiler {
 
 func (p *pilot) Play(s *scenario.Scenario, w *steer.Wants) (steer.Stop, error) {
 	last := len(s.Steps) - 1
-	open := func(d *desk) { d.script.steps[last].open, d.script.steps[last].pause = true, true }
+	open := func(d *desk) {
+		step := &d.script.steps[last]
+		step.open, step.pause = true, true
+		step.at, step.relative = s.Steps[last].At, s.Steps[last].Relative // the text of a trigger has no deadline
+	}
 	var err error
 	if p.live == nil {
 		err = p.launch(s, w, open)
@@ -105,15 +112,30 @@ func (p *pilot) End(s *scenario.Scenario, w *steer.Wants, recover bool) (steer.S
 		return steer.Stop{}, err
 	}
 	p.live.desk.script.cut = !recover
+	p.missed = s.Steps[len(s.Steps)-1].When != nil && !p.live.desk.status.triggered
 	if _, err := p.live.finish(); err != nil {
 		return steer.Stop{}, err
 	}
 	return p.stop(s, false)
 }
 
+// asWritten makes the text of a scenario the input of the current run, and returns it as a replay
+// reads it. A run that is played from that cannot depend on a field that the text leaves out.
+func asWritten(s *scenario.Scenario) (*scenario.Scenario, error) {
+	text := s.Format()
+	fuzz.Alive(text)
+	parsed, err := scenario.Parse(text)
+	if err != nil {
+		return nil, fmt.Errorf("the search has written an invalid scenario: %w\n%s", err, text)
+	}
+	return parsed, nil
+}
+
 // launch begins a run.
 func (p *pilot) launch(s *scenario.Scenario, w *steer.Wants, open func(*desk)) (err error) {
-	fuzz.Alive(s.Format())
+	if s, err = asWritten(s); err != nil {
+		return err
+	}
 	script, mistake := p.compile(s)
 	if mistake != nil {
 		return mistake
@@ -133,7 +155,10 @@ func (p *pilot) launch(s *scenario.Scenario, w *steer.Wants, open func(*desk)) (
 
 // rewrite replaces the script of the paused run, from the step at which it is.
 func (p *pilot) rewrite(s *scenario.Scenario, w *steer.Wants) error {
-	fuzz.Alive(s.Format())
+	s, err := asWritten(s)
+	if err != nil {
+		return err
+	}
 	d := p.live.desk
 	k := p.compiler(&d.script)
 	if k.steps(s.Steps, d.status.step); k.err != nil {
@@ -171,7 +196,7 @@ func (p *pilot) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
 	}
 	p.live, p.cut = nil, l.desk.script.cut
 	var err error
-	if p.violation, _, err = p.verdict(l.ended, nil); err != nil {
+	if p.violation, p.output, err = p.verdict(l.ended, nil); err != nil {
 		return stop, err
 	}
 	if stop.Failed = p.violation != nil; stop.Failed && p.OneProcess {

@@ -20,10 +20,8 @@ type steerer struct {
 	played []byte
 	finds  []fuzz.Way
 
-	// Whole trips are compared with their replay now and then, as a failure in one that differs would be lost.
-	whole, nextCheck uint64
-	checksAll        bool
-	checked, equal   uint64
+	checker checker
+	best    map[ijon.ID]uint64 // the rank of each max and its like, over all runs and instances
 }
 
 func (r *runner) newSteerer(config wire.Config) *steerer {
@@ -40,25 +38,31 @@ func (r *runner) newSteerer(config wire.Config) *steerer {
 		c.Order, c.Part, c.Parts = 0, c.Part*config.Shards+config.Shard, c.Parts*config.Shards
 	}
 	p := &pilot{runner: r, standIns: newStandIns(len(ijon.Functions()))}
-	return &steerer{search: steer.New(p, c), pilot: p, nextCheck: firstCheck, checksAll: config.Steer == wire.SteerCheck}
+	return &steerer{search: steer.New(p, c), pilot: p, best: map[ijon.ID]uint64{}, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}
 }
 
 // mostValues is how many values of a set steer, unless it says otherwise.
 const mostValues = 256
 
+// falling has the verbs that keep a record, and says whether a smaller value is better.
+var falling = map[ijon.Verb]bool{
+	ijon.VerbMax: false, ijon.VerbStackMax: false, ijon.VerbBits: false, ijon.VerbStrDist: false,
+	ijon.VerbMin: true, ijon.VerbStackMin: true, ijon.VerbDist: true, ijon.VerbCmp: true,
+}
+
 // topics returns what steers: the states of a goal or, without one, all that do not only
 // observe, and the rare system calls.
 func topics(goal string) (all []steer.Topic) {
-	most := map[string]int{}
+	most, falls := map[string]int{}, map[string]bool{}
 	for _, a := range ijon.Annotations() {
-		most[a.StateName()] = a.Cap
+		most[a.StateName()], falls[a.StateName()] = a.Cap, falling[a.Verb]
 	}
 	for _, d := range declaredStates() {
 		if goal != "" && d.Goal != goal || d.Observe {
 			continue
 		}
 		t := steer.Topic{
-			Name: d.name, Weight: 1, Ranked: d.ranked, Valued: d.anyValue || len(d.bins) > 0,
+			Name: d.name, Weight: 1, Ranked: d.ranked, Falls: d.near || falls[d.name], Valued: d.anyValue || len(d.bins) > 0,
 			Changes: d.holds && len(d.bins) > 0, Spans: d.group != 0,
 		}
 		if d.near { // every property has one, whether or not it was meant to steer
@@ -101,6 +105,7 @@ func (c *Cluster) verbs() (all []scenario.Verb) {
 
 // play makes the next run of the search: a trip if one is due, or else that of the input.
 func (s *steerer) play(input []byte) (*violation, error) {
+	defer s.noteRecords()
 	p := s.pilot
 	if !s.due {
 		v, err := p.play(input)
@@ -121,17 +126,30 @@ func (s *steerer) play(input []byte) (*violation, error) {
 	for _, f := range finds {
 		s.finds = append(s.finds, fuzz.Way{State: f.State, Input: f.Scenario.Format()})
 	}
-	switch {
-	case p.violation != nil && p.OneProcess:
+	if p.violation != nil && p.OneProcess {
 		return s.confirm()
-	case p.cut:
-		return p.violation, nil
 	}
-	if s.whole++; s.checksAll || s.whole == s.nextCheck && !p.OneProcess { // there the caches differ
-		s.nextCheck *= 4
-		err = s.check()
+	if s.checker.due(p) {
+		err = s.checker.compare(p, s.played)
 	}
 	return p.violation, err
+}
+
+// noteRecords takes the best values of the run that has just ended.
+func (s *steerer) noteRecords() {
+	all := ijon.Annotations()
+	for _, t := range (ijon.Run{}).Touched(ijon.Slots, nil) {
+		a := &all[t.ID]
+		if _, ranked := falling[a.Verb]; !ranked {
+			continue
+		}
+		if t.Value > s.best[t.ID] {
+			s.best[t.ID] = t.Value
+		}
+		if !a.Observe {
+			s.search.Note(ijon.Visit{Name: a.StateName(), Value: a.Format(t.Value), By: t.Element, Rank: t.Value, Retired: t.Retired})
+		}
+	}
 }
 
 // confirm repeats a trip that has failed in a process with other runs before it.
@@ -146,28 +164,6 @@ func (s *steerer) confirm() (*violation, error) {
 		_, err = p.takeOver(j)
 	}
 	return v, err
-}
-
-// firstCheck is the first whole trip that is compared with its replay.
-const firstCheck = 16
-
-// check replays the trip that has just ended, from its text.
-func (s *steerer) check() error {
-	p := s.pilot
-	trip := p.head.Summary
-	j, mistake := p.prepare(s.played)
-	if mistake != nil {
-		return mistake
-	}
-	if _, err := p.whole(j); err != nil {
-		return err
-	}
-	if s.checked++; p.head.Summary == trip {
-		s.equal++
-	} else {
-		fuzz.Unstable("a steered run and its replay")
-	}
-	return nil
 }
 
 func (s *steerer) Due() bool {
@@ -200,5 +196,18 @@ func (s *steerer) standIn(function int) {
 
 func (s *steerer) Describe(r *wire.Stats) {
 	s.search.Describe(r).Note = s.pilot.shelf.off()
-	r.Checked, r.Equal = r.Checked+s.checked, r.Equal+s.equal
+	s.checker.describe(r)
+	// The engine knows only the values that would guide it: none of a failing run, or after until.
+	best := r.Best[:0]
+	for _, b := range r.Best {
+		if s.best[ijon.ID(b.ID)] == 0 {
+			best = append(best, b)
+		}
+	}
+	for id, a := range ijon.Annotations() {
+		if rank := s.best[ijon.ID(id)]; rank != 0 {
+			best = append(best, wire.Best{ID: int32(id), Value: a.Format(rank)})
+		}
+	}
+	r.Best = best
 }

@@ -41,23 +41,23 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	return r
 }
 
-// log returns the calling machine and its log, or 0 for the harness.
+// log returns the calling machine and its log, or 0 for the harness. It does not allocate: a
+// steered run reports the entries of more functions than its replay, and must have the same heap.
 func (r *reporter) log() (int, *visitLog) {
 	m, _ := who()
 	if m <= 0 {
 		return 0, nil
 	}
-	l := &r.machines[m]
-	if l.values == nil {
-		l.values, l.counts = map[[2]uint64]uint64{}, map[[2]uint64]int{}
-	}
-	return m, l
+	return m, &r.machines[m]
 }
 
 // change notes the value of an instance, and reports whether it had another one.
 func (l *visitLog) change(name, by, value uint64) bool {
 	key := [2]uint64{name, by}
 	old, known := l.values[key]
+	if l.values == nil {
+		l.values = map[[2]uint64]uint64{}
+	}
 	l.values[key] = value
 	return !known || old != value
 }
@@ -95,6 +95,9 @@ func (l *visitLog) count(v *abi.Visit, seen ijon.Visit) {
 	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
 	if v.Changed {
 		key[1], kind = ^key[1], abi.RecordChanged
+	}
+	if l.counts == nil {
+		l.counts = map[[2]uint64]int{}
 	}
 	switch l.counts[key]++; {
 	case l.counts[key] <= censusCap:
