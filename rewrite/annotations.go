@@ -56,7 +56,7 @@ var generatedReceiver = regexp.MustCompile(`\bijongo[0-9]*_it\.`)
 func (at origin) Register(d *annot.Directive, k expr.Kind) (int, *annot.Error) {
 	a := at.annotation(d, ijon.Verb(d.Verb))
 	a.Kind, a.Expr, a.Cap, a.Clauses = ijon.NumKind(k), d.Text, d.Cap, d.Clauses
-	a.Pos, a.meaning = []string{at.pos}, meaning(d, k)
+	a.Until, a.Pos, a.meaning = d.Until != nil, []string{at.pos}, meaning(d, k)
 	if d.Name == "" {
 		a.Name = generatedReceiver.ReplaceAllString(annot.Text(d.Args), "")
 	}
