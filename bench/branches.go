@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -20,22 +21,34 @@ import (
 
 // branchExamples have a process for each machine.
 var branchExamples = []struct{ dir, target string }{
+	{"bench/testdata/echo", "FuzzEcho"},
 	{"examples/register", "FuzzRepaired"},
 	{"examples/hashicorp-raft", "FuzzServers"},
 	{"examples/nats", "FuzzStream"},
 	{"examples/etcd", "FuzzEtcd"},
 }
 
-// branches continues clusters from snapshots, and compares each branch with a run from the start.
+// A comparison compares n runs of a target with their replay. It returns the cells of a row of
+// its table, and how many runs differ.
+type comparison func(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64, dir string) (row string, differ int, err error)
+
+// branches continues clusters from snapshots, or steers them, and compares each run with its
+// replay from the start.
 func branches(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("branches", flag.ContinueOnError)
-	n := flags.Int("n", 300, "compare `N` branches of each example")
+	n := flags.Int("n", 300, "compare `N` runs of each example")
+	seed := flags.Uint64("seed", 1, "of the runs")
+	steered := flags.Bool("steered", false, "compare the runs of a search with -x steer=check, and not random branches")
 	dir, which, remove, err := beginSome(flags, args)
 	if err != nil {
 		return err
 	}
 	defer remove()
-	fmt.Println("| example | branches | that differ from their replay | CPU ms of a branch | of its replay |\n|---|---|---|---|---|")
+	compare, head := comparison(compareBranches), "branches | that differ from their replay | CPU ms of a branch | of its replay"
+	if *steered {
+		compare, head = compareSteered, "steered runs | from a snapshot | compared with their replay | that differ"
+	}
+	fmt.Printf("| example | %s |\n|---|---|---|---|---|\n", head)
 	differ := 0
 	for i, e := range branchExamples {
 		if !which.MatchString(e.dir) {
@@ -45,21 +58,60 @@ func branches(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		g := &grove{layout: ijon.Layout{Header: d.Header, Record: d.Record, Kinds: d.Kinds, Most: d.Most}, rng: rand.New(rand.NewSource(1))}
-		if err := g.grow(ctx, t, *n); err != nil {
+		row, more, err := compare(ctx, t, d, *n, *seed, filepath.Join(dir, fmt.Sprint(i), "campaign"))
+		if err != nil {
 			return fmt.Errorf("%s: %w", e.dir, err)
 		}
-		if err := g.replay(ctx, t); err != nil {
-			return fmt.Errorf("%s: %w", e.dir, err)
-		}
-		each := func(d time.Duration) float64 { return d.Seconds() * 1e3 / float64(len(g.branches)) }
-		fmt.Printf("| %s | %d | %d | %.0f | %.0f |\n", e.dir, len(g.branches), g.differ, each(g.growing), each(g.replaying))
-		differ += g.differ
+		fmt.Printf("| %s | %s |\n", e.dir, row)
+		differ += more
 	}
 	if differ > 0 {
-		return fmt.Errorf("%d branches differ", differ)
+		return fmt.Errorf("%d runs differ from their replay", differ)
 	}
 	return nil
+}
+
+func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64, _ string) (string, int, error) {
+	g := &grove{layout: ijon.Layout{Header: d.Header, Record: d.Record, Kinds: d.Kinds, Most: d.Most}, rng: rand.New(rand.NewSource(int64(seed)))}
+	if err := g.grow(ctx, t, n); err != nil {
+		return "", 0, err
+	}
+	if err := g.replay(ctx, t); err != nil {
+		return "", 0, err
+	}
+	each := func(d time.Duration) float64 { return d.Seconds() * 1e3 / float64(len(g.branches)) }
+	return fmt.Sprintf("%d | %d | %.0f | %.0f", len(g.branches), g.differ, each(g.growing), each(g.replaying)), g.differ, nil
+}
+
+// compareSteered searches until a report has n comparisons. Failing runs are compared like the others.
+func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description, n int, seed uint64, dir string) (string, int, error) {
+	folder, err := campaign.Open(dir, "", campaign.Info{Target: t.Name, Dir: t.Dir})
+	if err != nil {
+		return "", 0, err
+	}
+	defer folder.Close()
+	searching, stop := context.WithCancel(ctx)
+	defer stop()
+	r, err := campaign.Run(searching, campaign.Config{
+		Target: t, Folder: folder, Seed: seed, Timeout: clusterTimeout, Steer: wire.SteerCheck,
+		KeepGoing: true, Unminimized: true, ConfirmOnce: true,
+		Progress: func(p campaign.Progress) {
+			if p.Steering != nil && p.Steering.Compared >= uint64(n) {
+				stop()
+			}
+		},
+	})
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return "", 0, err
+	}
+	s := r.Steering
+	if s == nil || s.Compared < uint64(n) {
+		return "", 0, errors.New("the search ended too early")
+	}
+	if s.Differed > 0 {
+		fmt.Fprintf(os.Stderr, "the first run that differs from its replay:\n%s", s.Differs)
+	}
+	return fmt.Sprintf("%d | %d | %d | %d", s.Runs, s.Branches, s.Compared, s.Differed), int(s.Differed), nil
 }
 
 // buildAnnotated builds an example as ijongo fuzz does.

@@ -18,7 +18,7 @@
 //	go run ./bench recipes      how many failures seeds find in the tests of well-known modules, guided and not
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
 //	go run ./bench clusters     run random schedules of whole servers twice, compare them, and say what they cost
-//	go run ./bench branches     continue whole servers from snapshots, and compare each branch with its replay
+//	go run ./bench branches     continue whole servers from snapshots or, with -steered, steer them; compare each run with its replay
 //	go run ./bench shrink       what shrinking a failure of etcd costs, with snapshots and without
 //	go run ./bench reuse        many runs of a small cluster in one process: are they the same, what do they cost, does it grow
 //	go run ./bench shards       the runs of two shards, and of one campaign with two workers

@@ -40,6 +40,10 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 	all.Branches += sum.Branches
 	all.Replays += sum.Replays
 	all.Adopted += sum.Adopted
+	all.Runs += sum.Runs
+	all.Compared += sum.Compared
+	all.Differed += sum.Differed
+	all.Differs = cmp.Or(sum.Differs, s.Differs)
 	for _, other := range sum.Topics {
 		i := slices.IndexFunc(all.Topics, func(t wire.Topic) bool { return t.Name == other.Name })
 		if i < 0 {
@@ -48,7 +52,8 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 		}
 		t := &all.Topics[i]
 		t.States, t.Struck, t.Strikes = max(t.States, other.States), max(t.Struck, other.Struck), t.Strikes+other.Strikes
-		if t.Led += other.Led; other.Rank > t.Rank {
+		t.Led, t.Retired = t.Led+other.Led, t.Retired || other.Retired
+		if other.Rank > t.Rank || other.Rank == t.Rank && t.Steps == 0 {
 			t.Best, t.Rank, t.Steps = other.Best, other.Rank, other.Steps
 		}
 	}
@@ -81,6 +86,11 @@ func (w *Why) creditSteering(s *wire.Steering) {
 		case t.Strikes > 0:
 			y.Share = float64(t.Strikes) / float64(s.Strikes)
 			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "strike"), t.Struck, plural.Of(t.States, "state"))
+			if t.Retired {
+				y.Reason += "; its until has been true"
+			}
+		case t.Retired:
+			y.Reason = "its until has been true"
 		case y.Reached():
 			y.Reason = "it was visited, and not yet struck"
 		default:
