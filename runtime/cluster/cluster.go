@@ -16,8 +16,8 @@ import (
 // A Cluster is what there is in a run: machines, clients and checks. Set its fields
 // in the function for [Fuzz], if the defaults do not suit.
 type Cluster struct {
-	// Faults are the kinds of fault that may happen. The default is those that every
-	// system has to survive: all but Clock, Wipe, Corrupt and Downgrade. A scenario may have any.
+	// Faults are the kinds of fault that may happen. The default is [DefaultFaults]: all but
+	// Clock, Wipe, Corrupt and Downgrade. A scenario may have any.
 	Faults Faults
 
 	// MostDown is how many machines may be down, paused or without a working disk at
@@ -68,6 +68,7 @@ type Cluster struct {
 	known    *regexp.Regexp // failures that do not end the run
 	running  *harness       // in the process of the harness
 
+	defaultFaults  bool // the harness names none
 	provisions     []provision
 	signs          []sign
 	protocols      []protocol
@@ -90,28 +91,6 @@ type check struct {
 	name  string
 	holds func() error
 }
-
-// Faults is a set of kinds of fault.
-type Faults uint
-
-// The kinds of fault.
-const (
-	Kill      Faults = 1 << iota // a process ends, at any time or soon after a rare operation; its files stay
-	Power                        // the same, and what was not synced may be lost
-	Pause                        // a machine, or one of its goroutines, stands still for a while
-	Cut                          // packets are lost, all or some, between some machines, perhaps one way only; connections break
-	Slow                         // packets or disks take longer
-	Disk                         // a disk is full, or fails to write
-	Clock                        // a clock on the wall is wrong; few systems promise anything then
-	Stop                         // a process gets SIGTERM, and is killed if it has not exited by a deadline
-	Join                         // a machine starts later than the others
-	Wipe                         // a process is killed, and starts again with an empty disk
-	Corrupt                      // a process is killed, and a block of one of its files is overwritten
-	Upgrade                      // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
-	Downgrade                    // the same, with the version before
-
-	everything = 1<<iota - 1
-)
 
 // Disks says what a sync is good for.
 type Disks string
@@ -262,9 +241,7 @@ const (
 
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
-	if c.Faults == 0 {
-		c.Faults = everything &^ (Clock | Wipe | Corrupt | Downgrade)
-	}
+	c.defaultFaults, c.Faults = c.Faults == 0, c.Faults.meant()
 	if c.Recovery == 0 {
 		c.Recovery = 30 * time.Second
 	}

@@ -17,7 +17,7 @@ type eventKind struct {
 
 // kinds are the kinds of event. Stored inputs select them by position, so new ones go last.
 var kinds = []eventKind{
-	{ijon.Kind{Name: "wait", Weight: 1, Idle: true}, everything, false, func(*converter, event) {}},
+	{ijon.Kind{Name: "wait", Weight: 1, Idle: true}, ^Faults(0), false, func(*converter, event) {}},
 	{onMachine("kill", 3), Kill, false, down(scenario.Kill)},
 	{onMachine("kill soon", 4), Kill, true, crashSoon(scenario.Kill)},
 	{onMachine("power", 3), Power, false, down(scenario.PowerCut)},

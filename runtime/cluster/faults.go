@@ -1,0 +1,48 @@
+package cluster
+
+// Faults is a set of kinds of fault.
+//
+// A complement, such as ^Disk, selects among Kill, Power, Pause, Cut, Slow, Disk and Clock, and
+// has Upgrade if the harness adds versions. It never has another kind, even one that is joined to it
+// with |. To combine those, begin with [DefaultFaults]:
+//
+//	c.Faults = cluster.DefaultFaults&^cluster.Disk | cluster.Wipe
+type Faults uint
+
+// The kinds of fault.
+const (
+	Kill      Faults = 1 << iota // a process ends, at any time or soon after a rare operation; its files stay
+	Power                        // the same, and what was not synced may be lost
+	Pause                        // a machine, or one of its goroutines, stands still for a while
+	Cut                          // packets are lost, all or some, between some machines, perhaps one way only; connections break
+	Slow                         // packets or disks take longer
+	Disk                         // a disk is full, or fails to write
+	Clock                        // a clock on the wall is wrong; few systems promise anything then
+	Stop                         // a process gets SIGTERM, and is killed if it has not exited by a deadline
+	Join                         // a machine starts later than the others
+	Wipe                         // a process is killed, and starts again with an empty disk
+	Corrupt                      // a process is killed, and a block of one of its files is overwritten
+	Upgrade                      // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
+	Downgrade                    // the same, with the version before
+
+	everything = 1<<iota - 1
+)
+
+// DefaultFaults are those of a harness that names none.
+const DefaultFaults = Kill | Power | Pause | Cut | Slow | Disk | Stop | Join | Upgrade
+
+// inComplement are the kinds that a complement may have. The list is closed: a harness that
+// has passed must not fail because there is a new kind. Upgrade acts only with [Cluster.Upgrade].
+const inComplement = Kill | Power | Pause | Cut | Slow | Disk | Clock | Upgrade
+
+// meant returns the kinds that a harness means by a value. A bit that is no kind shows a
+// complement. Such bits stay, so that the result is never the default.
+func (f Faults) meant() Faults {
+	switch {
+	case f == 0:
+		return DefaultFaults
+	case f&^everything != 0:
+		return f &^ (everything &^ inComplement)
+	}
+	return f
+}

@@ -1,0 +1,39 @@
+package cluster
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+)
+
+func TestFaultsMeant(t *testing.T) {
+	const first = Kill | Power | Pause | Cut | Slow | Disk | Clock
+	for _, c := range []struct{ written, want Faults }{
+		{0, DefaultFaults},
+		{^Disk, first&^Disk | Upgrade},
+		{^(Disk | Clock | Upgrade), Kill | Power | Pause | Cut | Slow},
+		{^Faults(0) &^ Power, first&^Power | Upgrade},
+		{0xffff &^ Disk, first&^Disk | Upgrade},
+		{^(first | Upgrade), 0},
+		{Wipe, Wipe},
+		{Kill | Wipe, Kill | Wipe},
+		{DefaultFaults&^Disk | Corrupt, Kill | Power | Pause | Cut | Slow | Stop | Join | Upgrade | Corrupt},
+	} {
+		cluster, err := newCluster(func(cluster *Cluster) {
+			cluster.Faults = c.written
+			cluster.Machine("a", func() {})
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := cluster.Faults & everything; got != c.want {
+			t.Errorf("%b means %b, want %b", c.written, got, c.want)
+		}
+		if cluster.defaultFaults != (c.written == 0) {
+			t.Errorf("%b: the default is used: %v", c.written, cluster.defaultFaults)
+		}
+		if cluster.drawKind(mutate.NewRNG(1, 0, 0)) == nil {
+			t.Errorf("%b leaves no kind of event, not even a wait", c.written)
+		}
+	}
+}
