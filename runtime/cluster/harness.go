@@ -164,11 +164,16 @@ func (c *Cluster) fail(check, detail string) { c.failIn(check, "", detail) }
 
 // failIn is fail with a state, which tells the failures of one check apart.
 func (c *Cluster) failIn(check, state, detail string) {
-	if text := check + ": " + detail; c.passes(text) || state != "" && c.passes(ijon.ViolationKey(check, state)) {
+	if text := check + ": " + detail; c.passes(text) || state != "" && c.passesIn(check, state) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
 		return
 	}
 	endIn(check, state, detail)
+}
+
+// passesIn reports whether the key of a failure is known, also as earlier releases had it.
+func (c *Cluster) passesIn(check, gist string) bool {
+	return c.known != nil && (c.passes(ijon.ViolationKey(check, gist)) || c.passes(ijon.ViolationKey(check, formerGist(gist, c.roster()))))
 }
 
 // end ends the run with a failure.

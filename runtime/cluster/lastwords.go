@@ -116,21 +116,6 @@ func gist(line string, names roster) string {
 	return line
 }
 
-// anonymize replaces the names of machines by M, in a line whose numbers are N already.
-func anonymize(line string, names roster) string {
-	for _, name := range names[1:] {
-		name = regexp.MustCompile(`\d+(-\d+)*`).ReplaceAllString(name, "N")
-		word := regexp.MustCompile(`(\b(not|is) a )|\b` + name + `\b`) // a is an article, too
-		line = word.ReplaceAllStringFunc(line, func(found string) string {
-			if found != name {
-				return found
-			}
-			return "M"
-		})
-	}
-	return line
-}
-
 // fromJSON returns the message and error of a structured line, or else the line.
 func fromJSON(line string) string {
 	var fields map[string]interface{}

@@ -36,6 +36,28 @@ func TestGist(t *testing.T) {
 	}
 }
 
+// TestGistKeepsWords has machines whose names are words. Earlier releases have replaced those too.
+func TestGistKeepsWords(t *testing.T) {
+	names := roster{harnessName, "a", "b", "t", "leader"}
+	for _, c := range []struct{ line, want, former string }{
+		{"a heartbeat from a peer", "a heartbeat from a peer", "M heartbeat from M peer"},
+		{"b got a stale vote from a", "M got a stale vote from M", "M got M stale vote from M"},
+		{"a got a stale vote from b", "M got a stale vote from M", "M got M stale vote from M"},
+		{"a failed to read a closed file", "M failed to read a closed file", "M failed to read M closed file"},
+		{"a: peer a rejects a lease", "M: peer M rejects a lease", "M: peer M rejects M lease"},
+		{"a exits: this is a bug", "M exits: this is a bug", "M exits: this is a bug"},
+		{"leader can't reach the leader", "M can't reach the leader", "M can'M reach the M"},
+	} {
+		got := gist(c.line, names)
+		if former := formerGist(got, names); got != c.want || former != c.former {
+			t.Errorf("%q gives %q and formerly %q, want %q and %q", c.line, got, former, c.want, c.former)
+		}
+	}
+	if got := gist("1 lacks index 17", roster{harnessName, "1", "2"}); got != "lacks index N" {
+		t.Errorf("with numbers as names: %q", got)
+	}
+}
+
 func TestLastMessage(t *testing.T) {
 	for output, want := range map[string]string{
 		"":                                     "",

@@ -100,6 +100,8 @@ func (h *harness) release(machines set, at time.Duration) {
 const (
 	exitCheck    = wire.ExitCheck
 	harnessCheck = "the harness ends in order"
+
+	annotationCheck = "the annotations hold" // the key of the failure is that of the annotation
 )
 
 // ended starts a machine again, if it may have ended. The cause is a word and the exit code.
@@ -114,8 +116,8 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 	switch {
 	case h.desk.status.violator.has(m):
 		// Nothing excuses this. Even a known violation ends the run, as it would hide any later failure.
-		h.tellOf(m, " has ended: "+cause)
-		end(exitCheck, h.names[m]+": "+cause)
+		h.tellOf(m, " has ended: it violates an annotation")
+		end(annotationCheck, "not on "+h.names[m])
 	case how == "kill" || how == "power":
 		h.tellOf(m, " is down")
 	case how == "exit" && h.had(m, at, at, abi.Terminate):

@@ -62,7 +62,8 @@ func (r *runner) run(t *testing.T, input []byte) {
 	}
 	if v != nil {
 		ijon.ViolatedIn(v.check, v.state)
-		fuzz.Fatal(t, v.check+": "+v.detail)
+		fuzz.FormerKey(v.former)
+		fuzz.Fatal(t, v.text())
 	}
 }
 
@@ -279,7 +280,20 @@ func makeSparse(name string) error {
 }
 
 // A violation is a check that does not hold.
-type violation struct{ check, state, detail string }
+type violation struct {
+	check, state, detail string
+
+	report string // of the panic that has ended a process, or ""
+	former string // the key that earlier releases gave it, if that is another
+}
+
+// text describes it. That of an annotation begins with its own words.
+func (v *violation) text() string {
+	if v.check == annotationCheck {
+		return v.report + "\n\n" + v.check + ": " + v.detail
+	}
+	return strings.TrimSuffix(v.check+": "+v.detail+"\n"+v.report, "\n")
+}
 
 // key is what failures are grouped by; nothing if there is none.
 func (v *violation) key() string {
@@ -307,10 +321,14 @@ func (r *runner) judge(ended *os.ProcessState, output []byte) (*violation, error
 		return nil, fmt.Errorf("%s is truncated", r.folder.result())
 	}
 	v := &violation{check: lines[0], state: lines[1], detail: lines[2]}
-	if v.state == "" && (v.check == exitCheck || v.check == harnessCheck) {
-		var report string
-		v.state, report = lastFault(output)
-		v.detail += "\n" + report
+	if former := formerGist(v.state, r.roster()); former != v.state {
+		v.former = ijon.ViolationKey(v.check, former)
+	}
+	if v.state == "" && (v.check == exitCheck || v.check == harnessCheck || v.check == annotationCheck) {
+		v.state, v.report = lastFault(output)
+	}
+	if v.check == harnessCheck && deskOf(r.head).status.violator.has(0) {
+		v.check, v.detail = annotationCheck, "not on "+harnessName
 	}
 	if v.state == "" && v.check == exitCheck {
 		v.state = "without a message"

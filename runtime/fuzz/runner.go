@@ -158,6 +158,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	if oracle != "" {
 		r.res.Fault, r.res.Oracle, r.res.State = wire.Violated, oracle, ijon.Run{}.State()
 		r.res.Key = ijon.ViolationKey(oracle, r.res.State)
+		r.res.Former, formerKey = formerKey, ""
 		r.res.Text = "violated: " + r.res.Key + "\n" + r.res.Text
 	}
 }

@@ -35,7 +35,7 @@ type search struct {
 
 	total, checking float64 // cost of all runs after the opening, and of second ones
 	usual           usualWork
-	counts          func(failure string) bool
+	counts          func(*wire.Outcome) bool
 	keys            map[string]bool // of failures that have been reported
 	violated        map[string]int  // states of each oracle
 
@@ -98,7 +98,7 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	}
 	s.arms = newArms(guides, shares)
 	s.sizes, s.lengths = s.chooseLengths(layout)
-	if s.counts, err = config.Which.Counts(); err != nil {
+	if s.counts, err = config.Which.Selects(); err != nil {
 		return nil, err
 	}
 	if s.pool, err = newPool(config); err != nil {
@@ -410,7 +410,7 @@ func (s *search) charge(c *candidate, cost float64, found finds) {
 // run that went on from a saved state is made again from the beginning: the
 // harness may save or load too little.
 func (s *search) fail(c *candidate, o *wire.Outcome) {
-	if !s.counts(o.Text) {
+	if !s.counts(o) {
 		s.stats.known++
 		return
 	}

@@ -21,6 +21,16 @@ func (w Which) Repeats(text string) bool { return w.Apart != "" && strings.Conta
 
 // Counts returns a function that reports whether a failure with a text counts.
 func (w Which) Counts() (func(text string) bool, error) {
+	selects, err := w.Selects()
+	if err != nil {
+		return nil, err
+	}
+	return func(text string) bool { return selects(&Outcome{Text: text}) }, nil
+}
+
+// Selects returns a function that reports whether a failure counts. The patterns match its text
+// with either of its keys.
+func (w Which) Selects() (func(*Outcome) bool, error) {
 	known, err := regexp.Compile(w.Known)
 	if err != nil {
 		return nil, err
@@ -29,7 +39,9 @@ func (w Which) Counts() (func(text string) bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	return func(text string) bool {
-		return (w.Known == "" || !known.MatchString(text)) && sought.MatchString(text)
-	}, nil
+	return func(o *Outcome) bool { return (w.Known == "" || !o.matches(known)) && o.matches(sought) }, nil
+}
+
+func (o *Outcome) matches(pattern *regexp.Regexp) bool {
+	return pattern.MatchString(o.Text) || o.Former != "" && pattern.MatchString(o.FormerText())
 }

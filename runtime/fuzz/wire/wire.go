@@ -15,6 +15,7 @@ package wire
 
 import (
 	"encoding/json"
+	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -255,6 +256,7 @@ type Reach struct{ Slot, Value uint64 }
 type Outcome struct {
 	Fault    Fault
 	Key      string   // groups failures: the oracle and the state, or the kind and place of the fault
+	Former   string   `json:",omitempty"` // the key that earlier releases gave this failure, if that is another
 	Oracle   string   `json:",omitempty"` // of Violated
 	State    string   `json:",omitempty"` // in which it was, if the harness names one; the key has it too
 	Text     string   // for display: oracle, panic value and stack
@@ -269,7 +271,15 @@ type Outcome struct {
 
 // FailsWith reports whether the run has failed, and with this key.
 func (o *Outcome) FailsWith(key string) bool {
-	return o.Fault != OK && (o.Key == key || refines(o.Key, key))
+	return o.Fault != OK && (o.Key == key || o.Former != "" && o.Former == key || refines(o.Key, key))
+}
+
+// FormerText returns the text with the former key, for patterns that were written against that.
+func (o *Outcome) FormerText() string {
+	if o.Former == "" {
+		return o.Text
+	}
+	return strings.Replace(o.Text, o.Key, o.Former, 1)
 }
 
 // Encode marshals v as one line.
