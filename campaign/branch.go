@@ -5,6 +5,7 @@ import (
 	"iter"
 	"runtime"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/replay"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -58,6 +59,7 @@ func (r brancher) Branches(ctx context.Context, trials iter.Seq[replay.Trial]) i
 			done := make(chan result, 1)
 			order, ended[lane] = append(order, lane), done
 			go func() {
+				defer fatal.OnPanic()
 				o, err := lanes[lane].Branch(ctx, t.Input, t.Shortcut)
 				done <- result{o, err}
 			}()

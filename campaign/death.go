@@ -46,7 +46,10 @@ func died(state *os.ProcessState, printed string) wire.Outcome {
 	o := wire.Outcome{Fault: wire.Crash, Key: crashKey(report), Text: steady(report)}
 	if m := violation.FindStringSubmatch(report); m != nil {
 		o.Oracle, o.Key = m[1], m[1]
-		o.Text = "violated: " + strings.TrimPrefix(o.Text, "panic: ijon: violated: ")
+		if m[3] != "" { // earlier releases took the whole line
+			o.Former = m[1] + m[2] + m[3]
+		}
+		o.Text = "violated: " + strings.TrimPrefix(o.Text, violationPanic)
 	}
 	return o
 }
@@ -65,9 +68,12 @@ func silent(state *os.ProcessState, printed string) wire.Outcome {
 	return o
 }
 
+// violationPanic begins the report of a violated annotation.
+const violationPanic = "panic: ijon: violated: "
+
 var (
 	// An annotation that fails on a goroutine of its own ends the process.
-	violation = regexp.MustCompile(`^panic: ijon: violated: (.+?)(?: \(\S+:[0-9]+:[0-9]+\))?(?: \[recovered\])?\n`)
+	violation = regexp.MustCompile(`^` + violationPanic + `(.+?)(?:( \(\S+:[0-9]+:[0-9]+\))(: .*?)?)?(?: \[recovered\])?\n`)
 
 	address   = regexp.MustCompile(`0x[0-9a-f]{2,}\??`)
 	number    = regexp.MustCompile(`[0-9]+`)

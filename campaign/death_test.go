@@ -207,3 +207,12 @@ func TestViolationElsewhere(t *testing.T) {
 		t.Errorf("%+v", o)
 	}
 }
+
+// TestViolationWithDetail: what differs between two violations is not in their key.
+func TestViolationWithDetail(t *testing.T) {
+	const line = "agree leader (g.go:16:2): another value than before, by 7"
+	o := died(nil, violationPanic+line+"\n\ngoroutine 21 [running]:\nexample.com/m.check(0x3)\n\t/m/g.go:16 +0x1d\n")
+	if o.Key != "agree leader" || !o.FailsWith(line) {
+		t.Errorf("%+v", o)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -89,6 +90,7 @@ func (r *Runner) together(ctx context.Context, next func() ([]byte, bool), trace
 			ended := make(chan result, 1)
 			begun = append(begun, ended)
 			go func() {
+				defer fatal.OnPanic()
 				o, err := runner.Run(ctx, input, trace)
 				ended <- result{o, err}
 				free <- runner

@@ -51,6 +51,8 @@ type Failure struct {
 	Unfinished   bool     `json:",omitempty"` // minimizing was stopped
 	FirstMessage string   `json:",omitempty"` // as it was found, if minimizing has changed its words
 
+	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
+
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
 	Timeline []string  `json:"-"` // of a failing run; may be empty
@@ -65,6 +67,8 @@ type Failure struct {
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
 	Scenario     string        `json:"-"` // the text; unless that is the input, empty until it has been minimised
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
+
+	former string // see wire.Outcome.Former
 }
 
 // Rate returns how often the failure happens again: "12 of 20".

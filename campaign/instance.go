@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -152,6 +153,7 @@ func (i *instance) launch() (*aflProcess, error) {
 		return nil, errors.Join(fmt.Errorf("cannot start afl-fuzz: %w", err), p.tally.Close())
 	}
 	go func() {
+		defer fatal.OnPanic()
 		p.cmd.Wait() // the state says more than the error
 		close(p.ended)
 	}()

@@ -19,6 +19,9 @@ var (
 
 // Message returns the first line of a failure's text that says more than its key.
 func Message(key, text string) string {
+	if _, rest, ok := strings.Cut(text, "\n"+violationPanic); ok { // stored texts have the exit of the machine before it
+		text = violationPanic + rest
+	}
 	for line := range strings.Lines(text) {
 		if !strings.HasPrefix(line, "violated: ") && len(wordsOf(key, line)) > 0 {
 			return strings.TrimSpace(line)

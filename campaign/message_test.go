@@ -27,3 +27,13 @@ func TestMessages(t *testing.T) {
 		}
 	}
 }
+
+// TestStoredViolation has the text that earlier releases stored for an annotation of a machine.
+func TestStoredViolation(t *testing.T) {
+	const key, line = "always short", violationPanic + "always short (kv.go:16:2)"
+	stored := &Failure{Key: key, Text: "violated: " + key + "\n" + wire.ExitCheck + ": a: exit 2\n" + line + "\n"}
+	now := wire.Outcome{Fault: wire.Violated, Key: key, Text: "violated: " + key + "\n" + line + "\n\nthe annotations hold: not on a"}
+	if got := Message(key, stored.Text); got != line || !stored.Same()(now) {
+		t.Errorf("the message is %q; the same failure: %v", got, stored.Same()(now))
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -42,6 +43,7 @@ func (s *search) observe(ctx context.Context) {
 	o.runner.first = func(c *wire.Covered) { o.news.first = c }
 	s.watching = true
 	go func() {
+		defer fatal.OnPanic()
 		err := o.run(ctx)
 		if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 			err = nil

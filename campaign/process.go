@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -177,10 +178,12 @@ func closeAll(files []*os.File) {
 // follow reads the output and the messages of the target until it has ended. Then it
 // kills the processes that the target started.
 func (p *process) follow(printed, sent *os.File, messages chan<- wire.Message) {
+	defer fatal.OnPanic()
 	var readers sync.WaitGroup
 	readers.Go(func() { io.Copy(&p.output, printed) }) // ends at EOF or the deadline below
 	readers.Go(func() {
 		defer close(messages)
+		defer fatal.OnPanic()
 		p.unreadable = p.decode(sent, messages)
 	})
 	p.cmd.Wait() // the state says more than the error

@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync/atomic"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -62,7 +64,7 @@ type triage struct {
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
 	found       map[string]bool       // keys of this one
-	counts      func(failure string) bool
+	selects     func(*wire.Outcome) bool
 	runner      *Runner
 	left        atomic.Int64 // size of the failure that is being minimized
 	in          chan suspect
@@ -75,12 +77,12 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	if err != nil {
 		return nil, err
 	}
-	counts, err := c.Which.Counts()
+	selects, err := c.Which.Selects()
 	if err != nil {
 		return nil, err
 	}
 	t := &triage{
-		Config: c, counts: counts, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
+		Config: c, selects: selects, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan verdict), ended: make(chan struct{}),
 	}
 	t.runner.Note = func(text string) { c.Logf("%s", text) }
@@ -97,9 +99,13 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	return t, nil
 }
 
+// counts is selects for a failure of which only the text is known.
+func (t *triage) counts(text string) bool { return t.selects(&wire.Outcome{Text: text}) }
+
 // work confirms suspects until close.
 func (t *triage) work(ctx context.Context) {
 	defer close(t.ended)
+	defer fatal.OnPanic()
 	limited, stop := context.WithCancel(ctx)
 	defer stop()
 	if t.Time > 0 {
@@ -143,7 +149,7 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 	if s.pending && t.found[c.Key] {
 		return nil, "", t.release(c.Fault, s.Input) // one of many that fail like this
 	}
-	if !t.counts(c.Text) {
+	if !t.selects(&c.Outcome) {
 		return nil, fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key), t.release(c.Fault, s.Input)
 	}
 	if killed(c.Outcome) && c.hits < c.runs {
@@ -230,8 +236,8 @@ func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
 // with unlike messages, f gets a name of its own, so that it replaces none of them.
 func (t *triage) earlier(f *Failure) *Failure {
 	same := f.Same()
-	for _, old := range t.known[f.Key] {
-		if len(old.Damaged) > 0 || same(wire.Outcome{Fault: f.Fault, Key: old.Key, Text: old.Text}) {
+	for _, old := range slices.Concat(t.known[f.Key], t.known[f.former]) {
+		if len(old.Damaged) > 0 || same(wire.Outcome{Fault: f.Fault, Key: f.Key, Text: old.Text}) {
 			f.Name, f.Known = old.Name, true
 			return old
 		}
@@ -285,6 +291,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
 		Setting: t.Folder.info.Setting, InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
+		former: o.Former,
 	}
 	if s := written(input, t.desc); s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)

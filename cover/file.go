@@ -11,6 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
@@ -129,6 +130,7 @@ func ReadSides(paths ...string) ([]Side, error) {
 	var all sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), len(paths)) {
 		all.Go(func() {
+			defer fatal.OnPanic()
 			for k := int(next.Add(1)) - 1; k < len(paths); k = int(next.Add(1)) - 1 {
 				p, err := Read(paths[k])
 				sides[k], errs[k] = Side{paths[k], p}, err

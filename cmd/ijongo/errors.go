@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 const (
@@ -24,6 +26,23 @@ func message(err error) string {
 		return err.Error()
 	}
 	return strings.Replace(err.Error(), list.Error(), abridge(list), 1)
+}
+
+// hostLack returns a plain message for an error that is due to a lack of the host's resources
+// and does not say so. Otherwise it returns nil.
+func hostLack(err error) error {
+	cause := crash.Explain(err)
+	if errors.As(err, new(*campaign.TargetError)) { // it quotes the code under test
+		cause = crash.Behind(err.Error())
+	}
+	var e *crash.Error
+	if !errors.As(cause, &e) {
+		return nil
+	}
+	if plain := (&crash.Error{Lack: e.Lack}); !strings.Contains(err.Error(), plain.Error()) {
+		return plain
+	}
+	return nil
 }
 
 // abridge formats the first errors of a list and counts the rest. Warnings

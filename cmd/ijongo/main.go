@@ -17,6 +17,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/quote"
 )
 
@@ -85,6 +86,7 @@ func (e *exitError) Error() string { return e.Msg }
 var errFound = &exitError{Code: 1}
 
 func main() {
+	defer fatal.OnPanic()
 	if isVetTool(os.Args[1:]) {
 		vetTool()
 	}
@@ -114,6 +116,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	}
 	if msg := message(err); msg != "" {
 		fmt.Fprintln(stderr, shortPaths(msg))
+	}
+	if lack := hostLack(err); code == 2 && lack != nil {
+		fmt.Fprintln(stderr, lack)
 	}
 	return code
 }

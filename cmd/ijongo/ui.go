@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
 )
 
@@ -40,6 +41,7 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	}
 	done := make(chan ending, 1)
 	go func() {
+		defer fatal.OnPanic()
 		r, err := campaign.Run(ctx, c)
 		done <- ending{r, err}
 		s.Close()
@@ -68,6 +70,7 @@ func follow(ctx context.Context, stdout io.Writer, dir string) error {
 	s := screen.New(unescaped(stdout), status.Target+" of "+status.Package, near(dir), stop)
 	failed := make(chan error, 1)
 	go func() {
+		defer fatal.OnPanic()
 		failed <- feed(ctx, s, dir)
 		s.Close()
 	}()
