@@ -30,6 +30,8 @@ const MaxList = 100_000
 var (
 	// ErrRefused means that trying again will not help.
 	ErrRefused = errors.New("the store refuses access")
+	// ErrFull means that a write finds no space. Waiting seldom helps, but reads work.
+	ErrFull = errors.New("the store is full")
 	// ErrTooLarge means that an object or a listing exceeds its limit.
 	ErrTooLarge = errors.New("too large")
 )

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/http"
 	"net/url"
 	"os"
 	"path"
@@ -15,11 +14,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"github.com/aws/smithy-go"
-	smithyhttp "github.com/aws/smithy-go/transport/http"
 	"gocloud.dev/blob"
 	"gocloud.dev/blob/s3blob"
-	"gocloud.dev/gcerrors"
 
 	"github.com/ijongo/ijongo/internal/bucket"
 )
@@ -50,11 +46,24 @@ func openS3(ctx context.Context, u *url.URL, query url.Values) (bucket.Bucket, e
 		query.Set("response_checksum_validation", "when_required")
 	}
 	root := &url.URL{Scheme: u.Scheme, Host: u.Host, RawQuery: query.Encode()}
+	var opener s3blob.URLOpener
 	var err error
-	if b.blobs, err = new(s3blob.URLOpener).OpenBucketURL(ctx, root); err != nil {
+	if b.blobs, err = opener.OpenBucketURL(ctx, root); err != nil {
 		return nil, errors.New(b.redact(strings.ReplaceAll(err.Error(), root.String(), "s3://"+u.Host)))
 	}
-	return b, b.checkSettings(ctx)
+	var client *s3.Client
+	if !b.blobs.As(&client) {
+		return nil, errors.New("the S3 driver has no client")
+	}
+	o := client.Options()
+	if query.Has("endpoint") || o.BaseEndpoint != nil {
+		makePortable(&o, query)
+		opener.Options.RequestChecksumCalculation = o.RequestChecksumCalculation
+		if b.blobs, err = s3blob.OpenBucket(ctx, s3.New(o), u.Host, &opener.Options); err != nil {
+			return nil, err
+		}
+	}
+	return b, b.checkSettings(ctx, o)
 }
 
 // printable returns a URL without its one parameter that may be confidential.
@@ -66,12 +75,7 @@ func printable(u url.URL) string {
 }
 
 // checkSettings finds the mistakes that would otherwise look like an outage.
-func (b *s3Bucket) checkSettings(ctx context.Context) error {
-	var client *s3.Client
-	if !b.blobs.As(&client) {
-		return errors.New("the S3 driver has no client")
-	}
-	o := client.Options()
+func (b *s3Bucket) checkSettings(ctx context.Context, o s3.Options) error {
 	if o.Region == "" {
 		return fmt.Errorf("%s: no region (set AWS_REGION; most other servers than Amazon's take us-east-1)", b)
 	}
@@ -95,11 +99,11 @@ func (b *s3Bucket) Get(ctx context.Context, key string, limit int64) ([]byte, er
 	defer cancel()
 	r, err := b.blobs.NewReader(ctx, path.Join(b.prefix, key), nil)
 	if err != nil {
-		return nil, b.translate(err)
+		return nil, b.translate(getObject, err)
 	}
 	defer r.Close()
 	data, err := bucket.ReadAll(r, limit)
-	return data, b.translate(err)
+	return data, b.translate(getObject, err)
 }
 
 func (b *s3Bucket) Put(ctx context.Context, key string, data []byte) error {
@@ -108,7 +112,7 @@ func (b *s3Bucket) Put(ctx context.Context, key string, data []byte) error {
 
 func (b *s3Bucket) Create(ctx context.Context, key string, data []byte) error {
 	err := b.write(ctx, key, data, true)
-	if errors.Is(err, errors.ErrUnsupported) { // a server without conditional writes
+	if errors.Is(err, bucket.ErrRefused) { // perhaps by a server without conditional writes
 		return b.Put(ctx, key, data)
 	}
 	return err
@@ -118,13 +122,13 @@ func (b *s3Bucket) write(ctx context.Context, key string, data []byte, ifNotExis
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	o := &blob.WriterOptions{ContentType: "application/octet-stream", IfNotExist: ifNotExist}
-	return b.translate(b.blobs.WriteAll(ctx, path.Join(b.prefix, key), data, o))
+	return b.translate(putObject, b.blobs.WriteAll(ctx, path.Join(b.prefix, key), data, o))
 }
 
 func (b *s3Bucket) Delete(ctx context.Context, key string) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	if err := b.translate(b.blobs.Delete(ctx, path.Join(b.prefix, key))); !errors.Is(err, fs.ErrNotExist) {
+	if err := b.translate(deleteObject, b.blobs.Delete(ctx, path.Join(b.prefix, key))); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return nil
@@ -141,7 +145,7 @@ func (b *s3Bucket) List(ctx context.Context, dir string) (names []string, err er
 		page, token, err = b.blobs.ListPage(timed, token, pageSize, o)
 		cancel()
 		if err != nil {
-			return nil, b.translate(err)
+			return nil, b.translate(listBucket, err)
 		}
 		for _, object := range page {
 			if name := strings.TrimSuffix(strings.TrimPrefix(object.Key, o.Prefix), "/"); name != "" {
@@ -151,42 +155,4 @@ func (b *s3Bucket) List(ctx context.Context, dir string) (names []string, err er
 	}
 	slices.Sort(names)
 	return slices.Compact(names), nil
-}
-
-// translate returns the error of package bucket for one of the SDK, without secrets.
-func (b *s3Bucket) translate(err error) error {
-	if err == nil || errors.Is(err, bucket.ErrTooLarge) {
-		return err
-	}
-	text, code, status := err.Error(), "", 0
-	if api, ok := errors.AsType[smithy.APIError](err); ok {
-		code, text = api.ErrorCode(), api.ErrorCode()+": "+api.ErrorMessage()
-	} else if send, ok := errors.AsType[*url.Error](err); ok {
-		text = send.Err.Error()
-	}
-	if response, ok := errors.AsType[*smithyhttp.ResponseError](err); ok {
-		status = response.HTTPStatusCode()
-	}
-	text = b.redact(text)
-	switch {
-	case code == "NoSuchBucket", status == http.StatusUnauthorized, status == http.StatusForbidden, status == http.StatusMovedPermanently:
-		return fmt.Errorf("%w: %s", bucket.ErrRefused, text)
-	case status == http.StatusPreconditionFailed:
-		return fs.ErrExist
-	case status == http.StatusNotImplemented:
-		return fmt.Errorf("%w: %s", errors.ErrUnsupported, text)
-	case gcerrors.Code(err) == gcerrors.NotFound:
-		return fs.ErrNotExist
-	}
-	return errors.New(text)
-}
-
-func (b *s3Bucket) redact(text string) string {
-	const shortest = 4 // a shorter one would garble the message, and is no secret
-	for _, secret := range b.secrets {
-		if len(secret) >= shortest {
-			text = strings.ReplaceAll(text, secret, "[redacted]")
-		}
-	}
-	return text
 }

@@ -27,6 +27,9 @@ type Server struct {
 	Down  atomic.Bool  // it cuts every connection
 	Pages atomic.Int64 // requests for a page other than the first
 
+	// Reject, if set, sees each request first. It returns an error code and its status, or "".
+	Reject atomic.Pointer[func(*http.Request) (code string, status int)]
+
 	endpoint string
 	s3       http.Handler
 }
@@ -52,6 +55,13 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusForbidden)
 		fmt.Fprintf(w, "<Error><Code>InvalidAccessKeyId</Code><Message>unknown key in %s</Message></Error>", signature)
 		return
+	}
+	if reject := s.Reject.Load(); reject != nil {
+		if code, status := (*reject)(r); code != "" {
+			w.WriteHeader(status)
+			fmt.Fprintf(w, "<Error><Code>%s</Code><Message>rejected</Message></Error>", code)
+			return
+		}
 	}
 	if query := r.URL.Query(); query.Has("list-type") {
 		if query.Has("continuation-token") {
