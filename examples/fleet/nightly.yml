@@ -6,9 +6,7 @@ on:
     - cron: "17 1 * * *"
   workflow_dispatch:
 
-permissions:
-  contents: read
-  id-token: write # for the credentials of the store
+permissions: {} # each job asks for its own
 
 concurrency: ijongo-nightly
 
@@ -19,8 +17,12 @@ env:
 jobs:
   bundle:
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
@@ -36,6 +38,8 @@ jobs:
     needs: bundle
     runs-on: ubuntu-latest
     timeout-minutes: 270
+    permissions:
+      id-token: write # for the credentials of the store
     strategy:
       fail-fast: false
       matrix:
@@ -50,16 +54,28 @@ jobs:
           role-to-assume: ${{ vars.AWS_ROLE }}
           aws-region: ${{ vars.AWS_REGION }}
           role-duration-seconds: 18000 # longer than the search; the role must allow it
-      - run: bundle/ijongo fuzz -store "$STORE" -shard "$SHARD" -keep-going -time 4h
+      - run: bundle/ijongo fuzz -store "$STORE" -shard "$SHARD" -dir campaign -keep-going -time 4h
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+      - if: failure() # a store that is full or down does not have them
+        uses: actions/upload-artifact@v6
+        with:
+          name: failures-${{ matrix.shard }}-${{ github.run_attempt }}
+          path: |
+            campaign/campaign.json
+            campaign/failures
 
   report:
     needs: [bundle, search]
     if: ${{ !cancelled() && needs.bundle.result == 'success' }}
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      id-token: write
     steps:
       - uses: actions/checkout@v6 # for the source in the report
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v7
         with:
           name: bundle

@@ -3,8 +3,7 @@
 name: ijongo
 on: pull_request
 
-permissions:
-  contents: read
+permissions: {} # each job asks for its own
 
 concurrency:
   group: ijongo-${{ github.ref }}
@@ -17,10 +16,13 @@ jobs:
   flaky:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
     steps:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # -changed reads the base
+          persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
@@ -30,10 +32,13 @@ jobs:
   fuzz:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
     steps:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
+          persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"

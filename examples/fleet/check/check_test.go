@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -49,6 +50,71 @@ func TestWorkflows(t *testing.T) {
 		}
 		if len(lint(t, name, strings.ReplaceAll(workflow, "${{ github.", "${{ github.x"))) == 0 {
 			t.Errorf("%s: a misspelled expression passes", name)
+		}
+	}
+}
+
+// needs has the permissions that each action needs, if it stays within its own workflow run.
+var needs = map[string]map[string]string{
+	"actions/checkout":                      {"contents": "read"},
+	"actions/download-artifact":             {},
+	"actions/setup-go":                      {},
+	"actions/upload-artifact":               {},
+	"aws-actions/configure-aws-credentials": {"id-token": "write"},
+}
+
+// excess returns an error unless each job of a workflow has exactly the permissions of its
+// actions, and keeps the token from the code that it runs.
+func excess(workflow string) (err error) {
+	var w struct {
+		Permissions map[string]string
+		Jobs        map[string]struct {
+			Permissions map[string]string
+			Steps       []struct {
+				Uses string
+				With map[string]any
+			}
+		}
+	}
+	if err := yaml.Unmarshal([]byte(workflow), &w); err != nil {
+		return err
+	}
+	if w.Permissions == nil || len(w.Permissions) > 0 {
+		err = errors.New("the workflow lacks permissions: {}")
+	}
+	for name, job := range w.Jobs {
+		want := make(map[string]string)
+		for _, step := range job.Steps {
+			action, _, _ := strings.Cut(step.Uses, "@")
+			if action != "" && needs[action] == nil {
+				err = errors.Join(err, fmt.Errorf("job %s: the needs of %s are unknown", name, action))
+			}
+			if action == "actions/checkout" && step.With["persist-credentials"] != false {
+				err = errors.Join(err, fmt.Errorf("job %s leaves its token in the checkout", name))
+			}
+			maps.Copy(want, needs[action])
+		}
+		if !maps.Equal(job.Permissions, want) {
+			err = errors.Join(err, fmt.Errorf("job %s has %v, and needs %v", name, job.Permissions, want))
+		}
+	}
+	return err
+}
+
+func TestPermissions(t *testing.T) {
+	for _, name := range []string{"pull-request.yml", "nightly.yml"} {
+		workflow := read(t, name)
+		if err := excess(workflow); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+		for right, wrong := range map[string]string{
+			"permissions: {}":            "permissions: {id-token: write}",
+			"contents: read":             "contents: write",
+			"persist-credentials: false": "persist-credentials: true",
+		} {
+			if excess(strings.Replace(workflow, right, wrong, 1)) == nil {
+				t.Errorf("%s: %s passes", name, wrong)
+			}
 		}
 	}
 }
