@@ -83,8 +83,13 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := f.openShard(ctx); err != nil {
 		return err
 	}
-	// A second interrupt ends the program at once.
-	context.AfterFunc(ctx, func() { signal.Reset(os.Interrupt, syscall.SIGTERM) })
+	// A second interrupt ends the program at once. A shard may get SIGTERM twice, from its
+	// scheduler and from the script around it, and still has to flush.
+	fatal := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if f.shard.bucket != nil {
+		fatal = fatal[:1]
+	}
+	context.AfterFunc(ctx, func() { signal.Reset(fatal...) })
 	if f.patterns != nil {
 		return f.searchAll(ctx, stdout, stderr)
 	}
