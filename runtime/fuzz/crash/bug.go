@@ -13,6 +13,7 @@ var misuses = [...]string{"panic: ijon: ", "panic: cluster: ", "panic: cluster.F
 // lack of memory and a signal from outside may show any.
 var local = [...]string{
 	"panic: ", "fatal error: concurrent map", "fatal error: sync: ", "fatal error: fault", "fatal error: unexpected signal",
+	"fatal error: exit hook invoked panic",
 }
 
 // isBug reports whether a report is that of a fault in ijongo's own code: whether that is the
