@@ -33,8 +33,12 @@ func simSkipFrames(u *unwinder) {
 	}
 }
 
-// simHidesFunc reports whether a frame in the middle of a stack is left out.
-func simHidesFunc(name string) bool { return sim.asked && panicking.Load() == 0 && simOwnFunc(name) }
+// simHidesFunc reports whether a frame in the middle of a stack is left out. A goroutine that
+// panics shows all, also if that does not end the process: they tell whose fault it is.
+func simHidesFunc(name string) bool {
+	gp := getg().m.curg
+	return sim.asked && panicking.Load() == 0 && (gp == nil || gp._panic == nil || gp._panic.goexit) && simOwnFunc(name)
+}
 
 // simHidesGoroutine reports whether gp works for the simulated kernel. The goroutines of
 // machines that share a process also begin there, but are the program's.
