@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -134,7 +135,10 @@ func (s *search) startWorkers(all, ctx context.Context) error {
 	}
 	for i := range s.Workers {
 		run := s.worker(i)
-		go func() { s.events <- event{worker: i, over: true, err: run(ctx)} }()
+		go func() {
+			defer fatal.OnPanic()
+			s.events <- event{worker: i, over: true, err: run(ctx)}
+		}()
 	}
 	return nil
 }
@@ -246,7 +250,7 @@ func (s *search) addSuspect(e event) {
 	if c.died {
 		s.tally.restarts++
 	}
-	if !s.triage.counts(c.Text) {
+	if !s.triage.selects(&c.Outcome) {
 		s.tally.past.Known++
 		s.clear(c)
 		c.answer(false)
@@ -292,7 +296,7 @@ func (s *search) clear(c suspect) {
 
 // index returns the index in found of the failure with this key, or -1.
 func (s *search) index(key string) int {
-	return slices.IndexFunc(s.found, func(f *Failure) bool { return f.Key == key })
+	return slices.IndexFunc(s.found, func(f *Failure) bool { return f.Key == key || f.former != "" && f.former == key })
 }
 
 // dropSuspects drops the waiting suspects after an interrupt. Those that ended their
