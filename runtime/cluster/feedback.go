@@ -81,7 +81,8 @@ func stop(v *ijon.Violation, d *desk) {
 	ijon.Violated(v.Oracle)
 	machine, _ := who()
 	d.status.violator |= only(machine)
-	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+v.Error()+"\n\n"+string(debug.Stack()))
+	message := strings.ReplaceAll(v.Error(), "\n", "\n\t") // as the Go runtime indents it
+	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+message+"\n\n"+string(debug.Stack()))
 	forgetTail()
 	os.Exit(2)
 }

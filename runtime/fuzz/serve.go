@@ -1,6 +1,8 @@
 package fuzz
 
 import (
+	"strings"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -35,11 +37,17 @@ func (s *server) next() ([]byte, bool) {
 	exchange.stop, exchange.link = request.Stop, s.link
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
-		ijon.Trace(func(line string) { s.timeline = append(s.timeline, line) })
+		ijon.Trace(s.trace)
 	} else {
 		ijon.Trace(nil)
 	}
 	return request.Input, true
+}
+
+// trace adds a row to the timeline. Its further lines are marked, so that none passes for a row.
+func (s *server) trace(row string) {
+	row = strings.ReplaceAll(strings.TrimSuffix(row, "\n"), "\n", "\n"+wire.Continued)
+	s.timeline = append(s.timeline, strings.Split(row, "\n")...)
 }
 
 func (s *server) done(input []byte, o *wire.Outcome) {

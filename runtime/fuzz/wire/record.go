@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -80,7 +81,8 @@ const (
 	DiskTorn = "torn" // or undone in part
 )
 
-// String returns the record as a line of a timeline.
+// String returns the record as a row of a timeline. Each of its lines has the time and the machine,
+// and all but the first are indented.
 func (r Record) String() string {
 	who, text := r.Machine, r.Text
 	switch r.Kind {
@@ -95,7 +97,8 @@ func (r Record) String() string {
 	case Violation:
 		text = "violated: " + text
 	}
-	return fmt.Sprintf("%d.%06d %s| %s", r.At/time.Second, r.At%time.Second/time.Microsecond, who, text)
+	prefix := fmt.Sprintf("%d.%06d %s| ", r.At/time.Second, r.At%time.Second/time.Microsecond, who)
+	return prefix + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n"+prefix+"  ")
 }
 
 // Records returns those of a simulated cluster's run, or nil.
