@@ -44,6 +44,7 @@ type seeding struct {
 	args           *gotest.Args
 	build, test    []string // flags for the go command and for the test binary
 	stdout, stderr io.Writer
+	alerts         io.Writer // standard error, for what gotestsum is to count as an error
 	began          time.Time
 	member         *seedShard     // nil without a store
 	groups         []*flake.Trial // tests that ran together
@@ -108,7 +109,10 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 
 // run runs the tests.
 func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) (err error) {
-	s.args, s.stdout, s.stderr, s.began = a, stdout, stderr, time.Now()
+	s.args, s.stdout, s.stderr, s.alerts, s.began = a, stdout, stderr, stderr, time.Now()
+	if s.events {
+		s.stderr = prefixer{stderr, notAnError}
+	}
 	if err := s.openShard(ctx); err != nil {
 		return err
 	}

@@ -106,10 +106,10 @@ func (s *seeding) untested(trials []*flake.Trial) bool {
 	}
 	const hint = " (raise -for, or use -seeds)\n"
 	if names != nil {
-		fmt.Fprintf(s.stderr, "ijongo: %s never ran: %s"+hint, plural.Of(len(names), "test"), strings.Join(names, ", "))
+		fmt.Fprintf(s.alerts, "ijongo: %s never ran: %s"+hint, plural.Of(len(names), "test"), strings.Join(names, ", "))
 	}
 	if s.unbuilt != nil {
-		fmt.Fprintf(s.stderr, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(s.unbuilt), "package"), strings.Join(s.unbuilt, ", "))
+		fmt.Fprintf(s.alerts, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(s.unbuilt), "package"), strings.Join(s.unbuilt, ", "))
 	}
 	return names != nil || s.unbuilt != nil
 }
@@ -136,9 +136,12 @@ func (s *seeding) annotate(list []*flake.Flake) error {
 	if err != nil {
 		return err
 	}
-	w := s.stdout
-	if s.args.JSON || s.events {
-		w = s.stderr
+	w := unescaped(s.stdout)
+	switch {
+	case s.events:
+		w = prefixer{unescaped(s.alerts), annotationNotAnError}
+	case s.args.JSON:
+		w = unescaped(s.stderr)
 	}
 	return format.GitHub(w, list, root, s.again)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 var (
@@ -28,7 +29,7 @@ func GitHub(w io.Writer, list []*flake.Flake, root string, again func(*flake.Fla
 		}
 		title := escapeProperty.Replace(label(f) + " " + f.Name())
 		text := escapeData.Replace(f.Failure.String() + "\n" + strings.Join(explanation(f, again), "\n"))
-		if _, err := fmt.Fprintf(w, "::%s %stitle=%s::%s\n", level, place, title, text); err != nil {
+		if _, err := io.WriteString(w, quote.Terminal(fmt.Sprintf("::%s %stitle=%s::%s\n", level, place, title, text))); err != nil {
 			return err
 		}
 	}
