@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Story is what happens in a run.
@@ -53,8 +55,12 @@ var (
 // Read reads a timeline.
 func Read(timeline []string) *Story {
 	r := &reader{Story: &Story{Machines: machines(timeline)}, event: -1, believes: map[int]string{}}
+	drawn := true
 	for _, line := range timeline {
-		if !lastLine.MatchString(line) && (len(r.Machines) == 0 || !annotation.MatchString(line)) {
+		if !strings.HasPrefix(line, wire.Continued) {
+			drawn = !lastLine.MatchString(line) && (len(r.Machines) == 0 || !annotation.MatchString(line))
+		}
+		if drawn {
 			r.line(line)
 		}
 	}

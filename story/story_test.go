@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // TestWrite reads timelines and draws them.
@@ -117,3 +119,11 @@ func TestBriefFolds(t *testing.T) {
 }
 
 func lines(text string) []string { return strings.Split(strings.Trim(text, "\n"), "\n") }
+
+// The further lines of a row are drawn with it or not at all, and are never messages.
+func TestContinued(t *testing.T) {
+	s := Read([]string{"1->2 a", wire.Continued + "2->3 b", "    ijon set s: c", wire.Continued + "d"})
+	if len(s.Machines) != 2 || len(s.Rows) != 2 || s.Rows[1].Kind != Note || s.Rows[1].Text != "| 2->3 b" {
+		t.Errorf("got %+v", s)
+	}
+}

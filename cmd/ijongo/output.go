@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -11,7 +12,8 @@ import (
 )
 
 // unescaped returns the writer below a command's stdout or stderr, which
-// escape control characters. It is for the full-screen view and for go test.
+// escape control characters and workflow commands. It is for the full-screen
+// view, for go test and for ijongo's own annotations.
 func unescaped(w io.Writer) io.Writer {
 	if q, ok := w.(*quote.Writer); ok {
 		return q.Unwrap()
@@ -31,6 +33,16 @@ func verbatim(w io.Writer) io.Writer {
 func isTerminal(w io.Writer) bool {
 	f, ok := unescaped(w).(*os.File)
 	return ok && screen.IsTerminal(f)
+}
+
+// logTo prints a message. Line breaks in its arguments are indented, so that what follows them
+// does not pass for another message.
+func logTo(w io.Writer, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	if !strings.Contains(format, "\n") {
+		text = strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n    ")
+	}
+	fmt.Fprintf(w, "ijongo: %s\n", text)
 }
 
 // selfCommand returns the shell command that runs this program with args.

@@ -33,9 +33,7 @@ type target struct {
 	scenario *scenarioFile // that it is built for, or nil
 }
 
-func (t *target) logf(format string, args ...any) {
-	fmt.Fprintf(t.stderr, "ijongo: "+format+"\n", args...)
-}
+func (t *target) logf(format string, args ...any) { logTo(t.stderr, format, args...) }
 
 func (t *target) options() build.Options {
 	o := build.Options{Annotations: t.info.Annotations, Skip: t.info.Skip, Changed: t.info.Changed, Aims: t.info.Aims, Dictionary: t.info.Dictionary, Target: t.name}

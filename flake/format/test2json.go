@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // An event is a line of go test -json; see go doc cmd/test2json.
@@ -52,8 +53,9 @@ func (e *events) write(v event) {
 	}
 }
 
+// print writes output events. Their readers print the text as it is.
 func (e *events) print(test, text string) {
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(quote.Workflow(quote.Terminal(text))) {
 		e.write(event{Action: "output", Test: test, Output: line})
 	}
 }

@@ -11,11 +11,12 @@ import (
 var awkward = []string{
 	"", "plain", "my results", "it's", `"q"`, `back\slash`, "$(echo no)", "`echo no`", "$HOME", "~", "*", "a;b|c&d", "#", "{a,b}", "!",
 	"=ls", "line\nbreak\n", "tab\t", "\x1b[2J", "cr\r\n", "\xff\xc3", "\u009b\u202e\x7f", "Größe/試験", "no\u00a0break", "%s\x01%d",
+	"a\n \u00a0::error:::b", "###[error]", "[::1]:80",
 }
 
 func TestShellRoundTrip(t *testing.T) {
 	line := `printf '%s\0' ` + Shell(awkward...)
-	if Terminal(line) != line {
+	if Workflow(Terminal(line)) != line {
 		t.Errorf("printing changes %q", line)
 	}
 	for _, shell := range []string{"sh", "bash", "zsh"} {
@@ -39,6 +40,9 @@ func TestSpelling(t *testing.T) {
 		{Assignments("A=1", "B=b c=d"), "A=1 B='b c=d'"},
 		{Terminal("a\tb\nü\ufffd"), "a\tb\nü\ufffd"},
 		{Terminal("\x1b]0;title\a\x00\r\xff\u009b\u202e"), `\x1b]0;title\x07\x00\r\xff\u009b\u202e`},
+		{Workflow("::error::a\n \t\u00a0::b\r::c"), `:\u003aerror::a` + "\n \t\u00a0" + `:\u003ab` + "\r" + `:\u003ac`},
+		{Workflow("a ##[error]b ###[c]"), `a ##\u005berror]b ###\u005bc]`},
+		{Workflow("a ::b\n: :\n:\n: #[ # #["), "a ::b\n: :\n:\n: #[ # #["},
 		{Line("a\tb\nc\x1b"), `a\tb\nc\x1b`},
 		{Code("<img src=x> *a*\n# b"), "`<img src=x> *a*\\n# b`"},
 		{Markdown("failed sum_test.go:9 (größe)"), "failed sum_test.go:9 (größe)"},
@@ -60,13 +64,13 @@ func TestSpelling(t *testing.T) {
 }
 
 func TestTerminalKeepsJSON(t *testing.T) {
-	const want = "\x00\x1b\x7f\u0085\u009b\u202e\\ü"
+	const want = "\x00\x1b\x7f\u0085\u009b\u202e\\ü\n::a \\##[b]"
 	text, err := json.Marshal(want)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var got string
-	if err := json.Unmarshal([]byte(Terminal(string(text))), &got); err != nil || got != want {
+	if err := json.Unmarshal([]byte(Workflow(Terminal(string(text)))), &got); err != nil || got != want {
 		t.Errorf("got %q, %v, want %q", got, err, want)
 	}
 }
@@ -81,8 +85,8 @@ func TestWriterJoinsCharacters(t *testing.T) {
 				t.Fatalf("Write(%q) = %d, %v", chunk, n, err)
 			}
 		}
-		if err := w.Flush(); err != nil || got.String() != Terminal(text) {
-			t.Errorf("in writes of %d bytes: %q, %v, want %q", size, got.String(), err, Terminal(text))
+		if err := w.Flush(); err != nil || got.String() != Workflow(Terminal(text)) {
+			t.Errorf("in writes of %d bytes: %q, %v, want %q", size, got.String(), err, Workflow(Terminal(text)))
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Shell returns a command line that a POSIX shell splits into exactly these
-// words. Words that need no quotes get none. [Terminal] leaves the result
+// words. Words that need no quotes get none. A [Writer] leaves the result
 // unchanged, so it can be printed and pasted.
 func Shell(words ...string) string {
 	quoted := make([]string, len(words))
@@ -29,6 +29,15 @@ func Assignments(env ...string) string {
 }
 
 func shellWord(s string) string {
+	// Empty quotes interrupt what would be a workflow command. Only a quoted word can have one.
+	word := strings.ReplaceAll(quoteWord(s), "##[", "##''[")
+	if strings.Contains(word, "\n") {
+		word = strings.ReplaceAll(word, "::", ":'':")
+	}
+	return word
+}
+
+func quoteWord(s string) string {
 	if s == "" {
 		return "''"
 	}

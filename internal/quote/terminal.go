@@ -61,12 +61,13 @@ func escape(char string) string {
 	}
 }
 
-// A Writer applies [Terminal] to all that is written to it. It is safe for
-// concurrent use.
+// A Writer applies [Terminal] and [Workflow] to all that is written to it. It is
+// safe for concurrent use.
 type Writer struct {
 	mu      sync.Mutex
 	w       io.Writer
 	partial string // the first bytes of a character that the next Write may complete
+	line    commands
 }
 
 // NewWriter returns a Writer that writes to w.
@@ -87,7 +88,7 @@ func (w *Writer) Write(p []byte) (int, error) {
 		}
 	}
 	w.partial = s[end:]
-	if _, err := io.WriteString(w.w, Terminal(s[:end])); err != nil {
+	if _, err := io.WriteString(w.w, w.line.escape(Terminal(s[:end]))); err != nil {
 		return 0, err
 	}
 	return len(p), nil
