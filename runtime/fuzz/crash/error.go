@@ -101,10 +101,11 @@ func Explain(err error) error {
 
 // A Process is one that has run code under test, and has ended or panicked.
 type Process struct {
-	Output   string           // what it has printed
-	State    *os.ProcessState // nil if it is not known
-	MemLimit int64            // beyond which it is to blame for its memory, in bytes; 0 is none
-	OOMKills uint64           // what [OOMKills] returned before it started
+	Output   string             // what it has printed
+	State    *os.ProcessState   // nil if it is not known
+	Status   syscall.WaitStatus // without a State: how it ended, as its parent has told
+	MemLimit int64              // beyond which it is to blame for its memory, in bytes; 0 is none
+	OOMKills uint64             // what [OOMKills] returned before it started
 }
 
 // Err returns an [Error] if the process has failed because of ijongo or the host, and else nil.
@@ -144,11 +145,11 @@ func unstarted(output string) error {
 
 // Killed reports whether SIGKILL has ended the process.
 func (p Process) Killed() bool {
-	if p.State == nil {
-		return false
+	status := p.Status
+	if p.State != nil {
+		status, _ = p.State.Sys().(syscall.WaitStatus)
 	}
-	status, ok := p.State.Sys().(syscall.WaitStatus)
-	return ok && status.Signaled() && status.Signal() == syscall.SIGKILL
+	return status.Signaled() && status.Signal() == syscall.SIGKILL
 }
 
 // lack returns what the host has refused, by the Go runtime's report.
