@@ -33,6 +33,9 @@
 // same failure without one; each cause is a [Flake] of its own (cause.go). A failure of tests that
 // run together is first shrunk to the tests that it takes (together.go).
 //
+// A run that a bug of the simulator or a lack of the host's resources has spoiled is an error, and
+// ends the search (blame.go).
+//
 // # Forks
 //
 // Most runs are forks of a process that has initialized its packages (fork.go). A new process

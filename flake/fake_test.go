@@ -140,6 +140,16 @@ func (f *fake) play() {
 	case "TestDeadlock":
 		fmt.Println("goroutine 7 [chan receive]:\nexample.com/m.TestDeadlock(0x1)\n\t/m/m_test.go:19 +0x1\ntesting.tRunner(0x1)\n\t/go/src/testing/testing.go:1 +0x1")
 		f.end("deadlock", 2)
+	case "TestKernelPanics":
+		f.crashIf(f.seed == 3, "panic: runtime error: index out of range [recovered, repanicked]", "internal/syscall.(*Kernel).callWrite")
+	case "TestSchedulerPanics":
+		f.crashIf(f.seed == 3, "panic: runtime error: index out of range", "runtime.simChoose")
+	case "TestNoThread":
+		f.crashIf(f.seed == 3, "fatal error: newosproc", "example.com/m.serve")
+	case "TestNoProcess":
+		f.failIf(f.seed == 3, "m_test.go:23: fork/exec /bin/true: resource temporarily unavailable")
+	case "TestPanics":
+		f.crashIf(true, "panic: runtime error: index out of range", "example.com/m.serve")
 	case "TestHang":
 		time.Sleep(time.Hour)
 	case "TestSkip":
@@ -165,6 +175,14 @@ func (f *fake) order() uint64 {
 	}
 	n, _ := strconv.ParseUint(seed, 10, 64)
 	return n
+}
+
+// crashIf ends the run as the Go runtime does, in a function that the test has called.
+func (f *fake) crashIf(crashes bool, message, function string) {
+	if crashes {
+		fmt.Printf("%s\n\ngoroutine 7 [running]:\n%s(0x1)\n\t/m/m.go:9 +0x1\nexample.com/m.Test(0x1)\n\t/m/m_test.go:19 +0x1\n", message, function)
+		f.end("panic", 2)
+	}
 }
 
 func (f *fake) failIf(failed bool, text string) {

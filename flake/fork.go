@@ -1,10 +1,12 @@
 package flake
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -168,6 +171,15 @@ func (s *server) receive() (r abi.ForkReply, err error) {
 	return r, binary.Read(s.socket, binary.NativeEndian, &r)
 }
 
+// death says why the server has ended.
+func (s *server) death() error {
+	s.kill()     // it has closed its socket, and its children end with it
+	s.cmd.Wait() // the state says more
+	state := s.cmd.ProcessState
+	s.cmd = nil
+	return cmp.Or(crash.Process{State: state, OOMKills: s.binary.Scratch.oomKills}.Err(), fmt.Errorf("the server has ended: %v", state))
+}
+
 func (s *server) kill() { syscall.Kill(-s.cmd.Process.Pid, syscall.SIGKILL) } // an error means that it has ended
 
 // close ends the process and removes its files.
@@ -212,6 +224,9 @@ func (s *server) run(ctx context.Context, r *Run, request string) error {
 	}
 	next := func() (abi.ForkReply, error) {
 		reply, err := s.receive()
+		if err == io.EOF {
+			err = s.death()
+		}
 		if err == nil && reply.Errno != 0 {
 			err = syscall.Errno(reply.Errno)
 		}

@@ -5,13 +5,15 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // leaked says which goroutines a test has left behind, by who has started them. They are
 // at the end of the log, after a line of ijongo.
 func (b *Binary) leaked(log string) Failure {
 	times := make(map[Frame]int)
-	for _, g := range goroutines(log[strings.LastIndex(log, "\nijongo: ")+1:]) {
+	for _, g := range crash.Stacks(log[strings.LastIndex(log, "\nijongo: ")+1:]) {
 		times[b.starter(frames(g))]++
 	}
 	var list []string

@@ -83,7 +83,7 @@ func (b *Binary) run(ctx context.Context, j job) (r *Run, err error) {
 		err = b.start(ctx, r, j)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", cmp.Or(j.test, b.Package), err)
+		return nil, inRun(err, cmp.Or(j.test, b.Package), j.world)
 	}
 	return r, nil
 }
@@ -156,6 +156,12 @@ func (r *Run) collect(p *process, log, report *os.File) (err error) {
 			return err
 		}
 	}
+	if err := p.ourFault(r); err != nil {
+		return err
+	}
+	if p.simulated && r.Cause == "" && strings.HasPrefix(r.Log, "ijongo: ") {
+		return errors.New(strings.TrimSpace(r.Log)) // it has not become a world
+	}
 	r.Failure = p.binary.judge(r, p)
 	r.all = []Failure{r.Failure}
 	r.judgeBy(nil)
@@ -167,9 +173,6 @@ func (r *Run) read(b *Binary, file *os.File) error {
 	report, err := readReport(file)
 	if err != nil {
 		return err
-	}
-	if report.Cause == "" && strings.HasPrefix(r.Log, "ijongo: ") {
-		return errors.New(strings.TrimSpace(r.Log)) // it has not become a world
 	}
 	for i := range report.Disturbances {
 		d := &report.Disturbances[i]

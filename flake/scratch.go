@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"sync"
 	"syscall"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // A Scratch is a directory for test binaries and for what tests write. Tests see
@@ -20,13 +22,15 @@ type Scratch struct {
 	lock    *os.File
 	servers servers
 	lent    sync.Map // name of a directory → a channel that is closed when it is free
+
+	oomKills uint64 // on the host, before the first run
 }
 
 // NewScratch takes the first directory that is free.
 func NewScratch() (*Scratch, error) {
 	const most = 100
 	for i := range most {
-		s := &Scratch{Dir: filepath.Join(os.TempDir(), fmt.Sprintf("ijongo-%02d", i))}
+		s := &Scratch{Dir: filepath.Join(os.TempDir(), fmt.Sprintf("ijongo-%02d", i)), oomKills: crash.OOMKills()}
 		if ok, err := s.take(); ok || err != nil {
 			return s, err
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/fatal"
 )
 
 // A Search runs many tests over many seeds. The test that has had the least
@@ -53,6 +55,7 @@ func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error
 	workers.Go(func() { s.admit(seeding, stop, tests) })
 	for range s.Workers {
 		workers.Go(func() {
+			defer fatal.OnPanic()
 			if err := s.work(ctx, seeding); err != nil {
 				s.fail(err)
 				cancel()

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // fakes are tests of the fake world.
@@ -67,10 +69,27 @@ func TestWhy(t *testing.T) {
 		{"TestBusy", "WORLD TestBusy, 0 needed: m_test.go:14: no such thing in a world\n"},
 		{"TestLucky", "FAILS TestLucky, 0 needed: m_test.go:18: mostly broken\n"},
 		{"TestBroken", "FAILS TestBroken, 0 needed: m_test.go:15: broken\n"},
+		{"TestPanics", "FAILS TestPanics, 0 needed: m.go:9: panic: runtime error: index out of range\n"},
 		{"TestDeadlock", "FAILS TestDeadlock, 0 needed: m_test.go:19: deadlock: all goroutines are blocked and no timer is pending\n"},
 	} {
 		if got, _ := search(t, 60, fakes(t, c.test)...); got != c.want {
 			t.Errorf("got %swant %s", got, c.want)
+		}
+	}
+}
+
+// A fault of the simulator or the host ends the search, and is no finding.
+func TestOurFaults(t *testing.T) {
+	for name, lack := range map[string]crash.Resource{
+		"TestKernelPanics": "", "TestSchedulerPanics": "", "TestNoThread": crash.Processes, "TestNoProcess": crash.Processes,
+	} {
+		packages := make(chan []*Test, 1)
+		packages <- fakes(t, name)
+		close(packages)
+		s := Search{Seeds: Upto(5), Workers: 1, Found: func(f *Flake) { t.Errorf("found %+v", f) }}
+		_, err := s.Run(t.Context(), packages)
+		if e, ok := err.(*crash.Error); !ok || e.Lack != lack || !strings.HasPrefix(e.Detail, name+" with seed 3: ") {
+			t.Errorf("%s: got %v, want a lack of %q", name, err, lack)
 		}
 	}
 }

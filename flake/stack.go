@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // String is the function without its package and type parameters, and the file
@@ -21,16 +23,10 @@ func (f Frame) String() string {
 // typeArguments are [...] in a traceback, and spelled out by the race detector.
 var typeArguments = regexp.MustCompile(`\[.*\]`)
 
-var call = regexp.MustCompile(`(?m)^\s*(?:created by )?(\S.*?)(?:\([^()]*\)| in goroutine \d+)\n\s+(\S+\.go:\d+)`)
-
-// frames are the calls of a stack as the runtime and the race detector print
-// it, innermost first:
-//
-//	example.com/m.(*T).F(0xc000012345)
-//		/home/me/m/t.go:12 +0x1d
+// frames are the calls of a stack, innermost first.
 func frames(stack string) (list []Frame) {
-	for _, m := range call.FindAllStringSubmatch(stack, -1) {
-		list = append(list, Frame{m[1], m[2]})
+	for _, f := range crash.Frames(stack) {
+		list = append(list, Frame{f.Func, f.Pos})
 	}
 	return list
 }
@@ -59,7 +55,7 @@ func (b *Binary) yours(stack []Frame) (Frame, bool) {
 // blocked is where the test waits, in a log that shows all goroutines. A test that waits for
 // its subtests or its turn to run in parallel is not the one, unless there is no other.
 func (b *Binary) blocked(log string) (pos string) {
-	for _, g := range goroutines(log) {
+	for _, g := range crash.Stacks(log) {
 		stack := frames(g)
 		at, ok := b.yours(stack)
 		isTest := strings.Contains(g, "\ntesting.tRunner(")
@@ -79,19 +75,10 @@ func (b *Binary) blocked(log string) (pos string) {
 
 // blamed is where the goroutine is that has panicked: the first one shown.
 func (b *Binary) blamed(log string) string {
-	if all := goroutines(log); len(all) > 0 {
+	if all := crash.Stacks(log); len(all) > 0 {
 		if f, ok := b.own(frames(all[0])); ok {
 			return f.Pos
 		}
 	}
 	return ""
-}
-
-// goroutines are the stacks in a log.
-func goroutines(log string) []string {
-	parts := strings.Split("\n"+log, "\ngoroutine ")
-	for i, p := range parts {
-		parts[i], _, _ = strings.Cut(p, "\n\n")
-	}
-	return parts[1:]
 }

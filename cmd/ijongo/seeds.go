@@ -301,7 +301,7 @@ func (s *seeding) finish(trials []*flake.Trial, err error) error {
 	if s.junit != "" {
 		err = errors.Join(err, s.writeJUnit(trials))
 	}
-	if err := errors.Join(s.print(trials), s.annotate(list), err); err != nil {
+	if err := errors.Join(s.print(trials, err != nil), s.annotate(list), err); err != nil {
 		return err
 	}
 	s.overBudget(trials)

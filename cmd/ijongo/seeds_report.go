@@ -62,8 +62,8 @@ func (s *seeding) found(f *flake.Flake) {
 }
 
 // print writes what was found: details, what was run, and for each flake the
-// lines that are worth an issue, last.
-func (s *seeding) print(trials []*flake.Trial) error {
+// lines that are worth an issue, last. A search that an error has stopped gets no tally.
+func (s *seeding) print(trials []*flake.Trial, stopped bool) error {
 	total := s.totals(trials)
 	if s.args.JSON {
 		return s.printJSON(trials, total)
@@ -88,7 +88,7 @@ func (s *seeding) print(trials []*flake.Trial) error {
 	if err != nil {
 		return err
 	}
-	if err := text.Flakes(list); err != nil || !s.gate.bounded && total.Notes == 0 {
+	if err := text.Flakes(list); err != nil || stopped || !s.gate.bounded && total.Notes == 0 {
 		return err
 	}
 	_, err = fmt.Fprintf(s.stdout, "%s, %s\n", plural.Of(total.Flakes-total.Notes, "failure"), plural.Of(total.Notes, "note"))
