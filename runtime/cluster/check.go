@@ -2,10 +2,13 @@ package cluster
 
 import (
 	"bytes"
+	"fmt"
 	"os"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // A checker compares steered runs with their replay now and then, as a failure in one that
@@ -33,10 +36,9 @@ func (c *checker) due(p *pilot) bool {
 	return c.all || !p.OneProcess // there the caches differ
 }
 
-// compare replays the steered run that has just ended, from its text and without snapshots. They
-// are equal if they have the same scheduling decisions, length, output and verdict.
+// compare replays the steered run that has just ended, from its text and without snapshots.
 func (c *checker) compare(p *pilot, text []byte) error {
-	steered := p.head.Summary
+	steered := outcome{p.head.Summary, p.violation.key(), p.output}
 	j, mistake := p.prepare(text)
 	if mistake != nil {
 		return mistake
@@ -45,14 +47,40 @@ func (c *checker) compare(p *pilot, text []byte) error {
 	if err != nil {
 		return err
 	}
-	if c.compared++; p.head.Summary == steered && bytes.Equal(output, p.output) && v.key() == p.violation.key() {
+	how := steered.differs(outcome{p.head.Summary, v.key(), output})
+	if c.compared++; how == "" {
 		return nil
 	}
 	if c.differed++; c.differed == 1 {
-		c.first = string(text)
+		c.first = fmt.Sprintf("%s# %s\n", text, how)
 	}
 	fuzz.Unstable(wire.UnstableSteering)
 	return nil
+}
+
+// An outcome is what a run and its replay have in common.
+type outcome struct {
+	abi.Summary
+	verdict string
+	output  []byte
+}
+
+// differs says in what a replay differs, or returns "".
+func (o outcome) differs(replay outcome) string {
+	switch {
+	case o.verdict != replay.verdict:
+		return fmt.Sprintf("the verdict was %q, and in the replay %q", o.verdict, replay.verdict)
+	case o.Summary != replay.Summary:
+		return fmt.Sprintf("the run took %v and %d scheduling steps, with the hash %016x; the replay %v and %d, with %016x",
+			time.Duration(o.Now), o.Turns, o.Hash, time.Duration(replay.Now), replay.Turns, replay.Hash)
+	case !bytes.Equal(o.output, replay.output):
+		i := 0
+		for i < len(o.output) && i < len(replay.output) && o.output[i] == replay.output[i] {
+			i++
+		}
+		return fmt.Sprintf("from byte %d on the output was %.80q, and in the replay %.80q", i, o.output[i:], replay.output[i:])
+	}
+	return ""
 }
 
 // replay makes a run from its start, and ends it as the last steered one has ended.

@@ -27,7 +27,7 @@ type Steering struct {
 	Runs     uint64 // steered ones; the others are random
 	Compared uint64 // steered runs that were compared with their replay
 	Differed uint64 // those that were not equal to it
-	Differs  string `json:",omitempty"` // the scenario of the first one
+	Differs  string `json:",omitempty"` // the scenario of the first one, with a comment on how
 }
 
 // UnstableSteering is in Stats.Unstable if a steered run has differed from its replay.

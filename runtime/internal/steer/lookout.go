@@ -12,7 +12,8 @@ import (
 // earlier visit of the same state can have come since the step before, as that would have been
 // wanted too. So the run is the one that "when STATE" makes, which needs no lookout.
 //
-// What the machines call must not allocate or take simulated time.
+// What the machines call must not allocate or take simulated time. The hash functions of package
+// ijon do both in a steered run, where they note their arguments.
 type Lookout struct {
 	Wants
 
@@ -118,7 +119,7 @@ func (w *Wants) state(key uint64) int {
 
 // instance is like topic, for an instance of a ranked topic. It also returns the key.
 func (w *Wants) instance(topic int, by uint64) (slot int, key uint64) {
-	key = ijon.HashUint(w.topics[topic].key, by) | 1
+	key = stateKey(w.topics[topic].key, by<<1)
 	i := spread(key) % retiredSlots
 	for w.retired[i] != key && w.retired[i] != 0 {
 		i = (i + 1) % retiredSlots

@@ -173,11 +173,17 @@ func lookoutWith(name string) (*Lookout, *abi.Visit, *ijon.Visit) {
 func TestTheLookoutDoesNotAllocate(t *testing.T) {
 	l, known, seen := lookoutWith("often")
 	novel, trigger := &abi.Visit{Name: Key("seldom")}, new(abi.Trigger)
+	ranked, record := &abi.Visit{Name: Key("step"), Value: Key("1")}, &ijon.Visit{Name: "step", Value: "1"}
+	ijon.Run{}.Observe(ijon.Observer{Values: true})
+	defer ijon.Run{}.Observe(ijon.Observer{})
 	if n := testing.AllocsPerRun(10, func() {
+		record.Rank++
+		record.By++
+		l.See(ranked, record, 0)
 		l.See(known, seen, 0)
 		l.See(novel, seen, 0)
 		l.Claim(trigger, novel, seen)
-	}); n != 0 || l.glimpses != 1 {
+	}); n != 0 || l.glimpses != 2 {
 		t.Errorf("%v allocations, %d glimpses", n, l.glimpses)
 	}
 }
