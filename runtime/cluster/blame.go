@@ -72,9 +72,9 @@ func (r *runner) crashed(ended *os.ProcessState, output []byte) (err error) {
 // killed returns the error for a process of the run that got SIGKILL. No fault sends a real one.
 func (r *runner) killed(machine string) error {
 	if crash.OOMKills() > r.oomKills {
-		return &crash.Error{Lack: crash.Memory, Detail: "the kernel's OOM killer has ended the process of " + machine}
+		return &crash.Error{Lack: crash.Memory, Detail: "the kernel's OOM killer has ended the process of machine " + machine}
 	}
-	return &crash.Error{Lack: crash.Memory, Detail: "or so it seems: the process of " + machine + " was killed from outside"}
+	return &crash.Error{Lack: crash.Unknown, Detail: "that of machine " + machine}
 }
 
 // leastRoom is what a run needs to be able to report anything, in bytes.

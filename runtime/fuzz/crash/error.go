@@ -16,6 +16,7 @@ const (
 	Space       Resource = "space"
 	Processes   Resource = "processes or threads"
 	Descriptors Resource = "file descriptors"
+	Unknown     Resource = "unknown" // a process was killed, and the host does not say why
 )
 
 // An Error is a fault of ijongo or of its host.
@@ -33,18 +34,22 @@ func (e *Error) Error() string {
 }
 
 func (r Resource) heading() string {
-	if r == "" {
+	switch r {
+	case "":
 		return Prefix + "internal error, not a failure of the code under test (please report it)"
+	case Unknown:
+		return Prefix + "a process was killed from outside (is the host's memory low?)"
 	}
 	return Prefix + "the host has run out of " + string(r) + " (" + r.remedy() + ")"
 }
 
 // printedIn returns the [Error] that another process has printed, or nil.
 func printedIn(text string) error {
-	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors} {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown} {
 		heading := lack.heading() + ": "
 		if i := strings.Index(text, heading); i >= 0 {
-			return &Error{Lack: lack, Detail: strings.TrimSpace(text[i+len(heading):])}
+			detail := strings.TrimSpace(text[i+len(heading):])
+			return &Error{Lack: lack, Detail: strings.TrimSuffix(detail, "\nFAIL")} // of package testing
 		}
 	}
 	return nil
