@@ -16,10 +16,20 @@ var local = [...]string{
 	"fatal error: exit hook invoked panic",
 }
 
+// thrown begin the reports of invalid operations in package runtime, which cannot panic there.
+// The stack that they show first may be the system's.
+var thrown = [...]string{
+	"fatal error: index out of range", "fatal error: slice bounds out of range", "fatal error: panic on system stack",
+	"fatal error: unexpected signal during runtime execution", "SIGSEGV: ",
+}
+
 // isBug reports whether a report is that of a fault in ijongo's own code: whether that is the
 // innermost on the stack, but for libraries.
 func isBug(report string) bool {
 	if hasPrefix(report, "panic: "+Prefix, "fatal error: "+Prefix) {
+		return true
+	}
+	if hasPrefix(report, thrown[:]...) && inScheduler(report) {
 		return true
 	}
 	stacks := Stacks(report)
@@ -41,6 +51,18 @@ func isBug(report string) bool {
 	for _, f := range frames {
 		if o := f.owner(); o == engine || o == user || o == scheduler && invalid {
 			return o != user
+		}
+	}
+	return false
+}
+
+// inScheduler reports whether the simulator's part of the Go runtime is the innermost on the first
+// stack of a report, but for libraries.
+func inScheduler(report string) bool {
+	stack := strings.TrimLeft(report[len(before(report, "\n\n")):], "\n")
+	for _, f := range Frames(before(stack, "\n\n")) {
+		if o := f.owner(); o != library {
+			return o == scheduler
 		}
 	}
 	return false
