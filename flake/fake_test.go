@@ -143,7 +143,7 @@ func (f *fake) play() {
 	case "TestKernelPanics":
 		f.crashIf(f.seed == 3, "panic: runtime error: index out of range [recovered, repanicked]", "internal/syscall.(*Kernel).callWrite")
 	case "TestSchedulerPanics":
-		f.crashIf(f.seed == 3, "panic: runtime error: index out of range", "runtime.simChoose")
+		f.crashIf(f.seed == 3, "fatal error: index out of range", "runtime.simChoose")
 	case "TestNoThread":
 		f.crashIf(f.seed == 3, "fatal error: newosproc", "example.com/m.serve")
 	case "TestNoProcess":

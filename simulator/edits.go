@@ -236,6 +236,8 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "leak checkers look at the top of a stack"},
 	{file: "runtime/traceback.go", in: "func showfuncinfo(", after: "\tname := sf.name()\n", add: "\tif simHidesFunc(name) {\n\t\treturn false\n\t}\n",
 		why: "and at the rest"},
+	{file: "runtime/traceback.go", in: "func showfuncinfo(", before: "\tif sf.funcID == abi.FuncIDWrapper", add: "\tif calleeID == abi.FuncID_sigpanic && simOwnFunc(sf.name()) {\n\t\treturn true\n\t}\n",
+		why: "a nil pointer in the scheduler must not look like one in its caller"},
 	{file: "runtime/traceback.go", in: "func tracebacksomeothers(", replace: "isSystemGoroutine(gp, false) && level < 2", with: "(isSystemGoroutine(gp, false) || simHidesGoroutine(gp)) && level < 2",
 		why: "and count goroutines"},
 
