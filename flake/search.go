@@ -52,9 +52,13 @@ func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error
 	defer stop()
 	defer context.AfterFunc(seeding, s.wake)()
 	var workers sync.WaitGroup
-	workers.Go(func() { s.admit(seeding, stop, tests) })
+	workers.Go(func() {
+		defer fatal.OnPanic()
+		s.admit(seeding, stop, tests)
+	})
 	for range s.Workers {
 		workers.Go(func() {
+			defer fatal.OnPanic()
 			defer fatal.OnPanic()
 			if err := s.work(ctx, seeding); err != nil {
 				s.fail(err)

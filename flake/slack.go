@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/fatal"
 )
 
 // A Slack says how much slower a machine may be before a test fails.
@@ -58,6 +60,7 @@ func Slacks(ctx context.Context, tests <-chan []*Test, workers int) ([]*Slack, e
 		for _, t := range some {
 			slots <- struct{}{}
 			group.Go(func() {
+				defer fatal.OnPanic()
 				defer func() { <-slots }()
 				s, err := t.Slack(ctx)
 				if err != nil {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/revision"
 )
 
@@ -75,6 +76,7 @@ func (c *Config) Build(ctx context.Context, packages []Package, tests chan<- []*
 	for i, p := range packages {
 		slots <- struct{}{}
 		workers.Go(func() {
+			defer fatal.OnPanic()
 			defer func() { <-slots }()
 			err := c.build(ctx, p, tests)
 			mu.Lock()
