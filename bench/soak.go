@@ -31,6 +31,7 @@ type soakTest struct {
 	pkg     string
 	dir     string
 	workers int
+	correct bool // the target has no bug
 	rng     *rand.Rand
 	out     io.Writer
 
@@ -38,6 +39,7 @@ type soakTest struct {
 	failed   map[string]bool   // keys of failures
 
 	begun, kills, workerKills int // supervisors started and killed, workers killed
+	resumed                   int // killed campaigns of a steered cluster that had gone on from the corpus
 	supervisor, target        int // most memory of one process, in kB
 	total                     int // and of the whole campaign
 }
@@ -45,6 +47,8 @@ type soakTest struct {
 func soak(ctx context.Context, args []string) error {
 	fs := flag.NewFlagSet("soak", flag.ContinueOnError)
 	length := fs.Duration("time", 30*time.Minute, "how long")
+	kills := fs.Int("kills", 0, "end after `N` kills of the supervisor, and not after -time")
+	correct := fs.Bool("correct", false, "the target has no bug, so any failure is an error")
 	every := fs.Duration("every", 4*time.Second, "mean time between two kills")
 	workers := fs.Int("workers", 2, "workers of the campaign")
 	seed := fs.Uint64("seed", 1, "of the kills")
@@ -53,22 +57,20 @@ func soak(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	err = soakIn(ctx, dir, *pkg, *workers, *seed, *length, *every)
+	ijongo, err := buildCommand(ctx, dir)
+	if err == nil {
+		s, end := newSoakTest(ijongo, *pkg, filepath.Join(dir, "campaign"), *workers, *seed, os.Stdout), time.Now().Add(*length)
+		enough := func(*soakTest) bool { return time.Now().After(end) }
+		if s.correct = *correct; *kills > 0 {
+			enough = func(s *soakTest) bool { return s.kills >= *kills }
+		}
+		err = s.run(ctx, enough, *every)
+	}
 	if errors.As(err, new(lostError)) {
 		return fmt.Errorf("%w (%s is kept)", err, dir)
 	}
 	remove()
 	return err
-}
-
-func soakIn(ctx context.Context, dir, pkg string, workers int, seed uint64, length, every time.Duration) error {
-	ijongo, err := buildCommand(ctx, dir)
-	if err != nil {
-		return err
-	}
-	end := time.Now().Add(length)
-	enough := func(*soakTest) bool { return time.Now().After(end) }
-	return newSoakTest(ijongo, pkg, filepath.Join(dir, "campaign"), workers, seed, os.Stdout).run(ctx, enough, every)
 }
 
 // A lostError names what was in the directory and is missing now.
@@ -97,6 +99,9 @@ func (s *soakTest) run(ctx context.Context, enough func(*soakTest) bool, every t
 			s.kills, s.workerKills, len(s.admitted), len(s.failed), s.total/1024)
 	}
 	if err := s.undisturbed("-time", "3s"); err != nil {
+		return err
+	}
+	if err := s.regain(); err != nil {
 		return err
 	}
 	fmt.Fprintf(s.out, "soak: %d entries and %d failures survived %d kills of the supervisor and %d of workers; most memory: supervisor %d MB, worker %d MB, campaign %d MB\n",
@@ -153,7 +158,7 @@ func (s *soakTest) life(ctx context.Context, enough func(*soakTest) bool, every 
 		c.Process.Kill()
 		<-ended
 		await(workers)
-		if err := s.record(); err != nil {
+		if err := errors.Join(s.record(), s.noteResumed()); err != nil {
 			return err
 		}
 		return s.check()
@@ -208,7 +213,9 @@ func (s *soakTest) record() error {
 		return err
 	}
 	for _, f := range failures {
-		s.failed[f.Key] = true
+		if s.failed[f.Key] = true; s.correct {
+			return fmt.Errorf("a failure of a correct target: %s\n%s", f.Key, f.Text)
+		}
 	}
 	return nil
 }
@@ -250,12 +257,15 @@ func (s *soakTest) check() error {
 	return nil
 }
 
-// measure records the memory of the campaign, and returns its workers.
+// measure records the memory of the campaign, and returns its workers. The machines and snapshots
+// of a cluster run the same program, but are no children of the supervisor.
 func (s *soakTest) measure(supervisor int) (workers []int) {
 	sum := resident(supervisor)
 	s.supervisor = max(s.supervisor, sum)
-	workers = rig.Running(func(program string) bool { return strings.HasPrefix(program, s.dir) })
-	for _, pid := range workers {
+	for _, pid := range rig.Running(func(program string) bool { return strings.HasPrefix(program, s.dir) }) {
+		if procStatus(pid, "PPid") == supervisor {
+			workers = append(workers, pid)
+		}
 		kB := resident(pid)
 		s.target = max(s.target, kB)
 		sum += kB
@@ -264,16 +274,18 @@ func (s *soakTest) measure(supervisor int) (workers []int) {
 	return workers
 }
 
-// resident is the memory of a process in kB, or 0 if it has ended.
-func resident(pid int) int {
+// resident is the memory of a process in kB.
+func resident(pid int) int { return procStatus(pid, "VmRSS") }
+
+// procStatus returns a number of /proc/PID/status, or 0 if the process has ended.
+func procStatus(pid int, field string) (n int) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
 		return 0
 	}
-	_, rest, _ := strings.Cut(string(text), "VmRSS:")
-	var kB int
-	fmt.Sscan(rest, &kB)
-	return kB
+	_, rest, _ := strings.Cut(string(text), "\n"+field+":")
+	fmt.Sscan(rest, &n)
+	return n
 }
 
 // await waits until the processes have ended, as they do after their supervisor.
