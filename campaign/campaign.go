@@ -174,7 +174,10 @@ func (c *Config) seed(d *wire.Description) error {
 	for _, b := range append(bad, more...) {
 		c.Logf("%v; the search continues without it", b)
 	}
-	if n > 0 {
+	switch {
+	case n > 0 && c.Steer != wire.SteerOff:
+		c.Logf("resuming: %d corpus entries to go on from", n)
+	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)
 	}
 	for _, seed := range d.Seeds {

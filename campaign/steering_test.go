@@ -51,6 +51,18 @@ func TestAddSteering(t *testing.T) {
 	}
 }
 
+// The records of steering survive their process, so the best values have to.
+func TestARecordSurvivesItsProcess(t *testing.T) {
+	tl := newTally([]ijon.Annotation{{Verb: "max", Name: "term"}, {Verb: "stackmin", Name: "room"}}, 1)
+	for _, value := range []string{"7", "9", "8"} {
+		tl.ended(0, 0)
+		tl.receive(0, wire.Stats{Best: []wire.Best{{ID: 1, Value: value}, {ID: 0, Value: value}}})
+	}
+	if got, want := tl.progress().Best, []Best{{"max", "term", "9"}, {"stackmin", "room", "7"}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestProgressLineOfACluster(t *testing.T) {
 	p := Progress{Runs: 30, Steering: &wire.Steering{States: 9, Struck: 7, Strikes: 27}, Best: []Best{{"max", "load", "0.3333333333333333"}, {"max", "index", "123456789"}}}
 	if got, want := p.String(), ", struck: 7/9 states, max load: 0.333333, max index: 123456789, failures: 0"; !strings.HasSuffix(got, want) {

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,6 +123,7 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
 	t.past.Channels = addChannels(t.past.Channels, last.Channels)
 	t.past.Steering = addSteering(t.past.Steering, last.Steering)
+	t.past.Best = t.addBest(t.past.Best, last.Best)
 	last.Skipped, last.Channels, last.Steering = nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
 }
@@ -237,26 +239,32 @@ func (t *tally) skipped() []Skipped {
 	return list
 }
 
-// best returns the best value of any worker for each annotation.
-func (t *tally) best() []Best {
-	values := make(map[int32]string)
+// best returns the best value of any process for each annotation.
+func (t *tally) best() (all []Best) {
+	sum := slices.Clone(t.past.Best)
 	for _, s := range t.now {
-		for _, b := range s.Best {
-			if int(b.ID) < 0 || int(b.ID) >= len(t.all) {
-				continue // declared after the target described itself
-			}
-			if old, ok := values[b.ID]; !ok || better(t.all[b.ID].Verb, b.Value, old) {
-				values[b.ID] = b.Value
-			}
+		sum = t.addBest(sum, s.Best)
+	}
+	for _, b := range sum {
+		all = append(all, Best{string(t.all[b.ID].Verb), t.all[b.ID].Name, b.Value})
+	}
+	return all
+}
+
+// addBest adds the best values of a process to those of others, which are sorted by ID.
+func (t *tally) addBest(sum, values []wire.Best) []wire.Best {
+	for _, b := range values {
+		if int(b.ID) < 0 || int(b.ID) >= len(t.all) {
+			continue // declared after the target described itself
+		}
+		i, found := slices.BinarySearchFunc(sum, b, func(a, b wire.Best) int { return cmp.Compare(a.ID, b.ID) })
+		if !found {
+			sum = slices.Insert(sum, i, b)
+		} else if better(t.all[b.ID].Verb, b.Value, sum[i].Value) {
+			sum[i] = b
 		}
 	}
-	var out []Best
-	for id, a := range t.all {
-		if v, ok := values[int32(id)]; ok {
-			out = append(out, Best{string(a.Verb), a.Name, v})
-		}
-	}
-	return out
+	return sum
 }
 
 // better reports whether a is better than b. They are values as the runtime formats them.
@@ -267,7 +275,7 @@ func better(verb ijon.Verb, a, b string) bool {
 		return false
 	}
 	switch verb {
-	case "min", "dist", "cmp", "sometimes":
+	case "min", "stackmin", "dist", "cmp", "sometimes":
 		return x < y
 	}
 	return x > y

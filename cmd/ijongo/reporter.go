@@ -276,7 +276,8 @@ func (o *reporter) doubts(p campaign.Progress) {
 		{"nondeterministic, so their inputs are not kept", p.Unstable},
 	} {
 		list := slices.DeleteFunc(slices.Clone(d.list), func(what string) bool {
-			return slices.ContainsFunc(o.added, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
+			return what == wire.UnstableSteering || // no input is dropped for that; see steeringLines
+				slices.ContainsFunc(o.added, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
 		})
 		if len(list) > 0 {
 			o.target.logf("%s: %s", d.what, strings.Join(list, ", "))
@@ -298,7 +299,7 @@ func (o *reporter) result(r *campaign.Result) error {
 			o.show(f)
 		}
 	}
-	for _, line := range steeringLines(r.Steering) {
+	for _, line := range steeringLines(r.Steering, selfCommand("suggest", o.target.pkg.ImportPath)) {
 		o.target.logf("%s", line)
 	}
 	o.doubts(r.Progress)

@@ -100,9 +100,12 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		row("begun", "%s, seed %d%s", s.Start.Time.Local().Format(time.DateTime), s.Start.Seed, with(s.Start.Engine))
 	}
 	if p := s.Progress; p != nil {
-		row("elapsed", "%v%s, last report %v ago", p.Elapsed.Round(time.Second), earlier(s.Before.Elapsed), now.Sub(s.Updated).Round(time.Second))
-		row("runs", "%d, %s by %s, %d events", p.Runs+s.Before.Runs, p.Rate(), plural.Of(workers(s), "worker"), p.Events+s.Before.Events)
-		row("corpus", "%s, the last after %v", plural.Of(p.Corpus, "entry"), p.LastFind.Round(time.Second))
+		row("elapsed", "%v%s, last report %v ago", p.Elapsed.Round(time.Second), earlier(s.Before.Elapsed > 0, s.Before.Elapsed.Round(time.Second)), now.Sub(s.Updated).Round(time.Second))
+		row("runs", "%d%s, %s by %s, %d events", p.Runs, earlier(s.Before.Runs > 0, s.Before.Runs), p.Rate(), plural.Of(workers(s), "worker"), p.Events)
+		row("corpus", "%s%s", plural.Of(p.Corpus, "entry"), lastFind(p))
+		if s.Ended && p.Failures != len(s.Failures) {
+			row("found", "%s; the directory has %d", plural.Of(p.Failures, "failure"), len(s.Failures))
+		}
 		row("covered", "%s", covered(p))
 		for _, g := range p.Groups {
 			row("", "%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
@@ -112,10 +115,13 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 			row("restarts", "%d", p.Restarts)
 			return t.Flush()
 		}
+		if p.Steering != nil {
+			row("steering", "%s", strikes(p.Steering))
+		}
 		row("best", "%s", cmp.Or(best(p), "none"))
 		row("finds", "%s", cmp.Or(p.NewIn(), "none"))
 		row("arms", "%s", cmp.Or(arms(p.Arms), "none"))
-		row("second runs", "%.1f %% the same%s", 100*p.Steady(), listed(", not: ", p.Unstable))
+		row("second runs", "%s%s", steady(p), listed(", not: ", p.Unstable))
 		row("muted", "%s", cmp.Or(strings.Join(p.Muted, ", "), "none"))
 		if len(p.Forgotten) > 0 {
 			row("forgotten", "%s: instances, because there were more than 256 at once", strings.Join(p.Forgotten, ", "))
@@ -156,11 +162,26 @@ func with(engine string) string {
 	return ", with " + engine
 }
 
-func earlier(d time.Duration) string {
-	if d == 0 {
+// earlier follows a figure of the last campaign, if there were others.
+func earlier(were bool, figure any) string {
+	if !were {
 		return ""
 	}
-	return fmt.Sprintf(" after %v of earlier campaigns", d.Round(time.Second))
+	return fmt.Sprintf(" after %v of earlier campaigns", figure)
+}
+
+func lastFind(p *campaign.Progress) string {
+	if p.LastFind == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", the last after %v", p.LastFind.Round(time.Second))
+}
+
+func steady(p *campaign.Progress) string {
+	if p.Checked == 0 {
+		return "none"
+	}
+	return fmt.Sprintf("%.1f %% the same", 100*p.Steady())
 }
 
 func covered(p *campaign.Progress) string {

@@ -14,42 +14,30 @@ import (
 // shownTopics is how many names a line of the report on states has. -json has all.
 const shownTopics = 12
 
-// steeringLines says which states a search has struck, which it has not, and how deep each max got.
-func steeringLines(s *wire.Steering) (lines []string) {
+// steeringLines says which states a search has struck, which it has not, and how deep each max
+// got. Suggest is the command that proposes annotations for the package.
+func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	if s == nil {
 		return nil
 	}
-	if s.Strikes == 0 {
-		return []string{"no state was struck yet (the first 20 runs are random)"}
-	}
-	topics := slices.Clone(s.Topics)
-	slices.SortStableFunc(topics, func(a, b wire.Topic) int { return cmp.Compare(b.Strikes, a.Strikes) })
-	var struck, unstruck, unseen, records []string
-	for _, t := range topics {
-		name := quote.Line(t.Name)
-		switch {
-		case t.Strikes > 0 && t.States > 1:
-			struck = append(struck, fmt.Sprintf("%s %d (%d of %d values)", name, t.Strikes, t.Struck, t.States))
-		case t.Strikes > 0:
-			struck = append(struck, fmt.Sprintf("%s %d", name, t.Strikes))
-		case strings.HasPrefix(t.Name, "syscall "): // nobody has asked for it
-		case t.States > 0:
-			unstruck = append(unstruck, name)
-		default:
-			unseen = append(unseen, name)
-		}
-		if t.Best != "" {
-			records = append(records, fmt.Sprintf("%s %s after %s", name, quote.Line(t.Best), plural.Of(t.Steps, "step")))
-		}
+	n := nameTopics(s.Topics)
+	switch runs := plural.Of(s.Runs, "steered run"); {
+	case s.Runs == 0:
+		lines, n.unstruck, n.unseen = []string{"no run was steered: a search begins with random ones (give it more -execs or -time)"}, nil, nil
+	case s.States == 0 && len(n.retired) == 0:
+		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
+	case s.Strikes == 0:
+		lines = []string{"no state was struck in " + runs}
 	}
 	for _, l := range []struct {
 		lead  string
 		names []string
 	}{
-		{fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "strike"), s.Struck, plural.Of(s.States, "state")), struck},
-		{"visited, not yet struck", unstruck},
-		{"not visited in a steered run", unseen},
-		{"records", records},
+		{strikes(s), n.struck},
+		{"visited, not yet struck", n.unstruck},
+		{"not visited in a steered run", n.unseen},
+		{"records", n.records},
+		{"until has been true", n.retired},
 	} {
 		if more := len(l.names) - shownTopics; more > 0 {
 			l.names = append(l.names[:shownTopics], fmt.Sprintf("and %d more", more))
@@ -58,8 +46,52 @@ func steeringLines(s *wire.Steering) (lines []string) {
 			lines = append(lines, l.lead+": "+strings.Join(l.names, ", "))
 		}
 	}
-	if s.Note != "" {
+	switch {
+	case s.Note != "" && s.Branches > 0:
+		lines = append(lines, "a snapshot was refused or lost, so its way is replayed: "+s.Note)
+	case s.Note != "":
 		lines = append(lines, "no snapshots, so each way to a state is replayed: "+s.Note)
 	}
+	if s.Differed > 0 {
+		lines = append(lines, fmt.Sprintf("nondeterministic: %d of %s that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
+			s.Differed, plural.Of(s.Compared, "steered run")))
+	}
 	return lines
+}
+
+// strikes sums up the sweep of states.
+func strikes(s *wire.Steering) string {
+	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "strike"), s.Struck, plural.Of(s.States, "state"))
+}
+
+// topicNames has the entries of each line of the report on states.
+type topicNames struct{ struck, unstruck, unseen, records, retired []string }
+
+// nameTopics lists the topics with the most strikes first.
+func nameTopics(topics []wire.Topic) (n topicNames) {
+	byStrikes := func(a, b wire.Topic) int { return cmp.Compare(b.Strikes, a.Strikes) }
+	for _, t := range slices.SortedStableFunc(slices.Values(topics), byStrikes) {
+		name := quote.Line(t.Name)
+		switch {
+		case t.Strikes > 0 && t.States > 1:
+			n.struck = append(n.struck, fmt.Sprintf("%s %d (%d of %d values)", name, t.Strikes, t.Struck, t.States))
+		case t.Strikes > 0:
+			n.struck = append(n.struck, fmt.Sprintf("%s %d", name, t.Strikes))
+		case strings.HasPrefix(t.Name, "syscall "), t.Retired: // no strike is expected there
+		case t.States > 0:
+			n.unstruck = append(n.unstruck, name)
+		default:
+			n.unseen = append(n.unseen, name)
+		}
+		switch record := name + " " + quote.Line(t.Best); {
+		case t.Steps > 0:
+			n.records = append(n.records, record+" after "+plural.Of(t.Steps, "step"))
+		case t.Best != "":
+			n.records = append(n.records, record)
+		}
+		if t.Retired {
+			n.retired = append(n.retired, name)
+		}
+	}
+	return n
 }

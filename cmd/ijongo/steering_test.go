@@ -1,0 +1,48 @@
+package main
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+func TestSteeringLines(t *testing.T) {
+	never := wire.Topic{Name: "never"}
+	for name, c := range map[string]struct {
+		s    wire.Steering
+		want []string
+	}{
+		"only random runs": {
+			wire.Steering{Topics: []wire.Topic{never, {Name: "term", Best: "3"}}},
+			[]string{"no run was steered: a search begins with random ones (give it more -execs or -time)", "records: term 3"},
+		},
+		"no states": {
+			wire.Steering{Runs: 60, Topics: []wire.Topic{{Name: "syscall fsync"}, never}},
+			[]string{"no state of a machine was visited in 60 steered runs, so all faults came at random times (annotate the servers: SUGGEST)", "not visited in a steered run: never"},
+		},
+		"no strikes": {
+			wire.Steering{Runs: 1, States: 1, Topics: []wire.Topic{{Name: "elected", States: 1}}},
+			[]string{"no state was struck in 1 steered run", "visited, not yet struck: elected"},
+		},
+		"retired by a random run": {
+			wire.Steering{Runs: 9, Topics: []wire.Topic{{Name: "term", Best: "7", Retired: true}}},
+			[]string{"no state was struck in 9 steered runs", "records: term 7", "until has been true: term"},
+		},
+		"trouble": {
+			wire.Steering{
+				Runs: 90, States: 2, Struck: 1, Strikes: 4, Branches: 3, Note: "no room", Compared: 2, Differed: 1,
+				Topics: []wire.Topic{{Name: "term", States: 2, Struck: 1, Strikes: 4, Best: "2", Steps: 5}},
+			},
+			[]string{
+				"4 strikes at 1 of 2 states: term 4 (1 of 2 values)", "records: term 2 after 5 steps",
+				"a snapshot was refused or lost, so its way is replayed: no room",
+				"nondeterministic: 1 of 2 steered runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
+			},
+		},
+	} {
+		if got := steeringLines(&c.s, "SUGGEST"); !slices.Equal(got, c.want) {
+			t.Errorf("%s:\ngot  %q\nwant %q", name, got, c.want)
+		}
+	}
+}
