@@ -145,7 +145,7 @@ func (f *fuzzFlags) search(ctx context.Context, stdout, stderr io.Writer) (*camp
 	}
 	r, err := run(ctx, c)
 	if err != nil {
-		return r, err
+		return r, out.abort(r, err)
 	}
 	return r, out.end(r)
 }

@@ -126,7 +126,15 @@ func (o *reporter) line(kind string, v any) {
 }
 
 func (o *reporter) suspected(f *campaign.Failure) {
-	o.target.logf("a run fails: %s; confirming %s", quote.Line(cmp.Or(campaign.Message(f.Key, f.Text), f.Key)), near(f.Dir))
+	o.target.logf("a run fails: %s; confirming %s", quote.Line(reason(f)), near(f.Dir))
+}
+
+// reason says in one line why a run has failed.
+func reason(f *campaign.Failure) string {
+	if f.Oracle == wire.ExitCheck && f.State != "" { // the text begins with the exit code, and the key has its cause
+		return f.Key
+	}
+	return strings.TrimPrefix(cmp.Or(campaign.Message(f.Key, f.Text), f.Key), "panic: ijon: ")
 }
 
 func (o *reporter) failed(f *campaign.Failure) {
@@ -231,7 +239,29 @@ func remarks(f *campaign.Failure) (list []remark) {
 	if f.FirstMessage != "" {
 		list = append(list, remark{"changed", "before shrinking, the message was: " + f.FirstMessage})
 	}
+	if kinds := optionalFaults(f); len(kinds) > 0 {
+		list = append(list, remark{"note", fmt.Sprintf("the default faults include %s (if the system need not survive that, write c.Faults = cluster.DefaultFaults &^ cluster.%s)",
+			strings.Join(kinds, " and "), strings.Join(kinds, " &^ cluster."))})
+	}
 	return list
+}
+
+// optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
+// named, and that a correct system may not be built for.
+func optionalFaults(f *campaign.Failure) (kinds []string) {
+	s, err := scenario.Parse([]byte(f.Scenario))
+	if !f.DefaultFaults || err != nil { // or there is none
+		return nil
+	}
+	for _, k := range []struct {
+		verb scenario.Verb
+		name string
+	}{{scenario.Stop, "Stop"}, {scenario.Join, "Join"}} {
+		if slices.ContainsFunc(s.Steps, func(step scenario.Step) bool { return step.Verb == k.verb }) {
+			kinds = append(kinds, k.name)
+		}
+	}
+	return kinds
 }
 
 // chain returns the states that led to a failure, with repetitions counted.
@@ -309,6 +339,16 @@ func (o *reporter) result(r *campaign.Result) error {
 	lines, err := o.differences(r)
 	for _, line := range lines {
 		fmt.Fprintln(o.stdout, line)
+	}
+	return err
+}
+
+// abort prints the failures that a campaign had found before an error ended it, and returns the error.
+func (o *reporter) abort(r *campaign.Result, err error) error {
+	if r != nil && !o.json && !o.comment && !o.atOnce {
+		for _, f := range r.Found {
+			o.show(f)
+		}
 	}
 	return err
 }
