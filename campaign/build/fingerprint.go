@@ -1,12 +1,9 @@
 package build
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"hash"
 	"io"
@@ -14,39 +11,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/revision"
-	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
-
-// listed is the output of go list for a package that goes into the binary. All its files
-// count, of whatever kind.
-type listed struct {
-	Dir      string
-	Standard bool
-	Module   *struct{ GoMod string }
-
-	GoFiles, CgoFiles, IgnoredGoFiles, TestGoFiles, XTestGoFiles   []string
-	CFiles, CXXFiles, MFiles, HFiles, FFiles, SFiles, SysoFiles    []string
-	EmbedFiles, TestEmbedFiles, XTestEmbedFiles, IgnoredOtherFiles []string
-}
-
-func (l *listed) files() []string {
-	var all []string
-	for _, f := range [][]string{
-		l.GoFiles, l.CgoFiles, l.IgnoredGoFiles, l.TestGoFiles, l.XTestGoFiles,
-		l.CFiles, l.CXXFiles, l.MFiles, l.HFiles, l.FFiles, l.SFiles, l.SysoFiles,
-		l.EmbedFiles, l.TestEmbedFiles, l.XTestEmbedFiles, l.IgnoredOtherFiles,
-	} {
-		all = append(all, f...)
-	}
-	return all
-}
-
-const listFields = "-json=Dir,Standard,Module,GoFiles,CgoFiles,IgnoredGoFiles,TestGoFiles,XTestGoFiles," +
-	"CFiles,CXXFiles,MFiles,HFiles,FFiles,SFiles,SysoFiles,EmbedFiles,TestEmbedFiles,XTestEmbedFiles,IgnoredOtherFiles"
 
 // fingerprint returns a text that changes when anything changes that goes into the binary.
 // Of a source file it has the name, size and time.
@@ -61,8 +30,10 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if err := addSelf(h); err != nil {
 		return "", err
 	}
-	for _, path := range slices.Concat(o.Annotations, o.More) {
-		addSidecar(h, path)
+	for _, sidecar := range slices.Concat(o.Annotations, o.More) {
+		for _, path := range source.OfSidecar(sidecar) {
+			addFile(h, path)
+		}
 	}
 	if o.Dictionary != "" {
 		addDictionary(h, o.Dictionary)
@@ -70,48 +41,23 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if revision.IsPatch(o.Changed) {
 		addFile(h, o.Changed)
 	}
-	list, err := module.Go(ctx, p.Dir, append([]string{"list", "-e", "-deps", "-test", listFields, "."}, p.RequiredPrograms()...)...)
+	list, err := source.List(ctx, p.Dir, nil, append([]string{"."}, p.RequiredPrograms()...))
 	if err != nil {
 		return "", err
 	}
-	for d := json.NewDecoder(bytes.NewReader(list)); ; {
-		var l listed
-		if err := d.Decode(&l); errors.Is(err, io.EOF) {
-			return hex.EncodeToString(h.Sum(nil)), nil
-		} else if err != nil {
-			return "", fmt.Errorf("go list: %w", err)
-		}
-		if !l.Standard {
-			addPackage(h, l)
-		}
+	for _, l := range list {
+		addPackage(h, l)
 	}
+	return hex.EncodeToString(h.Sum(nil)), nil
 }
 
-func addPackage(h hash.Hash, l listed) {
+func addPackage(h hash.Hash, l *source.Package) {
 	if l.Module != nil && l.Module.GoMod != "" {
 		addFile(h, l.Module.GoMod)
 		addFile(h, filepath.Join(filepath.Dir(l.Module.GoMod), "go.sum"))
 	}
-	for _, name := range l.files() {
-		if !filepath.IsAbs(name) { // absolute: generated for the test, in go's cache
-			addFile(h, filepath.Join(l.Dir, name))
-		}
-	}
-}
-
-// addSidecar adds a sidecar and the files that it adds to packages. The rewriter reports
-// errors in it.
-func addSidecar(h hash.Hash, path string) {
-	addFile(h, path)
-	src, err := textfile.Read(path, textfile.MaxSize)
-	if err != nil {
-		return
-	}
-	parsed, _ := annot.ParseSidecar(path, src)
-	for _, p := range parsed.Packages {
-		for _, a := range p.Adds {
-			addFile(h, a.Path())
-		}
+	for _, name := range l.Files() {
+		addFile(h, filepath.Join(l.Dir, name))
 	}
 }
 
