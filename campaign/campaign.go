@@ -44,6 +44,9 @@ type Config struct {
 	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
 
+	// Suspects are failing runs of the target from before the campaign. It confirms them first.
+	Suspects []wire.Outcome
+
 	// MayShrink reports whether this campaign is to minimize a failure that it has recorded; another
 	// one may have claimed it. Nil is always. It is called on another goroutine, and may block.
 	MayShrink func(context.Context, *Failure) bool

@@ -102,6 +102,9 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	}
 	s.halt = halt
 	s.write(line{Type: "start", Start: s.start()})
+	for _, o := range s.Suspects {
+		s.addSuspect(event{failure: &o})
+	}
 	s.fail(s.startWorkers(ctx, working))
 	go s.triage.work(ctx)
 	s.fail(s.addPending())
