@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/baseline"
 	"github.com/ijongo/ijongo/internal/bundle"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -182,6 +183,9 @@ func (f *bundleFlags) addTarget(ctx context.Context, w *bundle.Writer, fn *fuzze
 	if fuzz.Variables, err = t.pkg.Variables(); err != nil {
 		return err
 	}
+	if fuzz.Sum, err = t.sourceSum(ctx); err != nil {
+		return err
+	}
 	return w.AddTarget(&bundle.Package{ImportPath: t.pkg.ImportPath, Local: fromHere(t.pkg.Dir), Fuzz: fuzz}, t.pkg.Dir, bin)
 }
 
@@ -198,6 +202,9 @@ func (f *bundleFlags) addTests(ctx context.Context, w *bundle.Writer, stderr io.
 	if err := (&testFlags{with: f.with}).useVersions(ctx, f.patterns); err != nil {
 		return fmt.Errorf("ijongo bundle: %w", err)
 	}
+	if w.Tests.Sum, err = s.sourceSum(ctx); err != nil {
+		return err
+	}
 	if err := f.addBaseline(ctx, w); err != nil {
 		return err
 	}
@@ -211,15 +218,9 @@ func (f *bundleFlags) addTests(ctx context.Context, w *bundle.Writer, stderr io.
 		return err
 	}
 	fmt.Fprintf(stderr, "ijongo: building the tests of %s\n", plural.Of(len(packages), "package"))
-	built := make(chan []*flake.Test, len(packages))
-	if _, err := c.Build(ctx, packages, built); cmp.Or(err, ctx.Err()) != nil {
-		return cmp.Or(err, ctx.Err())
-	}
-	binaries := make(map[string]*flake.Binary)
-	for tests := range built {
-		if len(tests) > 0 {
-			binaries[tests[0].Binary.Package] = tests[0].Binary
-		}
+	binaries, err := buildBinaries(ctx, c, packages)
+	if err != nil {
+		return err
 	}
 	for _, p := range packages { // in their order, not that of the builds
 		if b := binaries[p.ImportPath]; b != nil {
@@ -231,6 +232,21 @@ func (f *bundleFlags) addTests(ctx context.Context, w *bundle.Writer, stderr io.
 		return fmt.Errorf("ijongo bundle: %s: no tests", strings.Join(f.patterns, " "))
 	}
 	return err
+}
+
+// buildBinaries builds packages, and returns the binaries that have tests, by import path.
+func buildBinaries(ctx context.Context, c *suite.Config, packages []suite.Package) (map[string]*flake.Binary, error) {
+	built := make(chan []*flake.Test, len(packages))
+	if _, err := c.Build(ctx, packages, built); cmp.Or(err, ctx.Err()) != nil {
+		return nil, cmp.Or(err, ctx.Err())
+	}
+	binaries := make(map[string]*flake.Binary)
+	for tests := range built {
+		if len(tests) > 0 {
+			binaries[tests[0].Binary.Package] = tests[0].Binary
+		}
+	}
+	return binaries, nil
 }
 
 // addBaseline adds the known findings, and the lines of source by which they are recognized.

@@ -94,7 +94,7 @@ func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
 			if s.seed == "" {
 				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
 			}
-		case "guided", "shard", "store", "job", "sync", "store-limit", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
+		case "guided", "shard", "store", "job", "sync", "store-limit", "store-wait", "forget", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
 			if !wanted {
 				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
 			}
@@ -208,10 +208,12 @@ func (s *seeding) meeting() flake.Meeting {
 	return flake.Sometimes
 }
 
+// neighborTime bounds the search of the seeds after one that has passed.
+const neighborTime = 10 * time.Second
+
 // neighbors is called when the one seed has passed. After an edit a seed is another schedule,
 // so it tries the seeds after it. It returns their trials if one fails.
 func (s *seeding) neighbors(ctx context.Context, passed []*flake.Trial, seed uint64) ([]*flake.Trial, error) {
-	const limit = 10 * time.Second
 	n := cmp.Or(s.seeds, ciSeeds+1) - 1
 	tests := make(map[*flake.Binary][]*flake.Test)
 	for _, t := range passed {
@@ -229,7 +231,7 @@ func (s *seeding) neighbors(ctx context.Context, passed []*flake.Trial, seed uin
 	}
 	close(packages)
 	search := s.newSearch(flake.Seeds{First: seed + 1, Step: 1, N: n})
-	search.Guided, search.For = s.guided, limit
+	search.Guided, search.For = s.guided, neighborTime
 	trials, err := search.Run(ctx, packages)
 	if err != nil {
 		return passed, err
@@ -294,6 +296,9 @@ func (s *seeding) workers() int {
 
 // finish reports what was found. An error that ended the search comes last.
 func (s *seeding) finish(trials []*flake.Trial, err error) error {
+	if s.member != nil {
+		trials = s.member.withReruns(trials)
+	}
 	list := flakesOf(trials)
 	if s.gate.update && err == nil {
 		err = s.gate.accept(list, s.stderr)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -186,7 +187,7 @@ func (s *seeding) again(f *flake.Flake) string {
 	if s.leaks {
 		words = append(words, "-leaks")
 	}
-	words = append(words, "-date", simulator.FormatDate(s.date))
+	words = append(words, "-date", simulator.FormatDate(cmp.Or(f.Date, s.date)))
 	if s.changed != "" {
 		words = append(words, "-changed", s.changed)
 	}

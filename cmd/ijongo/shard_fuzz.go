@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"sync"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -16,6 +18,8 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/internal/shard/mirror"
+	"github.com/ijongo/ijongo/internal/sidecar"
+	"github.com/ijongo/ijongo/internal/source"
 )
 
 // openShard applies -shard and -store, as far as they do not depend on the target.
@@ -51,8 +55,9 @@ func (s *shardFlags) dirSuffix() string {
 type fuzzShard struct {
 	*member
 	mu       sync.Mutex
-	declined map[string]bool // names of failures that another shard shrinks
-	err      error           // of reading a failure
+	declined map[string]bool              // names of failures that another shard shrinks
+	sent     map[string]*campaign.Failure // by name
+	err      error                        // of reading a failure
 }
 
 // joinStore joins the store, and sets the seed and the limits of this start. It returns nil
@@ -72,40 +77,42 @@ func (f *fuzzFlags) joinStore(ctx context.Context, t *target, bin *build.Binary,
 		Report:  func() (shard.Files, error) { return mirror.Report(t.dir, info) },
 		Restore: func(report shard.Files) error { return mirror.Restore(t.dir, report) },
 	}
-	if c.Job == "" {
-		// Shards that are built apart agree on the counters, but not every fix moves those.
-		c.Job = codeName(bin.Manifest.Counters)
-		if c.Build, err = fileSum(bin.Path); err != nil {
-			return nil, err
-		}
+	if c.Build, err = t.sourceSum(ctx); err != nil {
+		return nil, err
 	}
+	c.Job = cmp.Or(c.Job, codeName(c.Build, bin.Manifest.Counters))
 	m, err := f.shard.join(ctx, c, f.json, stdout, t.stderr)
 	if err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: %w", err)
 	}
 	f.seed = m.OwnSeed(f.seed)
 	f.time, f.execs = remaining(f.time, m.Before().Elapsed), remaining(f.execs, m.Before().Runs)
-	return &fuzzShard{member: m, declined: make(map[string]bool)}, nil
+	return &fuzzShard{member: m, declined: make(map[string]bool), sent: make(map[string]*campaign.Failure)}, nil
 }
 
-// codeName names the code with these counters.
-func codeName(counters []*cover.Edge) string {
+// sourceSum names the code of the target.
+func (t *target) sourceSum(ctx context.Context) (_ string, err error) {
+	if bundled != nil {
+		p, _ := t.inBundle()
+		return p.Fuzz.Sum, nil
+	}
+	sidecars := t.info.Annotations
+	if sidecars == nil {
+		if sidecars, err = sidecar.In(t.pkg.Dir); err != nil {
+			return "", err
+		}
+	}
+	return source.Sum(ctx, t.pkg.Dir, nil, append([]string{"."}, t.pkg.RequiredPrograms()...), sidecars)
+}
+
+// codeName is the name of a job that has none: that of its build, with these counters.
+func codeName(build string, counters []*cover.Edge) string {
 	h := sha256.New()
+	fmt.Fprintln(h, build)
 	for _, e := range counters {
 		fmt.Fprintln(h, e.Pos)
 	}
 	return fmt.Sprintf("code-%.4x", h.Sum(nil))
-}
-
-func fileSum(path string) (string, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	h := sha256.New()
-	_, err = io.Copy(h, f)
-	return fmt.Sprintf("%.8x", h.Sum(nil)), err
 }
 
 // search runs and reports the campaign, and keeps the store up to date.
@@ -122,12 +129,43 @@ func (s *fuzzShard) search(ctx context.Context, c campaign.Config, out *reporter
 	c.Failed = both(c.Failed, func(f *campaign.Failure) { s.send(f, shard.Finding{}) })
 	c.Minimized = both(c.Minimized, s.minimized)
 	s.Start()
-	r, err := campaign.Run(ctx, c)
-	left := errors.Join(s.err, s.leave(ctx, errors.Join(err, s.err)))
-	if err != nil {
-		return r, errors.Join(err, left)
+	r, err := s.run(ctx, c)
+	left := errors.Join(s.err, s.Close(ctx, errors.Join(err, s.err)))
+	if err == nil {
+		err = out.end(r)
 	}
-	return r, cmp.Or(left, out.end(r), s.verdict(r.Interrupted)) // the result is printed in any case
+	err = s.verdict(err, left, ctx.Err() != nil)
+	s.printUnstored()
+	return r, err
+}
+
+// run runs the earlier failures, and then the campaign.
+func (s *fuzzShard) run(ctx context.Context, c campaign.Config) (*campaign.Result, error) {
+	var err error
+	if c.Suspects, err = s.rerunFirst(ctx, c); err != nil {
+		return nil, err
+	}
+	r, err := campaign.Run(ctx, c)
+	if err != nil || r.Interrupted || len(r.Found) > 0 {
+		return r, err
+	}
+	return r, s.rerunLate(ctx, c)
+}
+
+// printUnstored says where the failures are that the store lacks. It prints their inputs too,
+// as the log may be all that is left of a container.
+func (s *fuzzShard) printUnstored() {
+	const longest = 64 << 10
+	for _, name := range s.Unstored() {
+		f := s.sent[name]
+		if f == nil {
+			continue
+		}
+		s.logf("failure %s is not in the store, only in %s", name, near(f.Dir))
+		if text, err := os.ReadFile(filepath.Join(f.Dir, mirror.GoFile)); err == nil && len(text) <= longest {
+			s.logf("its input, for testdata/fuzz/%s:\n%s", s.Target.Target, bytes.TrimSpace(text))
+		}
+	}
 }
 
 func both[T any](first, second func(T)) func(T) {
@@ -168,5 +206,6 @@ func (s *fuzzShard) send(f *campaign.Failure, n shard.Finding) {
 		return
 	}
 	n.Name, n.Key, n.Size, n.Suspect = f.Name, f.Key, f.Size, f.Unconfirmed
+	s.sent[f.Name] = f
 	s.Found(n, files)
 }

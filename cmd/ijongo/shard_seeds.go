@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -16,14 +15,16 @@ import (
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/baseline"
 	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/source"
 )
 
 // A seedShard is a search for flaky tests that has joined a store.
 type seedShard struct {
 	*member
 	seeding *seeding
-	began   time.Time
-	err     error // of encoding a finding
+	began   time.Time      // of the search
+	err     error          // of encoding a finding
+	reruns  []*flake.Trial // of earlier failures, which have found something
 
 	mu   sync.Mutex
 	done map[string]int // seeds of each test, also of earlier starts
@@ -52,30 +53,48 @@ func (s *seeding) inStore(ctx context.Context, search func() error) (err error) 
 	if s.shard.bucket == nil {
 		return search()
 	}
-	m := &seedShard{seeding: s, began: time.Now(), done: make(map[string]int)}
+	m := &seedShard{seeding: s, done: make(map[string]int)}
 	c := shard.Config{Target: shard.Tests, Job: s.shard.job, Limited: true, Report: m.report, Restore: m.restore}
+	if c.Build, err = s.sourceSum(ctx); err != nil {
+		return fmt.Errorf("ijongo test: %w", err)
+	}
 	if c.Job == "" {
-		c.Build = rand.Text() // nothing says that the code is the same as at the last start
+		c.Job, c.Restart = codeName(c.Build, nil), true // the flags or the baseline may have changed
 	}
 	if m.member, err = s.shard.join(ctx, c, s.args.JSON, s.stdout, s.stderr); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
 	s.member, s.time = m, remaining(s.time, m.Before().Elapsed)
 	m.Start()
-	err = search()
+	err = m.run(ctx, search)
 	trouble := m.err
 	if exit, ok := errors.AsType[*exitError](err); !ok {
 		trouble = errors.Join(err, trouble)
 	} else if exit != errFound {
 		trouble = errors.New(cmp.Or(exit.Msg, "some tests have no verdict"))
 	}
-	if left := errors.Join(m.err, m.leave(ctx, trouble)); left != nil {
-		return left
-	}
-	if err != nil {
+	return m.verdict(err, errors.Join(m.err, m.Close(ctx, trouble)), ctx.Err() != nil)
+}
+
+// run runs the earlier failures, the search, and those that the store has delivered since.
+func (m *seedShard) run(ctx context.Context, search func() error) error {
+	if err := m.rerun(ctx); err != nil {
 		return err
 	}
-	return m.verdict(ctx.Err() != nil)
+	m.began = time.Now()
+	if err := search(); err != nil {
+		return err
+	}
+	m.Rejoin(ctx)
+	return m.rerun(ctx)
+}
+
+// sourceSum names the code of the tests.
+func (s *seeding) sourceSum(ctx context.Context) (string, error) {
+	if bundled != nil {
+		return bundled.Tests.Sum, nil
+	}
+	return source.Sum(ctx, ".", s.build, s.args.Packages, nil)
 }
 
 // follow makes a search continue the earlier starts, and report to the store.
@@ -111,14 +130,18 @@ func (m *seedShard) restore(report shard.Files) error {
 	return nil
 }
 
-// send hands a finding to the shard. Shards agree on its name as they would on its line in a baseline.
+// nameOf names a finding. Shards agree on it as they would on its line in a baseline.
+func (m *seedShard) nameOf(f *flake.Flake) string {
+	return fmt.Sprintf("test-%.8x", sha256.Sum256([]byte(baseline.Of(f, m.seeding.gate.maxDelay).String())))
+}
+
+// send hands a finding to the shard.
 func (m *seedShard) send(f *flake.Flake) {
 	var text strings.Builder
 	record, err := json.Marshal(f)
 	m.err = errors.Join(m.err, err, (&format.Text{W: &text, Again: m.seeding.again}).Flakes([]*flake.Flake{f}))
-	entry := baseline.Of(f, m.seeding.gate.maxDelay)
 	n := shard.Finding{
-		Name: fmt.Sprintf("test-%.8x", sha256.Sum256([]byte(entry.String()))), Key: f.Test + " of " + f.Package,
+		Name: m.nameOf(f), Key: f.Test + " of " + f.Package,
 		Size: len(f.Needed), Shrunk: !f.Rough, Note: f.Note,
 	}
 	if f.Inconclusive() {

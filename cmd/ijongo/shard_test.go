@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -121,8 +122,21 @@ func testShardFaults(t *testing.T) {
 	next := f.start("1/1", "-job", "night2", "-execs", "100")
 	next.await("imported", during)
 	next.end(0, 0)
-	if r := f.status(0); len(r.Others) != 1 || !r.Others[0].Earlier || r.Runs != 100 || r.Job != "night2" {
+	if r := f.status(0); len(r.Others) != 1 || r.Others[0].Rerun != shard.Passed || r.Runs != 100 || r.Job != "night2" {
 		t.Errorf("%+v", r)
+	}
+
+	// A server that rejects writes is refused before the search.
+	reject := func(r *http.Request) (string, int) {
+		if r.Method == http.MethodPut {
+			return "XAmzContentSHA256Mismatch", http.StatusBadRequest
+		}
+		return "", 0
+	}
+	f.s3.Reject.Store(&reject)
+	refused := f.start("1/1", "-job", "night3")
+	if refused.end(0, 2); len(refused.events) > 0 || !strings.Contains(refused.stderr.String(), "request_checksum_calculation=when_required") {
+		t.Errorf("events %v before the refusal", refused.events)
 	}
 	if f.s3.Pages.Load() == 0 {
 		t.Error("no listing had a second page")

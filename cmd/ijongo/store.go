@@ -71,7 +71,11 @@ func (s *store) mirror(ctx context.Context, stderr io.Writer, fill download) (di
 		fmt.Fprintf(stderr, "ijongo: %s: %s; left out\n", s.url, quote.Line(problem))
 	}
 	if !s.Complete() {
-		fmt.Fprintf(stderr, "ijongo: %s is incomplete: %s\n", s.url, shardTally(s.Result))
+		why := shardTally(s.Result)
+		if n := len(s.Pending()); n > 0 {
+			why += "; " + plural.Of(n, "earlier failure") + " pending"
+		}
+		fmt.Fprintf(stderr, "ijongo: %s is incomplete: %s\n", s.url, why)
 	}
 	return near(m.Dir), nil
 }

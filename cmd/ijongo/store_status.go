@@ -58,15 +58,10 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 	default:
 		_, err = io.WriteString(stdout, st.text(time.Now()))
 	}
-	switch {
-	case err != nil:
-		return err
-	case len(st.Failures)+st.Dropped > 0:
-		return errFound
-	case !st.Complete():
-		return &exitError{Code: 2} // the report says why
+	if code := st.ExitCode(); err == nil && code != 0 {
+		return &exitError{Code: code} // the report says why
 	}
-	return nil
+	return err
 }
 
 func (s *storeStatus) readCoverage(ctx context.Context) (err error) {
@@ -112,9 +107,15 @@ func (s *storeStatus) readTexts(ctx context.Context) error {
 }
 
 // facts returns the lines of the summary, each with a name.
-func (s *storeStatus) facts(escape func(string) string) [][2]string {
+func (s *storeStatus) facts(now time.Time, escape func(string) string) [][2]string {
 	runs := fmt.Sprintf("%d in %v of all shards", s.Runs, s.Elapsed.Round(time.Second))
-	list := [][2]string{{"job", escape(cmp.Or(s.Job, "unnamed"))}, {"runs", runs}}
+	list := [][2]string{{"job", escape(cmp.Or(s.Job, "unnamed"))}}
+	if !s.Ended.IsZero() {
+		list = append(list, [2]string{"ended", dateAndAge(s.Ended, now)})
+	} else if !s.Started.IsZero() {
+		list = append(list, [2]string{"started", dateAndAge(s.Started, now)})
+	}
+	list = append(list, [2]string{"runs", runs})
 	if s.Target != shard.Tests {
 		stored, imported := 0, 0
 		for _, one := range s.Shards {
@@ -133,21 +134,42 @@ func (s *storeStatus) facts(escape func(string) string) [][2]string {
 	return append(list, [2]string{"failures", failures})
 }
 
-// trouble returns a line for each shard or object that keeps the result from being complete.
+func dateAndAge(t, now time.Time) string {
+	return fmt.Sprintf("%s UTC, %v ago", t.UTC().Format(time.DateTime), max(now.Sub(t), 0).Round(time.Second))
+}
+
+// phaseLines are the lines for all shards in a phase.
+var phaseLines = []struct {
+	phase  shard.Phase
+	format string
+}{
+	{shard.Missing, "nothing from %s"},
+	{shard.Outdated, "another build in %s than in the shard that started last"},
+	{shard.Doubled, "several processes at once as %s (give each its own -shard I/N)"},
+	{shard.Running, "no result yet from %s"},
+}
+
+// trouble returns a line for each thing that keeps the result from being complete.
 func (s *storeStatus) trouble(now time.Time) (lines []string) {
-	var missing []int
+	in := make(map[shard.Phase][]int)
+	for _, one := range s.Shards {
+		in[one.State] = append(in[one.State], one.Index)
+	}
+	for _, l := range phaseLines {
+		if in[l.phase] != nil {
+			lines = append(lines, fmt.Sprintf(l.format, shardRanges(in[l.phase])))
+		}
+	}
 	for _, one := range s.Shards {
 		switch {
-		case one.State == shard.Missing:
-			missing = append(missing, one.Index)
 		case one.State == shard.Failed:
 			lines = append(lines, fmt.Sprintf("shard %d could not go on: %s", one.Index, one.Error))
-		case !one.OK():
+		case one.State == shard.Late, one.State == shard.Stopped && !one.Done():
 			lines = append(lines, fmt.Sprintf("shard %d is %s, last heard of %v ago", one.Index, one.State, now.Sub(one.Updated).Round(time.Second)))
 		}
 	}
-	if missing != nil {
-		lines = slices.Insert(lines, 0, "nothing from "+shardRanges(missing))
+	for _, f := range s.Pending() {
+		lines = append(lines, fmt.Sprintf("the earlier failure %s has not passed in this job", f.Name))
 	}
 	if lines = append(lines, s.Problems...); len(lines) > mostListed {
 		lines = append(lines[:mostListed], fmt.Sprintf("and %d more (-json lists all)", len(lines)-mostListed))
@@ -179,6 +201,8 @@ func origin(f *shard.Failure) string {
 		text = "found by " + plural.Of(len(f.Shards), "shard")
 	}
 	switch {
+	case f.Rerun != "" && f.Rerun != shard.Pending:
+		return fmt.Sprintf("%s in an earlier job; %s in this one", text, f.Rerun)
 	case f.Earlier:
 		return text + " in an earlier job"
 	case f.Note != "":
@@ -203,7 +227,7 @@ func (s *storeStatus) text(now time.Time) string {
 	for _, line := range s.trouble(now) {
 		fmt.Fprintf(&b, "  incomplete  %s\n", quote.Line(line))
 	}
-	for _, fact := range s.facts(quote.Line) {
+	for _, fact := range s.facts(now, quote.Line) {
 		fmt.Fprintf(&b, "  %-10s  %s\n", fact[0], fact[1])
 	}
 	for i, f := range slices.Concat(s.Failures, s.Others) {
@@ -221,7 +245,7 @@ func (s *storeStatus) text(now time.Time) string {
 func (s *storeStatus) markdown(now time.Time) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "## %s\n\n%s.\n\n", quote.Markdown(s.Target.String()), shardTally(s.Result))
-	for _, fact := range s.facts(quote.Markdown) {
+	for _, fact := range s.facts(now, quote.Markdown) {
 		fmt.Fprintf(&b, "- %s: %s\n", fact[0], fact[1])
 	}
 	for _, line := range s.trouble(now) {

@@ -2,7 +2,9 @@
 #
 #   kubectl create secret generic ijongo-store --from-env-file=aws.env   # or use a service account
 #   kubectl create -f kubernetes.yaml
-#   ijongo status s3://fuzzing/raft
+#   ijongo status -job UID s3://fuzzing/raft   # kubectl get job NAME -o jsonpath={.metadata.uid}
+#
+# A failure that the store does not take is lost with its pod, except for its input in the log.
 apiVersion: batch/v1
 kind: Job
 metadata:

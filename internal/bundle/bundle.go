@@ -62,6 +62,7 @@ type Fuzz struct {
 	Targets   []string
 	Simulated bool          `json:",omitempty"`
 	Variables []string      `json:",omitempty"` // that its harness reads
+	Sum       string        `json:",omitempty"` // of its sources, which names the build in a store
 	Built     campaign.Info // the settings of the build; paths are those of the machine that made it
 }
 
@@ -70,6 +71,7 @@ type Tests struct {
 	Flags   []string `json:",omitempty"` // of the go command
 	With    []string `json:",omitempty"`
 	Changed string   `json:",omitempty"`
+	Sum     string   `json:",omitempty"` // of their sources, which names the build in a store
 	GOROOT  string   // as stack traces have it
 
 	// Lines has the source lines that the baseline quotes, by position: x_test.go:12.

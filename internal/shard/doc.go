@@ -3,17 +3,24 @@
 //
 // # Layout
 //
-// Format 1 has these objects, where I is the index of a shard in four digits:
+// Format 2 has these objects, where I is the index of a shard in four digits:
 //
-//	shards/I/state/ORDER-SUM.json.gz    a [State]; the last one holds
+//	shards/I/state/ORDER-SUM.json.gz    a [State]; it holds until another replaces it
 //	shards/I/corpus/ORDER-SUM.json.gz   a pack: corpus entries that the shard has found
-//	shards/I/files/ORDER-SUM.json.gz    the [Files] of a failure or a report; the state names them
+//	shards/I/files/ORDER-SUM.json.gz    the [Files] of a failure or a report; a state names them
 //	claims/JOB-FAILURE.K                the index of the shard that shrinks a failure; K is 1 or 2
+//	probes/WRITER                       exists while a process checks its permissions
 //
 // SUM is a hash of the object, so an object never changes, and damage shows. A shard
-// writes and deletes only below its own prefix, except for its claims. It writes an object
-// before the state that names it, and deletes one only after its replacement is stored.
-// So it can be killed at any time. Two processes must not be the same shard at once.
+// writes and deletes only below its own prefix, except for its claims and probes. It writes an
+// object before the state that names it, and deletes one only after its replacement is stored.
+// So it can be killed at any time.
+//
+// Each object names the process that wrote it. A state replaces the earlier ones of its process,
+// and those that the process found when it started. So two processes that are the same shard at
+// once leave two states. Readers take the findings of both, and so does the next start.
+//
+// Format 1 has no writers, builds or reruns, and only the last state of a shard holds.
 //
 // # Rounds
 //
@@ -31,16 +38,20 @@
 //
 // # Jobs
 //
-// A job is one use of the store, such as one night. A shard that starts again in the
-// same job continues its counts and keeps its failures. In another job it still restores
-// its corpus, and runs the inputs of its earlier failures, which count only if they
-// fail again.
+// A job is one use of the store, such as one night: a name, a number of shards and a build.
+// A shard that starts again in the same job continues its counts and keeps its failures. In
+// another job it still restores its corpus, and its failures become earlier ones.
+//
+// Of n shards, shard i runs the earlier failures of shards i, i+n, i+2n and so on again, and
+// records in its state which have passed. [Result.ExitCode] checks these records against the
+// findings of all shards, so it does not rely on that division.
 //
 // # Limits
 //
 // A shard keeps at most [Config.Limit] bytes in the store, and beyond that deletes its
-// oldest packs. Half of the limit may be failures, of which it keeps [maxFindings]; those
-// of earlier jobs go first. Small packs are merged when they are no longer news.
+// oldest packs. Half of the limit may be failures, of which it keeps [maxFindings]; only notes
+// and settled failures make room for others. Small packs are merged when they are no longer
+// news. What a killed process had not yet named stays for a day.
 //
 // Whatever is read is checked: its size before and after decompression, its hash, its
 // format and target, and every name in it. A shard skips a bad object with a warning,

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -19,13 +20,30 @@ type unsent struct {
 // counts reports whether the finding fails the current job.
 func (f *Finding) counts() bool { return !f.Earlier && f.Note == "" }
 
+// due reports whether every job has to run the finding again.
+func (f *Finding) due() bool { return f.Earlier && (f.Note == "" || f.Suspect) }
+
+// id identifies the files of a finding among those of all shards.
+func (f *Finding) id() string { return sumOf(f.Files.Key) }
+
+// rank orders the records of one failure by what they mean for the job.
+func (f *Finding) rank() int {
+	switch {
+	case f.counts():
+		return 3
+	case f.due():
+		return 2
+	case !f.Earlier:
+		return 1
+	}
+	return 0
+}
+
 // replaces reports whether f is at least as good a record of its failure as old.
 func (f *Finding) replaces(old *Finding) bool {
 	switch {
-	case f.Earlier != old.Earlier:
-		return old.Earlier
-	case f.counts() != old.counts():
-		return f.counts()
+	case f.rank() != old.rank():
+		return f.rank() > old.rank()
 	case f.Shrunk != old.Shrunk:
 		return f.Shrunk
 	}
@@ -55,9 +73,29 @@ func (s *Shard) Failures() []string {
 	return slices.Sorted(maps.Keys(s.failures))
 }
 
+// Unstored returns those of Failures that are not in the store. Call it after Close.
+func (s *Shard) Unstored() []string {
+	return slices.DeleteFunc(s.Failures(), func(name string) bool {
+		return slices.ContainsFunc(s.published, func(f Finding) bool { return f.Name == name && f.counts() })
+	})
+}
+
+// publishFindings stores new findings and names them at once, before anything else can take
+// the last space in the store.
+func (s *Shard) publishFindings(ctx context.Context) error {
+	err := s.storeFindings(ctx)
+	if len(s.announce) == 0 {
+		return err
+	}
+	return cmp.Or(err, s.publish(ctx))
+}
+
 func (s *Shard) storeFindings(ctx context.Context) error {
 	s.mu.Lock()
 	waiting := slices.Clone(s.unsent)
+	if !maps.Equal(s.state.Reruns, s.reruns) {
+		s.state.Reruns, s.changed = maps.Clone(s.reruns), true
+	}
 	s.mu.Unlock()
 	for _, u := range waiting {
 		if err := s.storeFinding(ctx, u); err != nil {
@@ -113,10 +151,11 @@ func (s *Shard) storeFinding(ctx context.Context, u unsent) error {
 	return nil
 }
 
-// makeRoom drops the oldest findings that do not count, until another of that size fits.
+// makeRoom drops the oldest notes, and earlier failures that this job has settled, until
+// another finding of that size fits.
 func (s *Shard) makeRoom(kept []Finding, size int64) ([]Finding, error) {
 	for len(kept) >= maxFindings || findingBytes(kept)+size > s.Limit/2 {
-		i := slices.IndexFunc(kept, func(f Finding) bool { return !f.counts() })
+		i := slices.IndexFunc(kept, func(f Finding) bool { return !f.counts() && (!f.due() || s.state.Reruns[f.id()].settles()) })
 		if i < 0 {
 			return nil, fmt.Errorf("a shard keeps %d failures in %d bytes", maxFindings, s.Limit/2)
 		}

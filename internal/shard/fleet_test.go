@@ -394,3 +394,86 @@ func TestSizeIsBounded(t *testing.T) {
 		t.Errorf("%d bytes, %d failures and %d dropped", size, len(r.Failures), r.Dropped)
 	}
 }
+
+func TestProcessesThatAreOneShardNoticeEachOther(t *testing.T) {
+	f := newFleet(t, 1)
+	_, err := f.Start(t.Context(), 1)
+	f.check(err)
+	first, second := f.Nodes[0], f.Nodes[1]
+	names := []string{first.Find([]byte("first")), second.Find([]byte("second"))}
+	fail(second, "bug", 1, true)
+	f.rounds(2 * minute)
+	for _, n := range f.Nodes {
+		if err := n.Close(t.Context(), nil); len(n.Seen(shard.Double)) != 1 || !strings.Contains(fmt.Sprint(err), "another process is shard 1/1") {
+			t.Errorf("%v, after the events %v", err, n.Seen(shard.Double))
+		}
+	}
+	if r := f.result(""); states(r) != "doubled" || r.ExitCode() != 1 {
+		t.Errorf("%s, exit code %d", states(r), r.ExitCode())
+	}
+	n := f.start(1)
+	if f.rounds(2 * minute); !n.Has[names[0]] || !n.Has[names[1]] || len(n.Failures()) != 1 || n.Seen(shard.Double) != nil || states(f.result("")) != "running" {
+		t.Errorf("the next start has entries %v, failures %v and events %v", n.Has, n.Failures(), n.Events)
+	}
+}
+
+func TestSuspectOfAKilledShardRunsAgain(t *testing.T) {
+	f := newFleet(t, 1)
+	f.Nodes[0].Found(shard.Finding{Name: "unconfirmed-bug", Key: "bug", Suspect: true, Note: "not confirmed"}, nil)
+	f.rounds(1)
+	if err := f.start(1).Close(t.Context(), nil); !strings.Contains(fmt.Sprint(err), "not run again: unconfirmed-bug") || f.result("").ExitCode() != 2 {
+		t.Errorf("without a rerun: %v, exit code %d", err, f.result("").ExitCode())
+	}
+	n := f.start(1)
+	list, _ := n.Earlier(t.Context())
+	n.Settle(list[0], shard.Passed)
+	if f.check(n.Close(t.Context(), nil)); f.result("").ExitCode() != 0 {
+		t.Errorf("after a rerun: exit code %d", f.result("").ExitCode())
+	}
+}
+
+func TestEarlierFailureStaysUntilItIsSettled(t *testing.T) {
+	f := newFleet(t, 1)
+	big := func(name string) shard.Files {
+		data := make([]byte, 20<<10)
+		rand.NewChaCha8([32]byte{name[0]}).Read(data)
+		return shard.Files{"text": data}
+	}
+	f.Nodes[0].Found(shard.Finding{Name: "old"}, big("old"))
+	f.rounds(1)
+	f.Edit = func(c *shard.Config) { c.Job, c.Limit = "night2", 64<<10 }
+	n := f.start(1)
+	n.Found(shard.Finding{Name: "old", Note: "no verdict"}, nil)
+	n.Found(shard.Finding{Name: "new"}, big("new"))
+	f.rounds(1)
+	if r := f.result(""); len(r.Pending()) != 1 || r.Dropped != 1 || !slices.Equal(n.Unstored(), []string{"new"}) {
+		t.Errorf("pending %v, %d dropped, unstored %v", r.Pending(), r.Dropped, n.Unstored())
+	}
+	list, _ := n.Earlier(t.Context())
+	n.Settle(list[0], shard.Passed)
+	n.Found(shard.Finding{Name: "new"}, big("new"))
+	f.rounds(1)
+	if r := f.result(""); len(r.Others) != 0 || len(r.Failures) != 1 || len(n.Unstored()) != 0 {
+		t.Errorf("failures %v, others %v, unstored %v", r.Failures, r.Others, n.Unstored())
+	}
+}
+
+func TestFailureThatCannotBeReadHasToBeForgotten(t *testing.T) {
+	f := newFleet(t, 2, 2)
+	fail(f.Nodes[0], "bug", 1, true)
+	f.rounds(1)
+	f.check(f.Store.Delete(t.Context(), f.Nodes[0].Seen(shard.Stored)[0].Object))
+	for i, c := range []struct {
+		forget       []string
+		unread, code int
+	}{{nil, 1, 2}, {[]string{"other"}, 1, 2}, {[]string{"bug"}, 0, 0}, {nil, 0, 0}} {
+		f.Now = f.Now.Add(time.Hour)
+		f.Edit = func(config *shard.Config) { config.Job, config.Count, config.Forget = fmt.Sprint(i), 1, c.forget }
+		n := f.start(1)
+		list, unread := n.Earlier(t.Context())
+		err := n.Close(t.Context(), nil)
+		if code := f.result("").ExitCode(); list != nil || len(unread) != c.unread || code != c.code || (err == nil) != (code == 0) {
+			t.Errorf("job %d: earlier %v, unread %v, Close %v, exit code %d", i, list, unread, err, code)
+		}
+	}
+}

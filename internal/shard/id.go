@@ -89,6 +89,16 @@ func FromEnv(getenv func(string) string) (ID, error) {
 	return id, err
 }
 
+// LaterTasks returns the number of this task and of the last one, if this process is part of a
+// Slurm job array that begins after task 1. Such an array may repeat tasks of a larger one.
+func LaterTasks(getenv func(string) string) (task, last int, ok bool) {
+	number := func(name string) int {
+		n, _ := strconv.Atoi(getenv("SLURM_ARRAY_TASK_" + name)) // FromEnv reports mistakes
+		return n
+	}
+	return number("ID"), number("MAX"), number("MIN") > 1
+}
+
 // JobFromEnv returns the scheduler's name for this job, or "".
 func JobFromEnv(getenv func(string) string) string {
 	return cmp.Or(getenv(EnvJob), getenv("SLURM_ARRAY_JOB_ID"), getenv("GITHUB_RUN_ID"))

@@ -18,8 +18,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// Format is the version of the store's layout and objects.
-const Format = 1
+// Format is the version of the store's layout and objects. All earlier ones are read.
+const Format = 2
 
 const shardsDir = "shards"
 
@@ -43,6 +43,7 @@ func (t Target) String() string {
 type header struct {
 	Format int
 	Target
+	Writer string `json:",omitempty"` // the process; empty in format 1
 }
 
 // A pack is a batch of corpus entries.
@@ -81,7 +82,10 @@ func (b *BadObject) Error() string { return b.Key + ": " + b.Err.Error() }
 
 func (b *BadObject) Unwrap() error { return b.Err }
 
-var errFormat = errors.New("use the ijongo that wrote it")
+var (
+	errFormat  = errors.New("use the ijongo that wrote it")
+	errMissing = errors.New("the object is missing")
+)
 
 func isBad(err error) bool {
 	_, ok := errors.AsType[*BadObject](err)
@@ -182,8 +186,8 @@ func decode(data []byte, sum string, k kind, v object) error {
 		return err
 	}
 	err = json.Unmarshal(text, v)
-	if format := v.head().Format; format > Format || format != Format && err == nil {
-		return fmt.Errorf("format %d, this ijongo reads %d (%w)", format, Format, errFormat)
+	if format := v.head().Format; format > Format || format < 1 && err == nil {
+		return fmt.Errorf("format %d, this ijongo reads 1 to %d (%w)", format, Format, errFormat)
 	}
 	return err
 }

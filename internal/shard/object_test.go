@@ -36,7 +36,7 @@ func TestBadObjects(t *testing.T) {
 		kind       kind
 		text, want string
 	}{
-		{stateKind, `{"Format":2,"Index":"one"}`, "format 2, this ijongo reads 1"},
+		{stateKind, `{"Format":3,"Index":"one"}`, "format 3, this ijongo reads 1 to 2"},
 		{stateKind, `{}`, "format 0"},
 		{stateKind, `{"Format":1,`, "unexpected end"},
 		{stateKind, strings.Repeat(" ", 2<<20), "too large"},
@@ -47,6 +47,7 @@ func TestBadObjects(t *testing.T) {
 		{stateKind, `{` + testState + `,"Report":{"Key":"shards/0002/files/0000000000001-0123456789abcdef.json.gz"}}`, "report"},
 		{stateKind, `{` + testState + `,"Findings":[{"Name":"../x",` + ownFile + `}]}`, "failure"},
 		{stateKind, `{` + testState + `,"Findings":[{"Name":"x","Claim":"../x",` + ownFile + `}]}`, "failure"},
+		{stateKind, `{` + testState + `,"Reruns":{"0123456789abcdef":"fine"}}`, "outcome"},
 		{packKind, `{` + testHeader + `,"Target":"FuzzY"}`, "belongs to FuzzY"},
 		{packKind, `{` + testHeader + `,"Entries":["` + strings.Repeat("AAAA", 1<<19) + `"]}`, "the longest input"},
 		{packKind, `{` + testHeader + `,"Entries":[""` + strings.Repeat(`,""`, packEntries) + `]}`, "4097 entries"},
@@ -79,8 +80,8 @@ func TestJoinChecksTheStore(t *testing.T) {
 	}{
 		{1, `{` + testState + `,"Target":"FuzzY"}`, "belongs to FuzzY of example.com/m (use another URL", ""},
 		{2, `{` + testState + `,"Target":"FuzzY"}`, "belongs to FuzzY", ""},
-		{1, `{"Format":2}`, "use the ijongo that wrote it", ""},
-		{2, `{"Format":2}`, "use the ijongo that wrote it", ""},
+		{1, `{"Format":3}`, "use the ijongo that wrote it", ""},
+		{2, `{"Format":3}`, "use the ijongo that wrote it", ""},
 		{1, `{`, "restore it, or delete it", ""},
 		{2, `{`, "", "unexpected end"},
 		{1, `{` + testState + `}`, "", "does not match the name"},

@@ -20,8 +20,11 @@ const Readers = 16
 // A Result is the state of one job in a store.
 type Result struct {
 	Target
-	Job   string
-	Count int
+	Job     string
+	Build   string    `json:",omitempty"` // of the shard that started last
+	Started time.Time `json:",omitzero"`
+	Ended   time.Time `json:",omitzero"` // zero while a shard may be at work
+	Count   int
 	Counts
 	Shards   []Status
 	Failures []*Failure // of this job, by key
@@ -43,23 +46,22 @@ type Status struct {
 	Counts
 	Stored, Imported int // entries
 
-	limited bool
-	report  string
+	done   bool
+	report string
 }
 
-// OK reports whether the shard is at work, or has done its work.
-func (s *Status) OK() bool {
-	return s.State == Running || s.State == Ended || s.State == Stopped && !s.limited
-}
+// Done reports whether the shard has run the job's build to its end.
+func (s *Status) Done() bool { return s.done }
 
 // A Failure is the best record of a failure that any shard has.
 type Failure struct {
 	Name, Key string
 	Size      int
 	Minimized bool
-	Note      string `json:",omitempty"`
-	Earlier   bool   `json:",omitempty"`
-	Shards    []int  // that have found it
+	Note      string  `json:",omitempty"`
+	Earlier   bool    `json:",omitempty"`
+	Rerun     Outcome `json:",omitempty"` // in this job, of an earlier failure
+	Shards    []int   // that have found it
 
 	best Finding
 }
@@ -67,35 +69,44 @@ type Failure struct {
 // Read reads the result of a job, or if job is empty, of the one that started last.
 func Read(ctx context.Context, b bucket.Bucket, job string, now time.Time) (*Result, error) {
 	r := &Result{bucket: b, Failures: []*Failure{}}
-	states, err := r.readStates(ctx)
+	states, err := r.readHeads(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("%v: %w", b, err)
 	}
 	last := lastStarted(states, job)
 	r.Target, r.Job, r.Count = last.Target, cmp.Or(job, last.Job), last.Count
-	for i := range r.Count {
-		r.Shards = append(r.Shards, Status{Index: i + 1, State: Missing})
+	if last.Job == r.Job {
+		r.Build = last.Build
 	}
-	failures := make(map[string]*Failure)
-	for _, s := range states {
-		if err := s.belongs(prefix(s.Index), r.Target); err != nil {
+	states = slices.DeleteFunc(states, func(s *State) bool {
+		err := s.belongs(prefix(s.Index), r.Target)
+		if err != nil {
 			r.Problems = append(r.Problems, err.Error())
-			continue
 		}
-		current := s.Job == r.Job && s.Count == r.Count
-		if current {
-			r.addShard(s, now)
-		}
-		for _, f := range s.Findings {
-			f.Earlier = f.Earlier || !current
-			failures[f.Name] = failures[f.Name].with(f, s.Index)
-		}
-	}
-	r.addFailures(failures)
+		return err != nil
+	})
+	r.addShards(states, now)
+	r.addFailures(states)
 	return r, nil
 }
 
-func (r *Result) addFailures(failures map[string]*Failure) {
+// current reports whether a state is of the job and its build.
+func (r *Result) current(s *State) bool { return s.of(r.Job, r.Count, r.Build) }
+
+func (r *Result) addFailures(states []*State) {
+	reruns := make(map[string]Outcome)
+	for _, s := range states {
+		if r.current(s) {
+			maps.Copy(reruns, s.Reruns)
+		}
+	}
+	failures := make(map[string]*Failure)
+	for _, s := range states {
+		for _, f := range s.Findings {
+			f.Earlier = f.Earlier || !r.current(s)
+			failures[f.Name] = failures[f.Name].with(f, s.Index, cmp.Or(reruns[f.id()], Pending))
+		}
+	}
 	byKey := func(a, b *Failure) int { return cmp.Or(cmp.Compare(a.Key, b.Key), cmp.Compare(a.Name, b.Name)) }
 	all := slices.SortedFunc(maps.Values(failures), byKey)
 	for _, f := range all {
@@ -117,18 +128,19 @@ func lastStarted(states []*State, job string) *State {
 	return slices.MaxFunc(states, func(a, b *State) int { return a.Started.Compare(b.Started) })
 }
 
-// readStates returns the states that can be read, at least one.
-func (r *Result) readStates(ctx context.Context) (states []*State, err error) {
+// readHeads returns the heads of all shards that can be read, at least one.
+func (r *Result) readHeads(ctx context.Context) (states []*State, err error) {
 	if r.members, err = members(ctx, r.bucket); err != nil {
 		return nil, err
 	}
-	states = make([]*State, len(r.members))
+	each := make([][]*State, len(r.members))
 	bad := make([]error, len(r.members))
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(Readers)
 	for k, i := range r.members {
-		g.Go(func() (err error) {
-			if states[k], _, err = readState(ctx, r.bucket, i, ""); isBad(err) {
+		g.Go(func() error {
+			all, _, err := readStates(ctx, r.bucket, i, "")
+			if each[k] = heads(all); isBad(err) {
 				bad[k], err = err, nil
 			}
 			return err
@@ -142,39 +154,95 @@ func (r *Result) readStates(ctx context.Context) (states []*State, err error) {
 			r.Problems = append(r.Problems, err.Error())
 		}
 	}
-	if states = slices.DeleteFunc(states, func(s *State) bool { return s == nil }); len(states) == 0 {
+	if states = slices.Concat(each...); len(states) == 0 {
 		return nil, cmp.Or(cmp.Or(bad...), errors.New("no shard has written here (give the URL that the shards have as -store)"))
 	}
 	return states, nil
 }
 
-func (r *Result) addShard(s *State, now time.Time) {
-	r.Shards[s.Index-1] = Status{
-		Index: s.Index, State: s.phase(now), Error: s.Error, Updated: s.Updated, Starts: s.Starts,
-		Counts: s.Counts, Stored: s.Stored, Imported: s.Imported, limited: s.Limited, report: s.Report.Key,
+func (r *Result) addShards(states []*State, now time.Time) {
+	inJob := make([][]*State, r.Count)
+	for _, s := range states {
+		if s.Job == r.Job && s.Index <= r.Count {
+			inJob[s.Index-1] = append(inJob[s.Index-1], s)
+		}
+		if !r.current(s) {
+			continue
+		}
+		r.Dropped += s.Dropped
+		if r.Started.IsZero() || s.Started.Before(r.Started) {
+			r.Started = s.Started
+		}
+		if s.Updated.After(r.Ended) {
+			r.Ended = s.Updated
+		}
 	}
-	r.Counts = r.plus(s.Counts)
-	r.Dropped += s.Dropped
+	for i, states := range inJob {
+		s := r.status(states, now)
+		s.Index = i + 1
+		r.Shards, r.Counts = append(r.Shards, s), r.plus(s.Counts)
+	}
+	if slices.ContainsFunc(states, func(s *State) bool { return r.current(s) && s.Phase == Running }) {
+		r.Ended = time.Time{}
+	}
 }
 
-// with returns the failure, which may be nil, with the finding of another shard.
-func (f *Failure) with(n Finding, shard int) *Failure {
-	if f == nil || f.Earlier && !n.Earlier {
+// status returns that of a shard, from its heads with the name of the job.
+func (r *Result) status(states []*State, now time.Time) Status {
+	status := Status{State: Missing}
+	if i := slices.IndexFunc(states, r.current); i >= 0 {
+		s := states[i]
+		status = Status{
+			State: s.phase(now), Error: s.Error, Updated: s.Updated, Starts: s.Starts,
+			Counts: s.Counts, Stored: s.Stored, Imported: s.Imported, done: s.done(), report: s.Report.Key,
+		}
+	} else if len(states) > 0 && states[0].Count == r.Count {
+		status = Status{State: Outdated, Updated: states[0].Updated}
+	}
+	if len(states) > 1 {
+		status.State, status.done = Doubled, false
+	}
+	return status
+}
+
+// with returns the failure, which may be nil, with another finding and the outcome of its rerun.
+func (f *Failure) with(n Finding, shard int, rerun Outcome) *Failure {
+	if f == nil || n.rank() > f.best.rank() {
 		f = &Failure{best: n}
 	}
-	if n.Earlier != f.best.Earlier {
+	if n.rank() < f.best.rank() {
 		return f
 	}
 	if !f.best.replaces(&n) {
 		f.best = n
 	}
+	if n.due() && f.Rerun != Pending && (f.Rerun == "" || rerun != Passed) { // the worst of all
+		f.Rerun = rerun
+	}
 	b := f.best
-	return &Failure{b.Name, b.Key, b.Size, b.Shrunk, b.Note, b.Earlier, append(f.Shards, shard), b}
+	return &Failure{b.Name, b.Key, b.Size, b.Shrunk, b.Note, b.Earlier, f.Rerun, slices.Compact(append(f.Shards, shard)), b}
 }
 
-// Complete reports whether the result can be trusted as far as it goes.
+// Pending returns the earlier failures that the job has not settled.
+func (r *Result) Pending() []*Failure {
+	return slices.DeleteFunc(slices.Clone(r.Others), func(f *Failure) bool { return f.Rerun != Pending })
+}
+
+// Complete reports whether every shard is done, every earlier failure is settled, and all
+// objects could be read.
 func (r *Result) Complete() bool {
-	return len(r.Problems) == 0 && !slices.ContainsFunc(r.Shards, func(s Status) bool { return !s.OK() })
+	return len(r.Problems) == 0 && len(r.Pending()) == 0 && !slices.ContainsFunc(r.Shards, func(s Status) bool { return !s.done })
+}
+
+// ExitCode returns 1 if the job has found a failure, or else 2 unless it is complete.
+func (r *Result) ExitCode() int {
+	switch {
+	case len(r.Failures)+r.Dropped > 0:
+		return 1
+	case !r.Complete():
+		return 2
+	}
+	return 0
 }
 
 // Files reads the files of a failure.
@@ -195,21 +263,23 @@ func (r *Result) Report(ctx context.Context, s *Status) (Files, error) {
 	return r.files(ctx, s.report, func(s *State) string { return s.Report.Key })
 }
 
-// files reads an object. If its shard has replaced it, it reads the one that the new state names.
+// files reads an object. If its shard has replaced it, it reads the one that another state names.
 func (r *Result) files(ctx context.Context, key string, named func(*State) string) (Files, error) {
-	for {
+	for tried := []string{""}; ; {
 		files, err := readFiles(ctx, r.bucket, key, r.Target)
 		if !gone(err) {
 			return files, err
 		}
-		s, _, err := readState(ctx, r.bucket, shardOf(key), "")
+		states, _, err := readStates(ctx, r.bucket, shardOf(key), "")
 		if err != nil {
 			return nil, err
 		}
-		if s == nil || named(s) == "" || named(s) == key {
-			return nil, &BadObject{key, errors.New("the object is missing")}
+		tried = append(tried, key)
+		i := slices.IndexFunc(states, func(s *State) bool { return !slices.Contains(tried, named(s)) })
+		if i < 0 {
+			return nil, &BadObject{key, errMissing}
 		}
-		key = named(s)
+		key = named(states[i])
 	}
 }
 

@@ -3,6 +3,7 @@ package shard
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,17 +15,17 @@ import (
 
 // The defaults and bounds of Config.
 const (
-	DefaultPeriod = 5 * time.Second
-	DefaultLimit  = 64 << 20
-	MinLimit      = 4 << 20
+	DefaultPeriod   = 5 * time.Second
+	DefaultPatience = 2 * time.Minute
+	DefaultLimit    = 64 << 20
+	MinLimit        = 4 << 20
 )
 
 const (
 	heartbeat    = 30 * time.Second
 	reportEvery  = 5 * time.Minute  // at least; more often at first
 	joinPatience = 30 * time.Second // before the search begins without the store
-	endPatience  = 2 * time.Minute  // for the last flush
-	stopPatience = 20 * time.Second // for it after a signal: Slurm and Kubernetes kill after 30 s
+	stopPatience = 20 * time.Second // for the last flush after a signal: Slurm and Kubernetes kill after 30 s
 )
 
 // Config describes a shard.
@@ -33,14 +34,17 @@ type Config struct {
 	ID
 	Target  Target
 	Job     string
-	Build   string // a shard continues its job only with the same
+	Build   string // names the code under test, alike on all machines
+	Restart bool   // never continue an earlier start, and treat its failures as those of an earlier job
 	Limited bool   // the search ends by itself
 	Workers int
 	Period  time.Duration // between rounds
 	Limit   int64         // bytes in the store
 	Corpus  Corpus        // nil if there is none
 
-	Patience time.Duration // of Join and Close with a store that is down; 0 for the defaults
+	Forget   []string      // names of earlier failures that need not run again
+	Patience time.Duration // the longest that any call retries a store that is down; 0 for the default
+	Writer   string        // tells this process from all others; empty for a random name
 
 	Report  func() (Files, error) // returns what readers need besides failures; may be nil
 	Restore func(Files) error     // gets the last report if Join continues a job; may be nil
@@ -69,10 +73,11 @@ const (
 	Skipped  EventType = "skipped"    // Error says what was not read or stored
 	Down     EventType = "store-down" // a round has failed
 	Up       EventType = "store-up"   // and a later one has not
+	Double   EventType = "doubled"    // Object is the state of another process that is this shard
 )
 
-// A Shard is the link of one search to the store. Progress, Found, Claim and Failures may be
-// called concurrently with anything.
+// A Shard is the link of one search to the store. Progress, Found, Claim, Failures, Rejoin,
+// Earlier and Settle may be called concurrently with anything.
 type Shard struct {
 	Config
 	before Counts // of earlier starts in the job
@@ -81,37 +86,42 @@ type Shard struct {
 	down   bool
 
 	state     State
-	stateKey  string
-	order     int64    // of the last state that was sent
-	changed   bool     // the state should not wait for the heartbeat
-	announce  []Event  // when the state is stored
-	obsolete  []string // keys to delete then
+	published []Finding // those of the last state that was stored
+	changed   bool      // the state should not wait for the heartbeat
+	announce  []Event   // when the state is stored
+	obsolete  []string  // keys to delete then
 	reportDue time.Time
 	reportGap time.Duration
 	packs
 	gossip
+	doubles
 
-	stop func() // ends the rounds, and waits for them
+	stop    func()     // ends the rounds, and waits for them
+	inRound sync.Mutex // guards the fields above
 
 	mu       sync.Mutex
 	counts   Counts
 	unsent   []unsent
-	claims   map[string]string // keys, by the name of the failure
-	failures map[string]bool   // names that count in this job
+	claims   map[string]string  // keys, by the name of the failure
+	failures map[string]bool    // names that count in this job
+	earlier  []*Earlier         // that this shard answers for
+	reruns   map[string]Outcome // for the state; nil until the shard has joined
 }
 
 // Join joins the campaign in the store, and restores the shard's corpus. If the store
-// does not answer in time, that is left to later rounds. It returns an error if the store
+// is down or full, that is left to later rounds. It returns an error if the store
 // refuses access or belongs to another target.
 func Join(ctx context.Context, c Config) (*Shard, error) {
 	if c.Now == nil {
 		c.Now = time.Now
 	}
+	c.Patience, c.Writer = cmp.Or(c.Patience, DefaultPatience), cmp.Or(c.Writer, rand.Text())
 	s := &Shard{
-		Config: c, packs: newPacks(), gossip: newGossip(c.ID), reportGap: c.Period, stop: func() {},
+		Config: c, packs: newPacks(), gossip: newGossip(c.ID), doubles: doubles{noticed: make(map[string]bool)},
+		reportGap: c.Period, stop: func() {},
 		claims: make(map[string]string), failures: make(map[string]bool),
 	}
-	patient, cancel := context.WithTimeout(ctx, cmp.Or(c.Patience, joinPatience))
+	patient, cancel := context.WithTimeout(ctx, joinPatience)
 	defer cancel()
 	err := s.persist(patient, s.Round)
 	s.began = true
@@ -127,17 +137,18 @@ func Join(ctx context.Context, c Config) (*Shard, error) {
 // permanent reports whether a round would fail in the same way again.
 func permanent(err error) bool { return errors.Is(err, bucket.ErrRefused) || isBad(err) }
 
-// persist calls f until it succeeds, cannot succeed, or ctx ends.
+// persist calls f until it succeeds, waiting cannot help, or ctx or the patience ends.
 func (s *Shard) persist(ctx context.Context, f func(context.Context) error) error {
-	for {
+	for begin := time.Now(); ; {
 		err := f(ctx)
-		if err == nil || permanent(err) {
+		left := s.Patience - time.Since(begin)
+		if err == nil || permanent(err) || errors.Is(err, bucket.ErrFull) || left <= 0 {
 			return err
 		}
 		select {
 		case <-ctx.Done():
 			return err
-		case <-time.After(min(s.Period, time.Second)):
+		case <-time.After(min(s.Period, time.Second, left)):
 		}
 	}
 }
@@ -188,12 +199,26 @@ func (s *Shard) Start() {
 
 // Round synchronizes once.
 func (s *Shard) Round(ctx context.Context) error {
-	return s.steps(ctx, s.restore, s.pushSome, s.storeFindings, s.listen, s.storeReport, s.publish, s.fetch, s.trim)
+	return s.steps(ctx, s.restore, s.publishFindings, s.pushSome, s.listen, s.storeReport, s.publish, s.watch, s.fetch, s.trim)
+}
+
+// Rejoin tries once more to join a store that has been down since the start.
+func (s *Shard) Rejoin(ctx context.Context) {
+	s.mu.Lock()
+	joined := s.reruns != nil
+	s.mu.Unlock()
+	if !joined {
+		ctx, cancel := context.WithTimeout(ctx, joinPatience)
+		defer cancel()
+		_ = s.steps(ctx) // it has notified, and Close returns what remains
+	}
 }
 
 // steps runs the steps of a round, and returns the first error. One step does not hold
 // up the next: a pack that times out must not silence the heartbeat.
 func (s *Shard) steps(ctx context.Context, steps ...func(context.Context) error) error {
+	s.inRound.Lock()
+	defer s.inRound.Unlock()
 	err := s.join(ctx)
 	for _, step := range steps {
 		if !s.joined {
@@ -217,30 +242,41 @@ func (s *Shard) steps(ctx context.Context, steps ...func(context.Context) error)
 
 // Close stores all that is left, and how the search has ended: with an error, by the
 // end of ctx, or by itself. After the end of ctx it waits less long for the store.
+//
+// It returns an error if something is not stored, if another process has been the same shard,
+// or if the search has found nothing but an earlier failure is not settled.
 func (s *Shard) Close(ctx context.Context, searchErr error) error {
 	s.stop()
-	phase, text := Ended, ""
-	if ctx.Err() != nil {
-		phase = Stopped
-	} else if searchErr != nil {
-		phase, text = Failed, cut(searchErr.Error())
-	}
-	patient, cancel := context.WithTimeout(context.WithoutCancel(ctx), cmp.Or(s.Patience, endPatience))
+	stopped := ctx.Err() != nil
+	patient, cancel := context.WithTimeout(context.WithoutCancel(ctx), max(s.Patience, DefaultPatience))
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopPatience, cancel) })()
 	flush := func(ctx context.Context) error {
-		s.reportDue = time.Time{}
-		err := errors.Join(s.storeFindings(ctx), s.pushAll(ctx), s.storeReport(ctx))
+		s.reportDue, s.watchDue = time.Time{}, time.Time{}
+		err := cmp.Or(s.publishFindings(ctx), s.pushAll(ctx), s.storeReport(ctx))
 		if err == nil { // a shard has not ended while anything is missing
-			s.state.Phase, s.state.Error, s.changed = phase, text, true
+			s.end(stopped, cmp.Or(searchErr, s.unsettled()))
 		}
-		return errors.Join(err, s.publish(ctx))
+		return cmp.Or(err, s.publish(ctx))
 	}
-	err := s.persist(patient, func(ctx context.Context) error { return s.steps(ctx, flush, s.evict) })
-	if err != nil {
-		return fmt.Errorf("%v: not everything is stored: %w", s.Bucket, err)
+	err := s.persist(patient, func(ctx context.Context) error { return s.steps(ctx, flush, s.watch, s.evict) })
+	if !s.joined || s.state.Phase == Running || s.changed { // and not if only a deletion has failed
+		return fmt.Errorf("%v: not everything is stored: %w (run the same command again)", s.Bucket, err)
 	}
-	return nil
+	if searchErr != nil {
+		return s.doubled
+	}
+	return errors.Join(s.doubled, s.unsettled())
+}
+
+// end sets the last phase.
+func (s *Shard) end(stopped bool, err error) {
+	s.state.Phase, s.state.Error, s.changed = Ended, "", true
+	if stopped {
+		s.state.Phase = Stopped
+	} else if err != nil {
+		s.state.Phase, s.state.Error = Failed, cut(err.Error())
+	}
 }
 
 // cut shortens a text for a state, which other shards read often.
@@ -282,17 +318,18 @@ func (s *Shard) publish(ctx context.Context) error {
 	}
 	s.changed = true
 	s.state.Updated, s.state.Counts = now.UTC(), s.before.plus(s.current())
-	s.order++
-	r, err := s.put(ctx, stateKind, s.order, &s.state)
+	s.state.order++
+	r, err := s.put(ctx, stateKind, s.state.order, &s.state)
 	if err != nil {
 		return err
 	}
-	s.discard(s.stateKey)
-	s.stateKey, s.changed = r.Key, false
+	s.discard(s.state.key)
+	s.state.key, s.published, s.changed = r.Key, slices.Clone(s.state.Findings), false
 	for _, e := range s.announce {
 		s.Notify(e)
 	}
 	s.announce = nil
+	s.obsolete = slices.DeleteFunc(s.obsolete, s.state.names) // a failed write may have repeated a good one
 	for ; len(s.obsolete) > 0; s.obsolete = s.obsolete[1:] {
 		if err := s.Bucket.Delete(ctx, s.obsolete[0]); err != nil {
 			return err

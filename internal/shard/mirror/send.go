@@ -19,8 +19,13 @@ import (
 )
 
 const (
-	infoFile    = "campaign.json"
-	failuresDir = "failures"
+	infoFile     = "campaign.json"
+	failuresDir  = "failures"
+	failureFile  = "failure.json"
+	scenarioFile = "failure" + campaign.ScenarioExt
+
+	// GoFile is the file of a failure that has its input in the corpus format of go test.
+	GoFile = "input.go-fuzz"
 
 	firstInputBytes = 2 << 20 // in a report
 )

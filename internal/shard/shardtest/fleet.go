@@ -5,6 +5,7 @@ package shardtest
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"time"
 
@@ -20,8 +21,8 @@ type Fleet struct {
 	Nodes []*Node
 	Edit  func(*shard.Config) // changes the shards that start; may be nil
 
-	count int
-	order *rand.Rand
+	count, starts int
+	order         *rand.Rand
 }
 
 // A Node is a shard and its local corpus.
@@ -44,9 +45,11 @@ func New(n int) *Fleet {
 // Start starts shard i on an empty machine.
 func (f *Fleet) Start(ctx context.Context, i int) (n *Node, err error) {
 	n = &Node{Has: make(map[string]bool)}
+	f.starts++
 	c := shard.Config{
 		Bucket: &f.Store, ID: shard.ID{Index: i, Count: f.count}, Target: Target, Job: "night1", Limited: true,
 		Workers: 1, Period: shard.DefaultPeriod, Limit: shard.DefaultLimit, Corpus: n,
+		Writer: fmt.Sprintf("%026d", f.starts), // as long as a random one
 		Notify: func(e shard.Event) { n.Events = append(n.Events, e) },
 		Now:    func() time.Time { return f.Now },
 	}
