@@ -54,7 +54,7 @@ func assertionFailed(id ID, bin uint32, details Details) {
 	v := &Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: formatDetails(details)}
 	if world != nil && world.Injected(details) {
 		if tracing() {
-			trace(fmt.Sprintf("    ijon %s: excused, the error was injected: %s", v.Oracle, v.Detail))
+			tracef("    ijon %s: excused, the error was injected: %s", v.Oracle, v.Detail)
 		}
 		return
 	}

@@ -51,9 +51,9 @@ func showFiring(id ID, choice string, nth uint64) {
 	case !on && nth == 1:
 		fmt.Fprintf(os.Stderr, "ijon: buggify %s: %s\n", describe(id).Name, choice)
 	case tracing() && nth < maxShown:
-		trace(fmt.Sprintf("    ijon buggify %s: %s", describe(id).Name, choice))
+		traceValue(id, 0, func(Annotation) string { return choice })
 	case tracing() && nth == maxShown:
-		trace(fmt.Sprintf("    ijon buggify %s: %s (later ones are not shown)", describe(id).Name, choice))
+		traceValue(id, 0, func(Annotation) string { return choice + " (later ones are not shown)" })
 	}
 }
 

@@ -14,9 +14,13 @@ func HashAny(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	out := hashTyped(h, rv, true)
 	if noting {
-		note(h, out, show(rv, out))
+		noteAny(h, out, rv)
 	}
 	return out
+}
+
+func noteAny(h, out uint64, v reflect.Value) {
+	asideUnlessObserved(func() { takeNote(h, out, show(v, out)) })
 }
 
 // hashTyped folds the type, and the value if it is valid, which that of a nil

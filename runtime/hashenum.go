@@ -7,7 +7,8 @@ import (
 )
 
 // HashEnum is [HashInt] or [HashUint] for an integer whose type has a String method. The
-// timeline shows the name before the number, as in "Leader (2)". String is called only then.
+// timeline shows the name before the number, as in "Leader (2)". String is called only then, and
+// for an [Observer] that wants names.
 func HashEnum(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	var out, bits uint64
@@ -16,10 +17,14 @@ func HashEnum(h uint64, v interface{}) uint64 {
 	} else {
 		out, bits = HashUint(h, rv.Uint()), rv.Uint()
 	}
-	if tracing() {
-		noteName(out, nameOf(reflect.TypeOf(v), bits))
+	if tracing() || observer.Names && noting {
+		noteEnum(out, reflect.TypeOf(v), bits)
 	}
 	return out
+}
+
+func noteEnum(hash uint64, t reflect.Type, bits uint64) {
+	aside(func() { noteName(hash, nameOf(t, bits)) })
 }
 
 // naming is 1 during a call of String, which may have annotations itself.

@@ -1,7 +1,6 @@
 package ijon
 
 import (
-	"fmt"
 	"math"
 	"math/bits"
 	"strconv"
@@ -86,7 +85,7 @@ func reportNear(a *Annotation, ord uint64) {
 		return
 	}
 	if tracing() {
-		trace(fmt.Sprintf("    ijon near %s: %d", a.Name, distance))
+		tracef("    ijon near %s: %d", a.Name, distance)
 	}
 	if observer.Visit != nil && !a.Observe {
 		observer.Visit(Visit{Name: a.NearName(), Value: strconv.FormatUint(distance, 10), Holds: true, Rank: ord})

@@ -77,7 +77,7 @@ func State(group ID, by, hash uint64) {
 		}
 	}
 	if tracing() {
-		noteAround(hash, ofGroup(group, now, false), "", "")
+		noteOfGroup(group, hash, false)
 	}
 	step := HashUint(HashUint(now, before), action)
 	if touch(group, step) && tracing() {
@@ -99,7 +99,7 @@ func ActionBy(group ID, by, hash uint64) {
 		atomic.StoreUint64(&insts.action[i], some(hash))
 	}
 	if tracing() {
-		noteAround(hash, ofGroup(group, some(hash), true), "", "")
+		noteOfGroup(group, hash, true)
 	}
 }
 

@@ -31,6 +31,7 @@ var notes struct {
 // A hashed is the text of a tuple.
 type hashed struct {
 	plain      string // with numbers for enumerations, as scenarios have it
+	named      string // with their names instead; "" if that is the same
 	head, last string // as the timeline has it: all values but the last, and that one
 }
 
@@ -42,7 +43,9 @@ func hashedText(text string) hashed { return hashed{plain: text, last: text} }
 const maxNotes = 1 << 16
 
 // note remembers that out is the hash h with v folded in.
-func note(h, out uint64, v interface{}) {
+func note(h, out uint64, v interface{}) { asideUnlessObserved(func() { takeNote(h, out, v) }) }
+
+func takeNote(h, out uint64, v interface{}) {
 	notes.Lock()
 	defer notes.Unlock()
 	if notes.text == nil || len(notes.text) == maxNotes {
@@ -50,6 +53,9 @@ func note(h, out uint64, v interface{}) {
 	}
 	t := hashedText(fmt.Sprint(v))
 	if before, ok := notes.text[h]; ok && h != Hash {
+		if before.named != "" {
+			t.named = before.named + ", " + t.plain
+		}
 		t.plain, t.head = before.plain+", "+t.plain, before.String()+", "
 	}
 	notes.text[out] = t
@@ -60,6 +66,10 @@ func noteName(hash uint64, name string) {
 	notes.Lock()
 	defer notes.Unlock()
 	if t, ok := notes.text[hash]; ok && name != "" && name != t.last && !strings.HasSuffix(t.last, ")") {
+		if t.named == "" {
+			t.named = t.plain
+		}
+		t.named = strings.TrimSuffix(t.named, t.last) + name
 		t.last = name + " (" + t.last + ")"
 		notes.text[hash] = t
 	}
@@ -67,12 +77,17 @@ func noteName(hash uint64, name string) {
 
 // noteKey remembers that out is the hash of a tuple for a key.
 func noteKey(hash, out, by uint64) {
-	noteAround(hash, out, "["+keyText(by)+"] ", "")
+	asideUnlessObserved(func() { noteAround(hash, out, "["+keyText(by)+"] ", "") })
 }
 
 // noteContext remembers that out is the hash of a tuple in a context.
 func noteContext(hash, out, context uint64) {
-	noteAround(hash, out, "", fmt.Sprintf(" in context #%04x", uint16(context)))
+	asideUnlessObserved(func() { noteAround(hash, out, "", fmt.Sprintf(" in context #%04x", uint16(context))) })
+}
+
+// noteOfGroup remembers a tuple for the later lines of a group.
+func noteOfGroup(group ID, hash uint64, action bool) {
+	aside(func() { noteAround(hash, ofGroup(group, some(hash), action), "", "") })
 }
 
 func noteAround(hash, out uint64, before, after string) {
@@ -96,6 +111,11 @@ func hashedOf(hash uint64) hashed {
 
 func valuesOf(hash uint64) string      { return hashedOf(hash).String() }
 func plainValuesOf(hash uint64) string { return hashedOf(hash).plain }
+
+func namedValuesOf(hash uint64) (named string) {
+	aside(func() { named = hashedOf(hash).named })
+	return named
+}
 
 // keyText is the key of a clause by: an integer, which is small, or something that was hashed.
 func keyText(by uint64) string {
@@ -132,14 +152,23 @@ func tracing() bool { return trace != nil }
 //	node 1 restarts               what it does
 func Logf(format string, args ...interface{}) {
 	if trace != nil {
-		trace(fmt.Sprintf(format, args...))
+		tracef(format, args...)
 	}
 }
 
-func traceSet(id ID, hash uint64) {
-	a := describe(id)
-	trace(fmt.Sprintf("    ijon %s %s: %s", a.Verb, a.Name, valuesOf(hash)))
+func tracef(format string, args ...interface{}) {
+	aside(func() { trace(fmt.Sprintf(format, args...)) })
 }
+
+// traceValue shows what an annotation has, for a key or for 0.
+func traceValue(id ID, by uint64, value func(a Annotation) string) {
+	aside(func() {
+		a := describe(id)
+		trace(fmt.Sprintf("    ijon %s %s%s: %s", a.Verb, a.Name, bracketed(by), value(a)))
+	})
+}
+
+func traceSet(id ID, hash uint64) { traceAgreed(id, 0, hash) }
 
 // ofGroup is the key of a note that is shown later, when another enumeration may have had
 // the same number.
@@ -151,40 +180,36 @@ func ofGroup(group ID, hash uint64, action bool) uint64 {
 }
 
 func traceState(id ID, before, now, action uint64) {
-	a := describe(id)
-	line := fmt.Sprintf("    ijon %s %s: ", a.Verb, a.Name)
-	if before != 0 {
-		line += valuesOf(ofGroup(id, before, false)) + " => "
-	}
-	line += valuesOf(now)
-	if action != 0 {
-		line += " by " + valuesOf(ofGroup(id, action, true))
-	}
-	trace(line)
+	traceValue(id, 0, func(Annotation) (text string) {
+		if before != 0 {
+			text = valuesOf(ofGroup(id, before, false)) + " => "
+		}
+		text += valuesOf(now)
+		if action != 0 {
+			text += " by " + valuesOf(ofGroup(id, action, true))
+		}
+		return text
+	})
 }
 
 func traceSlot(id ID, by, ord uint64) {
-	a := describe(id)
-	trace(fmt.Sprintf("    ijon %s %s%s: %s", a.Verb, a.Name, bracketed(by), a.Format(ord)))
+	traceValue(id, by, func(a Annotation) string { return a.Format(ord) })
 }
 
 func traceAgreed(id ID, by, hash uint64) {
-	a := describe(id)
-	trace(fmt.Sprintf("    ijon %s %s%s: %s", a.Verb, a.Name, bracketed(by), valuesOf(hash)))
+	traceValue(id, by, func(Annotation) string { return valuesOf(hash) })
 }
 
-func traceHit(id ID) {
-	a := describe(id)
-	trace(fmt.Sprintf("    ijon %s %s: true", a.Verb, a.Name))
-}
+func traceHit(id ID) { traceValue(id, 0, func(Annotation) string { return "true" }) }
 
 // traceBin shows a bin of a group that is new in the run. A property shows
 // itself, when it is true.
 func traceBin(bin uint32) {
-	item, info := program.find(bin)
-	if item.Group != "" && info.Kind != Info {
-		trace(fmt.Sprintf("    ijon %s %s: %s", item.Kind, item.Title(), info.Name))
-	}
+	aside(func() {
+		if item, info := program.find(bin); item.Group != "" && info.Kind != Info {
+			trace(fmt.Sprintf("    ijon %s %s: %s", item.Kind, item.Title(), info.Name))
+		}
+	})
 }
 
 // Format shows the value of a slot of annotation a, given in its ordered

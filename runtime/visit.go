@@ -7,6 +7,9 @@ type Visit struct {
 	By    uint64 // the instance
 	Holds bool   // the instance has the value until its next visit with this name
 
+	// Named is Value with the names of its enums in place of their numbers, if it has any. See [Observer].
+	Named string
+
 	// Rank orders the records of max and its like: a better one has a higher rank. It is 0 for other visits.
 	Rank uint64
 	// Retired says of a record that the condition of [Until] has been true for its instance.
@@ -22,6 +25,8 @@ type Observer struct {
 
 	// Values makes the values of set, inc and state known as text, which is slow.
 	Values bool
+	// Names, with Values, calls the String methods of enums for [Visit.Named].
+	Names bool
 }
 
 var observer Observer
@@ -55,7 +60,12 @@ func visitValue(id ID, by, hash uint64) {
 
 func visitHash(id ID, by, hash uint64) {
 	if observer.Values && describe(id).Goal != ChangeGoal {
-		visitWith(id, Visit{Value: plainValuesOf(hash), By: by, Holds: true})
+		v := Visit{By: by, Holds: true}
+		if observer.Names { // first: another goroutine may run before the next note is read
+			v.Named = namedValuesOf(hash)
+		}
+		v.Value = plainValuesOf(hash)
+		visitWith(id, v)
 	} else {
 		visitWith(id, Visit{By: by})
 	}

@@ -47,11 +47,11 @@ func TestObserverHearsEachVisit(t *testing.T) {
 		visitedGroup.Sample(1, 0, 1)
 	})
 	want := []Visit{
-		{"visited cover", "", 0, false, 0, false}, {"visited cover", "", 0, false, 0, false},
-		{"visited set", "x, true", 7, true, 0, false},
-		{"visited max", "3", 0, true, 4, false}, {"visited max", "4", 0, true, 5, false},
-		{"visited.role", "follower", 1, true, 0, false},
-		{"visited.role", "leader", 1, true, 0, false}, {"visited.change", "follower=>leader", 1, false, 0, false},
+		{Name: "visited cover"}, {Name: "visited cover"},
+		{Name: "visited set", Value: "x, true", By: 7, Holds: true},
+		{Name: "visited max", Value: "3", Holds: true, Rank: 4}, {Name: "visited max", Value: "4", Holds: true, Rank: 5},
+		{Name: "visited.role", Value: "follower", By: 1, Holds: true},
+		{Name: "visited.role", Value: "leader", By: 1, Holds: true}, {Name: "visited.change", Value: "follower=>leader", By: 1},
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %v\nwant %v", got, want)

@@ -7,6 +7,7 @@ type World struct {
 	Instant  func() uint64          // differs between machines, and between times
 	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
+	Aside    func(func())           // calls a function in no simulated time, with no effect on what is drawn
 	Entries  *Entries
 }
 

@@ -49,6 +49,13 @@ func record(r abi.Record, name, text string) {
 	must(os.NewSyscallError("record", orNil(err)))
 }
 
+// aside calls f in no simulated time, and draws again what it has drawn.
+func aside(f func()) {
+	if _, _, err := syscall.Syscall(abi.Trap, abi.OpAside, uintptr(unsafe.Pointer(&f)), 0); err != 0 {
+		f() // the goroutine is not simulated
+	}
+}
+
 // simulatorVersion returns the simulator's abi.Version.
 func simulatorVersion() int {
 	n, _, err := syscall.Syscall(abi.Trap, abi.OpVersion, 0, 0)

@@ -30,6 +30,7 @@ func last(func() func()) error           { return errSystem }
 func noteOrders(*abi.Orders) error       { return errSystem }
 func simulatorVersion() int              { return abi.Version }
 func tell(string)                        {}
+func aside(f func())                     { f() }
 func mark(uint64)                        {}
 func agree(uint64, uint64) string        { return "" }
 func now() time.Duration                 { return 0 }

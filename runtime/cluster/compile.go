@@ -5,6 +5,7 @@ import (
 	"sort"
 	"strings"
 	"time"
+	"unicode"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -36,7 +37,34 @@ func (c *Cluster) compile(s *scenario.Scenario) (*script, *scenario.Error) {
 		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, scenario.DefaultTimeout),
 	}
 	k.steps(s.Steps, 0)
+	k.checkRoom(s.Steps)
 	return k.out, k.err
+}
+
+// checkRoom refuses the first step for whose faults the plan has no room.
+func (k *compiler) checkRoom(steps []scenario.Step) {
+	faults := 0
+	for i := range steps {
+		s := &k.out.steps[i]
+		if faults += 1 + len(s.faults(0, k.likeTarget(s.target), 0)); faults > abi.MaxFaults { // each step also reseeds
+			k.fail(steps[i].Pos, "more than %d faults in one run: a step counts as one, and its action as one more, "+
+				"as two if it is a partition, or as one for each machine that it crashes (write fewer steps)", abi.MaxFaults)
+			return
+		}
+	}
+}
+
+// likeTarget returns as many machines as a target will have.
+func (k *compiler) likeTarget(t target) set {
+	switch t.kind {
+	case scenario.Named:
+		return t.machines
+	case scenario.All:
+		return k.names.servers()
+	case scenario.Peers:
+		return k.names.servers() &^ only(1)
+	}
+	return only(1)
 }
 
 // steps compiles a scenario's steps from one on.
@@ -105,7 +133,7 @@ func (k *compiler) action(out *step, a *scenario.Action, at scenario.Pos) {
 		k.version(a.Name, out.target, at)
 	case scenario.Do:
 		if out.amount = int64(index(k.operationNames, a.Name)); out.amount < 0 {
-			k.fail(at, "no operation %q (%s; Cluster.Operation adds one)", a.Name, choices("the harness has", k.operationNames))
+			k.fail(at, "no operation %q (%s; Cluster.Operation adds one)", a.Name, choices(a.Name, "the harness has", k.operationNames))
 		}
 	}
 }
@@ -117,7 +145,7 @@ func (k *compiler) version(name string, t target, at scenario.Pos) {
 	}
 	for _, n := range t.machines.numbers() {
 		if m := &k.machines[n-1]; m.version(name) < 0 {
-			k.fail(at, "machine %s has no version %q (%s; Cluster.Upgrade adds one)", m.name, name, choices("it has", m.versionNames()))
+			k.fail(at, "machine %s has no version %q (%s; Cluster.Upgrade adds one)", m.name, name, choices(name, "it has", m.versionNames()))
 		}
 	}
 }
@@ -138,7 +166,7 @@ func (k *compiler) target(t scenario.Target) target {
 		if n := k.names.number(name); n >= 0 {
 			out.machines |= only(n)
 		} else {
-			k.fail(t.Pos, "no machine %q (%s)", name, choices("the harness has", k.names[1:]))
+			k.fail(t.Pos, "no machine %q (%s)", name, choices(name, "the harness has", k.names[1:]))
 		}
 	}
 	if t.Kind == scenario.Holder {
@@ -165,7 +193,7 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 	if s.Kind == scenario.Syscall {
 		n := index(abi.RareCalls[:], s.Name)
 		if n < 0 {
-			k.fail(s.Pos, "no rare system call %q (%s)", s.Name, choices("write one of", abi.RareCalls[:]))
+			k.fail(s.Pos, "no rare system call %q (%s)", s.Name, choices(s.Name, "write one of", abi.RareCalls[:]))
 		}
 		return abi.Trigger{Call: uint32(1 + n)}
 	}
@@ -183,11 +211,11 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 	all := k.declared
 	found := lookUp(all, name)
 	if len(found) == 0 {
-		k.fail(s.Pos, "no annotation for %v (%s)", s, choices("the program has", namesOf(all)))
+		k.fail(s.Pos, "no annotation for %v (%s%s)", s, hint(name, spellings(all)), listed("the program has", namesOf(all)))
 		return abi.Trigger{}
 	}
 	if titles := namesOf(found); len(titles) > 1 {
-		k.fail(s.Pos, "%s is ambiguous (%s)", name, choices("write one of", titles))
+		k.fail(s.Pos, "%s is ambiguous (%s)", name, listed("write one of", titles))
 	}
 	var bins []string
 	for _, d := range found {
@@ -196,6 +224,7 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 		}
 		if bins = append(bins, d.bins...); value == "" || d.anyValue || index(d.bins, value) >= 0 {
 			k.out.watch.Values = k.out.watch.Values || d.hashed && value != ""
+			k.out.names = k.out.names || d.anyValue && strings.IndexFunc(value, unicode.IsLetter) >= 0
 			if d.ranked && value == "" { // the harness has to know the records before the step
 				k.track(keyOf(d.name), s.Pos)
 			}
@@ -205,7 +234,7 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 	if len(bins) == 0 {
 		k.fail(s.Pos, "%s has no value that a machine holds (write it alone, or name a point, set, state or max)", name)
 	}
-	k.fail(s.Pos, "%s has no bin %q (%s)", name, value, choices("it has", bins))
+	k.fail(s.Pos, "%s has no bin %q (%s)", name, value, choices(value, "it has", bins))
 	return abi.Trigger{}
 }
 
@@ -272,6 +301,17 @@ func lookUp(all []declaredState, name string) []declaredState {
 	return short
 }
 
+// spellings returns all names by which the states can be looked up.
+func spellings(states []declaredState) []string {
+	names := namesOf(states)
+	for _, d := range states {
+		if d.short != "" {
+			names = append(names, d.short)
+		}
+	}
+	return names
+}
+
 func namesOf(states []declaredState) (names []string) {
 	seen := map[string]bool{}
 	for _, d := range states {
@@ -281,16 +321,4 @@ func namesOf(states []declaredState) (names []string) {
 	}
 	sort.Strings(names)
 	return names
-}
-
-// choices lists what could be written instead.
-func choices(lead string, all []string) string {
-	const most = 12
-	switch {
-	case len(all) == 0:
-		return lead + " none"
-	case len(all) > most:
-		return lead + " " + strings.Join(all[:most], ", ") + " and more"
-	}
-	return lead + " " + strings.Join(all, ", ")
 }

@@ -17,6 +17,7 @@ type desk struct {
 	status  status
 	lookout steer.Lookout
 	entries ijon.Entries
+	values  valueLog
 	script  script
 }
 
@@ -57,7 +58,7 @@ func headOf(plan *abi.Plan) *abi.Head {
 // load puts a script on the desk of a run that has not begun. It touches no more of the
 // sparse file than it needs.
 func (d *desk) load(s *script) {
-	d.status = status{}
+	d.status, d.values.used = status{}, 0
 	d.lookout.Reset()
 	d.script.settings, d.script.length = s.settings, s.length
 	copy(d.script.steps[:], s.steps[:s.length])

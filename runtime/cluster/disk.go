@@ -9,6 +9,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // blockSize is how much of a file a corruption overwrites.
@@ -22,18 +24,26 @@ func (h *harness) wipe(m int, _ *step) error {
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
 func (h *harness) corrupt(m int, s *step) error {
-	what, err := corruptBlock(ownFolder().disk(h.names[m]), s.text(), rand.New(rand.NewSource(int64(s.seed))))
-	h.tellOf(m, ": "+what)
+	files, others, err := filesLike(ownFolder().disk(h.names[m]), s.text())
+	if err != nil {
+		return err
+	}
+	what, err := corruptBlock(files, rand.New(rand.NewSource(int64(s.seed))))
+	if what != "" {
+		h.tellOf(m, ": "+what)
+		record(abi.Record{Kind: abi.RecordStruck, Step: int32(s.number)}, "", "")
+		return err
+	}
+	if len(files) > 0 {
+		others = nil // the pattern is right
+	}
+	recordIdle(s, noFile, h.names[m], strings.Join(others, "/"))
 	return err
 }
 
-// corruptBlock picks a file below dir whose name matches the pattern, and in it a block that
-// is not all zeros: logs are often preallocated. It returns what it did.
-func corruptBlock(dir, pattern string, rng *rand.Rand) (string, error) {
-	files, err := filesLike(dir, pattern)
-	if err != nil {
-		return "", err
-	}
+// corruptBlock picks one of some files, and in it a block that is not all zeros: logs are often
+// preallocated. It returns what it did, or "" if no file has data.
+func corruptBlock(files []string, rng *rand.Rand) (string, error) {
 	for _, i := range rng.Perm(len(files)) {
 		data, err := os.ReadFile(files[i])
 		if err != nil {
@@ -51,10 +61,11 @@ func corruptBlock(dir, pattern string, rng *rand.Rand) (string, error) {
 		what := fmt.Sprintf("%d bytes at offset %d of %s are corrupted", len(block), at, path.Base(files[i]))
 		return what, writeAt(files[i], block, at)
 	}
-	return "no file has data to corrupt", nil
+	return "", nil
 }
 
-func filesLike(dir, pattern string) (files []string, err error) {
+// filesLike returns the files below dir whose base names match a pattern, and the base names of the others.
+func filesLike(dir, pattern string) (files, others []string, err error) {
 	err = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) { // the machine has never started
 			return nil
@@ -64,10 +75,12 @@ func filesLike(dir, pattern string) (files []string, err error) {
 		}
 		if like, _ := path.Match(pattern, d.Name()); like || pattern == "" { // compile has checked it
 			files = append(files, name)
+		} else {
+			others = append(others, d.Name())
 		}
 		return nil
 	})
-	return files, err
+	return files, others, err
 }
 
 func usedBlocks(data []byte) (offsets []int) {

@@ -24,7 +24,9 @@ type transcript struct {
 	names    roster
 	scenario *scenario.Scenario
 	records  []wire.Record
-	missed   *wire.Mistake
+	missed   *abi.Record       // of the step that has waited in vain
+	idle     map[int]wire.Idle // by step
+	struck   map[int]bool      // the windows and corruptions that have had an effect, by step
 	open     [1 + maxMachines]line
 	at       time.Duration // of the latest record
 	gaps     bool          // some machine's records are missing, so that at may be long ago
@@ -46,7 +48,7 @@ var recordKinds = map[uint8]wire.RecordKind{
 
 // readTranscript reads the output of a run of a scenario. The records are in the order of the file.
 func readTranscript(output []byte, names roster, s *scenario.Scenario) *transcript {
-	t := &transcript{names: names, scenario: s}
+	t := &transcript{names: names, scenario: s, idle: map[int]wire.Idle{}, struck: map[int]bool{}}
 	frames(output, t.unlabeled, t.frame)
 	return t
 }
@@ -103,8 +105,14 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		trigger.On = scenario.Machines(text)
 		r.Kind, r.Text = wire.Injected, "when "+trigger.String()
 	case abi.RecordMissed, abi.RecordVacant:
-		t.missed = missed(t.scenario, f)
-		r.Kind, r.Text = wire.Injected, t.missed.Text
+		t.missed = f
+		r.Kind, r.Text = wire.Injected, t.missedStep(new(valueLog)).Text
+	case abi.RecordStruck:
+		t.struck[r.Step] = true
+	case abi.RecordIdle:
+		why := idleness(f.Count)
+		r.Kind, r.Name, r.Text = wire.Injected, "", noEffect+idleText(&t.scenario.Steps[r.Step], why, name, text)
+		t.idle[r.Step] = wire.Idle{Why: r.Text, Repair: why == noFault || why == notDown}
 	}
 	t.records = append(t.records, r)
 }
@@ -128,20 +136,24 @@ func (t *transcript) printed(open *line, r wire.Record) {
 	}
 }
 
-// missed says what a step has waited for in vain.
-func missed(s *scenario.Scenario, r *abi.Record) *wire.Mistake {
-	step, waited := &s.Steps[r.Step], or(s.Timeout, scenario.DefaultTimeout)
+// missedStep says what a step has waited for in vain, or returns nil if none has.
+func (t *transcript) missedStep(values *valueLog) *wire.Mistake {
+	r := t.missed
+	if r == nil {
+		return nil
+	}
+	step, waited := &t.scenario.Steps[r.Step], or(t.scenario.Timeout, scenario.DefaultTimeout)
 	if r.Kind == abi.RecordVacant {
-		t := step.Target
-		if t.Kind != scenario.Holder {
-			t = step.Other
+		holder := step.Target
+		if holder.Kind != scenario.Holder {
+			holder = step.Other
 		}
-		return mistake(t.Pos.Errorf("no machine had %v within %v", t.State, waited))
+		return mistake(holder.Pos.Errorf("no machine had %v within %v%s", holder.State, waited, values.instead(holder.State)))
 	}
 	if r.Count > 0 {
 		return mistake(step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
 	}
-	return mistake(step.When.Pos.Errorf("the trigger %q never came within %v", step.When, waited))
+	return mistake(step.When.Pos.Errorf("the trigger %q never came within %v%s%s", step.When, waited, values.instead(step.When.State), values.instead(step.When.On.State)))
 }
 
 func mistake(e *scenario.Error) *wire.Mistake {

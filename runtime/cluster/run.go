@@ -115,7 +115,8 @@ func (r *runner) play(input []byte) (*violation, error) {
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.written || j.watch.Census {
 		t := readTranscript(output, r.roster(), j.scenario)
-		if played.Missed = t.missed; j.watch.Census {
+		played.Missed = t.missedStep(&deskOf(r.head).values)
+		if played.Idle = t.idleSteps(len(played.Acted), v == nil); j.watch.Census {
 			played.Records, played.Scenario = inOrder(ofCensus(t.records)), string(j.scenario.Format())
 		}
 	}
@@ -136,45 +137,6 @@ func (r *runner) takeOver(j *job) (abi.Summary, error) {
 	sum, err := r.folder.summary()
 	ijon.Run{}.SetWork(sum.Turns)
 	return sum, err
-}
-
-// trace returns and logs the timeline of the run that has just ended. Programs that record
-// their annotations allocate more, so that takes another run, which counts if it ends alike.
-func (r *runner) trace(j *job, v *violation, output []byte) ([]wire.Record, error) {
-	last, err := r.folder.end()
-	if err != nil {
-		return nil, err
-	}
-	packets, err := r.folder.packets(r.roster(), r.protocols)
-	if err != nil {
-		return nil, err
-	}
-	if len(ijon.Annotations()) > 0 {
-		j.watch.Annotations = true
-		again, annotated, err := r.once(j)
-		if err != nil {
-			return nil, err
-		}
-		if again.key() == v.key() {
-			output = annotated
-			if packets, err = r.folder.packets(r.roster(), r.protocols); err != nil {
-				return nil, err
-			}
-		} else {
-			last = append(last, wire.Record{Kind: wire.Remark, Text: "without annotations: if the machines print them, the run ends otherwise"})
-		}
-	}
-	records := append(readTranscript(output, r.roster(), j.scenario).records, packets...)
-	if records = inOrder(records); os.Getenv(wire.EnvWholeTimeline) == "" {
-		records = shorten(records)
-	}
-	records = append(records, last...)
-	for _, record := range records {
-		for _, line := range strings.Split(record.String(), "\n") {
-			ijon.Logf("%s", line)
-		}
-	}
-	return records, nil
 }
 
 // once makes a run.

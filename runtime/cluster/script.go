@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -21,6 +22,7 @@ type settings struct {
 	seed                  uint64
 	think, until, timeout time.Duration
 	watch                 abi.Watch
+	names                 bool // a step has a value with letters, which may be the name of an enum
 	cut                   bool // the run ends when the pause does
 }
 
@@ -76,10 +78,7 @@ func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
 // keyOf returns what stands for the name or value of a state.
 func keyOf(text string) uint64 { return steer.Key(text) }
 
-func (s *step) text() string {
-	n := 0
-	for n < len(s.name) && s.name[n] != 0 {
-		n++
-	}
-	return string(s.name[:n])
-}
+func (s *step) text() string { return textOf(s.name[:]) }
+
+// textOf returns the text in an array, which ends at a zero byte if it is shorter.
+func textOf(b []byte) string { return string(bytes.TrimRight(b, "\x00")) }

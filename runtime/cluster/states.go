@@ -30,6 +30,7 @@ type states struct {
 type holding struct {
 	machine         int
 	name, by, value uint64
+	named           uint64 // as in a sighting
 }
 
 // claimMargin is how long before its time a step is no longer open. The harness has to hear of
@@ -85,11 +86,11 @@ func (h *harness) resume(at, delay time.Duration) {
 // visited takes a report of a machine.
 func (h *harness) visited(m int, at time.Duration, v *sighting) {
 	if v.Changed && v.Group == 0 {
-		h.hold(holding{m, v.Name, v.By, v.Value})
+		h.hold(holding{m, v.Name, v.By, v.Value, v.named})
 	}
 	s, best := h.waiting, h.improves(v)
 	t := &h.shared.Trigger
-	fires := s != nil && v.Group == 0 && matches(t, &v.Visit) && (best || t.Value != 0)
+	fires := s != nil && v.Group == 0 && v.matches(t) && (best || t.Value != 0)
 	if v.Group != 0 {
 		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
@@ -131,6 +132,13 @@ func matches(t *abi.Trigger, v *abi.Visit) bool {
 	return t.Name == v.Name && t.Call == v.Call && (t.Value == 0 || t.Value == v.Value) && (v.Changed || !t.Becomes)
 }
 
+// matches is the same for a value that may also go by the names of its enums.
+func (s *sighting) matches(t *abi.Trigger) bool {
+	named := s.Visit
+	named.Value = s.named
+	return matches(t, &s.Visit) || matches(t, &named)
+}
+
 // met crosses a sample with those of the other machines, and reports whether that hits the
 // trigger of the waiting step.
 func (h *harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) {
@@ -169,7 +177,7 @@ func (s *states) drop(which func(holding) bool) {
 // holders returns the machines that have a state, and the one that took it last.
 func (s *states) holders(name, value uint64) (all, latest set) {
 	for _, h := range s.holdings {
-		if h.name == name && h.value == value {
+		if h.name == name && (h.value == value || h.named == value) {
 			all, latest = all|only(h.machine), only(h.machine)
 		}
 	}

@@ -17,8 +17,7 @@ const lead = abi.MinLatency*time.Nanosecond + 20*time.Microsecond
 // soonest is the first instant at which the harness can still make something happen.
 func soonest() time.Duration { return now() + lead }
 
-// play takes the steps in order, until one waits in vain. It returns when the last fault
-// with a duration is over.
+// play takes the steps in order, until one waits in vain. It returns when the faults are over.
 func (h *harness) play() (end time.Duration) {
 	last := time.Duration(0)               // when the step before acted
 	for i := 0; i < h.script.length; i++ { // a pause may change the script
@@ -35,7 +34,10 @@ func (h *harness) play() (end time.Duration) {
 		last = later(at, soonest())
 		h.desk.status.acted[i] = last
 		h.inject(s, fault{kind: abi.Reseed, from: clients | h.names.servers(), at: last, until: last, arg: s.seed})
-		h.act(s, last, from, to)
+		why := h.idleness(s, last, from, to)
+		if h.act(s, last, from, to); why != acts {
+			recordIdle(s, why, h.names.list(from), "")
+		}
 		if h.script.watch.Census {
 			record(abi.Record{Kind: abi.RecordActed, Step: int32(i), At: int64(last)}, "", "")
 		}
@@ -49,7 +51,18 @@ func (h *harness) play() (end time.Duration) {
 		end = later(end, later(last, s.closes))
 	}
 	h.desk.status.step = h.script.length
-	return later(end, h.script.until)
+	return later(end, later(h.script.until, h.openUntil()))
+}
+
+// openUntil returns until when the steps' faults without a duration last at least, if no step has
+// ended them. The last one would otherwise be healed as it begins.
+func (h *harness) openUntil() (end time.Duration) {
+	for i, f := range h.faults {
+		if f.until == open && h.shared.Faults[i].Step >= 0 {
+			end = later(end, f.at+leastTime)
+		}
+	}
+	return end
 }
 
 // cue waits until it is time to inject a step's fault, and returns the time of the fault.
@@ -189,7 +202,7 @@ var effects = map[scenario.Verb]effect{
 		return fmt.Sprintf("%s joins at %s", h.names.list(on), short(at))
 	},
 	scenario.Heal: func(h *harness, _ *step, at time.Duration, _ set) string {
-		h.shorten(at, func(f *fault) bool { return !traits[f.kind].crashes })
+		h.shorten(at, healable)
 		return "heal"
 	},
 	scenario.Delay: func(h *harness, s *step, _ time.Duration, on set) string {
@@ -203,6 +216,9 @@ var effects = map[scenario.Verb]effect{
 		return fmt.Sprintf("do %s on %s", s.text(), h.names.list(on))
 	},
 }
+
+// healable reports whether heal ends a fault. Machines that are down stay so.
+func healable(f *fault) bool { return !traits[f.kind].crashes }
 
 // beforeStart is the effect of doing something to a disk while its machine is down.
 func beforeStart(what string, do func(*harness, int, *step) error) effect {

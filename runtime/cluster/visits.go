@@ -29,7 +29,7 @@ const censusCap = 200
 // instances: those of other processes are known to the harness only.
 func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	r := &reporter{plan: plan, desk: deskOf(headOf(plan))}
-	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census}
+	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.desk.script.names}
 	if plan.Watch.Visits || plan.Watch.Census {
 		o.Visit = r.visit
 	}
@@ -75,8 +75,15 @@ func (r *reporter) visit(seen ijon.Visit) {
 	if r.desk.lookout.See(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
 		r.desk.lookout.Claim(t, &v, &seen)
 	}
-	if v.Stops = set(t.Machines).has(m) && matches(t, &v); v.Stops || v.Changed && r.tracked(v.Name) {
-		sighting{Visit: v, rank: seen.Rank}.report()
+	s := sighting{Visit: v, rank: seen.Rank, named: v.Value}
+	if r.desk.script.names && (v.Name == t.Name || r.tracked(v.Name)) {
+		if seen.Named != "" {
+			s.named, seen.Value = keyOf(seen.Named), seen.Named
+		}
+		r.desk.values.add(v.Name, seen.Value)
+	}
+	if s.Stops = set(t.Machines).has(m) && s.matches(t); s.Stops || v.Changed && r.tracked(v.Name) {
+		s.report()
 	}
 }
 
@@ -124,8 +131,9 @@ func (r *reporter) sample(s ijon.Sample) {
 // sends nothing else for a system call.
 type sighting struct {
 	abi.Visit
-	rank uint64 // of a record
-	bins []int  // of a sample
+	rank  uint64 // of a record
+	named uint64 // the value with the names of its enums
+	bins  []int  // of a sample
 }
 
 func (s *sighting) head() []byte {

@@ -15,6 +15,7 @@ func worldOf(plan *abi.Plan) *ijon.World {
 	d := deskOf(headOf(plan))
 	return &ijon.World{
 		Entries: &d.entries,
+		Aside:   aside,
 		Seed:    func() uint64 { return d.script.seed },
 		Instant: func() uint64 {
 			m, _ := who()

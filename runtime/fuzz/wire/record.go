@@ -25,6 +25,16 @@ type Played struct {
 
 	// Missed is the step of a scenario whose trigger never came. The steps after it were left out.
 	Missed *Mistake `json:",omitempty"`
+
+	// Idle has the steps of a scenario that have had no effect, or not the one that they name.
+	Idle []Idle `json:",omitempty"`
+}
+
+// An Idle is a step that has not acted as written.
+type Idle struct {
+	Step   int
+	Why    string
+	Repair bool `json:",omitempty"` // it was to end a fault, and there was none
 }
 
 // A Mistake is a place in a scenario, and what is wrong there.

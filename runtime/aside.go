@@ -1,0 +1,20 @@
+package ijon
+
+// aside calls f, which serves only a reader of the run. In a simulator it takes no time and draws
+// no random number, so that a run with a timeline is the same as one without.
+func aside(f func()) {
+	if world != nil && world.Aside != nil {
+		world.Aside(f)
+	} else {
+		f()
+	}
+}
+
+// asideUnlessObserved is aside for taking notes. Those that an observer needs are part of the run.
+func asideUnlessObserved(f func()) {
+	if observer.Values {
+		f()
+	} else {
+		aside(f)
+	}
+}
