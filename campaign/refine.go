@@ -72,7 +72,9 @@ func (t *triage) follow(ctx context.Context, f *Failure) (fails bool, err error)
 			return false, err
 		}
 		if o.FailsWith(f.Key) {
-			f.Timeline, f.Records = o.Timeline, o.Records()
+			if f.Timeline, f.Records = o.Timeline, o.Records(); o.Played != nil {
+				f.Text = o.Text // that of a cluster's shrunk input may be from a run with less time to recover
+			}
 			return true, nil
 		}
 	}

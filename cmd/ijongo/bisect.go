@@ -242,6 +242,8 @@ func (b *bisection) judgeScenario(ctx context.Context, s *schedule) (fails bool,
 		return false, "", err
 	case v.Result == replay.Inapplicable:
 		return false, inapplicable + ": " + quote.Line(v.Why), nil
+	case v.Result == replay.Ineffective:
+		return false, inapplicable + ": " + quote.Line(v.Idle[0].Why), nil
 	case v.Result == replay.Passes:
 		return false, "passes with " + plural.Of(v.Tried, "seed"), nil
 	case v.Unexpected:

@@ -95,8 +95,8 @@ func (s *schedule) failing(ctx context.Context, command string) (wire.Outcome, e
 	switch {
 	case err != nil:
 		return wire.Outcome{}, err
-	case v.Result == replay.Inapplicable:
-		return wire.Outcome{}, f.errorf(v.Pos, "%s: %s%s", inapplicable, v.Why, withEachSeed(v.Tried))
+	case v.Result == replay.Inapplicable || v.Result == replay.Ineffective:
+		return wire.Outcome{}, f.proves(v)
 	case v.Result == replay.Passes || v.Unexpected:
 		return wire.Outcome{}, fmt.Errorf("ijongo %s: %s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", command, s.path, v.Tried)
 	}

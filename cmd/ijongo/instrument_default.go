@@ -81,7 +81,7 @@ func fromRoot(root string, patterns []string) (args []string, ok bool) {
 			return nil, false
 		}
 		for dir := abs; dir != root; dir = filepath.Dir(dir) {
-			if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			if isModule(dir) {
 				return nil, false
 			}
 		}

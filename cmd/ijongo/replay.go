@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -38,6 +39,9 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if *seeds < 0 {
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
 	}
+	if *diff && *rate {
+		return errors.New("ijongo replay: -diff and -rate (write one of them)")
+	}
 	if err := checkStop(flags, stop); err != nil {
 		return err
 	}
@@ -63,7 +67,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return err
 	}
 	if o.Fault == wire.OK && (s.written || *n == 1 && s.stored()) {
-		return s.judgeBytes(ctx, *seeds, *quiet || len(v.aims)+len(v.with) > 0, !*quiet, stdout)
+		return s.judgeBytes(ctx, *seeds, len(v.aims)+len(v.with) > 0, !*quiet, stdout)
 	}
 	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
 		s.target.logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)

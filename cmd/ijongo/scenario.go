@@ -104,11 +104,16 @@ func (f *scenarioFile) home() (pkg, importPath, name string) {
 		if tests, _ := filepath.Glob(filepath.Join(globQuote(dir), "*_test.go")); len(tests) > 0 {
 			return dir, "", ""
 		}
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+		if isModule(dir) {
 			break
 		}
 	}
 	return ".", "", ""
+}
+
+func isModule(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "go.mod"))
+	return err == nil
 }
 
 func globQuote(path string) string {

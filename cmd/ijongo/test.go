@@ -61,7 +61,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
-	stored, err := storedFailures(ctx, a)
+	stored, err := storedFailures(ctx, a, stderr)
 	if err != nil {
 		return err
 	}

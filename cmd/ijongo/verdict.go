@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -31,18 +32,53 @@ func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout i
 	for _, change := range f.changes(v) {
 		s.target.logf("%s", change)
 	}
-	if v.Result == replay.Inapplicable {
-		return f.errorf(v.Pos, "%s: %s%s", inapplicable, v.Why, withEachSeed(v.Tried))
+	if err := f.proves(v); err != nil {
+		return err
+	}
+	if !replay.Drawn(f.Scenario) { // of which the timeline says it
+		for _, idle := range v.Idle {
+			s.target.logf("%s", shortPaths(f.idle(idle).Error()))
+		}
 	}
 	o := v.Outcome
 	if timeline && o.Fault != wire.Hang {
-		traced, err := s.runner.Run(ctx, replay.WithSeed(f.Scenario, v.Seed), true)
-		if err != nil {
+		if o.Timeline, err = s.timeline(ctx, replay.WithSeed(f.Scenario, v.Seed), o); err != nil {
 			return err
 		}
-		o.Timeline = traced.Timeline
 	}
 	return s.print(o, f.verdict(v), stdout)
+}
+
+// proves returns an error if a verdict is neither a failure nor a pass.
+func (f *scenarioFile) proves(v *replay.Verdict) error {
+	switch v.Result {
+	case replay.Inapplicable:
+		return f.errorf(v.Pos, "%s: %s%s", inapplicable, v.Why, withEachSeed(v.Tried))
+	case replay.Ineffective:
+		var errs []error
+		for _, idle := range v.Idle {
+			errs = append(errs, f.idle(idle))
+		}
+		return errors.Join(append(errs, fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
+	}
+	return nil
+}
+
+// idle says which step has had no effect, and why.
+func (f *scenarioFile) idle(i wire.Idle) error { return f.errorf(f.Steps[i.Step].Pos, "%s", i.Why) }
+
+// timeline runs an input again, for the timeline of the run that had the outcome o. If the code is
+// not deterministic, it may get that of another one, and says so.
+func (s *schedule) timeline(ctx context.Context, input []byte, o wire.Outcome) ([]string, error) {
+	traced, err := s.runner.Run(ctx, input, true)
+	if err != nil {
+		return nil, err
+	}
+	if traced.Key != o.Key || traced.Played != nil && o.Played != nil && traced.Played.Hash != o.Played.Hash {
+		return append(traced.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
+			selfCommand("replay", "-diff", pathArg(s.path)))), nil
+	}
+	return traced.Timeline, nil
 }
 
 // rate prints with how many other seeds the scenario of s fails as it expects.
@@ -97,7 +133,7 @@ func (f *scenarioFile) changes(v *replay.Verdict) (lines []string) {
 func (f *scenarioFile) verdict(v *replay.Verdict) string {
 	switch {
 	case v.Result == replay.Passes:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Applied, f.before())
+		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, f.before())
 	case v.Unexpected:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, f.Expect, plural.Of(v.Tried, "seed"))
 	case v.Tried > 1:
@@ -126,9 +162,9 @@ func (s *schedule) stored() bool {
 }
 
 // judgeBytes is judge for a stored byte input that has just passed. If it has no scenario
-// beside it, nothing says for which aims and machines it was made, and the pass is an error
-// unless the user vouches for them.
-func (s *schedule) judgeBytes(ctx context.Context, seeds int, vouched, timeline bool, stdout io.Writer) error {
+// beside it, nothing says for which aims and machines it was made, and the pass comes with a
+// warning unless the user has named them.
+func (s *schedule) judgeBytes(ctx context.Context, seeds int, named, timeline bool, stdout io.Writer) error {
 	if s.scenario != nil {
 		s.target.logf("that run passes; trying other seeds of %s", near(s.scenario.path))
 		return s.judge(ctx, seeds, timeline, stdout)
@@ -141,16 +177,12 @@ func (s *schedule) judgeBytes(ctx context.Context, seeds int, vouched, timeline 
 	s.target.logf("the input passes; trying its faults with other seeds")
 	if s.recordedKey != "" {
 		converted.Expect = s.recordedKey
-		return s.judge(ctx, seeds, timeline, stdout)
 	}
-	var out strings.Builder
-	if err := s.judge(ctx, seeds, timeline, &out); err != nil || vouched {
-		if _, failed := io.WriteString(stdout, out.String()); failed != nil {
-			return failed
-		}
+	if err := s.judge(ctx, seeds, timeline, stdout); err != nil || named || s.recordedKey != "" {
 		return err
 	}
-	return fmt.Errorf("%s: passes, which proves nothing: a byte input does not record its aims and machines "+
+	s.target.logf("that proves little: a byte input does not record its aims and machines "+
 		"(if it was found with -aim, give that; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
-		s.path, selfCommand("convert", pathArg(s.path)))
+		selfCommand("convert", pathArg(s.path)))
+	return nil
 }

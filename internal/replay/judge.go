@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -16,13 +17,14 @@ type Player interface {
 	Census(ctx context.Context, input []byte) (wire.Outcome, error)
 }
 
-// A Result is one of the three verdicts on a scenario.
+// A Result is the verdict on a scenario.
 type Result int
 
 const (
 	Fails        Result = iota
-	Passes              // with each seed, and some took all steps
-	Inapplicable        // it names what is not there, or no seed took all steps
+	Passes              // with each seed, and each step has acted with some
+	Inapplicable        // it names what is not there, or no seed got to the last step
+	Ineffective         // no seed fails, but a step has had no effect with any
 )
 
 // A Verdict is what the runs of a scenario have shown.
@@ -33,7 +35,9 @@ type Verdict struct {
 	Unexpected bool         // it fails, but not as the scenario expects
 	Exact      bool         // the run with the scenario's own seed is the recorded one
 	Tried      int          // runs, that one included
-	Applied    int          // of those that passed, how many took all steps
+	Applied    int          // of those that passed, how many got to the last step
+	Effective  int          // and of those, in how many all faults had an effect
+	Idle       []wire.Idle  // the steps that had none in any of them or, if it Fails, in that run
 	Step       int          // if Inapplicable: the furthest that was missed, or -1
 	Why        string       // and what is wrong there
 	Pos        scenario.Pos
@@ -54,7 +58,10 @@ func Judge(ctx context.Context, p Player, s *scenario.Scenario, seeds int) (*Ver
 		}
 		switch {
 		case o.Fault != wire.OK && (v.Result != Fails || Expected(s, o)):
-			v.Result, v.Seed, v.Outcome, v.Unexpected = Fails, seed, o, !Expected(s, o)
+			v.Result, v.Seed, v.Outcome, v.Unexpected, v.Idle = Fails, seed, o, !Expected(s, o), nil
+			if o.Played != nil {
+				v.Idle = o.Played.Idle
+			}
 			if !v.Unexpected {
 				return v, nil
 			}
@@ -65,13 +72,44 @@ func Judge(ctx context.Context, p Player, s *scenario.Scenario, seeds int) (*Ver
 		case o.Played.Missed != nil:
 			v.blame(s, o.Played.Missed)
 		default:
-			if v.Applied++; v.Result == Inapplicable {
-				v.Result = Passes
-			}
+			v.pass(o.Played.Idle)
 		}
+	}
+	if Drawn(s) {
+		v.Effective = v.Applied
+	} else if v.Result == Passes && slices.ContainsFunc(v.Idle, isFault) {
+		v.Result = Ineffective
 	}
 	return v, nil
 }
+
+// pass counts a run that has passed, with some steps that had no effect.
+func (v *Verdict) pass(idle []wire.Idle) {
+	if v.Applied++; !slices.ContainsFunc(idle, isFault) {
+		v.Effective++
+	}
+	switch v.Result {
+	case Inapplicable:
+		v.Result, v.Idle = Passes, slices.Clone(idle)
+	case Passes:
+		v.Idle = slices.DeleteFunc(v.Idle, func(before wire.Idle) bool {
+			return !slices.ContainsFunc(idle, func(now wire.Idle) bool { return now.Step == before.Step })
+		})
+	}
+}
+
+// Drawn reports whether a scenario is as a search has drawn it: a converted byte input or a
+// steered run, never shrunk. Some of its many steps have no effect, and none was meant to have
+// one, so it can pass all the same.
+func Drawn(s *scenario.Scenario) bool {
+	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
+		return false
+	}
+	last := s.Steps[len(s.Steps)-1]
+	return s.Watch || isWait(last) && last.Seed == 0
+}
+
+func isFault(i wire.Idle) bool { return !i.Repair }
 
 // blame keeps the mistake of the furthest step. Its position is in the formatted text that
 // was played, and is moved to where the step stands in the user's.

@@ -68,6 +68,13 @@ func missed(s *scenario.Scenario, step int) wire.Outcome {
 	return o
 }
 
+// idle returns the outcome of a run that passes, in which some steps had no effect.
+func idle(steps ...wire.Idle) wire.Outcome {
+	o := outcome("")
+	o.Played.Idle = steps
+	return o
+}
+
 func TestJudge(t *testing.T) {
 	const text = "ijongo scenario 1\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
 	for name, test := range map[string]struct {
@@ -82,11 +89,11 @@ func TestJudge(t *testing.T) {
 			func(s *scenario.Scenario) wire.Outcome {
 				return outcome(map[uint64]string{1: "other", 4: "lost"}[s.Seed])
 			},
-			Verdict{Result: Fails, Seed: 4, Exact: true, Tried: 4, Applied: 2, Step: -1},
+			Verdict{Result: Fails, Seed: 4, Exact: true, Tried: 4, Applied: 2, Effective: 2, Step: -1},
 		},
 		"only another one": {
 			func(s *scenario.Scenario) wire.Outcome { return outcome(map[uint64]string{3: "other"}[s.Seed]) },
-			Verdict{Result: Fails, Seed: 3, Unexpected: true, Exact: true, Tried: 6, Applied: 5, Step: -1},
+			Verdict{Result: Fails, Seed: 3, Unexpected: true, Exact: true, Tried: 6, Applied: 5, Effective: 5, Step: -1},
 		},
 		"one seed takes all steps": {
 			func(s *scenario.Scenario) wire.Outcome {
@@ -95,9 +102,26 @@ func TestJudge(t *testing.T) {
 				}
 				return missed(s, 0)
 			},
-			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Applied: 1, Why: "never", Pos: scenario.Pos{Line: 4, Col: 6}},
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Applied: 1, Effective: 1, Why: "never", Pos: scenario.Pos{Line: 4, Col: 6}},
 		},
-		"none does, and the furthest step is blamed": {
+		"each step acts with some seed": {
+			func(s *scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: int(s.Seed % 2)}) },
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Applied: 6, Step: -1},
+		},
+		"one step acts with no seed": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return idle(wire.Idle{Step: 1})
+				}
+				return idle(wire.Idle{Step: 0}, wire.Idle{Step: 1})
+			},
+			Verdict{Result: Ineffective, Seed: 2, Exact: true, Tried: 6, Applied: 6, Idle: []wire.Idle{{Step: 1}}, Step: -1},
+		},
+		"there is nothing to repair": {
+			func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: 1, Repair: true}) },
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Applied: 6, Effective: 6, Idle: []wire.Idle{{Step: 1, Repair: true}}, Step: -1},
+		},
+		"no seed takes all steps, and the furthest step is blamed": {
 			func(s *scenario.Scenario) wire.Outcome { return missed(s, int(s.Seed%2)) },
 			Verdict{Result: Inapplicable, Seed: 2, Exact: true, Tried: 6, Step: 1, Why: "never", Pos: scenario.Pos{Line: 5, Col: 10}},
 		},
@@ -108,6 +132,20 @@ func TestJudge(t *testing.T) {
 		}
 		if got.Outcome = (wire.Outcome{}); fmt.Sprint(*got) != fmt.Sprint(test.want) {
 			t.Errorf("%s:\n got %+v\nwant %+v", name, *got, test.want)
+		}
+	}
+}
+
+func TestDrawnStepsNeedNoEffect(t *testing.T) {
+	const converted = "ijongo scenario 1\nmachines a\nat 1s: slow a to a by 1ms for 1s, seed 9\nat 2s: wait, seed 0\n"
+	for text, want := range map[string]Result{
+		converted:                     Passes,
+		converted + "fails 20 of 20":  Ineffective,
+		converted + "at 3s: kill a\n": Ineffective,
+	} {
+		v, err := Judge(t.Context(), &model{run: func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{}) }}, parse(text), 2)
+		if err != nil || v.Result != want {
+			t.Errorf("%s\ngot %+v, %v; want the result %d", text, v, err, want)
 		}
 	}
 }

@@ -50,6 +50,7 @@ const (
 	OpVisit          // sends the b bytes at a, which begin with a Visit, to the harness
 	OpResume         // the harness answers the Visit of machine a with the *Resume b
 	OpRecord         // writes the *Record a with the name and text in the *[2]string b to standard error
+	OpAside          // calls the *func() a in no simulated time, and without an effect on what is drawn
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -191,6 +192,7 @@ const (
 	RecordStruck
 	RecordOverflow // the machine has reached OutputLimit
 	RecordCrash    // like the report of a panic, which has no Record
+	RecordIdle     // Step has no effect on the machines in the name; Count says why
 )
 
 // A Program is what a machine runs.

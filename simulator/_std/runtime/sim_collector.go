@@ -111,9 +111,10 @@ func simAllocatedByAll() int64 {
 }
 
 // simCounts keeps apart what members and others allocate, when gp is about to run.
-func simCounts(gp *g) {
-	c := &simGC
-	if outside := gp.sim == 0; outside != c.outside {
+func simCounts(gp *g) { simCountsAs(gp.sim == 0) }
+
+func simCountsAs(outside bool) {
+	if c := &simGC; outside != c.outside {
 		simAllocated()
 		c.outside = outside
 		c.start = simAllocatedByAll()

@@ -158,6 +158,9 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpMark:
 		m.rare(uint64(a.B), false)
 		return 0, nil
+	case abi.OpAside:
+		simAside(*(*func())(pointer(a.B)))
+		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil
 	case abi.OpOrders:

@@ -30,6 +30,9 @@ func simTake() (from int32, at int64, message []byte)
 //go:linkname simKeeps runtime.simKeeps
 func simKeeps()
 
+//go:linkname simAside runtime.simAside
+func simAside(f func())
+
 //go:linkname simStands runtime.simStands
 func simStands(still int)
 
