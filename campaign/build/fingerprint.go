@@ -30,10 +30,8 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	if err := addSelf(h); err != nil {
 		return "", err
 	}
-	for _, sidecar := range slices.Concat(o.Annotations, o.More) {
-		for _, path := range source.OfSidecar(sidecar) {
-			addFile(h, path)
-		}
+	for _, path := range slices.Concat(o.Annotations, o.More) {
+		addSidecar(h, path)
 	}
 	if o.Dictionary != "" {
 		addDictionary(h, o.Dictionary)
@@ -58,6 +56,13 @@ func addPackage(h hash.Hash, l *source.Package) {
 	}
 	for _, name := range l.Files() {
 		addFile(h, filepath.Join(l.Dir, name))
+	}
+}
+
+// addSidecar adds a sidecar and the files that it adds to packages.
+func addSidecar(h hash.Hash, sidecar string) {
+	for _, path := range source.OfSidecar(sidecar) {
+		addFile(h, path)
 	}
 }
 
