@@ -477,3 +477,19 @@ func TestFailureThatCannotBeReadHasToBeForgotten(t *testing.T) {
 		}
 	}
 }
+
+func TestRerunOfAnotherJobDoesNotCount(t *testing.T) {
+	f := newFleet(t, 4, 4)
+	fail(f.Nodes[0], "bug", 1, true)
+	f.rounds(1)
+	f.Edit = func(c *shard.Config) { c.Job, c.Count = "night2", 2 }
+	n := f.start(2)
+	list, _ := n.Earlier(t.Context())
+	n.Settle(list[0], shard.Passed)
+	f.check(n.Close(t.Context(), nil))
+	f.Edit = func(c *shard.Config) { c.Job, c.Count = "night3", 1 }
+	f.start(1)
+	if second, third := f.result("night2").Pending(), f.result("night3").Pending(); len(second) != 0 || len(third) != 1 {
+		t.Errorf("%d failures are pending in the job that ran them, and %d in the next", len(second), len(third))
+	}
+}
