@@ -126,7 +126,7 @@ func (s *shardFlags) join(ctx context.Context, c shard.Config, asJSON bool, stdo
 }
 
 func (m *member) logf(format string, args ...any) {
-	fmt.Fprintf(m.stderr, "ijongo: "+format+"\n", args...)
+	logTo(m.stderr, format, args...)
 }
 
 func (m *member) notify(e shard.Event) {

@@ -94,7 +94,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 // cover runs go test on an instrumented copy, and reports what it has covered.
 func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
-		Logf: func(format string, args ...any) { fmt.Fprintf(stderr, "ijongo: "+format+"\n", args...) },
+		Logf: func(format string, args ...any) { logTo(stderr, format, args...) },
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}
 	r, err := gotest.Run(ctx, c)
