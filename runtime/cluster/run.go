@@ -95,7 +95,7 @@ func (c *Cluster) prepare(input []byte) (*job, *scenario.Error) {
 
 // play makes the run, takes over its feedback, and reports to the campaign.
 func (r *runner) play(input []byte) (*violation, error) {
-	played := &wire.Played{Machines: r.roster()[1:], Go: runtime.Version()}
+	played := &wire.Played{Machines: r.roster()[1:], Go: runtime.Version(), DefaultFaults: r.defaultFaults}
 	fuzz.Report(played)
 	j, refused := r.prepare(input)
 	if refused != nil {

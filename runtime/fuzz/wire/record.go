@@ -16,6 +16,8 @@ type Played struct {
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 
+	DefaultFaults bool `json:",omitempty"` // the harness names none
+
 	// For a Request with a Shortcut:
 	Skipped     int    `json:",omitempty"` // steps whose cue a snapshot has saved it
 	NoSnapshots string `json:",omitempty"` // why the run could not become one
