@@ -41,7 +41,7 @@ func (t *triage) refine(ctx, limited context.Context, f *Failure) error {
 }
 
 func (t *triage) shrink(ctx context.Context, f *Failure) error {
-	smaller, err := Minimize(ctx, t.runner, f, t.desc, t.counts, func(size int) { t.left.Store(int64(size)) })
+	smaller, err := Minimize(ctx, t.runner, f, t.desc, t.counts(f), func(size int) { t.left.Store(int64(size)) })
 	f.setInput(smaller, t.desc)
 	return err
 }

@@ -143,7 +143,7 @@ func (t *triage) shrinkScript(ctx context.Context, f *Failure) error {
 	if s == nil || f.Steps {
 		return nil
 	}
-	s, _, err := shrinkScenario(ctx, t.runner, s, f.counting(t.counts))
+	s, _, err := shrinkScenario(ctx, t.runner, s, f.counting(t.counts(f)))
 	f.setScenario(s)
 	return err
 }

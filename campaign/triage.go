@@ -99,8 +99,10 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	return t, nil
 }
 
-// counts is selects for a failure of which only the text is known.
-func (t *triage) counts(text string) bool { return t.selects(&wire.Outcome{Text: text}) }
+// counts returns selects for the texts of runs that fail like f.
+func (t *triage) counts(f *Failure) func(text string) bool {
+	return func(text string) bool { return t.selects(&wire.Outcome{Key: f.Key, Former: f.former, Text: text}) }
+}
 
 // work confirms suspects until close.
 func (t *triage) work(ctx context.Context) {
@@ -291,7 +293,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
 		Setting: t.Folder.info.Setting, InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
-		former: o.Former,
+		former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if s := written(input, t.desc); s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)

@@ -22,6 +22,7 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/replay"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -145,6 +146,9 @@ func (b *bisection) fails(ctx context.Context, version int) (bool, error) {
 	fails, said, err := b.try(ctx, v)
 	if ctx.Err() != nil {
 		return false, ctx.Err()
+	}
+	if errors.As(crash.Explain(err), new(*crash.Error)) { // it says nothing about the version
+		return false, err
 	}
 	if err != nil {
 		line, _, _ := strings.Cut(err.Error(), "\n")

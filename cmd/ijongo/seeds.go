@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -158,7 +159,10 @@ func (s *seeding) search(ctx context.Context, c *suite.Config, packages []suite.
 	var built int
 	var failed error
 	var builder sync.WaitGroup
-	builder.Go(func() { built, failed = c.Build(building, packages, tests) })
+	builder.Go(func() {
+		defer fatal.OnPanic()
+		built, failed = c.Build(building, packages, tests)
+	})
 	if s.slack {
 		err := s.slacks(ctx, tests)
 		stop()

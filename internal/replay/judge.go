@@ -144,7 +144,7 @@ func positions(s scenario.Step) []scenario.Pos {
 
 // Expected reports whether a run has the failure that a scenario expects: any, if it names none.
 func Expected(s *scenario.Scenario, o wire.Outcome) bool {
-	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect))
+	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
 }
 
 // The bounds of Enough.

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fatal"
 )
 
 // Readers is how many requests a reader of the store sends at once.
@@ -139,6 +140,7 @@ func (r *Result) readHeads(ctx context.Context) (states []*State, err error) {
 	g.SetLimit(Readers)
 	for k, i := range r.members {
 		g.Go(func() error {
+			defer fatal.OnPanic()
 			all, _, err := readStates(ctx, r.bucket, i, "")
 			if each[k] = heads(all); isBad(err) {
 				bad[k], err = err, nil

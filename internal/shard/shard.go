@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fatal"
 )
 
 // The defaults and bounds of Config.
@@ -184,6 +185,7 @@ func (s *Shard) Start() {
 	var rounds sync.WaitGroup
 	s.stop = func() { cancel(); rounds.Wait() }
 	rounds.Go(func() {
+		defer fatal.OnPanic()
 		tick := time.NewTicker(s.Period)
 		defer tick.Stop()
 		for {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -123,7 +124,10 @@ func (m *Mirror) each(ctx context.Context, n int, f func(context.Context, int) e
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(shard.Readers)
 	for i := range n {
-		g.Go(func() error { return m.leaveOut(f(ctx, i)) })
+		g.Go(func() error {
+			defer fatal.OnPanic()
+			return m.leaveOut(f(ctx, i))
+		})
 	}
 	return g.Wait()
 }
