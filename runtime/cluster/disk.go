@@ -24,7 +24,7 @@ func (h *harness) wipe(m int, _ *step) error {
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
 func (h *harness) corrupt(m int, s *step) error {
-	files, others, err := filesLike(ownFolder().disk(h.names[m]), s.text())
+	files, others, err := filesLike(ownFolder().files(h.names[m]), s.text())
 	if err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func (c *Cluster) checkProvision(p provision) error {
 func (h *harness) furnish(m int) {
 	for l := &h.lives[m]; l.provided < len(h.provisions); l.provided++ {
 		if p := h.provisions[l.provided]; p.machine == h.names[m] {
-			if err := p.install(ownFolder().disk(p.machine) + "/files"); err != nil {
+			if err := p.install(ownFolder().files(p.machine)); err != nil {
 				end(harnessCheck, fmt.Sprintf("cannot write %s on %s: %v", p.name, p.machine, err))
 			}
 		}

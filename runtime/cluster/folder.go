@@ -33,6 +33,9 @@ func (f folder) touched() string            { return f.file("touched") }  // see
 func (f folder) report() string             { return f.file("report") }   // of the simulation on each process
 func (f folder) machines() string           { return f.file("machines") } // of the simulation
 
+// files returns the part of a disk that the machine sees. Beside it the simulator keeps what a power cut needs.
+func (f folder) files(machine string) string { return f.disk(machine) + "/files" }
+
 // end returns the last records of the timeline: what may differ in the next run, and
 // a hash of all decisions.
 func (f folder) end() (records []wire.Record, err error) {
