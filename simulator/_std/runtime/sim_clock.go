@@ -90,6 +90,7 @@ func simTimers(local *timers) *timers {
 // simFireTimers runs the timers whose time has come, and calls those who were late.
 func simFireTimers(pp *p) {
 	simCallLate()
+	simExpireCue()
 	ts := &simClock.timers
 	if w := ts.wakeTime(); w == 0 || w > simClock.now {
 		return
@@ -128,8 +129,10 @@ func simPoll() {
 // is no such time, and something outside of the process may still come.
 func simJump() bool {
 	next := simClock.timers.wakeTime()
-	if u := simLate.first; u != 0 && (next == 0 || u < next) {
-		next = u
+	for _, u := range [...]int64{simLate.first, simCue.deadline} {
+		if u != 0 && (next == 0 || u < next) {
+			next = u
+		}
 	}
 	if simCluster.on {
 		return simJumpTogether(next)

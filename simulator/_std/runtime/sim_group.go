@@ -114,6 +114,9 @@ func simEndGroup(p unsafe.Pointer) {
 		simGather(getg().m.p.ptr())
 		simBuryAll(&simTurn.ready, group)
 		simBuryAll(&simLate.who, group)
+		if gp := simCue.waiter.ptr(); gp != nil && gp.simGroup == group {
+			simTakeCue()
+		}
 		forEachGRace(func(gp *g) {
 			// The poller of real descriptors keeps who waits there, see simPoll.
 			if gp.simGroup == group && readgstatus(gp) == _Gwaiting && gp.waitreason != waitReasonIOWait {

@@ -145,6 +145,12 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpRecord:
 		texts := (*[2]string)(pointer(a.C))
 		return 0, m.record(*(*abi.Record)(pointer(a.B)), texts[0], texts[1])
+	case abi.OpAwait:
+		simAwaitCue(int64(a.B))
+		return 0, nil
+	case abi.OpCue:
+		simGiveCue()
+		return 0, nil
 	case abi.OpBoot:
 		return 0, m.boot(int(a.B), (*abi.Program)(pointer(a.C)))
 	case abi.OpLast:
