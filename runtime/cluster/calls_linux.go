@@ -42,6 +42,13 @@ func answer(machine int, r abi.Resume) error {
 	return os.NewSyscallError("resume", orNil(err))
 }
 
+// awaitCue blocks until giveCue, or until some time. Unlike a timer, the deadline has no effect
+// on the run before it has come.
+func awaitCue(deadline time.Duration) { syscall.Syscall(abi.Trap, abi.OpAwait, uintptr(deadline), 0) }
+
+// giveCue ends awaitCue, if that blocks.
+func giveCue() { syscall.Syscall(abi.Trap, abi.OpCue, 0, 0) }
+
 // record adds to the output of the run, in no simulated time.
 func record(r abi.Record, name, text string) {
 	texts := [2]string{name, text}

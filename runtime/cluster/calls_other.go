@@ -29,6 +29,8 @@ func inside(uint64, func()) error        { return errSystem }
 func last(func() func()) error           { return errSystem }
 func noteOrders(*abi.Orders) error       { return errSystem }
 func simulatorVersion() int              { return abi.Version }
+func awaitCue(time.Duration)             {}
+func giveCue()                           {}
 func tell(string)                        {}
 func aside(f func())                     { f() }
 func mark(uint64)                        {}

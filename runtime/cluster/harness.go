@@ -62,7 +62,7 @@ func (c *Cluster) newHarness() (h *harness, err error) {
 	if h.shared, err = share(nil); err != nil {
 		return nil, err
 	}
-	h.head, h.came = headOf(h.shared), make(chan struct{}, 1)
+	h.head = headOf(h.shared)
 	h.desk = deskOf(h.head)
 	h.script = &h.desk.script
 	first := &abi.Plan{Machines: uint64(len(c.machines)), Watch: h.script.watch}

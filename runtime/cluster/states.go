@@ -20,10 +20,10 @@ type states struct {
 	records  map[[2]uint64]uint64 // the best rank of the run, by name and instance
 
 	waiting *step
-	came    chan struct{} // its trigger
-	visits  int           // of its trigger
-	it      int           // the machine of the latest trigger
-	stopped int           // the machine that waits for the action of a step, or 0
+	came    bool // its trigger
+	visits  int  // of its trigger
+	it      int  // the machine of the latest trigger
+	stopped int  // the machine that waits for the action of a step, or 0
 }
 
 // A holding is the value that an instance on a machine has.
@@ -40,26 +40,16 @@ const claimMargin = 5 * abi.MinLatency * time.Nanosecond
 // awaitTrigger waits until a deadline for the nth visit of a step's trigger, if it has one, and
 // reports whether that came.
 func (h *harness) awaitTrigger(s *step, deadline time.Duration) bool {
-	h.waiting, h.visits = s, 0
+	h.waiting, h.came, h.visits = s, false, 0
 	t := &h.shared.Trigger
 	*t = s.trigger
 	t.Machines = uint64(h.counting(s, h.names.servers()))
 	if s.open && s.cue == timed {
 		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.lookout.Calls
 	}
-	timer := time.NewTimer(deadline - now())
-	defer timer.Stop()
-	select {
-	case <-h.came:
-		return true
-	case <-timer.C:
-	}
+	awaitCue(deadline)
 	h.disarm()
-	if len(h.came) > 0 { // both at once
-		<-h.came
-		return true
-	}
-	return false
+	return h.came
 }
 
 func (h *harness) disarm() { h.waiting, h.shared.Trigger = nil, abi.Trigger{} }
@@ -106,8 +96,8 @@ func (h *harness) visited(m int, at time.Duration, v *sighting) {
 	if fires && h.visits >= s.nth {
 		h.desk.status.trigger = *t
 		h.disarm()
-		h.it, h.stopped = m, m
-		h.came <- struct{}{}
+		h.it, h.stopped, h.came = m, m, true
+		giveCue()
 		return
 	}
 	must(answer(m, abi.Resume{At: int64(soonest())}))

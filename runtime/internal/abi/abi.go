@@ -29,7 +29,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 5
+const Version = 6
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -54,6 +54,8 @@ const (
 	OpResume         // the harness answers the Visit of machine a with the *Resume b
 	OpRecord         // writes the *Record a with the name and text in the *[2]string b to standard error
 	OpAside          // calls the *func() a in no simulated time, and without an effect on what is drawn
+	OpAwait          // the harness blocks until OpCue, or until a nanoseconds after the run began
+	OpCue            // ends that wait, if there is one
 )
 
 // Limits of a cluster. Machine 0 is the harness.
