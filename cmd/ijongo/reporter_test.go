@@ -13,7 +13,7 @@ import (
 // TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
 func TestProgressThinsOut(t *testing.T) {
 	var b strings.Builder
-	o := &reporter{target: &target{stderr: &b}, stdout: &b, stderr: &b}
+	o := &reporter{target: &target{pkg: &build.Package{}, stderr: &b}, stdout: &b, stderr: &b}
 	var p campaign.Progress
 	for p.Elapsed < 75*time.Second {
 		if p.Elapsed += time.Second; p.Elapsed == 20*time.Second {
