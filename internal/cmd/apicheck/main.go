@@ -50,6 +50,9 @@ func main() {
 	}
 }
 
+// newABI is no break: that constant exists to change.
+const newABI = "simulator/abi.Version: value changed "
+
 func run(dir, against string, patterns []string) error {
 	pkgs, err := load(dir, patterns)
 	if err != nil {
@@ -77,8 +80,8 @@ func run(dir, against string, patterns []string) error {
 	}
 	var broken strings.Builder
 	for _, c := range apidiff.Changes(before, after).Changes {
-		if !c.Compatible {
-			fmt.Fprintf(&broken, "\n\t%s", unflatten(c.Message))
+		if change := unflatten(c.Message); !c.Compatible && !strings.HasPrefix(change, newABI) {
+			fmt.Fprintf(&broken, "\n\t%s", change)
 		}
 	}
 	if broken.Len() > 0 {
