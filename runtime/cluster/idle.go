@@ -46,7 +46,7 @@ var idleTexts = [...]string{
 var withAmount = map[scenario.Verb]bool{scenario.Delay: true, scenario.Slow: true, scenario.SlowDisk: true, scenario.Skew: true}
 
 // idleness returns why a step that is about to act on some machines will change nothing. Of a
-// window and of a corruption that shows only later.
+// window, a corruption and a disk fault that shows only later.
 func (h *harness) idleness(s *step, at time.Duration, from, to set) idleness {
 	kind := faultKinds[s.verb]
 	switch {
@@ -84,8 +84,8 @@ func (h *harness) idleHeal(at time.Duration) idleness {
 	return noFault
 }
 
-// idleOn is idleness for one machine. A pause and a skew end with the process, and a crash of a
-// machine that is down can only keep it down longer.
+// idleOn is idleness for one machine. Pauses, skews and connections end with the process, and a
+// crash of a machine that is down can only keep it down longer.
 func (h *harness) idleOn(m int, s *step, at time.Duration) idleness {
 	l := &h.lives[m]
 	back := later(l.back, h.held(m, at))
@@ -94,7 +94,7 @@ func (h *harness) idleOn(m int, s *step, at time.Duration) idleness {
 		if back <= at {
 			return notDown
 		}
-	case scenario.Pause, scenario.Skew:
+	case scenario.Pause, scenario.Skew, scenario.Reset:
 		if !l.up && back > at {
 			return noProcess
 		}
@@ -104,6 +104,34 @@ func (h *harness) idleOn(m int, s *step, at time.Duration) idleness {
 		}
 	}
 	return acts
+}
+
+// noteIdleDisk records the faults of a machine's disk that came and went while it was down. It is
+// called when the machine starts again.
+func (h *harness) noteIdleDisk(m int) {
+	at := now()
+	h.noteIdle(noProcess, func(f *fault) bool {
+		disk := f.kind == abi.DiskError || f.kind == abi.DiskFull || f.kind == abi.DiskSlow
+		return disk && f.from == only(m) && h.lives[m].ended <= f.at && f.until <= at
+	})
+}
+
+// noteHealedAtOnce records the faults that a heal ends before a packet could have met them.
+func (h *harness) noteHealedAtOnce(at time.Duration) {
+	h.noteIdle(noDuration, func(f *fault) bool {
+		return healable(f) && !traits[f.kind].window && f.until > at && at-f.at < abi.MinLatency
+	})
+}
+
+// noteIdle records the steps of some faults, each once.
+func (h *harness) noteIdle(why idleness, which func(*fault) bool) {
+	last := int64(-1) // the harness's own faults have no step
+	for i := range h.faults {
+		if f, number := &h.faults[i], h.shared.Faults[i].Step; number > last && which(f) {
+			last = number
+			recordIdle(&h.script.steps[number], why, h.names.list(f.from), "")
+		}
+	}
 }
 
 // recordIdle says that a step has had no effect on some machines. The text depends on the reason.

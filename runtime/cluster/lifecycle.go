@@ -14,6 +14,7 @@ import (
 type life struct {
 	up      bool
 	began   time.Duration // when it started last
+	ended   time.Duration // when it ended last
 	back    time.Duration // when it starts again, unless a fault holds it
 	version int
 	program abi.Program    // on the heap: the simulator keeps its address
@@ -66,6 +67,7 @@ func (h *harness) restart(m int) {
 		must(chore())
 	}
 	l.chores = nil
+	h.noteIdleDisk(m)
 	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], "start "+h.names[m])
 	h.boot(m)
 	h.notify()
@@ -107,7 +109,7 @@ const (
 // ended starts a machine again, if it may have ended. The cause is a word and the exit code.
 func (h *harness) ended(m int, at time.Duration, cause string) {
 	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
-	l.up, l.back = false, h.back(m, at)
+	l.up, l.ended, l.back = false, at, h.back(m, at)
 	h.forget(m)
 	h.reporter.machines[m] = visitLog{}
 	if cause == "exit 1" && ownFolder().failed() { // by Violated

@@ -202,6 +202,7 @@ var effects = map[scenario.Verb]effect{
 		return fmt.Sprintf("%s joins at %s", h.names.list(on), short(at))
 	},
 	scenario.Heal: func(h *harness, _ *step, at time.Duration, _ set) string {
+		h.noteHealedAtOnce(at)
 		h.shorten(at, healable)
 		return "heal"
 	},
