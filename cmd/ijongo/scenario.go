@@ -129,6 +129,9 @@ func (f *scenarioFile) target(ctx context.Context, stderr io.Writer) (*target, e
 	if r := untrusted.Check(f.Build); r != nil {
 		return nil, f.errorf(f.PosOf(r.Key, r.Value), "%v", r)
 	}
+	if known := f.Build.Known; known != "" && f.Expect != "" && regexp.MustCompile(known).MatchString(f.Expect) { // the parser has compiled it
+		return nil, f.errorf(f.PosOf("known", known), "known %q hides the failure that the scenario expects (remove one of the two lines)", known)
+	}
 	if err := useTags(f.Build.Tags); err != nil {
 		return nil, err
 	}

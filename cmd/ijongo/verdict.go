@@ -40,6 +40,9 @@ func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout i
 			s.target.logf("%s", shortPaths(f.idle(idle).Error()))
 		}
 	}
+	if known := s.target.info.Passes; known != "" && v.Result == replay.Passes {
+		s.target.logf("failures that match %q are known, and do not count", known)
+	}
 	o := v.Outcome
 	if timeline && o.Fault != wire.Hang {
 		if o.Timeline, err = s.timeline(ctx, replay.WithSeed(f.Scenario, v.Seed), o); err != nil {
