@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -122,7 +123,28 @@ func (s *shardFlags) join(ctx context.Context, c shard.Config, asJSON bool, stdo
 	if done := m.Before(); done.Runs > 0 {
 		m.logf("continuing the job after %s in %v", plural.Of(done.Runs, "run"), done.Elapsed.Round(time.Second))
 	}
+	m.checkForget(ctx)
 	return m, nil
+}
+
+// checkForget reports the names of -forget that no failure of any shard has. They are no
+// error, as a forgotten failure may have made room for others.
+func (m *member) checkForget(ctx context.Context) {
+	if len(m.Forget) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	r, err := shard.Read(ctx, m.Bucket, "", time.Now())
+	if err != nil {
+		m.logf("cannot check the names of -forget: %s", quote.Line(err.Error()))
+		return
+	}
+	for _, name := range m.Forget {
+		if !slices.ContainsFunc(slices.Concat(r.Failures, r.Others), func(f *shard.Failure) bool { return f.Name == name }) {
+			m.logf("-forget %s: no earlier failure has that name (ijongo status -json lists the names)", quote.Line(name))
+		}
+	}
 }
 
 func (m *member) logf(format string, args ...any) {

@@ -72,7 +72,7 @@ func (f *fuzzFlags) joinStore(ctx context.Context, t *target, bin *build.Binary,
 	}
 	info := t.info
 	c := shard.Config{
-		Target: shard.Target{Package: info.Package, Target: info.Target}, Job: f.shard.job,
+		Target: shard.Target{Package: info.Package, Target: info.Target}, Job: f.shard.job, Unnamed: f.shard.job == "",
 		Limited: f.time > 0 || f.execs > 0 || f.events > 0, Workers: f.workers, Corpus: queues,
 		Report:  func() (shard.Files, error) { return mirror.Report(t.dir, info) },
 		Restore: func(report shard.Files) error { return mirror.Restore(t.dir, report) },

@@ -100,6 +100,8 @@ func (s *fuzzShard) rerun(ctx context.Context, r *rerunner, e *shard.Earlier) (*
 			return &o, nil
 		case o.Fault != wire.OK:
 			outcome = shard.Ignored
+		case o.Skipped && outcome == shard.Passed:
+			outcome = shard.Untested
 		}
 	}
 	if unrun != nil {

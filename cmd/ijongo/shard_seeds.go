@@ -59,7 +59,7 @@ func (s *seeding) inStore(ctx context.Context, search func() error) (err error) 
 		return fmt.Errorf("ijongo test: %w", err)
 	}
 	if c.Job == "" {
-		c.Job, c.Restart = codeName(c.Build, nil), true // the flags or the baseline may have changed
+		c.Job, c.Unnamed, c.Restart = codeName(c.Build, nil), true, true // the flags or the baseline may have changed
 	}
 	if m.member, err = s.shard.join(ctx, c, s.args.JSON, s.stdout, s.stderr); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)

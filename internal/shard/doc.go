@@ -42,6 +42,9 @@
 // A shard that starts again in the same job continues its counts and keeps its failures. In
 // another job it still restores its corpus, and its failures become earlier ones.
 //
+// A state also records when the shard's last [maxPastJobs] jobs began, and which failures they
+// stored. So a requeued shard neither makes its job the latest nor hides the failure of another.
+//
 // Of n shards, shard i runs the earlier failures of shards i, i+n, i+2n and so on again, and
 // records in its state which have passed. [Result.ExitCode] checks these records against the
 // findings of all shards, so it does not rely on that division.

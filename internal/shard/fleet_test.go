@@ -493,3 +493,35 @@ func TestRerunOfAnotherJobDoesNotCount(t *testing.T) {
 		t.Errorf("%d failures are pending in the job that ran them, and %d in the next", len(second), len(third))
 	}
 }
+
+func TestReturnToAnOlderJob(t *testing.T) {
+	for _, c := range []struct {
+		unnamed bool
+		latest  string
+		code    int
+	}{
+		{false, "2", 1}, // a requeue
+		{true, "1", 0},  // a revert
+	} {
+		f := fleet{shardtest.New(1), t}
+		for _, job := range []string{"1", "2", "1", "1"} {
+			f.Now = f.Now.Add(time.Hour)
+			f.Edit = func(config *shard.Config) { config.Job, config.Unnamed = job, c.unnamed }
+			n := f.start(1)
+			earlier, _ := n.Earlier(t.Context())
+			for _, e := range earlier {
+				n.Settle(e, shard.Passed)
+			}
+			if job == "2" {
+				fail(n, "x", 1, true)
+			}
+			f.check(n.Close(t.Context(), nil))
+		}
+		if r := f.result(""); r.Job != c.latest || r.ExitCode() != c.code {
+			t.Errorf("%+v: the latest job is %s, with exit code %d", c, r.Job, r.ExitCode())
+		}
+		if r := f.result("2"); len(r.Failures) != 1 || r.Dropped != 0 {
+			t.Errorf("%+v: job 2 has %d failures and has dropped %d", c, len(r.Failures), r.Dropped)
+		}
+	}
+}

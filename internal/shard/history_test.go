@@ -83,18 +83,18 @@ func whyNotGreen(all []*process, j job) string {
 // alone reports whether each process with p's job name and index that wrote beside p has a successor.
 func alone(all []*process, p *process) bool {
 	return !slices.ContainsFunc(all, func(q *process) bool {
-		return q != p && q.name == p.name && q.index == p.index && q.lastWrite > p.firstWrite && !succeeded(all, q, job{})
+		return q != p && q.name == p.name && q.index == p.index && q.lastWrite > p.firstWrite && !succeeded(all, q)
 	})
 }
 
-// succeeded reports whether a later process has taken over from p, other than one of a job.
-func succeeded(all []*process, p *process, except job) bool {
-	return slices.ContainsFunc(all, func(q *process) bool { return q.index == p.index && q.job != except && q.firstWrite > p.lastWrite })
+// succeeded reports whether a later process has taken over from p.
+func succeeded(all []*process, p *process) bool {
+	return slices.ContainsFunc(all, func(q *process) bool { return q.index == p.index && q.firstWrite > p.lastWrite })
 }
 
-// mustBeRed reports whether the job has stored a failure, in a shard that no other job has used since.
+// mustBeRed reports whether the job has stored a failure.
 func mustBeRed(all []*process, j job) bool {
-	return slices.ContainsFunc(all, func(p *process) bool { return p.job == j && len(p.stored) > 0 && !succeeded(all, p, j) })
+	return slices.ContainsFunc(all, func(p *process) bool { return p.job == j && len(p.stored) > 0 })
 }
 
 func mayBeRed(all []*process, j job) bool {
@@ -147,6 +147,16 @@ func (h *history) play() {
 			h.fatalf("the undisturbed job %q has exit code %d, with shards %s", r.Job, r.ExitCode(), states(r))
 		}
 	}
+
+	// A requeued shard does not make its job the latest.
+	latest, old := h.job, h.all[h.random.IntN(len(h.all))]
+	if old.lastWrite > 0 {
+		h.job = old.job
+		h.finish(h.start(old.index))
+		if r := h.read(""); r.Job != latest.name {
+			h.fatalf("the latest job is %q, want %q", r.Job, latest.name)
+		}
+	}
 }
 
 // act takes one random action.
@@ -170,8 +180,12 @@ func (h *history) act() {
 	}
 }
 
-// changeJob changes some of the name, the number of shards and the code.
+// changeJob changes some of the name, the number of shards and the code, or requeues an older job.
 func (h *history) changeJob() {
+	if len(h.all) > 0 && h.oneIn(4) {
+		h.job = h.all[h.random.IntN(len(h.all))].job
+		return
+	}
 	if !h.oneIn(3) {
 		h.job.name = fmt.Sprint(h.step)
 	}

@@ -50,6 +50,7 @@ func (s *Shard) join(ctx context.Context) error {
 		header: header{Format, s.Target, s.Writer}, ID: s.ID, Job: s.Job, Build: s.Build, Phase: Running, Limited: s.Limited,
 		Started: s.Now().UTC(), Heartbeat: max(heartbeat, s.Period), Starts: 1, Lives: 1, Replaces: make(map[string]int64),
 	}
+	s.state.Unnamed, s.state.Past = s.Unnamed, s.pastJobs(last)
 	if resumed != nil {
 		s.resume(resumed)
 	}

@@ -12,15 +12,18 @@ import (
 // An Outcome is what has become of an earlier failure in a job in which it has not failed.
 type Outcome string
 
-// The outcomes. A shard writes the first three, which settle a failure.
+// The outcomes. A shard writes the first four, which settle a failure.
 const (
 	Passed    Outcome = "passed"
+	Untested  Outcome = "skipped"   // the fuzz function skips its input
 	Ignored   Outcome = "ignored"   // it fails, in a way that the job's flags or baseline accept
 	Forgotten Outcome = "forgotten" // by [Config.Forget]; this outlasts the job
 	Pending   Outcome = "pending"
 )
 
-func (o Outcome) settles() bool { return o == Passed || o == Ignored || o == Forgotten }
+func (o Outcome) settles() bool {
+	return o == Passed || o == Untested || o == Ignored || o == Forgotten
+}
 
 // An Earlier is a failure of an earlier job that a shard has to run again.
 type Earlier struct {

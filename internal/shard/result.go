@@ -67,7 +67,7 @@ type Failure struct {
 	best Finding
 }
 
-// Read reads the result of a job, or if job is empty, of the one that started last.
+// Read reads the result of a job, or if job is empty, of the one that began last.
 func Read(ctx context.Context, b bucket.Bucket, job string, now time.Time) (*Result, error) {
 	r := &Result{bucket: b, Failures: []*Failure{}}
 	states, err := r.readHeads(ctx)
@@ -76,8 +76,8 @@ func Read(ctx context.Context, b bucket.Bucket, job string, now time.Time) (*Res
 	}
 	last := lastStarted(states, job)
 	r.Target, r.Job, r.Count = last.Target, cmp.Or(job, last.Job), last.Count
-	if last.Job == r.Job {
-		r.Build = last.Build
+	if id, ok := findJob(states, job); ok {
+		r.Job, r.Count, r.Build = id.Job, id.Count, id.Build
 	}
 	states = slices.DeleteFunc(states, func(s *State) bool {
 		err := s.belongs(prefix(s.Index), r.Target)
@@ -103,8 +103,14 @@ func (r *Result) addFailures(states []*State) {
 	}
 	failures := make(map[string]*Failure)
 	for _, s := range states {
+		past := s.pastJob(jobID{r.Job, r.Build, r.Count})
+		r.Dropped += past.Dropped + len(past.Failures)
 		for _, f := range s.Findings {
 			f.Earlier = f.Earlier || !r.current(s)
+			if slices.Contains(past.Failures, f.Name) { // whatever other jobs have made of it
+				f.Earlier, f.Note = false, ""
+				r.Dropped-- // it has not had to make room
+			}
 			failures[f.Name] = failures[f.Name].with(f, s.Index, cmp.Or(reruns[f.id()], Pending))
 		}
 	}

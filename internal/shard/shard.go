@@ -36,6 +36,7 @@ type Config struct {
 	Target  Target
 	Job     string
 	Build   string // names the code under test, alike on all machines
+	Unnamed bool   // Job is derived from the code, so that a revert repeats it
 	Restart bool   // never continue an earlier start, and treat its failures as those of an earlier job
 	Limited bool   // the search ends by itself
 	Workers int

@@ -35,6 +35,7 @@ type State struct {
 	header
 	ID
 	Job, Build string
+	Unnamed    bool `json:",omitempty"` // see [Config.Unnamed]
 	Phase      Phase
 	Error      string `json:",omitempty"`
 	Limited    bool   // by time or runs, so that a signal cuts it short
@@ -54,6 +55,7 @@ type State struct {
 
 	Reruns   map[string]Outcome `json:",omitempty"` // of earlier findings of any shard, by [Finding.id]
 	Replaces map[string]int64   `json:",omitempty"` // by writer, the order of the last state that this process took over
+	Past     []jobRecord        `json:",omitempty"` // the jobs of earlier starts, newest first
 
 	key   string // empty until it is stored
 	order int64
@@ -107,6 +109,11 @@ func (s *State) check(i int) error {
 	for _, f := range s.Findings {
 		if !findingName.MatchString(f.Name) || !own(f.Files) || f.Claim != "" && !claimName.MatchString(f.Claim) {
 			return fmt.Errorf("failure %q", f.Name)
+		}
+	}
+	for _, j := range s.Past {
+		if j.Count < 1 || j.Count > MaxCount {
+			return fmt.Errorf("a job of %d shards", j.Count)
 		}
 	}
 	for _, o := range s.Reruns {
