@@ -3,9 +3,9 @@ package cluster
 import (
 	"path"
 	"sort"
+	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -224,7 +224,7 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 		}
 		if bins = append(bins, d.bins...); value == "" || d.anyValue || index(d.bins, value) >= 0 {
 			k.out.watch.Values = k.out.watch.Values || d.hashed && value != ""
-			k.out.names = k.out.names || d.anyValue && strings.IndexFunc(value, unicode.IsLetter) >= 0
+			k.out.names = k.out.names || d.anyValue && mayName(value)
 			if d.ranked && value == "" { // the harness has to know the records before the step
 				k.track(keyOf(d.name), s.Pos)
 			}
@@ -236,6 +236,17 @@ func (k *compiler) state(s scenario.State, held bool) abi.Trigger {
 	}
 	k.fail(s.Pos, "%s has no bin %q (%s)", name, value, choices(value, "it has", bins))
 	return abi.Trigger{}
+}
+
+// mayName reports whether a value has a part that may be the name of an enum. Looking names up
+// allocates, which the replay of a steered run must not do for the numbers and booleans of a search.
+func mayName(value string) bool {
+	for _, part := range strings.Split(value, ", ") {
+		if _, err := strconv.ParseFloat(part, 64); err != nil && part != "" && part != "true" && part != "false" {
+			return true
+		}
+	}
+	return false
 }
 
 // A declaredState is an annotation or item that a scenario can name.

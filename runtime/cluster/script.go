@@ -22,7 +22,7 @@ type settings struct {
 	seed                  uint64
 	think, until, timeout time.Duration
 	watch                 abi.Watch
-	names                 bool // a step has a value with letters, which may be the name of an enum
+	names                 bool // a step has a value that may be the name of an enum
 	cut                   bool // the run ends when the pause does
 }
 
