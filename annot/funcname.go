@@ -37,7 +37,8 @@ func SplitFunc(name string) (path, function string, ok bool) {
 	slash := strings.LastIndex(name, "/") + 1
 	last, function, ok := strings.Cut(strings.ReplaceAll(name[slash:], "[...]", ""), ".")
 	path, err := url.PathUnescape(name[:slash] + last)
-	if !ok || err != nil || module.CheckImportPath(path) != nil {
+	// A directory passes, so that the error about it can ask for the import path.
+	if !ok || err != nil || module.CheckImportPath(strings.TrimLeft(path, "./")) != nil {
 		return "", "", false
 	}
 	first, method, _ := strings.Cut(function, ".")
