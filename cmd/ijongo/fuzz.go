@@ -158,6 +158,7 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	fs.Uint64Var(&f.execs, "execs", 0, "stop after `N` runs of each fuzz function")
 	fs.Uint64Var(&f.seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed reproduces a campaign exactly")
 	fs.IntVar(&f.workers, "workers", runtime.GOMAXPROCS(0), "search in `N` processes")
+	fs.Lookup("seed").DefValue, fs.Lookup("workers").DefValue = "random", "one per CPU" // help is the same everywhere
 	fs.StringVar(&f.dir, "dir", "", "keep the campaign in `DIR`, and write nothing beside the package (default .ijongo/FuzzXxx beside it)")
 	fs.StringVar(&f.name, "name", "", "name this campaign `NAME`, so that it can share its directory with campaigns of other names, on this machine or others")
 	fs.StringVar(&f.goal, "goal", "", "let only annotations with goal `TAG` guide")
