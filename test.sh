@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # Builds, vets and tests every module of the repository, and prints how long each
 # stage takes. With arguments it runs only those stages: ./test.sh api platforms
+# The stage found builds whole servers, and runs only by name.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
+named=(found)
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
@@ -106,9 +108,41 @@ stage_tests() {
 	go test -vet=off -timeout 45m $packages
 }
 
+# Each scenario of a real bug must fail as its line "expect" says. FOUND is a regular
+# expression that selects among their paths: FOUND='serf|lease' ./test.sh found
+stage_found() {
+	scenarios=$(printf '%s\n' examples/*/found/*.scenario | grep -E -e "${FOUND:-}") || {
+		echo "test.sh: FOUND=$FOUND matches no file of examples/*/found" >&2
+		exit 2
+	}
+	bin=$(mktemp -d)
+	trap 'rm -r "$bin"' EXIT
+	go build -o "$bin" ./cmd/ijongo
+	# Another failure than the expected one exits with 1 too, but has another verdict.
+	expected='^fails (with seed [0-9]+(, after [0-9]+ that did not)?|in the very run that was recorded)$'
+	missed=0
+	for scenario in $scenarios; do
+		start=$SECONDS code=0
+		"$bin/ijongo" replay -q "$scenario" >"$bin/stdout" 2>"$bin/stderr" || code=$?
+		verdict=$(tail -n 1 "$bin/stdout")
+		if [[ $code = 1 && $verdict =~ $expected ]] && grep -q '^expect ' "$scenario"; then
+			printf 'ok   %-56s %4d s  %s\n' "$scenario" $((SECONDS - start)) "$verdict"
+		else
+			printf 'FAIL %-56s %4d s  exit code %d\n' "$scenario" $((SECONDS - start)) $code
+			grep -q '^expect ' "$scenario" || echo '    it has no line "expect"'
+			sed 's/^/    /' "$bin/stderr" "$bin/stdout"
+			missed=$((missed + 1))
+		fi
+	done
+	if [ $missed -gt 0 ]; then
+		echo "test.sh: scenarios that do not fail as they expect: $missed" >&2
+		exit 1
+	fi
+}
+
 for stage; do
 	if ! declare -F "stage_$stage" >/dev/null; then
-		echo "test.sh: no stage $stage (there are: ${stages[*]})" >&2
+		echo "test.sh: no stage $stage (there are: ${stages[*]} ${named[*]})" >&2
 		exit 2
 	fi
 done
