@@ -52,7 +52,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 	fs := flag.NewFlagSet("build", flag.ContinueOnError)
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
-	fs.StringVar(&f.seeds, "seeds", "", "write seeds to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
+	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
 	fs.StringVar(&f.engine, "engine", aflEngine, deprecated) // the binary is the same
 	f.targetFlags(fs)

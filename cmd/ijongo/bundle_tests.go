@@ -27,7 +27,7 @@ func (f *testFlags) runBundled(ctx context.Context, fs *flag.FlagSet, a *gotest.
 	case bundled.Tests == nil:
 		return fmt.Errorf("ijongo test: the bundle %s has fuzz functions, not tests (run ijongo bundle -tests)", bundled.Dir)
 	case !seeds:
-		return errors.New("ijongo test: a bundle cannot measure coverage (add -ci, -seeds N or -for DURATION)")
+		return errors.New("ijongo test: a bundle cannot measure coverage (add -ci, -seeds N or -time DURATION)")
 	case s.set["baseline"] || s.gate.update:
 		return errors.New("ijongo test: a baseline needs the source (update it in a checkout, and give it to ijongo bundle)")
 	case s.changed != "" && s.changed != bundled.Tests.Changed:

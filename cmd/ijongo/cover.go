@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -19,13 +18,13 @@ import (
 )
 
 // coverCommands are the subcommands of ijongo cover.
-var coverCommands = []command{
-	{"gaps", "[flags] DIR|FILE…", "list what is not covered, and where to start from", runGaps},
-	{"diff", "[flags] BEFORE AFTER", "show what changed between two profiles", runCoverDiff},
-	{"rank", "[flags] DIR|FILE…", "choose few inputs or profiles that cover all", runRank},
-	{"merge", "-o FILE DIR|FILE…", "add up profiles", runCoverMerge},
-	{"export", "[flags] DIR|FILE…", "write other formats: HTML, LCOV, Cobertura", runExport},
-	{"import", "-o FILE [flags]", deprecated, runImport},
+var coverCommands = map[string]commandFunc{
+	"gaps":   runGaps,
+	"diff":   runCoverDiff,
+	"rank":   runRank,
+	"merge":  runCoverMerge,
+	"export": runExport,
+	"import": runImport, // deprecated
 }
 
 // runCover prints a summary, or runs a subcommand.
@@ -36,12 +35,8 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 			return fmt.Errorf("ijongo cover: %w", err)
 		}
 	}
-	if len(args) > 0 {
-		for _, c := range coverCommands {
-			if c.name == args[0] {
-				return c.run(ctx, args[1:], stdout, stderr)
-			}
-		}
+	if len(args) > 0 && coverCommands[args[0]] != nil {
+		return coverCommands[args[0]](ctx, args[1:], stdout, stderr)
 	}
 	fs := flag.NewFlagSet("cover", flag.ContinueOnError)
 	funcs := fs.Bool("func", false, "print the share of edges taken in each function")
@@ -49,9 +44,6 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	var g gates
 	g.flags(fs)
 	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
-		if errors.Is(err, flag.ErrHelp) {
-			coverUsage(stdout)
-		}
 		return err
 	}
 	if err := g.check(); err != nil {
@@ -75,18 +67,6 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return err
 	}
 	return g.pass(p, stderr)
-}
-
-func coverUsage(w io.Writer) {
-	fmt.Fprintln(w)
-	fmt.Fprintln(w, "A DIR is the directory of a campaign or of ijongo test, or one that")
-	fmt.Fprintln(w, "IJONGO_COVERDIR named, or the URL of a store. A FILE is a profile. Several are merged.")
-	fmt.Fprintln(w)
-	for _, c := range coverCommands {
-		if c.summary != deprecated {
-			fmt.Fprintf(w, "  ijongo cover %-27s %s\n", c.name+" "+c.args, c.summary)
-		}
-	}
 }
 
 // printHoles prints the number of holes, and the command that lists them.

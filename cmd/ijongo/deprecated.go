@@ -12,22 +12,9 @@ import (
 	"github.com/ijongo/ijongo/cover/ucis"
 )
 
-// deprecated is the usage of a flag, or the summary of a command, that works but is
-// not advertised. docs/compatibility.md lists them.
+// deprecated is the usage of a flag that works but is not advertised.
+// docs/compatibility.md lists them.
 const deprecated = ""
-
-// printFlags is like fs.PrintDefaults, but leaves out deprecated flags.
-func printFlags(w io.Writer, fs *flag.FlagSet) {
-	shown := flag.NewFlagSet(fs.Name(), flag.ContinueOnError)
-	shown.SetOutput(w)
-	fs.VisitAll(func(f *flag.Flag) {
-		if f.Usage != deprecated {
-			shown.Var(f.Value, f.Name, f.Usage)
-			shown.Lookup(f.Name).DefValue = f.DefValue // and not what was parsed before -h
-		}
-	})
-	shown.PrintDefaults()
-}
 
 // deprecatedFlags defines the experiments that were flags of their own.
 func (x experiments) deprecatedFlags(fs *flag.FlagSet) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"strings"
@@ -19,7 +20,7 @@ func newExperiments(f *fuzzFlags) experiments {
 	x.Uint64Var(&f.events, "events", 0, "stop after `N` events, at the end of a run")
 	x.StringVar(&f.feedback, "feedback", strings.Join(channels, ","), "let `LIST` guide the search: "+strings.Join(channels, ", ")+" and "+allPairs+", or none for random search")
 	x.IntVar(&f.length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
-	x.BoolVar(&f.snapshots, "snapshots", true, "replay prefixes instead of restoring snapshots: `false`")
+	x.BoolVar(&f.snapshots, "snapshots", true, "replay each prefix instead of restoring its snapshot")
 	x.StringVar((*string)(&f.steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)")
 	return experiments{x}
 }
@@ -47,7 +48,7 @@ func (x experiments) usage() string {
 func (x experiments) list(format func(name, value, usage string) string) (list []string) {
 	x.VisitAll(func(f *flag.Flag) {
 		value, usage := flag.UnquoteUsage(f)
-		list = append(list, format(f.Name, value, usage))
+		list = append(list, format(f.Name, cmp.Or(value, "false"), usage)) // a switch is on by default
 	})
 	return list
 }

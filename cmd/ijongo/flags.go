@@ -1,9 +1,75 @@
 package main
 
 import (
+	"errors"
 	"flag"
+	"fmt"
+	"io"
 	"strings"
 )
+
+// aliases are names that a command takes for one of its flags, but does not advertise.
+var aliases = []struct{ alias, name, command string }{
+	{alias: "for", name: "time"},
+	{alias: "wall", name: "timeout"}, // not in ijongo test, whose -timeout is that of go test
+	{alias: "seeds", name: "corpus", command: "build"},
+	{alias: "seeds", name: "n", command: "confirm"},
+}
+
+// defineAliases defines the aliases of the flags in fs, and returns the name that each stands for.
+func defineAliases(fs *flag.FlagSet) map[string]string {
+	names := make(map[string]string)
+	for _, a := range aliases {
+		if fs.Lookup(a.name) == nil || a.command != "" && a.command != fs.Name() {
+			continue
+		}
+		if names[a.alias] = a.name; fs.Lookup(a.alias) == nil {
+			fs.String(a.alias, "", deprecated)
+		}
+	}
+	return names
+}
+
+// parseFlags parses the arguments of a command, in which flags may follow operands. For -h it
+// returns a [helpRequest].
+func parseFlags(fs *flag.FlagSet, args []string, _ string, _ io.Writer) error {
+	defineAliases(fs)
+	return parseInOrder(fs, flagsFirst(fs, args))
+}
+
+// parseInOrder is like parseFlags, but the first operand ends the flags.
+func parseInOrder(fs *flag.FlagSet, args []string) error {
+	names := defineAliases(fs)
+	fs.SetOutput(io.Discard)
+	err := fs.Parse(args)
+	if errors.Is(err, flag.ErrHelp) {
+		return helpRequest{fs}
+	}
+	given := givenFlags(fs)
+	for alias, name := range names {
+		if err != nil || !given[alias] {
+			continue
+		}
+		text, value := fs.Lookup(alias).Value.String(), fs.Lookup(name).Value
+		before := value.String()
+		if err = fs.Set(name, text); err != nil {
+			err = fmt.Errorf("invalid value %q for flag -%s: %w", text, alias, err)
+		} else if given[name] && value.String() != before {
+			return fmt.Errorf("ijongo %s: -%s %s and -%s %v differ, but are the same flag (write only -%[2]s)", fs.Name(), name, before, alias, value)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("ijongo %s: %w (ijongo %[1]s -h lists the flags)", fs.Name(), err)
+	}
+	return nil
+}
+
+// givenFlags returns the names of the flags on the command line.
+func givenFlags(fs *flag.FlagSet) map[string]bool {
+	given := make(map[string]bool)
+	fs.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	return given
+}
 
 // flagsFirst moves flags that follow operands to the front, so that both
 // orders work, as with go test. All that follows "--" is an operand.

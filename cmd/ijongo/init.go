@@ -15,14 +15,6 @@ import (
 	"github.com/ijongo/ijongo/internal/scaffold"
 )
 
-const initSynopsis = `[flags] PROGRAM [ARG…]
-
-PROGRAM is the server's main package: a directory, or an import path with an optional @VERSION.
-The arguments after it are the server's; {name} in them is the machine: a, b, c and so on.
-
-	ijongo init -ready 'listening on' ./cmd/server -id {name} -peers a,b,c
-`
-
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("init", flag.ContinueOnError)
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
@@ -32,9 +24,8 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
 	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
 	timeout := timeoutFlag(fs)
-	// Flags after PROGRAM are the server's, so parseFlags only reports.
-	if fs.SetOutput(io.Discard); fs.Parse(args) != nil {
-		return parseFlags(fs, args, initSynopsis, stdout)
+	if err := parseInOrder(fs, args); err != nil { // flags after PROGRAM are the server's
+		return err
 	}
 	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
 	switch {

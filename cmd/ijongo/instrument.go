@@ -95,7 +95,7 @@ func carryOut(ctx context.Context, p *rewrite.Plan, write, diff, dry bool, stdou
 // selectionFlags say what is instrumented. All commands that plan a copy have them.
 func selectionFlags(fs *flag.FlagSet, c *rewrite.Config) {
 	annotationsFlag(fs, c)
-	fs.Var((*list)(&c.Modules), "module", "instrument the packages of this dependency that are imported; may be repeated")
+	fs.Var((*list)(&c.Modules), "module", "instrument the imported packages of the dependency `PATH`; may be repeated")
 	skipFlag(fs, (*list)(&c.Skip))
 	fs.BoolVar(&c.Generated, "generated", false, "count in generated files too")
 	fs.BoolVar(&c.TestFiles, "testfiles", false, "instrument the test files of the packages too")

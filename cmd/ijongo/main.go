@@ -8,7 +8,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -21,14 +20,15 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 )
 
-// A command is one subcommand. Its run function gets the arguments after
-// its name; what it returns is printed, and makes the exit code.
+// A command is a line of ijongo help. Its own help is a page of help.txt.
 type command struct {
-	name    string
-	args    string
-	summary string
-	run     func(ctx context.Context, args []string, stdout, stderr io.Writer) error
+	name, args, summary string
+	run                 commandFunc
 }
+
+// A commandFunc gets the arguments after the name of its command. What it returns is printed,
+// and makes the exit code.
+type commandFunc func(ctx context.Context, args []string, stdout, stderr io.Writer) error
 
 // The commands, as ijongo help groups them.
 var commandGroups = []struct {
@@ -104,7 +104,11 @@ func main() {
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	err := dispatch(ctx, args, stdout, stderr)
-	if err == nil || errors.Is(err, flag.ErrHelp) {
+	if help, ok := errors.AsType[helpRequest](err); ok {
+		help.print(stdout)
+		return 0
+	}
+	if err == nil {
 		return 0
 	}
 	code := 2
@@ -135,7 +139,11 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 			usage(stdout)
 			return nil
 		}
-		name, rest = rest[0], []string{"-h"}
+		if name = rest[0]; len(rest) > 1 && helpPage(name+" "+rest[1]) != "" {
+			rest = []string{rest[1], "-h"}
+		} else {
+			rest = []string{"-h"}
+		}
 	case "-version", "--version":
 		name = "version"
 	}
@@ -161,23 +169,7 @@ func usage(w io.Writer) {
 			fmt.Fprintf(w, "  %-30s %s\n", c.name+" "+c.args, c.summary)
 		}
 	}
-	fmt.Fprintln(w, "\nijongo help COMMAND describes the flags of a command.")
-}
-
-// parseFlags parses the arguments of a command. For -h it prints the usage and returns
-// flag.ErrHelp.
-func parseFlags(fs *flag.FlagSet, args []string, synopsis string, stdout io.Writer) error {
-	fs.SetOutput(io.Discard)
-	err := fs.Parse(flagsFirst(fs, args))
-	switch {
-	case err == nil:
-		return nil
-	case errors.Is(err, flag.ErrHelp):
-		fmt.Fprintf(stdout, "usage: ijongo %s %s\n", fs.Name(), synopsis)
-		printFlags(stdout, fs)
-		return flag.ErrHelp
-	}
-	return fmt.Errorf("ijongo %s: %w (ijongo %s -h lists the flags)", fs.Name(), err, fs.Name())
+	fmt.Fprintln(w, "\nijongo help COMMAND describes a command and its flags.")
 }
 
 // shortPaths shows the files of a message relative to the current directory, as

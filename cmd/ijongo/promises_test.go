@@ -73,7 +73,7 @@ func accepts(t *testing.T, line string) error {
 	args, want := strings.Fields(command), ""
 	switch {
 	case name == "":
-		args, want = append(args, "-h"), "usage: ijongo "+command+" "
+		args, want = append(args, "-h"), "usage: ijongo "+command
 	case command == "test": // which passes flags that it does not know to go test
 		if f := new(testFlags).set().Lookup(name); f == nil || takesValue(f) != (value != "") {
 			return fmt.Errorf("the flag is %v", f)
@@ -103,16 +103,7 @@ var flagUsage = regexp.MustCompile(`(?m)^  (-[\w-]+)( \S)?`)
 
 // advertised returns the lines for api/commands.txt that the usage messages have.
 func advertised(t *testing.T) (lines []string) {
-	var names []string
-	for _, g := range commandGroups {
-		for _, c := range g.commands {
-			names = append(names, c.name)
-		}
-	}
-	for _, c := range coverCommands {
-		names = append(names, "cover "+c.name)
-	}
-	for _, name := range names {
+	for _, name := range commandNames() {
 		lines = append(lines, name)
 		for _, f := range flagUsage.FindAllStringSubmatch(output(t, append(strings.Fields(name), "-h")...), -1) {
 			line := name + " " + f[1]

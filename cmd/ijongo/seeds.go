@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -57,52 +58,42 @@ type seeding struct {
 func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.IntVar(&s.seeds, "seeds", 0, "run each test in the simulator with `N` seeds, and explain its failures")
 	fs.StringVar(&s.seed, "seed", "", "reproduce the run with seed `N`")
-	fs.Var(&s.recipe, "recipe", "with -seed, also inject the delays in `LIST`, as printed by a search")
+	fs.Var(&s.recipe, "recipe", "also inject the delays in `LIST`, as printed by a search")
 	fs.BoolVar(&s.guided, "guided", true, "in every second run, also inject a delay at a rarely delayed statement")
-	fs.DurationVar(&s.time, "for", 0, "run as many seeds as fit in `DURATION`")
+	fs.DurationVar(&s.time, "time", 0, "run as many seeds as fit in `D`, such as 60s")
 	s.shard.flags(fs)
 	fs.StringVar(&s.changed, "changed", "", "run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and preempt mostly in changed functions")
 	fs.BoolVar(&s.slack, "slack", false, "report how much slower the machine may be before each test fails")
-	fs.BoolVar(&s.leaks, "leaks", false, "with seeds, fail tests that leak goroutines")
+	fs.BoolVar(&s.leaks, "leaks", false, "fail tests that leak goroutines")
 	s.date = simulator.Today()
-	fs.Func("date", "with seeds, start the clock at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) (err error) {
+	fs.Func("date", "start the clock at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) (err error) {
 		s.date, err = simulator.ParseDate(text)
 		return err
 	})
 	fs.BoolVar(&s.together, "together", true, "with some seeds, run the tests of a package in one process, shuffled; with -seed, do only that if given")
-	fs.BoolVar(&s.events, "test2json", false, "with seeds, print the events of go test -json, for gotestsum and editors")
+	fs.BoolVar(&s.events, "test2json", false, "print the events of go test -json, for gotestsum and editors")
 	s.gate.flags(fs)
-	fs.StringVar(&s.junit, "junit", "", "with seeds, write JUnit XML to `FILE`")
-	fs.StringVar(&s.binary, "o", "", "with -seed, keep the test binary as `FILE`, and print how to run it by hand")
-	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `DURATION` in real time")
+	fs.StringVar(&s.junit, "junit", "", "write JUnit XML to `FILE`")
+	fs.StringVar(&s.binary, "o", "", "keep the test binary as `FILE`, and print how to run it by hand")
+	fs.DurationVar(&s.wall, "wall", time.Minute, "kill a run that takes longer than `D` in real time")
+	defineAliases(fs) // before the flags of go test are told from ours
 }
 
-// wanted reports whether the flags ask for seeds, and not for coverage. It is an
-// error when they ask for both.
-func (s *seeding) wanted(fs *flag.FlagSet) (bool, error) {
-	wanted := s.seeds != 0 || s.seed != "" || s.time != 0 || s.slack || s.gate.ci
-	var err error
-	s.set = make(map[string]bool)
+// wanted reports whether the flags ask for seeds, and not for coverage. It is an error when they
+// ask for both. The title of its group in the help says which of them a flag is for.
+func (s *seeding) wanted(fs *flag.FlagSet) (wanted bool, err error) {
+	wanted = s.seeds != 0 || s.seed != "" || s.time != 0 || s.slack || s.gate.ci
+	s.set = givenFlags(fs)
 	fs.Visit(func(f *flag.Flag) {
-		s.set[f.Name] = true
-		switch f.Name {
-		case "seeds", "seed", "for", "slack", "with", "ci":
-		case "o":
-			if s.seed == "" {
-				err = errors.New("ijongo test: -o keeps the binary of one seed (add -seed N)")
-			}
-		case "recipe":
-			if s.seed == "" {
-				err = errors.New("ijongo test: -recipe belongs to one seed (add -seed N)")
-			}
-		case "guided", "shard", "store", "job", "sync", "store-limit", "store-wait", "forget", "changed", "junit", "wall", "leaks", "date", "together", "test2json", "max-delay", "budget", "baseline", "update-baseline", "github":
-			if !wanted {
-				err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -for DURATION)", f.Name)
-			}
-		default:
-			if wanted {
-				err = fmt.Errorf("ijongo test: -%s is for coverage, which is not measured with seeds (leave it out)", f.Name)
-			}
+		switch group := groupOf("test", f.Name); {
+		case f.Name == "o" && s.seed == "":
+			err = errors.New("ijongo test: -o keeps the binary of one seed (add -seed N)")
+		case group == "With -seed" && s.seed == "":
+			err = fmt.Errorf("ijongo test: -%s belongs to one seed (add -seed N)", f.Name)
+		case strings.HasSuffix(group, ", with seeds") && !wanted:
+			err = fmt.Errorf("ijongo test: -%s is for seeds (add -seeds N or -time DURATION)", f.Name)
+		case strings.HasSuffix(group, ", without seeds") && wanted:
+			err = fmt.Errorf("ijongo test: -%s is for coverage, which is not measured with seeds (leave it out)", f.Name)
 		}
 	})
 	return wanted, err

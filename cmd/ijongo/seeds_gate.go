@@ -39,9 +39,9 @@ const (
 )
 
 func (g *seedGate) flags(fs *flag.FlagSet) {
-	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("gate on races: -seeds %d unless -for is given, -max-delay %v, -budget %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, ciBudget, baselineName))
+	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("gate on races: -seeds %d unless -time is given, -max-delay %v, -budget %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, ciBudget, baselineName))
 	g.maxDelay = flake.DefaultMaxDelay
-	fs.Func("max-delay", "with seeds, a failure that needs more than `DURATION` of delays is only a note", func(text string) error {
+	fs.Func("max-delay", "a failure that needs more than `D` of delays is only a note", func(text string) error {
 		d, err := time.ParseDuration(text)
 		if err != nil || d < 0 {
 			return errors.New("write a duration such as 2ms")
@@ -49,10 +49,10 @@ func (g *seedGate) flags(fs *flag.FlagSet) {
 		g.maxDelay, g.bounded = max(d, 1), true // no delay is that short
 		return nil
 	})
-	fs.DurationVar(&g.budget, "budget", 0, "with -seeds, run fewer of them for a test that needs more than `DURATION` of CPU time per seed; 0 is no limit")
-	fs.StringVar(&g.file, "baseline", "", "with seeds, findings listed in `FILE` are only notes")
-	fs.BoolVar(&g.update, "update-baseline", false, "with seeds, add the findings to the baseline (default "+baselineName+" in the module's root)")
-	fs.BoolVar(&g.github, "github", false, "with seeds, also print findings as annotations for GitHub Actions")
+	fs.DurationVar(&g.budget, "budget", 0, "with -seeds, run fewer of them for a test that needs more than `D` of CPU time per seed; 0 is no limit")
+	fs.StringVar(&g.file, "baseline", "", "findings listed in `FILE` are only notes")
+	fs.BoolVar(&g.update, "update-baseline", false, "add the findings to the baseline (default "+baselineName+" in the module's root)")
+	fs.BoolVar(&g.github, "github", false, "also print findings as annotations for GitHub Actions")
 }
 
 // open applies -ci and reads the baseline.

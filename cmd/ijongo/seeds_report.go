@@ -105,7 +105,7 @@ func (s *seeding) untested(trials []*flake.Trial) bool {
 			names = append(names, t.Name)
 		}
 	}
-	const hint = " (raise -for, or use -seeds)\n"
+	const hint = " (raise -time, or use -seeds)\n"
 	if names != nil {
 		fmt.Fprintf(s.alerts, "ijongo: %s never ran: %s"+hint, plural.Of(len(names), "test"), strings.Join(names, ", "))
 	}
