@@ -7,9 +7,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket/buckettest"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/shardtest"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/buckettest"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard/shardtest"
 )
 
 // What a simulated search does. Random bytes stand for what is left after compression.

@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
-	"github.com/ijongo/ijongo/internal/shard/mirror"
+	"github.com/ijongo/ijongo/internal/fleet/mirror"
 )
 
 // writeHTML writes the report of a profile that was read from paths. The report of a

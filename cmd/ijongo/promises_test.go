@@ -20,7 +20,7 @@ import (
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/bundle"
-	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

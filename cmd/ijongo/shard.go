@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/bucket/cloud"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/shard"
 )
 
 // shardFlags make a search one shard of a campaign on many machines.

@@ -15,9 +15,9 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/mirror"
 	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/internal/source"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/baseline"
-	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/source"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 )
 
 // A storedFlake is the part of a [flake.Flake] that repeats its run.

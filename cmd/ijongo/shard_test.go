@@ -19,8 +19,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket/s3test"
-	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

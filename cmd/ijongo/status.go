@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

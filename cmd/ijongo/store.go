@@ -14,13 +14,13 @@ import (
 
 	"golang.org/x/mod/module"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/bucket/cloud"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
+	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/results"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/mirror"
 )
 
 // A store is the result of a job, as commands read it.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/bucket/s3test"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
 )
 
 // rejecting returns a server that answers the matching requests with an error.

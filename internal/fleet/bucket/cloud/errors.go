@@ -16,7 +16,7 @@ import (
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // An action is a kind of request, by the name of the permission that it needs.

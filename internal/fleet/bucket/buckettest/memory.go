@@ -10,7 +10,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // A Memory is a [bucket.Bucket] that counts its traffic. The zero value is empty.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // strayAge is the age at which a file that no state names is deleted. A younger one may

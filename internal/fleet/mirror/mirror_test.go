@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/shardtest"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard/shardtest"
 )
 
 // mirrorOf returns an empty mirror of one shard, with a report and a failure named bug.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

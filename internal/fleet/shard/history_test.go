@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/shardtest"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard/shardtest"
 )
 
 var histories = flag.Int("histories", 100, "play `N` random histories of a fleet")

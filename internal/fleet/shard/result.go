@@ -11,8 +11,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // Readers is how many requests a reader of the store sends at once.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket/buckettest"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/buckettest"
 )
 
 var testTarget = Target{"example.com/m", "FuzzX"}

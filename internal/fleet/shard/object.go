@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -11,9 +11,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/bucket/buckettest"
-	"github.com/ijongo/ijongo/internal/bucket/s3test"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/buckettest"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
 )
 
 func open(t *testing.T, url string) bucket.Bucket {

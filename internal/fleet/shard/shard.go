@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // The defaults and bounds of Config.

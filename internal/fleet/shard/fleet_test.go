@@ -13,9 +13,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
-	"github.com/ijongo/ijongo/internal/shard"
-	"github.com/ijongo/ijongo/internal/shard/shardtest"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/fleet/shard/shardtest"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

@@ -9,8 +9,8 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket/buckettest"
-	"github.com/ijongo/ijongo/internal/shard"
+	"github.com/ijongo/ijongo/internal/fleet/bucket/buckettest"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

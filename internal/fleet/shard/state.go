@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/bucket"
+	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 // A Phase is what a shard is doing, or how it has ended.
