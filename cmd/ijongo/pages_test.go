@@ -155,9 +155,10 @@ func TestExcerpts(t *testing.T) {
 		blocks         int
 		examples       []string
 	}{
-		{"servers.md", "go", 3, []string{"register/register_test.go", "hashicorp-raft/server_test.go"}},
-		{"library.md", "go", 3, []string{"small-raft/raft_test.go"}},
-		{"failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
+		{"docs/servers.md", "go", 3, []string{"register/register_test.go", "hashicorp-raft/server_test.go"}},
+		{"docs/library.md", "go", 3, []string{"small-raft/raft_test.go"}},
+		{"docs/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
+		{"README.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {
@@ -167,7 +168,7 @@ func TestExcerpts(t *testing.T) {
 			}
 			source.Write(data)
 		}
-		blocks := strings.Split(pages(t)["docs/"+c.page], "```"+c.language+"\n")[1:]
+		blocks := strings.Split(pages(t)[c.page], "```"+c.language+"\n")[1:]
 		for _, block := range blocks {
 			if block, _, _ = strings.Cut(block, "```"); !strings.Contains(source.String(), block) {
 				t.Errorf("%s: not in %s:\n%s", c.page, strings.Join(c.examples, " or "), block)
