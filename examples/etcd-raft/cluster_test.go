@@ -288,10 +288,10 @@ func (c *cluster) appliedFirst(e *pb.Entry) {
 // fail reports a violated oracle. Only the first of a run counts.
 func (c *cluster) fail(oracle, format string, args ...any) { c.failIn(oracle, "", format, args...) }
 
-// failIn is fail for an oracle that can be violated in several ways. The way names what
-// was done. It leaves out roles, configuration and history, because the same fault
+// failIn is fail for an oracle whose violation can have several causes. The cause is what
+// was done. It leaves out roles, configuration and history, because the same bug
 // shows in most of them.
-func (c *cluster) failIn(oracle, way, format string, args ...any) {
+func (c *cluster) failIn(oracle, cause, format string, args ...any) {
 	if !invariants && strings.HasPrefix(oracle, invariant) {
 		return
 	}
@@ -303,7 +303,7 @@ func (c *cluster) failIn(oracle, way, format string, args ...any) {
 		}
 	}
 	if c.violation == nil {
-		c.violation = &sim.Violation{Oracle: oracle, State: way, Detail: fmt.Sprintf(format, args...)}
+		c.violation = &sim.Violation{Oracle: oracle, State: cause, Detail: fmt.Sprintf(format, args...)}
 	}
 }
 

@@ -73,7 +73,7 @@ func (c *cluster) deaf(l, n *node) bool {
 
 // checkAnswered checks that a leader has answered all reads that it received as leader.
 // Raft may lose them if the leader is the only member, and a leader that reaches no
-// quorum waits for ever.
+// quorum waits forever.
 func (c *cluster) checkAnswered(l *node) {
 	reached := set(0)
 	for i := range c.nodes {

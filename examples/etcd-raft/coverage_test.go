@@ -74,7 +74,7 @@ func TestFeaturesSaturate(t *testing.T) {
 			if c.Play(format.Event(data, i)) != nil {
 				break
 			}
-			for f, v := range c.state.held {
+			for f, v := range c.state.reported {
 				seen[f][v] = true
 			}
 		}

@@ -14,7 +14,7 @@ import (
 
 var (
 	schedules = flag.Int("schedules", 400, "random schedules of TestRulesHold")
-	inputsOf  = flag.String("campaign", "", "folder of a campaign with inputs for TestRulesHold")
+	inputsOf  = flag.String("campaign", "", "directory of a campaign with inputs for TestRulesHold")
 )
 
 // rareBins are those of points for which 400 schedules are too few.

@@ -207,7 +207,7 @@ func (c *cluster) spreadBin(v *view) int {
 	return power(v.maxTerm-v.minTerm, 4)
 }
 
-// votesBin is for how many nodes somebody voted in the newest term.
+// votesBin is for how many nodes a vote was cast in the newest term.
 func (c *cluster) votesBin(v *view) int { return min(v.candidates.size(), 3) }
 
 const (
@@ -365,7 +365,7 @@ func (c *cluster) readsBin(v *view) int {
 
 const (
 	believeNobody = iota
-	believeGhost  // somebody, and no leader
+	believeGhost  // a node that does not lead
 	believedByMinority
 	believedByQuorum
 	believedByAll

@@ -53,7 +53,7 @@ var (
 
 // A situation is what features and covergroups remember between events.
 type situation struct {
-	held     [numFeatures]int // value plus one that was reported last
+	reported [numFeatures]int // value plus one that was reported last
 	view     view
 	restored int
 	added    set     // members that the change being applied adds
@@ -77,8 +77,8 @@ func (c *cluster) observe() {
 	s := &c.state
 	c.look(&s.view)
 	for i := range features {
-		if v := features[i].value(c, &s.view) + 1; v != s.held[i] {
-			s.held[i] = v
+		if v := features[i].value(c, &s.view) + 1; v != s.reported[i] {
+			s.reported[i] = v
 			ijon.Set(featureIDs[i], ijon.HashUint(ijon.Hash, uint64(v)))
 		}
 	}

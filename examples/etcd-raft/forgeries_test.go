@@ -24,7 +24,7 @@ var invariantForgeries = []forgery{
 		}
 		l.inspect(&raft.Ready{HardState: hard(term, 1, next)})
 	}},
-	{vouchedFor, "a follower commits more than it was told", func(c *cluster) {
+	{commitAnnounced, "a follower commits more than it was told", func(c *cluster) {
 		n := &c.nodes[1]
 		n.inspect(&raft.Ready{HardState: hard(n.hard.GetTerm(), n.hard.GetVote(), n.log.last()+1)})
 	}},

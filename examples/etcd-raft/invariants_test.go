@@ -13,7 +13,7 @@ import (
 const (
 	invariant         = "invariant: "
 	committedOnQuorum = invariant + "a leader commits what a quorum has on disk, and entries of its term"
-	vouchedFor        = invariant + "a follower commits what a leader has vouched for"
+	commitAnnounced   = invariant + "a follower commits what a leader has announced"
 	electedByQuorum   = invariant + "a leader has the votes of a quorum, and a candidate its pre-votes"
 	campaignRules     = invariant + "who campaigns is a voter, follows nobody, and has applied every change"
 	dueVote           = invariant + "a vote that is due is granted"
@@ -26,11 +26,11 @@ const (
 
 // seen is what the invariants remember of a node while it is up.
 type seen struct {
-	commit  uint64 // commit index that is known to be in order
-	vouched uint64 // the highest that a message allows a follower
-	due     set    // candidates to whom a vote is due in the next Ready
-	granted set    // who has granted a pre-vote in this round of them
-	fresh   set    // who has since the last Ready
+	commit    uint64 // commit index that is known to be in order
+	announced uint64 // the highest that a message allows a follower
+	due       set    // candidates to whom a vote is due in the next Ready
+	granted   set    // who has granted a pre-vote in this round of them
+	fresh     set    // who has since the last Ready
 }
 
 // expect notes what a message that is about to be delivered asks of the node,
@@ -47,15 +47,15 @@ func (n *node) expect(m *pb.Message) {
 			n.seen.fresh |= single(m.GetFrom())
 		}
 	case pb.MsgApp:
-		n.vouch(min(m.GetCommit(), m.GetIndex()+uint64(len(m.GetEntries()))))
+		n.announce(min(m.GetCommit(), m.GetIndex()+uint64(len(m.GetEntries()))))
 	case pb.MsgHeartbeat:
-		n.vouch(m.GetCommit())
+		n.announce(m.GetCommit())
 	case pb.MsgSnap:
-		n.vouch(m.GetSnapshot().GetMetadata().GetIndex())
+		n.announce(m.GetSnapshot().GetMetadata().GetIndex())
 	}
 }
 
-func (n *node) vouch(commit uint64) { n.seen.vouched = max(n.seen.vouched, commit) }
+func (n *node) announce(commit uint64) { n.seen.announced = max(n.seen.announced, commit) }
 
 // owesVote reports whether the node must grant a vote. It knows that only while
 // no Ready waits, and does not see the clock of a lease.
@@ -92,8 +92,8 @@ func (n *node) inspect(rd *raft.Ready) {
 		n.checkQuorum(term, commit)
 		n.checkProposed(term, rd.Entries)
 	}
-	if role != raft.StateLeader && n.role != raft.StateLeader && commit > max(n.seen.commit, n.seen.vouched) {
-		n.c.fail(vouchedFor, "node %d commits entry %d; the last that a leader has vouched for is %d: %v", n.id, commit, n.seen.vouched, n)
+	if role != raft.StateLeader && n.role != raft.StateLeader && commit > max(n.seen.commit, n.seen.announced) {
+		n.c.fail(commitAnnounced, "node %d commits entry %d; the last that a leader has announced is %d: %v", n.id, commit, n.seen.announced, n)
 	}
 	n.seen.commit = commit
 	for _, m := range rd.Messages {
@@ -266,7 +266,7 @@ func (n *node) checkProgressState(id uint64, pr *tracker.Progress) {
 // while the peer is probed, of another than the last probe.
 //
 // That Next is PendingSnapshot+1 in StateSnapshot, as the field's comment has
-// it, does not hold: a late rejection of that very index moves Next to it.
+// it, does not hold: a delayed rejection of that very index moves Next to it.
 func (n *node) stepRejection(m *pb.Message) {
 	before := n.progress(m.GetFrom())
 	_ = n.raw.Step(m) // an error only means that it was refused

@@ -33,7 +33,7 @@ func (c *cluster) Settle() *sim.Violation {
 		if !n.up() {
 			n.start()
 		}
-		n.threads.held = 0
+		n.threads.stalled = 0
 	}
 	c.drainAll()
 	g := &goal{}
@@ -188,7 +188,7 @@ func (c *cluster) operate(tick int) {
 }
 
 // reportSnapshots reports outstanding snapshots to the leader as failed. Without a report
-// of the transport, raft waits for ever.
+// of the transport, raft waits forever.
 func (c *cluster) reportSnapshots(l *node) {
 	l.snapshotting = false
 	l.checkProgress()
@@ -229,7 +229,7 @@ func (c *cluster) electable(n *node) bool {
 	}
 	// Without CheckQuorum and PreVote, raft does not answer a leader of an
 	// older term. If a quorum is in newer ones and nobody there campaigns
-	// against it, the leader is never told and leads for ever.
+	// against it, the leader is never told and leads forever.
 	deaf := n.role == raft.StateLeader && !c.conf.raft.CheckQuorum && !c.conf.raft.PreVote
 	granted := set(0)
 	for i := range c.nodes {
@@ -242,7 +242,7 @@ func (c *cluster) electable(n *node) bool {
 }
 
 // follows reports whether a node has a leader that keeps it from campaigning: one
-// that no node in a newer term answers leads for ever, whether it has a quorum
+// that no node in a newer term answers leads forever, whether it has a quorum
 // or not.
 func (c *cluster) follows(n *node) bool {
 	if n.role == raft.StateLeader || n.lead == raft.None || c.conf.raft.CheckQuorum || c.conf.raft.PreVote {

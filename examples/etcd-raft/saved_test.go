@@ -71,7 +71,7 @@ func (w *witness) hash() uint64 {
 	for _, v := range [...]uint64{uint64(c.known), c.proposals, c.applied, uint64(c.epochs), uint64(c.history.answered)} {
 		h = ijon.HashUint(h, v)
 	}
-	for _, v := range c.state.held {
+	for _, v := range c.state.reported {
 		h = ijon.HashUint(h, uint64(v))
 	}
 	for _, v := range c.state.bins {

@@ -9,7 +9,7 @@ import (
 
 // threads are the two storage threads of a node with AsyncStorageWrites: one
 // writes to the disk, the other applies entries to the application. Each handles its
-// messages in order, or none while it is held. Their answers to the node may be held as
+// messages in order, or none while it is stalled. Their answers to the node may be stalled as
 // well. The node's hard and log are then what raft has handed out, and the fields here
 // are what is on disk.
 type threads struct {
@@ -19,14 +19,14 @@ type threads struct {
 	appends  []*pb.Message
 	applies  []*pb.Message
 	answers  []*pb.Message
-	held     byte
+	stalled  byte
 	restored uint64 // entries up to here came, or will come, with a snapshot
 }
 
 const (
-	heldAppends = 1 << iota
-	heldApplies
-	heldAnswers
+	stalledAppends = 1 << iota
+	stalledApplies
+	stalledAnswers
 )
 
 func (t *threads) format(n *node) {
@@ -37,7 +37,7 @@ func (t *threads) format(n *node) {
 
 func (t *threads) start(n *node) {
 	t.appends, t.applies, t.answers = t.appends[:0], t.applies[:0], t.answers[:0]
-	t.held, t.restored = 0, 0
+	t.stalled, t.restored = 0, 0
 }
 
 // crash forgets what the threads have not done; n.hard is on disk already.
@@ -100,15 +100,15 @@ func (n *node) dispatch(msgs []*pb.Message) {
 }
 
 // work delivers an answer or has a thread do one message, unless they are
-// held, and reports whether there was any.
+// stalled, and reports whether there was any.
 func (n *node) work() bool {
 	t := &n.threads
 	switch {
-	case len(t.answers) > 0 && t.held&heldAnswers == 0:
+	case len(t.answers) > 0 && t.stalled&stalledAnswers == 0:
 		_ = n.raw.Step(pop(&t.answers)) // an error only means that it was refused
-	case len(t.appends) > 0 && t.held&heldAppends == 0:
+	case len(t.appends) > 0 && t.stalled&stalledAppends == 0:
 		n.respond(n.writeNext())
-	case len(t.applies) > 0 && t.held&heldApplies == 0:
+	case len(t.applies) > 0 && t.stalled&stalledApplies == 0:
 		n.applyNext()
 	default:
 		return false
@@ -230,10 +230,10 @@ func (c *cluster) storage(e sim.Event) {
 
 // What a storage event does.
 const (
-	holdAppends = iota
-	holdApplies
-	holdAnswers
-	holdBoth
+	stallAppends = iota
+	stallApplies
+	stallAnswers
+	stallBoth
 	appendOne
 	applyOne
 	appendAll
@@ -241,29 +241,29 @@ const (
 )
 
 var storageNames = [...]string{
-	holdAppends: "stops writing",
-	holdApplies: "stops applying",
-	holdAnswers: "is not told what is written",
-	holdBoth:    "stops writing and applying",
-	appendOne:   "writes once",
-	applyOne:    "applies once",
-	appendAll:   "writes everything",
-	release:     "writes and applies again",
+	stallAppends: "stops writing",
+	stallApplies: "stops applying",
+	stallAnswers: "is not told what is written",
+	stallBoth:    "stops writing and applying",
+	appendOne:    "writes once",
+	applyOne:     "applies once",
+	appendAll:    "writes everything",
+	release:      "writes and applies again",
 }
 
 func (n *node) storage(what byte) {
 	t := &n.threads
 	switch what {
-	case holdAppends:
-		t.held |= heldAppends
-	case holdApplies:
-		t.held |= heldApplies
-	case holdAnswers:
-		t.held |= heldAnswers
-	case holdBoth:
-		t.held |= heldAppends | heldApplies
+	case stallAppends:
+		t.stalled |= stalledAppends
+	case stallApplies:
+		t.stalled |= stalledApplies
+	case stallAnswers:
+		t.stalled |= stalledAnswers
+	case stallBoth:
+		t.stalled |= stalledAppends | stalledApplies
 	case release:
-		t.held = 0
+		t.stalled = 0
 	}
 	// A Ready may have a snapshot, after which entries are not applied.
 	for n.raw.HasReady() && what >= appendOne && n.c.violation == nil {

@@ -12,7 +12,7 @@ type view struct {
 	minTerm, maxTerm     uint64
 	minCommit, maxCommit uint64
 	tail                 uint64 // longest uncommitted one on a node that does not lead
-	believed             set    // nodes that somebody follows
+	believed             set    // nodes that have a follower
 	ignorant             int    // nodes that know of no leader
 	candidates           set    // who has votes in the newest term
 	votes                int    // cast in it

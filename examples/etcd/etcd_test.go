@@ -23,7 +23,7 @@ import (
 var members = []string{"a", "b", "c"}
 
 // Short timeouts, short logs and frequent snapshots make much happen in a short run.
-var hasty = append(short, "heartbeat-interval: 20", "election-timeout: 200")
+var fast = append(short, "heartbeat-interval: 20", "election-timeout: 200")
 
 const often = "snapshot-count: 15"
 
@@ -35,7 +35,7 @@ func describe(c *cluster.Cluster, clients int, settings ...string) *store {
 	c.Startup = 2300 * time.Millisecond // each asks two others, which do not answer yet, for a second
 	c.Recovery = time.Minute            // after 30 s a member notices that another has lost its power while it got a snapshot
 	for _, name := range members {
-		c.Machine(name, func() { serve(name, members, append(settings, hasty...)...) })
+		c.Machine(name, func() { serve(name, members, append(settings, fast...)...) })
 	}
 	s := &store{Cluster: c, History: history.New(1, c.Violated), compacted: 2, keeps: rand.IntN(4) == 0, leases: map[string]time.Time{}}
 	s.etcd = sync.OnceValue(func() *clientv3.Client { return connect(members...) })
@@ -223,7 +223,7 @@ func valueOf(r *clientv3.GetResponse) string {
 	return string(r.Kvs[0].Value)
 }
 
-// swap is a transaction. Unless somebody was faster it writes two keys, and reads an old value.
+// swap is a transaction. Unless another client was faster it writes two keys, and reads an old value.
 func (s *store) swap(ctx context.Context, key, value string) {
 	old := s.get(ctx, key)
 	if old == "" {
@@ -258,7 +258,7 @@ func (s *store) lease(ctx context.Context, key, value string) {
 		return
 	}
 	delete(s.leases, key)
-	go s.etcd().KeepAliveOnce(ctx, lease.ID) // somebody else still wants it
+	go s.etcd().KeepAliveOnce(ctx, lease.ID) // another client still wants it
 	if _, err := s.etcd().Revoke(ctx, lease.ID); err == nil {
 		fmt.Println("the lease of", key, "is revoked")
 		if _, err := s.etcd().KeepAliveOnce(ctx, lease.ID); err == nil {

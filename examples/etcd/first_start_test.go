@@ -16,7 +16,7 @@ import (
 
 // TestKilledAtFirstStart shows in plain Go what FuzzAlone finds. A member begins with an empty log,
 // and then writes into it who the members are. If it is killed between the two, it finds a log at
-// the next start, takes the members from there, and has none: it waits for ever. If this fails,
+// the next start, takes the members from there, and has none: it waits forever. If this fails,
 // etcd was fixed.
 func TestKilledAtFirstStart(t *testing.T) {
 	c := embed.NewConfig()

@@ -48,7 +48,7 @@ func visit() {
 		if isNew {
 			again(nil, func(ctx context.Context) error { return join(ctx, etcd) })
 		}
-		file := configure(guest, append(members, guest), append(hasty, often, slowLeases, "initial-cluster-state: existing")...)
+		file := configure(guest, append(members, guest), append(fast, often, slowLeases, "initial-cluster-state: existing")...)
 		settings, err := embed.ConfigFromFile(file)
 		if err != nil {
 			log.Fatal(err)

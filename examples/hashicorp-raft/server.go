@@ -180,9 +180,9 @@ func (s *Server) makeLog(name string, snapshots raft.SnapshotStore, transport ra
 	if err := os.Rename(name+".new", name); err != nil {
 		return err
 	}
-	folder, err := os.Open(s.Folder)
+	dir, err := os.Open(s.Folder)
 	if err != nil {
 		return err
 	}
-	return errors.Join(folder.Sync(), folder.Close())
+	return errors.Join(dir.Sync(), dir.Close())
 }

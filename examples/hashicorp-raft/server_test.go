@@ -108,7 +108,7 @@ func serve(name string) {
 
 // work is what clients have done.
 type work struct {
-	written []string // keys that were written once: they are there for ever, also if a request is late or comes twice
+	written []string // keys that were written once: they are there forever, also if a request is delayed or comes twice
 }
 
 // writer returns a client that writes. It stays with a server as long as that answers.

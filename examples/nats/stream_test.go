@@ -47,14 +47,14 @@ type stream struct {
 	published int
 	last      uint64            // the highest sequence number that was acknowledged
 	acked     map[uint64]string // what was acknowledged, by sequence number
-	doomed    map[uint64]bool   // somebody has tried to delete it
+	deleting  map[uint64]bool   // a client has tried to delete it
 	gone      map[uint64]bool   // and that was acknowledged
 	has       string            // the messages of the last server that was asked
 }
 
 func newStream(c *cluster.Cluster, config nats.StreamConfig, servers ...string) *stream {
 	config.Name, config.Subjects, config.Replicas = "orders", []string{"orders"}, len(servers)
-	return &stream{Cluster: c, config: config, servers: servers, acked: map[uint64]string{}, doomed: map[uint64]bool{}, gone: map[uint64]bool{}}
+	return &stream{Cluster: c, config: config, servers: servers, acked: map[uint64]string{}, deleting: map[uint64]bool{}, gone: map[uint64]bool{}}
 }
 
 // ready connects and makes the stream, which takes some time after the servers have begun.
@@ -120,7 +120,7 @@ func (s *stream) publish(text string) error {
 }
 
 func (s *stream) delete(n uint64) {
-	s.doomed[n] = true
+	s.deleting[n] = true
 	remove := s.js.DeleteMsg
 	if rand.IntN(2) == 0 {
 		remove = s.js.SecureDeleteMsg // which writes over the message
@@ -134,7 +134,7 @@ func (s *stream) delete(n uint64) {
 // purge deletes all messages before one.
 func (s *stream) purge(before uint64) {
 	for n := uint64(1); n < before; n++ {
-		s.doomed[n] = true
+		s.deleting[n] = true
 	}
 	if s.js.PurgeStream("orders", &nats.StreamPurgeRequest{Sequence: before}) == nil {
 		fmt.Printf("messages before %d are deleted\n", before)
@@ -192,7 +192,7 @@ func (s *stream) same(info *nats.StreamInfo) error {
 
 func (s *stream) complete(info *nats.StreamInfo) error {
 	for n, text := range s.acked {
-		if s.doomed[n] || s.config.MaxMsgs > 0 && n+uint64(s.config.MaxMsgs) <= info.State.LastSeq {
+		if s.deleting[n] || s.config.MaxMsgs > 0 && n+uint64(s.config.MaxMsgs) <= info.State.LastSeq {
 			continue // it may be deleted, or it went for a new one
 		}
 		m, err := s.js.GetMsg("orders", n)

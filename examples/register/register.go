@@ -157,11 +157,11 @@ func save(name, text string) error {
 	if err := os.Rename(name+".new", name); err != nil {
 		return err
 	}
-	folder, err := os.Open(".")
+	dir, err := os.Open(".")
 	if err != nil {
 		return err
 	}
-	return errors.Join(folder.Sync(), folder.Close())
+	return errors.Join(dir.Sync(), dir.Close())
 }
 
 var client = http.Client{Timeout: time.Second}
