@@ -148,16 +148,25 @@ func (t *transcript) missedStep(values *valueLog) *wire.Mistake {
 		if holder.Kind != scenario.Holder {
 			holder = step.Other
 		}
-		return mistake(holder.Pos.Errorf("no machine had %v within %v%s", holder.State, waited, values.instead(holder.State)))
+		return mistake(t.scenario, holder.Pos.Errorf("no machine had %v within %v%s", holder.State, waited, values.instead(holder.State)))
 	}
 	if r.Count > 0 {
-		return mistake(step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
+		return mistake(t.scenario, step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
 	}
-	return mistake(step.When.Pos.Errorf("the trigger %q never came within %v%s%s", step.When, waited, values.instead(step.When.State), values.instead(step.When.On.State)))
+	return mistake(t.scenario, step.When.Pos.Errorf("the trigger %q never came within %v%s%s", step.When, waited, values.instead(step.When.State), values.instead(step.When.On.State)))
 }
 
-func mistake(e *scenario.Error) *wire.Mistake {
-	return &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg}
+// mistake returns an error in s with its step. s is nil if it could not be parsed.
+func mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
+	m := &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg, Step: -1}
+	for i := 0; s != nil && i < len(s.Steps) && s.Steps[i].Pos.Line <= e.Line; i++ {
+		for part, pos := range s.Steps[i].Positions() {
+			if pos == e.Pos || part == 0 && pos.Line == e.Line {
+				m.Step, m.Part = i, part
+			}
+		}
+	}
+	return m
 }
 
 // inOrder sorts records by time. Those of one instant keep their order.

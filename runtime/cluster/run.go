@@ -82,7 +82,7 @@ func (c *Cluster) prepare(input []byte) (*job, *scenario.Error) {
 	if j.written {
 		var err error
 		if j.scenario, err = scenario.Parse(input); errors.As(err, &mistake) {
-			return nil, mistake
+			return j, mistake
 		}
 	} else {
 		s := c.read(input)
@@ -99,7 +99,7 @@ func (r *runner) play(input []byte) (*violation, error) {
 	fuzz.Report(played)
 	j, refused := r.prepare(input)
 	if refused != nil {
-		played.Refused = mistake(refused)
+		played.Refused = mistake(j.scenario, refused)
 		return nil, nil
 	}
 	j.watch.Census = fuzz.Census()

@@ -173,6 +173,16 @@ func Machines(names ...string) Target { return Target{Kind: Named, Names: names}
 // A Pos is a place in the text of a scenario. It is zero in one that was not parsed.
 type Pos struct{ Line, Col int }
 
+// Positions returns those of the step and of its parts, in an order that does not depend on how
+// the step is written.
+func (s Step) Positions() []Pos {
+	all := []Pos{s.Pos, s.Target.Pos, s.Target.State.Pos, s.Other.Pos, s.Other.State.Pos}
+	if t := s.When; t != nil {
+		all = append(all, t.Pos, t.On.Pos, t.On.State.Pos)
+	}
+	return all
+}
+
 // An Error is a mistake in a scenario.
 type Error struct {
 	Pos

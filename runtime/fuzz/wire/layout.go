@@ -16,6 +16,10 @@ type Layout struct {
 	Scenarios bool `json:",omitempty"` // see ijon.Layout
 }
 
+// IsCluster reports whether the target is a simulated cluster, as its harness has declared with
+// Scenarios. No other field implies that.
+func (l *Layout) IsCluster() bool { return l.Scenarios }
+
 // Nodes is the number of nodes in a run, as one byte of its header says.
 type Nodes struct {
 	At int   // of the byte

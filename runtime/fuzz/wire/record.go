@@ -41,8 +41,12 @@ type Idle struct {
 
 // A Mistake is a place in a scenario, and what is wrong there.
 type Mistake struct {
-	Line, Col int
+	Line, Col int // in the text that was played
 	Text      string
+
+	// Step counts from 0, and is -1 outside the steps. Part is an index into its Positions.
+	// They locate the mistake in any text of the same scenario.
+	Step, Part int
 }
 
 // A Record is one thing that happened in a simulated cluster.
