@@ -1,0 +1,138 @@
+package cluster
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Stored schedules have to mean for ever what they meant, so the golden file has no -update.
+const goldenFile = "testdata/schedules.golden"
+
+// storedEvents is how many kinds of event stored schedules select from.
+const storedEvents = 22
+
+type shape struct {
+	machines, mostDown, versions int
+	startup                      time.Duration
+	withoutOne, aimed            bool
+}
+
+var shapes = []shape{
+	{machines: 1},
+	{machines: 2, versions: 2, aimed: true},
+	{machines: 3},
+	{machines: 3, versions: 3, withoutOne: true, startup: time.Second},
+	{machines: 3, versions: 2, mostDown: 1, aimed: true},
+	{machines: 5, mostDown: 2, withoutOne: true, aimed: true},
+	{machines: 16, versions: 2, mostDown: 5},
+}
+
+var masks = []Faults{
+	DefaultFaults, everything, (^Disk).meant(), Upgrade | Downgrade,
+	Kill, Power, Pause, Cut, Slow, Disk, Clock, Stop, Join, Wipe, Corrupt, Upgrade, Downgrade,
+}
+
+func (s shape) cluster(faults Faults) *Cluster {
+	c := &Cluster{Faults: faults, MostDown: s.mostDown, Startup: s.startup}
+	for i := 0; i < s.machines; i++ {
+		m := machine{name: string(rune('a' + i))}
+		for v := 0; v < s.versions && i != 1; v++ { // b has none
+			m.versions = append(m.versions, fmt.Sprint("example.com/kv@v", v))
+			c.upgrades = append(c.upgrades, variable{})
+		}
+		c.machines = append(c.machines, m)
+	}
+	if s.withoutOne {
+		c.without = []check{{}}
+	}
+	return c
+}
+
+func (s shape) convert(faults Faults, input []byte) *scenario.Scenario {
+	c := s.cluster(faults)
+	return c.convert(c.read(input), s.aimed)
+}
+
+// noise returns n bytes that depend on nothing but the seed.
+func noise(seed, n int) []byte {
+	var all []byte
+	var counter [16]byte
+	binary.LittleEndian.PutUint64(counter[:], uint64(seed))
+	for i := 0; len(all) < n; i++ {
+		binary.LittleEndian.PutUint64(counter[8:], uint64(i))
+		sum := sha256.Sum256(counter[:])
+		all = append(all, sum[:]...)
+	}
+	return all[:n]
+}
+
+// stored returns an input like those that the search stores: each kind is a position.
+func stored(seed, size int) []byte {
+	input := noise(seed, size)
+	for at := 11; at < size; at += 6 {
+		input[at] %= storedEvents
+	}
+	return input
+}
+
+// inputSizes include inputs that end in the header or in a record, and one that is too long.
+var inputSizes = []int{0, 5, 11, 17, 20, 41, 161, 161, 611, 2500}
+
+// golden returns a step of each kind of event in words, and a digest of 60 inputs for each shape
+// and mask. It counts the verbs in these.
+func golden(verbs map[scenario.Verb]int) []byte {
+	var b bytes.Buffer
+	for kind := 0; kind < storedEvents; kind++ {
+		for seed := 0; seed < 3; seed++ {
+			input := noise(100*kind+seed, 17)
+			input[11] = byte(kind)
+			fmt.Fprintf(&b, "%x %v\n", input, shapes[3].convert(everything, input).Steps[0])
+		}
+	}
+	for _, s := range shapes {
+		for _, mask := range masks {
+			h := sha256.New()
+			for seed := 0; seed < 6*len(inputSizes); seed++ {
+				converted := s.convert(mask, stored(seed, inputSizes[seed%len(inputSizes)]))
+				h.Write(converted.Format())
+				for _, step := range converted.Steps {
+					fmt.Fprintln(h, int64(step.For), int64(step.By)) // the text of some verbs leaves them out
+					verbs[step.Verb]++
+				}
+			}
+			fmt.Fprintf(&b, "%v %04x %x\n", s, uint16(mask), h.Sum(nil)[:8])
+		}
+	}
+	return b.Bytes()
+}
+
+func TestGolden(t *testing.T) {
+	verbs := map[scenario.Verb]int{}
+	got := strings.Split(string(golden(verbs)), "\n")
+	text, err := os.ReadFile(goldenFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := strings.Split(string(text), "\n")
+	if len(got) != len(want) {
+		t.Fatalf("%d lines, and %s has %d", len(got), goldenFile, len(want))
+	}
+	for i := range want {
+		if got[i] != want[i] {
+			t.Errorf("%s:%d:\ngot  %s\nwant %s", goldenFile, i+1, got[i], want[i])
+		}
+	}
+	for verb := scenario.Wait; verb <= scenario.SlowDisk; verb++ {
+		if verbs[verb] == 0 && verb != scenario.Start {
+			t.Errorf("no input has the verb %v", verb)
+		}
+	}
+}
