@@ -8,7 +8,7 @@ import (
 // TestCarry: a fault touches the messages on its link, one way and while it lasts.
 func TestCarry(t *testing.T) {
 	c := three()
-	cut, slow := input("cut", 0, 2, 0, 32), input("slow", 1, 96, 0, 32) // a -> c and from b, for 1ms
+	cut, slow := steps("at 0s: block a to c for 1ms"), steps("at 0s: slow b to a b c by 28ms for 1ms")
 	for _, test := range []struct {
 		input    []byte
 		from, to string

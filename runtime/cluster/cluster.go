@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -235,7 +236,7 @@ func newCluster(describe func(c *Cluster)) (*Cluster, error) {
 }
 
 const (
-	maxMachines = 16 // a schedule picks them by a bit
+	maxMachines = schedule.MaxMachines
 	maxName     = abi.NameSize - 1
 )
 

@@ -9,15 +9,13 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// What a scenario may leave out.
-const (
-	defaultThink    = 16 * time.Millisecond
-	defaultDeadline = 10 * time.Second // of a stop
-	upgradeDeadline = time.Second
-)
+// defaultThink is for a scenario that has no think time.
+const defaultThink = 16 * time.Millisecond
 
 // A compiler looks up the names of a scenario in the harness and the program. It keeps the
 // first error.
@@ -34,7 +32,7 @@ func (c *Cluster) compile(s *scenario.Scenario) (*script, *scenario.Error) {
 	k := &compiler{Cluster: c, names: c.roster(), out: new(script)}
 	k.out.settings = settings{
 		seed: s.Seed, watch: abi.Watch{Visits: s.Watch, Values: s.Watch},
-		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+leastTime), timeout: or(s.Timeout, scenario.DefaultTimeout),
+		think: or(s.Think, defaultThink), until: or(s.Until, c.Startup+schedule.LeastTime), timeout: or(s.Timeout, scenario.DefaultTimeout),
 	}
 	k.steps(s.Steps, 0)
 	k.checkRoom(s.Steps)
@@ -110,7 +108,11 @@ func (k *compiler) step(out *step, s *scenario.Step) {
 }
 
 func (k *compiler) action(out *step, a *scenario.Action, at scenario.Pos) {
-	out.verb, out.lasts, out.amount = a.Verb, a.For, int64(a.By)
+	m := &fault.Moves[a.Verb]
+	out.verb, out.lasts, out.amount = a.Verb, a.For, int64(or(a.By, m.Deadline))
+	if m.Unit == fault.Share {
+		out.amount = int64(a.Loss)
+	}
 	if a.Other.Kind == scenario.None {
 		out.target = k.servers(a.Target)
 	} else {
@@ -119,19 +121,14 @@ func (k *compiler) action(out *step, a *scenario.Action, at scenario.Pos) {
 	if copy(out.name[:], a.Name) < len(a.Name) {
 		k.fail(at, "%.20q… is too long (write at most %d bytes)", a.Name, maxText)
 	}
-	switch a.Verb {
-	case scenario.Drop:
-		out.amount = int64(a.Loss)
-	case scenario.Stop:
-		out.amount = int64(or(a.By, defaultDeadline))
-	case scenario.Corrupt:
+	switch m.Name {
+	case fault.FilePattern:
 		if _, err := path.Match(a.Name, ""); err != nil {
 			k.fail(at, "file %q: %v (write a pattern such as *.wal)", a.Name, err)
 		}
-	case scenario.Upgrade:
-		out.amount = int64(upgradeDeadline)
+	case fault.Version:
 		k.version(a.Name, out.target, at)
-	case scenario.Do:
+	case fault.Operation:
 		if out.amount = int64(index(k.operationNames, a.Name)); out.amount < 0 {
 			k.fail(at, "no operation %q (%s; Cluster.Operation adds one)", a.Name, choices(a.Name, "the harness has", k.operationNames))
 		}

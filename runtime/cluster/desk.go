@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -15,7 +16,7 @@ import (
 // the run, while that is paused, and after it.
 type desk struct {
 	status  status
-	lookout steer.Lookout
+	monitor steer.Monitor
 	entries ijon.Entries
 	values  valueLog
 	script  script
@@ -25,15 +26,12 @@ type desk struct {
 type status struct {
 	acted [scenario.MaxSteps]time.Duration // when each step has, or 0
 
-	step      int           // whose cue is awaited, or has come; the script's length after the last
-	due       time.Duration // the time of that step, if it has one
-	triggered bool          // the cue was a trigger, and it has come
-	it        int           // the machine of the latest trigger
-	trigger   abi.Trigger   // which that was
+	step      int         // whose cue is awaited, or has come; the script's length after the last
+	triggered bool        // the cue was a trigger, and it has come
+	it        int         // the machine of the latest trigger
+	trigger   abi.Trigger // which that was
 
-	down     set  // the machines that do no work, or soon will not
-	lost     bool // one stays down for WithoutOne
-	versions [1 + maxMachines]int
+	schedule.State
 	violator set // machines that are ending because an annotation does not hold
 }
 
@@ -59,7 +57,7 @@ func headOf(plan *abi.Plan) *abi.Head {
 // sparse file than it needs.
 func (d *desk) load(s *script) {
 	d.status, d.values.used = status{}, 0
-	d.lookout.Reset()
+	d.monitor.Reset()
 	d.script.settings, d.script.length = s.settings, s.length
 	copy(d.script.steps[:], s.steps[:s.length])
 	d.forgetEntries()

@@ -37,8 +37,8 @@
 // # The input
 //
 // A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
-// and inject a fault. Random schedules are bytes (schedule.go) and convert to scenarios
-// (convert.go). The steered search writes its scenario while the run goes on. Each step reseeds
+// and inject a fault. Random schedules are bytes, which convert to scenarios
+// (internal/schedule). The steered search writes its scenario while the run goes on. Each step reseeds
 // the cluster, and no machine knows of a fault before its time. So a change late in an input
 // leaves the run before it as it was.
 //

@@ -1,5 +1,10 @@
 package cluster
 
+import (
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+)
+
 // Faults is a set of kinds of fault.
 //
 // A complement, such as ^Disk, selects among Kill, Power, Pause, Cut, Slow, Disk and Clock, and
@@ -11,21 +16,21 @@ type Faults uint
 
 // The kinds of fault.
 const (
-	Kill      Faults = 1 << iota // a process ends, at any time or soon after a rare operation; its files stay
-	Power                        // the same, and what was not synced may be lost
-	Pause                        // a machine, or one of its goroutines, stands still for a while
-	Cut                          // packets are lost, all or some, between some machines, perhaps one way only; connections break
-	Slow                         // packets or disks take longer
-	Disk                         // a disk is full, or fails to write
-	Clock                        // a clock on the wall is wrong; few systems promise anything then
-	Stop                         // a process gets SIGTERM, and is killed if it has not exited by a deadline
-	Join                         // a machine starts later than the others
-	Wipe                         // a process is killed, and starts again with an empty disk
-	Corrupt                      // a process is killed, and a block of one of its files is overwritten
-	Upgrade                      // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
-	Downgrade                    // the same, with the version before
+	Kill      = Faults(fault.Kill)      // a process ends, at any time or soon after a rare operation; its files stay
+	Power     = Faults(fault.Power)     // the same, and what was not synced may be lost
+	Pause     = Faults(fault.Pause)     // a machine, or one of its goroutines, stands still for a while
+	Cut       = Faults(fault.Cut)       // packets are lost, all or some, between some machines, perhaps one way only; connections break
+	Slow      = Faults(fault.Slow)      // packets or disks take longer
+	Disk      = Faults(fault.Disk)      // a disk is full, or fails to write
+	Clock     = Faults(fault.Clock)     // a clock on the wall is wrong; few systems promise anything then
+	Stop      = Faults(fault.Stop)      // a process gets SIGTERM, and is killed if it has not exited by a deadline
+	Join      = Faults(fault.Join)      // a machine starts later than the others
+	Wipe      = Faults(fault.Wipe)      // a process is killed, and starts again with an empty disk
+	Corrupt   = Faults(fault.Corrupt)   // a process is killed, and a block of one of its files is overwritten
+	Upgrade   = Faults(fault.Upgrade)   // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
+	Downgrade = Faults(fault.Downgrade) // the same, with the version before
 
-	everything = 1<<iota - 1
+	everything = Faults(fault.All)
 )
 
 // DefaultFaults are those of a harness that names none.
@@ -45,4 +50,16 @@ func (f Faults) meant() Faults {
 		return f &^ (everything &^ inComplement)
 	}
 	return f
+}
+
+// spec returns what the searches have to know of the cluster.
+func (c *Cluster) spec() *schedule.Spec {
+	s := &schedule.Spec{
+		Machines: c.Machines(), Faults: fault.Class(c.Faults), MostDown: c.MostDown, Startup: c.Startup,
+		WithoutOne: len(c.without) > 0, Aimed: len(aims()) > 0,
+	}
+	for i := range c.machines {
+		s.Versions[i] = c.machines[i].versionNames()
+	}
+	return s
 }

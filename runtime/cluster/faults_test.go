@@ -1,10 +1,6 @@
 package cluster
 
-import (
-	"testing"
-
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-)
+import "testing"
 
 func TestFaultsMeant(t *testing.T) {
 	const first = Kill | Power | Pause | Cut | Slow | Disk | Clock
@@ -32,7 +28,7 @@ func TestFaultsMeant(t *testing.T) {
 		if cluster.defaultFaults != (c.written == 0) {
 			t.Errorf("%b: the default is used: %v", c.written, cluster.defaultFaults)
 		}
-		if cluster.drawKind(mutate.NewRNG(1, 0, 0)) == nil {
+		if cluster.spec().Layout().Kinds[0].Share() == 0 {
 			t.Errorf("%b leaves no kind of event, not even a wait", c.written)
 		}
 	}

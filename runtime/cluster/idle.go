@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
@@ -42,15 +43,12 @@ var idleTexts = [...]string{
 	notDown:    "nothing keeps MACHINES down",
 }
 
-// withAmount has the verbs that do nothing by 0.
-var withAmount = map[scenario.Verb]bool{scenario.Delay: true, scenario.Slow: true, scenario.SlowDisk: true, scenario.Skew: true}
-
 // idleness returns why a step that is about to act on some machines will change nothing. Of a
 // window, a corruption and a disk fault that shows only later.
 func (h *harness) idleness(s *step, at time.Duration, from, to set) idleness {
-	kind := faultKinds[s.verb]
+	move := s.move()
 	switch {
-	case s.amount == 0 && withAmount[s.verb]:
+	case s.amount == 0 && move.By != "":
 		return noAmount
 	case s.cue >= rareWindow || s.verb == scenario.Wait:
 		return acts
@@ -60,7 +58,7 @@ func (h *harness) idleness(s *step, at time.Duration, from, to set) idleness {
 		return noLink
 	case from == 0:
 		return noMachine
-	case s.lasts == 0 && kind != 0 && kind != abi.Disconnect && !traits[kind].crashes:
+	case s.lasts == 0 && move.Kind != 0 && move.Lasts != "" && !move.Has(fault.Crashes):
 		return noDuration
 	}
 	why := acts
@@ -89,19 +87,18 @@ func (h *harness) idleHeal(at time.Duration) idleness {
 func (h *harness) idleOn(m int, s *step, at time.Duration) idleness {
 	l := &h.lives[m]
 	back := later(l.back, h.held(m, at))
-	switch s.verb {
-	case scenario.Start, scenario.Join:
+	switch move := s.move(); {
+	case s.verb == scenario.Start || s.verb == scenario.Join:
 		if back <= at {
 			return notDown
 		}
-	case scenario.Pause, scenario.Skew, scenario.Reset:
-		if !l.up && back > at {
+	case l.up || !move.Has(fault.OnProcess):
+	case move.Has(fault.Crashes):
+		if back >= s.end(at) {
 			return noProcess
 		}
-	case scenario.Kill, scenario.Stop:
-		if !l.up && back >= s.end(at) {
-			return noProcess
-		}
+	case back > at:
+		return noProcess
 	}
 	return acts
 }
@@ -110,21 +107,20 @@ func (h *harness) idleOn(m int, s *step, at time.Duration) idleness {
 // called when the machine starts again.
 func (h *harness) noteIdleDisk(m int) {
 	at := now()
-	h.noteIdle(noProcess, func(f *fault) bool {
-		disk := f.kind == abi.DiskError || f.kind == abi.DiskFull || f.kind == abi.DiskSlow
-		return disk && f.from == only(m) && h.lives[m].ended <= f.at && f.until <= at
+	h.noteIdle(noProcess, func(f *injection) bool {
+		return f.Has(fault.OnDisk) && f.from == only(m) && h.lives[m].ended <= f.at && f.until <= at
 	})
 }
 
 // noteHealedAtOnce records the faults that a heal ends before a packet could have met them.
 func (h *harness) noteHealedAtOnce(at time.Duration) {
-	h.noteIdle(noDuration, func(f *fault) bool {
-		return healable(f) && !traits[f.kind].window && f.until > at && at-f.at < abi.MinLatency
+	h.noteIdle(noDuration, func(f *injection) bool {
+		return healable(f) && !f.window && f.until > at && at-f.at < abi.MinLatency
 	})
 }
 
 // noteIdle records the steps of some faults, each once.
-func (h *harness) noteIdle(why idleness, which func(*fault) bool) {
+func (h *harness) noteIdle(why idleness, which func(*injection) bool) {
 	last := int64(-1) // the harness's own faults have no step
 	for i := range h.faults {
 		if f, number := &h.faults[i], h.shared.Faults[i].Step; number > last && which(f) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
 // A life is where a machine is between its starts and ends.
@@ -28,7 +28,7 @@ type life struct {
 func (h *harness) bootAll() {
 	var joining set
 	for i := range h.script.steps[:h.script.length] {
-		if s := &h.script.steps[i]; s.verb == scenario.Join {
+		if s := &h.script.steps[i]; s.move().Has(fault.AtStart) {
 			joining |= s.target.machines
 		}
 	}
@@ -86,7 +86,7 @@ func (h *harness) admit(machines set, at time.Duration) {
 // release lets machines start at some time, whatever keeps them down.
 func (h *harness) release(machines set, at time.Duration) {
 	for i := range h.faults {
-		if f := &h.faults[i]; f.from&machines != 0 && f.until > at && traits[f.kind].crashes {
+		if f := &h.faults[i]; f.from&machines != 0 && f.until > at && f.holdsDown() {
 			f.until, f.lasts = at, 0
 		}
 	}
@@ -122,11 +122,11 @@ func (h *harness) ended(m int, at time.Duration, cause string) {
 		end(annotationCheck, "not on "+h.names[m])
 	case how == "kill" || how == "power":
 		h.tellOf(m, " is down")
-	case how == "exit" && h.had(m, at, at, abi.Terminate):
+	case how == "exit" && h.had(m, at, at, fault.Graceful):
 		h.tellOf(m, " is down: "+cause)
 	default:
 		h.tellOf(m, " has ended: "+cause)
-		if !h.MayExit && !h.had(m, l.began, at, abi.DiskError, abi.DiskFull) {
+		if !h.MayExit && !h.had(m, l.began, at, fault.OnDisk) {
 			var last message
 			if how == "exit" { // a panic speaks for itself
 				last = h.lastWords(m)

@@ -3,6 +3,7 @@ package cluster
 import (
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -43,7 +44,8 @@ func (c *Cluster) Start(machine string) {
 func (c *Cluster) Use(machine, version string) {
 	a := scenario.Action{Verb: scenario.Upgrade, Target: scenario.Machines(machine), Name: version}
 	h, s := c.operatorStep(a)
-	lifecycle("the harness: " + effects[a.Verb](h, s, now(), s.target.machines))
+	effects[a.Verb](h, s, now(), s.target.machines)
+	lifecycle("the harness: " + machine + " will run " + version)
 }
 
 // Partition makes all packets between two groups of machines get lost. Clients are on the
@@ -78,9 +80,11 @@ func (c *Cluster) Operation(name string, do func(machine string)) {
 
 // operate takes an action, and returns when it has effect, with its first machine.
 func (c *Cluster) operate(a scenario.Action) (h *harness, machine int) {
+	a.For = scenario.Open
 	h, s := c.operatorStep(a)
 	at := soonest()
 	h.act(s, at, s.target.machines, s.other.machines)
+	record(abi.Record{Kind: abi.RecordLifecycle, At: int64(at)}, "", "the harness: "+a.String())
 	sleepUntil(at)
 	if all := s.target.machines.numbers(); len(all) > 0 {
 		machine = all[0]
@@ -91,7 +95,6 @@ func (c *Cluster) operate(a scenario.Action) (h *harness, machine int) {
 func (c *Cluster) operatorStep(a scenario.Action) (*harness, *step) {
 	h, s := c.harness(a.Verb.String()), &step{number: -1}
 	k := &compiler{Cluster: c, names: h.names}
-	a.For = scenario.Open
 	if k.action(s, &a, scenario.Pos{}); k.err != nil {
 		panic("cluster: " + a.Verb.String() + ": " + k.err.Msg)
 	}

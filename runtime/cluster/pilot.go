@@ -2,11 +2,9 @@ package cluster
 
 import (
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -22,50 +20,6 @@ type pilot struct {
 	output    []byte     // of the last run
 	cut       bool       // it has ended without the recovery
 	missed    bool       // it was cut because the trigger of its last step had not come
-}
-
-// Draw has the settings of a random schedule.
-func (p *pilot) Draw(r *mutate.RNG) *scenario.Scenario {
-	header := make([]byte, headerBytes)
-	r.Fill(header)
-	s := p.read(header)
-	return &scenario.Scenario{
-		Machines: p.roster()[1:], Seed: s.seed, Date: os.Getenv(abi.EnvDate), Think: s.pause, Watch: true,
-		Steps: []scenario.Step{{At: s.next + time.Millisecond}},
-	}
-}
-
-// Disturb converts a random event of a schedule.
-func (p *pilot) Disturb(r *mutate.RNG, s *scenario.Scenario) scenario.Step {
-	var b [3]byte
-	r.Fill(b[:])
-	now, open := &p.live.desk.status, s.Steps[len(s.Steps)-1]
-	c := &converter{
-		Cluster: p.Cluster, names: p.roster(), versions: now.versions, lose: len(p.without) > 0 && s.Seed%4 == 0 && !now.lost,
-		Scenario: &scenario.Scenario{Seed: s.Seed, Steps: []scenario.Step{{}, {At: now.due}}}, // no machine joins any more
-	}
-	for _, m := range now.down.numbers() {
-		c.up[m] = forever
-	}
-	p.drawKind(r).step(c, event{a: b[0], b: b[1], at: now.due, lasts: scale(b[2], 500*time.Microsecond)})
-	step := *c.step()
-	if step.When == nil {
-		step.At, step.Relative = open.At, open.Relative
-	}
-	return step
-}
-
-// drawKind returns a kind of event that the cluster allows, by weight.
-func (c *Cluster) drawKind(r *mutate.RNG) (chosen *eventKind) {
-	sum := 0
-	for i := range kinds {
-		if k := &kinds[i]; c.Faults&k.fault != 0 && (k.fault != Upgrade|Downgrade || len(c.upgrades) > 0) {
-			if sum += k.Weight; r.Intn(sum) < k.Weight {
-				chosen = k
-			}
-		}
-	}
-	return chosen
 }
 
 func (p *pilot) Applies(s *scenario.Scenario) bool {
@@ -146,7 +100,7 @@ func (p *pilot) launch(s *scenario.Scenario, w *steer.Wants, open func(*desk)) (
 		}
 	}
 	p.live, err = p.begin(&job{script: script, scenario: s}, func(d *desk) {
-		d.lookout.Want(w)
+		d.monitor.Want(w)
 		d.hear(p.standIns.chosen)
 		open(d)
 	})
@@ -164,7 +118,7 @@ func (p *pilot) rewrite(s *scenario.Scenario, w *steer.Wants) error {
 	if k.steps(s.Steps, d.status.step); k.err != nil {
 		return k.err
 	}
-	d.lookout.Want(w)
+	d.monitor.Want(w)
 	d.hear(p.standIns.chosen)
 	d.status.trigger = abi.Trigger{}
 	return nil
@@ -178,15 +132,15 @@ func (p *pilot) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
 	l, last := p.live, len(s.Steps)-1
 	now := &l.desk.status
 	stop := steer.Stop{
-		Over: !paused, Cost: costOf(l.head, paused), Lookout: &l.desk.lookout,
-		Came: paused && now.triggered, It: now.it - 1, Down: uint64(now.down >> 1),
+		Over: !paused, Cost: costOf(l.head, paused), Monitor: &l.desk.monitor,
+		Triggered: paused && now.triggered, It: now.it - 1, State: now.State,
 		Full: l.head.Plan.Planned > abi.MaxFaults-spareFaults,
 	}
 	trigger := now.trigger
 	if !paused && trigger == (abi.Trigger{}) { // a failure may come between a claim and its report
 		trigger = l.head.Plan.Trigger
 	}
-	if step := &l.desk.script.steps[last]; now.step == last && step.open && step.cue == timed && (stop.Came || !paused) {
+	if step := &l.desk.script.steps[last]; now.step == last && step.open && step.cue == timed && (stop.Triggered || !paused) {
 		if stop.Claimed = trigger.Name != 0 || trigger.Call != 0; trigger.Call != 0 {
 			stop.Call = abi.RareCalls[trigger.Call-1]
 		}
@@ -228,7 +182,7 @@ func (p *pilot) Branch(key string) (bool, error) {
 	return p.live != nil, nil
 }
 
-func (p *pilot) Keep(key string) (kept bool, err error) {
+func (p *pilot) Snapshot(key string) (kept bool, err error) {
 	before := p.live
 	p.live, err = before.keep(key)
 	return p.live != before && err == nil, err

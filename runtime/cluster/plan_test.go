@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"errors"
-	"fmt"
 	"math/rand"
 	"reflect"
 	"strings"
@@ -44,70 +43,53 @@ func planOf(c *Cluster, input []byte) *plan {
 func schedules(c *Cluster, f func(input []byte, p *plan)) {
 	rng := rand.New(rand.NewSource(1))
 	for n := 0; n < 200; n++ {
-		input := sim.Random(rng, c.layout(), 100, nil)
+		input := sim.Random(rng, c.spec().Layout(), 100, nil)
 		f(input, planOf(c, input))
 	}
 }
 
-// input is the bytes of one event, after a header of zeros.
-func input(kind string, a, b, gap, lasts byte) []byte {
-	for k := range kinds {
-		if kinds[k].Name == kind {
-			return append(make([]byte, headerBytes), byte(k), a, b, gap, lasts, 0)
-		}
-	}
-	panic(kind)
-}
+// steps is the text of a scenario.
+func steps(lines string) []byte { return []byte("ijongo scenario 1\n" + lines) }
 
 func TestPlan(t *testing.T) {
-	for _, test := range []struct {
-		input []byte
-		want  string
-	}{
-		{nil, ""},
-		{input("kill", 1, 0, 33, 64), "kill b, for 3.1ms"},
-		{input("kill soon", 2, 65, 0, 64), "kill c, 3.2ms after a rare operation, for 3.1ms"},
-		{input("kill soon", 2, 64, 0, 64), "kill c, right after a rare operation, for 3.1ms"},
-		{input("isolate", 0, 0, 0, 32), "cut a -> b c, for 1ms; cut b c -> a, for 1ms"},
-		{input("stop", 1, 96, 0, 32), "stop b within 29ms, for 1ms"},
-		{input("wipe", 1, 0, 0, 32), ""}, // only if it is asked for
-		{input("isolate", 0, 4, 0, 32), "cut harness b c -> a, for 1ms"},
-		{input("cut", 0, 2, 0, 32), "cut a -> c, for 1ms"},
-		{input("cut", 0, 3, 0, 32), "cut a -> harness, for 1ms"},
-		{input("split", 6, 0, 0, 32), "cut b c -> a, for 1ms; cut a -> b c, for 1ms"},
-		{input("split", 7, 0, 0, 32), ""},
-		{input("lossy", 1, 255, 0, 32), "64 of 256 packets from b are lost, for 1ms"},
-		{input("slow", 1, 96, 0, 32), "packets from b take 28ms longer, for 1ms"},
-		{input("full disk", 4, 0, 0, 32), "disk of b is full, for 1ms"},
-		{input("clock", 4, 0, 0, 32), ""}, // only if it is asked for
+	const a, b, c, ms = 1 << 1, 1 << 2, 1 << 3, time.Millisecond
+	for line, want := range map[string][]injection{
+		"at 1ms: wait":                 nil,
+		"at 1ms: kill a b for 3ms":     {{kind: abi.Kill, from: a, until: 4 * ms}, {kind: abi.Kill, from: b, until: 4 * ms}},
+		"at 1ms: stop b":               {{kind: abi.Terminate, from: b, until: open, arg: 10e9}},
+		"at 1ms: reset a to b":         {{kind: abi.Disconnect, from: a, to: b, until: ms}},
+		"at 1ms: drop a to b by 25%":   {{kind: abi.Lossy, from: a, to: b, until: open, arg: 64}},
+		"at 1ms: partition a from b c": {{kind: abi.Cut, from: a, to: b | c, until: open}, {kind: abi.Cut, from: b | c, to: a, until: open}},
+
+		"from 1ms to 5ms when rare on c: after 2ms, kill it": {{kind: abi.RareKill, from: c, until: 5 * ms, arg: 2e6}},
+		"from 1ms to 5ms when rare on c: delay it by 3ms":    {{kind: abi.Late, from: c, until: 5 * ms, arg: 3e6}},
 	} {
-		var list []string
-		p := planOf(three(), test.input)
-		for _, f := range p.faults {
-			if text := p.describe(f); text != "" {
-				list = append(list, text)
-			}
+		var got []injection
+		for _, f := range planOf(three(), steps(line)).faults {
+			got = append(got, injection{kind: f.kind, from: f.from, to: f.to, until: f.until, arg: f.arg})
 		}
-		if got := strings.Join(list, "; "); got != test.want {
-			t.Errorf("%v: got %q, want %q", test.input, got, test.want)
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %+v, want %+v", line, got, want)
 		}
 	}
 }
 
-// TestStart: the first events alone have the same steps, up to when the next event would come.
-func TestStart(t *testing.T) {
-	c := three()
-	schedules(c, func(input []byte, _ *plan) {
-		const events = 7
-		start := c.convert(c.read(input[:headerBytes+events*recordBytes]), false).Steps
-		whole := c.convert(c.read(input), false).Steps
-		if !reflect.DeepEqual(start[:events], whole[:events]) {
-			t.Fatalf("steps are %v, want %v", start[:events], whole[:events])
+// TestActionText: a timeline has the words of a scenario, and the machines by name.
+func TestActionText(t *testing.T) {
+	for _, test := range []struct{ line, machines, want string }{
+		{"when elected: partition it from peers for 1s", "b>a c", "partition b from a c for 1s"},
+		{"when elected: kill peers for ever", ">", "kill peers for ever"},
+		{"at 1s: heal", ">", "heal"},
+		{"from 1s to 2s when rare on a: kill it", "a>", "from 1s to 2s when rare on a: kill it"},
+	} {
+		s, err := scenario.Parse(steps(test.line))
+		if err != nil {
+			t.Fatal(err)
 		}
-		if last := start[events]; last.At != whole[events].At || last.Verb != scenario.Wait {
-			t.Fatalf("the start ends with %v, and the whole goes on with %v", last, whole[events])
+		if got := actionText(s.Steps[0], test.machines); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.line, got, test.want)
 		}
-	})
+	}
 }
 
 // TestConvert: the text of an input is the same script as its bytes, with every kind of fault.
@@ -128,39 +110,6 @@ func TestConvert(t *testing.T) {
 			t.Fatalf("settings differ in\n%s", bytes.scenario.Format())
 		}
 	})
-}
-
-// TestStartup: in most runs nothing fails before the servers work.
-func TestStartup(t *testing.T) {
-	c := three()
-	c.Startup = time.Second
-	early, all := 0, 0
-	schedules(c, func(input []byte, _ *plan) {
-		if all++; c.read(input).events[0].at < c.Startup {
-			early++
-		}
-	})
-	if early < all/16 || early > all/4 {
-		t.Errorf("in %d of %d runs the first event comes early, want one in 8", early, all)
-	}
-}
-
-// TestWithoutOne: the first machine that is killed stays down, and all others come back.
-func TestWithoutOne(t *testing.T) {
-	c := three()
-	c.WithoutOne("two are enough", func() error { return nil })
-	schedule := append(input("isolate", 0, 0, 64, 64), input("kill", 1, 0, 64, 64)[headerBytes:]...)
-	schedule = append(append(schedule, input("kill", 1, 0, 64, 64)[headerBytes:]...), input("power", 2, 0, 64, 64)[headerBytes:]...)
-	var list []string
-	p := planOf(c, schedule)
-	for _, f := range p.faults {
-		if text := p.describe(f); traits[f.kind].stops {
-			list = append(list, text)
-		}
-	}
-	if got, want := strings.Join(list, "; "), "kill b, until all else is over; cut the power of c, for 3.1ms"; got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
 }
 
 // TestMostDown counts the machines that are down whenever another one goes.
@@ -204,7 +153,7 @@ func TestFaultsThatAreNotWanted(t *testing.T) {
 
 // TestBack: a machine starts again when what has ended it is over.
 func TestBack(t *testing.T) {
-	p := planOf(three(), input("kill soon", 1, 64, 64, 64))
+	p := planOf(three(), steps("from 0s to 3ms when rare on b: after 2ms, kill it"))
 	f := p.faults[0]
 	if got := p.back(2, f.at+time.Millisecond); got != f.until {
 		t.Errorf("killed early: back at %v, want %v", got, f.until)
@@ -213,28 +162,7 @@ func TestBack(t *testing.T) {
 	if got := p.back(2, late); got != late {
 		t.Errorf("killed late: back at %v, want %v", got, late)
 	}
-}
-
-// TestWiden: a window for aimed code stays open until the next one of its kind on the same
-// machine. The machine is down as long as the schedule says, whenever that is.
-func TestWiden(t *testing.T) {
-	s, err := scenario.Parse([]byte(`ijongo scenario 1
-until 9s
-from 2s to 3s when aimed on a: kill it
-from 3s to 4s when aimed on a: delay it by 1ms
-from 4s to 5s when aimed on b: powercut it
-from 5s to 7s when aimed on a: powercut it
-from 6s to 7s when rare on a: kill it`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	(&converter{Cluster: three(), Scenario: s}).widen()
-	want := `[from 0s to 5s when aimed on a: kill it for 1s from 3s to 9s when aimed on a: delay it by 1ms ` +
-		`from 4s to 9s when aimed on b: powercut it for 1s from 5s to 9s when aimed on a: powercut it for 2s from 6s to 7s when rare on a: kill it]`
-	if got := fmt.Sprint(s.Steps); got != want {
-		t.Errorf("got  %s\nwant %s", got, want)
-	}
-	p := &plan{faults: []fault{{kind: abi.RarePower, from: only(1), to: 1, at: 5, until: 9, lasts: 2}}}
+	p = planOf(three(), steps("from 5ns to 9ns when rare on a: powercut it for 2ns"))
 	if got := p.back(1, 8); got != 10 {
 		t.Errorf("crashed at 8, the machine is back at %d, want 10", got)
 	}

@@ -100,6 +100,8 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordOverflow:
 		t.gaps, t.open[f.Machine] = true, line{}
 		r.Kind, r.Text = wire.Remark, fmt.Sprintf("(%s has printed too much: of the rest only the end is kept)", r.Machine)
+	case abi.RecordInjected:
+		r.Text = actionText(t.scenario.Steps[r.Step], text)
 	case abi.RecordTriggered:
 		trigger := *t.scenario.Steps[r.Step].When
 		trigger.On = scenario.Machines(text)
@@ -115,6 +117,23 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		t.idle[r.Step] = wire.Idle{Why: r.Text, Repair: why == noFault || why == notDown}
 	}
 	t.records = append(t.records, r)
+}
+
+// linkMark separates the machines of an action from the far end of its link, in a record.
+const linkMark = ">"
+
+// actionText returns what a step has done as a scenario says it, with its machines by name.
+func actionText(s scenario.Step, machines string) string {
+	if s.When.Window() {
+		return s.String()
+	}
+	targets := []*scenario.Target{&s.Target, &s.Other}
+	for i, list := range strings.SplitN(machines, linkMark, len(targets)) {
+		if list != "" {
+			*targets[i] = scenario.Machines(strings.Fields(list)...)
+		}
+	}
+	return s.Action.String()
 }
 
 // printed makes lines of what a machine has written.

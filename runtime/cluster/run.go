@@ -85,8 +85,8 @@ func (c *Cluster) prepare(input []byte) (*job, *scenario.Error) {
 			return j, mistake
 		}
 	} else {
-		s := c.read(input)
-		j.scenario, j.event = c.convert(s, len(aims()) > 0), s.number
+		s := c.spec().Decode(input)
+		j.scenario, j.event = s.Scenario(), s.EventAt
 		j.scenario.Date = os.Getenv(abi.EnvDate)
 	}
 	j.script, mistake = c.compile(j.scenario)

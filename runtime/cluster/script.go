@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -34,7 +35,7 @@ type step struct {
 
 	// Only a runner sets these; a scenario has no words for them.
 	pause bool // see live
-	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Lookout
+	open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Monitor
 
 	cue      cue
 	trigger  abi.Trigger
@@ -77,6 +78,8 @@ func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
 
 // keyOf returns what stands for the name or value of a state.
 func keyOf(text string) uint64 { return steer.Key(text) }
+
+func (s *step) move() *fault.Move { return &fault.Moves[s.verb] }
 
 func (s *step) text() string { return textOf(s.name[:]) }
 

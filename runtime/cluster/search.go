@@ -61,7 +61,7 @@ func (c *Cluster) search(f *testing.F) {
 			f.Errorf("cluster.Fuzz: %v", err)
 		}
 	})
-	layout := c.layout()
+	layout := c.spec().Layout()
 	if config.Mode == wire.Describe {
 		if layout.Note, err = r.note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)

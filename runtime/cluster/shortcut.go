@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -50,7 +51,7 @@ func (j *job) prefixKeys() []string {
 	settings.until = 0 // is read after the last step
 	fmt.Fprintln(h, settings, j.scenario.Date)
 	for _, step := range j.scenario.Steps {
-		if step.Verb == scenario.Join { // those machines do not start with the others
+		if fault.Moves[step.Verb].Has(fault.AtStart) {
 			fmt.Fprintln(h, step.Target)
 		}
 	}

@@ -45,7 +45,7 @@ func (h *harness) awaitTrigger(s *step, deadline time.Duration) bool {
 	*t = s.trigger
 	t.Machines = uint64(h.counting(s, h.names.servers()))
 	if s.open && s.cue == timed {
-		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.lookout.Calls
+		t.Open, t.Calls = int64(deadline-claimMargin), h.desk.monitor.Calls
 	}
 	awaitCue(deadline)
 	h.disarm()
@@ -139,7 +139,7 @@ func (h *harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
 		visit := abi.Visit{Name: keyOf(v.Name), Value: keyOf(v.Value)}
-		h.desk.lookout.See(&visit, &v, h.desk.status.step)
+		h.desk.monitor.See(&visit, &v, h.desk.status.step)
 		fires = fires || s != nil && matches(&s.trigger, &visit)
 	}
 	if never != nil {

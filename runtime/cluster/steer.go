@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"os"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -26,7 +28,7 @@ type steerer struct {
 
 func (r *runner) newSteerer(config wire.Config) *steerer {
 	c := steer.Config{
-		Topics: topics(config.Goal), Machines: r.roster()[1:], Verbs: r.verbs(), MostDown: r.MostDown,
+		Topics: topics(config.Goal), Spec: r.spec(), Date: os.Getenv(abi.EnvDate),
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
 		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
@@ -84,23 +86,6 @@ func topics(goal string) (all []steer.Topic) {
 		calls[i] = steer.Topic{Name: name, Weight: 1, Call: true}
 	}
 	return append(calls, all...)
-}
-
-// verbFaults has the kind of fault of each verb that the sweep knows.
-var verbFaults = map[scenario.Verb]Faults{
-	scenario.Kill: Kill, scenario.PowerCut: Power, scenario.Stop: Stop, scenario.Wipe: Wipe, scenario.Corrupt: Corrupt,
-	scenario.Pause: Pause, scenario.Delay: Pause, scenario.Partition: Cut, scenario.Block: Cut, scenario.Reset: Cut,
-	scenario.Slow: Slow, scenario.SlowDisk: Slow, scenario.FailDisk: Disk, scenario.FillDisk: Disk, scenario.Skew: Clock,
-}
-
-// verbs returns those that the cluster's faults allow, in no order.
-func (c *Cluster) verbs() (all []scenario.Verb) {
-	for verb, kind := range verbFaults {
-		if c.Faults&kind != 0 {
-			all = append(all, verb)
-		}
-	}
-	return all
 }
 
 // play makes the next run of the search: a trip if one is due, or else that of the input.

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -33,7 +35,7 @@ func (h *harness) play() (end time.Duration) {
 		}
 		last = later(at, soonest())
 		h.desk.status.acted[i] = last
-		h.inject(s, fault{kind: abi.Reseed, from: clients | h.names.servers(), at: last, until: last, arg: s.seed})
+		h.inject(s, injection{kind: abi.Reseed, from: clients | h.names.servers(), at: last, until: last, arg: s.seed})
 		why := h.idleness(s, last, from, to)
 		if h.act(s, last, from, to); why != acts {
 			recordIdle(s, why, h.names.list(from), "")
@@ -41,7 +43,7 @@ func (h *harness) play() (end time.Duration) {
 		if h.script.watch.Census {
 			record(abi.Record{Kind: abi.RecordActed, Step: int32(i), At: int64(last)}, "", "")
 		}
-		if s.verb == scenario.Delay {
+		if s.move().Has(fault.OnGoroutine) {
 			h.resume(last, time.Duration(s.amount))
 		}
 		h.resume(last, 0)
@@ -59,7 +61,7 @@ func (h *harness) play() (end time.Duration) {
 func (h *harness) openUntil() (end time.Duration) {
 	for i, f := range h.faults {
 		if f.until == open && h.shared.Faults[i].Step >= 0 {
-			end = later(end, f.at+leastTime)
+			end = later(end, f.at+schedule.LeastTime)
 		}
 	}
 	return end
@@ -100,13 +102,13 @@ func (h *harness) cue(s *step, last time.Duration) (at time.Duration, came bool)
 // pauses between two turns, so the harness yields at every step.
 func (h *harness) pause(s *step, due time.Duration, triggered bool) {
 	status := &h.desk.status
-	status.due, status.triggered, status.it, status.down, status.lost = due, triggered, h.it, 0, false
+	status.State, status.triggered, status.it = schedule.State{Now: due}, triggered, h.it
 	for m, at := 1, now(); m < len(h.names); m++ {
 		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
-			status.down |= only(m)
+			status.Down |= 1 << uint(m-1)
 		}
-		status.lost = status.lost || h.held(m, at+lead) == forever
-		status.versions[m] = h.lives[m].version
+		status.Lost = status.Lost || h.held(m, at+lead) == forever
+		status.Versions[m-1] = h.lives[m].version
 	}
 	if s.pause {
 		h.head.Pause = abi.PauseAsked
@@ -157,83 +159,64 @@ func (h *harness) choose(t target, of set, seed uint64) set {
 	return t.machines
 }
 
-// act takes the action of a step.
+// act takes the action of a step. It records the machines, and the runner puts that into words.
 func (h *harness) act(s *step, at time.Duration, from, to set) {
-	var texts []string
 	for _, f := range s.faults(at, from, to) {
 		h.inject(s, f)
-		texts = append(texts, h.describe(f))
 	}
-	if effect := effects[s.verb]; effect != nil && s.cue < rareWindow {
-		texts = append(texts, effect(h, s, at, from))
+	if effect := effects[s.verb]; effect != nil {
+		effect(h, s, at, from)
 	}
 	must(publish(at))
-	for _, text := range texts {
-		if s.number < 0 {
-			record(abi.Record{Kind: abi.RecordLifecycle, At: int64(at)}, "", "the harness: "+text)
-		} else {
-			record(abi.Record{Kind: abi.RecordInjected, Step: int32(s.number), At: int64(at)}, "", text)
-		}
+	if s.verb == scenario.Wait {
+		return
 	}
-	if len(texts) > 0 {
-		time.AfterFunc(at-now(), func() { h.check(h.always) })
+	if s.number >= 0 {
+		record(abi.Record{Kind: abi.RecordInjected, Step: int32(s.number), At: int64(at)}, "", h.names.list(from)+linkMark+h.names.list(to))
 	}
+	time.AfterFunc(at-now(), func() { h.check(h.always) })
 }
 
-// An effect is what an action does beside injecting its faults. It returns that for a reader.
-type effect func(h *harness, s *step, at time.Duration, on set) string
+// An effect is what the harness does for a move, beside injecting its faults.
+type effect func(h *harness, s *step, at time.Duration, on set)
 
 var effects = map[scenario.Verb]effect{
-	scenario.Wipe:    beforeStart("wipe the disk of", (*harness).wipe),
-	scenario.Corrupt: beforeStart("corrupt a block on", (*harness).corrupt),
-	scenario.Upgrade: func(h *harness, s *step, _ time.Duration, on set) string {
+	scenario.Wipe:    beforeStart((*harness).wipe),
+	scenario.Corrupt: beforeStart((*harness).corrupt),
+	scenario.Upgrade: func(h *harness, s *step, _ time.Duration, on set) {
 		for _, m := range on.numbers() {
 			h.lives[m].version = h.machines[m-1].version(s.text())
 		}
-		return fmt.Sprintf("%s will run %s", h.names.list(on), s.text())
 	},
-	scenario.Start: func(h *harness, _ *step, at time.Duration, on set) string {
-		h.release(on, at)
-		return "let " + h.names.list(on) + " start"
-	},
-	scenario.Join: func(h *harness, s *step, at time.Duration, on set) string {
-		at += later(s.lasts, 0)
-		h.admit(on, at)
-		return fmt.Sprintf("%s joins at %s", h.names.list(on), short(at))
-	},
-	scenario.Heal: func(h *harness, _ *step, at time.Duration, _ set) string {
+	scenario.Start: func(h *harness, _ *step, at time.Duration, on set) { h.release(on, at) },
+	scenario.Join:  func(h *harness, s *step, at time.Duration, on set) { h.admit(on, at+later(s.lasts, 0)) },
+	scenario.Heal: func(h *harness, _ *step, at time.Duration, _ set) {
 		h.noteHealedAtOnce(at)
 		h.shorten(at, healable)
-		return "heal"
 	},
-	scenario.Delay: func(h *harness, s *step, _ time.Duration, on set) string {
-		return fmt.Sprintf("the goroutine on %s is delayed by %s", h.names.list(on), short(time.Duration(s.amount)))
-	},
-	scenario.Do: func(h *harness, s *step, at time.Duration, on set) string {
+	scenario.Do: func(h *harness, s *step, at time.Duration, on set) {
 		for _, name := range h.names.of(on) {
 			name := name
 			time.AfterFunc(at-now(), func() { h.operations[s.amount](name) })
 		}
-		return fmt.Sprintf("do %s on %s", s.text(), h.names.list(on))
 	},
 }
 
 // healable reports whether heal ends a fault. Machines that are down stay so.
-func healable(f *fault) bool { return !traits[f.kind].crashes }
+func healable(f *injection) bool { return !f.holdsDown() }
 
 // beforeStart is the effect of doing something to a disk while its machine is down.
-func beforeStart(what string, do func(*harness, int, *step) error) effect {
-	return func(h *harness, s *step, _ time.Duration, on set) string {
+func beforeStart(do func(*harness, int, *step) error) effect {
+	return func(h *harness, s *step, _ time.Duration, on set) {
 		for _, m := range on.numbers() {
 			m := m
 			h.lives[m].chores = append(h.lives[m].chores, func() error { return do(h, m, s) })
 		}
-		return what + " " + h.names.list(on)
 	}
 }
 
 // inject adds a fault. The machines learn of it from publish.
-func (h *harness) inject(s *step, f fault) {
+func (h *harness) inject(s *step, f injection) {
 	if len(h.faults) == abi.MaxFaults {
 		end(harnessCheck, fmt.Sprintf("more than %d faults in one run (inject fewer from the harness)", abi.MaxFaults))
 	}
@@ -246,7 +229,7 @@ func (h *harness) inject(s *step, f fault) {
 
 // shorten ends some of the faults that would last beyond an instant. The machines learn of
 // it from publish.
-func (h *harness) shorten(at time.Duration, which func(*fault) bool) {
+func (h *harness) shorten(at time.Duration, which func(*injection) bool) {
 	for i := range h.faults {
 		if f := &h.faults[i]; f.until > at && which(f) {
 			if f.until = at; h.shared.Faults[i].Until > int64(at) { // a window closes when it strikes
@@ -259,7 +242,7 @@ func (h *harness) shorten(at time.Duration, which func(*fault) bool) {
 // healAll ends the faults that have no duration, and lets machines start that wait for that.
 func (h *harness) healAll() {
 	at := soonest()
-	h.shorten(at, func(f *fault) bool { return f.until == open })
+	h.shorten(at, func(f *injection) bool { return f.until == open })
 	h.admit(h.names.servers(), at)
 	must(publish(at))
 }

@@ -72,8 +72,8 @@ func (r *reporter) visit(seen ijon.Visit) {
 	if r.plan.Watch.Census {
 		l.count(&v, seen)
 	}
-	if r.desk.lookout.See(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
-		r.desk.lookout.Claim(t, &v, &seen)
+	if r.desk.monitor.See(&v, &seen, r.desk.status.step) && t.Open != 0 && int64(now()) < t.Open {
+		r.desk.monitor.Claim(t, &v, &seen)
 	}
 	s := sighting{Visit: v, rank: seen.Rank, named: v.Value}
 	if r.desk.script.names && (v.Name == t.Name || r.tracked(v.Name)) {

@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
 // worldOf returns what annotations need to know of the run that has a plan.
@@ -29,14 +30,11 @@ func worldOf(plan *abi.Plan) *ijon.World {
 	}
 }
 
-// diskErrors are those that faults cause.
-var diskErrors = map[abi.FaultKind]syscall.Errno{abi.DiskError: syscall.EIO, abi.DiskFull: syscall.ENOSPC}
-
 // injected reports whether details mention the error of a disk fault that a machine has had
 // until some time. A server may remember an error long after the fault.
 func injected(faults []abi.Fault, machine int, until int64, details ijon.Details) bool {
 	for _, f := range faults {
-		if errno, ok := diskErrors[f.Kind]; ok && set(f.From).has(machine) && f.At <= until && mentions(details, errno) {
+		if errno := fault.Errno(f.Kind); errno != 0 && set(f.From).has(machine) && f.At <= until && mentions(details, errno) {
 			return true
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
 // Format returns the text of the scenario, which Parse reads back.
@@ -100,45 +102,48 @@ func (s State) String() string {
 
 // String returns the target as it is written.
 func (t Target) String() string {
+	switch t.Kind {
+	case Holder:
+		return "whoever " + t.State.String()
+	case Named: // before the loop: a range over a map draws a random number, also in a simulated harness
+		return (*names)(&t.Names).String()
+	}
 	for word, kind := range targetWords {
 		if kind == t.Kind {
 			return word
 		}
 	}
-	if t.Kind == Holder {
-		return "whoever " + t.State.String()
-	}
-	return (*names)(&t.Names).String()
+	return ""
 }
 
 // String returns the action as it is written.
 func (a Action) String() string {
-	f := &forms[a.Verb]
-	words := []string{f.verb}
-	if a.Verb == Do {
+	f := a.Verb.move()
+	words := []string{f.Verb}
+	if f.Name == fault.Operation {
 		words = append(words, quote(a.Name), "on")
 	}
-	if !f.bare {
+	if !f.Bare {
 		words = append(words, a.Target.String())
 	}
-	if f.link != "" {
-		words = append(words, f.link, a.Other.String())
+	if f.Link != "" {
+		words = append(words, f.Link, a.Other.String())
 	}
-	if f.named != "" && a.Name != "" {
-		words = append(words, f.named, quote(a.Name))
-	}
-	switch {
-	case a.Verb == Drop:
-		words = append(words, f.by, fmt.Sprintf("%.3g%%", float64(a.Loss)*100/256))
-	case f.by != "" && (a.By != 0 || !f.optional):
-		words = append(words, f.by, formatDuration(a.By))
+	if f.Named != "" && a.Name != "" {
+		words = append(words, f.Named, quote(a.Name))
 	}
 	switch {
-	case f.lasts == "" || a.For == Open:
+	case f.Unit == fault.Share:
+		words = append(words, f.By, fmt.Sprintf("%.3g%%", float64(a.Loss)*100/256))
+	case f.By != "" && (a.By != 0 || !f.Optional):
+		words = append(words, f.By, formatDuration(a.By))
+	}
+	switch {
+	case f.Lasts == "" || a.For == Open:
 	case a.For == Ever:
-		words = append(words, f.lasts, "ever")
+		words = append(words, f.Lasts, "ever")
 	default:
-		words = append(words, f.lasts, formatDuration(a.For))
+		words = append(words, f.Lasts, formatDuration(a.For))
 	}
 	return strings.Join(words, " ")
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
@@ -149,19 +150,31 @@ func DefaultSeed(i int) uint64 { return 256 + uint64(i) }
 
 // misfit says why an action cannot follow its cue, or returns "".
 func (p *parser) misfit(s *Step) string {
-	switch window := s.When.Window(); {
-	case window && (s.Verb != Kill && s.Verb != PowerCut && s.Verb != Delay || s.Target.Kind != It):
-		return "a window takes only kill it, powercut it or delay it (write a trigger without from)"
+	switch m, window := s.Verb.move(), s.When.Window(); {
+	case window && (m.InWindow == 0 || s.Target.Kind != It):
+		return "a window takes only " + windowActions() + " (write a trigger without from)"
 	case window && s.For == Ever:
 		return "a crash in a window cannot last for ever (write a duration)"
-	case s.Verb == Delay && (s.When == nil || s.Target.Kind != It || s.Delay != 0):
+	case m.Has(fault.OnGoroutine) && (s.When == nil || s.Target.Kind != It || s.Delay != 0):
 		return "only the goroutine of a trigger can be delayed, at once (write, for example: when elected: delay it by 20ms)"
-	case s.Verb == Join && s.Target.Kind != Named:
+	case m.Has(fault.AtStart) && s.Target.Kind != Named:
 		return "who joins has to be known from the start (write its name)"
 	case s.When == nil && !p.triggered && (s.Target.Kind == It || s.Target.Kind == Peers || s.Target.Kind == Peer || s.Other.Kind == It):
 		return "it and its peers need a trigger, in this step or an earlier one (write the name of a machine)"
 	}
 	return ""
+}
+
+// windowActions lists the actions that a window takes.
+func windowActions() string {
+	var all []string
+	for _, m := range fault.Moves {
+		if m.InWindow != 0 {
+			all = append(all, m.Verb+" it")
+		}
+	}
+	last := len(all) - 1
+	return strings.Join(all[:last], ", ") + " or " + all[last]
 }
 
 // cue reads what a step waits for.
@@ -257,69 +270,66 @@ func (p *parser) target(example string) Target {
 }
 
 func (p *parser) action(a *Action) {
-	f := p.verb(a)
-	if a.Verb == Do {
-		a.Name = p.name("an operation", f.example)
-		p.expect("on", f.example)
+	a.Verb = p.verb()
+	f := a.Verb.move()
+	if f.Name == fault.Operation {
+		a.Name = p.name("an operation", f.Example)
+		p.expect("on", f.Example)
 	}
-	if !f.bare {
-		a.Target = p.target(f.example)
+	if !f.Bare {
+		a.Target = p.target(f.Example)
 	}
-	if f.link != "" {
-		p.expect(f.link, f.example)
-		a.Other = p.target(f.example)
+	if f.Link != "" {
+		p.expect(f.Link, f.Example)
+		a.Other = p.target(f.Example)
 	}
-	if p.part(f.named, f) {
-		a.Name = p.text("a name", f.example)
+	if p.part(f.Named, f) {
+		a.Name = p.text("a name", f.Example)
 	}
-	if p.part(f.by, f) {
-		p.amount(a, f.example)
+	if p.part(f.By, f) {
+		p.amount(a, f.Example)
 	}
 	switch a.For = Open; {
-	case !p.take(f.lasts):
-	case (a.Verb == Kill || a.Verb == PowerCut) && p.take("ever"):
+	case !p.take(f.Lasts):
+	case f.Has(fault.Permanent) && p.take("ever"):
 		a.For = Ever
 	default:
-		a.For = p.duration(f.example)
+		a.For = p.duration(f.Example)
 	}
 }
 
-func (p *parser) verb(a *Action) *form {
-	if p.take("downgrade") {
-		a.Verb = Upgrade
-		return &forms[Upgrade]
-	}
-	verbs := make([]string, len(forms))
-	for v := range forms {
-		if verbs[v] = forms[v].verb; p.take(verbs[v]) {
-			a.Verb = Verb(v)
-			return &forms[v]
+func (p *parser) verb() Verb {
+	verbs := make([]string, len(fault.Moves))
+	for v := range fault.Moves {
+		m := &fault.Moves[v]
+		if verbs[v] = m.Verb; p.take(m.Verb) || p.take(m.Alias) {
+			return Verb(v)
 		}
 	}
 	meant := spell.Nearest(p.word(), verbs)
-	for _, f := range forms {
-		if f.verb == meant {
-			p.fail(p.pos(), "unknown action %q (did you mean %s? write, for example: %s)", shorten(p.word()), meant, f.example)
+	for _, m := range fault.Moves {
+		if m.Verb == meant {
+			p.fail(p.pos(), "unknown action %q (did you mean %s? write, for example: %s)", shorten(p.word()), meant, m.Example)
 		}
 	}
-	p.missing("one of "+strings.Join(verbs, ", "), forms[Kill].example)
-	return &forms[Wait]
+	p.missing("one of "+strings.Join(verbs, ", "), Kill.move().Example)
+	return Wait
 }
 
 // part reads the word that introduces a part of an action, and reports whether it is there.
-func (p *parser) part(word string, f *form) bool {
-	if word == "" || f.optional {
+func (p *parser) part(word string, f *fault.Move) bool {
+	if word == "" || f.Optional {
 		return p.take(word)
 	}
-	p.expect(word, f.example)
+	p.expect(word, f.Example)
 	return true
 }
 
 func (p *parser) amount(a *Action, example string) {
-	switch a.Verb {
-	case Skew:
+	switch a.Verb.move().Unit {
+	case fault.Offset:
 		a.By = p.signed(example)
-	case Drop:
+	case fault.Share:
 		word := p.word()
 		percent, err := strconv.ParseFloat(strings.TrimSuffix(word, "%"), 64)
 		if err != nil || !strings.HasSuffix(word, "%") || !(0.2 <= percent && percent <= 100) {

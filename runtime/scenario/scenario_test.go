@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 	"unicode/utf16"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
 func fixture(t *testing.T) []byte {
@@ -40,8 +42,8 @@ func TestVersion1(t *testing.T) {
 	for _, step := range s.Steps {
 		verbs[step.Verb] = true
 	}
-	if len(verbs) != len(forms) {
-		t.Errorf("the fixture has %d of %d verbs", len(verbs), len(forms))
+	if len(verbs) != int(Do)+1 {
+		t.Errorf("the fixture has %d of %d verbs", len(verbs), Do+1)
 	}
 	want := Step{
 		Pos: Pos{26, 1}, Delay: 3 * time.Millisecond, Seed: DefaultSeed(6),
@@ -169,4 +171,25 @@ after 300ms: powercut peer for 1s`))
 	// Output:
 	// when role becomes Leader, 2nd time: partition it from peers for 1.2s
 	// after 300ms: powercut peer for 1s
+}
+
+func TestVerbsHaveTheirRows(t *testing.T) {
+	for verb, word := range map[Verb]string{
+		Wait: "wait", Kill: "kill", PowerCut: "powercut", Stop: "stop", Wipe: "wipe", Corrupt: "corrupt", Upgrade: "upgrade",
+		Start: "start", Join: "join", Pause: "pause", Delay: "delay", Partition: "partition", Block: "block", Drop: "drop",
+		Slow: "slow", Reset: "reset", Skew: "skew", FailDisk: "faildisk", FillDisk: "filldisk", SlowDisk: "slowdisk",
+		Heal: "heal", Do: "do",
+	} {
+		if verb.String() != word {
+			t.Errorf("verb %d is %v, want %s", int(verb), verb, word)
+		}
+	}
+	for v, m := range fault.Moves {
+		s, err := Parse([]byte("ijongo scenario 1\nwhen elected: " + m.Example))
+		if err != nil {
+			t.Errorf("%s: %v", m.Example, err)
+		} else if a := s.Steps[0].Action; a.Verb != Verb(v) || a.String() != strings.ReplaceAll(m.Example, `"`, "") {
+			t.Errorf("%s is read as %v", m.Example, a)
+		}
+	}
 }

@@ -154,7 +154,7 @@ func (a *atlas) locate(name, value string, record score) (c *cell, fresh bool) {
 }
 
 // meet notes the states that the current trip has visited.
-func (a *atlas) meet(l *Lookout) {
+func (a *atlas) meet(l *Monitor) {
 	for _, c := range a.cells {
 		if !c.topic.Call && l.states[c.slot].seen {
 			a.visit(c)

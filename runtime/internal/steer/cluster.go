@@ -2,23 +2,20 @@ package steer
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Cluster makes the runs of a search, one at a time. A run is paused between two calls: the
 // cue of its last step has come, and that step's action may still change.
 type Cluster interface {
-	// Draw returns a scenario for a new run, with random settings and a step that waits until faults may begin.
-	Draw(r *mutate.RNG) *scenario.Scenario
-	// Disturb returns a random fault for the timed step at which the run is paused.
-	Disturb(r *mutate.RNG, s *scenario.Scenario) scenario.Step
 	// Applies reports whether the cluster has all that a scenario names.
 	Applies(s *scenario.Scenario) bool
 
 	// Branch makes a copy of a snapshot the current run. It reports false if there is no such snapshot.
 	Branch(key string) (bool, error)
-	// Keep takes a snapshot of the current run, if it can.
-	Keep(key string) (bool, error)
+	// Snapshot takes a snapshot of the current run, if it can.
+	Snapshot(key string) (bool, error)
 	// Drop releases a snapshot, if it is there.
 	Drop(key string)
 
@@ -34,15 +31,16 @@ type Cluster interface {
 type Stop struct {
 	Over, Failed bool
 	Cost         float64  // from the start of the run, in scheduling steps
-	Lookout      *Lookout // valid until the next call
+	Monitor      *Monitor // valid until the next call
 
 	Claimed bool   // a wanted state has claimed the last step; its trigger may not have come before a failure
 	Call    string // the rare system call that has, if it was one
 
-	Came bool   // the cue was a trigger
-	It   int    // the index of the machine of the latest trigger, or -1
-	Down uint64 // the machines that do no work, or soon will not; a bit for each index
-	Full bool   // the run has room for few more faults
+	Triggered bool // the cue was a trigger
+	It        int  // the index of the machine of the latest trigger, or -1
+	Full      bool // the run has room for few more faults
+
+	schedule.State
 }
 
 // A Topic is an annotation, item or system call whose values are states.
@@ -61,10 +59,9 @@ type Topic struct {
 
 // Config describes a search.
 type Config struct {
-	Topics   []Topic
-	Machines []string
-	Verbs    []scenario.Verb // the faults that the harness allows
-	MostDown int             // 0 is any number
+	*schedule.Spec
+	Topics []Topic
+	Date   string // of its scenarios
 
 	RNG         *mutate.RNG
 	Order       uint64 // seeds the order of the sweep; the same in all parts

@@ -13,7 +13,7 @@
 // # Trips
 //
 // A trip is one run. It begins at the end of a way, or at the start of a new cluster, and
-// strikes. Then it waits, with a [Lookout], for whichever wanted state comes first, and strikes
+// strikes. Then it waits, with a [Monitor], for whichever wanted state comes first, and strikes
 // there. If none comes it injects a random fault. What is wanted is what is new, or has had
 // the least effort, so a state that comes a thousand times a second gets no more than one that
 // comes once.

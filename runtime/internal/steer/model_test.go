@@ -5,7 +5,6 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -25,7 +24,7 @@ type model struct {
 
 // A world is the state of a run.
 type world struct {
-	lookout Lookout
+	monitor Monitor
 	paused  int // at this step
 	tick    int
 	step    int    // of the lock
@@ -37,13 +36,6 @@ const tick = 10 * time.Millisecond
 
 var modelTopics = []Topic{{Name: "often", Weight: 1}, {Name: "seldom", Weight: 1}, {Name: "step", Weight: 1, Ranked: true, Valued: true}}
 
-func (m *model) Draw(r *mutate.RNG) *scenario.Scenario {
-	return &scenario.Scenario{Machines: []string{"a", "b", "c"}, Seed: r.Next(), Watch: true, Steps: []scenario.Step{{At: tick}}}
-}
-
-func (m *model) Disturb(_ *mutate.RNG, s *scenario.Scenario) scenario.Step {
-	return s.Steps[len(s.Steps)-1]
-}
 func (m *model) Applies(*scenario.Scenario) bool { return true }
 func (m *model) Drop(key string)                 { delete(m.snapshots, key) }
 
@@ -55,7 +47,7 @@ func (m *model) Branch(key string) (bool, error) {
 	return m.now != nil, nil
 }
 
-func (m *model) Keep(key string) (bool, error) {
+func (m *model) Snapshot(key string) (bool, error) {
 	if m.snapshots != nil {
 		copied := *m.now
 		m.snapshots[key] = &copied
@@ -68,29 +60,29 @@ func (m *model) Play(s *scenario.Scenario, wants *Wants) (Stop, error) {
 		m.now = &world{paused: -1}
 	}
 	w, stop := m.now, Stop{}
-	w.lookout.Want(wants)
+	w.monitor.Want(wants)
 	for last := len(s.Steps) - 1; w.paused < last; {
 		if w.paused >= 0 {
 			m.act(&s.Steps[w.paused])
 		}
 		w.paused++
-		stop.Came = m.await(&s.Steps[w.paused], w.paused == last)
-		stop.Claimed = stop.Came && s.Steps[w.paused].When == nil
+		stop.Triggered = m.await(&s.Steps[w.paused], w.paused == last)
+		stop.Claimed = stop.Triggered && s.Steps[w.paused].When == nil
 	}
-	stop.Cost, stop.Lookout = float64(100*w.tick), &w.lookout
+	stop.Cost, stop.Monitor, stop.Now = float64(100*w.tick), &w.monitor, time.Duration(w.tick)*tick
 	return stop, nil
 }
 
 func (m *model) End(_ *scenario.Scenario, wants *Wants, _ bool) (Stop, error) {
 	w := m.now
-	w.lookout.Want(wants)
+	w.monitor.Want(wants)
 	m.now = nil
-	return Stop{Over: true, Cost: float64(100 * w.tick), Lookout: &w.lookout}, nil
+	return Stop{Over: true, Cost: float64(100 * w.tick), Monitor: &w.monitor}, nil
 }
 
 func (m *model) act(s *scenario.Step) {
 	w := m.now
-	if s.When == nil {
+	if s.When == nil || s.When.Window() {
 		return
 	}
 	if w.at == "step" && w.step <= len(m.secret) && s.Verb == m.secret[w.step-1] && s.Target.Kind == scenario.It && s.Delay == 0 {
@@ -101,15 +93,21 @@ func (m *model) act(s *scenario.Step) {
 // await lets time pass until a step's cue, and reports whether that was a trigger.
 func (m *model) await(s *scenario.Step, open bool) bool {
 	w, ticks := m.now, int(s.At/tick)
-	if s.When != nil {
+	switch {
+	case s.When.Window(): // no rare operation comes
+		s = &scenario.Step{}
+		fallthrough
+	case s.When == nil && !s.Relative:
+		ticks -= w.tick
+	case s.When != nil:
 		ticks = int(patience / tick)
 	}
 	for ; ticks > 0; ticks-- {
 		seen := m.next()
 		v := abi.Visit{Name: Key(seen.Name), Value: Key(seen.Value)}
-		wanted := w.lookout.See(&v, &seen, w.paused)
+		wanted := w.monitor.See(&v, &seen, w.paused)
 		if s.When == nil && open && wanted {
-			w.lookout.Claim(new(abi.Trigger), &v, &seen)
+			w.monitor.Claim(new(abi.Trigger), &v, &seen)
 		} else if s.When == nil || s.When.Name != seen.Name || s.When.Value != seen.Value {
 			continue
 		}

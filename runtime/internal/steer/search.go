@@ -47,7 +47,7 @@ const (
 
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) *Search {
-	s := &Search{Config: c, atlas: newAtlas(c.Topics), cluster: cluster, rows: rowsFor(c.Verbs, len(c.Machines))}
+	s := &Search{Config: c, atlas: newAtlas(c.Topics), cluster: cluster, rows: rowsFor(c.Spec)}
 	if s.shares = (shares{opening: openingRuns, split: splitOf(&c)}); c.AtOnce {
 		s.shares.opening = leastRuns
 	}

@@ -3,11 +3,14 @@ package steer
 import (
 	"bytes"
 	"testing"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -24,8 +27,12 @@ func newLock(steps int, forks bool) *model {
 	return m
 }
 
+func three() *schedule.Spec {
+	return &schedule.Spec{Machines: []string{"a", "b", "c"}, Faults: fault.Kill | fault.Power | fault.Pause | fault.Cut | fault.Disk | fault.Stop}
+}
+
 func searchOf(m *model, seed uint64, blind bool) *Search {
-	return New(m, Config{Topics: modelTopics, Machines: []string{"a", "b", "c"}, Verbs: verbs, RNG: mutate.NewRNG(seed, 0, 0), Order: seed, Parts: 1, Blind: blind})
+	return New(m, Config{Topics: modelTopics, Spec: three(), RNG: mutate.NewRNG(seed, 0, 0), Order: seed, Parts: 1, Blind: blind})
 }
 
 // drive makes runs until the lock opens, and returns how many, and the ways for the corpus.
@@ -134,7 +141,7 @@ func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
 }
 
 func TestPartsDivideTheSweep(t *testing.T) {
-	rows := rowsFor(verbs, 3)
+	rows := rowsFor(three())
 	const parts, each = 4, 2000
 	var whole tries
 	divided := make([]tries, parts)
@@ -153,18 +160,57 @@ func TestPartsDivideTheSweep(t *testing.T) {
 }
 
 func TestStrikesKeepToMostDown(t *testing.T) {
-	c, at := &Config{Machines: []string{"a", "b", "c"}, MostDown: 1}, &Stop{It: 0, Down: 1 << 1}
-	rows := rowsFor(verbs, 3)
+	c, at := three(), &Stop{It: 0, State: schedule.State{Down: 1 << 1}}
+	c.MostDown = 1
+	rows := rowsFor(three())
 	for i := range rows {
 		try := try{row: &rows[i]}
-		if want := !try.stops || try.target == scenario.Named && try.next == 1; try.fits(c, at) != want {
-			t.Errorf("with b down, %v fits: %v", try.action(c.Machines, 0), !want)
+		if want := !try.move.Has(fault.Stops) || try.target == scenario.Named && try.next == 1; try.fits(c, at) != want {
+			t.Errorf("with b down, %v fits: %v", try.action(c, at), !want)
 		}
 	}
 }
 
-func lookoutWith(name string) (*Lookout, *abi.Visit, *ijon.Visit) {
-	a, l := newAtlas(modelTopics), new(Lookout)
+// TestSweepHasEveryMove: whatever a search may do is swept, or its row says why not.
+func TestSweepHasEveryMove(t *testing.T) {
+	c, at, rng := three(), new(Stop), mutate.NewRNG(1, 0, 0)
+	c.Faults, c.Versions[0] = fault.All, []string{"v1", "v2"}
+	swept, rows := map[scenario.Verb]bool{}, rowsFor(c)
+	for i := range rows {
+		if try := rows[i].draw(rng, time.Second); try.fits(c, at) {
+			text := "ijongo scenario 1\nwhen elected: " + try.action(c, at).String()
+			if _, err := scenario.Parse([]byte(text)); err != nil {
+				t.Errorf("%v in\n%s", err, text)
+			}
+			swept[try.verb] = true
+		}
+	}
+	for v, m := range fault.Moves {
+		if want := m.Class != 0 && m.Sweep.Skip == ""; swept[scenario.Verb(v)] != want {
+			t.Errorf("%s is swept: %v", m.Verb, !want)
+		}
+	}
+}
+
+func TestSweepSkipsNoVersion(t *testing.T) {
+	c := three()
+	c.Faults, c.Versions[0] = fault.Upgrade, []string{"v1", "v2", "v3"}
+	upgrade := try{row: &row{verb: scenario.Upgrade, move: &fault.Moves[scenario.Upgrade], target: scenario.It}, back: true}
+	for _, test := range []struct {
+		it, running int
+		down        uint64
+		want        string
+	}{{0, 0, 0, "v2"}, {0, 1, 0, "v3"}, {0, 2, 0, ""}, {0, 0, 1, ""}, {1, 0, 0, ""}} {
+		at := &Stop{It: test.it}
+		at.Down, at.Versions[test.it] = test.down, test.running
+		if got := upgrade.version(c, at); got != test.want || upgrade.fits(c, at) != (got != "") {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func lookoutWith(name string) (*Monitor, *abi.Visit, *ijon.Visit) {
+	a, l := newAtlas(modelTopics), new(Monitor)
 	a.locate(name, "", score{})
 	l.Want(&a.wants)
 	return l, &abi.Visit{Name: Key(name)}, &ijon.Visit{Name: name}

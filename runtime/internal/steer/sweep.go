@@ -1,107 +1,100 @@
 package steer
 
 import (
-	"math"
 	"math/bits"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A fault is a kind of strike.
-type fault struct {
-	verb    scenario.Verb
-	weight  float64
-	stops   bool // the target does no work meanwhile
-	crashes bool
-	link    bool // between the target and its peers
-	inbound bool
-}
-
-// The weights say what is tried first. Most bugs need a crash or a delay at one statement.
-var faults = []fault{
-	{verb: scenario.Wait, weight: 2},
-	{verb: scenario.Kill, weight: 4, stops: true, crashes: true},
-	{verb: scenario.PowerCut, weight: 5, stops: true, crashes: true},
-	{verb: scenario.Delay, weight: 12},
-	{verb: scenario.Pause, weight: 2, stops: true},
-	{verb: scenario.Stop, weight: 1.5, stops: true},
-	{verb: scenario.Partition, weight: 4, link: true},
-	{verb: scenario.Block, weight: 1, link: true},
-	{verb: scenario.Block, weight: 1, link: true, inbound: true},
-	{verb: scenario.Reset, weight: 1, link: true},
-	{verb: scenario.Slow, weight: 0.5, link: true},
-	{verb: scenario.FailDisk, weight: 1, stops: true},
-	{verb: scenario.FillDisk, weight: 1, stops: true},
-	{verb: scenario.SlowDisk, weight: 1},
-	{verb: scenario.Skew, weight: 1},
-	{verb: scenario.Wipe, weight: 1, stops: true, crashes: true},
-	{verb: scenario.Corrupt, weight: 1, stops: true, crashes: true},
-}
-
-// A delay is the range of times from a trigger to its strike.
+// A delay is the range of times from a trigger to its injection.
 type delay struct {
-	least, most time.Duration
-	weight      float64
-	crashOnly   bool // other faults would not differ from none
+	fault.Range
+	weight     float64
+	abruptOnly bool // other faults would not differ from those without a delay
 }
 
 var delays = []delay{
-	{0, 0, 5, false},
-	{100 * time.Microsecond, 2 * time.Millisecond, 1, true},
-	{2 * time.Millisecond, 20 * time.Millisecond, 0.7, true},
-	{20 * time.Millisecond, 300 * time.Millisecond, 1, false},
+	{weight: 5},
+	{Range: fault.Times(100*time.Microsecond, 2*time.Millisecond), weight: 1, abruptOnly: true},
+	{Range: fault.Times(2*time.Millisecond, 20*time.Millisecond), weight: 0.7, abruptOnly: true},
+	{Range: fault.Times(20*time.Millisecond, 300*time.Millisecond), weight: 1},
 }
 
-// A row is what the sweep tries at each state: a fault, a target and a delay.
+// The weights of targets. The machine at the state is the likeliest to be in the middle of something.
+const (
+	itWeight    = 4
+	otherWeight = 2   // of all other machines, one at a time
+	groupWeight = 0.4 // of its peers together, and of all machines
+)
+
+// A row is what the sweep tries at each state: a move, a target and a delay.
 type row struct {
-	*fault
-	target scenario.TargetKind
-	next   int // of a Named target: so many machines after that of the trigger
-	delay  *delay
-	weight float64
+	verb    scenario.Verb
+	move    *fault.Move
+	inbound bool // on the links from the target's peers
+	target  scenario.TargetKind
+	next    int // of a Named target: so many machines after that of the trigger
+	delay   *delay
+	weight  float64
 }
 
-// rowsFor returns the rows for the allowed verbs and a number of machines.
-func rowsFor(verbs []scenario.Verb, machines int) (rows []row) {
-	allowed := map[scenario.Verb]bool{scenario.Wait: true}
-	for _, v := range verbs {
-		allowed[v] = true
-	}
-	for i := range faults {
-		f := &faults[i]
-		if !allowed[f.verb] || f.link && machines == 1 {
+// rowsFor returns the rows for all moves that a cluster allows and that are swept. The first one waits.
+func rowsFor(c *schedule.Spec) (rows []row) {
+	for v := range fault.Moves {
+		m := &fault.Moves[v]
+		if !c.Allows(m) || m.Sweep.Skip != "" || m.Link != "" && len(c.Machines) == 1 {
 			continue
 		}
-		for _, r := range targetsOf(f, machines) {
-			for k := range delays {
-				d := &delays[k]
-				if k == 0 || f.verb != scenario.Wait && f.verb != scenario.Delay && (f.crashes || !d.crashOnly) {
-					rows = append(rows, row{f, r.target, r.next, d, f.weight * r.weight * d.weight})
-				}
+		for _, r := range targetsOf(m, len(c.Machines)) {
+			r.verb, r.move = scenario.Verb(v), m
+			rows = append(rows, r.delayed()...)
+			if r.inbound = m.Sweep.Inbound; r.inbound {
+				rows = append(rows, r.delayed()...)
 			}
 		}
 	}
 	return rows
 }
 
-func targetsOf(f *fault, machines int) []row {
-	all := []row{{target: scenario.It, weight: 4}}
-	if f.verb == scenario.Wait || f.verb == scenario.Delay {
+// atTrigger reports whether a move can only be made where and when its trigger comes.
+func atTrigger(m *fault.Move) bool { return m.Bare || m.Has(fault.OnGoroutine) }
+
+// abrupt reports whether a move ends a process at an exact instant.
+func abrupt(m *fault.Move) bool { return m.Has(fault.Crashes) && !m.Has(fault.Graceful) }
+
+func targetsOf(m *fault.Move, machines int) []row {
+	all := []row{{target: scenario.It, weight: itWeight}}
+	if atTrigger(m) {
 		return all
 	}
 	for next := 1; next < machines; next++ {
-		all = append(all, row{target: scenario.Named, next: next, weight: 2 / float64(machines-1)})
+		all = append(all, row{target: scenario.Named, next: next, weight: otherWeight / float64(machines-1)})
 	}
-	if machines > 2 && !f.link {
-		all = append(all, row{target: scenario.Peers, weight: 0.4})
+	if machines > 2 && m.Link == "" && m.Name != fault.Version { // each machine has its own versions
+		all = append(all, row{target: scenario.Peers, weight: groupWeight})
 	}
-	if machines > 1 && f.crashes {
-		all = append(all, row{target: scenario.All, weight: 0.4})
+	if machines > 1 && abrupt(m) {
+		all = append(all, row{target: scenario.All, weight: groupWeight})
 	}
 	return all
+}
+
+// delayed returns the row with each delay that suits its move.
+func (r row) delayed() (rows []row) {
+	weight := r.weight * r.move.Sweep.Weight
+	for i := range delays {
+		r.delay, r.weight = &delays[i], weight*delays[i].weight
+		if r.delay.Max > 0 && atTrigger(r.move) || r.delay.abruptOnly && !abrupt(r.move) {
+			continue
+		}
+		rows = append(rows, r)
+	}
+	return rows
 }
 
 // tries is how far the sweep of one state has got. All parts of a campaign go through the same
@@ -150,41 +143,38 @@ func (t *tries) next(rows []row, key uint64, part, parts int) (mine int) {
 // A try is a row with its amounts.
 type try struct {
 	*row
-	after, by, lasts time.Duration
+	after, lasts time.Duration
+	amount       int64
+	back         bool // to the version before, if there is a choice
 }
 
-// between returns a time whose logarithm is uniform, in whole microseconds.
+// between returns a time whose logarithm is uniform.
 func between(r *mutate.RNG, least, most time.Duration) time.Duration {
-	if least == most {
-		return least
-	}
-	d := time.Duration(float64(least) * math.Pow(float64(most)/float64(least), float64(r.Intn(1024))/1023))
-	unit := time.Microsecond // two or three digits are enough for a reader
-	for d >= 200*unit {
-		unit *= 10
-	}
-	return d.Round(unit)
+	return fault.Times(least, most).Time(r)
 }
 
 // paces are the longest faults of a trip. Short ones allow more strikes for the cost, and long
 // ones let machines fall behind.
 var paces = []time.Duration{300 * time.Millisecond, time.Second, 4 * time.Second, 4 * time.Second}
 
+// shortestFault is how long a fault of the sweep lasts at least.
+const shortestFault = 25 * time.Millisecond
+
 func (r *row) draw(rng *mutate.RNG, pace time.Duration) try {
-	t := try{row: r, after: between(rng, r.delay.least, r.delay.most), lasts: between(rng, 25*time.Millisecond, pace)}
-	switch r.verb {
-	case scenario.Delay:
-		t.by = between(rng, 10*time.Millisecond, 6*time.Second)
-		t.lasts = t.by
-	case scenario.Stop, scenario.Slow, scenario.SlowDisk:
-		t.by = between(rng, 2*time.Millisecond, time.Second)
-	case scenario.Skew:
-		t.by = between(rng, 10*time.Millisecond, 8*time.Second) * time.Duration(1-2*rng.Intn(2))
-	case scenario.Wait, scenario.Reset:
+	t := try{row: r, after: r.delay.Time(rng), lasts: between(rng, shortestFault, pace), amount: r.move.Sweep.Amount.Draw(rng, r.move.Unit)}
+	switch {
+	case r.move.Has(fault.OnGoroutine):
+		t.lasts = time.Duration(t.amount)
+	case r.move.Lasts == "":
 		t.lasts = 0
+	case r.move.Name == fault.Version:
+		t.back = rng.Intn(2) == 1
 	}
 	return t
 }
+
+// victim returns the machine of a try that has one.
+func (t *try) victim(it, machines int) int { return (it + t.next) % machines }
 
 // victims returns the machines of the try's target.
 func (t *try) victims(it, machines int) uint64 {
@@ -195,34 +185,52 @@ func (t *try) victims(it, machines int) uint64 {
 	case scenario.All:
 		return all
 	}
-	return 1 << uint((it+t.next)%machines)
+	return 1 << uint(t.victim(it, machines))
 }
 
-// fits reports whether the try keeps to the limit of machines that are down.
-func (t *try) fits(c *Config, at *Stop) bool {
-	return !t.stops || c.MostDown == 0 || bits.OnesCount64(at.Down|t.victims(at.It, len(c.Machines))) <= c.MostDown
+// version returns the one that the try's machine changes to, or "" if there is none. A machine
+// that is down has none: it could skip a version without having run it.
+func (t *try) version(c *schedule.Spec, at *Stop) string {
+	m := t.victim(at.It, len(c.Machines))
+	if v, ok := c.NextVersion(m, at.Versions[m], t.back); ok && at.Down>>uint(m)&1 == 0 {
+		return c.Versions[m][v]
+	}
+	return ""
+}
+
+// fits reports whether the try keeps to the cluster's versions, and its limit of machines that are down.
+func (t *try) fits(c *schedule.Spec, at *Stop) bool {
+	if t.move.Name == fault.Version && t.version(c, at) == "" {
+		return false
+	}
+	return !t.move.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(at.Down|t.victims(at.It, len(c.Machines))) <= c.MostDown
 }
 
 // action returns the try for the machine of the latest trigger.
-func (t *try) action(machines []string, it int) scenario.Action {
-	if t.verb == scenario.Wait {
-		return scenario.Action{}
+func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
+	if t.move.Bare {
+		return scenario.Action{Verb: t.verb}
 	}
-	a := scenario.Action{Verb: t.verb, Target: scenario.Target{Kind: t.target}, By: t.by, For: t.lasts}
-	victim := (it + t.next) % len(machines)
+	a := scenario.Action{Verb: t.verb, Target: scenario.Target{Kind: t.target}, By: time.Duration(t.amount), For: t.lasts}
+	victim := t.victim(at.It, len(c.Machines))
 	if t.target == scenario.Named {
-		a.Target.Names = []string{machines[victim]}
+		a.Target.Names = []string{c.Machines[victim]}
 	}
 	switch {
 	case t.inbound && t.target == scenario.It:
 		a.Target, a.Other = scenario.Target{Kind: scenario.Peers}, a.Target
 	case t.inbound:
-		a.Target, a.Other = scenario.Machines(append(append([]string(nil), machines[:victim]...), machines[victim+1:]...)...), a.Target
-	case t.link:
+		a.Target, a.Other = scenario.Machines(append(c.Machines[:victim:victim], c.Machines[victim+1:]...)...), a.Target
+	case t.move.Link != "":
 		a.Other.Kind = scenario.Peers
+	case t.move.Name == fault.Version:
+		a.Name = t.version(c, at)
 	}
-	if t.verb == scenario.Delay || t.verb == scenario.Reset {
-		a.For = scenario.Open // they have no duration
+	if t.move.Unit == fault.Share {
+		a.By, a.Loss = 0, int(t.amount)
+	}
+	if t.move.Lasts == "" {
+		a.For = scenario.Open
 	}
 	return a
 }

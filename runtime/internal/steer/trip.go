@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -85,7 +86,8 @@ func (t *trip) last() *scenario.Step { return &t.s.Steps[len(t.s.Steps)-1] }
 func (t *trip) begin() (*cell, error) {
 	w := t.along
 	if w == nil {
-		t.s = t.cluster.Draw(t.RNG)
+		t.s = t.Start(t.RNG)
+		t.s.Date, t.s.Watch = t.Date, true
 		t.wantNothing()
 		return nil, t.play()
 	}
@@ -126,13 +128,13 @@ func (t *trip) replay(w *way) error {
 	if t.replayed = t.cost; err != nil {
 		return err
 	}
-	if t.start == nil && t.at.Came { // now its rank is known
+	if t.start == nil && t.at.Triggered { // now its rank is known
 		topic := t.climbs.topic
-		if t.start, _ = t.locate(topic.Name, t.last().When.Value, t.at.Lookout.reached[topic.slot]); t.start != nil {
+		if t.start, _ = t.locate(topic.Name, t.last().When.Value, t.at.Monitor.reached[topic.slot]); t.start != nil {
 			t.offer(t.start, w)
 		}
 	}
-	if t.start == nil || !t.at.Came {
+	if t.start == nil || !t.at.Triggered {
 		if t.start != nil {
 			t.start.remove(w)
 		}
@@ -150,8 +152,8 @@ func (t *trip) replay(w *way) error {
 // keep takes a snapshot at the end of a way, where the trip is.
 func (t *trip) keep(w *way) error {
 	w.stop, w.cost = t.at, t.at.Cost
-	w.stop.Lookout = nil
-	kept, err := t.cluster.Keep(w.key)
+	w.stop.Monitor = nil
+	kept, err := t.cluster.Snapshot(w.key)
 	if kept {
 		t.cost += 2 * branchCost
 	}
@@ -163,7 +165,7 @@ func (t *trip) keep(w *way) error {
 func (t *trip) strike(c *cell) time.Duration {
 	try := t.nextTry(c)
 	step := t.last()
-	step.Delay, step.Action = try.after, try.action(t.Machines, t.at.It)
+	step.Delay, step.Action = try.after, try.action(t.Spec, &t.at)
 	if c.strikes == 0 {
 		c.topic.struck++
 	}
@@ -185,13 +187,13 @@ func (t *trip) strike(c *cell) time.Duration {
 // the records before comes first.
 func (t *trip) nextTry(c *cell) try {
 	if l := c.topic.ladder; l != nil && c.strikes < len(l.hints) {
-		if hint := l.hints[len(l.hints)-1-c.strikes]; hint.fits(&t.Config, &t.at) {
+		if hint := l.hints[len(l.hints)-1-c.strikes]; hint.fits(t.Spec, &t.at) {
 			return hint
 		}
 	}
 	for range t.rows {
 		i := c.tries.next(t.rows, t.Order^stateKey(Key(c.topic.Name), Key(c.value)), t.Part, t.Parts)
-		if try := t.rows[i].draw(t.RNG, t.pace); try.fits(&t.Config, &t.at) {
+		if try := t.rows[i].draw(t.RNG, t.pace); try.fits(t.Spec, &t.at) {
 			return try
 		}
 	}
@@ -203,11 +205,15 @@ func (t *trip) nextTry(c *cell) try {
 func (t *trip) disturb() {
 	switch n := t.RNG.Intn(3); {
 	case n == 0 && t.tried != nil:
-		if try := t.followUp(); try.fits(&t.Config, &t.at) {
-			t.last().Action = try.action(t.Machines, t.at.It)
+		if try := t.followUp(); try.fits(t.Spec, &t.at) {
+			t.last().Action = try.action(t.Spec, &t.at)
 		}
 	case n < 2 || t.tried == nil:
-		*t.last() = t.cluster.Disturb(t.RNG, t.s)
+		step := t.Draw(t.RNG, t.s.Seed, t.at.State)
+		if step.When == nil {
+			step.At, step.Relative = t.last().At, t.last().Relative
+		}
+		*t.last() = step
 	}
 	t.tried = nil
 }
@@ -216,7 +222,7 @@ func (t *trip) disturb() {
 func (t *trip) followUp() try {
 	chosen, sum := &t.rows[0], 0.0
 	for i := range t.rows {
-		if r := &t.rows[i]; r.delay.most == 0 && r.verb != scenario.Delay {
+		if r := &t.rows[i]; r.delay.Max == 0 && !r.move.Has(fault.OnGoroutine) {
 			if sum += r.weight; float64(t.RNG.Intn(1<<20))/(1<<20)*sum < r.weight {
 				chosen = r
 			}
@@ -263,7 +269,7 @@ func (t *trip) stopped(stop Stop) {
 	if stop.Failed && t.along != nil { // it may be doomed to that failure
 		t.along.tries += wornTries / 4
 	}
-	l := stop.Lookout
+	l := stop.Monitor
 	if l == nil {
 		return
 	}
@@ -298,7 +304,7 @@ func (t *trip) credit(c *cell) {
 // arrive writes the state that has claimed the last step into it, and keeps the way there if
 // the state needs one.
 func (t *trip) arrive() (*cell, error) {
-	g := &t.at.Lookout.claimed
+	g := &t.at.Monitor.claimed
 	name, value := g.text()
 	if t.at.Call != "" {
 		name, value = callName(t.at.Call), ""

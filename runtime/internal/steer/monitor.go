@@ -5,16 +5,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
-// A Lookout tells the machines which states the search wants, and the search which ones they
+// A Monitor tells the machines which states the search wants, and the search which ones they
 // have visited. It lies in their shared memory, and is how feedback crosses a pause.
 //
 // The first wanted visit during an open step claims that step: it makes itself the trigger. No
 // earlier visit of the same state can have come since the step before, as that would have been
-// wanted too. So the run is the one that "when STATE" makes, which needs no lookout.
+// wanted too. So the run is the one that "when STATE" makes, which needs no monitor.
 //
 // What the machines call must not allocate or take simulated time. The hash functions of package
 // ijon do both in a steered run, where they note their arguments.
-type Lookout struct {
+type Monitor struct {
 	Wants
 
 	reached  [topicSlots]score // the best of the run
@@ -23,7 +23,7 @@ type Lookout struct {
 	glimpsed [maxGlimpses]glimpse // new states, claimed or not
 }
 
-// Wants is the part of a [Lookout] that the search writes.
+// Wants is the part of a [Monitor] that the search writes.
 type Wants struct {
 	On    bool   // or else nothing is noted
 	Calls uint32 // the wanted rare system calls, as in abi.Trigger
@@ -133,18 +133,18 @@ func (w *Wants) guides(topic int, by uint64) bool {
 	return w.retired[i] == 0 && !w.topics[topic].retired
 }
 
-// Reset prepares the lookout for a new run, in which it notes nothing.
-func (l *Lookout) Reset() {
+// Reset prepares the monitor for a new run, in which it notes nothing.
+func (l *Monitor) Reset() {
 	if l.On {
-		*l = Lookout{}
+		*l = Monitor{}
 	}
 }
 
-// Want prepares the lookout for the time until the next pause.
-func (l *Lookout) Want(w *Wants) { l.Wants, l.glimpses = *w, 0 }
+// Want prepares the monitor for the time until the next pause.
+func (l *Monitor) Want(w *Wants) { l.Wants, l.glimpses = *w, 0 }
 
 // See notes a visit while the harness waits for a step, and reports whether it is wanted.
-func (l *Lookout) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
+func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 	if !l.On || len(seen.Name) > maxText || len(seen.Value) > maxText {
 		return false
 	}
@@ -174,7 +174,7 @@ func (l *Lookout) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 }
 
 // glimpse notes the first visit of a new state, or the last record of a topic.
-func (l *Lookout) glimpse(key uint64, seen *ijon.Visit, step int) {
+func (l *Monitor) glimpse(key uint64, seen *ijon.Visit, step int) {
 	i := 0
 	for i < l.glimpses && l.glimpsed[i].key != key {
 		i++
@@ -200,7 +200,7 @@ func (g *glimpse) text() (name, value string) {
 }
 
 // Claim makes a wanted visit the trigger of the open step.
-func (l *Lookout) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.Visit) {
+func (l *Monitor) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.Visit) {
 	*t = abi.Trigger{Machines: t.Machines, Name: v.Name, Value: v.Value, Becomes: l.topics[l.topic(v.Name)].changes}
 	l.claimed.set(v.Name, seen, 0)
 }

@@ -1,4 +1,4 @@
-package cluster
+package schedule
 
 import (
 	"bytes"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -35,30 +36,26 @@ var shapes = []shape{
 	{machines: 16, versions: 2, mostDown: 5},
 }
 
-var masks = []Faults{
-	DefaultFaults, everything, (^Disk).meant(), Upgrade | Downgrade,
-	Kill, Power, Pause, Cut, Slow, Disk, Clock, Stop, Join, Wipe, Corrupt, Upgrade, Downgrade,
+// masks begin with the default, all, and the complement of Disk.
+var masks = []fault.Class{
+	0x09bf, 0x1fff, 0xe85f, fault.Upgrade | fault.Downgrade,
+	fault.Kill, fault.Power, fault.Pause, fault.Cut, fault.Slow, fault.Disk, fault.Clock,
+	fault.Stop, fault.Join, fault.Wipe, fault.Corrupt, fault.Upgrade, fault.Downgrade,
 }
 
-func (s shape) cluster(faults Faults) *Cluster {
-	c := &Cluster{Faults: faults, MostDown: s.mostDown, Startup: s.startup}
+func (s shape) spec(faults fault.Class) *Spec {
+	c := &Spec{Faults: faults, MostDown: s.mostDown, Startup: s.startup, WithoutOne: s.withoutOne, Aimed: s.aimed}
 	for i := 0; i < s.machines; i++ {
-		m := machine{name: string(rune('a' + i))}
+		c.Machines = append(c.Machines, string(rune('a'+i)))
 		for v := 0; v < s.versions && i != 1; v++ { // b has none
-			m.versions = append(m.versions, fmt.Sprint("example.com/kv@v", v))
-			c.upgrades = append(c.upgrades, variable{})
+			c.Versions[i] = append(c.Versions[i], fmt.Sprint("v", v))
 		}
-		c.machines = append(c.machines, m)
-	}
-	if s.withoutOne {
-		c.without = []check{{}}
 	}
 	return c
 }
 
-func (s shape) convert(faults Faults, input []byte) *scenario.Scenario {
-	c := s.cluster(faults)
-	return c.convert(c.read(input), s.aimed)
+func (s shape) convert(faults fault.Class, input []byte) *scenario.Scenario {
+	return s.spec(faults).Decode(input).Scenario()
 }
 
 // noise returns n bytes that depend on nothing but the seed.
@@ -94,7 +91,7 @@ func golden(verbs map[scenario.Verb]int) []byte {
 		for seed := 0; seed < 3; seed++ {
 			input := noise(100*kind+seed, 17)
 			input[11] = byte(kind)
-			fmt.Fprintf(&b, "%x %v\n", input, shapes[3].convert(everything, input).Steps[0])
+			fmt.Fprintf(&b, "%x %v\n", input, shapes[3].convert(fault.All, input).Steps[0])
 		}
 	}
 	for _, s := range shapes {

@@ -1,0 +1,114 @@
+package schedule
+
+import (
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// MaxMachines is how many servers a cluster can have: an event picks a group by a bit for each.
+const MaxMachines = 16
+
+// A Spec is what a search has to know of a cluster. Package cluster describes the settings.
+type Spec struct {
+	Machines   []string              // the servers
+	Versions   [MaxMachines][]string // that each can run, the oldest first
+	Faults     fault.Class
+	MostDown   int
+	Startup    time.Duration
+	WithoutOne bool // it has such checks
+	Aimed      bool // the search is aimed at some code
+}
+
+// Allows reports whether a search may make a move.
+func (c *Spec) Allows(m *fault.Move) bool {
+	allowed := c.Faults&m.Class != 0
+	if m.Name != fault.Version {
+		return allowed
+	}
+	for _, versions := range c.Versions {
+		if len(versions) > 1 {
+			return allowed
+		}
+	}
+	return false
+}
+
+// NextVersion returns the index of the version that a machine may change to, and reports whether
+// there is one. If it can go both ways, back decides.
+func (c *Spec) NextVersion(machine, current int, back bool) (int, bool) {
+	up := c.Faults&fault.Upgrade != 0 && current+1 < len(c.Versions[machine])
+	down := c.Faults&fault.Downgrade != 0 && current > 0
+	if down && (back || !up) {
+		return current - 1, true
+	}
+	return current + 1, up
+}
+
+// A kind is an event of the table, with its row.
+type kind struct {
+	fault.Event
+	verb scenario.Verb
+	move *fault.Move
+}
+
+// kinds is indexed by position.
+var kinds = func() (all []kind) {
+	for v := range fault.Moves {
+		for _, e := range fault.Moves[v].Events {
+			for len(all) <= e.Position {
+				all = append(all, kind{})
+			}
+			all[e.Position] = kind{e, scenario.Verb(v), &fault.Moves[v]}
+		}
+	}
+	return all
+}()
+
+const (
+	// An aimed search makes randomRuns before it mutates any: a mutant costs a whole run too, and
+	// finds less than a random one while there are shallow bugs left.
+	randomRuns = 500
+
+	// aimedBoost multiplies the weights of the events that wait for aimed code.
+	aimedBoost = 4
+)
+
+// Layout returns how an engine is to see the inputs of the cluster.
+func (c *Spec) Layout() ijon.Layout {
+	l := ijon.Layout{
+		Header: headerBytes, Record: recordBytes, Most: maxEvents, Random: randomRuns, Scenarios: true,
+		Nodes: func([]byte) int { return len(c.Machines) },
+	}
+	if !c.Aimed {
+		// Some bugs come three times sooner with the one, and some with the other (docs/results.md).
+		l.Lengths = []int{25, 100}
+	}
+	for i := range kinds {
+		k := kinds[i].describe()
+		if !c.Allows(kinds[i].move) {
+			k.Weight = -1
+		} else if c.Aimed && kinds[i].Shape == fault.Soon {
+			k.Weight *= aimedBoost
+		}
+		l.Kinds = append(l.Kinds, k)
+	}
+	return l
+}
+
+func (k *kind) describe() ijon.Kind {
+	d := ijon.Kind{Name: k.move.Verb, Weight: k.Weight, Fields: []ijon.Field{ijon.FieldNode}}
+	switch {
+	case k.verb == scenario.Wait:
+		d.Idle, d.Fields = true, nil
+	case k.Shape == fault.Soon:
+		d.Name += " soon"
+	case k.Shape == fault.ToOne:
+		d.Fields = append(d.Fields, ijon.FieldNode)
+	case k.Shape == fault.Halves:
+		d.Name, d.Fields = d.Name+" halves", nil
+	}
+	return d
+}
