@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -56,17 +57,13 @@ func buildDisks(ctx context.Context, dir string) (program string, err error) {
 	if err := os.CopyFS(module, os.DirFS("bench/testdata/disks")); err != nil {
 		return "", err
 	}
-	overlay, err := simulator.Overlay(ctx, module)
+	overlay, env, err := simulator.Prepare(ctx, module)
 	if err != nil {
 		return "", err
 	}
 	program = filepath.Join(dir, "program")
-	cmd := exec.CommandContext(ctx, "go", "build", "-mod=mod", "-overlay", overlay, "-o", program, ".")
-	cmd.Dir, cmd.Env = module, append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("%v: %w\n%s", cmd, err, out)
-	}
-	return program, nil
+	_, err = goenv.Env(env).With("CGO_ENABLED=0", "GOWORK=off").Go(ctx, module, "build", "-mod=mod", "-overlay", overlay, "-o", program, ".")
+	return program, err
 }
 
 // trials are many with one program.

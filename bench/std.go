@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -32,6 +33,7 @@ type stdSurvey struct {
 	verbose   bool
 
 	goroot, version, overlay string
+	env                      goenv.Env // that the overlay needs
 	scratch                  *flake.Scratch
 }
 
@@ -56,10 +58,10 @@ func std(ctx context.Context, args []string) (err error) {
 	if inside, err := isolate(ctx); !inside || err != nil {
 		return err
 	}
-	if s.overlay, err = simulator.Overlay(ctx, "."); err != nil {
+	if s.overlay, s.env, err = simulator.Prepare(ctx, "."); err != nil {
 		return err
 	}
-	env, err := command(ctx, ".", "go", "env", "GOROOT", "GOVERSION")
+	env, err := s.env.Go(ctx, ".", "env", "GOROOT", "GOVERSION")
 	if err != nil {
 		return err
 	}
@@ -125,7 +127,7 @@ func (s *stdSurvey) build(ctx context.Context, pkg string) ([]*flake.Test, error
 		Args: []string{"-test.short"}, Wall: s.wall, Date: simulator.Today(), Scratch: s.scratch,
 		GOROOT: filepath.Join(s.goroot, "src", "testing"), // all else counts as the code under test
 	}
-	if _, err := command(ctx, ".", "go", "test", "-c", "-vet=off", "-overlay", s.overlay, "-o", b.Path, pkg); err != nil {
+	if _, err := s.env.Go(ctx, ".", "test", "-c", "-vet=off", "-overlay", s.overlay, "-o", b.Path, pkg); err != nil {
 		return nil, err
 	}
 	return b.Tests(ctx, s.run, s.skip)

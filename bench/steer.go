@@ -183,10 +183,9 @@ func (s *steering) runAll(ctx context.Context, jobs []steer.Job) error {
 // build gives the job its target. That is a copy, which another command's build cannot replace.
 func (s *steering) build(ctx context.Context, j *steer.Job, file string) (err error) {
 	b := j.Subject.Build
-	if err := module.Use(ctx, b.Dir, b.With); err != nil {
+	if ctx, err = module.With(ctx, b.Dir, b.With); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, module.Use(ctx, b.Dir, nil)) }()
 	p, err := build.Find(ctx, b.Dir)
 	if err != nil {
 		return err

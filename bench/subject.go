@@ -89,11 +89,11 @@ func alone(ctx context.Context, dir string) error {
 
 // build builds the tests as ijongo test -seeds does, and lists them.
 func (s subject) build(ctx context.Context, dir string, scratch *flake.Scratch) (list []*flake.Test, err error) {
-	overlay, err := simulator.Overlay(ctx, dir)
+	overlay, env, err := simulator.Prepare(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
-	c := suite.Config{Dir: dir, Patterns: strings.Fields(s.packages), Flags: s.flags, Overlay: overlay, Run: s.run, Skip: s.skip, Wall: time.Minute, Scratch: scratch}
+	c := suite.Config{Dir: dir, Patterns: strings.Fields(s.packages), Flags: s.flags, Overlay: overlay, Env: env, Run: s.run, Skip: s.skip, Wall: time.Minute, Scratch: scratch}
 	packages, err := c.Packages(ctx)
 	if err != nil {
 		return nil, err

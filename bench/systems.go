@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -196,12 +195,12 @@ func (h *hunt) build(ctx context.Context, version string, aimed bool) (t campaig
 	for _, m := range h.modules {
 		with = append(with, m+"@"+version)
 	}
-	if err := module.Use(ctx, h.dir, with); err != nil {
+	if ctx, err = module.With(ctx, h.dir, with); err != nil {
 		return t, err
 	}
 	t, err = makeTarget(ctx, h.dir, h.target, o, filepath.Join(h.work, out))
 	t.Env = h.env
-	return t, cmp.Or(err, module.Use(ctx, h.dir, nil))
+	return t, err
 }
 
 // hunted is what came of a search.

@@ -144,7 +144,7 @@ func (s *server) start(ctx context.Context, number int) (err error) {
 		return err
 	}
 	env := append(World{Date: b.Date, Shared: true}.Environment(), "TMPDIR="+b.sharedTemp(), abi.EnvReport+"="+s.report.Name(), abi.EnvForks+"=1")
-	cmd := b.command(b.arguments("^$", "off"), env, s.log)
+	cmd := b.command(ctx, b.arguments("^$", "off"), env, s.log)
 	cmd.ExtraFiles = append(cmd.ExtraFiles, far)
 	if err := errors.Join(cmd.Start(), far.Close()); err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -20,13 +21,12 @@ func forks(t testing.TB, env ...string) *Binary {
 	if err != nil {
 		t.Fatal(err)
 	}
-	overlay, err := simulator.Overlay(t.Context(), dir)
+	overlay, toolchain, err := simulator.Prepare(t.Context(), dir)
 	if err != nil {
 		t.Skip(err)
 	}
 	b := &Binary{Package: "forks", Path: filepath.Join(t.TempDir(), "forks.test"), Dir: dir, Wall: time.Minute, Forks: true}
-	cmd := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", b.Path)
-	cmd.Dir, cmd.Env = dir, append(append(os.Environ(), "GOWORK=off"), env...)
+	cmd := goenv.Env(toolchain).With("GOWORK=off").With(env...).Command(t.Context(), dir, "test", "-c", "-vet=off", "-overlay", overlay, "-o", b.Path)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

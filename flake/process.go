@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -27,11 +28,11 @@ type process struct {
 
 // command returns a process of the binary in a process group of its own, so that what it
 // starts ends with it.
-func (b *Binary) command(args, env []string, out *os.File) *exec.Cmd {
+func (b *Binary) command(ctx context.Context, args, env []string, out *os.File) *exec.Cmd {
 	cmd := exec.Command(b.Path, args...)
 	cmd.Dir = b.Dir
 	// The race detector would sleep for a real second at exit. The user's options come last and win.
-	cmd.Env = append(append(outside(os.Environ()), env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
+	cmd.Env = append(append(outside(goenv.From(ctx).List()), env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
 	cmd.Stdout, cmd.Stderr = out, out
 	// What a shell has left open would change the numbers of the test's files.
 	cmd.ExtraFiles = make([]*os.File, abi.ForkSocket-3)
@@ -46,7 +47,7 @@ func (p *process) run(ctx context.Context, args, env []string) error {
 		return err
 	}
 	defer out.Close() // written by the process alone
-	cmd := p.binary.command(args, env, out)
+	cmd := p.binary.command(ctx, args, env, out)
 	if err := cmd.Start(); err != nil {
 		return err
 	}

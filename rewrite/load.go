@@ -48,7 +48,7 @@ func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests
 
 // loadPackages calls packages.Load. Faults of the packages themselves are left in them.
 func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, error) {
-	c.Env = module.Env(c.Dir)
+	c.Env = module.Command(c.Context, c.Dir).Env
 	// With -trimpath the go command gives out what cgo made of the same file in another
 	// folder, and positions in that lead there.
 	c.BuildFlags = []string{"-trimpath=false"}

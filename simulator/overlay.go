@@ -1,7 +1,6 @@
 package simulator
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"embed"
@@ -10,10 +9,10 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -27,36 +26,50 @@ type toolchain struct {
 	GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string
 }
 
-// Overlay writes the overlay for the Go that the go command uses in dir, if it
+// Prepare writes the overlay for the Go that the go command uses in dir, if it
 // is not there yet, and returns the name of its file: what go build -overlay
 // wants.
 //
 // The go command refuses overlays for a Go that it has downloaded itself. Then
-// Overlay changes PATH, GOROOT and GOTOOLCHAIN, so that this process and its
-// children find the same Go elsewhere.
-func Overlay(ctx context.Context, dir string) (string, error) {
+// env has values for GOROOT, GOTOOLCHAIN and PATH, each NAME=VALUE, under which the
+// same Go is elsewhere. A build with the overlay needs them, and the go command of that GOROOT.
+func Prepare(ctx context.Context, dir string) (overlay string, env []string, err error) {
 	tc, err := toolchainOf(ctx, dir)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
-		return "", fmt.Errorf("a folder for edited Go sources: %w", err)
+		return "", nil, fmt.Errorf("a folder for edited Go sources: %w", err)
 	}
 	cache = filepath.Join(cache, "ijongo", "goroot")
 	if err := os.MkdirAll(cache, 0o777); err != nil {
-		return "", err
+		return "", nil, err
 	}
 	if tc.downloaded() {
 		if err := tc.link(filepath.Join(cache, tc.GOVERSION)); err != nil {
-			return "", err
+			return "", nil, err
 		}
+		path := filepath.Join(tc.GOROOT, "bin") + string(filepath.ListSeparator) + goenv.From(ctx).Get("PATH")
+		env = []string{"GOROOT=" + tc.GOROOT, "GOTOOLCHAIN=local", "PATH=" + path}
 	}
 	files, err := tc.files()
-	if err != nil {
-		return "", err
+	if err == nil {
+		overlay, err = tc.write(cache, files)
 	}
-	return tc.write(cache, files)
+	return overlay, env, err
+}
+
+// Overlay is like [Prepare], but sets the variables in the environment of this process.
+//
+// Deprecated: Use Prepare, and give its variables to the build.
+func Overlay(ctx context.Context, dir string) (string, error) {
+	overlay, env, err := Prepare(ctx, dir)
+	for _, v := range env {
+		name, value, _ := strings.Cut(v, "=")
+		err = errors.Join(err, os.Setenv(name, value))
+	}
+	return overlay, err
 }
 
 // downloaded reports whether the Go lies in the module cache.
@@ -77,18 +90,13 @@ func (tc *toolchain) link(name string) error {
 		}
 	}
 	tc.GOROOT = name
-	path := filepath.Join(name, "bin") + string(filepath.ListSeparator) + os.Getenv("PATH")
-	return errors.Join(os.Setenv("GOROOT", name), os.Setenv("PATH", path), os.Setenv("GOTOOLCHAIN", "local"))
+	return nil
 }
 
 func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
-	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE")
-	cmd.Dir = dir
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
+	out, err := goenv.From(ctx).Go(ctx, dir, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE")
 	if err != nil {
-		return nil, fmt.Errorf("go env: %w\n%s", err, &stderr)
+		return nil, fmt.Errorf("go env: %w", err)
 	}
 	tc := new(toolchain)
 	if err := json.Unmarshal(out, tc); err != nil {

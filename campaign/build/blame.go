@@ -4,12 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/suggest"
@@ -41,13 +40,12 @@ func (p *Package) blame(ctx context.Context, err error) error {
 
 // blameC adds to an error of the compiler the packages in it that need C, if it was built without.
 func (p *Package) blameC(ctx context.Context, err error) error {
-	if err == nil || !p.Simulated || os.Getenv("CGO_ENABLED") != "0" {
+	if err == nil || !p.Simulated || goenv.From(ctx).Get("CGO_ENABLED") != "0" {
 		return err
 	}
 	const format = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}\t{{.Name}}\t{{.Dir}}{{end}}"
-	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-e", "-deps", "-test", "-f", format, "."}, p.RequiredPrograms()...)...)
-	cmd.Dir, cmd.Env = p.Dir, append(module.Env(p.Dir), "CGO_ENABLED=1")
-	out, _ := cmd.Output() // without it the error stays as it is
+	withC := goenv.From(ctx).With("CGO_ENABLED=1").Context(ctx)
+	out, _ := module.Go(withC, p.Dir, append([]string{"list", "-e", "-deps", "-test", "-f", format, "."}, p.RequiredPrograms()...)...) // without it the error stays as it is
 	var blamed []string
 	for line := range strings.SplitSeq(string(out), "\n") {
 		f := strings.Split(line, "\t")

@@ -1,16 +1,15 @@
 package build
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
@@ -51,6 +50,7 @@ const (
 
 // Build makes the target in dir, unless the one there is up to date.
 func Build(ctx context.Context, p *Package, o Options, dir string, logf func(string, ...any)) (*Binary, error) {
+	ctx = p.context(ctx)
 	old, key, err := current(ctx, p, &o, dir)
 	if old != nil || err != nil {
 		return old, err
@@ -64,7 +64,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 
 // Current returns the target in dir if it is up to date, or nil.
 func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
-	b, _, err := current(ctx, p, &o, dir)
+	b, _, err := current(p.context(ctx), p, &o, dir)
 	return b, err
 }
 
@@ -158,11 +158,11 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if err := p.compilePrograms(ctx, out, dir); err != nil {
 		return nil, err
 	}
-	return m, p.blameC(ctx, compile(ctx, p, linkTarget(o.Target, false), out, filepath.Join(dir, binary)))
+	return m, p.blameC(ctx, compile(ctx, p, linkTarget(goenv.From(ctx), o.Target, false), out, filepath.Join(dir, binary)))
 }
 
 func compile(ctx context.Context, p *Package, ldflags, out, path string) error {
-	flags, err := p.simulation(ctx)
+	ctx, flags, err := p.simulation(ctx)
 	if err != nil {
 		return err
 	}
@@ -175,29 +175,24 @@ func goBuild(ctx context.Context, out, pkg, path string, args []string) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(ctx, "go", append(args, "-o", path+".new", pkg)...)
-	cmd.Dir = out
-	cmd.Env = module.Env(out)
-	var printed bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &printed, &printed
-	if err := cmd.Run(); err != nil {
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		return fmt.Errorf("%s does not build:\n%s", pkg, strings.TrimSpace(printed.String()))
+	if _, err := module.Go(ctx, out, append(args, "-o", path+".new", pkg)...); err != nil {
+		return notBuilt(ctx, pkg, err)
 	}
 	return os.Rename(path+".new", path) // a process that runs the old one keeps it
+}
+
+// notBuilt returns the error for a go command that has failed to build something.
+func notBuilt(ctx context.Context, what string, printed error) error {
+	return cmp.Or(ctx.Err(), fmt.Errorf("%s does not build:\n%w", what, printed))
 }
 
 // linkTarget returns the flag that puts the fuzz function into the binary, and may leave out
 // what only a debugger reads: that takes a third of the time of a small build. It repeats
 // the linker flags in the user's GOFLAGS, which the command line would replace.
-func linkTarget(target string, dwarf bool) string {
-	flags := ""
-	for _, f := range strings.Fields(os.Getenv("GOFLAGS")) {
-		if v, ok := strings.CutPrefix(strings.TrimLeft(f, "-"), "ldflags="); ok {
-			flags = v + " "
-		}
+func linkTarget(env goenv.Env, target string, dwarf bool) string {
+	flags := env.Flag("ldflags")
+	if flags != "" {
+		flags += " "
 	}
 	if dwarf { // the flags are part of the program, so both forms have the same length
 		flags += "-s=0 -w=0 "

@@ -3,6 +3,8 @@ package build
 import (
 	"context"
 	"path/filepath"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // debugBinary is beside the target, so that it finds the same programs. Its name is as long,
@@ -14,5 +16,5 @@ const debugBinary = "symbol.test"
 func ForDebugger(ctx context.Context, p *Package, target, path string) (string, error) {
 	dir := filepath.Dir(path)
 	path = filepath.Join(dir, debugBinary)
-	return path, compile(ctx, p, linkTarget(target, true), filepath.Join(dir, copyDir), path)
+	return path, compile(p.context(ctx), p, linkTarget(goenv.From(ctx), target, true), filepath.Join(dir, copyDir), path)
 }

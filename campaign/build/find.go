@@ -2,6 +2,7 @@ package build
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/build"
@@ -14,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -52,7 +54,7 @@ func Find(ctx context.Context, arg string) (*Package, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p, p.findTargets()
+	return p, p.findTargets(goenv.From(ctx))
 }
 
 // where returns the folder in which to run the go command, and the pattern there.
@@ -115,9 +117,8 @@ func (p *Package) Scan() error {
 	return nil
 }
 
-// findTargets scans a package that must have a fuzz function, and prepares
-// the go command for it.
-func (p *Package) findTargets() error {
+// findTargets scans a package that must have a fuzz function, and that can be built in env.
+func (p *Package) findTargets(env goenv.Env) error {
 	if err := p.Scan(); err != nil {
 		return err
 	}
@@ -128,8 +129,8 @@ func (p *Package) findTargets() error {
 		}
 		return fmt.Errorf("%s: no fuzz function in its _test.go files (write func FuzzName(f *testing.F) { f.Fuzz(%s) })", p.ImportPath, body)
 	}
-	if p.Simulated {
-		return pureGo()
+	if p.Simulated && slices.Contains(strings.Fields(env.Get("GOFLAGS")), "-race") {
+		return errors.New("GOFLAGS=-race: clients of a cluster share variables without a lock, which the race detector reports (leave out -race)")
 	}
 	return nil
 }

@@ -1,17 +1,13 @@
 package build
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
 	"go/build"
-	"io"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -44,26 +40,19 @@ func (p *Package) InMainModule() bool { return p.main }
 
 // list runs go list in dir.
 func list(ctx context.Context, dir, pattern string) ([]*Package, error) {
-	out, err := module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,TestGoFiles,XTestGoFiles", "--", pattern)
-	if err != nil {
-		return nil, err
+	type listed struct {
+		Package
+		Module struct {
+			Path, Dir, GoMod string
+			Main             bool
+		}
 	}
+	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,TestGoFiles,XTestGoFiles", "--", pattern))
 	var found []*Package
-	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		var p struct {
-			Package
-			Module struct {
-				Path, Dir, GoMod string
-				Main             bool
-			}
-		}
-		if err := d.Decode(&p); errors.Is(err, io.EOF) {
-			return found, nil
-		} else if err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
+	for _, p := range all {
 		m := &p.Package.Module
 		m.Path, m.Dir, m.GoMod, p.main = p.Module.Path, p.Module.Dir, p.Module.GoMod, p.Module.Main
 		found = append(found, &p.Package)
 	}
+	return found, err
 }

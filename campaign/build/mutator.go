@@ -1,7 +1,6 @@
 package build
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -31,11 +31,9 @@ func Mutator(ctx context.Context, l *wire.Layout, out string) error {
 		return err
 	}
 	made := filepath.Join(dir, "mutator.so")
-	cmd := exec.CommandContext(ctx, "go", "build", "-buildmode=c-shared", "-tags=ijongo_mutator", "-trimpath", "-o", made, "./"+mutatorPackage)
-	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off", "GOPROXY=off", "CGO_ENABLED=1", "PWD="+dir)
-	if printed, err := cmd.CombinedOutput(); err != nil {
-		return errors.Join(ctx.Err(), fmt.Errorf("the mutator does not build:\n%s", bytes.TrimSpace(printed)))
+	env := goenv.From(ctx).With("GOFLAGS=-mod=mod", "GOWORK=off", "GOPROXY=off", "CGO_ENABLED=1")
+	if _, err := env.Go(ctx, dir, "build", "-buildmode=c-shared", "-tags=ijongo_mutator", "-trimpath", "-o", made, "./"+mutatorPackage); err != nil {
+		return notBuilt(ctx, "the mutator", err)
 	}
 	return Install(made, out)
 }

@@ -2,28 +2,24 @@ package build
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"go/ast"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 
-// pureGo makes all go commands build without C, which cannot be simulated, unless the
-// user wants it.
-func pureGo() error {
-	if slices.Contains(strings.Fields(os.Getenv("GOFLAGS")), "-race") {
-		return errors.New("GOFLAGS=-race: clients of a cluster share variables without a lock, which the race detector reports (leave out -race)")
+// context returns the context for go commands about the package. They build a simulated one
+// without C, unless the user has set CGO_ENABLED.
+func (p *Package) context(ctx context.Context) context.Context {
+	if !p.Simulated {
+		return ctx
 	}
-	if os.Getenv("CGO_ENABLED") != "" {
-		return nil
-	}
-	return os.Setenv("CGO_ENABLED", "0")
+	return goenv.From(ctx).WithoutCgo().Context(ctx)
 }
 
 // findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
@@ -73,7 +69,7 @@ func (p *Package) OwnPrograms() (own []string) {
 
 // compilePrograms builds the programs of the clusters into a folder beside the target.
 func (p *Package) compilePrograms(ctx context.Context, copied, dir string) error {
-	flags, err := p.simulation(ctx)
+	ctx, flags, err := p.simulation(ctx)
 	if err != nil {
 		return err
 	}
@@ -96,12 +92,12 @@ func (p *Package) compilePrograms(ctx context.Context, copied, dir string) error
 	return nil
 }
 
-// simulation returns the flag for the go command that puts the simulation into a target
-// that needs it.
-func (p *Package) simulation(ctx context.Context) ([]string, error) {
+// simulation returns the context and the flag for go commands that put the simulation into a
+// target that needs it.
+func (p *Package) simulation(ctx context.Context) (context.Context, []string, error) {
 	if !p.Simulated {
-		return nil, nil
+		return ctx, nil, nil
 	}
-	overlay, err := simulator.Overlay(ctx, p.Dir)
-	return []string{"-overlay=" + overlay}, err
+	overlay, env, err := simulator.Prepare(ctx, p.Dir)
+	return goenv.From(ctx).With(env...).Context(ctx), []string{"-overlay=" + overlay}, err
 }

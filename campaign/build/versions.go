@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -42,14 +42,10 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 	}
 	defer os.RemoveAll(dir)
 	// The overlay does not apply to another toolchain, whose program would run outside the simulator.
-	env := append(os.Environ(), "GOWORK=off", "GOTOOLCHAIN=local", "PWD="+dir)
+	env := goenv.From(ctx).With("GOWORK=off", "GOTOOLCHAIN=local")
 	run := func(args ...string) error {
-		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir, cmd.Env = dir, env
-		if out, err := cmd.CombinedOutput(); ctx.Err() != nil {
-			return ctx.Err()
-		} else if err != nil {
-			return fmt.Errorf("%s does not build:\n%s", program, strings.TrimSpace(string(out)))
+		if _, err := env.Go(ctx, dir, args...); err != nil {
+			return notBuilt(ctx, program, err)
 		}
 		return nil
 	}

@@ -187,9 +187,8 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 		}
 		args = append(args, p)
 	}
-	cmd := exec.CommandContext(ctx, "go", append(args, r.Rest...)...)
-	cmd.Dir = dir
-	cmd.Env = append(module.Env(dir), "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
+	cmd := module.Command(ctx, dir, append(args, r.Rest...)...)
+	cmd.Env = append(cmd.Env, "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
 	cmd.Stdout, cmd.Stderr = r.Stdout, r.Stderr
 	endTogether(cmd)
 	err = cmd.Run()

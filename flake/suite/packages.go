@@ -1,17 +1,12 @@
 package suite
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/revision"
 )
 
@@ -46,19 +41,13 @@ type listing struct {
 // list asks the go command for the packages that patterns name.
 func (c *Config) list(ctx context.Context) (*listing, error) {
 	args := append([]string{"list", "-test", "-deps", "-json=ImportPath,Dir,ForTest,Deps,Standard,Module,GoFiles,TestGoFiles,XTestGoFiles"}, c.Flags...)
-	out, err := goCommand(ctx, c.Dir, append(append(args, "--"), c.Patterns...)...)
+	all, err := goenv.Decode[listed](c.goCommand(ctx, append(append(args, "--"), c.Patterns...)...))
 	if err != nil {
 		return nil, err
 	}
 	l := &listing{folders: make(map[string]string)}
 	folder := make(map[string]string)
-	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		var p listed
-		if err := d.Decode(&p); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return nil, fmt.Errorf("go list -json: %w", err)
-		}
+	for _, p := range all {
 		switch path, isTest := strings.CutSuffix(p.ImportPath, ".test"); {
 		case p.Standard || p.ForTest != "":
 		case isTest && folder[path] != "":
@@ -75,23 +64,9 @@ func (c *Config) list(ctx context.Context) (*listing, error) {
 	return l, nil
 }
 
-// goCommand runs the go command. What it says on standard error becomes the
-// error.
-func goCommand(ctx context.Context, dir string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = dir
-	var out, said bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &said
-	if err := cmd.Run(); err != nil {
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
-		if text := strings.TrimSpace(said.String()); text != "" {
-			err = errors.New(text)
-		}
-		return nil, err
-	}
-	return out.Bytes(), nil
+// goCommand runs the go command. What it says on standard error becomes the error.
+func (c *Config) goCommand(ctx context.Context, args ...string) ([]byte, error) {
+	return goenv.From(ctx).With(c.Env...).Go(ctx, c.Dir, args...)
 }
 
 // affected are the packages whose tests a change since the base can reach.

@@ -23,6 +23,7 @@ type Config struct {
 	Patterns []string // of packages, as for go test
 	Flags    []string // flags of go build, such as -race
 	Overlay  string   // the file that turns a test binary into a world
+	Env      []string // NAME=VALUE, for the go command: what simulator.Prepare returns with the overlay
 	Changed  string   // a revision of git: only tests that changes since then can reach, and disturbances mostly there
 
 	Run, Skip string        // as for go test
@@ -122,7 +123,7 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 
 // prepare does what all builds share.
 func (c *Config) prepare(ctx context.Context) error {
-	goroot, err := goCommand(ctx, c.Dir, "env", "GOROOT")
+	goroot, err := c.goCommand(ctx, "env", "GOROOT")
 	if err != nil {
 		return err
 	}
@@ -138,7 +139,7 @@ func (c *Config) compile(ctx context.Context, p Package, file string) error {
 	}
 	// Failures are told from the standard library by their paths, also where GOFLAGS has -trimpath.
 	args := append([]string{"test", "-c", "-vet=off", "-trimpath=false", "-overlay=" + c.Overlay, "-o", file}, c.Flags...)
-	if _, err := goCommand(ctx, c.Dir, append(args, p.ImportPath)...); err != nil {
+	if _, err := c.goCommand(ctx, append(args, p.ImportPath)...); err != nil {
 		return err
 	}
 	return recache(file)

@@ -23,7 +23,7 @@ func commands(root, prefix string) (list []string) {
 			return nil
 		}
 		dir := filepath.Join(root, filepath.FromSlash(name))
-		if base := d.Name(); name != "." && (base == "testdata" || base == "vendor" || base[0] == '.' || base[0] == '_' || isModule(dir)) {
+		if base := d.Name(); name != "." && (base == "testdata" || base == "vendor" || base[0] == '.' || base[0] == '_' || module.IsRoot(dir)) {
 			return fs.SkipDir
 		}
 		if p, err := build.ImportDir(dir, 0); err == nil && p.IsCommand() && len(p.GoFiles)+len(p.CgoFiles) > 0 {
@@ -34,11 +34,6 @@ func commands(root, prefix string) (list []string) {
 	return list
 }
 
-func isModule(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, "go.mod"))
-	return err == nil
-}
-
 // localCommands returns the directories of the main packages in the module around dir, which
 // need not exist.
 func localCommands(dir string) []string {
@@ -46,7 +41,7 @@ func localCommands(dir string) []string {
 	if err != nil {
 		return nil
 	}
-	for ; !isModule(root); root = filepath.Dir(root) {
+	for ; !module.IsRoot(root); root = filepath.Dir(root) {
 		if root == filepath.Dir(root) {
 			return nil
 		}

@@ -50,7 +50,7 @@ func Vacant(dir string) (bool, error) {
 // IsHarness reports whether dir has a module that [Write] wrote.
 func IsHarness(dir string) bool {
 	src, err := os.ReadFile(filepath.Join(dir, HarnessFile))
-	return err == nil && isModule(dir) && strings.HasPrefix(string(src), "// Package harness tests ")
+	return err == nil && module.IsRoot(dir) && strings.HasPrefix(string(src), "// Package harness tests ")
 }
 
 // Write writes the module, without sidecar and measured times. After an error nothing of it

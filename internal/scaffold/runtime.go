@@ -44,7 +44,7 @@ func checkout() string {
 	f := runtime.FuncForPC(reflect.ValueOf(ijon.Declare).Pointer())
 	file, _ := f.FileLine(f.Entry())
 	dir := filepath.Dir(file)
-	if !isModule(dir) || !filepath.IsAbs(dir) {
+	if !module.IsRoot(dir) || !filepath.IsAbs(dir) {
 		return ""
 	}
 	return dir

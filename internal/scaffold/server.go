@@ -1,7 +1,6 @@
 package scaffold
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 	xmodule "golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -85,14 +85,11 @@ func localServer(ctx context.Context, dir string) (*Server, error) {
 		return nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)
 	}
 	s := &Server{Path: p.ImportPath, local: []*module.Listed{p.Module}}
-	if out, err = module.Go(ctx, dir, "list", "-m", "-json"); err != nil { // several in a workspace
+	modules, err := goenv.Decode[*module.Listed](module.Go(ctx, dir, "list", "-m", "-json")) // several in a workspace
+	if err != nil {
 		return nil, err
 	}
-	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
-		m := new(module.Listed)
-		if err := d.Decode(m); err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
+	for _, m := range modules {
 		if m.Path != p.Module.Path && m.Path != module.Runtime {
 			s.local = append(s.local, m)
 		}
@@ -144,20 +141,17 @@ func (s *Server) require(ctx context.Context, dir string) error {
 
 // packages returns those of the server's module that it is built from.
 func (s *Server) packages(ctx context.Context, dir string) (list []string, err error) {
-	out, err := module.Go(ctx, dir, "list", "-deps", "-json=ImportPath,Name,Module", s.Path)
-	if err != nil {
-		return nil, err
-	}
-	var p struct {
+	type listed struct {
 		ImportPath, Name string
 		Module           struct{ Path, Dir string }
 	}
+	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-deps", "-json=ImportPath,Name,Module", s.Path))
+	if err != nil {
+		return nil, err
+	}
+	var p listed
 	byModule := map[string][]string{}
-	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
-		p.Module.Path = ""
-		if err := d.Decode(&p); err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
+	for _, p = range all {
 		byModule[p.Module.Path] = append(byModule[p.Module.Path], p.ImportPath)
 	}
 	if p.Name != "main" { // the server comes last

@@ -1,19 +1,16 @@
 package source
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/textfile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -44,22 +41,10 @@ func (p *Package) Files() []string {
 
 // List returns what the tests of the packages are built of, without the standard library.
 // It leaves errors in the packages to the build.
-func List(ctx context.Context, dir string, flags, patterns []string) (list []*Package, err error) {
-	out, err := module.Go(ctx, dir, slices.Concat([]string{"list", "-e", "-deps", "-test", listFields}, flags, []string{"--"}, patterns)...)
-	if err != nil {
-		return nil, err
-	}
-	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		p := new(Package)
-		if err := d.Decode(p); errors.Is(err, io.EOF) {
-			return list, nil
-		} else if err != nil {
-			return nil, fmt.Errorf("go list: %w", err)
-		}
-		if !p.Standard {
-			list = append(list, p)
-		}
-	}
+func List(ctx context.Context, dir string, flags, patterns []string) ([]*Package, error) {
+	args := slices.Concat([]string{"list", "-e", "-deps", "-test", listFields}, flags, []string{"--"}, patterns)
+	list, err := goenv.Decode[*Package](module.Go(ctx, dir, args...))
+	return slices.DeleteFunc(list, func(p *Package) bool { return p.Standard }), err
 }
 
 // OfSidecar returns the paths of a sidecar and of the files that it adds to packages. It leaves
@@ -88,7 +73,7 @@ func Sum(ctx context.Context, dir string, flags, patterns, sidecars []string) (s
 		return "", err
 	}
 	facts := slices.DeleteFunc(slices.Clone(flags), func(flag string) bool { return strings.HasPrefix(flag, "-p=") })
-	for flag := range strings.FieldsSeq(os.Getenv("GOFLAGS")) {
+	for flag := range strings.FieldsSeq(goenv.From(ctx).Get("GOFLAGS")) {
 		if strings.HasPrefix(flag, "-tags=") {
 			facts = append(facts, flag)
 		}

@@ -9,10 +9,10 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -73,9 +73,7 @@ func sinceVersion(ctx context.Context, dir, path, what string) (Before, error) {
 // download returns the directory of a module in the module cache. No module around it may
 // replace that version.
 func download(ctx context.Context, version string) (dir string, err error) {
-	cmd := exec.CommandContext(ctx, "go", "mod", "download", "-json", version)
-	cmd.Dir, cmd.Env = os.TempDir(), append(os.Environ(), "GOWORK=off")
-	out, failed := cmd.Output()
+	out, failed := goenv.From(ctx).With("GOWORK=off").Command(ctx, os.TempDir(), "mod", "download", "-json", version).Output()
 	var m struct{ Dir, Error string }
 	if err := json.Unmarshal(out, &m); err != nil {
 		return "", fmt.Errorf("go mod download %s: %w", version, cmp.Or(failed, err))

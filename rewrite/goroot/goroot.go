@@ -13,4 +13,6 @@ import (
 const ClusterSize = simulator.ClusterSize
 
 // Overlay calls [simulator.Overlay].
+//
+// Deprecated: Use [simulator.Prepare].
 func Overlay(ctx context.Context, dir string) (string, error) { return simulator.Overlay(ctx, dir) }

@@ -3,8 +3,9 @@ package module
 import (
 	"context"
 	"fmt"
-	"os"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // Anchor returns a directory within a module, and patterns that mean there
@@ -12,7 +13,7 @@ import (
 // unless dir is in a workspace but in none of its modules. Then the module is
 // that of the first package, and the patterns are import paths.
 func Anchor(ctx context.Context, dir string, patterns []string) (string, []string, error) {
-	work := os.Getenv("GOWORK")
+	work := goenv.From(ctx).Get("GOWORK")
 	if above(dir, "go.mod") != "" || work == "off" || work == "" && above(dir, "go.work") == "" {
 		return dir, patterns, nil
 	}

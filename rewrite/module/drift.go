@@ -1,13 +1,13 @@
 package module
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // A Drift is a dependency of a program that is built at another version than the program's
@@ -25,16 +25,12 @@ func (d Drift) String() string {
 // Drifted returns the module that provides a program to the module around dir, and those of
 // the program's dependencies that have drifted. A replaced dependency has not.
 func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drift, err error) {
-	out, err := Go(ctx, dir, "list", "-deps", "-json=Module", "--", program)
+	packages, err := goenv.Decode[struct{ Module *Listed }](Go(ctx, dir, "list", "-deps", "-json=Module", "--", program))
 	if err != nil {
 		return nil, nil, err
 	}
 	built := map[string]string{}
-	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
-		var p struct{ Module *Listed }
-		if err := d.Decode(&p); err != nil {
-			return nil, nil, fmt.Errorf("go list %s: %w", program, err)
-		}
+	for _, p := range packages {
 		if own = p.Module; own != nil && !own.Main && own.Replace == nil { // the program comes last
 			built[own.Path] = own.Version
 		}

@@ -1,10 +1,7 @@
 package module
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"go/token"
 	"go/version"
@@ -18,6 +15,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // Find finds the module around dir.
@@ -27,13 +25,13 @@ func Find(ctx context.Context, dir string) (*Build, error) {
 		return nil, err
 	}
 	b := &Build{Main: main}
-	if b.work, err = findWorkspace(main.Dir); err != nil {
+	if b.work, err = findWorkspace(goenv.From(ctx), main.Dir); err != nil {
 		return nil, err
 	}
 	if b.work != nil {
 		return b, b.work.checkVendor()
 	}
-	b.vendored = usesVendor(main)
+	b.vendored = usesVendor(goenv.From(ctx), main)
 	return b, nil
 }
 
@@ -46,16 +44,17 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 	if err := checkGoVersion(gomod); err != nil {
 		return nil, err
 	}
-	out, err := Go(ctx, dir, "list", "-m", "-json")
+	list, err := goenv.Decode[struct{ Path, Dir, GoMod, GoVersion string }](Go(ctx, dir, "list", "-m", "-json"))
 	if err != nil {
 		return nil, fmt.Errorf("go list -m: %w", err)
 	}
-	var m struct{ Path, Dir, GoMod, GoVersion string }
-	for dec := json.NewDecoder(bytes.NewReader(out)); !sameFile(m.GoMod, gomod); { // a workspace has several
-		if err := dec.Decode(&m); err != nil {
-			return nil, fmt.Errorf("go list -m: %w", err)
-		}
+	for len(list) > 0 && !sameFile(list[0].GoMod, gomod) { // a workspace has several
+		list = list[1:]
 	}
+	if len(list) == 0 {
+		return nil, fmt.Errorf("go list -m: no module has %s", gomod)
+	}
+	m := list[0]
 	if m.Path == Runtime {
 		return nil, fmt.Errorf("%s is never instrumented", Runtime)
 	}
@@ -63,6 +62,12 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 		return nil, fmt.Errorf("%s is an instrumented copy already (instrument the original)", m.Dir)
 	}
 	return &Module{Path: m.Path, Dir: m.Dir, goVersion: m.GoVersion}, nil
+}
+
+// IsRoot reports whether dir has a go.mod.
+func IsRoot(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "go.mod"))
+	return err == nil
 }
 
 func findGoMod(dir string) (string, error) {
@@ -116,50 +121,39 @@ func modPosition(name string, line *modfile.Line) token.Position {
 // Env is the environment of go commands about the module around dir: with
 // the workspace that it is part of, if any. One that is only further up
 // would keep the go command from loading anything.
-func Env(dir string) []string {
+func Env(dir string) []string { return Command(context.Background(), dir).Env }
+
+// Command returns a go command about the module around dir. It has the environment of [Env], with
+// the settings of the context, such as those of [With].
+func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	if abs, err := filepath.Abs(dir); err == nil { // else the go command fails as well
 		dir = abs
 	}
-	work := "off"
-	if above(dir, "go.mod") == "" { // perhaps the root of a workspace
-		work = os.Getenv("GOWORK")
-	} else if w, err := findWorkspace(dir); err == nil && w != nil {
-		work = w.name
-	} else if err != nil { // the go command says the same, with more words
-		work = os.Getenv("GOWORK")
+	env := goenv.From(ctx)
+	switch w, err := findWorkspace(env, dir); {
+	case above(dir, "go.mod") == "": // perhaps the root of a workspace
+	case err != nil: // the go command says the same, with more words
+	case w != nil:
+		env = env.With("GOWORK=" + w.name)
+	default:
+		env = env.With("GOWORK=off")
 	}
-	return append(os.Environ(), "GOWORK="+work, "PWD="+dir)
+	return env.Command(ctx, dir, args...)
 }
 
-// Go runs the go command in a folder and returns its output. The error is what it
-// printed to standard error.
+// Go runs a [Command] and returns its output. The error is what it printed to standard error.
 func Go(ctx context.Context, dir string, args ...string) ([]byte, error) {
-	return runGo(ctx, dir, Env(dir), args...)
-}
-
-func runGo(ctx context.Context, dir string, env []string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir, cmd.Env = dir, env
-	var out, printed bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &printed
-	err := cmd.Run()
-	switch text := strings.TrimSpace(printed.String()); {
-	case ctx.Err() != nil:
-		return nil, ctx.Err()
-	case err != nil && text != "":
-		return nil, errors.New(text)
-	}
-	return out.Bytes(), err
+	return goenv.Output(ctx, Command(ctx, dir, args...))
 }
 
 // findWorkspace finds the workspace of the module around dir. It is nil
 // without one.
-func findWorkspace(dir string) (*workspace, error) {
+func findWorkspace(env goenv.Env, dir string) (*workspace, error) {
 	gomod, err := findGoMod(dir)
 	if err != nil {
 		return nil, nil // so there is no module to be part of one
 	}
-	name := os.Getenv("GOWORK")
+	name := env.Get("GOWORK")
 	switch {
 	case name == "off":
 		return nil, nil
@@ -261,17 +255,11 @@ func requires(ctx context.Context, in, path, dir string) bool {
 
 // usesVendor reports whether the go command builds the module from its vendor
 // folder: it does by itself since go 1.14, unless told not to.
-func usesVendor(m *Module) bool {
+func usesVendor(env goenv.Env, m *Module) bool {
 	if info, err := os.Stat(filepath.Join(m.Dir, "vendor")); err != nil || !info.IsDir() {
 		return false
 	}
-	mode := ""
-	for _, flag := range strings.Fields(os.Getenv("GOFLAGS")) {
-		if v, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), "mod="); ok {
-			mode = v
-		}
-	}
-	if mode != "" {
+	if mode := env.Flag("mod"); mode != "" {
 		return mode == "vendor"
 	}
 	return m.goVersion != "" && version.Compare("go"+m.goVersion, "go1.14") >= 0

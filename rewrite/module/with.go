@@ -13,23 +13,22 @@ import (
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/semver"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
-// ownWork is the workspace that the user has chosen, if any.
-var ownWork = os.Getenv("GOWORK")
-
-// Use makes all go commands of this process build the module around dir with other versions of
-// its dependencies, each MODULE@VERSION. Those of an earlier call do not count any more. So
-// without versions all is as it was.
-func Use(ctx context.Context, dir string, versions []string) error {
-	if err := os.Setenv("GOWORK", ownWork); err != nil || len(versions) == 0 {
-		return err
+// With returns a context in which the module around dir is built with other versions of its
+// dependencies, each MODULE@VERSION; of two for one module the later counts. That holds for every
+// function of ijongo that is given the context. Without versions it returns ctx.
+func With(ctx context.Context, dir string, versions []string) (context.Context, error) {
+	if len(versions) == 0 {
+		return ctx, nil
 	}
 	work, err := with(ctx, dir, versions)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return os.Setenv("GOWORK", work)
+	return goenv.From(ctx).With("GOWORK=" + work).Context(ctx), nil
 }
 
 // with makes a workspace of the module around dir in which other versions, each
@@ -186,8 +185,7 @@ func complete(ctx context.Context, m *modfile.File, dir string) (completed *modf
 	if err := os.WriteFile(name, modfile.Format(m.Syntax), 0o600); err != nil {
 		return nil, err
 	}
-	env := append(Env(dir), "GOWORK=off")
-	if _, err := runGo(ctx, dir, env, "list", "-e", "-mod=mod", "-modfile="+name, "-deps", "-test", "."); err != nil {
+	if _, err := goenv.From(ctx).With("GOWORK=off").Go(ctx, dir, "list", "-e", "-mod=mod", "-modfile="+name, "-deps", "-test", "."); err != nil {
 		return nil, err
 	}
 	return parseGoMod(name)

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -37,11 +38,12 @@ func main() {
 }
 
 func lint(staticcheck string) (err error) {
-	overlay, err := simulator.Overlay(context.Background(), ".")
+	ctx := context.Background()
+	overlay, env, err := simulator.Prepare(ctx, ".")
 	if err != nil {
 		return err
 	}
-	out, err := exec.Command("go", "env", "GOROOT").Output()
+	out, err := goenv.Env(env).Go(ctx, "", "env", "GOROOT")
 	if err != nil {
 		return fmt.Errorf("go env: %w", err)
 	}
@@ -61,10 +63,10 @@ func lint(staticcheck string) (err error) {
 	run := func(stdout io.Writer, name string, args ...string) error {
 		cmd := exec.Command(name, append(args, packagesOf(files)...)...)
 		cmd.Dir, cmd.Stdout, cmd.Stderr = root, stdout, os.Stderr
-		cmd.Env = append(os.Environ(), "GOROOT="+root, "GOWORK=off", "GO111MODULE=on", "CGO_ENABLED=0")
+		cmd.Env = goenv.Env(env).With("GOROOT="+root, "GOWORK=off", "GO111MODULE=on", "CGO_ENABLED=0").List()
 		return cmd.Run()
 	}
-	vetErr := run(os.Stdout, "go", "vet")
+	vetErr := run(os.Stdout, filepath.Join(goroot, "bin", "go"), "vet")
 	if vetErr != nil {
 		vetErr = fmt.Errorf("go vet: %w", vetErr)
 	}

@@ -1,0 +1,132 @@
+package goenv
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// An Env is a list of NAME=VALUE on top of the environment of this process. Of two equal names
+// the later counts. Its methods return new values, and leave their receiver as it is.
+type Env []string
+
+type contextKey struct{}
+
+// From returns the Env of a context. Without one it is empty.
+func From(ctx context.Context) Env {
+	e, _ := ctx.Value(contextKey{}).(Env)
+	return e
+}
+
+// Context returns a context whose Env is e.
+func (e Env) Context(ctx context.Context) context.Context {
+	return context.WithValue(ctx, contextKey{}, e)
+}
+
+// With returns e with more variables, each NAME=VALUE.
+func (e Env) With(variables ...string) Env { return slices.Concat(e, variables) }
+
+// WithTags returns e with build tags, separated by commas, in place of those in GOFLAGS.
+// Without tags it returns e.
+func (e Env) WithTags(tags string) Env {
+	if tags == "" {
+		return e
+	}
+	return e.With("GOFLAGS=" + strings.TrimSpace(e.Get("GOFLAGS")+" -tags="+tags))
+}
+
+// WithoutCgo returns e for code that is simulated, which C cannot be. It leaves a choice of the
+// user's as it is.
+func (e Env) WithoutCgo() Env {
+	if e.Get("CGO_ENABLED") != "" {
+		return e
+	}
+	return e.With("CGO_ENABLED=0")
+}
+
+// Get returns the value of a variable, which is empty if it is not set.
+func (e Env) Get(name string) string {
+	if value, ok := e.own(name); ok {
+		return value
+	}
+	return os.Getenv(name)
+}
+
+// own looks a variable up in e alone.
+func (e Env) own(name string) (value string, ok bool) {
+	for _, v := range slices.Backward(e) {
+		if value, ok := strings.CutPrefix(v, name+"="); ok {
+			return value, true
+		}
+	}
+	return "", false
+}
+
+// Flag returns the last value that GOFLAGS gives a flag of the go command, or "".
+func (e Env) Flag(name string) (value string) {
+	for flag := range strings.FieldsSeq(e.Get("GOFLAGS")) {
+		if v, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), name+"="); ok {
+			value = v
+		}
+	}
+	return value
+}
+
+// List returns the whole environment, as [exec.Cmd] takes it.
+func (e Env) List() []string { return append(os.Environ(), e...) }
+
+// Command returns a go command that runs in dir; "" is the current directory. If e itself sets
+// GOROOT, it is the go command of that directory: package exec searches only this process's PATH.
+func (e Env) Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
+	name := "go"
+	if root, _ := e.own("GOROOT"); root != "" {
+		name = filepath.Join(root, "bin", name)
+	}
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), e...) // with PWD, so that paths through a symbolic link stay as they are
+	return cmd
+}
+
+// Go runs the go command in dir, and returns its output as [Output] does.
+func (e Env) Go(ctx context.Context, dir string, args ...string) ([]byte, error) {
+	return Output(ctx, e.Command(ctx, dir, args...))
+}
+
+// Output runs a command of the context, and returns its standard output. The error is the
+// context's, or else what the command has printed to standard error.
+func Output(ctx context.Context, cmd *exec.Cmd) ([]byte, error) {
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	switch text := strings.TrimSpace(stderr.String()); {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case err != nil && text != "":
+		return nil, errors.New(text)
+	}
+	return out, err
+}
+
+// Decode returns the values that go list -json has printed. It takes the results of the command.
+func Decode[T any](out []byte, err error) ([]T, error) {
+	if err != nil {
+		return nil, err
+	}
+	var list []T
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+		var v T
+		if err := d.Decode(&v); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		list = append(list, v)
+	}
+	return list, nil
+}
