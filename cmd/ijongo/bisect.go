@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"iter"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +17,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/replay"
@@ -29,7 +29,7 @@ import (
 // runBisect finds the released versions of a dependency with which a schedule fails.
 func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("bisect", flag.ContinueOnError)
-	b := bisection{stdout: stdout, stderr: stderr, gowork: os.Getenv("GOWORK")}
+	b := bisection{stdout: stdout, stderr: stderr}
 	flags.StringVar(&b.module, "module", "", "try the versions of `MODULE`")
 	flags.IntVar(&b.around, "around", 100, "before a version passes, also try `N` similar schedules and N random ones")
 	flags.Func("versions", "try only the versions in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
@@ -48,14 +48,14 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 }
 
 type bisection struct {
-	stdout, stderr       io.Writer
-	file, module, gowork string
-	around               int
-	timeout              *time.Duration
-	among                annot.VersionRange
-	key                  string   // of the failure
-	versions             []string // released ones, and the one in use
-	said                 map[string]string
+	stdout, stderr io.Writer
+	file, module   string
+	around         int
+	timeout        *time.Duration
+	among          annot.VersionRange
+	key            string   // of the failure
+	versions       []string // released ones, and the one in use
+	said           map[string]string
 }
 
 func (b *bisection) run(ctx context.Context) error {
@@ -88,7 +88,7 @@ func (b *bisection) list(ctx context.Context) (now string, err error) {
 	if err != nil {
 		return "", err
 	}
-	out, err := module.Go(ctx, s.target.pkg.Dir, "list", "-m", "-versions", "-json", b.module)
+	out, err := module.Go(s.target.Context(ctx), s.target.Package.Dir, "list", "-m", "-versions", "-json", b.module)
 	if err != nil {
 		return "", fmt.Errorf("ijongo bisect: -module %s: %w", b.module, err)
 	}
@@ -164,23 +164,19 @@ func (b *bisection) try(ctx context.Context, version string) (fails bool, said s
 	if err != nil {
 		return false, "", err
 	}
-	bin, remove, err := s.target.aside(ctx)
-	if err != nil {
-		return false, "", err
-	}
-	defer func() { err = errors.Join(err, remove()) }()
-	if err := s.prepare(ctx, s.target.built(bin), *b.timeout); err != nil {
-		return false, "", err
-	}
-	defer s.runner.Fresh()
-	return b.judge(ctx, s)
+	err = s.target.Borrow(ctx, func(bin *build.Binary) (err error) {
+		if err := s.prepare(ctx, s.target.Process(bin), *b.timeout); err != nil {
+			return err
+		}
+		defer s.runner.Fresh()
+		fails, said, err = b.judge(ctx, s)
+		return err
+	})
+	return fails, said, err
 }
 
-// find finds the schedule and its target, with other versions than before.
+// find finds the schedule and its target, with other versions.
 func (b *bisection) find(ctx context.Context, with []string) (*schedule, error) {
-	if err := os.Setenv("GOWORK", b.gowork); err != nil {
-		return nil, err
-	}
 	return findSchedule(ctx, "bisect", b.file, variant{with: with}, b.stderr)
 }
 

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -14,13 +13,16 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
 // buildFlags are the flags of ijongo build.
 type buildFlags struct {
-	fuzzFlags
-	out, seeds string
+	spec               target.Spec
+	out, seeds, engine string
+	seed               uint64
 }
 
 func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -28,22 +30,21 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err := f.parse(args, stdout); err != nil {
 		return err
 	}
-	t, err := f.target(ctx, stderr)
+	t, err := openTarget(ctx, f.spec, stderr)
 	if err != nil {
 		return err
 	}
 	if f.out == "" {
-		f.out = t.name + "." + f.engine
+		f.out = t.Name + "." + f.engine
 	}
 	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
-	bin, remove, err := t.aside(ctx)
+	err = t.Borrow(ctx, func(b *build.Binary) error {
+		describeBinary(t, b, stderr)
+		return f.deliver(ctx, t, b)
+	})
 	if err != nil {
-		return err
-	}
-	describeBinary(t, bin)
-	if err := errors.Join(f.deliver(ctx, t, bin), remove()); err != nil {
 		return err
 	}
 	return f.usage(stdout, t)
@@ -54,15 +55,12 @@ func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
-	fs.StringVar(&f.engine, "engine", aflEngine, deprecated) // the binary is the same
-	f.targetFlags(fs)
+	fs.StringVar(&f.engine, "engine", search.AFL, deprecated) // the binary is the same
+	targetFlags(fs, &f.spec)
 	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
 		return err
 	}
-	if f.engine != native && f.engine != aflEngine {
-		return fmt.Errorf("ijongo build: -engine %s (there are %s and %s)", f.engine, native, aflEngine)
-	}
-	if err := f.take(fs.Args()); err != nil {
+	if err := cmp.Or(search.CheckEngine(f.engine), takePackage(&f.spec, fs.Args())); err != nil {
 		return fmt.Errorf("ijongo build: %w", err)
 	}
 	return nil
@@ -70,7 +68,7 @@ func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 
 // deliver writes the seeds and then the binary, so that the seeds are there when the
 // binary is.
-func (f *buildFlags) deliver(ctx context.Context, t *target, b *build.Binary) error {
+func (f *buildFlags) deliver(ctx context.Context, t *target.Target, b *build.Binary) error {
 	if f.seeds != "" {
 		if err := f.writeSeeds(ctx, t, b); err != nil {
 			return err
@@ -80,8 +78,8 @@ func (f *buildFlags) deliver(ctx context.Context, t *target, b *build.Binary) er
 }
 
 // writeSeeds writes the inputs to begin with.
-func (f *buildFlags) writeSeeds(ctx context.Context, t *target, b *build.Binary) error {
-	d, err := t.describe(ctx, b)
+func (f *buildFlags) writeSeeds(ctx context.Context, t *target.Target, b *build.Binary) error {
+	d, err := t.Describe(ctx, b)
 	if err != nil {
 		return err
 	}
@@ -97,14 +95,14 @@ func (f *buildFlags) writeSeeds(ctx context.Context, t *target, b *build.Binary)
 }
 
 // usage prints the command that runs the binary.
-func (f *buildFlags) usage(w io.Writer, t *target) error {
+func (f *buildFlags) usage(w io.Writer, t *target.Target) error {
 	path := near(f.out)
 	if !strings.ContainsRune(path, filepath.Separator) {
 		path = "." + string(filepath.Separator) + path
 	}
 	command := []string{"afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path}
-	if f.engine == native {
-		command = []string{path, "-test.run=^" + t.name + "$", "-test.v"}
+	if f.engine == search.Native {
+		command = []string{path, "-test.run=^" + t.Name + "$", "-test.v"}
 	}
 	_, err := fmt.Fprintln(w, quote.Shell(command...))
 	return err

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"cmp"
-	"flag"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -11,51 +9,31 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/rewrite"
-	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/target"
 )
 
-// aimFlag is the flag -aim.
-func aimFlag(fs *flag.FlagSet, functions *list) {
-	fs.Var(functions, "aim", "aim at a `FUNCTION` as if all of it had changed; named as in a stack trace, such as example.com/kv.(*Store).Apply; may be repeated")
-}
-
-// aims says at how many places a search with -changed or -aim is aimed. It also returns the
-// annotations there, most of which nobody has written. None is no error: a pull request may change
-// only a comment, a test or a constant.
-func (t *target) aims(m *rewrite.Manifest) (n int, list []string) {
-	if t.info.Changed == "" && len(t.info.Aims) == 0 {
-		return 0, nil
+// describeAim says at how many places a search with -changed or -aim is aimed.
+func describeAim(t *target.Target, aim search.Aim) {
+	if aim.Places > 0 {
+		t.Logf("aimed at %s", plural.Of(aim.Places, "place"))
+	} else if aim.Wanted {
+		t.Logf("nothing to aim at: no function of an instrumented package has changed since %s (-instrument adds packages)", t.Info.Changed)
 	}
-	places := map[string]bool{}
-	for _, a := range m.Annotations {
-		if a.Goal == ijon.ChangeGoal {
-			list = append(list, string(a.Verb)+" "+a.Name)
-			for _, pos := range a.Pos {
-				places[pos] = true
-			}
-		}
-	}
-	if len(places) == 0 {
-		t.logf("nothing to aim at: no function of an instrumented package has changed since %s (-instrument adds packages)", t.info.Changed)
-		return 0, nil
-	}
-	t.logf("aimed at %s", plural.Of(len(places), "place"))
-	return len(places), list
 }
 
 // differences says where the old code would have decided otherwise, whether or not a check has
 // failed, and which of the places no run has come to.
 func (o *reporter) differences(r *campaign.Result) (lines []string, err error) {
-	if o.places == 0 {
+	if o.aim.Places == 0 {
 		return nil, nil
 	}
-	dir := filepath.Join(o.target.dir, o.target.as)
+	dir := filepath.Join(o.target.Dir, o.target.Campaign)
 	p, err := cover.Read(filepath.Join(dir, cover.FileName))
 	if err != nil {
 		return nil, err
 	}
-	missed := o.missed(r.Why)
+	missed := o.aim.Missed(r.Why)
 	for _, i := range p.Items {
 		if !i.Difference() || slices.Contains(missed, i.Pos) {
 			continue
@@ -67,7 +45,7 @@ func (o *reporter) differences(r *campaign.Result) (lines []string, err error) {
 		lines = append(lines, line)
 	}
 	if len(missed) == 0 && r.Why != nil {
-		lines = append(lines, fmt.Sprintf("%d of %s reached", o.places, plural.Of(o.places, "place")))
+		lines = append(lines, fmt.Sprintf("%d of %s reached", o.aim.Places, plural.Of(o.aim.Places, "place")))
 	}
 	return append(lines, notReached(missed, r.Runs)...), nil
 }
@@ -113,22 +91,4 @@ func ranges(numbers []int) string {
 		list, numbers = append(list, text), numbers[last+1:]
 	}
 	return strings.Join(list, ", ")
-}
-
-// missed returns the places at which the search was aimed and that no run has come to.
-func (o *reporter) missed(why *campaign.Why) (list []string) {
-	if why == nil { // AFL++ does not say
-		return nil
-	}
-	for _, y := range why.Yields {
-		if slices.Contains(o.added, y.Title()) && !y.Reached() && !slices.Contains(list, y.Pos) {
-			list = append(list, y.Pos)
-		}
-	}
-	slices.SortFunc(list, func(a, b string) int {
-		file, line, column := cover.SplitPos(a)
-		other, n, c := cover.SplitPos(b)
-		return cmp.Or(strings.Compare(file, other), line-n, column-c)
-	})
-	return list
 }

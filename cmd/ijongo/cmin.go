@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/target"
 )
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -28,22 +29,26 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	if *timeout == 0 {
-		*timeout = 2 * t.info.Timeout
+		*timeout = 2 * t.Info.Timeout
 	}
-	return t.shrink(ctx, *out, *timeout, stdout)
+	return shrinkCorpus(ctx, t, *out, *timeout, stdout)
 }
 
 // campaignOf is the target of a campaign directory, or of that of a package.
-func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target, error) {
+func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target.Target, error) {
 	dir, err := filepath.Abs(arg)
 	if err != nil {
 		return nil, err
 	}
-	if t, err := targetOf(ctx, dir, stderr); t != nil || err != nil {
+	source, err := ownSource(stderr)
+	if err != nil {
+		return nil, err
+	}
+	if t, err := source.OpenCampaign(ctx, dir); t != nil || err != nil {
 		return t, err
 	}
-	pkg, err := findPackage(ctx, arg)
-	if source, _ := filepath.Glob(filepath.Join(dir, "*.go")); err != nil && len(source) == 0 {
+	pkg, err := source.Find(ctx, arg)
+	if files, _ := filepath.Glob(filepath.Join(dir, "*.go")); err != nil && len(files) == 0 {
 		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", campaign.NoFolder(arg))
 	}
 	if err != nil {
@@ -53,17 +58,17 @@ func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target
 	if err != nil {
 		return nil, err
 	}
-	dir = defaultDir(pkg, name)
-	t, err := targetOf(ctx, dir, stderr)
+	dir = source.DefaultDir(target.Function{Package: pkg, Name: name})
+	t, err := source.OpenCampaign(ctx, dir)
 	if t == nil && err == nil {
 		err = fmt.Errorf("ijongo cmin: %s: no campaign directory (run ijongo fuzz first, or name the directory)", dir)
 	}
 	return t, err
 }
 
-// shrink makes the corpus of the campaign smaller, or writes a smaller one.
-func (t *target) shrink(ctx context.Context, out string, timeout time.Duration, stdout io.Writer) error {
-	folder, bin, err := t.open(ctx)
+// shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.
+func shrinkCorpus(ctx context.Context, t *target.Target, out string, timeout time.Duration, stdout io.Writer) error {
+	folder, bin, err := t.Lock(ctx)
 	if err != nil {
 		return err
 	}
@@ -73,18 +78,18 @@ func (t *target) shrink(ctx context.Context, out string, timeout time.Duration, 
 		return err
 	}
 	defer release() // the same
-	runner := campaign.NewRunner(t.built(bin), timeout)
+	runner := campaign.NewRunner(t.Process(bin), timeout)
 	defer runner.Fresh()
 	m, err := folder.Minimum(ctx, runner)
 	if err != nil {
 		return err
 	}
 	for _, bad := range m.Bad {
-		t.logf("%v; left out", bad)
+		t.Logf("%v; left out", bad)
 	}
 	switch {
 	case out != "":
-		err = m.WriteTo(out, t.info)
+		err = m.WriteTo(out, t.Info)
 	case len(m.Bad) > 0:
 		err = errors.New("ijongo cmin: there are damaged entries (restore or delete them, or write the smaller corpus elsewhere with -o)")
 	default:

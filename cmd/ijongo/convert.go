@@ -33,13 +33,13 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if !s.desc.Scenarios || s.written && !s.searched {
 		return fmt.Errorf("ijongo convert: %s is no byte input of a cluster (name one of a harness that calls cluster.Fuzz)", file)
 	}
-	converted, o, err := s.target.info.Scenario(ctx, s.runner, s.target.pkg.Dir, s.input)
+	converted, o, err := s.target.Info.Scenario(ctx, s.runner, s.target.Package.Dir, s.input)
 	if err != nil {
 		return err
 	}
 	if o.Fault == wire.OK {
 		converted.Expect = s.recordedKey
-		s.target.logf("the input does not fail")
+		s.target.Logf("the input does not fail")
 	}
 	if *out != "" {
 		return wholefile.Write(*out, converted.Format(), 0o644)
@@ -55,9 +55,9 @@ func (s *schedule) shrinkScenario(ctx context.Context, out string, stdout io.Wri
 	if err != nil {
 		return err
 	}
-	s.target.logf("shrinking %s, with seed %d", quote.Line(o.Key), f.Seed)
+	s.target.Logf("shrinking %s, with seed %d", quote.Line(o.Key), f.Seed)
 	if s.searched { // the result leaves the campaign
-		s.target.info.Stamp(f.Scenario, s.target.pkg.Dir, o)
+		s.target.Info.Stamp(f.Scenario, s.target.Package.Dir, o)
 	}
 	failure := &campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Hits: 1, Runs: 1, Input: f.Format()}
 	text, err := s.minimize(ctx, failure, func(text string) bool {
@@ -96,7 +96,7 @@ func (s *schedule) failing(ctx context.Context, command string) (wire.Outcome, e
 	case err != nil:
 		return wire.Outcome{}, err
 	case v.Result == replay.Inapplicable || v.Result == replay.Ineffective:
-		return wire.Outcome{}, f.proves(v)
+		return wire.Outcome{}, proves(f, v)
 	case v.Result == replay.Passes || v.Unexpected:
 		return wire.Outcome{}, fmt.Errorf("ijongo %s: %s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", command, s.path, v.Tried)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -15,13 +16,13 @@ import (
 //	-x length=200 -x feedback=none
 type experiments struct{ *flag.FlagSet }
 
-func newExperiments(f *fuzzFlags) experiments {
+func newExperiments(s *search.Search) experiments {
 	x := flag.NewFlagSet("x", flag.ContinueOnError)
-	x.Uint64Var(&f.events, "events", 0, "stop after `N` events, at the end of a run")
-	x.StringVar(&f.feedback, "feedback", strings.Join(channels, ","), "let `LIST` guide the search: "+strings.Join(channels, ", ")+" and "+allPairs+", or none for random search")
-	x.IntVar(&f.length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
-	x.BoolVar(&f.snapshots, "snapshots", true, "replay each prefix instead of restoring its snapshot")
-	x.StringVar((*string)(&f.steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)")
+	x.Uint64Var(&s.Config.Events, "events", 0, "stop after `N` events, at the end of a run")
+	x.StringVar(&s.Feedback, "feedback", strings.Join(search.Channels, ","), "let `LIST` guide the search: "+strings.Join(search.Channels, ", ")+" and "+search.AllPairs+", or none for random search")
+	x.IntVar(&s.Config.Length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
+	x.BoolVar(&s.Snapshots, "snapshots", true, "replay each prefix instead of restoring its snapshot")
+	x.StringVar((*string)(&s.Config.Steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)")
 	return experiments{x}
 }
 

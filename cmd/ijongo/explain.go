@@ -55,7 +55,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		told = told.Brief(firstRows, lastRows)
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n%s\n\n", s.target.name, quote.Line(o.Key), indent(o.Text))
+	fmt.Fprintf(&b, "%s: %s\n%s\n\n", s.target.Name, quote.Line(o.Key), indent(o.Text))
 	if err := told.Write(&b, e.margin); err != nil {
 		return err
 	}

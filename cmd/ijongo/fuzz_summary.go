@@ -9,30 +9,31 @@ import (
 
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/search"
 )
 
 // summarize prints the result of several fuzz functions, and returns what
 // makes the exit code. One that could not be searched outweighs a failure.
-func (f *fuzzFlags) summarize(all []*fuzzed, interrupted bool, stdout io.Writer) (err error) {
+func (f *fuzzFlags) summarize(all []*search.Tally, comments map[*search.Tally]string, interrupted bool, stdout io.Writer) (err error) {
 	switch {
 	case f.json:
 		out := reporter{stdout: stdout}
 		out.line("summary", struct {
-			Targets     []*fuzzed
+			Targets     []*search.Tally
 			Interrupted bool
 		}{all, interrupted})
 		err = out.err
 	case f.markdown:
-		_, err = io.WriteString(stdout, markdownSummary(all, interrupted))
+		_, err = io.WriteString(stdout, markdownSummary(all, comments, interrupted))
 	default:
 		_, err = io.WriteString(stdout, textSummary(all, interrupted))
 	}
 	switch {
 	case err != nil:
 		return err
-	case slices.ContainsFunc(all, func(fn *fuzzed) bool { return fn.Error != "" }):
+	case slices.ContainsFunc(all, func(fn *search.Tally) bool { return fn.Error != "" }):
 		return &exitError{Code: 2}
-	case slices.ContainsFunc(all, (*fuzzed).failed):
+	case slices.ContainsFunc(all, (*search.Tally).Failed):
 		return errFound
 	}
 	return nil
@@ -46,13 +47,13 @@ const (
 	statusNotRun = "not run"
 )
 
-// status returns the outcome in a word, and in one line of the user's text.
-func (fn *fuzzed) status() (word, detail string) {
+// statusOf returns the outcome in a word, and in one line of the user's text.
+func statusOf(fn *search.Tally) (word, detail string) {
 	switch {
 	case fn.Error != "":
 		line, _, _ := strings.Cut(fn.Error, "\n")
 		return statusError, line
-	case fn.failed():
+	case fn.Failed():
 		return statusFail, strings.Join(fn.Failures, "; ")
 	case fn.Runs == 0:
 		return statusNotRun, ""
@@ -60,15 +61,15 @@ func (fn *fuzzed) status() (word, detail string) {
 	return statusOK, ""
 }
 
-func (fn *fuzzed) effort() string {
+func effort(fn *search.Tally) string {
 	return fmt.Sprintf("%s in %v", plural.Of(fn.Runs, "run"), fn.Elapsed.Round(100*time.Millisecond))
 }
 
 // tally counts the functions by status: "3 fuzz functions: 2 ok, 1 failed".
-func tally(all []*fuzzed, interrupted bool) string {
+func tally(all []*search.Tally, interrupted bool) string {
 	count := map[string]int{}
 	for _, fn := range all {
-		word, _ := fn.status()
+		word, _ := statusOf(fn)
 		count[word]++
 	}
 	var parts []string
@@ -84,11 +85,11 @@ func tally(all []*fuzzed, interrupted bool) string {
 	return text
 }
 
-func textSummary(all []*fuzzed, interrupted bool) string {
+func textSummary(all []*search.Tally, interrupted bool) string {
 	var rows [][]string
 	for _, fn := range all {
-		word, detail := fn.status()
-		row := []string{word, fn.Package, fn.Target, fn.effort()}
+		word, detail := statusOf(fn)
+		row := []string{word, fn.Package, fn.Target, effort(fn)}
 		if detail != "" {
 			row[3] += ": " + quote.Line(detail)
 		}
@@ -101,16 +102,16 @@ func textSummary(all []*fuzzed, interrupted bool) string {
 
 // markdownSummary is one comment: a line for each function, and then the
 // reports that say more than that line.
-func markdownSummary(all []*fuzzed, interrupted bool) string {
+func markdownSummary(all []*search.Tally, comments map[*search.Tally]string, interrupted bool) string {
 	var list, reports strings.Builder
 	for _, fn := range all {
-		word, detail := fn.status()
-		fmt.Fprintf(&list, "- %s: %s of %s, %s", word, quote.Code(fn.Target), quote.Code(fn.Package), fn.effort())
+		word, detail := statusOf(fn)
+		fmt.Fprintf(&list, "- %s: %s of %s, %s", word, quote.Code(fn.Target), quote.Code(fn.Package), effort(fn))
 		if detail != "" {
 			list.WriteString(": " + quote.Markdown(detail))
 		}
 		list.WriteString("\n")
-		if report := fn.comment.String(); strings.Count(report, "\n") > 1 {
+		if report := comments[fn]; strings.Count(report, "\n") > 1 {
 			fmt.Fprintf(&reports, "\n## %s of %s\n\n%s", quote.Code(fn.Target), quote.Code(fn.Package), report)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/scaffold"
 )
@@ -89,11 +89,8 @@ func writeHarness(ctx context.Context, c scaffold.Config, program string, stderr
 	if m, err = scaffold.Write(ctx, c); err != nil {
 		return nil, err
 	}
-	if _, err := build.Find(ctx, m.Dir); err != nil { // from here on, go commands build without C
-		return nil, err
-	}
 	fmt.Fprintln(stderr, "ijongo: looking for states to annotate")
-	switch n, err := m.Suggest(ctx, suggestions); {
+	switch n, err := m.Suggest(goenv.From(ctx).WithoutCgo().Context(ctx), suggestions); {
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case err != nil: // if the server does not compile, the build says why

@@ -26,7 +26,11 @@ type meter struct {
 // report shows how the cluster in dir starts, and prints its times. It writes them into a
 // module that is new.
 func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Module) error {
-	s, err := openPackage(ctx, dir, run, variant{whole: true}, m.timeout, m.stderr)
+	source, err := ownSource(m.stderr)
+	if err != nil {
+		return err
+	}
+	s, err := openPackage(ctx, source, dir, run, variant{whole: true}, m.timeout)
 	if err != nil {
 		return err
 	}
@@ -105,9 +109,9 @@ func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration,
 		case !seen[o.Key]:
 			seen[o.Key] = true
 			fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(o)))
-			file := filepath.Join(s.target.dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
+			file := filepath.Join(s.target.Dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
 			if err := s.saveScenario(ctx, input, file); err != nil {
-				s.target.logf("the run is not saved: %v", err)
+				s.target.Logf("the run is not saved: %v", err)
 			} else {
 				fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
 			}
@@ -121,7 +125,7 @@ func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration,
 
 // saveScenario writes the scenario that makes the same run as input.
 func (s *schedule) saveScenario(ctx context.Context, input []byte, file string) error {
-	converted, _, err := s.target.info.Scenario(ctx, s.runner, s.target.pkg.Dir, input)
+	converted, _, err := s.target.Info.Scenario(ctx, s.runner, s.target.Package.Dir, input)
 	if err != nil {
 		return err
 	}

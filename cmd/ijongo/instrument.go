@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -33,7 +34,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	}
 	root := "" // of the module, if the copy goes to the default directory
 	if c.Out == "" && !*diff && !*dry {
-		if root, err = moduleOf(ctx, c.Patterns); err != nil {
+		if root, err = target.ModuleRoot(ctx, c.Patterns); err != nil {
 			return err
 		}
 		c.Out = filepath.Join(root, filepath.FromSlash(defaultCopy))
@@ -42,7 +43,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	if *verbose {
 		c.Logf = func(format string, args ...any) { fmt.Fprintf(stderr, format+"\n", args...) }
 	}
-	p, err := newPlan(ctx, c)
+	p, err := target.NewPlan(ctx, c)
 	if err != nil {
 		return err
 	}

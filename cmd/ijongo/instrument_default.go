@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"go/build"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -17,28 +17,6 @@ import (
 
 // defaultCopy is where instrument writes without -o, in the root of the module.
 const defaultCopy = results.Home + "/instrumented"
-
-// anchor is module.Anchor for the current directory.
-func anchor(ctx context.Context, patterns []string) (string, []string, error) {
-	wd, err := os.Getwd()
-	if err != nil {
-		return "", nil, err
-	}
-	return module.Anchor(ctx, wd, patterns)
-}
-
-// moduleOf returns the root of the module that is copied for the patterns.
-func moduleOf(ctx context.Context, patterns []string) (string, error) {
-	dir, _, err := anchor(ctx, patterns)
-	if err != nil {
-		return "", err
-	}
-	b, err := module.Find(ctx, dir)
-	if err != nil {
-		return "", err
-	}
-	return b.Main.Dir, nil
-}
 
 // buildCommand returns the shell command that builds, in the copy at out of
 // the module at root, the packages that patterns match in the original.
@@ -49,8 +27,7 @@ func buildCommand(ctx context.Context, root, out string, patterns, instrumented 
 	}
 	command := quote.Shell(append([]string{"go", "build", "-C", pathArg(out)}, args...)...)
 	// A workspace around the copy, or in GOWORK, does not have the copy in it.
-	goEnv := exec.CommandContext(ctx, "go", "env", "-C", out, "GOWORK")
-	have, err := goEnv.Output()
+	have, err := goenv.From(ctx).Go(ctx, out, "env", "GOWORK")
 	if err != nil {
 		return "", fmt.Errorf("go env GOWORK: %w", err)
 	}
@@ -81,7 +58,7 @@ func fromRoot(root string, patterns []string) (args []string, ok bool) {
 			return nil, false
 		}
 		for dir := abs; dir != root; dir = filepath.Dir(dir) {
-			if isModule(dir) {
+			if module.IsRoot(dir) {
 				return nil, false
 			}
 		}

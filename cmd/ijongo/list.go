@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -57,7 +58,7 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := parsePackages(fs, &c, args, stdout); err != nil {
 		return err
 	}
-	p, err := newPlan(ctx, c)
+	p, err := target.NewPlan(ctx, c)
 	if err != nil {
 		return all.wrap(err)
 	}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.
@@ -150,7 +151,7 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	for _, g := range commandGroups {
 		for _, c := range g.commands {
 			if c.name == name {
-				if err := openOwnBundle(); err != nil {
+				if _, err := bundle.Own(); err != nil { // no command runs from an incomplete copy
 					return err
 				}
 				return c.run(ctx, rest, stdout, stderr)

@@ -20,9 +20,9 @@ const mostInput = 4000
 // takes to repeat it elsewhere.
 func (o *reporter) markdown(r *campaign.Result) error {
 	var b strings.Builder
-	fmt.Fprintf(&b, "`%s` ran %s in %v", o.target.name, plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second))
-	if o.places > 0 {
-		fmt.Fprintf(&b, ", aimed at %s", plural.Of(o.places, "place"))
+	fmt.Fprintf(&b, "`%s` ran %s in %v", o.target.Name, plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second))
+	if o.aim.Places > 0 {
+		fmt.Fprintf(&b, ", aimed at %s", plural.Of(o.aim.Places, "place"))
 	}
 	b.WriteString(".")
 	if len(r.Found) == 0 {
@@ -68,7 +68,7 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 		fmt.Fprintf(b, "%s\n\n</details>\n", quote.Fence("text", drawn.String()))
 	}
 	if f.Scenario != "" {
-		file := "testdata/scenarios/" + o.target.name + "/" + f.Name + campaign.ScenarioExt
+		file := "testdata/scenarios/" + o.target.Name + "/" + f.Name + campaign.ScenarioExt
 		o.markdownRepeat(b, file, quote.Shell("ijongo", "replay", file), f.Scenario)
 		return nil
 	}
@@ -79,8 +79,8 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 	if len(input) > mostInput {
 		return nil
 	}
-	file := "testdata/fuzz/" + o.target.name + "/" + f.Name
-	how := quote.Shell("go", "test", "-run="+o.target.name+"/"+f.Name)
+	file := "testdata/fuzz/" + o.target.Name + "/" + f.Name
+	how := quote.Shell("go", "test", "-run="+o.target.Name+"/"+f.Name)
 	if !o.plain(f) {
 		how = quote.Shell("ijongo", "replay", file)
 	}
@@ -90,5 +90,5 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 
 func (o *reporter) markdownRepeat(b *strings.Builder, file, how, input string) {
 	fmt.Fprintf(b, "\nTo reproduce it, write this to %s in %s, and run %s there:\n\n%s\n",
-		quote.Code(file), quote.Code(o.target.pkg.ImportPath), quote.Code(how), quote.Fence("", input))
+		quote.Code(file), quote.Code(o.target.Package.ImportPath), quote.Code(how), quote.Fence("", input))
 }

@@ -40,7 +40,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		return fmt.Errorf("ijongo minimize: %s does not fail (in %d runs)", file, rateRuns)
 	}
 	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: rateRuns, Input: s.input}
-	s.target.logf("shrinking %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
+	s.target.Logf("shrinking %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
 	smaller, err := s.minimize(ctx, f, nil)
 	if err != nil {
 		return err
@@ -54,13 +54,13 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 // minimize is campaign.Minimize with its progress on standard error. An interrupt is no error.
 func (s *schedule) minimize(ctx context.Context, f *campaign.Failure, counts func(text string) bool) ([]byte, error) {
 	before := f.Text
-	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, counts, func(size int) { s.target.logf("%d left", size) })
+	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, counts, func(size int) { s.target.Logf("%d left", size) })
 	if ctx.Err() != nil {
-		s.target.logf("interrupted; the result is the smallest so far")
+		s.target.Logf("interrupted; the result is the smallest so far")
 		err = nil
 	}
 	if f.Fault == wire.Violated && campaign.Reworded(f.Key, before, f.Text) {
-		s.target.logf("the message has changed from %q to %q", campaign.Message(f.Key, before), campaign.Message(f.Key, f.Text))
+		s.target.Logf("the message has changed from %q to %q", campaign.Message(f.Key, before), campaign.Message(f.Key, f.Text))
 	}
 	return smaller, err
 }

@@ -2,58 +2,53 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/target"
 )
 
 func runMutator(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	var f fuzzFlags
+	var spec target.Spec
 	fs := flag.NewFlagSet("mutator", flag.ContinueOnError)
 	out := fs.String("o", "", "write the shared object to `FILE` (default FuzzXxx.so in the current directory)")
-	f.targetFlags(fs)
+	targetFlags(fs, &spec)
 	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
 		return err
 	}
-	err := f.take(fs.Args())
+	err := takePackage(&spec, fs.Args())
 	if err == nil {
 		err = build.FindCompiler(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("ijongo mutator: %w", err)
 	}
-	t, err := f.target(ctx, stderr)
+	t, err := openTarget(ctx, spec, stderr)
 	if err != nil {
 		return err
 	}
 	if *out == "" {
-		*out = t.name + ".so"
+		*out = t.Name + ".so"
 	}
 	if *out, err = filepath.Abs(*out); err != nil { // afl-fuzz looks for a bare name elsewhere
 		return err
 	}
-	return t.mutator(ctx, *out, stdout)
+	return t.Borrow(ctx, func(b *build.Binary) error { return writeMutator(ctx, t, b, *out, stdout) })
 }
 
-// mutator builds the shared object with which afl-fuzz changes inputs of the target.
-func (t *target) mutator(ctx context.Context, out string, stdout io.Writer) (err error) {
-	b, remove, err := t.aside(ctx)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, remove()) }()
-	d, err := t.describe(ctx, b)
+// writeMutator builds the shared object with which afl-fuzz changes inputs of the target.
+func writeMutator(ctx context.Context, t *target.Target, b *build.Binary, out string, stdout io.Writer) error {
+	d, err := t.Describe(ctx, b)
 	if err != nil {
 		return err
 	}
 	if d.Record == 0 {
-		t.logf("%s declares no schedule, so its inputs are changed as bytes, as afl-fuzz does (declare one with ijon.Schedule, or use no mutator)", t.name)
+		t.Logf("%s declares no schedule, so its inputs are changed as bytes, as afl-fuzz does (declare one with ijon.Schedule, or use no mutator)", t.Name)
 	}
-	t.logf("building the mutator of %s", t.name)
+	t.Logf("building the mutator of %s", t.Name)
 	if err := build.Mutator(ctx, &d.Layout, out); err != nil {
 		return err
 	}

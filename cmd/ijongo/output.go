@@ -5,10 +5,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 // unescaped returns the writer below a command's stdout or stderr, which
@@ -54,4 +56,23 @@ func pathArg(path string) string {
 		return "." + string(filepath.Separator) + path
 	}
 	return path
+}
+
+// near is the path as it is printed.
+func near(path string) string { return quote.ShortPath(path) }
+
+// self is the command with which the user has called this program.
+func self() string {
+	if dir := bundle.OwnDir(); dir != "" {
+		return quote.Shell(quote.LocalPath(near(filepath.Join(dir, bundle.Command))))
+	}
+	path, err := os.Executable()
+	info, ok := debug.ReadBuildInfo()
+	if err != nil || !ok || !strings.Contains(filepath.ToSlash(path), "/go-build") {
+		return "ijongo"
+	}
+	if _, err := os.Stat("cmd/ijongo"); err == nil {
+		return "go run ./cmd/ijongo"
+	}
+	return "go run " + info.Path
 }

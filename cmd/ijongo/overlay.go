@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -19,12 +20,11 @@ func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	if fs.NArg() > 0 {
 		return fmt.Errorf("ijongo overlay: unexpected argument %q", fs.Arg(0))
 	}
-	before := os.Getenv("GOROOT")
-	file, err := simulator.Overlay(ctx, ".")
+	file, env, err := simulator.Prepare(ctx, ".")
 	if err != nil {
 		return fmt.Errorf("ijongo overlay: %w", err)
 	}
-	if now := os.Getenv("GOROOT"); now != before {
+	if now := goenv.Env(env).Get("GOROOT"); now != os.Getenv("GOROOT") {
 		fmt.Fprintf(stderr, "ijongo overlay: the go command accepts it with\nexport GOROOT=%s GOTOOLCHAIN=local PATH=%s/bin:$PATH\n", quote.Shell(now), quote.Shell(now))
 	}
 	_, err = fmt.Fprintln(verbatim(stdout), file)

@@ -124,7 +124,6 @@ var (
 
 // TestFuzzCommands: each documented search of an example names one fuzz function.
 func TestFuzzCommands(t *testing.T) {
-	t.Setenv("CGO_ENABLED", os.Getenv("CGO_ENABLED")) // build.Find turns it off for clusters
 	n := 0
 	for name, page := range pages(t) {
 		for _, c := range fuzzCommand.FindAllStringSubmatch(page, -1) {

@@ -19,8 +19,10 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/bundle"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -113,7 +115,7 @@ func advertised(t *testing.T) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
-	return append(lines, newExperiments(new(fuzzFlags)).list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
+	return append(lines, newExperiments(new(search.Search)).list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
 }
 
 // TestPromisedJSON looks for each line of api/json.txt, which has an output, the path of
@@ -167,7 +169,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 
 	var out bytes.Buffer
-	o := &reporter{json: true, warned: true, stdout: &out, target: &target{pkg: filled[*build.Package](), name: "x", dir: "x", stderr: t.Output()}}
+	o := &reporter{json: true, warned: true, stdout: &out, target: &target.Target{Function: target.Function{Package: filled[*build.Package](), Name: "x"}, Dir: "x", Logf: t.Logf}}
 	o.start(filled[*campaign.Config](), filled[*rewrite.Manifest]())
 	o.progress(filled[campaign.Progress]())
 	o.failed(filled[*campaign.Failure]())

@@ -70,7 +70,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return s.judgeBytes(ctx, *seeds, len(v.aims)+len(v.with) > 0, !*quiet, stdout)
 	}
 	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
-		s.target.logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
+		s.target.Logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
 	}
 	if *quiet {
 		o.Timeline = nil
@@ -108,9 +108,9 @@ func (s *schedule) print(o wire.Outcome, more string, stdout io.Writer) error {
 		fmt.Fprintln(&b, line)
 	}
 	if o.Fault == wire.OK {
-		fmt.Fprintf(&b, "ok: %s does not fail%s\n", s.target.name, anyMore(s.failure))
+		fmt.Fprintf(&b, "ok: %s does not fail%s\n", s.target.Name, anyMore(s.failure))
 	} else {
-		fmt.Fprintf(&b, "--- FAIL: %s: %s\n%s\n", s.target.name, quote.Line(o.Key), indent(o.Text))
+		fmt.Fprintf(&b, "--- FAIL: %s: %s\n%s\n", s.target.Name, quote.Line(o.Key), indent(o.Text))
 	}
 	b.WriteString(more)
 	if _, err := b.WriteTo(stdout); err != nil {

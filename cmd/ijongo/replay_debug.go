@@ -61,19 +61,19 @@ func (s *schedule) debug(ctx context.Context, stop wire.Stop, stdout io.Writer) 
 			return err
 		}
 		if v.Result == replay.Fails && v.Outcome.Played != nil {
-			s.target.logf("the scenario fails with seed %d", v.Seed)
+			s.target.Logf("the scenario fails with seed %d", v.Seed)
 			s.input, plain = replay.WithSeed(s.scenario.Scenario, v.Seed), v.Outcome
 		}
 	}
-	s.target.logf("linking %s for a debugger", s.target.name)
+	s.target.Logf("linking %s for a debugger", s.target.Name)
 	t := s.runner.Target()
-	if t.Binary, err = build.ForDebugger(ctx, s.target.pkg, s.target.name, t.Binary); err != nil {
+	if t.Binary, err = build.ForDebugger(s.target.Context(ctx), s.target.Package, s.target.Name, t.Binary); err != nil {
 		return err
 	}
 	came := false
 	o, err := campaign.Debug(ctx, t, s.input, stop, func(at wire.Stopped) {
 		came = true
-		s.target.logf("%s has stopped at %.6fs, and goes on when the debugger continues or detaches:\n\n\tdlv attach %d\n", stop.Machine, at.At.Seconds(), at.PID)
+		s.target.Logf("%s has stopped at %.6fs, and goes on when the debugger continues or detaches:\n\n\tdlv attach %d\n", stop.Machine, at.At.Seconds(), at.PID)
 		s.warnOfPtrace()
 	})
 	switch {
@@ -93,12 +93,12 @@ func (s *schedule) debug(ctx context.Context, stop wire.Stop, stdout io.Writer) 
 func (s *schedule) debuggable(o wire.Outcome, stop wire.Stop) error {
 	switch {
 	case !s.desc.Scenarios:
-		return fmt.Errorf("ijongo replay: -debug: %s is no simulated cluster (write: dlv test -- -test.run=%[1]s/NAME)", s.target.name)
+		return fmt.Errorf("ijongo replay: -debug: %s is no simulated cluster (write: dlv test -- -test.run=%[1]s/NAME)", s.target.Name)
 	case o.Played == nil:
 		return fmt.Errorf("ijongo replay: -debug: the run does not end in order: %s", quote.Line(o.Key))
 	case o.Played.Refused != nil && s.scenario != nil:
 		m := o.Played.Refused
-		return s.scenario.errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", inapplicable, m.Text)
+		return s.scenario.Errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", inapplicable, m.Text)
 	}
 	if machines := append(o.Played.Machines, scenario.Clients); !slices.Contains(machines, stop.Machine) {
 		return fmt.Errorf("ijongo replay: -debug %s: no such machine (there are %s)", stop.Machine, strings.Join(machines, ", "))
@@ -111,8 +111,8 @@ func (s *schedule) warnOfPtrace() {
 	level, _ := os.ReadFile("/proc/sys/kernel/yama/ptrace_scope") // without Yama there is no file
 	switch strings.TrimSpace(string(level)) {
 	case "2":
-		s.target.logf("kernel.yama.ptrace_scope is 2: the debugger needs sudo")
+		s.target.Logf("kernel.yama.ptrace_scope is 2: the debugger needs sudo")
 	case "3":
-		s.target.logf("kernel.yama.ptrace_scope is 3: no debugger can attach on this host")
+		s.target.Logf("kernel.yama.ptrace_scope is 3: no debugger can attach on this host")
 	}
 }

@@ -12,7 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -26,11 +28,14 @@ func (s *schedule) diff(ctx context.Context, stdout io.Writer) error {
 	var runs [2]string
 	for i := range runs {
 		runs[i] = filepath.Join(dir, strconv.Itoa(i))
-		if err := errors.Join(os.Mkdir(runs[i], 0o700), os.Setenv(abi.EnvTurns, filepath.Join(runs[i], "turns"))); err != nil {
+		if err := os.Mkdir(runs[i], 0o700); err != nil {
 			return err
 		}
-		s.runner.Fresh()
-		if _, err := s.runner.Run(ctx, s.input, false); err != nil {
+		t := s.runner.Target()
+		t.Env = goenv.Env(t.Env).With(abi.EnvTurns + "=" + filepath.Join(runs[i], "turns"))
+		runner := campaign.NewRunner(t, s.timeout)
+		defer runner.Fresh()
+		if _, err := runner.Run(ctx, s.input, false); err != nil {
 			return err
 		}
 	}
@@ -39,7 +44,7 @@ func (s *schedule) diff(ctx context.Context, stdout io.Writer) error {
 	case err != nil:
 		return err
 	case turns == 0:
-		return fmt.Errorf("ijongo replay: -diff: %s is not a simulated cluster (see package cluster)", s.target.name)
+		return fmt.Errorf("ijongo replay: -diff: %s is not a simulated cluster (see package cluster)", s.target.Name)
 	case first == nil:
 		_, err = fmt.Fprintf(stdout, "ok: both runs are the same, all %d turns\n", turns)
 		return err

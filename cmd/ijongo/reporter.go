@@ -16,6 +16,8 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -23,7 +25,7 @@ import (
 
 // A reporter reports a campaign to the user: as lines on stderr, or as JSON on stdout.
 type reporter struct {
-	target         *target
+	target         *target.Target
 	stdout, stderr io.Writer
 	json           bool
 	why            bool // print at the end which annotations helped
@@ -32,10 +34,9 @@ type reporter struct {
 	last, shown    campaign.Progress
 	inTurn         bool // a summary of several campaigns follows
 	comment        bool // print Markdown at the end
-	places         int  // at which the search is aimed
+	aim            search.Aim
 	causes         []rewrite.Cause
-	added          []string // annotations because of -changed, most of which nobody has written
-	err            error    // of writing
+	err            error // of writing
 }
 
 // start reports the beginning as JSON. For readers of stderr that has been logged
@@ -52,7 +53,7 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 		Feedback              []string
 		Goal                  string `json:",omitempty"`
 		Counters, Annotations int
-	}{o.target.name, o.target.pkg.ImportPath, o.target.dir, c.AFL.Name(), c.Seed, c.Workers, c.Feedback, c.Goal, len(m.Counters), m.Annotated()})
+	}{o.target.Name, o.target.Package.ImportPath, o.target.Dir, c.AFL.Name(), c.Seed, c.Workers, c.Feedback, c.Goal, len(m.Counters), m.Annotated()})
 }
 
 func (o *reporter) progress(p campaign.Progress) {
@@ -66,7 +67,7 @@ func (o *reporter) progress(p campaign.Progress) {
 	const enough = 200 // second runs
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
-		o.target.logf("only %.0f %% of second runs give the same feedback as the first: the target is not deterministic; what differs: %s",
+		o.target.Logf("only %.0f %% of second runs give the same feedback as the first: the target is not deterministic; what differs: %s",
 			100*p.Steady(), strings.Join(p.Unstable, ", "))
 		o.blame(p)
 	}
@@ -85,7 +86,7 @@ func due(shown, p campaign.Progress) bool {
 // blame names what is likely to make two runs of one input differ.
 func (o *reporter) blame(p campaign.Progress) {
 	for _, c := range likely(o.causes, p.Unstable) {
-		o.target.logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
+		o.target.Logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
 	}
 }
 
@@ -126,7 +127,7 @@ func (o *reporter) line(kind string, v any) {
 }
 
 func (o *reporter) suspected(f *campaign.Failure) {
-	o.target.logf("a run fails: %s; confirming %s", quote.Line(reason(f)), near(f.Dir))
+	o.target.Logf("a run fails: %s; confirming %s", quote.Line(reason(f)), near(f.Dir))
 }
 
 // reason says in one line why a run has failed.
@@ -149,7 +150,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	if f.Shrinks() {
 		then = fmt.Sprintf("; shrinking %d %s", f.Size, f.Unit())
 	}
-	o.target.logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
+	o.target.Logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 }
 
 func (o *reporter) minimized(f *campaign.Failure) {
@@ -175,7 +176,7 @@ func (o *reporter) show(f *campaign.Failure) {
 		o.failure("failure", f)
 		return
 	}
-	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.name, quote.Line(f.Key), indent(f.Text))
+	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.Name, quote.Line(f.Key), indent(f.Text))
 	what := "input:   "
 	if f.Events {
 		what = "schedule:"
@@ -201,7 +202,7 @@ func (o *reporter) show(f *campaign.Failure) {
 	}
 	fmt.Fprintf(o.stdout, "    file:     %s\n", near(file))
 	if f.GoFile != "" && o.plain(f) {
-		fmt.Fprintf(o.stdout, "    go test:  %s %s\n", goTest(o.target.pkg.Dir), quote.Shell("-run="+o.target.name+"/"+f.Name))
+		fmt.Fprintf(o.stdout, "    go test:  %s %s\n", goTest(o.target.Package.Dir), quote.Shell("-run="+o.target.Name+"/"+f.Name))
 	}
 	fmt.Fprintf(o.stdout, "    replay:   %s\n", selfCommand("replay", pathArg(file)))
 	if f.Events {
@@ -280,7 +281,7 @@ func chain(f *campaign.Failure) (states []string) {
 }
 
 // plain reports whether the input of a failure also fails in plain go test.
-func (o *reporter) plain(f *campaign.Failure) bool { return !f.InCopy && !o.target.pkg.Simulated }
+func (o *reporter) plain(f *campaign.Failure) bool { return !f.InCopy && !o.target.Package.Simulated }
 
 // goTest is the command that tests the package in dir, from here.
 func goTest(dir string) string {
@@ -307,10 +308,10 @@ func (o *reporter) doubts(p campaign.Progress) {
 	} {
 		list := slices.DeleteFunc(slices.Clone(d.list), func(what string) bool {
 			return what == wire.UnstableSteering || // no input is dropped for that; see steeringLines
-				slices.ContainsFunc(o.added, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
+				slices.ContainsFunc(o.aim.Annotations, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
 		})
 		if len(list) > 0 {
-			o.target.logf("%s: %s", d.what, strings.Join(list, ", "))
+			o.target.Logf("%s: %s", d.what, strings.Join(list, ", "))
 		}
 	}
 }
@@ -329,8 +330,8 @@ func (o *reporter) result(r *campaign.Result) error {
 			o.show(f)
 		}
 	}
-	for _, line := range steeringLines(r.Steering, selfCommand("suggest", o.target.pkg.ImportPath)) {
-		o.target.logf("%s", line)
+	for _, line := range steeringLines(r.Steering, selfCommand("suggest", o.target.Package.ImportPath)) {
+		o.target.Logf("%s", line)
 	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
@@ -374,9 +375,9 @@ func (o *reporter) end(r *campaign.Result) error {
 	case len(r.Found) > 0:
 		return errFound
 	case r.Interrupted:
-		o.target.logf("interrupted; the corpus is saved, and the same command continues")
+		o.target.Logf("interrupted; the corpus is saved, and the same command continues")
 	case !o.inTurn:
-		o.target.logf("no failures")
+		o.target.Logf("no failures")
 	}
 	return nil
 }

@@ -8,12 +8,13 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/target"
 )
 
 // TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
 func TestProgressThinsOut(t *testing.T) {
 	var b strings.Builder
-	o := &reporter{target: &target{pkg: &build.Package{}, stderr: &b}, stdout: &b, stderr: &b}
+	o := &reporter{target: &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: func(format string, args ...any) { logTo(&b, format, args...) }}, stdout: &b, stderr: &b}
 	var p campaign.Progress
 	for p.Elapsed < 75*time.Second {
 		if p.Elapsed += time.Second; p.Elapsed == 20*time.Second {
@@ -37,7 +38,7 @@ func TestProgressThinsOut(t *testing.T) {
 func TestRestsOnOneSeed(t *testing.T) {
 	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
 		var b strings.Builder
-		o := &reporter{target: &target{pkg: &build.Package{}}, stdout: &b}
+		o := &reporter{target: &target.Target{Function: target.Function{Package: &build.Package{}}}, stdout: &b}
 		o.show(&campaign.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
 		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(b.String()); got != want {
 			t.Errorf("with %q the report is\n%s", rate, &b)

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -43,6 +44,7 @@ type seeding struct {
 	gate     seedGate
 
 	set            map[string]bool // the flags that were given
+	source         target.Source
 	args           *gotest.Args
 	build, test    []string // flags for the go command and for the test binary
 	stdout, stderr io.Writer
@@ -115,7 +117,7 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 	if s.events && a.JSON {
 		return errors.New("ijongo test: -json and -test2json both write to standard output (choose one)")
 	}
-	if err := s.gate.open(ctx, s.set); err != nil {
+	if err := s.gate.open(ctx, s.source, s.set); err != nil {
 		return err
 	}
 	if s.build, s.test, err = a.ForBinary(); err != nil {
@@ -273,11 +275,8 @@ func (s *seeding) packages(ctx context.Context, scratch *flake.Scratch) (c *suit
 		Run: s.args.Value("run"), Skip: s.args.Value("skip"),
 		Args: slices.Concat(s.test, s.args.Rest[min(len(s.args.Rest), 1):]), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
 	}
-	if bundled != nil {
-		list, err = s.bundledPackages(c)
-	} else if c.Overlay, err = simulator.Overlay(ctx, "."); err == nil {
-		list, err = c.Packages(ctx)
-	}
+	list, err = s.source.Tests(ctx, c)
+	s.build, s.changed = c.Flags, c.Changed // those of a bundle, so that the commands printed also work in a checkout
 	return c, list, err
 }
 

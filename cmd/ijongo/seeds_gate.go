@@ -16,6 +16,8 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/baseline"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 // A seedGate decides which findings fail the command, and which are only notes.
@@ -35,7 +37,7 @@ type seedGate struct {
 const (
 	ciSeeds      = 100
 	ciBudget     = time.Second
-	baselineName = "flaky-baseline.txt"
+	baselineName = bundle.Baseline
 )
 
 func (g *seedGate) flags(fs *flag.FlagSet) {
@@ -56,7 +58,7 @@ func (g *seedGate) flags(fs *flag.FlagSet) {
 }
 
 // open applies -ci and reads the baseline.
-func (g *seedGate) open(ctx context.Context, set map[string]bool) (err error) {
+func (g *seedGate) open(ctx context.Context, source target.Source, set map[string]bool) (err error) {
 	g.bounded = g.bounded || g.ci
 	if g.budget < 0 {
 		return fmt.Errorf("ijongo test: -budget %v (write a duration such as 1s, or 0 for no limit)", g.budget)
@@ -66,12 +68,8 @@ func (g *seedGate) open(ctx context.Context, set map[string]bool) (err error) {
 	}
 	g.github = g.github || g.ci && !set["github"] && os.Getenv("GITHUB_ACTIONS") == "true"
 	g.known = new(baseline.File)
-	if g.file == "" && (g.ci || g.update) && bundled == nil {
-		root, err := moduleOf(ctx, []string{"."})
-		if err != nil { // as in the root of a workspace
-			root = "."
-		}
-		g.file = filepath.Join(root, baselineName)
+	if g.file == "" && (g.ci || g.update || source.Bundle != nil) {
+		g.file, g.lines = source.Baseline(ctx)
 	}
 	if g.file == "" {
 		return nil

@@ -199,8 +199,8 @@ func (s *seeding) again(f *flake.Flake) string {
 	for _, flag := range s.test {
 		words = append(words, strings.Replace(flag, "-test.", "-", 1))
 	}
-	pkg := localPath(near(f.Dir))
-	if bundled != nil {
+	pkg := quote.LocalPath(near(f.Dir))
+	if s.source.Bundle != nil {
 		pkg = f.Package
 	}
 	return selfCommand(append(append(words, pkg), s.args.Rest...)...)

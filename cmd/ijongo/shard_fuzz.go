@@ -13,20 +13,18 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/sidecar"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/search"
 )
 
 // openShard applies -shard and -store, as far as they do not depend on the target.
 func (f *fuzzFlags) openShard(ctx context.Context) error {
 	s := &f.shard
 	switch {
-	case s.url != "" && f.name != "":
+	case s.url != "" && f.Spec.Campaign != "":
 		return errors.New("ijongo fuzz: -name shares a directory, and -store does not (give each shard a -dir, or none)")
 	case s.url != "" && f.ui:
 		return errors.New("ijongo fuzz: -ui cannot show a shard (watch ijongo status URL)")
@@ -34,21 +32,16 @@ func (f *fuzzFlags) openShard(ctx context.Context) error {
 	if err := s.open(ctx); err != nil {
 		return fmt.Errorf("ijongo fuzz: %w", err)
 	}
-	if s.bucket == nil && s.id.Count > 0 { // they may share a file system
-		f.seed = s.id.Seed(f.seed, 0)
-		if f.name == "" {
-			f.name = fmt.Sprint("shard-", s.id.Index)
+	f.Config.Shard, f.Config.Shards = s.id.Index, s.id.Count
+	if s.bucket != nil { // shards may share a file system
+		f.Spec.Suffix = fmt.Sprint("+shard-", s.id.Index)
+	} else if s.id.Count > 0 {
+		f.Config.Seed = s.id.Seed(f.Config.Seed, 0)
+		if f.Spec.Campaign == "" {
+			f.Spec.Campaign = fmt.Sprint("shard-", s.id.Index)
 		}
 	}
 	return nil
-}
-
-// dirSuffix keeps apart the default directories of shards that share a file system.
-func (s *shardFlags) dirSuffix() string {
-	if s.bucket == nil {
-		return ""
-	}
-	return fmt.Sprint("+shard-", s.id.Index)
 }
 
 // A fuzzShard is a campaign that has joined a store.
@@ -62,47 +55,33 @@ type fuzzShard struct {
 
 // joinStore joins the store, and sets the seed and the limits of this start. It returns nil
 // if there is no store.
-func (f *fuzzFlags) joinStore(ctx context.Context, t *target, bin *build.Binary, stdout io.Writer) (*fuzzShard, error) {
+func (f *fuzzFlags) joinStore(ctx context.Context, opened *search.Campaign, stdout, stderr io.Writer) (*fuzzShard, error) {
 	if f.shard.bucket == nil {
 		return nil, nil
 	}
-	queues, err := shard.OpenQueues(t.dir)
+	t, config := opened.Target, &opened.Config
+	queues, err := shard.OpenQueues(t.Dir)
 	if err != nil {
 		return nil, err
 	}
-	info := t.info
+	info := t.Info
 	c := shard.Config{
 		Target: shard.Target{Package: info.Package, Target: info.Target}, Job: f.shard.job, Unnamed: f.shard.job == "",
-		Limited: f.time > 0 || f.execs > 0 || f.events > 0, Workers: f.workers, Corpus: queues,
-		Report:  func() (shard.Files, error) { return mirror.Report(t.dir, info) },
-		Restore: func(report shard.Files) error { return mirror.Restore(t.dir, report) },
+		Limited: f.Limited(), Workers: config.Workers, Corpus: queues,
+		Report:  func() (shard.Files, error) { return mirror.Report(t.Dir, info) },
+		Restore: func(report shard.Files) error { return mirror.Restore(t.Dir, report) },
 	}
-	if c.Build, err = t.sourceSum(ctx); err != nil {
+	if c.Build, err = t.Sum(ctx); err != nil {
 		return nil, err
 	}
-	c.Job = cmp.Or(c.Job, codeName(c.Build, bin.Manifest.Counters))
-	m, err := f.shard.join(ctx, c, f.json, stdout, t.stderr)
+	c.Job = cmp.Or(c.Job, codeName(c.Build, config.Edges))
+	m, err := f.shard.join(ctx, c, f.json, stdout, stderr)
 	if err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: %w", err)
 	}
-	f.seed = m.OwnSeed(f.seed)
-	f.time, f.execs = remaining(f.time, m.Before().Elapsed), remaining(f.execs, m.Before().Runs)
+	config.Seed = m.OwnSeed(config.Seed)
+	config.Time, config.Execs = remaining(config.Time, m.Before().Elapsed), remaining(config.Execs, m.Before().Runs)
 	return &fuzzShard{member: m, declined: make(map[string]bool), sent: make(map[string]*campaign.Failure)}, nil
-}
-
-// sourceSum names the code of the target.
-func (t *target) sourceSum(ctx context.Context) (_ string, err error) {
-	if bundled != nil {
-		p, _ := t.inBundle()
-		return p.Fuzz.Sum, nil
-	}
-	sidecars := t.info.Annotations
-	if sidecars == nil {
-		if sidecars, err = sidecar.In(t.pkg.Dir); err != nil {
-			return "", err
-		}
-	}
-	return source.Sum(ctx, t.pkg.Dir, nil, append([]string{"."}, t.pkg.RequiredPrograms()...), sidecars)
 }
 
 // codeName is the name of a job that has none: that of its build, with these counters.

@@ -15,7 +15,6 @@ import (
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/baseline"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/source"
 )
 
 // A seedShard is a search for flaky tests that has joined a store.
@@ -55,7 +54,7 @@ func (s *seeding) inStore(ctx context.Context, search func() error) (err error) 
 	}
 	m := &seedShard{seeding: s, done: make(map[string]int)}
 	c := shard.Config{Target: shard.Tests, Job: s.shard.job, Limited: true, Report: m.report, Restore: m.restore}
-	if c.Build, err = s.sourceSum(ctx); err != nil {
+	if c.Build, err = s.source.TestSum(ctx, s.build, s.args.Packages); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
 	if c.Job == "" {
@@ -87,14 +86,6 @@ func (m *seedShard) run(ctx context.Context, search func() error) error {
 	}
 	m.Rejoin(ctx)
 	return m.rerun(ctx)
-}
-
-// sourceSum names the code of the tests.
-func (s *seeding) sourceSum(ctx context.Context) (string, error) {
-	if bundled != nil {
-		return bundled.Tests.Sum, nil
-	}
-	return source.Sum(ctx, ".", s.build, s.args.Packages, nil)
 }
 
 // follow makes a search continue the earlier starts, and report to the store.

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/target"
 )
 
 // A storedFlake is the part of a [flake.Flake] that repeats its run.
@@ -65,7 +66,7 @@ func parseFlakes(e *shard.Earlier) ([]storedFlake, error) {
 // -skip or -changed select none of their tests.
 func (s *seeding) binaries(ctx context.Context, scratch *flake.Scratch, wanted map[string]bool) (map[string]*flake.Binary, error) {
 	c, packages, err := s.packages(ctx, scratch)
-	if err == nil && bundled == nil && c.Changed != "" {
+	if err == nil && s.source.Bundle == nil && c.Changed != "" {
 		all := *c
 		all.Changed = ""
 		packages, err = all.Packages(ctx)
@@ -75,7 +76,7 @@ func (s *seeding) binaries(ctx context.Context, scratch *flake.Scratch, wanted m
 	}
 	packages = slices.DeleteFunc(packages, func(p suite.Package) bool { return !wanted[p.ImportPath] })
 	c.Run, c.Skip = "", ""
-	return buildBinaries(ctx, c, packages)
+	return target.BuildTests(ctx, c, packages)
 }
 
 // rerunOne runs the records of an earlier failure, and settles it unless one fails or cannot run.

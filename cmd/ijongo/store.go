@@ -82,8 +82,8 @@ func (s *store) mirror(ctx context.Context, stderr io.Writer, fill download) (di
 
 // packageDir finds the target's package. Only a replay needs it, and reports if it is not there.
 func (s *store) packageDir(ctx context.Context, fallback string) string {
-	if module.CheckImportPath(s.Package) == nil {
-		if pkg, err := findPackage(ctx, s.Package); err == nil {
+	if source, err := ownSource(io.Discard); err == nil && module.CheckImportPath(s.Package) == nil {
+		if pkg, err := source.Find(ctx, s.Package); err == nil {
 			return pkg.Dir
 		}
 	}

@@ -7,13 +7,14 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -47,41 +48,42 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
-	if bundled != nil {
-		return f.runBundled(ctx, fs, a, stdout, stderr)
-	}
-	if err := useTags(a.Tags); err != nil {
+	s := &f.seeding
+	if s.source, err = ownSource(stderr); err != nil {
 		return err
 	}
-	env := os.Environ() // before -with
-	if err := f.useVersions(ctx, a.Packages); err != nil {
-		return fmt.Errorf("ijongo test: %w", err)
-	}
-	seeds, err := f.seeding.wanted(fs)
+	seeds, err := s.wanted(fs)
 	if err != nil {
 		return err
+	}
+	if err := s.checkBundle(seeds); err != nil {
+		return err
+	}
+	replayEnv := goenv.From(ctx).WithTags(a.Tags).List() // a replay applies -with itself
+	if ctx, err = s.source.TestContext(ctx, a.Packages, campaign.Info{Tags: a.Tags, With: f.with, Setting: campaign.Setting{Changed: s.changed}}); err != nil {
+		return fmt.Errorf("ijongo test: %w", err)
+	}
+	if s.source.Bundle != nil {
+		return s.run(ctx, a, stdout, stderr)
 	}
 	stored, err := storedFailures(ctx, a, stderr)
 	if err != nil {
-		return err
-	}
-	if err := os.Setenv(abi.EnvScenarios, "1"); err != nil {
 		return err
 	}
 	if seeds {
 		if len(stored) > 0 {
 			fmt.Fprintf(stderr, "ijongo: tests with seeds leave out %s of clusters (ijongo test without seeds replays them)\n", plural.Of(len(stored), "stored failure"))
 		}
-		return f.seeding.run(ctx, a, stdout, stderr)
+		return s.run(ctx, a, stdout, stderr)
 	}
-	tested := f.cover(ctx, a, stdout, stderr)
+	tested := f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, stdout, stderr)
 	if exit := new(exitError); tested != nil && !(errors.As(tested, &exit) && exit.Code == 1) {
 		return tested
 	}
 	if a.JSON {
 		stdout = stderr // standard output is JSON
 	}
-	code, err := replayStored(ctx, stored, f.with, env, stdout)
+	code, err := replayStored(ctx, stored, f.with, replayEnv, stdout)
 	if err != nil || code == 0 {
 		return cmp.Or(err, tested)
 	}
@@ -89,6 +91,20 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return &exitError{code, tested.Error()}
 	}
 	return &exitError{Code: code}
+}
+
+// checkBundle refuses what a bundle cannot do.
+func (s *seeding) checkBundle(seeds bool) error {
+	switch b := s.source.Bundle; {
+	case b == nil:
+	case b.Tests == nil:
+		return fmt.Errorf("ijongo test: the bundle %s has fuzz functions, not tests (run ijongo bundle -tests)", b.Dir)
+	case !seeds:
+		return errors.New("ijongo test: a bundle cannot measure coverage (add -ci, -seeds N or -time DURATION)")
+	case s.set["baseline"] || s.gate.update:
+		return errors.New("ijongo test: a baseline needs the source (update it in a checkout, and give it to ijongo bundle)")
+	}
+	return nil
 }
 
 // cover runs go test on an instrumented copy, and reports what it has covered.
@@ -121,18 +137,6 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		return &exitError{Code: r.Code}
 	}
 	return nil
-}
-
-// useVersions applies -with to the module of the packages.
-func (f *testFlags) useVersions(ctx context.Context, patterns []string) error {
-	if len(f.with) == 0 {
-		return nil
-	}
-	dir, _, err := anchor(ctx, patterns)
-	if err != nil {
-		return err
-	}
-	return useVersions(ctx, dir, f.with)
 }
 
 // parse takes the arguments apart: flags of go test may stand among ours.

@@ -55,8 +55,8 @@ func storedFailures(ctx context.Context, a *gotest.Args, stderr io.Writer) (file
 }
 
 func storedIn(ctx context.Context, dir string) (files []string) {
-	files, _ = filepath.Glob(filepath.Join(campaign.ScenarioDir(globQuote(dir), "*"), "*"+campaign.ScenarioExt)) // the patterns are right
-	inputs, _ := filepath.Glob(filepath.Join(globQuote(dir), "testdata", "fuzz", "*", "*"))
+	files, _ = filepath.Glob(filepath.Join(campaign.ScenarioDir(quote.Glob(dir), "*"), "*"+campaign.ScenarioExt)) // the patterns are right
+	inputs, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "testdata", "fuzz", "*", "*"))
 	if len(inputs) == 0 {
 		return files
 	}
@@ -83,7 +83,7 @@ func strayScenarios(dir string, replayed []string) (strays []string, err error) 
 		case path == dir:
 			return err
 		case err != nil: // a test may need a directory that it cannot read
-		case d.IsDir() && (!inside || isModule(path)):
+		case d.IsDir() && (!inside || module.IsRoot(path)):
 			return fs.SkipDir
 		case !d.IsDir() && !slices.Contains(replayed, path) && looksLikeScenario(path, dir):
 			strays = append(strays, path)

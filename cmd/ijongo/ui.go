@@ -28,11 +28,12 @@ func isScreen(stdout io.Writer) error {
 func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.Result, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	place := fmt.Sprintf("seed %d, %s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.dir))
-	s := screen.New(unescaped(o.stdout), o.target.name+" of "+o.target.pkg.ImportPath, place, stop)
+	place := fmt.Sprintf("seed %d, %s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.Dir))
+	s := screen.New(unescaped(o.stdout), o.target.Name+" of "+o.target.Package.ImportPath, place, stop)
 	var notes bytes.Buffer
-	stderr := o.target.stderr
-	o.target.stderr = io.MultiWriter(s, &notes)
+	logf := o.target.Logf
+	c.Logf = func(format string, args ...any) { logTo(io.MultiWriter(s, &notes), format, args...) }
+	o.target.Logf = c.Logf
 	c.Progress = s.Progress
 	c.Failed, c.Minimized = s.Failure, s.Failure
 	type ending struct {
@@ -50,8 +51,8 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 		return nil, fmt.Errorf("ijongo fuzz: -ui: %w", err)
 	}
 	end := <-done
-	o.target.stderr = stderr
-	_, err := notes.WriteTo(stderr)
+	o.target.Logf = logf
+	_, err := notes.WriteTo(o.stderr)
 	return end.result, errors.Join(end.err, err)
 }
 

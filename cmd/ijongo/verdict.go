@@ -13,10 +13,11 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-const inapplicable = "the scenario no longer applies"
+const inapplicable = target.Inapplicable
 
 // judge plays the scenario of s with up to so many other seeds, 0 being enough, and prints
 // the verdict, after the timeline of the run that it is about if that is wanted.
@@ -29,19 +30,19 @@ func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout i
 	if err != nil {
 		return err
 	}
-	for _, change := range f.changes(v) {
-		s.target.logf("%s", change)
+	for _, change := range changes(f, v) {
+		s.target.Logf("%s", change)
 	}
-	if err := f.proves(v); err != nil {
+	if err := proves(f, v); err != nil {
 		return err
 	}
 	if !replay.Drawn(f.Scenario) { // of which the timeline says it
 		for _, idle := range v.Idle {
-			s.target.logf("%s", shortPaths(f.idle(idle).Error()))
+			s.target.Logf("%s", shortPaths(idleError(f, idle).Error()))
 		}
 	}
-	if known := s.target.info.Passes; known != "" && v.Result == replay.Passes {
-		s.target.logf("failures that match %q are known, and do not count", known)
+	if known := s.target.Info.Passes; known != "" && v.Result == replay.Passes {
+		s.target.Logf("failures that match %q are known, and do not count", known)
 	}
 	o := v.Outcome
 	if timeline && o.Fault != wire.Hang {
@@ -49,26 +50,28 @@ func (s *schedule) judge(ctx context.Context, seeds int, timeline bool, stdout i
 			return err
 		}
 	}
-	return s.print(o, f.verdict(v), stdout)
+	return s.print(o, describeVerdict(f, v), stdout)
 }
 
 // proves returns an error if a verdict is neither a failure nor a pass.
-func (f *scenarioFile) proves(v *replay.Verdict) error {
+func proves(f *target.Scenario, v *replay.Verdict) error {
 	switch v.Result {
 	case replay.Inapplicable:
-		return f.errorf(v.Pos, "%s: %s%s", inapplicable, v.Why, withEachSeed(v.Tried))
+		return f.Errorf(v.Pos, "%s: %s%s", inapplicable, v.Why, withEachSeed(v.Tried))
 	case replay.Ineffective:
 		var errs []error
 		for _, idle := range v.Idle {
-			errs = append(errs, f.idle(idle))
+			errs = append(errs, idleError(f, idle))
 		}
 		return errors.Join(append(errs, fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}
 	return nil
 }
 
-// idle says which step has had no effect, and why.
-func (f *scenarioFile) idle(i wire.Idle) error { return f.errorf(f.Steps[i.Step].Pos, "%s", i.Why) }
+// idleError says which step has had no effect, and why.
+func idleError(f *target.Scenario, i wire.Idle) error {
+	return f.Errorf(f.Steps[i.Step].Pos, "%s", i.Why)
+}
 
 // timeline runs an input again, for the timeline of the run that had the outcome o. If the code is
 // not deterministic, it may get that of another one, and says so.
@@ -112,7 +115,7 @@ func withEachSeed(tried int) string {
 }
 
 // changes says why the run is not the one that was recorded.
-func (f *scenarioFile) changes(v *replay.Verdict) (lines []string) {
+func changes(f *target.Scenario, v *replay.Verdict) (lines []string) {
 	played := v.Outcome.Played
 	if played == nil || played.Refused != nil {
 		return nil
@@ -132,11 +135,11 @@ func (f *scenarioFile) changes(v *replay.Verdict) (lines []string) {
 	return append(lines, fmt.Sprintf("seed %d does not make the recorded run: %s", f.Seed, what))
 }
 
-// verdict says what the runs have shown.
-func (f *scenarioFile) verdict(v *replay.Verdict) string {
+// describeVerdict says what the runs have shown.
+func describeVerdict(f *target.Scenario, v *replay.Verdict) string {
 	switch {
 	case v.Result == replay.Passes:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, f.before())
+		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(f))
 	case v.Unexpected:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, f.Expect, plural.Of(v.Tried, "seed"))
 	case v.Tried > 1:
@@ -147,8 +150,8 @@ func (f *scenarioFile) verdict(v *replay.Verdict) string {
 	return fmt.Sprintf("fails with seed %d\n", v.Seed)
 }
 
-// before says what a pass is worth.
-func (f *scenarioFile) before() string {
+// failedBefore says what a pass is worth.
+func failedBefore(f *target.Scenario) string {
 	switch {
 	case f.Seeds == 0:
 		return "how often it failed before is not recorded"
@@ -160,7 +163,7 @@ func (f *scenarioFile) before() string {
 
 // stored reports whether a byte input of a cluster is there because it has failed once.
 func (s *schedule) stored() bool {
-	_, _, inTests := inTestdata(filepath.Dir(s.path), "fuzz")
+	_, _, inTests := target.InTestdata(filepath.Dir(s.path), "fuzz")
 	return s.desc.Scenarios && (s.failure || inTests)
 }
 
@@ -169,22 +172,22 @@ func (s *schedule) stored() bool {
 // warning unless the user has named them.
 func (s *schedule) judgeBytes(ctx context.Context, seeds int, named, timeline bool, stdout io.Writer) error {
 	if s.scenario != nil {
-		s.target.logf("that run passes; trying other seeds of %s", near(s.scenario.path))
+		s.target.Logf("that run passes; trying other seeds of %s", near(s.scenario.Path))
 		return s.judge(ctx, seeds, timeline, stdout)
 	}
-	converted, _, err := s.target.info.Scenario(ctx, s.runner, s.target.pkg.Dir, s.input)
+	converted, _, err := s.target.Info.Scenario(ctx, s.runner, s.target.Package.Dir, s.input)
 	if err != nil {
 		return err
 	}
-	s.scenario = &scenarioFile{converted, s.path}
-	s.target.logf("the input passes; trying its faults with other seeds")
+	s.scenario = &target.Scenario{Scenario: converted, Path: s.path}
+	s.target.Logf("the input passes; trying its faults with other seeds")
 	if s.recordedKey != "" {
 		converted.Expect = s.recordedKey
 	}
 	if err := s.judge(ctx, seeds, timeline, stdout); err != nil || named || s.recordedKey != "" {
 		return err
 	}
-	s.target.logf("that proves little: a byte input does not record its aims and machines "+
+	s.target.Logf("that proves little: a byte input does not record its aims and machines "+
 		"(if it was found with -aim, give that; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
 		selfCommand("convert", pathArg(s.path)))
 	return nil

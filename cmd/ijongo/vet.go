@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/tools/go/analysis/unitchecker"
 
-	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -23,51 +23,7 @@ func runVet(ctx context.Context, args []string, stdout, stderr io.Writer) error 
 	if err := parsePackages(fs, &c, args, stdout); err != nil {
 		return err
 	}
-	return all.wrap(vet(ctx, c))
-}
-
-func vet(ctx context.Context, c rewrite.Config) error {
-	s, listErr := selectPackages(ctx, c)
-	var faults annot.Errors
-	seen := map[annot.Error]bool{}
-	for _, c := range s.builds(c) {
-		p, err := rewrite.NewPlan(ctx, c)
-		if err != nil {
-			return err
-		}
-		for _, e := range p.Faults {
-			if !seen[*e] {
-				faults = append(faults, e)
-			}
-		}
-		for _, e := range p.Faults {
-			seen[*e] = true
-		}
-	}
-	if len(faults) > 0 {
-		return faults
-	}
-	return listErr
-}
-
-// builds splits c so that each harness is checked with its own sidecars, as
-// fuzz builds it: two of them may declare the same group in one package.
-func (s selection) builds(c rewrite.Config) (list []rewrite.Config) {
-	if len(s.harnesses) < 2 || len(c.Modules)+len(c.Skip) > 0 { // those two must match in every build
-		return []rewrite.Config{withSidecars(c, s.harnesses...)}
-	}
-	for _, h := range s.harnesses {
-		c.Dir, c.Patterns = h.Dir, []string{"."}
-		list = append(list, withSidecars(c, h))
-	}
-	c.Dir, c.Patterns = ".", nil
-	for _, p := range s.others {
-		c.Patterns = append(c.Patterns, p.ImportPath)
-	}
-	if c.Patterns != nil {
-		list = append(list, c)
-	}
-	return list
+	return all.wrap(target.Vet(ctx, c))
 }
 
 // isVetTool reports whether go vet runs this program as its tool. It asks for the version

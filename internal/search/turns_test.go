@@ -1,7 +1,6 @@
-package main
+package search
 
 import (
-	"os"
 	"testing"
 	"time"
 )
@@ -18,17 +17,5 @@ func TestTimeIsShared(t *testing.T) {
 	}
 	if share := budget(1).share(2); share == 0 {
 		t.Error("a tiny budget became no limit")
-	}
-}
-
-func TestKeepEnvironment(t *testing.T) {
-	t.Setenv("IJONGO_TEST_KEPT", "a=b")
-	var err error
-	restore := keepEnvironment(&err)
-	t.Setenv("IJONGO_TEST_KEPT", "changed")
-	t.Setenv("IJONGO_TEST_ADDED", "1")
-	restore()
-	if _, added := os.LookupEnv("IJONGO_TEST_ADDED"); added || err != nil || os.Getenv("IJONGO_TEST_KEPT") != "a=b" {
-		t.Errorf("added %v, kept %q, error %v", added, os.Getenv("IJONGO_TEST_KEPT"), err)
 	}
 }

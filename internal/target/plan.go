@@ -1,10 +1,11 @@
-package main
+package target
 
 import (
 	"cmp"
 	"context"
 	"slices"
 
+	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/rewrite"
@@ -62,9 +63,54 @@ func withSidecars(c rewrite.Config, harnesses ...harness) rewrite.Config {
 	return c
 }
 
-// newPlan plans a copy with the default sidecars.
-func newPlan(ctx context.Context, c rewrite.Config) (*rewrite.Plan, error) {
+// NewPlan plans a copy with the default sidecars.
+func NewPlan(ctx context.Context, c rewrite.Config) (*rewrite.Plan, error) {
 	s, listErr := selectPackages(ctx, c)
 	p, err := rewrite.NewPlan(ctx, withSidecars(c, s.harnesses...))
 	return p, cmp.Or(err, listErr) // for a bad pattern NewPlan has the better message
+}
+
+// Vet plans the copies that fuzz would make of the packages, and returns the faults of their annotations.
+func Vet(ctx context.Context, c rewrite.Config) error {
+	s, listErr := selectPackages(ctx, c)
+	var faults annot.Errors
+	seen := map[annot.Error]bool{}
+	for _, c := range s.builds(c) {
+		p, err := rewrite.NewPlan(ctx, c)
+		if err != nil {
+			return err
+		}
+		for _, e := range p.Faults {
+			if !seen[*e] {
+				faults = append(faults, e)
+			}
+		}
+		for _, e := range p.Faults {
+			seen[*e] = true
+		}
+	}
+	if len(faults) > 0 {
+		return faults
+	}
+	return listErr
+}
+
+// builds splits c so that each harness is checked with its own sidecars, as
+// fuzz builds it: two of them may declare the same group in one package.
+func (s selection) builds(c rewrite.Config) (list []rewrite.Config) {
+	if len(s.harnesses) < 2 || len(c.Modules)+len(c.Skip) > 0 { // those two must match in every build
+		return []rewrite.Config{withSidecars(c, s.harnesses...)}
+	}
+	for _, h := range s.harnesses {
+		c.Dir, c.Patterns = h.Dir, []string{"."}
+		list = append(list, withSidecars(c, h))
+	}
+	c.Dir, c.Patterns = ".", nil
+	for _, p := range s.others {
+		c.Patterns = append(c.Patterns, p.ImportPath)
+	}
+	if c.Patterns != nil {
+		list = append(list, c)
+	}
+	return list
 }

@@ -1,4 +1,4 @@
-package main
+package target
 
 import (
 	"os"
@@ -12,10 +12,10 @@ import (
 // secretVariable matches names of variables whose values do not belong in a file that is shared.
 var secretVariable = regexp.MustCompile(`(?i)TOKEN|SECRET|PASSW|CREDENTIAL|_KEY$`)
 
-// recordVariables notes the variables that a cluster harness reads and that are set, so that its
+// RecordVariables notes the variables that a cluster harness reads and that are set, so that its
 // failures replay without them.
-func (t *target) recordVariables() error {
-	if !t.pkg.Simulated {
+func (t *Target) RecordVariables() error {
+	if !t.Package.Simulated {
 		return nil
 	}
 	names, err := t.variables()
@@ -23,20 +23,28 @@ func (t *target) recordVariables() error {
 		switch value, set := os.LookupEnv(name); {
 		case !set || untrusted.ConfiguresTools(name):
 		case secretVariable.MatchString(name):
-			t.logf("the harness reads $%s, which may be a secret and is not recorded (set it to replay a failure)", name)
+			t.Logf("the harness reads $%s, which may be a secret and is not recorded (set it to replay a failure)", name)
 		default:
-			t.info.Env = append(t.info.Env, name+"="+value)
+			t.Info.Env = append(t.Info.Env, name+"="+value)
 		}
 	}
 	return err
 }
 
+// variables returns the names of those that the harness reads.
+func (t *Target) variables() ([]string, error) {
+	if t.bundled != nil {
+		return t.bundled.Fuzz.Variables, nil
+	}
+	return t.Package.Variables()
+}
+
 // harnessVariables returns the variables that the harness gets beside those of this process: all
 // of a scenario, and of a campaign those that the user has not set. No build sees them.
-func (t *target) harnessVariables() (env []string) {
-	for _, v := range t.info.Env {
+func (t *Target) harnessVariables() (env []string) {
+	for _, v := range t.Info.Env {
 		name, _, _ := strings.Cut(v, "=")
-		if _, set := os.LookupEnv(name); (!set || t.scenario != nil) && !untrusted.ConfiguresTools(name) {
+		if _, set := os.LookupEnv(name); (!set || t.Scenario != nil) && !untrusted.ConfiguresTools(name) {
 			env = append(env, v)
 		}
 	}
@@ -44,10 +52,10 @@ func (t *target) harnessVariables() (env []string) {
 }
 
 // noteBuildVariables says so if a scenario has a variable that only a build would read.
-func (t *target) noteBuildVariables() {
-	for _, v := range t.info.Env {
+func (t *Target) noteBuildVariables() {
+	for _, v := range t.Info.Env {
 		if value, ok := strings.CutPrefix(v, "GOEXPERIMENT="); ok && value != os.Getenv("GOEXPERIMENT") {
-			t.logf("the variables of a scenario do not reach the build (set GOEXPERIMENT=%s in your shell)", quote.Shell(value))
+			t.Logf("the variables of a scenario do not reach the build (set GOEXPERIMENT=%s in your shell)", quote.Shell(value))
 		}
 	}
 }

@@ -2,6 +2,7 @@ package bundle
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -76,6 +77,29 @@ type Tests struct {
 
 	// Lines has the source lines that the baseline quotes, by position: x_test.go:12.
 	Lines map[string][]string `json:",omitempty"`
+}
+
+// OwnDir returns the directory of the bundle that this program is part of, or "".
+func OwnDir() string {
+	program, err := os.Executable()
+	if err == nil {
+		program, err = filepath.EvalSymlinks(program)
+	}
+	if err != nil {
+		return "" // a command that cannot find itself has nothing beside it
+	}
+	if _, err := os.Stat(filepath.Join(filepath.Dir(program), Index)); errors.Is(err, fs.ErrNotExist) {
+		return ""
+	}
+	return filepath.Dir(program)
+}
+
+// Own opens the bundle that this program is part of. It returns nil if there is none.
+func Own() (*Bundle, error) {
+	if dir := OwnDir(); dir != "" {
+		return Open(dir)
+	}
+	return nil, nil
 }
 
 // Open reads the bundle in dir, and checks that it is complete. If dir has no index, the

@@ -1,0 +1,134 @@
+package target
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/sidecar"
+	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// Lock locks the campaign directory and builds the target in it.
+func (t *Target) Lock(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
+	f, err := campaign.Open(t.Dir, t.Campaign, t.Info)
+	if err != nil {
+		return nil, nil, err
+	}
+	b, err := t.build(ctx, f.Build())
+	if err != nil {
+		return nil, nil, errors.Join(err, f.Close())
+	}
+	return f, b, nil
+}
+
+// Build builds the target in its campaign directory. If a campaign runs there, it returns the
+// binary of that campaign, as long as no source has changed.
+func (t *Target) Build(ctx context.Context) (*build.Binary, error) {
+	f, b, err := t.Lock(ctx)
+	if err == nil {
+		return b, f.Close()
+	}
+	if errors.Is(err, campaign.ErrLocked) {
+		if b, failed := t.current(ctx, t.Dir); b != nil || failed != nil {
+			return b, failed
+		}
+	}
+	return nil, err
+}
+
+// Borrow calls use with a binary of the target, and leaves the campaign directory as it is. Unless
+// the binary there is up to date, it builds one that lasts until use returns.
+func (t *Target) Borrow(ctx context.Context, use func(*build.Binary) error) (err error) {
+	var b *build.Binary
+	if t.Scenario == nil {
+		if b, err = t.current(ctx, t.Dir); err != nil {
+			return err
+		}
+	}
+	if b != nil {
+		return use(b)
+	}
+	dir, err := os.MkdirTemp("", "ijongo-target-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if b, err = t.build(ctx, dir); err != nil {
+		return err
+	}
+	return use(b)
+}
+
+// current returns the binary of a campaign directory if it is up to date, or nil.
+func (t *Target) current(ctx context.Context, campaignDir string) (*build.Binary, error) {
+	if t.bundled != nil {
+		return t.bundledBinary()
+	}
+	return build.Current(t.Context(ctx), t.Package, t.options(), filepath.Join(campaignDir, "build"))
+}
+
+// build builds the target in dir, with the places that its scenario waits for.
+func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
+	o := t.options()
+	switch {
+	case t.bundled != nil:
+		return t.bundledBinary()
+	case t.Scenario == nil:
+		return build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
+	}
+	if err := t.Scenario.annotate(&o, t.Dir); err != nil {
+		return nil, err
+	}
+	if len(o.More) == 0 { // the binary of the campaign may do
+		if b, err := t.current(ctx, strings.Replace(t.Dir, scenarioSuffix, "", 1)); b != nil || err != nil {
+			return b, err
+		}
+	}
+	b, err := build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
+	if err != nil {
+		return nil, t.Scenario.blame(err)
+	}
+	return b, nil
+}
+
+func (t *Target) options() build.Options {
+	i := &t.Info
+	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Target: t.Name}
+	if i.Instrument != "" {
+		o.Instrument = strings.Split(i.Instrument, ",")
+	}
+	return o
+}
+
+// Process returns how a binary of the target is run.
+func (t *Target) Process(b *build.Binary) campaign.Target {
+	env := t.env.With(t.harnessVariables()...).With(wire.EnvKnown+"="+t.Info.Passes, abi.EnvDate+"="+cmp.Or(t.Info.Date, abi.FixedDate))
+	return campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
+}
+
+// Describe asks a binary of the target for its seeds and its layout.
+func (t *Target) Describe(ctx context.Context, b *build.Binary) (*wire.Description, error) {
+	return campaign.Describe(ctx, campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, Env: t.env}, campaign.DefaultTimeout)
+}
+
+// Sum names the code of the target, as [source.Sum] does.
+func (t *Target) Sum(ctx context.Context) (_ string, err error) {
+	if t.bundled != nil {
+		return t.bundled.Fuzz.Sum, nil
+	}
+	sidecars := t.Info.Annotations
+	if sidecars == nil {
+		if sidecars, err = sidecar.In(t.Package.Dir); err != nil {
+			return "", err
+		}
+	}
+	return source.Sum(t.Context(ctx), t.Package.Dir, nil, append([]string{"."}, t.Package.RequiredPrograms()...), sidecars)
+}

@@ -1,0 +1,190 @@
+package target
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/untrusted"
+	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/spell"
+)
+
+// A Scenario is a scenario on disk.
+type Scenario struct {
+	*scenario.Scenario
+	Path string
+}
+
+// Inapplicable begins the error for a scenario that names what the harness or the code does not have.
+const Inapplicable = "the scenario no longer applies"
+
+// ParseScenario parses the text of a file.
+func ParseScenario(path string, text []byte) (*Scenario, error) {
+	s, err := scenario.Parse(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s:%w", path, err)
+	}
+	return &Scenario{s, path}, nil
+}
+
+// Errorf returns an error at a place in the file.
+func (f *Scenario) Errorf(at scenario.Pos, format string, args ...any) error {
+	return fmt.Errorf("%s:%w", f.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
+}
+
+// home returns the package of a scenario, and its import path and fuzz function if the place of
+// the file tells them. A file that is in no package belongs to the current directory.
+func (f *Scenario) home() (pkg, importPath, name string) {
+	if pkg, name, ok := InTestdata(filepath.Dir(f.Path), "scenarios"); ok {
+		return pkg, "", name
+	}
+	for dir := filepath.Dir(f.Path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if info, err := campaign.ReadInfo(dir); err == nil {
+			return info.PackageDir(dir), info.Package, info.Target
+		}
+		if hasTests(dir) {
+			return dir, "", ""
+		}
+		if module.IsRoot(dir) {
+			break
+		}
+	}
+	return ".", "", ""
+}
+
+// scenarioSuffix marks the directory in which targets are built for scenarios.
+const scenarioSuffix = "+scenario"
+
+// OpenScenario returns the target as a scenario wants it built. It has a directory of its own,
+// so that a campaign keeps its settings and its binary.
+func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) {
+	if r := untrusted.Check(f.Build); r != nil {
+		return nil, f.Errorf(f.PosOf(r.Key, r.Value), "%v", r)
+	}
+	if known := f.Build.Known; known != "" && f.Expect != "" && regexp.MustCompile(known).MatchString(f.Expect) { // the parser has compiled it
+		return nil, f.Errorf(f.PosOf("known", known), "known %q hides the failure that the scenario expects (remove one of the two lines)", known)
+	}
+	dir, importPath, name := f.home()
+	name = cmp.Or(f.Test, name)
+	pkg, err := s.owner(ctx, campaign.Info{Dir: dir, Package: importPath, Target: name, Tags: f.Build.Tags})
+	if err != nil {
+		return nil, fmt.Errorf("the package of %s: %w", f.Path, err)
+	}
+	if name == "" && len(pkg.Targets) == 1 {
+		name = pkg.Targets[0]
+	}
+	if !slices.Contains(pkg.Targets, name) {
+		return nil, f.Errorf(f.PosOf("test", name), "no fuzz function %q in %s (%swrite a line: test NAME, with one of %s)",
+			name, pkg.ImportPath, spell.Hint(name, pkg.Targets), strings.Join(pkg.Targets, ", "))
+	}
+	if s.Bundle == nil { // a bundle has no source, and compares the settings with its own
+		if err := f.checkFiles(pkg.Dir); err != nil {
+			return nil, err
+		}
+	}
+	fn, info := Function{pkg, name}, defaults
+	info.Use(f.Scenario, pkg.Dir)
+	t, err := s.open(ctx, fn, s.DefaultDir(fn)+scenarioSuffix+versionSuffix(info.With), info)
+	if err != nil {
+		return nil, err
+	}
+	t.Scenario = f
+	t.noteBuildVariables()
+	return t, nil
+}
+
+// checkFiles returns an error unless the sidecars and the patch that the scenario names are
+// regular files. A pipe would keep the build waiting.
+func (f *Scenario) checkFiles(pkgDir string) error {
+	check := func(key, name string) error {
+		path := filepath.FromSlash(name)
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(pkgDir, path)
+		}
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+			return f.Errorf(f.PosOf(key, name), "%s %q: no such regular file (write a path relative to the package, %s)", key, name, quote.ShortPath(pkgDir))
+		}
+		return nil
+	}
+	var errs []error
+	for _, name := range f.Build.Annotations {
+		errs = append(errs, check("annotations", name))
+	}
+	if revision.IsPatch(f.Build.Changed) {
+		errs = append(errs, check("changed", f.Build.Changed))
+	}
+	return errors.Join(errs...)
+}
+
+// places returns the functions that the scenario waits for, each once.
+func (f *Scenario) places() (list []scenario.State) {
+	for _, s := range f.States() {
+		if s.Kind == scenario.Func && !slices.ContainsFunc(list, func(o scenario.State) bool { return o.Place() == s.Place() }) {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// annotate writes a sidecar into dir with an annotation for each of the places, and adds it to o.
+func (f *Scenario) annotate(o *build.Options, dir string) error {
+	places := f.places()
+	if len(places) == 0 {
+		return nil
+	}
+	var b strings.Builder
+	b.WriteString("ijon 1\n")
+	for _, s := range places { // two lines each: see blame
+		path, function, ok := annot.SplitFunc(s.Name)
+		if !ok || !token.IsIdentifier(s.Place()) || strings.ContainsAny(s.Value, "`\n") { // all of it becomes text of a sidecar
+			return f.Errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
+		}
+		where := "at " + function + " entry"
+		if s.Value != "" {
+			where = "after `" + s.Value + "` in " + function
+		}
+		fmt.Fprintf(&b, "package %s\n%s : cover %s ; observe\n", path, where, s.Place())
+		o.Packages = append(o.Packages, path)
+	}
+	name := filepath.Join(dir, fmt.Sprintf("%s%.4x.ijon", placesPrefix, sha256.Sum256([]byte(b.String()))))
+	o.More = append(o.More, name)
+	if _, err := os.Stat(name); err == nil { // a new time would mean a new build
+		return nil
+	}
+	if err := results.Make(dir); err != nil {
+		return err
+	}
+	return wholefile.Write(name, []byte(b.String()), 0o644)
+}
+
+const placesPrefix = "scenario-places-"
+
+var inPlaces = regexp.MustCompile(placesPrefix + `[0-9a-f]+\.ijon:([0-9]+):[0-9]+: (.*)`)
+
+// blame moves an error in the sidecar of annotate to the scenario.
+func (f *Scenario) blame(err error) error {
+	m := inPlaces.FindStringSubmatch(err.Error())
+	if m == nil {
+		return err
+	}
+	line, _ := strconv.Atoi(m[1]) // digits
+	return f.Errorf(f.places()[max(line-2, 0)/2].Pos, "%s: %s", Inapplicable, m[2])
+}

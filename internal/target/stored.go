@@ -1,0 +1,112 @@
+package target
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/untrusted"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// defaults are the settings of a target that no campaign has recorded.
+var defaults = campaign.Info{Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
+
+// OpenCampaign returns the target of the campaign in an absolute directory, or nil if there is none.
+func (s Source) OpenCampaign(ctx context.Context, dir string) (*Target, error) {
+	info, err := campaign.ReadInfo(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := checkStored(dir, info); err != nil {
+		return nil, err
+	}
+	info.Dir = info.PackageDir(dir)
+	pkg, err := s.owner(ctx, *info)
+	if err != nil {
+		return nil, fmt.Errorf("the package of the campaign in %s: %w", dir, err)
+	}
+	if !slices.Contains(pkg.Targets, info.Target) {
+		return nil, fmt.Errorf("%s: there is no %s any more", pkg.ImportPath, info.Target)
+	}
+	return s.open(ctx, Function{pkg, info.Target}, dir, info.Moved(pkg.Dir))
+}
+
+// OpenInput returns the target of the input at an absolute path: that of the campaign directory
+// around it, or of the package whose testdata it is in.
+func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
+	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {
+		if t, err := s.OpenCampaign(ctx, dir); t != nil || err != nil {
+			return t, err
+		}
+		if pkgDir, name, ok := InTestdata(dir, "fuzz"); ok {
+			pkg, err := s.owner(ctx, campaign.Info{Dir: pkgDir, Target: name})
+			if err != nil {
+				return nil, err
+			}
+			return s.openDefault(ctx, Function{pkg, name})
+		}
+		if dir == filepath.Dir(dir) {
+			return nil, fmt.Errorf("%s: not in a campaign directory (no campaign.json above it), and not in testdata/fuzz/FuzzXxx of a package", path)
+		}
+	}
+}
+
+// OpenPackage returns the target of the fuzz function that [Source.Select] selects, built as its
+// campaign or the bundle has it.
+func (s Source) OpenPackage(ctx context.Context, arg, run string) (*Target, error) {
+	fn, err := s.Select(ctx, arg, run)
+	if err != nil {
+		return nil, err
+	}
+	t, err := s.openDefault(ctx, fn)
+	if err == nil {
+		t.adoptSettings()
+	}
+	return t, err
+}
+
+// openDefault returns the target of a function in its default directory, with the build settings
+// of the campaign there, if any.
+func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
+	dir := s.DefaultDir(fn)
+	switch t, err := s.OpenCampaign(ctx, dir); {
+	case err != nil:
+		return nil, err
+	case t != nil:
+		t.Info.Setting = campaign.Setting{} // the campaign was perhaps another one
+		return t, nil
+	case !slices.Contains(fn.Package.Targets, fn.Name):
+		return nil, fmt.Errorf("%s: no fuzz function %s", fn.Package.ImportPath, fn.Name)
+	}
+	return s.open(ctx, fn, dir, defaults)
+}
+
+// UseSetting gives t the setting of the search that has recorded a failure in dir.
+func (t *Target) UseSetting(dir string, s campaign.Setting) error {
+	t.Info.Setting = s
+	return checkStored(dir, &t.Info)
+}
+
+// checkStored checks the settings that were read from a directory. Like a scenario, it may
+// come from a bug report or a shared store.
+func checkStored(dir string, i *campaign.Info) error {
+	if r := untrusted.Check(scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Tags: i.Tags}); r != nil {
+		return fmt.Errorf("%s: the recorded %w", dir, r)
+	}
+	return nil
+}
+
+// InTestdata reports whether dir is PACKAGE/testdata/KIND/NAME.
+func InTestdata(dir, kind string) (pkg, name string, ok bool) {
+	parent := filepath.Dir(dir)
+	testdata := filepath.Dir(parent)
+	return filepath.Dir(testdata), filepath.Base(dir), filepath.Base(parent) == kind && filepath.Base(testdata) == "testdata"
+}

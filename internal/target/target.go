@@ -1,0 +1,162 @@
+package target
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/target/bundle"
+	"github.com/ijongo/ijongo/rewrite/change"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/simulator"
+)
+
+// A Spec is a target as a command line describes it. Its paths may be relative.
+type Spec struct {
+	Package string        // a directory or an import path
+	Run     string        // matches the fuzz function; may be empty if there is only one
+	Info    campaign.Info // the settings; Open adds the package and the function
+
+	Dir      string // the campaign directory; empty is the default
+	Suffix   string // of the default directory
+	Campaign string // the name of the campaign in the directory, or ""
+}
+
+// For returns the spec of one function.
+func (s Spec) For(fn Function) Spec {
+	s.Package, s.Run = fn.Package.Dir, "^"+fn.Name+"$"
+	return s
+}
+
+// A Target is a fuzz function with its campaign directory and settings.
+type Target struct {
+	Function
+	Dir      string // the campaign directory, absolute
+	Campaign string // the name of the campaign in it, or ""
+	Info     campaign.Info
+	Scenario *Scenario // that it is built for, or nil
+	Logf     func(format string, args ...any)
+
+	env     goenv.Env       // of its go commands and its processes
+	bundled *bundle.Package // nil in a checkout
+}
+
+// Open returns the target of a spec. It builds nothing.
+func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
+	fn, err := s.Select(withTags(ctx, spec.Info.Tags), spec.Package, spec.Run)
+	if err != nil {
+		return nil, err
+	}
+	dir, info := cmp.Or(spec.Dir, s.DefaultDir(fn)+versionSuffix(spec.Info.With)+spec.Suffix), spec.Info
+	info.Annotations = slices.Clone(info.Annotations)
+	paths := []*string{&dir, &info.Dictionary}
+	for i := range info.Annotations {
+		paths = append(paths, &info.Annotations[i])
+	}
+	for _, path := range paths {
+		if *path == "" {
+			continue
+		}
+		if *path, err = filepath.Abs(*path); err != nil {
+			return nil, err
+		}
+	}
+	if info.Date = ""; fn.Package.Simulated {
+		info.Date = cmp.Or(spec.Info.Date, simulator.FormatDate(simulator.Today()))
+	}
+	t, err := s.open(ctx, fn, dir, info)
+	if err != nil {
+		return nil, err
+	}
+	if info.Changed != "" && s.Bundle == nil {
+		if t.Info.Changed, err = change.Resolve(t.Context(ctx), fn.Package.Dir, info.Changed); err != nil {
+			return nil, fmt.Errorf("-changed %s: %w (write a branch, tag or commit, FILE.diff or FILE.patch, or MODULE@VERSION of a dependency)", info.Changed, err)
+		}
+	}
+	t.Campaign = spec.Campaign
+	t.adoptSettings()
+	return t, nil
+}
+
+// Select returns the fuzz function that matches run in the package that arg names.
+func (s Source) Select(ctx context.Context, arg, run string) (Function, error) {
+	pkg, err := s.Find(ctx, arg)
+	if err != nil {
+		return Function{}, err
+	}
+	name, err := pkg.Select(run)
+	return Function{pkg, name}, err
+}
+
+// open makes every target.
+func (s Source) open(ctx context.Context, fn Function, dir string, info campaign.Info) (*Target, error) {
+	info.Target, info.Dir = fn.Name, fn.Package.Dir
+	info.Package = cmp.Or(info.Package, fn.Package.ImportPath) // a campaign outlasts a renamed module
+	t := &Target{Function: fn, Dir: dir, Info: info, Logf: s.Logf}
+	if s.Bundle != nil {
+		var err error
+		t.bundled, err = s.Bundle.Owner(fn.Package.ImportPath, "", "")
+		return t, err
+	}
+	return t, t.setEnv(ctx, info.With)
+}
+
+// setEnv derives the environment from the settings, with other versions of dependencies.
+func (t *Target) setEnv(ctx context.Context, versions []string) error {
+	env := goenv.From(ctx).WithTags(t.Info.Tags)
+	if t.Package.Simulated {
+		env = env.WithoutCgo()
+	}
+	ctx, err := withVersions(env.Context(ctx), t.Package.Dir, versions)
+	if err == nil {
+		t.env = goenv.From(ctx)
+	}
+	return err
+}
+
+func withVersions(ctx context.Context, dir string, versions []string) (context.Context, error) {
+	ctx, err := module.With(ctx, dir, versions)
+	if err != nil {
+		return nil, fmt.Errorf("-with %w", err)
+	}
+	return ctx, nil
+}
+
+// Context returns a context in which go commands have the tags and versions of the target.
+func (t *Target) Context(ctx context.Context) context.Context { return t.env.Context(ctx) }
+
+// UseVersions makes t the target of another campaign directory, which is built with these versions
+// of dependencies in place of its own. Without versions it does nothing.
+func (t *Target) UseVersions(ctx context.Context, versions []string) error {
+	if len(versions) == 0 {
+		return nil
+	}
+	t.Dir += versionSuffix(versions)
+	t.Info.With = slices.Concat(t.Info.With, versions)
+	if t.bundled != nil {
+		return nil
+	}
+	return t.setEnv(ctx, versions)
+}
+
+// versionSuffix distinguishes the campaign directory of other versions.
+func versionSuffix(versions []string) (suffix string) {
+	for _, v := range versions {
+		suffix += "+" + strings.ReplaceAll(v, "/", "-")
+	}
+	return suffix
+}
+
+// Testdata returns the directory in which go test looks for the target's inputs, or "" if they
+// do not belong there: a bundle is not written to, and go test has no other versions.
+func (t *Target) Testdata() string {
+	if t.bundled != nil || len(t.Info.With) > 0 {
+		return ""
+	}
+	return filepath.Join(t.Package.Dir, "testdata", "fuzz", t.Name)
+}
