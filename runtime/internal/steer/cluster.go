@@ -67,7 +67,14 @@ type Config struct {
 	Order       uint64 // seeds the order of the sweep; the same in all parts
 	Part, Parts int    // this search takes one in Parts of the tries of each state
 
-	Blind  bool // all trips scatter, and no way is kept
+	Blind  bool // all runs scatter, and no prefix is kept
 	Goal   bool // the topics are those of a goal
 	AtOnce bool // few random runs come first
+}
+
+// assert panics unless an invariant of the search holds.
+func assert(holds bool, otherwise string) {
+	if !holds {
+		panic("steer: " + otherwise)
+	}
 }

@@ -100,7 +100,7 @@ func (m *model) await(s *scenario.Step, open bool) bool {
 	case s.When == nil && !s.Relative:
 		ticks -= w.tick
 	case s.When != nil:
-		ticks = int(patience / tick)
+		ticks = int(prefixTimeout / tick)
 	}
 	for ; ticks > 0; ticks-- {
 		seen := m.next()

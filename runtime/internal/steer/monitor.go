@@ -17,10 +17,10 @@ import (
 type Monitor struct {
 	Wants
 
-	reached  [topicSlots]score // the best of the run
-	claimed  glimpse
-	glimpses int
-	glimpsed [maxGlimpses]glimpse // new states, claimed or not
+	reached     [topicSlots]score // the best of the run
+	claimed     observation
+	numObserved int
+	observed    [maxObserved]observation // new states, claimed or not
 }
 
 // Wants is the part of a [Monitor] that the search writes.
@@ -41,7 +41,7 @@ const (
 	stateSlots   = 1 << 12
 	retiredSlots = 1 << 10
 
-	maxGlimpses = 32  // between two pauses; the others are still new when they come again
+	maxObserved = 32  // between two pauses; the others are still new when they come again
 	maxText     = 160 // of a name or value
 )
 
@@ -54,9 +54,15 @@ type topicSlot struct {
 	spans   bool // only the harness sees all its visits, so none can claim a step
 
 	// Of records:
-	retired bool   // for all instances
-	bar     uint64 // the least wanted rank
-	best    uint64 // of the search
+	retired   bool   // for all instances
+	threshold uint64 // the least wanted rank
+	best      uint64 // of the search
+}
+
+// counts reports whether a visit is one of a state of the topic.
+func (t *topicSlot) counts(v *abi.Visit) bool {
+	unchanged, unnamed := t.changes && !v.Changed, t.valued && v.Value == 0
+	return t.key != 0 && !unchanged && !unnamed
 }
 
 // A stateSlot is a known state, by stateKey.
@@ -73,8 +79,8 @@ type score struct {
 
 func scoreOf(v *ijon.Visit) score { return score{v.Rank, v.By, v.Retired} }
 
-// A glimpse is a visit as text.
-type glimpse struct {
+// An observation is a visit as text.
+type observation struct {
 	score
 	key                 uint64
 	step                int // whose cue the harness was waiting for
@@ -141,7 +147,7 @@ func (l *Monitor) Reset() {
 }
 
 // Want prepares the monitor for the time until the next pause.
-func (l *Monitor) Want(w *Wants) { l.Wants, l.glimpses = *w, 0 }
+func (l *Monitor) Want(w *Wants) { l.Wants, l.numObserved = *w, 0 }
 
 // See notes a visit while the harness waits for a step, and reports whether it is wanted.
 func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
@@ -150,7 +156,7 @@ func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 	}
 	i := l.topic(v.Name)
 	t := &l.topics[i]
-	if t.key == 0 || t.changes && !v.Changed || t.valued && v.Value == 0 {
+	if !t.counts(v) {
 		return false
 	}
 	if seen.Rank != 0 {
@@ -158,9 +164,9 @@ func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 			return false
 		}
 		if l.reached[i] = scoreOf(seen); seen.Rank > t.best {
-			l.glimpse(v.Name, seen, step)
+			l.observe(v.Name, seen, step)
 		}
-		return seen.Rank >= t.bar
+		return seen.Rank >= t.threshold
 	}
 	key := stateKey(v.Name, v.Value)
 	if s := &l.states[l.state(key)]; s.key != 0 {
@@ -168,35 +174,35 @@ func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 		return s.wanted && !t.spans
 	}
 	if t.grows {
-		l.glimpse(key, seen, step)
+		l.observe(key, seen, step)
 	}
 	return t.grows && l.novel && !t.spans
 }
 
-// glimpse notes the first visit of a new state, or the last record of a topic.
-func (l *Monitor) glimpse(key uint64, seen *ijon.Visit, step int) {
+// observe notes the first visit of a new state, or the last record of a topic.
+func (l *Monitor) observe(key uint64, seen *ijon.Visit, step int) {
 	i := 0
-	for i < l.glimpses && l.glimpsed[i].key != key {
+	for i < l.numObserved && l.observed[i].key != key {
 		i++
 	}
 	switch {
-	case i == maxGlimpses:
+	case i == maxObserved:
 		return
-	case i == l.glimpses:
-		l.glimpses++
+	case i == l.numObserved:
+		l.numObserved++
 	case seen.Rank == 0:
 		return
 	}
-	l.glimpsed[i].set(key, seen, step)
+	l.observed[i].set(key, seen, step)
 }
 
-func (g *glimpse) set(key uint64, seen *ijon.Visit, step int) {
-	g.key, g.score, g.step = key, scoreOf(seen), step
-	g.nameSize, g.valueSize = copy(g.name[:], seen.Name), copy(g.value[:], seen.Value)
+func (o *observation) set(key uint64, seen *ijon.Visit, step int) {
+	o.key, o.score, o.step = key, scoreOf(seen), step
+	o.nameSize, o.valueSize = copy(o.name[:], seen.Name), copy(o.value[:], seen.Value)
 }
 
-func (g *glimpse) text() (name, value string) {
-	return string(g.name[:g.nameSize]), string(g.value[:g.valueSize])
+func (o *observation) text() (name, value string) {
+	return string(o.name[:o.nameSize]), string(o.value[:o.valueSize])
 }
 
 // Claim makes a wanted visit the trigger of the open step.

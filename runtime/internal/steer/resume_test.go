@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// bestOf returns the highest step at which a way of the corpus ends.
+// bestOf returns the highest step at which a prefix of the corpus ends.
 func bestOf(corpus []Find) (best int) {
 	for _, f := range corpus {
 		if when := f.Scenario.Steps[len(f.Scenario.Steps)-1].When; when.Name == "step" {
@@ -39,19 +39,19 @@ func TestResumingAtRandom(t *testing.T) {
 			c.Goal, c.AtOnce = r.Intn(2) == 0, r.Intn(2) == 0
 			s, best := New(m, c), bestOf(corpus)
 			r.Shuffle(len(corpus), func(i, j int) { corpus[i], corpus[j] = corpus[j], corpus[i] })
-			for rest := corpus; len(rest) > 0 || s.trips < 40; {
+			for rest := corpus; len(rest) > 0 || s.runs < 40; {
 				for n := r.Intn(2 + 2*len(rest)); n > 0 && len(rest) > 0; n, rest = n-1, rest[1:] {
 					s.Adopt(rest[0].Scenario)
 				}
 				for key := range m.snapshots {
-					if ijon.HashString(uint64(s.trips), key)%8 == 0 {
+					if ijon.HashString(uint64(s.runs), key)%8 == 0 {
 						m.Drop(key)
 					}
 				}
 				corpus = append(corpus, driveChecked(t, s, m, 1+r.Intn(30))...)
 			}
 			if got := int(stepsOf(s).Rank); !changed && life <= 4 && got < best {
-				t.Errorf("seed %d, campaign %d: the record is %d, and the corpus has a way to %d", seed, life, got, best)
+				t.Errorf("seed %d, campaign %d: the record is %d, and the corpus has a prefix to %d", seed, life, got, best)
 			}
 		}
 	}
@@ -64,15 +64,15 @@ func driveChecked(t *testing.T, s *Search, m *model, runs int) (finds []Find) {
 		_, more := drive(t, s, m, 1)
 		finds = append(finds, more...)
 		for a, b := range s.bursts {
-			if b != (burst{}) && (b.cell == nil || b.way == nil || b.debt <= 0) {
-				t.Fatalf("after %d trips the burst of %s is %+v", s.trips, armNames[a], b)
+			if b != (burst{}) && (b.cell == nil || b.prefix == nil || b.debt <= 0) {
+				t.Fatalf("after %d runs the burst of %s is %+v", s.runs, armNames[a], b)
 			}
 		}
 	}
 	return finds
 }
 
-func TestAStaleWayDoesNotHideTheNextBest(t *testing.T) {
+func TestAStalePrefixDoesNotHideTheNextBest(t *testing.T) {
 	first := newLock(8, true)
 	_, corpus := drive(t, searchOf(first, 1, false), first, 5000)
 	m := newLock(100, true)
@@ -103,7 +103,7 @@ func TestUntilRetiresOneInstance(t *testing.T) {
 	s.locate("step", "1", score{rank: 1, by: 7})
 	s.locate("step", "2", score{rank: 2, by: 8})
 	s.Note(ijon.Visit{Name: "step", Value: "5", Rank: 5, By: 8, Retired: true})
-	if got, top := stepsOf(s), s.named["step"].ladder.top(); got.Best != "5" || !got.Retired || top.by != 7 {
+	if got, top := stepsOf(s), s.named["step"].levels.top(); got.Best != "5" || !got.Retired || top.by != 7 {
 		t.Errorf("%+v, and the best level is %+v", got, top.score)
 	}
 	if c, _ := s.locate("step", "6", score{rank: 6, by: 8}); c != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -11,136 +12,158 @@ import (
 // A Search is the steered search of one worker.
 type Search struct {
 	Config
-	*atlas
+	*archive
 	cluster Cluster
 	rows    []row
 	shares  shares
 	bursts  [numArms]burst
-	keys    int // of ways
+	keys    int // of prefixes
 
 	finds  []Find
 	stored int
 	stats  wire.Steering
 }
 
-// A Find is a way that belongs in the corpus.
+// A Find is a prefix that belongs in the corpus.
 type Find struct {
 	State    string
 	Scenario *scenario.Scenario
 }
 
-// A burst is some trips along one way. They repay the cost of playing it again. The zero value is none.
+// A burst is some runs from one prefix. They repay the cost of replaying it. The zero value is none.
 type burst struct {
-	cell *cell
-	way  *way
-	debt float64
+	cell   *cell
+	prefix *prefix
+	debt   float64
 }
 
 const (
-	// maxStored bounds the ways that a search adds to the corpus.
+	// maxStored bounds the prefixes that a search adds to the corpus.
 	maxStored = 4096
 
-	// One trip of the sweep in freshTrips begins with a new cluster. These bring other settings,
-	// and short ways.
-	freshTrips = 4
+	// One run of the sweep in freshOneIn begins with a new cluster. These bring other settings,
+	// and short prefixes.
+	freshOneIn = 4
+
+	// The sweep considers the best record of a topic in one run of recordOneIn, or each record
+	// would take it from the other states.
+	recordOneIn = 4
+
+	// One run of a chain in recoverOneIn plays the recovery, which costs more than all else in it.
+	recoverOneIn = 8
+
+	// A burst lasts until it has spent burstFactor times the cost of replaying its prefix.
+	burstFactor = 2
+
+	// freshInjections is the budget of a run from a new cluster: its cost usually ends it first.
+	freshInjections = 24
 )
+
+// The numbers of injections that a run from a prefix draws from. Few show what one fault does at its
+// state, and many share a recovery. A chain looks for a single next step.
+var (
+	sweepInjections = []int{1, 3, 8, 16}
+	chainInjections = []int{1, 1, 1, 1, 1, 1, 2, 3}
+)
+
+func oneOf(r *mutate.RNG, list []int) int { return list[r.Intn(len(list))] }
 
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) *Search {
-	s := &Search{Config: c, atlas: newAtlas(c.Topics), cluster: cluster, rows: rowsFor(c.Spec)}
+	s := &Search{Config: c, archive: newArchive(c.Topics), cluster: cluster, rows: rowsFor(c.Spec)}
 	if s.shares = (shares{opening: openingRuns, split: splitOf(&c)}); c.AtOnce {
 		s.shares.opening = leastRuns
 	}
 	return s
 }
 
-// Due reports whether the next run is to be a trip, and not a random one.
+// Due reports whether the next run is to be steered, and not random.
 func (s *Search) Due() bool { return s.shares.next() != armRandom }
 
 // Ran notes the cost of a random run.
 func (s *Search) Ran(cost float64) { s.shares.charge(armRandom, armRandom, cost, false) }
 
-// Run makes a trip. It returns the scenario that makes the same run, as far as the trip went,
-// and the ways that are worth keeping.
+// Run makes a steered run. It returns the scenario that makes the same run, as far as it went,
+// and the prefixes that are worth keeping.
 func (s *Search) Run() (*scenario.Scenario, []Find, error) {
-	s.trips++
+	s.runs++
 	s.finds = nil
 	due := s.shares.next()
-	t := s.plan(due)
-	if err := t.run(); err != nil {
+	r := s.plan(due)
+	if err := r.execute(); err != nil {
 		return nil, nil, err
 	}
-	s.shares.charge(due, t.arm, t.cost, t.found)
+	s.shares.charge(due, r.arm, r.cost, r.found)
 	// Large crosses always have another rare bin. That earns chains more only if it was asked for.
-	if t.arm == armChain && t.found && (t.climbs != nil || s.Goal) {
-		s.shares.climbed()
+	if r.arm == armChain && r.found && (r.raises != nil || s.Goal) {
+		s.shares.chainFound()
 	}
-	if t.start != nil {
-		s.bursts[t.arm] = s.bursts[t.arm].after(t)
+	if r.start != nil {
+		s.bursts[r.arm] = s.bursts[r.arm].after(r)
 	}
-	if t.account != nil {
-		t.account.charge(t.cost, t.found)
+	if r.account != nil {
+		r.account.charge(r.cost, r.found)
 	}
-	if t.climbs != nil {
-		t.climbs.stalled()
+	if r.raises != nil {
+		r.raises.stalled()
 	}
-	return t.s, s.finds, nil
+	return r.s, s.finds, nil
 }
 
-// after returns what is left of a burst after a trip from a state. That begins a new one if it has
-// taken another way.
-func (b burst) after(t *trip) burst {
-	if b.way != t.along {
-		b = burst{cell: t.start, way: t.along}
+// after returns what is left of a burst after a run from a state. That begins a new one if it has
+// taken another prefix.
+func (b burst) after(r *run) burst {
+	if b.prefix != r.from {
+		b = burst{cell: r.start, prefix: r.from}
 	}
-	if b.debt += 2*t.replayed - (t.cost - t.replayed); b.debt <= 0 || t.found || t.start.way() == nil {
+	if b.debt += burstFactor*r.replayed - (r.cost - r.replayed); b.debt <= 0 || r.found || r.start.nextPrefix() == nil {
 		return burst{}
 	}
 	return b
 }
 
-// plan chooses where the next trip of an arm begins, and how long it is.
-func (s *Search) plan(due arm) *trip {
-	t := &trip{Search: s, arm: due}
-	if due == armChain && !s.planChain(t) {
-		t.arm = armSweep
+// plan chooses where the next run of an arm begins, and how long it is.
+func (s *Search) plan(due arm) *run {
+	r := &run{Search: s, arm: due}
+	if due == armChain && !s.planChain(r) {
+		r.arm = armSweep
 	}
-	if t.arm == armChain {
-		return t
+	if r.arm == armChain {
+		return r
 	}
-	t.left, t.recovers = 24, true
-	if t.arm == armSweep && s.trips >= rareTrips && s.RNG.Intn(freshTrips) > 0 {
-		s.depart(t, s.leastLoaded)
+	r.left, r.recovers = freshInjections, true
+	if r.arm == armSweep && s.runs >= rareOneIn && s.RNG.Intn(freshOneIn) > 0 {
+		s.resume(r, s.leastLoaded)
 	}
-	if t.start != nil {
-		t.left = []int{1, 3, 8, 16}[s.RNG.Intn(4)]
+	if r.start != nil {
+		r.left = oneOf(s.RNG, sweepInjections)
 	}
-	return t
+	return r
 }
 
-// depart lets a trip continue its arm's burst, or begin one at the chosen state.
-func (s *Search) depart(t *trip, choose func() *cell) {
-	if b := s.bursts[t.arm]; b.cell != nil && b.cell.has(b.way) {
-		t.start, t.along = b.cell, b.way
-	} else if t.start = choose(); t.start != nil {
-		t.along = t.start.way()
+// resume lets a run continue its arm's burst, or begin one at the chosen state.
+func (s *Search) resume(r *run, choose func() *cell) {
+	if b := s.bursts[r.arm]; b.cell != nil && b.cell.has(b.prefix) {
+		r.start, r.from = b.cell, b.prefix
+	} else if r.start = choose(); r.start != nil {
+		r.from = r.start.nextPrefix()
 	}
 }
 
-func (c *cell) has(w *way) bool {
-	for _, own := range c.ways {
-		if own == w {
+func (c *cell) has(p *prefix) bool {
+	for _, own := range c.prefixes {
+		if own == p {
 			return true
 		}
 	}
 	return false
 }
 
-// leastLoaded returns the state at which the sweep goes on, or nil. Of a ladder only the best
-// level is one.
+// leastLoaded returns the state at which the sweep goes on, or nil. Of a ranked topic only the
+// best record is one.
 func (s *Search) leastLoaded() (least *cell) {
 	try := func(c *cell) {
-		if c.way() != nil && (least == nil || c.load() < least.load()) {
+		if c.nextPrefix() != nil && (least == nil || c.load() < least.load()) {
 			least = c
 		}
 	}
@@ -148,20 +171,20 @@ func (s *Search) leastLoaded() (least *cell) {
 		try(c)
 	}
 	for _, t := range s.topics {
-		if t.Ranked && !t.ladder.endless() && s.RNG.Intn(4) == 0 { // or each record would take the sweep from the others
-			try(t.ladder.top())
+		if t.Ranked && !t.levels.endless() && s.RNG.Intn(recordOneIn) == 0 {
+			try(t.levels.top())
 		}
 	}
 	return least
 }
 
-// planChain plans a short trip from the ladder or rare state whose turn it is. It reports
+// planChain plans a short run from the ranked topic or rare state whose turn it is. It reports
 // false if there is none.
-func (s *Search) planChain(t *trip) bool {
-	s.depart(t, func() *cell {
+func (s *Search) planChain(r *run) bool {
+	s.resume(r, func() *cell {
 		l, c := s.nextChain()
 		if l != nil && len(l.pending) > 0 {
-			t.climbs, t.along = l, l.nextPending()
+			r.raises, r.from = l, l.nextPending()
 			return nil
 		}
 		if l != nil {
@@ -170,20 +193,20 @@ func (s *Search) planChain(t *trip) bool {
 		return c
 	})
 	switch {
-	case t.along == nil:
+	case r.from == nil:
 		return false
-	case t.start != nil:
-		t.climbs, t.account = t.start.topic.ladder, &t.start.account
+	case r.start != nil:
+		r.raises, r.account = r.start.topic.levels, &r.start.account
 	}
-	if t.climbs != nil {
-		t.account = &t.climbs.account
+	if r.raises != nil {
+		r.account = &r.raises.account
 	}
-	t.left, t.recovers = []int{1, 1, 1, 1, 1, 1, 2, 3}[s.RNG.Intn(8)], s.RNG.Intn(8) == 0
+	r.left, r.recovers = oneOf(s.RNG, chainInjections), s.RNG.Intn(recoverOneIn) == 0
 	return true
 }
 
-// nextChain returns a ladder or a rare state, or neither.
-func (s *Search) nextChain() (l *ladder, c *cell) {
+// nextChain returns the levels of a topic or a rare state, or neither.
+func (s *Search) nextChain() (l *levels, c *cell) {
 	least := 0.0
 	first := func(turn float64) bool {
 		if (l != nil || c != nil) && turn >= least {
@@ -193,43 +216,43 @@ func (s *Search) nextChain() (l *ladder, c *cell) {
 		return true
 	}
 	for _, t := range s.topics {
-		if t.Ranked && t.ladder.ready() && first(t.ladder.turn(ladderWeight*t.Weight)) {
-			l = t.ladder
+		if t.Ranked && t.levels.ready() && first(t.levels.turn(levelsWeight*t.Weight)) {
+			l = t.levels
 		}
 	}
 	for _, rare := range s.cells {
-		if s.rare(rare) && rare.way() != nil && first(rare.turn(rare.weight())) {
+		if s.rare(rare) && rare.nextPrefix() != nil && first(rare.turn(rare.weight())) {
 			l, c = nil, rare
 		}
 	}
 	return l, c
 }
 
-// offer gives a cell a way if it has room, and reports whether it had.
-func (s *Search) offer(c *cell, w *way) bool {
+// offer gives a cell a prefix if it has room, and reports whether it had.
+func (s *Search) offer(c *cell, p *prefix) bool {
 	i := c.room()
 	if i < 0 {
 		return false
 	}
-	if old := c.add(i, w); old != nil {
+	if old := c.add(i, p); old != nil {
 		s.cluster.Drop(old.key)
 	}
 	return true
 }
 
-// store adds a proven way to the corpus, from which other workers and later campaigns adopt it.
-func (s *Search) store(c *cell, w *way) {
-	if w.stored || c.stored >= maxWays || s.stored >= maxStored {
+// store adds a proven prefix to the corpus, from which other workers and later campaigns adopt it.
+func (s *Search) store(c *cell, p *prefix) {
+	if p.stored || c.stored >= maxPrefixes || s.stored >= maxStored {
 		return
 	}
-	w.stored = true
+	p.stored = true
 	c.stored++
 	s.stored++
-	s.finds = append(s.finds, Find{State: c.trigger().String(), Scenario: w.Scenario})
+	s.finds = append(s.finds, Find{State: c.trigger().String(), Scenario: p.Scenario})
 }
 
-// Adopt takes a way from the corpus, without playing it. It reports false for a scenario that is
-// no way. One that no longer applies is ignored.
+// Adopt takes a prefix from the corpus, without playing it. It reports false for a scenario that is
+// no prefix. One that no longer applies is ignored.
 func (s *Search) Adopt(from *scenario.Scenario) bool {
 	n := len(from.Steps) - 1
 	if !from.Watch || n < 0 || from.Steps[n].When == nil || from.Steps[n].Verb != scenario.Wait {
@@ -243,35 +266,41 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 	case scenario.Func:
 		t = s.named[ijon.FuncPrefix+when.Name]
 	}
-	if t == nil || s.Blind || n+1 >= maxSteps || strings.Join(from.Machines, " ") != strings.Join(s.Machines, " ") || !s.cluster.Applies(from) {
+	if t == nil || s.Blind || !s.canContinue(from) {
 		return true
 	}
-	w := s.newWay(from, n, t.trigger(when.Value), nil, 0)
-	w.foreign, w.stored = true, true
+	p := s.newPrefix(from, n, t.trigger(when.Value), nil, 0)
+	p.unplayed, p.stored = true, true
 	if t.Ranked {
-		t.ladder.adopt(w)
-	} else if c, _ := s.cell(t, when.Value); c != nil && s.offer(c, w) {
+		t.levels.adopt(p)
+	} else if c, _ := s.cell(t, when.Value); c != nil && s.offer(c, p) {
 		c.stored++
 	}
 	return true
 }
 
+// canContinue reports whether a stored prefix is one of this cluster, and has room for more steps.
+func (s *Search) canContinue(p *scenario.Scenario) bool {
+	sameMachines := strings.Join(p.Machines, " ") == strings.Join(s.Machines, " ")
+	return len(p.Steps) < maxSteps && sameMachines && s.cluster.Applies(p)
+}
+
 // Describe adds the state of the search to a report.
 func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	all := s.stats
-	all.Runs = uint64(s.trips)
+	all.Runs = uint64(s.runs)
 	for _, t := range s.topics {
-		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.struck, Strikes: t.strikes, Led: t.led}
-		if t.Call { // only a strike shows that it has come
-			topic.States = t.struck
+		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.injected, Strikes: t.injections, Led: t.led}
+		if t.Call { // only an injection shows that it has come
+			topic.States = t.injected
 		}
-		if l := t.ladder; l != nil {
+		if l := t.levels; l != nil {
 			topic.Best, topic.Rank, topic.Retired = l.best, l.rank, l.retired
-			if top := l.top(); top.rank == l.rank && len(top.ways) > 0 {
-				topic.Steps = len(top.ways[0].Steps)
+			if top := l.top(); top.rank == l.rank && len(top.prefixes) > 0 {
+				topic.Steps = len(top.prefixes[0].Steps)
 			}
 		}
-		all.States, all.Struck, all.Strikes = all.States+topic.States, all.Struck+t.struck, all.Strikes+t.strikes
+		all.States, all.Struck, all.Strikes = all.States+topic.States, all.Struck+t.injected, all.Strikes+t.injections
 		all.Topics = append(all.Topics, topic)
 	}
 	r.Steering, r.Arms, r.Cells = &all, s.shares.describe(), all.States

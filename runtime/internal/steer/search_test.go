@@ -35,7 +35,7 @@ func searchOf(m *model, seed uint64, blind bool) *Search {
 	return New(m, Config{Topics: modelTopics, Spec: three(), RNG: mutate.NewRNG(seed, 0, 0), Order: seed, Parts: 1, Blind: blind})
 }
 
-// drive makes runs until the lock opens, and returns how many, and the ways for the corpus.
+// drive makes runs until the lock opens, and returns how many, and the prefixes for the corpus.
 func drive(t *testing.T, s *Search, m *model, most int) (runs int, finds []Find) {
 	t.Helper()
 	for ; runs < most && !m.opened; runs++ {
@@ -49,7 +49,7 @@ func drive(t *testing.T, s *Search, m *model, most int) (runs int, finds []Find)
 		}
 		text := played.Format()
 		if again, err := scenario.Parse(text); err != nil || !bytes.Equal(again.Format(), text) {
-			t.Fatalf("%v in the scenario of a trip:\n%s", err, text)
+			t.Fatalf("%v in the scenario of a run:\n%s", err, text)
 		}
 		finds = append(finds, found...)
 	}
@@ -76,11 +76,11 @@ func TestBlindTriggersDoNotOpenTheLock(t *testing.T) {
 	m := newLock(12, true)
 	s := searchOf(m, 1, true)
 	if _, finds := drive(t, s, m, 1000); m.opened || len(finds)+len(m.snapshots) > 0 || s.Describe(new(wire.Stats)).Struck < 3 {
-		t.Errorf("opened: %v, %d ways, %d snapshots, %+v", m.opened, len(finds), len(m.snapshots), s.Describe(new(wire.Stats)))
+		t.Errorf("opened: %v, %d prefixes, %d snapshots, %+v", m.opened, len(finds), len(m.snapshots), s.Describe(new(wire.Stats)))
 	}
 }
 
-func TestWithoutSnapshotsWaysAreReplayed(t *testing.T) {
+func TestWithoutSnapshotsPrefixesAreReplayed(t *testing.T) {
 	forks, replays := newLock(12, true), newLock(12, false)
 	for _, m := range []*model{forks, replays} {
 		if drive(t, searchOf(m, 1, false), m, 5000); !m.opened {
@@ -92,16 +92,16 @@ func TestWithoutSnapshotsWaysAreReplayed(t *testing.T) {
 	}
 }
 
-func TestAFrequentStateGetsNoMoreStrikes(t *testing.T) {
+func TestAFrequentStateGetsNoMoreInjections(t *testing.T) {
 	m := newLock(100, true)
 	s := searchOf(m, 1, false)
 	drive(t, s, m, 600)
-	if often, seldom := s.named["often"].strikes, s.named["seldom"].strikes; seldom < 50 || often > 2*seldom {
-		t.Errorf("%d strikes at a state of every tick, %d at one of every hundredth", often, seldom)
+	if often, seldom := s.named["often"].injections, s.named["seldom"].injections; seldom < 50 || often > 2*seldom {
+		t.Errorf("%d injections at a state of every tick, %d at one of every hundredth", often, seldom)
 	}
 }
 
-// A ladder that never stops rising must not take the time of the trips that play the recovery.
+// A max that never stops rising must not take the time of the runs that play the recovery.
 func TestScatterKeepsItsShare(t *testing.T) {
 	m := newLock(100, true)
 	s := searchOf(m, 1, false)
@@ -129,14 +129,14 @@ func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
 	s := searchOf(m, 2, false)
 	for _, f := range finds {
 		if !s.Adopt(f.Scenario) {
-			t.Fatalf("not a way:\n%s", f.Scenario.Format())
+			t.Fatalf("not a prefix:\n%s", f.Scenario.Format())
 		}
 	}
 	if runs, _ := drive(t, s, m, 5000); !m.opened || runs > alone/2 || s.stats.Adopted == 0 {
-		t.Errorf("opened: %v after %d runs with %d adopted ways; alone it took %d", m.opened, runs, s.stats.Adopted, alone)
+		t.Errorf("opened: %v after %d runs with %d adopted prefixes; alone it took %d", m.opened, runs, s.stats.Adopted, alone)
 	}
 	if s.Adopt(&scenario.Scenario{Steps: []scenario.Step{{Action: scenario.Action{Verb: scenario.Heal}}}}) {
-		t.Error("a scenario that ends at no state is a way")
+		t.Error("a scenario that ends at no state is a prefix")
 	}
 }
 
@@ -159,7 +159,7 @@ func TestPartsDivideTheSweep(t *testing.T) {
 	}
 }
 
-func TestStrikesKeepToMostDown(t *testing.T) {
+func TestInjectionsKeepToMostDown(t *testing.T) {
 	c, at := three(), &Stop{It: 0, State: schedule.State{Down: 1 << 1}}
 	c.MostDown = 1
 	rows := rowsFor(three())
@@ -209,15 +209,15 @@ func TestSweepSkipsNoVersion(t *testing.T) {
 	}
 }
 
-func lookoutWith(name string) (*Monitor, *abi.Visit, *ijon.Visit) {
-	a, l := newAtlas(modelTopics), new(Monitor)
+func monitorWith(name string) (*Monitor, *abi.Visit, *ijon.Visit) {
+	a, l := newArchive(modelTopics), new(Monitor)
 	a.locate(name, "", score{})
 	l.Want(&a.wants)
 	return l, &abi.Visit{Name: Key(name)}, &ijon.Visit{Name: name}
 }
 
-func TestTheLookoutDoesNotAllocate(t *testing.T) {
-	l, known, seen := lookoutWith("often")
+func TestTheMonitorDoesNotAllocate(t *testing.T) {
+	l, known, seen := monitorWith("often")
 	novel, trigger := &abi.Visit{Name: Key("seldom")}, new(abi.Trigger)
 	ranked, record := &abi.Visit{Name: Key("step"), Value: Key("1")}, &ijon.Visit{Name: "step", Value: "1"}
 	ijon.Run{}.Observe(ijon.Observer{Values: true})
@@ -229,13 +229,13 @@ func TestTheLookoutDoesNotAllocate(t *testing.T) {
 		l.See(known, seen, 0)
 		l.See(novel, seen, 0)
 		l.Claim(trigger, novel, seen)
-	}); n != 0 || l.glimpses != 2 {
-		t.Errorf("%v allocations, %d glimpses", n, l.glimpses)
+	}); n != 0 || l.numObserved != 2 {
+		t.Errorf("%v allocations, %d observations", n, l.numObserved)
 	}
 }
 
 func BenchmarkSee(b *testing.B) {
-	l, v, seen := lookoutWith("often")
+	l, v, seen := monitorWith("often")
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		v.Name = Key(seen.Name)

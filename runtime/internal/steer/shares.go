@@ -2,7 +2,7 @@ package steer
 
 import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 
-// An arm is a way of making runs.
+// An arm is a strategy for making runs.
 type arm int
 
 const (
@@ -16,10 +16,12 @@ const (
 var armNames = [numArms]string{"random", "sweep", "chains", "scatter"}
 
 const (
-	// Most bugs are shallow, and random runs are the cheapest way to those. They are the first
+	// Most bugs are shallow, and random runs are the cheapest at finding those. They are the first
 	// runs of a search, then half of its cost, and after some more a quarter.
-	openingRuns = 20
-	shallowRuns = 60
+	openingRuns  = 20
+	shallowRuns  = 60
+	shallowShare = 0.5
+	randomShare  = 0.25
 
 	// leastRuns show what a run usually costs.
 	leastRuns = 3
@@ -33,12 +35,12 @@ const (
 // A split divides the cost that is not random's. The sweep gets what it leaves.
 type split struct {
 	scatter                 float64
-	leastChains, mostChains float64 // by how lately they have found something
+	leastChains, mostChains float64 // by how recently they have found something
 }
 
 var (
-	usualSplit = split{0.4, 0.12, 0.45}
-	goalSplit  = split{0, 0.12, 0.7} // the user has said where to look
+	usualSplit = split{scatter: 0.4, leastChains: 0.12, mostChains: 0.45}
+	goalSplit  = split{leastChains: 0.12, mostChains: 0.7} // the user has said where to look
 	blindSplit = split{scatter: 1}
 )
 
@@ -52,31 +54,31 @@ func splitOf(c *Config) split {
 	return usualSplit
 }
 
-// shares divides the cost of a search among its arms. It draws no lots: next is the arm that
+// shares divides the cost of a search among its arms. It is deterministic: next is the arm that
 // lacks most of its share.
 type shares struct {
 	opening uint64
 	split
 
-	runs, finds [numArms]uint64
-	cost, owed  [numArms]float64
-	fruitful    float64 // the cost of chains when they last got further
+	runs, finds  [numArms]uint64
+	cost, owed   [numArms]float64
+	chainsAtFind float64 // the cost of chains when they last got further
 }
 
-// usual returns the mean cost of a random run.
-func (s *shares) usual() float64 { return (s.cost[armRandom] + 1) / float64(s.runs[armRandom]+1) }
+// meanCost returns the mean cost of a random run.
+func (s *shares) meanCost() float64 { return (s.cost[armRandom] + 1) / float64(s.runs[armRandom]+1) }
 
 func (s *shares) now() (share [numArms]float64) {
 	switch n := s.runs[armRandom]; {
 	case n < s.opening:
 		share[armRandom] = 1
 	case n < shallowRuns && s.opening == openingRuns:
-		share[armRandom] = 0.5
+		share[armRandom] = shallowShare
 	default:
-		share[armRandom] = 0.25
+		share[armRandom] = randomShare
 	}
-	steered, trust := 1-share[armRandom], trustRuns*s.usual()
-	chains := s.leastChains + (s.mostChains-s.leastChains)*(s.fruitful+trust)/(s.cost[armChain]+trust)
+	steered, trust := 1-share[armRandom], trustRuns*s.meanCost()
+	chains := s.leastChains + (s.mostChains-s.leastChains)*(s.chainsAtFind+trust)/(s.cost[armChain]+trust)
 	share[armChain] = steered * chains
 	share[armScatter] = steered * s.scatter
 	share[armSweep] = steered * (1 - chains - s.scatter)
@@ -106,8 +108,8 @@ func (s *shares) charge(due, a arm, cost float64, found bool) {
 	}
 }
 
-// climbed notes that a chain has just got further.
-func (s *shares) climbed() { s.fruitful = s.cost[armChain] }
+// chainFound notes that a chain has just got further.
+func (s *shares) chainFound() { s.chainsAtFind = s.cost[armChain] }
 
 func (s *shares) describe() (arms []wire.Arm) {
 	for a, share := range s.now() {

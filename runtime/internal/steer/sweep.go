@@ -58,6 +58,7 @@ func rowsFor(c *schedule.Spec) (rows []row) {
 			}
 		}
 	}
+	assert(rows[0].verb == scenario.Wait, "the first row does not wait")
 	return rows
 }
 
@@ -104,13 +105,14 @@ type tries struct {
 	due   []float64
 
 	// The tries of a row grow with the root of its weight, so that the lightest come before the
-	// heaviest have had many. That is for a record: its few ways make repetitions alike.
+	// heaviest have had many. That is for a record: its few prefixes make repetitions alike.
 	broad bool
 }
 
 // next returns the index of the row that is tried least for its weight.
 func (t *tries) next(rows []row, key uint64, part, parts int) (mine int) {
 	due := func(i int) float64 {
+		// From 0.5 to 1 ahead of its count, so that rows of one weight have another order at each state.
 		n := float64(t.count[i]) + 0.5 + float64(ijon.HashUint(key, uint64(i))%1024)/2048
 		if t.broad {
 			n *= n
@@ -153,15 +155,15 @@ func between(r *mutate.RNG, least, most time.Duration) time.Duration {
 	return fault.Times(least, most).Time(r)
 }
 
-// paces are the longest faults of a trip. Short ones allow more strikes for the cost, and long
+// longestFaults has the limits that a run draws from. Short ones allow more injections for the cost, and long
 // ones let machines fall behind.
-var paces = []time.Duration{300 * time.Millisecond, time.Second, 4 * time.Second, 4 * time.Second}
+var longestFaults = []time.Duration{300 * time.Millisecond, time.Second, 4 * time.Second, 4 * time.Second}
 
 // shortestFault is how long a fault of the sweep lasts at least.
 const shortestFault = 25 * time.Millisecond
 
-func (r *row) draw(rng *mutate.RNG, pace time.Duration) try {
-	t := try{row: r, after: r.delay.Time(rng), lasts: between(rng, shortestFault, pace), amount: r.move.Sweep.Amount.Draw(rng, r.move.Unit)}
+func (r *row) draw(rng *mutate.RNG, longest time.Duration) try {
+	t := try{row: r, after: r.delay.Time(rng), lasts: between(rng, shortestFault, longest), amount: r.move.Sweep.Amount.Draw(rng, r.move.Unit)}
 	switch {
 	case r.move.Has(fault.OnGoroutine):
 		t.lasts = time.Duration(t.amount)
@@ -211,6 +213,7 @@ func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
 	if t.move.Bare {
 		return scenario.Action{Verb: t.verb}
 	}
+	assert(0 <= at.It && at.It < len(c.Machines), "an injection without a trigger")
 	a := scenario.Action{Verb: t.verb, Target: scenario.Target{Kind: t.target}, By: time.Duration(t.amount), For: t.lasts}
 	victim := t.victim(at.It, len(c.Machines))
 	if t.target == scenario.Named {

@@ -7,21 +7,22 @@ import (
 
 // want chooses the states that may claim the next step. That of the step before may not: other
 // machines can still be reporting it.
-func (t *trip) want(p phase, after *cell) {
-	w := &t.wants
-	t.wantNothing()
-	w.novel = t.climbs == nil && !t.scatters()
-	for _, topic := range t.topics {
-		l := topic.ladder
-		switch {
+func (r *run) want(p phase, after *cell) {
+	w := &r.wants
+	r.wantNothing()
+	w.novel = r.raises == nil && !r.scatters()
+	for _, topic := range r.topics {
+		switch l := topic.levels; {
 		case l == nil:
-		case t.scatters() && p == seeking && t.RNG.Intn(len(t.topics)) == 0:
-			w.topics[topic.slot].bar = 0
-		case !t.scatters() && (t.climbs == nil || t.climbs == l):
-			w.topics[topic.slot].bar = l.bar(t.climbs == l)
+		case r.scatters():
+			if p == seeking && r.RNG.Intn(len(r.topics)) == 0 {
+				w.topics[topic.slot].threshold = 0
+			}
+		case r.raises == nil || r.raises == l:
+			w.topics[topic.slot].threshold = l.threshold(r.raises == l)
 		}
 	}
-	for _, c := range t.wanted(p) {
+	for _, c := range r.wanted(p) {
 		switch {
 		case c == after:
 		case c.topic.Call:
@@ -32,51 +33,68 @@ func (t *trip) want(p phase, after *cell) {
 	}
 }
 
-// scatters reports whether the trip chooses its states at random.
-func (t *trip) scatters() bool { return t.arm == armScatter }
+// scatters reports whether the run chooses its states at random.
+func (r *run) scatters() bool { return r.arm == armScatter }
 
-func (t *trip) wantNothing() {
-	w := &t.wants
+func (r *run) wantNothing() {
+	w := &r.wants
 	w.novel, w.Calls = false, 0
-	for _, c := range t.cells {
+	for _, c := range r.cells {
 		if !c.topic.Call {
 			w.states[c.slot].wanted = false
 		}
 	}
-	for _, topic := range t.topics {
+	for _, topic := range r.topics {
 		if topic.Ranked {
-			w.topics[topic.slot].bar = math.MaxUint64
+			w.topics[topic.slot].threshold = math.MaxUint64
 		}
 	}
 }
 
-// wanted returns the rare states that have had less effort than most and, when the trip seeks,
+const (
+	// A run seeks one state in seekOneIn: with fewer it mostly waits in vain, and with more it gets
+	// only the most frequent.
+	seekOneIn = 8
+
+	// loadMargin lets it also seek those that have had little more effort than these.
+	loadMargin = 1.25
+
+	// likelyOneIn runs, or more, visit a state that is likely to come.
+	likelyOneIn = 3
+)
+
+// likely reports whether a state will probably come in this run. Nothing counts the visits of calls.
+func (r *run) likely(c *cell) bool {
+	return !c.topic.Call && (c.lastIn == r.runs || likelyOneIn*c.visitors >= r.runs)
+}
+
+// wanted returns the rare states that have had less effort than most and, when the run seeks,
 // the common ones that have had least.
-func (t *trip) wanted(p phase) (list []*cell) {
+func (r *run) wanted(p phase) (list []*cell) {
 	switch {
-	case t.scatters() && p == seeking:
-		for n := 1 + len(t.cells)/8; n > 0 && len(t.cells) > 0; n-- {
-			list = append(list, t.cells[t.RNG.Intn(len(t.cells))])
+	case r.scatters() && p == seeking:
+		for n := 1 + len(r.cells)/seekOneIn; n > 0 && len(r.cells) > 0; n-- {
+			list = append(list, r.cells[r.RNG.Intn(len(r.cells))])
 		}
 		return list
-	case t.scatters() || t.left <= 0:
+	case r.scatters() || r.left <= 0:
 		return nil
 	}
-	all := t.byLoad()
+	all := r.byLoad()
 	// The limit is set by states that are likely to come.
-	limit, setters := math.Inf(1), 1+len(all)/8
+	limit, setters := math.Inf(1), 1+len(all)/seekOneIn
 	for i, c := range all {
 		switch {
-		case t.rare(c.cell):
+		case r.rare(c.cell):
 			if 2*i <= len(all) {
 				list = append(list, c.cell)
 			}
 		case p == seeking && c.load <= limit:
-			if list = append(list, c.cell); c.lastIn != t.trips && 3*c.met < t.trips || c.topic.Call {
+			if list = append(list, c.cell); !r.likely(c.cell) {
 				continue
 			}
 			if setters--; setters == 0 {
-				limit = 1.25 * c.load
+				limit = loadMargin * c.load
 			}
 		}
 	}
@@ -89,7 +107,7 @@ type loaded struct {
 }
 
 // byLoad returns the states, those with the least effort first.
-func (a *atlas) byLoad() []loaded {
+func (a *archive) byLoad() []loaded {
 	all := make([]loaded, len(a.cells))
 	for i, c := range a.cells {
 		all[i] = loaded{c, c.load()}

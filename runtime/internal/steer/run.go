@@ -1,0 +1,396 @@
+package steer
+
+import (
+	"math"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A run is one steered execution of the cluster.
+type run struct {
+	*Search
+	arm      arm
+	start    *cell    // nil for a new cluster, and for a pending prefix of some levels
+	from     *prefix  // that it continues
+	raises   *levels  // whose records it looks for
+	account  *account // that pays for it
+	left     int      // injections
+	recovers bool
+	longest  time.Duration // of its faults
+
+	s        *scenario.Scenario // so far; the action of the last step is open
+	at       Stop
+	latest   *prefix // the last prefix on its path
+	injected *cell   // the state of the last injection, which gets the credit for what follows
+	tried    *try    // there
+
+	cost, replayed float64 // in all, and of replaying its prefix
+	found          bool
+}
+
+const (
+	// maxSteps leaves room for the steps that end a run.
+	maxSteps = scenario.MaxSteps - 20
+
+	// prefixTimeout is how long a prefix waits for its state.
+	prefixTimeout = 10 * time.Second
+
+	// A run ends when it has cost longRun random ones, and a prefix that costs more than longPrefix
+	// is kept only for a state that has no other.
+	longRun    = 1.5
+	longPrefix = 3
+
+	// leastRun is added to that, so that a cheap cluster still repays the forks of its runs.
+	leastRun = 4 * branchCost
+
+	// snapshotCost is that of freezing a cluster, and of the branch in which the run goes on.
+	snapshotCost = 2 * branchCost
+
+	// stopsPerInjection bounds the steps of a run whose wanted states do not come.
+	stopsPerInjection = 4
+
+	// A prefix whose run fails may be bound to that failure, so it is charged failedTries more.
+	failedTries = enoughTries / 4
+
+	// One injection in apartOneIn is over before the next; the others overlap.
+	apartOneIn = 3
+)
+
+// How long a run waits for a wanted state, after a step of each kind.
+var (
+	afterTimed = fault.Times(20*time.Millisecond, time.Second)
+	afterLast  = fault.Times(120*time.Millisecond, 2*time.Second) // beyond its end: time for an election
+)
+
+// leastApart is the least time between two injections that do not overlap.
+const leastApart = 50 * time.Millisecond
+
+// A phase says what a run waits for.
+type phase int
+
+const (
+	settling phase = iota // after an injection: only what is new or rare
+	seeking               // also common states that have had few injections
+)
+
+func (r *run) execute() error {
+	r.longest = longestFaults[r.RNG.Intn(len(longestFaults))]
+	c, err := r.begin()
+	for stops := stopsPerInjection * r.left; err == nil && !r.at.Over; stops-- {
+		if r.done(c, stops) || r.spent() {
+			return r.end(r.recovers)
+		}
+		next := seeking
+		wait := afterTimed.Time(r.RNG)
+		if c != nil {
+			next, wait = settling, r.inject(c)
+		} else {
+			r.injectTimed()
+		}
+		c, err = r.await(next, wait, c)
+	}
+	return err
+}
+
+// done reports whether the run has nothing left to do at a state, or at a time if that is nil.
+func (r *run) done(c *cell, stopsLeft int) bool {
+	if c == nil && r.left <= 0 {
+		return true
+	}
+	return stopsLeft < 0 && !r.rising(c)
+}
+
+// rising reports whether the run stands at a record that nothing has been tried at.
+func (r *run) rising(c *cell) bool {
+	return c != nil && c.topic.levels == r.raises && c.rank != 0 && c.injections == 0
+}
+
+// spent reports whether the run has used up its room for faults or steps, or its cost.
+func (r *run) spent() bool {
+	return r.at.Full || len(r.s.Steps) >= scenario.MaxSteps-1 || r.cost-r.replayed > longRun*r.shares.meanCost()+leastRun
+}
+
+func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
+
+// begin plays the run's prefix, and returns the state at its end. If that does not come, the run
+// is over and the prefix is forgotten.
+func (r *run) begin() (*cell, error) {
+	p := r.from
+	if p == nil {
+		r.s = r.Start(r.RNG)
+		r.s.Date, r.s.Watch = r.Date, true
+		r.wantNothing()
+		return nil, r.play()
+	}
+	r.want(settling, nil)
+	r.s = p.Clone()
+	exact, err := r.branch(p)
+	if err == nil && !exact {
+		err = r.replay(p)
+	}
+	if err != nil || r.at.Over {
+		return nil, err
+	}
+	r.latest = p
+	p.tries++
+	return r.start, nil
+}
+
+// branch continues from the last snapshot on a prefix, and reports whether that is at its end.
+func (r *run) branch(p *prefix) (exact bool, err error) {
+	for from := p; from != nil; from = from.before {
+		if ok, err := r.cluster.Branch(from.key); err != nil {
+			return false, err
+		} else if ok {
+			r.at, r.cost, r.latest = from.stop, branchCost, from
+			r.stats.Branches++
+			return from == p, nil
+		}
+	}
+	return false, nil
+}
+
+// replay plays the rest of a prefix, and takes a snapshot at its end.
+func (r *run) replay(p *prefix) error {
+	r.stats.Replays++
+	r.last().At, r.last().Relative = prefixTimeout, true
+	err := r.play()
+	r.last().At, r.last().Relative = 0, false
+	if r.replayed = r.cost; err != nil {
+		return err
+	}
+	if r.start == nil && r.at.Triggered { // now its rank is known
+		topic := r.raises.topic
+		if r.start, _ = r.locate(topic.Name, r.last().When.Value, r.at.Monitor.reached[topic.slot]); r.start != nil {
+			r.offer(r.start, p)
+		}
+	}
+	if r.start == nil || !r.at.Triggered {
+		if r.start != nil {
+			r.start.remove(p)
+		}
+		return r.end(false)
+	}
+	if p.unplayed {
+		p.unplayed = false
+		r.stats.Adopted++
+	}
+	r.start.effort += r.replayed / r.shares.meanCost()
+	r.store(r.start, p)
+	return r.snapshot(p)
+}
+
+// snapshot takes a snapshot at the end of a prefix, where the run is.
+func (r *run) snapshot(p *prefix) error {
+	assert(len(p.Steps) == len(r.s.Steps) && !r.at.Over, "a snapshot away from the end of its prefix")
+	p.stop, p.cost = r.at, r.at.Cost
+	p.stop.Monitor = nil
+	kept, err := r.cluster.Snapshot(p.key)
+	if kept {
+		r.cost += snapshotCost
+	}
+	return err
+}
+
+// inject makes the next try of a state the action of the last step. It returns how long to wait
+// for what comes of it.
+func (r *run) inject(c *cell) time.Duration {
+	try := r.nextTry(c)
+	step := r.last()
+	step.Delay, step.Action = try.after, try.action(r.Spec, &r.at)
+	if c.injections == 0 {
+		c.topic.injected++
+	}
+	c.injections++
+	c.effort++
+	c.sinceFind++
+	c.topic.injections++
+	r.injected, r.tried = c, &try
+	if r.left--; r.left > 0 && r.RNG.Intn(apartOneIn) > 0 { // the next fault overlaps this one
+		return between(r.RNG, time.Millisecond, try.lasts+2*time.Millisecond)
+	}
+	if r.left > 0 {
+		return try.lasts + between(r.RNG, leastApart, r.longest)
+	}
+	return try.lasts + afterLast.Time(r.RNG)
+}
+
+// nextTry returns the next try of a state that is allowed now. At a new record, what has led to
+// the records before comes first.
+func (r *run) nextTry(c *cell) try {
+	if l := c.topic.levels; l != nil && c.injections < len(l.hints) {
+		if hint := l.hints[len(l.hints)-1-c.injections]; hint.fits(r.Spec, &r.at) {
+			return hint
+		}
+	}
+	for range r.rows {
+		i := c.tries.next(r.rows, r.Order^stateKey(Key(c.topic.Name), Key(c.value)), r.Part, r.Parts)
+		if try := r.rows[i].draw(r.RNG, r.longest); try.fits(r.Spec, &r.at) {
+			return try
+		}
+	}
+	return r.rows[0].draw(r.RNG, r.longest) // to wait always fits
+}
+
+// injectTimed chooses the action of a timed step: a second fault around the machine of the last
+// injection, a random one, or none.
+func (r *run) injectTimed() {
+	const followUp, random, choices = 0, 1, 3
+	switch n := r.RNG.Intn(choices); {
+	case n == followUp && r.tried != nil:
+		if try := r.followUp(); try.fits(r.Spec, &r.at) {
+			r.last().Action = try.action(r.Spec, &r.at)
+		}
+	case n <= random || r.tried == nil:
+		step := r.Draw(r.RNG, r.s.Seed, r.at.State)
+		if step.When == nil {
+			step.At, step.Relative = r.last().At, r.last().Relative
+		}
+		*r.last() = step
+	}
+	r.tried = nil
+}
+
+// followUp draws a try by weight, of those that need no machine at a trigger.
+func (r *run) followUp() try {
+	const grain = 1 << 20 // of a random fraction
+	chosen, sum := &r.rows[0], 0.0
+	for i := range r.rows {
+		if row := &r.rows[i]; row.delay.Max == 0 && !row.move.Has(fault.OnGoroutine) {
+			if sum += row.weight; float64(r.RNG.Intn(grain))/grain*sum < row.weight {
+				chosen = row
+			}
+		}
+	}
+	return chosen.draw(r.RNG, r.longest)
+}
+
+// await adds an open step and plays until it. It returns the state that has claimed it, or nil.
+func (r *run) await(p phase, wait time.Duration, after *cell) (*cell, error) {
+	r.last().Seed = uint64(r.RNG.Intn(1 << 16)) // short enough for a reader
+	r.s.Steps = append(r.s.Steps, scenario.Step{At: wait, Relative: true})
+	assert(len(r.s.Steps) <= scenario.MaxSteps, "a scenario with too many steps")
+	r.want(p, after)
+	err := r.play()
+	if err != nil || !r.at.Claimed {
+		return nil, err
+	}
+	return r.arrive()
+}
+
+// play plays until the last step, and takes note of what has been seen.
+func (r *run) play() error {
+	stop, err := r.cluster.Play(r.s, &r.wants)
+	if err == nil {
+		r.stopped(stop)
+	}
+	return err
+}
+
+func (r *run) end(recover bool) error {
+	if r.at.Over {
+		return nil
+	}
+	stop, err := r.cluster.End(r.s, &r.wants, recover)
+	if err == nil {
+		r.stopped(stop)
+	}
+	return err
+}
+
+func (r *run) stopped(stop Stop) {
+	r.cost += math.Max(0, stop.Cost-r.at.Cost)
+	r.at = stop
+	if stop.Failed && r.from != nil {
+		r.from.tries += failedTries
+	}
+	l := stop.Monitor
+	if l == nil {
+		return
+	}
+	r.noteVisits(l)
+	for i := range l.observed[:l.numObserved] {
+		o := &l.observed[i]
+		name, value := o.text()
+		if stop.claimedBy(name, value) {
+			continue // arrive has a better prefix
+		}
+		if c, fresh := r.locate(name, value, o.score); fresh {
+			r.credit(c)
+			if !r.Blind && o.step < maxSteps {
+				r.offer(c, r.newPrefix(r.s, o.step, c.trigger(), r.latest, stop.Cost))
+			}
+			r.retire(c.topic, o.score)
+		}
+	}
+}
+
+// claimedBy reports whether a visit of an annotation's state has claimed the last step.
+func (s *Stop) claimedBy(name, value string) bool {
+	claimedName, claimedValue := s.Monitor.claimed.text()
+	return s.Claimed && s.Call == "" && name == claimedName && value == claimedValue
+}
+
+// credit notes that the run has found a state.
+func (r *run) credit(c *cell) {
+	if c.topic.Ranked && c.topic.levels.endless() {
+		return
+	}
+	if r.found = true; r.injected != nil {
+		r.injected.sinceFind = 0
+		r.injected.topic.led++
+	}
+}
+
+// arrive writes the state that has claimed the last step into it, and keeps the prefix there if
+// the state needs one.
+func (r *run) arrive() (*cell, error) {
+	o := &r.at.Monitor.claimed
+	name, value := o.text()
+	if r.at.Call != "" {
+		name, value = callName(r.at.Call), ""
+	}
+	*r.last() = scenario.Step{When: r.named[name].trigger(value)}
+	c, fresh := r.locate(name, value, o.score)
+	defer r.retire(r.named[name], o.score) // when the corpus has the prefix
+	if c == nil {                          // it is a place all the same
+		return &cell{topic: r.named[name], value: value, injections: 1}, nil
+	}
+	if fresh {
+		if r.credit(c); c.topic.Ranked {
+			c.topic.levels.rose(r.tried)
+		}
+	}
+	r.visit(c)
+	if r.at.Over || !r.needsPrefix(c) {
+		return c, nil
+	}
+	p := r.newPrefix(r.s, len(r.s.Steps)-1, c.trigger(), r.latest, r.at.Cost)
+	r.offer(c, p)
+	r.latest = p
+	if !r.needsSnapshot(c, fresh) {
+		return c, nil
+	}
+	r.store(c, p)
+	return c, r.snapshot(p)
+}
+
+// needsPrefix reports whether a state takes the run so far as a prefix. A costly one is only for a
+// record, or a state that has no other.
+func (r *run) needsPrefix(c *cell) bool {
+	if r.Blind || c.room() < 0 {
+		return false
+	}
+	return c.topic.Ranked || len(c.prefixes) == 0 || r.at.Cost <= longPrefix*r.shares.meanCost()
+}
+
+// needsSnapshot reports whether a chain will soon start from a state. Other snapshots can wait until
+// their prefix is used.
+func (r *run) needsSnapshot(c *cell, fresh bool) bool {
+	if c.topic.Ranked {
+		return fresh || c.topic.levels == r.raises
+	}
+	return r.rare(c)
+}
