@@ -1,0 +1,47 @@
+package fault
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"regexp"
+	"testing"
+)
+
+var update = flag.Bool("update", false, "rewrite the manual's table of actions")
+
+const manual = "../../../docs/scenarios.md"
+
+var actionTable = regexp.MustCompile(`(?m)^\| action \| effect \|\n(\|.*\n)+`)
+
+func TestManual(t *testing.T) {
+	if _, err := os.Stat("../../../go.work"); err != nil {
+		t.Skip("the manual is in the repository, and not in this module")
+	}
+	table := "| action | effect |\n|---|---|\n"
+	for _, m := range Moves {
+		action, effect := "`"+m.Example+"`", m.Effect
+		if m.Alias != "" {
+			action += ", `" + m.Alias + "`"
+		}
+		if m.Sweep.Skip != "" {
+			effect += ". Not swept: " + m.Sweep.Skip
+		} else if m.Class == 0 {
+			effect += ". No search chooses it"
+		}
+		table += fmt.Sprintf("| %s | %s |\n", action, effect)
+	}
+	page, err := os.ReadFile(manual)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *update {
+		page = actionTable.ReplaceAllLiteral(page, []byte(table))
+		if err := os.WriteFile(manual, page, 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if string(actionTable.Find(page)) != table {
+		t.Errorf("the table of actions in %s is out of date (go test ./runtime/internal/fault -update)", manual)
+	}
+}
