@@ -144,7 +144,7 @@ func (p Progress) String() string {
 	if p.Wanted > 0 {
 		fmt.Fprintf(&b, ", bins: %d/%d", p.Bins, p.Wanted)
 	}
-	b.WriteString(p.struck() + p.extremes())
+	b.WriteString(p.injected() + p.extremes())
 	if p.AFL != nil {
 		fmt.Fprintf(&b, ", %v", p.AFL)
 	}

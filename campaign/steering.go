@@ -60,15 +60,15 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 	return &all
 }
 
-// struck returns the part of the progress line about the sweep of states.
-func (p Progress) struck() string {
+// injected returns the part of the progress line about the sweep of states.
+func (p Progress) injected() string {
 	if p.Steering == nil || p.Steering.Strikes == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", struck: %d/%d states", p.Steering.Struck, p.Steering.States)
+	return fmt.Sprintf(", injected: %d/%d states", p.Steering.Struck, p.Steering.States)
 }
 
-// creditSteering tells of each annotation that was a place to strike what came of that. The
+// creditSteering tells of each annotation that was a place for injections what came of that. The
 // channels of the engine know nothing of it: for them it only observes.
 func (w *Why) creditSteering(s *wire.Steering) {
 	if s == nil {
@@ -85,14 +85,14 @@ func (w *Why) creditSteering(s *wire.Steering) {
 		switch y.Advice = Keep; {
 		case t.Strikes > 0:
 			y.Share = float64(t.Strikes) / float64(s.Strikes)
-			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "strike"), t.Struck, plural.Of(t.States, "state"))
+			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "injection"), t.Struck, plural.Of(t.States, "state"))
 			if t.Retired {
 				y.Reason += "; its until has been true"
 			}
 		case t.Retired:
 			y.Reason = "its until has been true"
 		case y.Reached():
-			y.Reason = "it was visited, and not yet struck"
+			y.Reason = "it was visited, and has had no injection yet"
 		default:
 			y.Reason = "it was never visited"
 		}

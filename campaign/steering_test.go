@@ -65,7 +65,7 @@ func TestARecordSurvivesItsProcess(t *testing.T) {
 
 func TestProgressLineOfACluster(t *testing.T) {
 	p := Progress{Runs: 30, Steering: &wire.Steering{States: 9, Struck: 7, Strikes: 27}, Best: []Best{{"max", "load", "0.3333333333333333"}, {"max", "index", "123456789"}}}
-	if got, want := p.String(), ", struck: 7/9 states, max load: 0.333333, max index: 123456789, failures: 0"; !strings.HasSuffix(got, want) {
+	if got, want := p.String(), ", injected: 7/9 states, max load: 0.333333, max index: 123456789, failures: 0"; !strings.HasSuffix(got, want) {
 		t.Errorf("%q does not end in %q", got, want)
 	}
 }

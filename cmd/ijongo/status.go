@@ -116,7 +116,7 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 			return t.Flush()
 		}
 		if p.Steering != nil {
-			row("steering", "%s", strikes(p.Steering))
+			row("steering", "%s", injections(p.Steering))
 		}
 		row("best", "%s", cmp.Or(best(p), "none"))
 		row("finds", "%s", cmp.Or(p.NewIn(), "none"))

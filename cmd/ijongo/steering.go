@@ -14,7 +14,7 @@ import (
 // shownTopics is how many names a line of the report on states has. -json has all.
 const shownTopics = 12
 
-// steeringLines says which states a search has struck, which it has not, and how deep each max
+// steeringLines says at which states a search has injected faults, at which not, and how deep each max
 // got. Suggest is the command that proposes annotations for the package.
 func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	if s == nil {
@@ -23,18 +23,18 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	n := nameTopics(s.Topics)
 	switch runs := plural.Of(s.Runs, "steered run"); {
 	case s.Runs == 0:
-		lines, n.unstruck, n.unseen = []string{"no run was steered: a search begins with random ones (give it more -execs or -time)"}, nil, nil
+		lines, n.waiting, n.unseen = []string{"no run was steered: a search begins with random ones (give it more -execs or -time)"}, nil, nil
 	case s.States == 0 && len(n.retired) == 0:
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
 	case s.Strikes == 0:
-		lines = []string{"no state was struck in " + runs}
+		lines = []string{"no fault was injected at a state in " + runs}
 	}
 	for _, l := range []struct {
 		lead  string
 		names []string
 	}{
-		{strikes(s), n.struck},
-		{"visited, not yet struck", n.unstruck},
+		{injections(s), n.injected},
+		{"visited, no injection yet", n.waiting},
 		{"not visited in a steered run", n.unseen},
 		{"records", n.records},
 		{"until has been true", n.retired},
@@ -48,9 +48,9 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	}
 	switch {
 	case s.Note != "" && s.Branches > 0:
-		lines = append(lines, "a snapshot was refused or lost, so its way is replayed: "+s.Note)
+		lines = append(lines, "a snapshot was refused or lost, so its prefix is replayed: "+s.Note)
 	case s.Note != "":
-		lines = append(lines, "no snapshots, so each way to a state is replayed: "+s.Note)
+		lines = append(lines, "no snapshots, so each prefix is replayed: "+s.Note)
 	}
 	if s.Differed > 0 {
 		lines = append(lines, fmt.Sprintf("nondeterministic: %d of %s that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
@@ -59,27 +59,27 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	return lines
 }
 
-// strikes sums up the sweep of states.
-func strikes(s *wire.Steering) string {
-	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "strike"), s.Struck, plural.Of(s.States, "state"))
+// injections sums up the sweep of states.
+func injections(s *wire.Steering) string {
+	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "injection"), s.Struck, plural.Of(s.States, "state"))
 }
 
 // topicNames has the entries of each line of the report on states.
-type topicNames struct{ struck, unstruck, unseen, records, retired []string }
+type topicNames struct{ injected, waiting, unseen, records, retired []string }
 
-// nameTopics lists the topics with the most strikes first.
+// nameTopics lists the topics with the most injections first.
 func nameTopics(topics []wire.Topic) (n topicNames) {
-	byStrikes := func(a, b wire.Topic) int { return cmp.Compare(b.Strikes, a.Strikes) }
-	for _, t := range slices.SortedStableFunc(slices.Values(topics), byStrikes) {
+	byInjections := func(a, b wire.Topic) int { return cmp.Compare(b.Strikes, a.Strikes) }
+	for _, t := range slices.SortedStableFunc(slices.Values(topics), byInjections) {
 		name := quote.Line(t.Name)
 		switch {
 		case t.Strikes > 0 && t.States > 1:
-			n.struck = append(n.struck, fmt.Sprintf("%s %d (%d of %d values)", name, t.Strikes, t.Struck, t.States))
+			n.injected = append(n.injected, fmt.Sprintf("%s %d (%d of %d values)", name, t.Strikes, t.Struck, t.States))
 		case t.Strikes > 0:
-			n.struck = append(n.struck, fmt.Sprintf("%s %d", name, t.Strikes))
-		case strings.HasPrefix(t.Name, "syscall "), t.Retired: // no strike is expected there
+			n.injected = append(n.injected, fmt.Sprintf("%s %d", name, t.Strikes))
+		case strings.HasPrefix(t.Name, "syscall "), t.Retired: // no injection is expected there
 		case t.States > 0:
-			n.unstruck = append(n.unstruck, name)
+			n.waiting = append(n.waiting, name)
 		default:
 			n.unseen = append(n.unseen, name)
 		}

@@ -21,13 +21,13 @@ func TestSteeringLines(t *testing.T) {
 			wire.Steering{Runs: 60, Topics: []wire.Topic{{Name: "syscall fsync"}, never}},
 			[]string{"no state of a machine was visited in 60 steered runs, so all faults came at random times (annotate the servers: SUGGEST)", "not visited in a steered run: never"},
 		},
-		"no strikes": {
+		"no injections": {
 			wire.Steering{Runs: 1, States: 1, Topics: []wire.Topic{{Name: "elected", States: 1}}},
-			[]string{"no state was struck in 1 steered run", "visited, not yet struck: elected"},
+			[]string{"no fault was injected at a state in 1 steered run", "visited, no injection yet: elected"},
 		},
 		"retired by a random run": {
 			wire.Steering{Runs: 9, Topics: []wire.Topic{{Name: "term", Best: "7", Retired: true}}},
-			[]string{"no state was struck in 9 steered runs", "records: term 7", "until has been true: term"},
+			[]string{"no fault was injected at a state in 9 steered runs", "records: term 7", "until has been true: term"},
 		},
 		"trouble": {
 			wire.Steering{
@@ -35,8 +35,8 @@ func TestSteeringLines(t *testing.T) {
 				Topics: []wire.Topic{{Name: "term", States: 2, Struck: 1, Strikes: 4, Best: "2", Steps: 5}},
 			},
 			[]string{
-				"4 strikes at 1 of 2 states: term 4 (1 of 2 values)", "records: term 2 after 5 steps",
-				"a snapshot was refused or lost, so its way is replayed: no room",
+				"4 injections at 1 of 2 states: term 4 (1 of 2 values)", "records: term 2 after 5 steps",
+				"a snapshot was refused or lost, so its prefix is replayed: no room",
 				"nondeterministic: 1 of 2 steered runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
 			},
 		},
