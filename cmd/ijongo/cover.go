@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 )
@@ -31,7 +32,7 @@ var coverCommands = map[string]commandFunc{
 func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	for i, arg := range args {
 		var err error
-		if args[i], err = localDir(ctx, arg, stderr, coverageAndFailures); err != nil {
+		if args[i], err = localDir(ctx, arg, stderr, fleet.Coverage); err != nil {
 			return fmt.Errorf("ijongo cover: %w", err)
 		}
 	}

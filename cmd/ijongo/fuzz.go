@@ -17,6 +17,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/search"
@@ -55,13 +56,13 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 			return fmt.Errorf("ijongo fuzz: %w", err)
 		}
 	}
-	if err := f.openShard(ctx); err != nil {
+	if err := f.openShard(ctx, stdout, stderr); err != nil {
 		return err
 	}
 	// A second interrupt ends the program at once. A shard may get SIGTERM twice, from its
 	// scheduler and from the script around it, and still has to flush.
 	fatal := []os.Signal{os.Interrupt, syscall.SIGTERM}
-	if f.shard.bucket != nil {
+	if f.shard.URL != "" {
 		fatal = fatal[:1]
 	}
 	context.AfterFunc(ctx, func() { signal.Reset(fatal...) })
@@ -89,16 +90,18 @@ func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io
 	defer c.Folder.Close() // it only releases the lock
 	describeBinary(t, opened.Binary, stderr)
 	describeAim(t, opened.Aim)
-	member, err := f.joinStore(ctx, opened, stdout, stderr)
-	if err != nil {
-		return nil, err
+	var member *fleet.Campaign
+	if f.shard.URL != "" {
+		if member, err = f.shard.JoinCampaign(ctx, t, c); err != nil {
+			return nil, fmt.Errorf("ijongo fuzz: %w", err)
+		}
 	}
 	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), with(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
 	out := &reporter{target: t, aim: opened.Aim, comment: f.markdown, causes: manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: c.KeepGoing && !f.ui && !f.markdown}
 	c.Progress, c.Suspected, c.Failed, c.Minimized = out.progress, out.suspected, out.failed, out.minimized
 	out.start(c, manifest)
 	if member != nil {
-		return member.search(ctx, *c, out)
+		return f.shard.runCampaign(ctx, member, *c, out)
 	}
 	run := campaign.Run
 	if f.ui {
@@ -113,7 +116,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io
 
 // runAll fuzzes several functions in turn, and prints one summary.
 func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, stdout, stderr io.Writer) error {
-	if f.shard.bucket != nil {
+	if f.shard.URL != "" {
 		return fmt.Errorf("ijongo fuzz: %d fuzz functions, and a store holds one (choose it with -run, and give each a URL)", len(functions))
 	}
 	f.inTurn = true

@@ -86,6 +86,14 @@ func (e *exitError) Error() string { return e.Msg }
 // under test.
 var errFound = &exitError{Code: 1}
 
+// withCode adds to err the exit code of a command that has reported why.
+func withCode(code int, err error) error {
+	if code == 0 {
+		return err
+	}
+	return errors.Join(&exitError{Code: code}, err)
+}
+
 func main() {
 	defer fatal.OnPanic()
 	if isVetTool(os.Args[1:]) {

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
@@ -36,7 +37,7 @@ func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return fmt.Errorf("ijongo merge: %d campaign directories (name several, or one and -o DIR)", flags.NArg())
 	}
 	for _, dir := range from {
-		dir, err := localDir(ctx, dir, stderr, everything)
+		dir, err := localDir(ctx, dir, stderr, fleet.Everything)
 		if err != nil {
 			return fmt.Errorf("ijongo merge: %w", err)
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
@@ -149,7 +150,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 	outputs := map[string]any{
 		"status":        filled[*campaign.Status](),
-		"status-store":  &storeStatus{Result: filled[*shard.Result](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
+		"status-store":  &storeStatus{Job: filled[*fleet.Job](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
 		"shard:event":   filled[shard.Event](),
 		"list":          filled[*listing](),
 		"cover":         filled[*table.Report](),

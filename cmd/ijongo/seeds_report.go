@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/seeds"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -28,20 +29,20 @@ type totals struct {
 	Together            int `json:",omitempty"` // runs of several tests in one process, besides Runs
 }
 
-func (s *seeding) totals(trials []*flake.Trial) totals {
-	t := totals{Tests: len(trials), Elapsed: time.Since(s.began)}
-	for _, trial := range trials {
+func (s *seeding) totals(r *seeds.Result) totals {
+	t := totals{Tests: len(r.Trials), Elapsed: time.Since(s.began)}
+	for _, trial := range r.Trials {
 		t.Runs += trial.Runs
 		t.Flakes += len(trial.Flakes)
 		t.Simulated += trial.Simulated
 		t.CPU += trial.CPU
 	}
-	for _, g := range s.groups {
+	for _, g := range r.Groups {
 		t.Together += g.Runs
 		t.Simulated += g.Simulated
 		t.CPU += g.CPU
 	}
-	for _, f := range flakesOf(trials) {
+	for _, f := range r.Flakes() {
 		if f.Note != "" {
 			t.Notes++
 		}
@@ -52,7 +53,6 @@ func (s *seeding) totals(trials []*flake.Trial) totals {
 // found says at once that a test has failed. Text says at the end what is known
 // of it then.
 func (s *seeding) found(f *flake.Flake) {
-	f.Note = s.gate.note(f)
 	if s.args.JSON {
 		s.said = errors.Join(s.said, format.JSON{W: s.stdout}.Line("flake", f))
 		return
@@ -62,18 +62,37 @@ func (s *seeding) found(f *flake.Flake) {
 	}
 }
 
+// report reports what was found. The error that has stopped the search comes last.
+func (s *seeding) report(r *seeds.Result, err error) error {
+	if s.gate.update && err == nil {
+		var added int
+		if added, err = s.search.Gate.Accept(r.Flakes()); err == nil {
+			fmt.Fprintf(s.stderr, "ijongo: added %s to %s\n", plural.Of(added, "finding"), quote.ShortPath(s.gate.File))
+		}
+	}
+	if s.junit != "" {
+		err = errors.Join(err, s.writeJUnit(r.Trials))
+	}
+	if err := errors.Join(s.print(r, err != nil), s.annotate(r.Flakes()), err); err != nil {
+		return err
+	}
+	s.overBudget(r.Trials)
+	s.untested(r)
+	return nil
+}
+
 // print writes what was found: details, what was run, and for each flake the
 // lines that are worth an issue, last. A search that an error has stopped gets no tally.
-func (s *seeding) print(trials []*flake.Trial, stopped bool) error {
-	total := s.totals(trials)
+func (s *seeding) print(r *seeds.Result, stopped bool) error {
+	total := s.totals(r)
 	if s.args.JSON {
-		return s.printJSON(trials, total)
+		return s.printJSON(r.Trials, total)
 	}
 	if s.events {
-		return format.Test2JSON(s.stdout, trials, s.again)
+		return format.Test2JSON(s.stdout, r.Trials, s.again)
 	}
-	text, list := format.Text{W: s.stdout, Again: s.again}, flakesOf(trials)
-	if s.seed != "" && !s.neighbor || s.args.Has("v") {
+	text, list := format.Text{W: s.stdout, Again: s.again}, r.Flakes()
+	if s.seed != "" && !r.Neighbor || s.args.Has("v") {
 		for _, f := range list {
 			if err := text.Details(f); err != nil {
 				return err
@@ -89,30 +108,22 @@ func (s *seeding) print(trials []*flake.Trial, stopped bool) error {
 	if err != nil {
 		return err
 	}
-	if err := text.Flakes(list); err != nil || stopped || !s.gate.bounded && total.Notes == 0 {
+	if err := text.Flakes(list); err != nil || stopped || !s.gate.Bounded && total.Notes == 0 {
 		return err
 	}
 	_, err = fmt.Fprintf(s.stdout, "%s, %s\n", plural.Of(total.Flakes-total.Notes, "failure"), plural.Of(total.Notes, "note"))
 	return err
 }
 
-// untested names the tests and packages for which the time did not suffice, and reports whether
-// there are any.
-func (s *seeding) untested(trials []*flake.Trial) bool {
-	var names []string
-	for _, t := range trials {
-		if t.Untested && !s.neighbor {
-			names = append(names, t.Name)
-		}
-	}
+// untested names the tests and packages for which the time did not suffice.
+func (s *seeding) untested(r *seeds.Result) {
 	const hint = " (raise -time, or use -seeds)\n"
-	if names != nil {
-		fmt.Fprintf(s.alerts, "ijongo: %s never ran: %s"+hint, plural.Of(len(names), "test"), strings.Join(names, ", "))
+	if r.Untested != nil {
+		fmt.Fprintf(s.alerts, "ijongo: %s never ran: %s"+hint, plural.Of(len(r.Untested), "test"), strings.Join(r.Untested, ", "))
 	}
-	if s.unbuilt != nil {
-		fmt.Fprintf(s.alerts, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(s.unbuilt), "package"), strings.Join(s.unbuilt, ", "))
+	if r.Unbuilt != nil {
+		fmt.Fprintf(s.alerts, "ijongo: %s not built when the time was up: %s"+hint, plural.Of(len(r.Unbuilt), "package"), strings.Join(r.Unbuilt, ", "))
 	}
-	return names != nil || s.unbuilt != nil
 }
 
 // overBudget names the tests that ran fewer seeds than were asked for.
@@ -208,10 +219,10 @@ func (s *seeding) again(f *flake.Flake) string {
 
 // keep copies the binary of the one test that was run out of the directory that is
 // removed, and says how to run it with the same seed.
-func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
-	list := flakesOf(trials)
-	if len(s.groups) > 0 {
-		trials = s.groups
+func (s *seeding) keep(r *seeds.Result) error {
+	trials, seed := r.Trials, s.search.Seeds.First
+	if len(r.Groups) > 0 {
+		trials = r.Groups
 	}
 	if len(trials) != 1 {
 		return fmt.Errorf("ijongo test: -o keeps the binary of one test, and -run names %d", len(trials))
@@ -224,9 +235,9 @@ func (s *seeding) keep(trials []*flake.Trial, seed uint64) error {
 	if err != nil {
 		return err
 	}
-	w := t.World(seed, s.recipe)
+	w := t.World(seed, s.search.Recipe)
 	args := t.Arguments(seed)
-	for _, f := range list {
+	for _, f := range r.Flakes() {
 		if f.Seed == seed && args[0] == "-test.run="+f.Run { // and not that of fewer tests
 			w = f.World
 		}

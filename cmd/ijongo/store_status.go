@@ -4,16 +4,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
@@ -21,20 +19,17 @@ import (
 
 // A storeStatus is what ijongo status says of a store.
 type storeStatus struct {
-	*shard.Result
+	*fleet.Job
 	Bins, Edges coveredOf `json:",omitzero"`
 
-	url   string
 	texts map[*shard.Failure]string // of the first failures
 }
 
 // coveredOf is how many of something are covered.
 type coveredOf struct{ Covered, Wanted int }
 
+// A comment on GitHub has at most 65,536 characters.
 const (
-	textFile = "text" // of a failure
-
-	// A comment on GitHub has at most 65,536 characters.
 	mostTexts    = 10
 	mostTextSize = 3000
 	mostListed   = 40 // shards and failures
@@ -42,13 +37,13 @@ const (
 
 // printStoreStatus prints the result of a job, and returns what makes the exit code.
 func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown bool, stdout io.Writer) error {
-	s, err := readStore(ctx, url, job)
+	s, err := fleet.ReadJob(ctx, url, job)
 	if err != nil {
 		return fmt.Errorf("ijongo status: %w", err)
 	}
-	st := &storeStatus{Result: s.Result, url: s.url, texts: make(map[*shard.Failure]string)}
-	if err := errors.Join(st.readCoverage(ctx), st.readTexts(ctx)); err != nil {
-		return fmt.Errorf("ijongo status: %s: %w", s.url, err)
+	st := &storeStatus{Job: s, texts: make(map[*shard.Failure]string)}
+	if err := st.read(ctx); err != nil {
+		return fmt.Errorf("ijongo status: %s: %w", s.URL, err)
 	}
 	switch {
 	case asJSON:
@@ -58,50 +53,29 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 	default:
 		_, err = io.WriteString(stdout, st.text(time.Now()))
 	}
-	if code := st.ExitCode(); err == nil && code != 0 {
-		return &exitError{Code: code} // the report says why
-	}
-	return err
-}
-
-func (s *storeStatus) readCoverage(ctx context.Context) (err error) {
-	if s.Target == shard.Tests {
-		return nil
-	}
-	m := &mirror.Mirror{Result: s.Result}
-	if m.Dir, err = os.MkdirTemp("", "ijongo-status-"); err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(m.Dir)) }()
-	homes, err := m.Coverage(ctx)
-	for _, bad := range m.Bad {
-		s.Problems = append(s.Problems, bad.Error())
-	}
-	if err != nil || len(homes) == 0 {
-		return err
-	}
-	p, _, err := cover.ReadAll(homes...)
 	if err != nil {
 		return err
 	}
-	bins, edges := p.Score(), cover.EdgeScore(p.Edges)
-	s.Bins, s.Edges = coveredOf{bins.Covered, bins.Wanted}, coveredOf{edges.Covered, edges.Wanted}
-	return nil
+	return withCode(st.ExitCode(), nil)
 }
 
-func (s *storeStatus) readTexts(ctx context.Context) error {
+// read reads the coverage, and the texts of the first failures.
+func (s *storeStatus) read(ctx context.Context) error {
+	p, err := s.Profile(ctx)
+	if err != nil {
+		return err
+	}
+	if p != nil {
+		bins, edges := p.Score(), cover.EdgeScore(p.Edges)
+		s.Bins, s.Edges = coveredOf{bins.Covered, bins.Wanted}, coveredOf{edges.Covered, edges.Wanted}
+	}
 	for _, f := range s.Failures[:min(len(s.Failures), mostListed)] {
-		files, err := s.Files(ctx, f)
-		if _, bad := errors.AsType[*shard.BadObject](err); bad {
-			s.Problems = append(s.Problems, err.Error())
-		} else if err != nil {
+		if s.texts[f], err = s.Text(ctx, f); err != nil {
 			return err
 		}
-		text := strings.TrimSpace(string(files[textFile]))
-		if len(text) > mostTextSize {
-			text = strings.ToValidUTF8(text[:mostTextSize], "") + "…"
+		if text := s.texts[f]; len(text) > mostTextSize {
+			s.texts[f] = strings.ToValidUTF8(text[:mostTextSize], "") + "…"
 		}
-		s.texts[f] = text
 	}
 	return nil
 }
@@ -109,7 +83,7 @@ func (s *storeStatus) readTexts(ctx context.Context) error {
 // facts returns the lines of the summary, each with a name.
 func (s *storeStatus) facts(now time.Time, escape func(string) string) [][2]string {
 	runs := fmt.Sprintf("%d in %v of all shards", s.Runs, s.Elapsed.Round(time.Second))
-	list := [][2]string{{"job", escape(cmp.Or(s.Job, "unnamed"))}}
+	list := [][2]string{{"job", escape(cmp.Or(s.Result.Job, "unnamed"))}}
 	if !s.Ended.IsZero() {
 		list = append(list, [2]string{"ended", dateAndAge(s.Ended, now)})
 	} else if !s.Started.IsZero() {
@@ -218,19 +192,19 @@ func (s *storeStatus) replay(f *shard.Failure) string {
 	if s.Target == shard.Tests {
 		return ""
 	}
-	return selfCommand("replay", s.url+"#"+f.Name)
+	return selfCommand("replay", s.URL+"#"+f.Name)
 }
 
 func (s *storeStatus) text(now time.Time) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s in %s: %s\n", quote.Line(s.Target.String()), s.url, shardTally(s.Result))
+	fmt.Fprintf(&b, "%s in %s: %s\n", quote.Line(s.Target.String()), s.URL, shardTally(s.Result))
 	for _, line := range s.trouble(now) {
 		fmt.Fprintf(&b, "  incomplete  %s\n", quote.Line(line))
 	}
 	for _, fact := range s.facts(now, quote.Line) {
 		fmt.Fprintf(&b, "  %-10s  %s\n", fact[0], fact[1])
 	}
-	for i, f := range slices.Concat(s.Failures, s.Others) {
+	for i, f := range s.All() {
 		if i == len(s.Failures) {
 			fmt.Fprintf(&b, "  %-10s  %d\n", "notes", len(s.Others))
 		}

@@ -231,6 +231,9 @@ func (f *Failure) with(n Finding, shard int, rerun Outcome) *Failure {
 	return &Failure{b.Name, b.Key, b.Size, b.Shrunk, b.Note, b.Earlier, f.Rerun, slices.Compact(append(f.Shards, shard)), b}
 }
 
+// All returns the failures, and then the others.
+func (r *Result) All() []*Failure { return slices.Concat(r.Failures, r.Others) }
+
 // Pending returns the earlier failures that the job has not settled.
 func (r *Result) Pending() []*Failure {
 	return slices.DeleteFunc(slices.Clone(r.Others), func(f *Failure) bool { return f.Rerun != Pending })

@@ -1,0 +1,148 @@
+package fleet
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// flakyReruns is how often an input has to pass that did not fail in every run.
+const flakyReruns = 100
+
+// rerunBefore runs the earlier failures again, and returns the runs that fail. These include
+// the failures in the campaign directory, which a full store may never have received.
+func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing []wire.Outcome, err error) {
+	local, err := campaign.LoadFailures(c.Folder.Dir)
+	if err != nil {
+		return nil, err
+	}
+	r := &rerunner{Config: c}
+	defer r.close()
+	list, stored := m.earlier(ctx), make(map[string]bool)
+	err = m.rerun(list, r.records(ctx, func(_ *shard.Earlier, _ shard.Files, o wire.Outcome) { failing = append(failing, o) }))
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range list {
+		for _, record := range e.Records {
+			stored[string(record[shard.InputFile])] = true
+		}
+	}
+	for _, f := range local {
+		// The campaign confirms or reports the first two.
+		if f.Unconfirmed || len(f.Damaged) > 0 || stored[string(f.Input)] || slices.Contains(m.shard.Failures(), f.Name) {
+			continue
+		}
+		switch o, err := r.run(ctx, f); {
+		case errors.As(err, new(notRun)): // no job has to settle it
+		case err != nil:
+			return nil, err
+		case o.Fault != wire.OK:
+			failing = append(failing, o)
+		}
+	}
+	return failing, nil
+}
+
+// rerunAfter runs the earlier failures that the store has delivered during the search. No
+// campaign is left to record one that fails, so it is stored again as it is.
+func (m *Campaign) rerunAfter(ctx context.Context, c campaign.Config) error {
+	m.shard.Rejoin(ctx)
+	r := &rerunner{Config: c}
+	defer r.close()
+	return m.rerun(m.earlier(ctx), r.records(ctx, func(e *shard.Earlier, record shard.Files, _ wire.Outcome) {
+		m.shard.Found(shard.Finding{Name: e.Name, Key: e.Key, Size: e.Size, Shrunk: e.Shrunk}, record)
+	}))
+}
+
+// A rerunner runs stored failures in the target of a campaign. It starts no process before the first.
+type rerunner struct {
+	campaign.Config
+	desc   *wire.Description
+	runner *campaign.Runner
+}
+
+func (r *rerunner) close() {
+	if r.runner != nil {
+		r.runner.Fresh()
+	}
+}
+
+// records returns a function that runs each input of a failure once, and calls fails with a run
+// that fails the campaign.
+func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard.Files, wire.Outcome)) rerunFunc {
+	done := make(map[[2]string]bool)
+	return func(e *shard.Earlier, record shard.Files) (shard.Outcome, error) {
+		f, err := mirror.ParseFailure(record)
+		if err != nil {
+			return "", notRun{err}
+		}
+		key := [2]string{e.Name, string(f.Input)}
+		counts, err := r.Which.Counts()
+		if err != nil || done[key] {
+			return shard.Passed, err
+		}
+		done[key] = true
+		switch o, err := r.run(ctx, f); {
+		case err != nil:
+			return "", err
+		case o.Fault != wire.OK && counts(o.Text):
+			fails(e, record, o)
+			return stillFails, nil
+		case o.Fault != wire.OK:
+			return shard.Ignored, nil
+		case o.Skipped:
+			return shard.Untested, nil
+		}
+		return shard.Passed, nil
+	}
+}
+
+// run returns a run of the failure, one that fails if there is any.
+func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
+	if r.runner == nil {
+		if r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout); err != nil {
+			return o, err
+		}
+		r.runner = campaign.NewRunner(r.Target, 2*r.Timeout)
+	}
+	r.runner.Fresh()
+	o, err = r.runner.Run(ctx, f.Input, false)
+	if err == nil && o.Fault == wire.OK && r.desc.Scenarios {
+		return r.otherSeeds(ctx, f)
+	}
+	for n := 1; n < flakyReruns && (f.Flaky() || f.Unconfirmed) && err == nil && o.Fault == wire.OK; n++ {
+		o, err = r.runner.Run(ctx, f.Input, false)
+	}
+	return o, err
+}
+
+// otherSeeds judges the failure of a cluster as ijongo replay does: with changed code, its own
+// seed is another run.
+func (r *rerunner) otherSeeds(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
+	var s *scenario.Scenario
+	if f.Scenario == "" {
+		s, o, err = replay.Convert(ctx, r.runner, f.Input)
+	} else if s, err = scenario.Parse([]byte(f.Scenario)); err != nil {
+		err = notRun{fmt.Errorf("the scenario no longer applies: %w", err)}
+	}
+	if err != nil {
+		return o, err
+	}
+	v, err := replay.Judge(ctx, r.runner, s, replay.Enough(s))
+	if err != nil {
+		return o, err
+	}
+	if v.Result == replay.Inapplicable {
+		return o, notRun{fmt.Errorf("the scenario no longer applies: %s", v.Why)}
+	}
+	return v.Outcome, nil
+}
