@@ -1,0 +1,43 @@
+// Package structure has only tests: the rules that the source of the repository follows.
+package structure
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// sources are the Go files of all modules, by path from the root. Tests, their data and the
+// examples are left out.
+var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
+	root, files := os.DirFS("../.."), map[string]*ast.File{}
+	return files, fs.WalkDir(root, ".", func(path string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case d.IsDir() && path != "." && (d.Name()[0] == '.' || d.Name() == "testdata" || path == "examples"):
+			return fs.SkipDir
+		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
+			return nil
+		}
+		text, err := fs.ReadFile(root, path)
+		if err == nil {
+			files[path], err = parser.ParseFile(token.NewFileSet(), path, text, parser.SkipObjectResolution)
+		}
+		return err
+	})
+})
+
+func readSources(t *testing.T) map[string]*ast.File {
+	t.Helper()
+	files, err := sources()
+	if err != nil || files["cmd/ijongo/main.go"] == nil {
+		t.Fatalf("%d files without the command, or an error: %v", len(files), err)
+	}
+	return files
+}
