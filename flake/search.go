@@ -59,7 +59,6 @@ func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error
 	for range s.Workers {
 		workers.Go(func() {
 			defer fatal.OnPanic()
-			defer fatal.OnPanic()
 			if err := s.work(ctx, seeding); err != nil {
 				s.fail(err)
 				cancel()
