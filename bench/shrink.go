@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -58,7 +58,7 @@ func shrink(ctx context.Context, args []string) error {
 		return err
 	}
 	rating, err := timeRunner(t, func(r *campaign.Runner) error {
-		_, err := replay.Rate(ctx, r, result, result.Seeds, func(wire.Outcome) bool { return false })
+		_, err := repro.SeedRate(ctx, r, result, result.Seeds, func(wire.Outcome) bool { return false })
 		return err
 	})
 	fmt.Printf("%s\n%.1f CPU s with snapshots, %.1f without: %.2f times; in both, %.1f s measure the rate of the result\n",
@@ -80,12 +80,12 @@ func padFailure(ctx context.Context, t campaign.Target, d *wire.Description, kno
 	r := campaign.NewRunner(t, clusterTimeout)
 	defer r.Fresh()
 	for input := range randomSchedules(d.Layout, 20, faults) {
-		s, _, err := replay.Convert(ctx, r, input)
+		s, _, err := repro.Convert(ctx, r, input)
 		if err != nil {
 			return wire.Outcome{}, err
 		}
 		s.Steps, s.Expect = append(s.Steps, known.Steps...), known.Expect
-		if o, err := r.Run(ctx, s.Format(), false); err != nil || replay.Expected(s, o) {
+		if o, err := r.Run(ctx, s.Format(), false); err != nil || repro.Expected(s, o) {
 			return o, err
 		}
 	}

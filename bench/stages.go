@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/bench/steer"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -52,7 +52,7 @@ func measureStages(ctx context.Context, file, out string, runs int) (*steer.Stag
 	t.Env = append(append(t.Env, s.Build.Env...), wire.EnvKnown+"="+s.Build.Known)
 	r := campaign.NewRunner(t, clusterTimeout)
 	defer r.Fresh()
-	quiet, _, err := replay.Convert(ctx, r, nil) // it names the machines
+	quiet, _, err := repro.Convert(ctx, r, nil) // it names the machines
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func measureStages(ctx context.Context, file, out string, runs int) (*steer.Stag
 		if err == nil && o.Played != nil && o.Played.Refused != nil {
 			err = fmt.Errorf("%s: %s, in\n%s", file, o.Played.Refused.Text, c.Format())
 		}
-		return replay.Expected(s, o), err
+		return repro.Expected(s, o), err
 	})
 }
 

@@ -3,71 +3,49 @@ package campaign
 import (
 	"context"
 	"iter"
-	"runtime"
 
 	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// maxLanes bounds the processes that keep snapshots for a Runner. Each plays a shared prefix
-// once for itself, and has memory of its own for that.
-const maxLanes = 4
-
-func laneCount() int { return min(runtime.GOMAXPROCS(0), maxLanes) }
-
 // Branch is Run for a simulated cluster, which may continue from the snapshot of an earlier run.
 func (r *Runner) Branch(ctx context.Context, input []byte, s wire.Shortcut) (wire.Outcome, error) {
-	return r.ask(ctx, wire.Request{Input: input, Shortcut: &s})
+	o, err := r.ask(ctx, wire.Request{Input: input, Shortcut: &s})
+	r.noteNoSnapshots(o)
+	return o, err
 }
 
-// A brancher is a [replay.Brancher].
-type brancher struct{ *Runner }
-
-// Branches yields the outcomes of trials in their order. Unlike Each it lets runs finish that
-// the caller no longer wants, because their processes hold the snapshots.
-func (r brancher) Branches(ctx context.Context, trials iter.Seq[replay.Trial]) iter.Seq2[wire.Outcome, error] {
-	type result struct {
-		wire.Outcome
-		error
-	}
+// Branches is Each for branches. The inputs go to a few processes in turn, so the nth of each call
+// finds the same snapshots. Runs that the caller no longer wants finish, which keeps the snapshots.
+func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
-		lanes := r.lanes(laneCount())
-		ended := make([]chan result, len(lanes)) // of each lane's run, or nil
-		var order []int                          // of the lanes that are busy
-		next := func() result {
-			lane := order[0]
-			o := <-ended[lane]
-			order, ended[lane] = order[1:], nil
-			if o.Played != nil && o.Played.NoSnapshots != "" && r.target.SnapshotMemory >= 0 {
-				r.note("no snapshots, so each run is played from its start: " + o.Played.NoSnapshots)
-			}
-			return o
+		lanes, n := r.lanes(repro.Lanes()), 0
+		var begun []chan result // in the order of their inputs, one for each busy lane
+		next := func() (wire.Outcome, error) {
+			o := <-begun[0]
+			begun = begun[1:]
+			r.noteNoSnapshots(o.Outcome)
+			return o.Outcome, o.error
 		}
 		defer func() {
-			for len(order) > 0 {
+			for len(begun) > 0 {
 				next()
 			}
 		}()
-		for t := range trials {
-			lane := t.Group % len(lanes)
-			for ended[lane] != nil {
-				if o := next(); !yield(o.Outcome, o.error) {
-					return
-				}
-			}
-			done := make(chan result, 1)
-			order, ended[lane] = append(order, lane), done
-			go func() {
-				defer fatal.OnPanic()
-				o, err := lanes[lane].Branch(ctx, t.Input, t.Shortcut)
-				done <- result{o, err}
-			}()
-		}
-		for len(order) > 0 {
-			if o := next(); !yield(o.Outcome, o.error) {
+		for input, shortcut := range inputs {
+			if len(begun) == len(lanes) && !yield(next()) {
 				return
 			}
+			lane, ended := lanes[n%len(lanes)], make(chan result, 1)
+			begun, n = append(begun, ended), n+1
+			go func() {
+				defer fatal.OnPanic()
+				o, err := lane.ask(ctx, wire.Request{Input: input, Shortcut: &shortcut})
+				ended <- result{o, err}
+			}()
+		}
+		for len(begun) > 0 && yield(next()) {
 		}
 	}
 }
@@ -80,39 +58,15 @@ func (r *Runner) lanes(n int) []*Runner {
 	return append([]*Runner{r}, r.others[:n-1]...)
 }
 
+func (r *Runner) noteNoSnapshots(o wire.Outcome) {
+	if o.Played != nil && o.Played.NoSnapshots != "" && r.target.SnapshotMemory >= 0 {
+		r.note("no snapshots, so each run is played from its start: " + o.Played.NoSnapshots)
+	}
+}
+
 func (r *Runner) note(text string) {
 	if r.Note != nil && !r.noted {
 		r.noted = true
 		r.Note(text)
 	}
-}
-
-// eachLike is Each for inputs that begin like a schedule. In a simulated cluster they continue
-// from snapshots of what they share with it.
-func (r *Runner) eachLike(ctx context.Context, like []byte, d *wire.Description, inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
-	if !d.Scenarios {
-		return r.Each(ctx, inputs, false)
-	}
-	return brancher{r}.Branches(ctx, func(yield func(replay.Trial) bool) {
-		group := 0
-		for input := range inputs {
-			if !yield(replay.Trial{Input: input, Shortcut: wire.Shortcut{Shared: sharedSteps(input, like, d)}, Group: group}) {
-				return
-			}
-			group++
-		}
-	})
-}
-
-// sharedSteps returns how many cues two schedules have in common. That of an event follows from
-// the header and the events before it.
-func sharedSteps(a, b []byte, d *wire.Description) int {
-	n := 0
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	if n < d.Header {
-		return 0
-	}
-	return (n-d.Header)/d.Record + 1
 }

@@ -151,14 +151,6 @@ func TestStall(t *testing.T) {
 	}
 }
 
-func TestTries(t *testing.T) {
-	for _, tt := range []struct{ hits, runs, want int }{{20, 20, 1}, {10, 20, 5}, {1, 20, 59}} {
-		if got := triesFor(tt.hits, tt.runs); got != tt.want {
-			t.Errorf("%d of %d: %d tries a candidate, want %d", tt.hits, tt.runs, got, tt.want)
-		}
-	}
-}
-
 func TestNameOfFailure(t *testing.T) {
 	for key, want := range map[string]string{
 		"stale read by a removed leader": "stale-read-by-a-removed-leader-",
@@ -174,7 +166,7 @@ func TestNameOfFailure(t *testing.T) {
 func TestSize(t *testing.T) {
 	d := &wire.Description{Layout: wire.Layout{Header: 2, Record: 3}}
 	for input, want := range map[string]int{"\x01": 0, "\x01\x02": 0, "\x01\x02\x03\x00\x00\x04\x09\x09\x07": 2} {
-		if n := size([]byte(input), d); n != want {
+		if n, _ := Size([]byte(input), d); n != want {
 			t.Errorf("%q has %d events, want %d", input, n, want)
 		}
 	}

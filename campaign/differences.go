@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -15,8 +16,8 @@ import (
 
 // All differences share so many runs, so that a search that is bounded by time ends soon after.
 const (
-	differenceRuns = 5000
-	differenceLong = 30 // if a run takes a second
+	differenceRuns        = 5000
+	differenceClusterRuns = 30 // each takes a second
 )
 
 // shortenDifferences minimizes the inputs in which old and new code differ. The author of the change
@@ -31,8 +32,8 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 		first += len(i.Bins)
 	}
 	runs := differenceRuns
-	if s.desc.Most > 0 {
-		runs = differenceLong
+	if s.desc.IsCluster() {
+		runs = differenceClusterRuns
 	}
 	r := NewRunner(s.Target, s.Timeout)
 	defer r.Fresh()
@@ -49,13 +50,13 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 func (s *search) shorten(ctx context.Context, r *Runner, bin uint32, runs int) error {
 	b := s.cover.bins[bin]
 	input, err := os.ReadFile(filepath.Join(s.Folder.firstInputs(), b.First))
-	if err != nil || written(input, s.desc) != nil { // text has no bytes to spare
+	if err != nil || repro.ScenarioOf(input, s.desc) != nil { // text has no bytes to spare
 		return err
 	}
 	var last wire.Outcome
 	var hit []uint32
 	input = fuzz.Minimize(input, s.desc.Declared(), runs, func(smaller []byte) bool {
-		if err != nil || deadly(last.Fault) { // more of these would take long
+		if err != nil || repro.Fatal(last.Fault) { // more of these would take long
 			return false
 		}
 		if last, err = r.Touch(ctx, smaller); last.Touched == nil || !slices.Contains(last.Touched.Bins, bin) {

@@ -45,16 +45,19 @@ func repeated(input []byte, n int) iter.Seq[[]byte] {
 	}
 }
 
+// A result is what a run on another goroutine returns.
+type result struct {
+	wire.Outcome
+	error
+}
+
 // together runs as many inputs at a time as there are cores.
 func (r *Runner) together(ctx context.Context, next func() ([]byte, bool), trace bool, yield func(wire.Outcome, error) bool) {
 	ctx, cancel := context.WithCancel(ctx)
-	for len(r.others) < runtime.GOMAXPROCS(0)-1 {
-		r.others = append(r.others, NewRunner(r.target, r.Timeout))
-	}
-	free := make(chan *Runner, len(r.others)+1)
-	free <- r
-	for _, o := range r.others {
-		free <- o
+	lanes := r.lanes(runtime.GOMAXPROCS(0))
+	free := make(chan *Runner, len(lanes))
+	for _, lane := range lanes {
+		free <- lane
 	}
 	defer func() {
 		cancel()
@@ -62,10 +65,6 @@ func (r *Runner) together(ctx context.Context, next func() ([]byte, bool), trace
 			<-free
 		}
 	}()
-	type result struct {
-		wire.Outcome
-		error
-	}
 	var begun []chan result // in the order of their inputs
 	for more := true; more || len(begun) > 0; {
 		var idle chan *Runner

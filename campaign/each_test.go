@@ -47,15 +47,15 @@ func TestEach(t *testing.T) {
 func TestMinimizeAhead(t *testing.T) {
 	r := runner(t, "fails")
 	f := &Failure{Key: "Leader completeness!", Fault: wire.Violated, Hits: 1, Runs: 1, Input: []byte(strings.Repeat("a", 30) + "X" + strings.Repeat("b", 50))}
-	for _, most := range []int{0, 100} {
+	for _, cluster := range []bool{false, true} {
 		var sizes []int
-		d := &wire.Description{Layout: wire.Layout{Record: 1, Most: most}}
+		d := &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: cluster}}
 		smaller, err := Minimize(context.Background(), r, f, d, nil, func(size int) { sizes = append(sizes, size) })
 		if err != nil || string(smaller) != "X" {
-			t.Errorf("at most %d events: %q, %v", most, smaller, err)
+			t.Errorf("cluster %v: %q, %v", cluster, smaller, err)
 		}
 		if !slices.IsSortedFunc(sizes, func(a, b int) int { return b - a }) || len(sizes) == 0 {
-			t.Errorf("at most %d events: sizes %v", most, sizes)
+			t.Errorf("cluster %v: sizes %v", cluster, sizes)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -114,40 +115,13 @@ func (f *Failure) Unit() string {
 
 // setInput replaces the input, and all that is derived from it alone.
 func (f *Failure) setInput(input []byte, d *wire.Description) {
-	s := written(input, d)
-	f.Input, f.Size, f.Events, f.Steps = input, busy(input, d), d.Record > 0, s != nil
+	s := repro.ScenarioOf(input, d)
+	f.Input, f.Size, f.Events, f.Steps = input, repro.Size(input, d), d.Record > 0, s != nil
 	f.setScenario(s)
 }
 
 // Length returns the size and its unit: 8 events, or 1 byte.
 func (f *Failure) Length() string { return plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s")) }
-
-// size returns the length of an input: in bytes, or in events if it is a schedule.
-func size(input []byte, d *wire.Description) int {
-	if d.Record == 0 {
-		return len(input)
-	}
-	return max(0, len(input)-d.Header) / d.Record
-}
-
-// busy returns the length of an input without events that are idle, or the steps of a scenario.
-func busy(input []byte, d *wire.Description) int {
-	if s := written(input, d); s != nil {
-		return len(s.Steps)
-	}
-	n := size(input, d)
-	for k := range n {
-		if d.Record > 0 && idle(input[d.Header+k*d.Record], d) {
-			n--
-		}
-	}
-	return n
-}
-
-// idle reports whether an event that begins with a byte does nothing.
-func idle(kind byte, d *wire.Description) bool {
-	return len(d.Kinds) > 0 && d.Kinds[int(kind)%len(d.Kinds)].Idle
-}
 
 // Size returns the size of an input and its unit.
 func Size(input []byte, d *wire.Description) (n int, unit string) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -13,7 +14,7 @@ import (
 const shrinkGrace = 5 * time.Second
 
 // refine shrinks a recorded failure and records the result, with its timeline, its scenario
-// and its neighborhood. Work that takes many runs stops with limited, the rest with ctx.
+// and the rate of similar inputs. Work that takes many runs stops with limited, the rest with ctx.
 func (t *triage) refine(ctx, limited context.Context, f *Failure) error {
 	t.left.Store(int64(f.Size))
 	defer t.left.Store(0)
@@ -24,9 +25,9 @@ func (t *triage) refine(ctx, limited context.Context, f *Failure) error {
 	}{
 		{limited, t.shrink},
 		{ctx, func(ctx context.Context, f *Failure) error { return t.verify(ctx, f, &found) }},
-		{ctx, t.script},
-		{limited, t.shrinkScript},
-		{limited, t.survey},
+		{ctx, t.convert},
+		{limited, t.shrinkConverted},
+		{limited, t.measure},
 	} {
 		if err := stage.do(stage.ctx, f); errors.Is(err, context.Canceled) {
 			f.Unfinished = true
@@ -46,28 +47,28 @@ func (t *triage) shrink(ctx context.Context, f *Failure) error {
 	return err
 }
 
-// verify takes down the timeline. A scenario may have been shrunk in branches of snapshots:
+// verify records the timeline. A scenario may have been shrunk in branches of snapshots:
 // if it does not fail from the start, the failure stays as it was found.
 func (t *triage) verify(ctx context.Context, f, found *Failure) error {
-	fails, err := t.follow(ctx, f)
+	fails, err := t.trace(ctx, f)
 	if fails || err != nil || !f.Steps || f.Flaky() || !f.Shrinks() {
 		return err
 	}
 	t.Logf("the shrunk scenario of %q does not fail from the start; it stays as it was found", f.Key)
 	*f = *found
-	_, err = t.follow(ctx, f)
+	_, err = t.trace(ctx, f)
 	return err
 }
 
-// follow takes down the timeline of a run that fails with the key of f. There
+// trace records the timeline of a run that fails with the key of f. There
 // is none of a hang, each run of which takes as long as the timeout, and of a
 // failure that no longer happens.
-func (t *triage) follow(ctx context.Context, f *Failure) (fails bool, err error) {
+func (t *triage) trace(ctx context.Context, f *Failure) (fails bool, err error) {
 	if !f.Shrinks() {
 		return false, nil
 	}
-	for range triesFor(f.Hits, f.Runs) {
-		o, err := Replay(ctx, t.runner, f.Input, t.desc)
+	for range f.tries() {
+		o, err := t.harness().Trace(ctx, f.Input)
 		if err != nil {
 			return false, err
 		}
@@ -81,11 +82,15 @@ func (t *triage) follow(ctx context.Context, f *Failure) (fails bool, err error)
 	return false, nil
 }
 
-// survey counts how many similar inputs fail, so that a fix can be judged later. A scenario
+// measure counts how many similar inputs fail, so that a fix can be judged later. A scenario
 // records that itself.
-func (t *triage) survey(ctx context.Context, f *Failure) (err error) {
-	if f.Shrinks() && !f.Steps {
-		f.Near, err = neighborhood(ctx, t.runner, f, t.desc)
+func (t *triage) measure(ctx context.Context, f *Failure) error {
+	if !f.Shrinks() || f.Steps {
+		return nil
 	}
+	rate, err := t.harness().MutantRate(ctx, f.Input, f.Key, f.Fault)
+	f.Near = Neighborhood(rate)
 	return err
 }
+
+func (t *triage) harness() repro.Harness { return t.runner.harness(t.desc) }

@@ -7,7 +7,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -39,7 +39,7 @@ func (r *Runner) Census(ctx context.Context, input []byte) (wire.Outcome, error)
 // Scenario returns the scenario of a byte input of the target that i describes, whose
 // package is in pkgDir, and the outcome of its run.
 func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	s, o, err := replay.Convert(ctx, r, input)
+	s, o, err := repro.Convert(ctx, r, input)
 	if err != nil {
 		return nil, o, err
 	}
@@ -97,19 +97,6 @@ func absolute(dir, path string) string {
 	return filepath.Join(dir, filepath.FromSlash(path))
 }
 
-// written returns the scenario whose text an input is, or nil. A harness refuses a malformed
-// one without a run, so that is never the input of a failure.
-func written(input []byte, d *wire.Description) *scenario.Scenario {
-	if !d.Scenarios || !scenario.Is(input) {
-		return nil
-	}
-	s, err := scenario.Parse(input)
-	if err != nil {
-		return nil
-	}
-	return s
-}
-
 // setScenario sets the scenario of the failure, which may be nil, and its chain.
 func (f *Failure) setScenario(s *scenario.Scenario) {
 	if f.Scenario, f.Chain = "", nil; s == nil {
@@ -123,9 +110,9 @@ func (f *Failure) setScenario(s *scenario.Scenario) {
 	}
 }
 
-// script gives the byte input of a cluster's failure its scenario.
-func (t *triage) script(ctx context.Context, f *Failure) error {
-	if !t.desc.Scenarios || f.Steps || !f.Shrinks() || deadly(f.Fault) {
+// convert gives the byte input of a cluster's failure its scenario.
+func (t *triage) convert(ctx context.Context, f *Failure) error {
+	if !t.desc.IsCluster() || f.Steps || !f.Shrinks() || repro.Fatal(f.Fault) {
 		return nil
 	}
 	s, _, err := t.Folder.info.Scenario(ctx, t.runner, t.Target.Dir, f.Input)
@@ -137,28 +124,15 @@ func (t *triage) script(ctx context.Context, f *Failure) error {
 	return t.write(f) // shrinking takes a while
 }
 
-// shrinkScript makes the scenario of a byte input name states.
-func (t *triage) shrinkScript(ctx context.Context, f *Failure) error {
-	s := written([]byte(f.Scenario), t.desc)
-	if s == nil || f.Steps {
+// shrinkConverted makes the scenario of a byte input name states.
+func (t *triage) shrinkConverted(ctx context.Context, f *Failure) error {
+	if f.Scenario == "" || f.Steps {
 		return nil
 	}
-	s, _, err := shrinkScenario(ctx, t.runner, s, f.counting(t.counts(f)))
-	f.setScenario(s)
+	goal := repro.Goal{Same: f.counting(t.counts(f)), Progress: func(int) {}}
+	smaller, err := repro.Shrink(ctx, t.harness(), []byte(f.Scenario), goal)
+	f.setScenario(smaller.Scenario)
 	return err
-}
-
-// shrinkScenario is [replay.Shrink], and also returns the text of the result's failure, if it ran.
-func shrinkScenario(ctx context.Context, r *Runner, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, string, error) {
-	texts := map[uint64]string{} // by the hash of the run
-	s, err := replay.Shrink(ctx, brancher{r}, s, func(o wire.Outcome) bool {
-		fails := same(o)
-		if fails && o.Played != nil {
-			texts[o.Played.Hash] = o.Text
-		}
-		return fails
-	})
-	return s, texts[s.Run], err
 }
 
 // publishScenario writes the scenario beside the directory of the inputs for go test.

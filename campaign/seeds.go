@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -21,7 +22,7 @@ const (
 // starts from an empty schedule.
 func Seeds(d *wire.Description, seed uint64) (inputs [][]byte) {
 	for _, s := range d.Seeds {
-		if len(s) > 0 && written(s, d) == nil {
+		if len(s) > 0 && repro.ScenarioOf(s, d) == nil {
 			inputs = append(inputs, s)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -206,7 +207,7 @@ func (t *triage) enough(s *suspect, c *confirmation) bool {
 		return true
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout
-	case s.died && c.runs == confirmFirst && c.hits == c.runs && (!s.pending || deadly(c.Fault)):
+	case s.died && c.runs == confirmFirst && c.hits == c.runs && (!s.pending || repro.Fatal(c.Fault)):
 		return true // each run costs a process
 	}
 	return false
@@ -273,7 +274,7 @@ func longer(a, b *Failure) bool {
 	return len(a.Input) > len(b.Input)
 }
 
-// killed reports whether somebody else may have ended the process.
+// killed reports whether another program may have ended the process.
 func killed(o wire.Outcome) bool {
 	return o.Fault == wire.Crash && (o.Key == "signal: killed" || o.Key == "signal: terminated")
 }
@@ -295,7 +296,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 		Setting: t.Folder.info.Setting, InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
 		former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
-	if s := written(input, t.desc); s != nil {
+	if s := repro.ScenarioOf(input, t.desc); s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)
 		input = s.Format()
 	}
@@ -320,7 +321,7 @@ func (t *triage) record(f *Failure, s suspect) error {
 // have been in the corpus, and another did the killing: it takes its place
 // again.
 func (t *triage) release(fault wire.Fault, input []byte) error {
-	if !deadly(fault) {
+	if !repro.Fatal(fault) {
 		if err := t.Folder.restore(input); err != nil {
 			return err
 		}

@@ -2,14 +2,14 @@ package main
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
@@ -18,44 +18,42 @@ import (
 const firstRows, lastRows = 8, 30
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	flags := flag.NewFlagSet("explain", flag.ContinueOnError)
+	arg, flags := newInputArg("explain")
 	runs := flags.Int("n", 0, "try `N` random continuations after each event (default 200, or 20 for a simulated cluster)")
-	all := flags.Bool("all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", firstRows, lastRows))
-	timeout := timeoutFlag(flags)
-	file, err := oneFile(flags, argv, stdout)
-	if err != nil {
+	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", firstRows, lastRows))
+	if err := arg.parse(argv, stdout, stderr); err != nil {
 		return err
 	}
 	if *runs < 0 {
 		return fmt.Errorf("ijongo explain: -n %d (at least 1)", *runs)
 	}
-	s, err := openSchedule(ctx, "explain", file, variant{whole: *all}, *timeout, stderr)
+	in, err := arg.open(ctx, stderr)
 	if err != nil {
 		return err
 	}
-	defer s.runner.Fresh()
-	if s.written {
-		if _, err := s.failing(ctx, "explain"); err != nil {
+	defer in.Close()
+	if in.IsScenario() {
+		if _, err := in.Reseed(ctx); err != nil {
 			return err
 		}
 	}
-	o, err := campaign.Replay(ctx, s.runner, s.input, s.desc)
+	o, err := in.Trace(ctx, in.Data)
 	if err != nil {
 		return err
 	}
 	if o.Fault == wire.OK {
-		return fmt.Errorf("ijongo explain: %s does not fail (ijongo replay -n 100 says whether it ever does)", file)
+		return fmt.Errorf("ijongo explain: %s does not fail (ijongo replay -n 100 says whether it ever does)", flags.Arg(0))
 	}
-	e, err := s.explain(ctx, o, *runs)
+	e, err := explain(ctx, in, o, *runs)
 	if err != nil {
 		return err
 	}
 	told := story.Of(o.Records(), o.Timeline)
-	if !*all {
+	if !arg.Whole {
 		told = told.Brief(firstRows, lastRows)
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s\n%s\n\n", s.target.Name, quote.Line(o.Key), indent(o.Text))
+	fmt.Fprintf(&b, "%s: %s\n%s\n\n", in.Target.Name, quote.Line(o.Key), indent(o.Text))
 	if err := told.Write(&b, e.margin); err != nil {
 		return err
 	}
@@ -74,20 +72,20 @@ type explanation struct {
 	scenario bool // its events are steps, and the other runs differ in seeds only
 }
 
-func (s *schedule) explain(ctx context.Context, o wire.Outcome, runs int) (e *explanation, err error) {
-	e = &explanation{runs: runs, spare: -1, scenario: s.written}
+func explain(ctx context.Context, in *stored.Input, o wire.Outcome, runs int) (e *explanation, err error) {
+	e = &explanation{runs: runs, spare: -1, scenario: in.IsScenario()}
 	if runs == 0 {
-		e.runs = campaign.Others(s.desc)
+		e.runs = repro.Others(in.Description)
 	}
-	if s.desc.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
+	if in.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
 		return e, nil
 	}
-	if e.events, _ = campaign.Size(s.input, s.desc); e.events <= e.runs && !s.written {
-		if e.spare, err = campaign.Spare(ctx, s.runner, s.input, s.desc, o.Key); err != nil {
+	if e.events = repro.Size(in.Data, in.Description); e.events <= e.runs && !in.IsScenario() {
+		if e.spare, err = in.Spare(ctx, in.Data, o.Key); err != nil {
 			return nil, err
 		}
 	}
-	e.chances, err = campaign.Chances(ctx, s.runner, s.input, s.desc, o.Key, e.runs)
+	e.chances, err = in.Chances(ctx, in.Data, o.Key, e.runs)
 	return e, err
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/internal/scaffold"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -30,18 +31,18 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 	if err != nil {
 		return err
 	}
-	s, err := openPackage(ctx, source, dir, run, variant{whole: true}, m.timeout)
+	in, err := stored.Open(ctx, stored.Package(dir, run), stored.Options{Command: "init", Source: source, Whole: true, Timeout: m.timeout})
 	if err != nil {
 		return err
 	}
-	defer s.runner.Fresh()
-	calm, err := s.runner.Run(ctx, []byte(scaffold.Calm), true)
+	defer in.Close()
+	calm, err := in.Run(ctx, []byte(scaffold.Calm), true)
 	if err != nil {
 		return err
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return s.print(calm, "that was a run without faults\n", m.stdout)
+		return printOutcome(m.stdout, in, calm, "that was a run without faults\n")
 	}
 	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
@@ -49,14 +50,14 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if they do not replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
-	if err := s.print(calm, shown, m.stdout); err != nil {
+	if err := printOutcome(m.stdout, in, calm, shown); err != nil {
 		return err
 	}
-	if times.Recovery, err = m.recovery(ctx, s, times, calm.Played.Machines); err != nil {
+	if times.Recovery, err = m.recovery(ctx, in, times, calm.Played.Machines); err != nil {
 		return err
 	}
 	if fresh == nil { // a new harness has no checks yet
-		took, err := m.random(ctx, s)
+		took, err := m.random(ctx, in)
 		if err != nil {
 			return err
 		}
@@ -76,9 +77,9 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 
 // recovery returns the longest recovery from a few faults. One that fails is a first find, or
 // needs more time than the harness allows.
-func (m *meter) recovery(ctx context.Context, s *schedule, t scaffold.Times, machines []string) (longest time.Duration, err error) {
+func (m *meter) recovery(ctx context.Context, in *stored.Input, t scaffold.Times, machines []string) (longest time.Duration, err error) {
 	for _, fault := range scaffold.Faults(machines) {
-		o, err := s.runner.Run(ctx, []byte(t.Scenario(fault)), true)
+		o, err := in.Run(ctx, []byte(t.Scenario(fault)), true)
 		switch {
 		case err != nil:
 			return 0, err
@@ -97,10 +98,10 @@ func (m *meter) recovery(ctx context.Context, s *schedule, t scaffold.Times, mac
 
 // random returns the longest recovery from some random schedules. Those that fail are saved in
 // the campaign directory, one for each kind of failure.
-func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration, err error) {
-	schedules, passed, seen := scaffold.Schedules(s.desc.Layout), 0, map[string]bool{}
+func (m *meter) random(ctx context.Context, in *stored.Input) (longest time.Duration, err error) {
+	schedules, passed, seen := scaffold.Schedules(in.Layout), 0, map[string]bool{}
 	for i, input := range schedules {
-		switch o, err := s.runner.Run(ctx, input, true); {
+		switch o, err := in.Run(ctx, input, true); {
 		case err != nil:
 			return 0, err
 		case o.Fault == wire.OK:
@@ -109,9 +110,9 @@ func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration,
 		case !seen[o.Key]:
 			seen[o.Key] = true
 			fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(o)))
-			file := filepath.Join(s.target.Dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
-			if err := s.saveScenario(ctx, input, file); err != nil {
-				s.target.Logf("the run is not saved: %v", err)
+			file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
+			if err := saveScenario(ctx, in, input, file); err != nil {
+				in.Target.Logf("the run is not saved: %v", err)
 			} else {
 				fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
 			}
@@ -124,8 +125,8 @@ func (m *meter) random(ctx context.Context, s *schedule) (longest time.Duration,
 }
 
 // saveScenario writes the scenario that makes the same run as input.
-func (s *schedule) saveScenario(ctx context.Context, input []byte, file string) error {
-	converted, _, err := s.target.Info.Scenario(ctx, s.runner, s.target.Package.Dir, input)
+func saveScenario(ctx context.Context, in *stored.Input, input []byte, file string) error {
+	converted, _, err := in.Convert(ctx, input)
 	if err != nil {
 		return err
 	}

@@ -1,89 +1,58 @@
 package main
 
 import (
+	"bytes"
+	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/wholefile"
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// rateRuns is how often the schedule is run to see whether it is flaky.
-const rateRuns = 20
-
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	flags := flag.NewFlagSet("minimize", flag.ContinueOnError)
+	arg, flags := newInputArg("minimize")
 	out := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
-	timeout := timeoutFlag(flags)
-	file, err := oneFile(flags, argv, stdout)
+	if err := arg.parse(argv, stdout, stderr); err != nil {
+		return err
+	}
+	in, err := arg.open(ctx, stderr)
 	if err != nil {
 		return err
 	}
-	s, err := openSchedule(ctx, "minimize", file, variant{}, *timeout, stderr)
+	defer in.Close()
+	smaller, err := in.Shrink(ctx)
 	if err != nil {
 		return err
 	}
-	defer s.runner.Fresh()
-	if s.written {
-		return s.shrinkScenario(ctx, *out, stdout)
-	}
-	all, err := campaign.Repeat(ctx, s.runner, s.input, "", rateRuns, false)
-	if err != nil {
+	before, unit := campaign.Size(in.Data, in.Description)
+	after, _ := campaign.Size(smaller.Input, in.Description)
+	size, path := fmt.Sprint(after, " ", unit), in.Path+".min"
+	if in.IsScenario() {
+		size = summary(smaller.Scenario)
+	} else if bytes.Equal(smaller.Input, in.Data) {
+		_, err := fmt.Fprintf(stdout, "%s: no smaller one found\n", size)
 		return err
 	}
-	if all.Hits == 0 {
-		return fmt.Errorf("ijongo minimize: %s does not fail (in %d runs)", file, rateRuns)
+	if in.Kind == stored.CampaignScenario { // the result has its own settings
+		path += campaign.ScenarioExt
 	}
-	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: rateRuns, Input: s.input}
-	s.target.Logf("shrinking %s, which fails in %s runs", quote.Line(f.Key), f.Rate())
-	smaller, err := s.minimize(ctx, f, nil)
-	if err != nil {
+	path = cmp.Or(*out, path)
+	if err := in.Save(path, smaller.Input); err != nil {
 		return err
 	}
-	if *out == "" {
-		*out = s.path + ".min"
-	}
-	return s.write(smaller, *out, stdout)
-}
-
-// minimize is campaign.Minimize with its progress on standard error. An interrupt is no error.
-func (s *schedule) minimize(ctx context.Context, f *campaign.Failure, counts func(text string) bool) ([]byte, error) {
-	before := f.Text
-	smaller, err := campaign.Minimize(ctx, s.runner, f, s.desc, counts, func(size int) { s.target.Logf("%d left", size) })
-	if ctx.Err() != nil {
-		s.target.Logf("interrupted; the result is the smallest so far")
-		err = nil
-	}
-	if f.Fault == wire.Violated && campaign.Reworded(f.Key, before, f.Text) {
-		s.target.Logf("the message has changed from %q to %q", campaign.Message(f.Key, before), campaign.Message(f.Key, f.Text))
-	}
-	return smaller, err
-}
-
-// write writes the smaller schedule in the format of the one that was read.
-func (s *schedule) write(smaller []byte, path string, stdout io.Writer) error {
-	before, unit := campaign.Size(s.input, s.desc)
-	after, _ := campaign.Size(smaller, s.desc)
-	if string(smaller) == string(s.input) {
-		_, err := fmt.Fprintf(stdout, "%d %s: no smaller one found\n", before, unit)
-		return err
-	}
-	if err := s.save(smaller, path); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintf(stdout, "%d %s, %d before: %s\n", after, unit, before, near(path))
+	_, err = fmt.Fprintf(stdout, "%s, %d before: %s\n", size, before, near(path))
 	return err
 }
 
-// save writes another input in the format of the one that was read.
-func (s *schedule) save(input []byte, path string) error {
-	if s.goFile {
-		input = args.Signature(s.desc.Args).GoFile(input)
+// summary says how long a scenario is, and how reliably it fails.
+func summary(s *scenario.Scenario) string {
+	text := plural.Of(len(s.Steps), "step")
+	if s.Seeds > 0 {
+		text += fmt.Sprintf(" (fails with %d of %d other seeds)", s.Fails, s.Seeds)
 	}
-	return wholefile.Write(path, input, 0o644)
+	return text
 }

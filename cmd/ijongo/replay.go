@@ -1,95 +1,91 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
-	"strings"
-	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/repro/stored"
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	flags := flag.NewFlagSet("replay", flag.ContinueOnError)
+	arg, flags := newInputArg("replay")
+	arg.searchFlags()
 	n := flags.Int("n", 1, "run it `N` times and print how often it fails, and whether all runs are the same")
 	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
-	var v variant
-	v.flags(flags)
-	flags.BoolVar(&v.whole, "all", false, "print all of a long timeline (simulated clusters only)")
+	flags.BoolVar(&arg.Whole, "all", false, "print all of a long timeline (simulated clusters only)")
 	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
 	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
 	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
 	stop := stopFlags(flags)
-	timeout := timeoutFlag(flags)
-	file, err := oneFile(flags, argv, stdout)
-	if err != nil {
+	switch err := arg.parse(argv, stdout, stderr); {
+	case err != nil:
 		return err
-	}
-	if *n < 1 {
+	case *n < 1:
 		return fmt.Errorf("ijongo replay: -n %d (at least 1)", *n)
-	}
-	if *seeds < 0 {
+	case *seeds < 0:
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
-	}
-	if *diff && *rate {
+	case *diff && *rate:
 		return errors.New("ijongo replay: -diff and -rate (write one of them)")
+	case *diff && (*n > 1 || *seeds > 0):
+		logTo(stderr, "-diff makes two runs, whatever -n and -seeds say")
+	case *rate && *n > 1:
+		logTo(stderr, "-rate runs each seed once, whatever -n says (-seeds says how many)")
 	}
 	if err := checkStop(flags, stop); err != nil {
 		return err
 	}
-	s, err := openReplay(ctx, file, *run, v, *timeout, stderr)
+	in, err := openReplay(ctx, arg, *run, stderr)
 	if err != nil {
 		return err
 	}
-	defer s.runner.Fresh()
-	if stop.Machine != "" {
-		return s.debug(ctx, *stop, stdout)
+	defer in.Close()
+	switch {
+	case stop.Machine != "":
+		return replayDebug(ctx, in, *stop, stdout)
+	case *diff:
+		return replayDiff(ctx, in, stdout)
+	case *rate:
+		return replayRate(ctx, in, *seeds, stdout)
 	}
-	if *diff {
-		return s.diff(ctx, stdout)
+	r, err := in.Replay(ctx, *n, *seeds, !*quiet)
+	switch {
+	case err != nil:
+		return err
+	case r.Verdict == nil:
+		return printOutcome(stdout, in, r.Outcome, repeated(r.Repeated, *n))
+	case r.Diverged:
+		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
+			selfCommand("replay", "-diff", pathArg(in.Path))))
 	}
-	if *rate {
-		return s.rate(ctx, *seeds, stdout)
-	}
-	if s.written && *n == 1 {
-		return s.judge(ctx, *seeds, !*quiet, stdout)
-	}
-	o, err := campaign.Replay(ctx, s.runner, s.input, s.desc)
-	if err != nil {
+	if err := printVerdict(stdout, in, r.Verdict, r.Timeline); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
 		return err
 	}
-	if o.Fault == wire.OK && (s.written || *n == 1 && s.stored()) {
-		return s.judgeBytes(ctx, *seeds, len(v.aims)+len(v.with) > 0, !*quiet, stdout)
-	}
-	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
-		s.target.Logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
-	}
-	if *quiet {
-		o.Timeline = nil
-	}
-	if *n == 1 {
-		return s.print(o, "", stdout)
-	}
-	all, err := campaign.Repeat(ctx, s.runner, s.input, o.Key, *n, true)
-	if err != nil {
-		return err
-	}
-	if o.Fault == wire.OK && all.Hits > 0 {
-		o = all.First
-	}
-	return s.print(o, repeated(all, *n), stdout)
+	logTo(stderr, "that proves little: a byte input does not record its aims and machines "+
+		"(if it was found with -aim, give that; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
+		selfCommand("convert", pathArg(in.Path)))
+	return nil
 }
 
-// repeated says how often a run fails, and whether it always goes the same way.
-func repeated(all campaign.Repeated, n int) string {
+// openReplay opens the argument of replay: an input, or a package.
+func openReplay(ctx context.Context, arg *inputArg, run string, stderr io.Writer) (*stored.Input, error) {
+	switch name := arg.fs.Arg(0); {
+	case stored.IsPackage(arg.Source, name):
+		return stored.Open(ctx, stored.Package(name, run), arg.Options)
+	case run != "":
+		return nil, fmt.Errorf("ijongo replay: -run is for the directory of a package, and %s is none", name)
+	}
+	return arg.open(ctx, stderr)
+}
+
+// repeated says how often a run fails, and whether its timeline is always the same. all may be nil.
+func repeated(all *campaign.Repeated, n int) string {
+	if all == nil {
+		return ""
+	}
 	text := fmt.Sprintf("fails in %d of %d runs", all.Hits, n)
 	switch all.Timelines {
 	case 0:
@@ -101,46 +97,21 @@ func repeated(all campaign.Repeated, n int) string {
 	return text + "\n"
 }
 
-// print prints the timeline, the outcome and what else there is to say.
-func (s *schedule) print(o wire.Outcome, more string, stdout io.Writer) error {
-	var b bytes.Buffer
-	for _, line := range o.Timeline {
-		fmt.Fprintln(&b, line)
+// replayRate prints with how many other seeds a scenario fails as it expects.
+func replayRate(ctx context.Context, in *stored.Input, seeds int, stdout io.Writer) error {
+	if in.Scenario == nil {
+		return fmt.Errorf("ijongo replay: -rate is for a scenario, and %s is none (-n repeats any input)", in.Path)
 	}
-	if o.Fault == wire.OK {
-		fmt.Fprintf(&b, "ok: %s does not fail%s\n", s.target.Name, anyMore(s.failure))
-	} else {
-		fmt.Fprintf(&b, "--- FAIL: %s: %s\n%s\n", s.target.Name, quote.Line(o.Key), indent(o.Text))
-	}
-	b.WriteString(more)
-	if _, err := b.WriteTo(stdout); err != nil {
+	rate, err := in.SeedRate(ctx, seeds)
+	if err != nil {
 		return err
 	}
-	if o.Fault == wire.OK {
-		return nil
+	if rate.Hits > 0 {
+		return printFound(stdout, "fails %d of %d\n", rate.Hits, rate.Runs)
 	}
-	return errFound
-}
-
-func anyMore(failure bool) string {
-	if failure {
-		return " any more"
+	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
+	if err != nil {
+		return err
 	}
-	return ""
-}
-
-// timeoutFlag is the flag -timeout of commands that run inputs alone.
-func timeoutFlag(flags *flag.FlagSet) *time.Duration {
-	return flags.Duration("timeout", 0, "report a run that takes longer than `D` as a hang (default twice the limit of the campaign)")
-}
-
-// oneFile parses the flags of a command with one argument.
-func oneFile(flags *flag.FlagSet, argv []string, stdout io.Writer) (string, error) {
-	if err := parseFlags(flags, argv, "[flags] FILE", stdout); err != nil {
-		return "", err
-	}
-	if flags.NArg() != 1 {
-		return "", fmt.Errorf("ijongo %s: %d files (name one input of a campaign, or one file in testdata/fuzz)", flags.Name(), flags.NArg())
-	}
-	return flags.Arg(0), nil
+	return printVerdict(stdout, in, v, nil)
 }

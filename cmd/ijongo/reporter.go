@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
@@ -196,9 +197,13 @@ func (o *reporter) show(f *campaign.Failure) {
 		fmt.Fprintf(o.stdout, "    %s %s\n", label, state)
 	}
 	label := "power:"
-	for _, line := range losses(f.Records) {
-		fmt.Fprintf(o.stdout, "    %-9s %s\n", label, line)
+	losses, left := repro.Losses(f.Records)
+	for _, r := range losses {
+		fmt.Fprintf(o.stdout, "    %-9s %s\n", label, quote.Line(r.String()))
 		label = ""
+	}
+	if left > 0 {
+		fmt.Fprintf(o.stdout, "    %-9s (and %s on power cuts in the timeline)\n", label, plural.Of(left, "more line"))
 	}
 	fmt.Fprintf(o.stdout, "    file:     %s\n", near(file))
 	if f.GoFile != "" && o.plain(f) {

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/replay"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -116,7 +116,7 @@ func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome
 	}
 	r.runner.Fresh()
 	o, err = r.runner.Run(ctx, f.Input, false)
-	if err == nil && o.Fault == wire.OK && r.desc.Scenarios {
+	if err == nil && o.Fault == wire.OK && r.desc.IsCluster() {
 		return r.otherSeeds(ctx, f)
 	}
 	for n := 1; n < flakyReruns && (f.Flaky() || f.Unconfirmed) && err == nil && o.Fault == wire.OK; n++ {
@@ -130,18 +130,19 @@ func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome
 func (r *rerunner) otherSeeds(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
 	var s *scenario.Scenario
 	if f.Scenario == "" {
-		s, o, err = replay.Convert(ctx, r.runner, f.Input)
+		s, o, err = repro.Convert(ctx, r.runner, f.Input)
 	} else if s, err = scenario.Parse([]byte(f.Scenario)); err != nil {
 		err = notRun{fmt.Errorf("the scenario no longer applies: %w", err)}
 	}
 	if err != nil {
 		return o, err
 	}
-	v, err := replay.Judge(ctx, r.runner, s, replay.Enough(s))
+	stored := repro.Failure{Scenario: s}
+	v, err := repro.Judge(ctx, repro.Harness{Runner: r.runner, Description: r.desc}, stored, stored.Runs(repro.ReplayRule, r.desc))
 	if err != nil {
 		return o, err
 	}
-	if v.Result == replay.Inapplicable {
+	if v.Result == repro.Inapplicable {
 		return o, notRun{fmt.Errorf("the scenario no longer applies: %s", v.Why)}
 	}
 	return v.Outcome, nil

@@ -84,7 +84,8 @@ func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
 	case t.Scenario == nil:
 		return build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
 	}
-	if err := t.Scenario.annotate(&o, t.Dir); err != nil {
+	places, err := t.Scenario.annotate(&o, t.Dir)
+	if err != nil {
 		return nil, err
 	}
 	if len(o.More) == 0 { // the binary of the campaign may do
@@ -94,7 +95,7 @@ func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
 	}
 	b, err := build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
 	if err != nil {
-		return nil, t.Scenario.blame(err)
+		return nil, t.Scenario.blame(places, err)
 	}
 	return b, nil
 }

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -95,13 +94,13 @@ func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) 
 		return nil, f.Errorf(f.PosOf("test", name), "no fuzz function %q in %s (%swrite a line: test NAME, with one of %s)",
 			name, pkg.ImportPath, spell.Hint(name, pkg.Targets), strings.Join(pkg.Targets, ", "))
 	}
+	fn, info := Function{pkg, name}, defaults
+	info.Use(f.Scenario, pkg.Dir)
 	if s.Bundle == nil { // a bundle has no source, and compares the settings with its own
-		if err := f.checkFiles(pkg.Dir); err != nil {
+		if err := f.checkFiles(&info, pkg.Dir); err != nil {
 			return nil, err
 		}
 	}
-	fn, info := Function{pkg, name}, defaults
-	info.Use(f.Scenario, pkg.Dir)
 	t, err := s.open(ctx, fn, s.DefaultDir(fn)+scenarioSuffix+versionSuffix(info.With), info)
 	if err != nil {
 		return nil, err
@@ -112,24 +111,19 @@ func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) 
 }
 
 // checkFiles returns an error unless the sidecars and the patch that the scenario names are
-// regular files. A pipe would keep the build waiting.
-func (f *Scenario) checkFiles(pkgDir string) error {
-	check := func(key, name string) error {
-		path := filepath.FromSlash(name)
-		if !filepath.IsAbs(path) {
-			path = filepath.Join(pkgDir, path)
-		}
-		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-			return f.Errorf(f.PosOf(key, name), "%s %q: no such regular file (write a path relative to the package, %s)", key, name, quote.ShortPath(pkgDir))
-		}
-		return nil
-	}
+// regular files. info has their absolute paths. A pipe would keep the build waiting.
+func (f *Scenario) checkFiles(info *campaign.Info, pkgDir string) error {
 	var errs []error
-	for _, name := range f.Build.Annotations {
-		errs = append(errs, check("annotations", name))
+	check := func(key, name, path string) {
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+			errs = append(errs, f.Errorf(f.PosOf(key, name), "%s %q: no such regular file (write a path relative to the package, %s)", key, name, quote.ShortPath(pkgDir)))
+		}
+	}
+	for i, name := range f.Build.Annotations {
+		check("annotations", name, info.Annotations[i])
 	}
 	if revision.IsPatch(f.Build.Changed) {
-		errs = append(errs, check("changed", f.Build.Changed))
+		check("changed", f.Build.Changed, info.Changed)
 	}
 	return errors.Join(errs...)
 }
@@ -144,47 +138,53 @@ func (f *Scenario) places() (list []scenario.State) {
 	return list
 }
 
-// annotate writes a sidecar into dir with an annotation for each of the places, and adds it to o.
-func (f *Scenario) annotate(o *build.Options, dir string) error {
-	places := f.places()
-	if len(places) == 0 {
-		return nil
-	}
-	var b strings.Builder
-	b.WriteString("ijon 1\n")
-	for _, s := range places { // two lines each: see blame
+// A placeFile is a sidecar with an annotation for each place that a scenario waits for.
+type placeFile struct {
+	path   string
+	origin map[int]scenario.Pos // in the scenario, of each line
+}
+
+// annotate writes the sidecar of the places into dir, if there are any, and adds it to o.
+func (f *Scenario) annotate(o *build.Options, dir string) (p placeFile, err error) {
+	p.origin = make(map[int]scenario.Pos)
+	lines := []string{"ijon 1"}
+	for _, s := range f.places() {
 		path, function, ok := annot.SplitFunc(s.Name)
 		if !ok || !token.IsIdentifier(s.Place()) || strings.ContainsAny(s.Value, "`\n") { // all of it becomes text of a sidecar
-			return f.Errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
+			return p, f.Errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
 		}
 		where := "at " + function + " entry"
 		if s.Value != "" {
 			where = "after `" + s.Value + "` in " + function
 		}
-		fmt.Fprintf(&b, "package %s\n%s : cover %s ; observe\n", path, where, s.Place())
+		for _, line := range []string{"package " + path, where + " : cover " + s.Place() + " ; observe"} {
+			lines = append(lines, line)
+			p.origin[len(lines)] = s.Pos
+		}
 		o.Packages = append(o.Packages, path)
 	}
-	name := filepath.Join(dir, fmt.Sprintf("%s%.4x.ijon", placesPrefix, sha256.Sum256([]byte(b.String()))))
-	o.More = append(o.More, name)
-	if _, err := os.Stat(name); err == nil { // a new time would mean a new build
-		return nil
+	if len(p.origin) == 0 {
+		return p, nil
+	}
+	text := []byte(strings.Join(lines, "\n") + "\n")
+	p.path = filepath.Join(dir, fmt.Sprintf("scenario-places-%.4x.ijon", sha256.Sum256(text)))
+	o.More = append(o.More, p.path)
+	if _, err := os.Stat(p.path); err == nil { // a new time would mean a new build
+		return p, nil
 	}
 	if err := results.Make(dir); err != nil {
-		return err
+		return p, err
 	}
-	return wholefile.Write(name, []byte(b.String()), 0o644)
+	return p, wholefile.Write(p.path, text, 0o644)
 }
 
-const placesPrefix = "scenario-places-"
-
-var inPlaces = regexp.MustCompile(placesPrefix + `[0-9a-f]+\.ijon:([0-9]+):[0-9]+: (.*)`)
-
-// blame moves an error in the sidecar of annotate to the scenario.
-func (f *Scenario) blame(err error) error {
-	m := inPlaces.FindStringSubmatch(err.Error())
-	if m == nil {
-		return err
+// blame moves an error in the sidecar of the places to the scenario.
+func (f *Scenario) blame(p placeFile, err error) error {
+	list, _ := errors.AsType[annot.Errors](err)
+	for _, e := range list {
+		if p.path != "" && e.Pos.Filename == p.path && !e.Warning {
+			return f.Errorf(p.origin[e.Pos.Line], "%s: %s", Inapplicable, e.Text())
+		}
 	}
-	line, _ := strconv.Atoi(m[1]) // digits
-	return f.Errorf(f.places()[max(line-2, 0)/2].Pos, "%s: %s", Inapplicable, m[2])
+	return err
 }

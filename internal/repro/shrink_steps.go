@@ -1,9 +1,9 @@
-package replay
+package repro
 
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -20,39 +20,17 @@ const (
 	firstSpareSeed = 1 << 16 // beyond those of a verdict or a rate
 )
 
-// Convert returns the scenario of an input, and the outcome of its run. If that fails, the
-// scenario expects the same.
-func Convert(ctx context.Context, p Player, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	o, err := p.Census(ctx, input)
-	if err != nil {
-		return nil, o, err
-	}
-	if o.Played == nil || o.Played.Scenario == "" {
-		return nil, o, fmt.Errorf("the run did not end in order: %s", o.Key)
-	}
-	s, err := scenario.Parse([]byte(o.Played.Scenario))
-	if err != nil {
-		return nil, o, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
-	}
-	for o, err = range p.Each(ctx, withSeeds(s, []uint64{s.Seed}), false) { // a census may be another run
-	}
-	if err == nil && o.Fault != wire.OK && o.Played != nil {
-		s.Expect, s.Run = o.Key, o.Played.Hash
-	}
-	return s, o, err
-}
-
-// Shrink returns a scenario that fails as s does with its seed, has no step that it does not
+// shrinkSteps returns a scenario that fails as s does with its seed, has no step that it does not
 // need, and waits for states instead of instants. When ctx ends, it returns its error and the
 // best so far.
 //
 // A long scenario is first reduced to the steps without which it does not fail at all. After that
 // a change is kept only if the result fails with at least as many seeds. Candidates continue from
 // snapshots, and end soon after the time of the failure; the result is checked from its start.
-func Shrink(ctx context.Context, p Brancher, s *scenario.Scenario, same func(wire.Outcome) bool) (*scenario.Scenario, error) {
-	k := &shrinker{ctx: ctx, player: p, same: same, left: budget}
+func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(wire.Outcome) bool) (witness, error) {
+	k := &shrinker{ctx: ctx, runner: r, same: same, left: budget}
 	if !k.begin(s.Clone()) {
-		return s, k.err
+		return witness{Scenario: s}, k.err
 	}
 	k.bound()
 	reduced := k.last()-k.first() > fewSteps
@@ -67,35 +45,32 @@ func Shrink(ctx context.Context, p Brancher, s *scenario.Scenario, same func(wir
 	}
 	k.trigger()
 	k.simplify(s)
-	if k.err != nil {
-		return k.best.Scenario, k.err
-	}
-	if !k.begin(k.best.Scenario) && k.err == nil { // a branch has differed from its replay
+	if !k.begin(k.best.Scenario) { // a branch has differed from its replay
 		k.begin(s.Clone())
 	}
 	if k.err != nil {
-		return k.best.Scenario, k.err
+		return k.best, k.err
 	}
-	fails, err := Rate(ctx, p, k.best.Scenario, rateSeeds, same)
+	rate, err := SeedRate(ctx, r, k.best.Scenario, rateSeeds, same)
 	if err == nil {
-		k.best.Fails, k.best.Seeds = fails, rateSeeds
+		k.best.Fails, k.best.Seeds = rate.Hits, rate.Runs
 	}
-	return k.best.Scenario, err
+	return k.best, err
 }
 
 // A shrinker has the best scenario so far.
 type shrinker struct {
 	ctx    context.Context
-	player Brancher
+	runner Runner
 	same   func(wire.Outcome) bool
 	best   witness
 	cut    bool // its last step is a horizon: the failure comes before, and runs end there
 	err    error
 
-	seeds    []uint64
-	score    int  // of seeds with which the best fails
-	left     int  // of the budget
-	insisted bool // in vain
+	seeds       []uint64
+	score       int  // of seeds with which the best fails
+	left        int  // of the budget
+	sparesSpent bool // none of the spare seeds has failed
 }
 
 func (k *shrinker) fails(o wire.Outcome) bool {
@@ -103,17 +78,20 @@ func (k *shrinker) fails(o wire.Outcome) bool {
 }
 
 // begin makes s the best if it fails in a run from its start.
-func (k *shrinker) begin(s *scenario.Scenario) (fails bool) {
-	for o, err := range k.player.Each(k.ctx, withSeeds(s, []uint64{s.Seed}), false) {
-		if k.err = err; err == nil && o.Played != nil && k.same(o) {
-			k.best, fails = witnessOf(s, o), true
-		}
+func (k *shrinker) begin(s *scenario.Scenario) bool {
+	if k.err != nil {
+		return false
 	}
-	return fails
+	o, err := k.runner.Run(k.ctx, s.Format(), false)
+	if k.err = err; err != nil || o.Played == nil || !k.same(o) {
+		return false
+	}
+	k.best = witnessOf(s, o)
+	return true
 }
 
-// leastPatience is how long a candidate waits at least, for a trigger and for the failure.
-const leastPatience = 500 * time.Millisecond
+// leastWait is how long a candidate waits at least, for a trigger and for the failure.
+const leastWait = 500 * time.Millisecond
 
 // bound keeps candidates from playing what does not matter. It drops the steps after the failure,
 // and shortens the wait for a trigger that does not come. Unless the failure needs the recovery,
@@ -124,11 +102,11 @@ func (k *shrinker) bound() {
 	for i := range reached {
 		longest = max(longest, w.span(i, i+1))
 	}
-	c, timeout := w.Clone(), max(3*round(longest), 10*leastPatience)
+	c, timeout := w.Clone(), max(3*round(longest), 10*leastWait)
 	c.Timeout = min(timeout, cmp.Or(w.Timeout, scenario.DefaultTimeout))
 	after := w.length - w.before(reached)
 	ended := c.Clone()
-	ended.Steps = append(ended.Steps[:reached], scenario.Step{At: round(after + min(after, 2*time.Second) + leastPatience), Relative: true, Seed: scenario.DefaultSeed(reached)})
+	ended.Steps = append(ended.Steps[:reached], scenario.Step{At: round(after + min(after, 2*time.Second) + leastWait), Relative: true, Seed: scenario.DefaultSeed(reached)})
 	if k.cut = reached < scenario.MaxSteps && k.once(ended, true); k.cut {
 		return
 	}
@@ -139,17 +117,20 @@ func (k *shrinker) bound() {
 }
 
 // once makes c the best if it fails with its own seed.
-func (k *shrinker) once(c *scenario.Scenario, cut bool) (fails bool) {
-	if k.err != nil {
-		return false
+func (k *shrinker) once(c *scenario.Scenario, cut bool) bool {
+	o, ok := k.branch(c, wire.Shortcut{Shared: len(c.Steps) - 1, Cut: cut})
+	if ok = ok && k.fails(o); ok {
+		k.best = witnessOf(c, o)
 	}
-	trial := Trial{Input: c.Format(), Shortcut: wire.Shortcut{Shared: len(c.Steps) - 1, Cut: cut}}
-	for o, err := range k.player.Branches(k.ctx, slices.Values([]Trial{trial})) {
-		if k.err = err; err == nil && k.fails(o) {
-			k.best, fails = witnessOf(c, o), true
-		}
+	return ok
+}
+
+// branch runs s with its own seed. It reports false if there was no run, or that has not ended in order.
+func (k *shrinker) branch(s *scenario.Scenario, from wire.Shortcut) (o wire.Outcome, ok bool) {
+	if k.err == nil {
+		o, k.err = k.runner.Branch(k.ctx, s.Format(), from)
 	}
-	return fails
+	return o, k.err == nil && o.Played != nil
 }
 
 // try makes c the best if it fails with as many seeds, and reports whether it does.
@@ -161,7 +142,7 @@ func (k *shrinker) tryFor(c *scenario.Scenario, least int) bool {
 	}
 	var first witness
 	score, runs := 0, 0
-	for o, err := range k.player.Branches(k.ctx, k.trials(c, k.seeds, min(common(c, k.best.Scenario)+1, k.last()))) {
+	for o, err := range k.trials(c, k.seeds, min(common(c, k.best.Scenario)+1, k.last())) {
 		if k.err = err; err != nil {
 			return false
 		}
@@ -180,13 +161,12 @@ func (k *shrinker) tryFor(c *scenario.Scenario, least int) bool {
 	return true
 }
 
-// trials returns the runs of c with some seeds. Each seed stays with one process.
-func (k *shrinker) trials(c *scenario.Scenario, seeds []uint64, shared int) func(func(Trial) bool) {
-	shortcut := wire.Shortcut{Shared: shared, Cut: k.cut}
-	return func(yield func(Trial) bool) {
-		for i := 0; i < len(seeds) && yield(Trial{WithSeed(c, seeds[i]), shortcut, i}); i++ {
+// trials runs c with some seeds. Each seed stays with one process.
+func (k *shrinker) trials(c *scenario.Scenario, seeds []uint64, shared int) iter.Seq2[wire.Outcome, error] {
+	return k.runner.Branches(k.ctx, func(yield func([]byte, wire.Shortcut) bool) {
+		for i := 0; i < len(seeds) && yield(withSeed(c, seeds[i]), wire.Shortcut{Shared: shared, Cut: k.cut}); i++ {
 		}
-	}
+	})
 }
 
 // dropIdle leaves out all steps that do nothing in the failing run.
@@ -194,7 +174,7 @@ func (k *shrinker) dropIdle() {
 	if !slices.ContainsFunc(k.best.Steps[k.first():max(k.first(), k.last())], func(s scenario.Step) bool { return isWait(s) || s.When.Window() }) {
 		return
 	}
-	c := k.census()
+	c := k.visits()
 	if c == nil {
 		return
 	}
@@ -207,7 +187,7 @@ func (k *shrinker) dropIdle() {
 		}
 	}
 	if len(idle.Steps) < len(k.best.Steps) {
-		k.insist(idle)
+		k.trySpares(idle)
 	}
 }
 
@@ -220,24 +200,24 @@ func (k *shrinker) dropEach() {
 	}
 }
 
-// insist is try, with more seeds for a failure that is rare among them. That is lost with any
+// trySpares is try, with more seeds for a failure that is rare among them. That is lost with any
 // change, even that of a step which only waits.
-func (k *shrinker) insist(c *scenario.Scenario) bool {
+func (k *shrinker) trySpares(c *scenario.Scenario) bool {
 	if k.try(c) {
 		return true
 	}
-	if k.err != nil || k.score > 1 || k.insisted {
+	if k.err != nil || k.score > 1 || k.sparesSpent {
 		return false
 	}
-	k.insisted = true
+	k.sparesSpent = true
 	seeds, runs := otherSeeds(c.Seed, firstSpareSeed, spareSeeds), 0
-	for o, err := range k.player.Branches(k.ctx, k.trials(c, seeds, 0)) {
+	for o, err := range k.trials(c, seeds, 0) {
 		if k.err = err; err != nil {
 			return false
 		}
 		if k.left--; k.fails(o) {
 			c.Seed, k.seeds[0] = seeds[runs], seeds[runs]
-			k.best, k.insisted = witnessOf(c, o), false
+			k.best, k.sparesSpent = witnessOf(c, o), false
 			return true
 		}
 		runs++
@@ -247,14 +227,14 @@ func (k *shrinker) insist(c *scenario.Scenario) bool {
 
 // trigger replaces the instant or window of each step by the best of a few triggers.
 func (k *shrinker) trigger() {
-	var c *census
+	var c *visitLog
 	for i := 0; i < len(k.best.Steps) && k.left > 0; i++ {
 		step := k.best.Steps[i]
 		if triggered(step) || step.Verb == scenario.Wait || step.Verb == scenario.Join {
 			continue
 		}
 		if c == nil {
-			if c = k.census(); c == nil {
+			if c = k.visits(); c == nil {
 				return
 			}
 		}
@@ -302,7 +282,7 @@ func (k *shrinker) simplify(original *scenario.Scenario) {
 		defer func() { tried[text] = true }()
 		return !tried[text]
 	}
-	if fresh(all) && k.insist(all) {
+	if fresh(all) && k.trySpares(all) {
 		return
 	}
 	for _, change := range changes {
@@ -333,27 +313,14 @@ func withDefaults(c *scenario.Scenario) *scenario.Scenario {
 	return c
 }
 
-// Rate returns with how many of n seeds a scenario fails. Shrink compares by none of them.
-func Rate(ctx context.Context, p Player, s *scenario.Scenario, n int, same func(wire.Outcome) bool) (fails int, err error) {
-	for o, err := range p.Each(ctx, withSeeds(s, otherSeeds(s.Seed, trialSeeds+1, n)), false) {
-		if err != nil {
-			return 0, err
-		}
-		if same(o) {
-			fails++
-		}
-	}
-	return fails, nil
-}
-
-// census returns what the best scenario's failing run visits, or nil.
-func (k *shrinker) census() *census {
+// visits returns what the best scenario's failing run visits, or nil.
+func (k *shrinker) visits() *visitLog {
 	if k.err != nil {
 		return nil
 	}
 	var o wire.Outcome
-	if o, k.err = k.player.Census(k.ctx, k.best.Format()); k.err != nil || o.Played == nil {
+	if o, k.err = k.runner.Census(k.ctx, k.best.Format()); k.err != nil || o.Played == nil {
 		return nil
 	}
-	return newCensus(o.Played)
+	return newVisitLog(o.Played)
 }

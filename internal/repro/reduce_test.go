@@ -1,4 +1,4 @@
-package replay
+package repro
 
 import (
 	"fmt"
@@ -15,7 +15,7 @@ import (
 
 // A history is what the steps of a modelled run have done so far.
 type history struct {
-	struck []string // the names of the triggers at which a machine was killed
+	killed []string // the names of the triggers at which a machine was killed
 	now    time.Duration
 	luck   uint64 // follows from the seeds of the run and of all steps
 }
@@ -23,7 +23,7 @@ type history struct {
 // stepwise returns a model in which a trigger comes after 100 ms, unless comes says no. The run
 // fails 50 ms after the first step for which fails says so.
 func stepwise(comes func(h *history, name string) bool, fails func(h *history) bool) *model {
-	return &model{census: func(*scenario.Scenario) []wire.Record { return nil }, run: func(s *scenario.Scenario) wire.Outcome {
+	return &model{visits: func(*scenario.Scenario) []wire.Record { return nil }, run: func(s *scenario.Scenario) wire.Outcome {
 		h, o := &history{luck: s.Seed}, outcome("")
 		var acted []time.Duration
 		for i, step := range s.Steps {
@@ -52,7 +52,7 @@ func (h *history) take(s scenario.Step) {
 		h.now = max(h.now, s.At)
 	}
 	if s.When != nil && s.Verb == scenario.Kill {
-		h.struck = append(h.struck, s.When.Name)
+		h.killed = append(h.killed, s.When.Name)
 	}
 	sum := fnv.New64()
 	fmt.Fprint(sum, h.luck, s, s.Seed)
@@ -84,10 +84,7 @@ func shrunk(t *testing.T, m *model, s *scenario.Scenario, mostRuns int) *scenari
 	for m.run(s).Fault == wire.OK {
 		s.Seed++
 	}
-	got, err := Shrink(t.Context(), m, s, func(o wire.Outcome) bool { return o.FailsWith("lost") })
-	if err != nil {
-		t.Fatal(err)
-	}
+	got := m.shrink(t, s)
 	if m.run(got).Fault == wire.OK || m.runs > mostRuns {
 		t.Errorf("after %d runs, of at most %d, this must fail:\n%s", m.runs, mostRuns, got.Format())
 	}
@@ -102,9 +99,9 @@ func TestShrinkKeepsAChain(t *testing.T) {
 	}
 	m := stepwise(
 		func(h *history, name string) bool {
-			return name == "tick" || name == fmt.Sprint("stage", len(h.struck))
+			return name == "tick" || name == fmt.Sprint("stage", len(h.killed))
 		},
-		func(h *history) bool { return len(h.struck) == len(chain) },
+		func(h *history) bool { return len(h.killed) == len(chain) },
 	)
 	got := shrunk(t, m, padded(150, chain...), 400)
 	if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != rateSeeds {
@@ -113,7 +110,7 @@ func TestShrinkKeepsAChain(t *testing.T) {
 }
 
 func TestShrinkRetriesARace(t *testing.T) {
-	m := stepwise(always, func(h *history) bool { return slices.Equal(h.struck, []string{"vote", "commit"}) && h.luck%8 == 0 })
+	m := stepwise(always, func(h *history) bool { return slices.Equal(h.killed, []string{"vote", "commit"}) && h.luck%8 == 0 })
 	got := shrunk(t, m, padded(80, "when vote: kill it for 1s", "when commit: kill it for 1s"), 1000)
 	if len(got.Steps) > 4 {
 		t.Errorf("got\n%s", got.Format())
@@ -121,7 +118,7 @@ func TestShrinkRetriesARace(t *testing.T) {
 }
 
 func TestShrinkMergesTheWaitsForLoad(t *testing.T) {
-	m := stepwise(always, func(h *history) bool { return len(h.struck) > 0 && h.now > 12*time.Second })
+	m := stepwise(always, func(h *history) bool { return len(h.killed) > 0 && h.now > 12*time.Second })
 	got := shrunk(t, m, padded(100, "when compact: kill it for 1s"), 300)
 	if len(got.Steps) > 3 || got.Fails != rateSeeds {
 		t.Errorf("got\n%s", got.Format())

@@ -1,4 +1,4 @@
-package replay
+package repro
 
 import (
 	"slices"
@@ -11,9 +11,9 @@ import (
 type pace int
 
 const (
-	natural pace = iota // later steps keep their times, and a trigger is awaited sooner
-	hurried             // all later steps come sooner
-	patient             // a trigger is awaited no sooner: the failure may need the load until then
+	keepTimes pace = iota // later steps keep their times, and a trigger is awaited sooner
+	closeGap              // all later steps come sooner
+	keepGap               // a trigger is awaited no sooner: the failure may need the load until then
 )
 
 // isWait reports whether a step only lets time pass.
@@ -38,12 +38,12 @@ func (w witness) remove(p pace, gone func(i int) bool) *scenario.Scenario {
 			continue
 		}
 		switch {
-		case p == hurried:
+		case p == closeGap:
 			saved += gap
 			step = sooner(step, saved)
 		case step.Relative:
 			step.At = round(step.At + gap)
-		case p == patient && triggered(step) && gap > 0:
+		case p == keepGap && triggered(step) && gap > 0:
 			c.Steps = waitFor(c.Steps, gap)
 		}
 		c.Steps, gap = append(c.Steps, step), 0

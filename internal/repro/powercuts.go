@@ -1,18 +1,15 @@
-package main
+package repro
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // What the report of a failure shows of its power cuts.
 const (
-	shownCuts     = 2
-	linesOfOneCut = 4
+	shownCuts       = 2
+	recordsOfOneCut = 4
 )
 
 // A powerCut is the Disk records of one machine at one instant.
@@ -37,10 +34,10 @@ func powerCuts(timeline []wire.Record) (cuts []powerCut) {
 	return cuts
 }
 
-// losses returns a few lines of a timeline on its last power cuts: the operation before each, and
-// what it lost. Cuts that lost something take precedence.
-func losses(timeline []wire.Record) (lines []string) {
-	cuts, left := powerCuts(timeline), 0
+// Losses returns a few records of a timeline on its last power cuts: the operation before each, and
+// what it lost. Cuts that lost something take precedence. left counts the other records on power cuts.
+func Losses(timeline []wire.Record) (shown []wire.Record, left int) {
+	cuts := powerCuts(timeline)
 	for _, c := range cuts {
 		left += len(c)
 	}
@@ -48,12 +45,7 @@ func losses(timeline []wire.Record) (lines []string) {
 		cuts = harmful
 	}
 	for _, c := range cuts[max(0, len(cuts)-shownCuts):] {
-		for _, r := range c[:min(len(c), linesOfOneCut)] {
-			lines = append(lines, quote.Line(r.String()))
-		}
+		shown = append(shown, c[:min(len(c), recordsOfOneCut)]...)
 	}
-	if left -= len(lines); left > 0 {
-		lines = append(lines, fmt.Sprintf("(and %s on power cuts in the timeline)", plural.Of(left, "more line")))
-	}
-	return lines
+	return shown, left - len(shown)
 }

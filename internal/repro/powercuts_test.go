@@ -1,6 +1,7 @@
-package main
+package repro
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -31,10 +32,18 @@ func TestLosses(t *testing.T) {
 		{
 			"the last ones that lose something",
 			slices.Concat(disk(1, "a", "lost"), disk(2, "a", "torn"), disk(3, "b", "last", "lost", "lost", "lost", "lost"), disk(4, "a", "last")),
-			"2.000000 a| torn\n3.000000 b| last\n" + strings.Repeat("3.000000 b| lost\n", 3) + "(and 3 more lines on power cuts in the timeline)",
+			"2.000000 a| torn\n3.000000 b| last\n" + strings.Repeat("3.000000 b| lost\n", 3) + "and 3",
 		},
 	} {
-		if got := strings.Join(losses(c.timeline), "\n"); got != c.want {
+		var lines []string
+		shown, left := Losses(c.timeline)
+		for _, r := range shown {
+			lines = append(lines, r.String())
+		}
+		if left > 0 {
+			lines = append(lines, fmt.Sprint("and ", left))
+		}
+		if got := strings.Join(lines, "\n"); got != c.want {
 			t.Errorf("%s: got\n%s\nwant\n%s", c.name, got, c.want)
 		}
 	}

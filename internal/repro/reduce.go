@@ -1,7 +1,6 @@
-package replay
+package repro
 
 import (
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -94,14 +93,14 @@ func (r *reducer) calibrate() {
 
 func (r *reducer) reseeded(s *scenario.Scenario, from int) *scenario.Scenario {
 	r.salt++
-	return Reseeded(s, from, r.salt)
+	return reseeded(s, from, r.salt)
 }
 
 // keepEnd tries the last few steps alone. What has led a search to a state is often not needed
 // to get there.
 func (r *reducer) keepEnd() {
 	for n := 1; r.first()+2*n < r.last(); n *= 2 {
-		if first, end := r.first(), r.last()-n; r.try(r.best.remove(hurried, func(i int) bool { return first <= i && i < end })) {
+		if first, end := r.first(), r.last()-n; r.try(r.best.remove(closeGap, func(i int) bool { return first <= i && i < end })) {
 			return
 		}
 	}
@@ -116,16 +115,16 @@ func (r *reducer) removeKinds() {
 		func(s scenario.Step) bool { return !triggered(s) },
 	} {
 		w, first, last := r.best, r.first(), r.last()
-		r.try(w.remove(natural, func(i int) bool { return first <= i && i < last && kind(w.Steps[i]) }))
+		r.try(w.remove(keepTimes, func(i int) bool { return first <= i && i < last && kind(w.Steps[i]) }))
 	}
 }
 
 // removeRange tries to do without the steps from i until j. If they took much of the run, it
 // tries first to do without that time as well.
 func (r *reducer) removeRange(i, j int) {
-	w, paces := r.best, []pace{natural}
+	w, paces := r.best, []pace{keepTimes}
 	if 8*w.span(i, j) > w.length {
-		paces = []pace{hurried, patient}
+		paces = []pace{closeGap, keepGap}
 	}
 	tried := ""
 	for _, p := range paces {
@@ -176,10 +175,7 @@ func (r *reducer) play(s *scenario.Scenario, from, tail int) (o wire.Outcome, ok
 	if r.retries == 0 {
 		tail = from
 	}
-	trial := Trial{Input: s.Format(), Shortcut: wire.Shortcut{Shared: tail + 1, Cut: r.cut}}
-	for o, r.err = range r.player.Branches(r.ctx, slices.Values([]Trial{trial})) {
-	}
-	if r.err != nil || o.Played == nil {
+	if o, ok = r.branch(s, wire.Shortcut{Shared: tail + 1, Cut: r.cut}); !ok {
 		r.left -= r.best.length
 		return o, false
 	}

@@ -1,0 +1,85 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+func (r *Runner) harness(d *wire.Description) repro.Harness {
+	return repro.Harness{Runner: r, Description: d}
+}
+
+// Replay runs input for its outcome and its timeline. If the process dies, the timeline is that of
+// the longest prefix of the schedule that the target survives.
+func Replay(ctx context.Context, r *Runner, input []byte, d *wire.Description) (wire.Outcome, error) {
+	return r.harness(d).Trace(ctx, input)
+}
+
+// Minimize looks for a smaller input that fails as f does ([Failure.Same]), and with a text that
+// counts, unless counts is nil. It sets the text of f to that of the result. If the failure is
+// flaky, each candidate runs several times, so many that an equally flaky candidate is missed once
+// in twenty times. It reports each smaller size to shrunk. When ctx ends, Minimize returns its
+// error and the smallest input so far.
+func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, counts func(text string) bool, shrunk func(size int)) ([]byte, error) {
+	if !f.Shrinks() {
+		return f.Input, nil
+	}
+	quick := NewRunner(r.target, r.Timeout)
+	quick.target.Env, quick.Note = append(slices.Clone(r.target.Env), abi.EnvRecovery+"=4s"), r.note
+	defer quick.Fresh()
+	goal := repro.Goal{Same: f.counting(counts), Fault: f.Fault, Tries: f.tries(), Progress: shrunk, Quick: quick}
+	smaller, err := repro.Shrink(ctx, r.harness(d), f.Input, goal)
+	f.Text = cmp.Or(smaller.Text, f.Text)
+	return smaller.Input, err
+}
+
+// counting is Same for those failures whose text counts. What is sought may be one of several
+// that are alike.
+func (f *Failure) counting(counts func(text string) bool) func(wire.Outcome) bool {
+	same := f.Same()
+	return func(o wire.Outcome) bool { return same(o) && (counts == nil || counts(o.Text)) }
+}
+
+func (f *Failure) tries() int { return repro.Rate{Hits: f.Hits, Runs: f.Runs}.Tries() }
+
+// Others is how many other inputs are worth their time to judge one.
+func Others(d *wire.Description) int { return repro.Others(d) }
+
+// Around runs n inputs that are like one. Those of a scenario differ in their seeds.
+func Around(ctx context.Context, r *Runner, input []byte, d *wire.Description, n int) iter.Seq2[wire.Outcome, error] {
+	return r.harness(d).Similar(ctx, input, n)
+}
+
+// Random runs n random inputs, of the lengths that a search tries.
+func Random(ctx context.Context, r *Runner, d *wire.Description, n int) iter.Seq2[wire.Outcome, error] {
+	return r.harness(d).Random(ctx, n)
+}
+
+// Chances says how likely a failure has become after each event of its schedule, or step of its
+// scenario: how many of runs random continuations fail with the same key. The first number is
+// that before the first event. An event between two with about the same number has that of
+// the earlier one.
+func Chances(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string, runs int) ([]int, error) {
+	return r.harness(d).Chances(ctx, input, key, runs)
+}
+
+// Spare counts the events of a failing schedule without which it fails all the same, each of
+// them left out alone.
+func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string) (spare int, err error) {
+	return r.harness(d).Spare(ctx, input, key)
+}
+
+// A Neighborhood is how many of the inputs like a failing one fail in the same way.
+type Neighborhood struct{ Hits, Runs int }
+
+// Least is the share of failing inputs that there is at least, with a confidence of 95 %.
+func (n Neighborhood) Least() float64 { return repro.Rate(n).Least() }
+
+// Enough is how many inputs have to pass to miss a failure that is still there once in 1,000 times.
+func (n Neighborhood) Enough() int { return repro.Enough(n.Least(), repro.ConfirmRule.Miss) }

@@ -1,0 +1,67 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/repro/stored"
+)
+
+// An inputArg is the argument of a command that runs one stored input, with its flags.
+type inputArg struct {
+	stored.Options
+	fs      *flag.FlagSet
+	timeout *time.Duration
+}
+
+func newInputArg(command string) (*inputArg, *flag.FlagSet) {
+	fs := flag.NewFlagSet(command, flag.ContinueOnError)
+	return &inputArg{stored.Options{Command: command}, fs, timeoutFlag(fs)}, fs
+}
+
+// timeoutFlag is the flag -timeout of commands that run inputs alone.
+func timeoutFlag(fs *flag.FlagSet) *time.Duration {
+	return fs.Duration("timeout", 0, "report a run that takes longer than `D` as a hang (default twice the limit of the campaign)")
+}
+
+// searchFlags are those of the search that has found the input, for one that has left its campaign.
+func (a *inputArg) searchFlags() {
+	withFlag(a.fs, (*list)(&a.With))
+	aimFlag(a.fs, (*list)(&a.Aims))
+	knownFlag(a.fs, &a.Known)
+}
+
+func (a *inputArg) parse(argv []string, stdout, stderr io.Writer) (err error) {
+	if err := parseFlags(a.fs, argv, "[flags] FILE", stdout); err != nil {
+		return err
+	}
+	if a.fs.NArg() != 1 {
+		return fmt.Errorf("ijongo %s: %d files (name one input of a campaign, or one file in testdata/fuzz)", a.Command, a.fs.NArg())
+	}
+	a.Timeout = *a.timeout
+	a.Source, err = ownSource(stderr)
+	return err
+}
+
+// read reads the input, which may be in a store.
+func (a *inputArg) read(ctx context.Context, stderr io.Writer) (f stored.File, err error) {
+	name, err := localFailure(ctx, a.fs.Arg(0), stderr)
+	if err == nil {
+		f, err = stored.Read(name)
+	}
+	if err != nil {
+		return f, fmt.Errorf("ijongo %s: %w", a.Command, err)
+	}
+	return f, nil
+}
+
+func (a *inputArg) open(ctx context.Context, stderr io.Writer) (*stored.Input, error) {
+	f, err := a.read(ctx, stderr)
+	if err != nil {
+		return nil, err
+	}
+	return stored.Open(ctx, f, a.Options)
+}

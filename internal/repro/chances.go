@@ -1,0 +1,106 @@
+package repro
+
+import (
+	"context"
+	"iter"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Chances returns, for each prefix of a failing input, how many of so many random continuations
+// fail with key. It bisects, and takes the number for constant between prefixes where it is about
+// the same. The continuations of a scenario differ in the seeds of its later steps.
+func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) ([]int, error) {
+	c := &chances{Harness: h, input: input, scenario: ScenarioOf(input, h.Description), key: key, runs: runs}
+	last := h.events(input)
+	if c.scenario != nil {
+		last = len(c.scenario.Steps)
+	}
+	c.of = make([]int, last+1)
+	for _, n := range []int{0, last} {
+		if err := c.measure(ctx, n); err != nil {
+			return nil, err
+		}
+	}
+	return c.of, c.between(ctx, 0, last)
+}
+
+type chances struct {
+	Harness
+	input    []byte
+	scenario *scenario.Scenario // if the input is one
+	key      string
+	runs     int
+	of       []int
+}
+
+// between fills in what is between two prefixes that have been measured.
+func (c *chances) between(ctx context.Context, from, to int) error {
+	if diff := c.of[to] - c.of[from]; to-from < 2 || 10*max(diff, -diff) <= c.runs {
+		for n := from + 1; n < to; n++ {
+			c.of[n] = c.of[from]
+		}
+		return nil
+	}
+	middle := (from + to) / 2
+	if err := c.measure(ctx, middle); err != nil {
+		return err
+	}
+	if err := c.between(ctx, from, middle); err != nil {
+		return err
+	}
+	return c.between(ctx, middle, to)
+}
+
+// measure sets the chance after the first n events.
+func (c *chances) measure(ctx context.Context, n int) error {
+	if c.scenario != nil && n == len(c.scenario.Steps) { // that is the failing run
+		c.of[n] = c.runs
+		return nil
+	}
+	rate, err := count(c.continuations(ctx, n), withKey(c.key))
+	c.of[n] = rate.Hits
+	return err
+}
+
+// continuations runs inputs that begin with the first n events.
+func (c *chances) continuations(ctx context.Context, n int) iter.Seq2[wire.Outcome, error] {
+	if c.scenario == nil {
+		prefix := c.prefix(c.input, n)
+		return c.eachFrom(ctx, prefix, c.generate(c.runs, func(m mutate.Maker, buf []byte) []byte {
+			return m.Extend(append(buf, prefix...))
+		}))
+	}
+	return c.Branches(ctx, func(yield func([]byte, wire.Shortcut) bool) {
+		for i := 1; i <= c.runs && yield(reseeded(c.scenario, n, uint64(i)).Format(), wire.Shortcut{Shared: n + 1}); i++ {
+		}
+	})
+}
+
+// Spare counts the events of a failing schedule without which it fails all the same, each of
+// them left out alone.
+func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, error) {
+	rate, err := count(h.eachFrom(ctx, input, func(yield func([]byte) bool) {
+		for i := range h.events(input) {
+			if !h.idle(input, i) && !yield(h.leaveOut(input, i)) {
+				return
+			}
+		}
+	}), withKey(key))
+	return rate.Hits, err
+}
+
+// leaveOut returns input without event i. It does what shrinking does: where there is an idle
+// kind, that takes its place, so that the events after it keep their times.
+func (h Harness) leaveOut(input []byte, i int) []byte {
+	rest, at := slices.Clone(input), h.Header+i*h.Record
+	if kind := slices.IndexFunc(h.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {
+		rest[at] = byte(kind)
+		return rest
+	}
+	return slices.Delete(rest, at, at+h.Record)
+}

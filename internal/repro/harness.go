@@ -1,0 +1,118 @@
+package repro
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"sort"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Runner runs inputs, as a campaign.Runner does. The outcome of a branch is that of a run from
+// the start, so snapshots change what shrinking costs and not its result.
+type Runner interface {
+	Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error)
+	Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error]
+	Branch(ctx context.Context, input []byte, s wire.Shortcut) (wire.Outcome, error)
+	Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error]
+	Census(ctx context.Context, input []byte) (wire.Outcome, error)
+}
+
+// A Harness is a fuzz function that is ready to run.
+type Harness struct {
+	Runner
+	*wire.Description
+}
+
+// Trace runs input for its outcome and its timeline. If the process dies, its timeline is lost.
+// Trace then returns that of the longest prefix of the schedule that the target survives.
+func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) {
+	o, err := h.Run(ctx, input, true)
+	if err != nil || !Fatal(o.Fault) || h.Record == 0 || ScenarioOf(input, h.Description) != nil {
+		return o, err
+	}
+	survived := o
+	n := sort.Search(h.events(input), func(n int) bool {
+		if err != nil {
+			return true
+		}
+		var p wire.Outcome
+		if p, err = h.Run(ctx, h.prefix(input, n+1), true); err == nil && !Fatal(p.Fault) {
+			survived = p
+		}
+		return Fatal(p.Fault)
+	})
+	o.Timeline, o.Events = survived.Timeline, uint32(n)
+	return o, err
+}
+
+// Convert returns the scenario of an input, and the outcome of its run. If that fails, the
+// scenario expects the same.
+func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, wire.Outcome, error) {
+	o, err := r.Census(ctx, input)
+	if err != nil {
+		return nil, o, err
+	}
+	if o.Played == nil || o.Played.Scenario == "" {
+		return nil, o, fmt.Errorf("the run did not end in order: %s", o.Key)
+	}
+	s, err := scenario.Parse([]byte(o.Played.Scenario))
+	if err != nil {
+		return nil, o, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	}
+	o, err = r.Run(ctx, s.Format(), false) // recording the visits may have changed the run
+	if err == nil && o.Fault != wire.OK && o.Played != nil {
+		s.Expect, s.Run = o.Key, o.Played.Hash
+	}
+	return s, o, err
+}
+
+// Fatal reports whether such a run ends the process.
+func Fatal(f wire.Fault) bool {
+	return f == wire.Crash || f == wire.Exit || f == wire.Hang || f == wire.Memory
+}
+
+// ScenarioOf returns the scenario whose text an input is, or nil. A harness refuses a malformed
+// one without a run, so that is never the input of a failure.
+func ScenarioOf(input []byte, d *wire.Description) *scenario.Scenario {
+	if !d.IsCluster() || !scenario.Is(input) {
+		return nil
+	}
+	s, _ := scenario.Parse(input) // nil if it is malformed
+	return s
+}
+
+// Size returns the steps of a scenario, the events of a schedule that are not idle, or else bytes.
+func Size(input []byte, d *wire.Description) int {
+	if s := ScenarioOf(input, d); s != nil {
+		return len(s.Steps)
+	}
+	h := Harness{Description: d}
+	n := h.events(input)
+	for i := range n {
+		if h.idle(input, i) {
+			n--
+		}
+	}
+	return n
+}
+
+// events returns the length of a byte input: in events if it is a schedule, or else in bytes.
+func (h Harness) events(input []byte) int {
+	if h.Record == 0 {
+		return len(input)
+	}
+	return max(0, len(input)-h.Header) / h.Record
+}
+
+// prefix returns the header and the first n events of input.
+func (h Harness) prefix(input []byte, n int) []byte {
+	return input[:min(len(input), h.Header+n*h.Record)]
+}
+
+// idle reports whether event i of input does nothing.
+func (h Harness) idle(input []byte, i int) bool {
+	return h.Record > 0 && len(h.Kinds) > 0 && h.Kinds[int(input[h.Header+i*h.Record])%len(h.Kinds)].Idle
+}

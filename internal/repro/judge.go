@@ -1,0 +1,163 @@
+package repro
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Failure is an input that has failed.
+type Failure struct {
+	Scenario *scenario.Scenario // it has its own expectation and rate; nil for a byte input
+
+	Input []byte
+	Key   string // if it is empty, any failure of the input itself is expected
+	Rate  Rate   // of its mutants
+}
+
+// Runs returns how many similar inputs a rule requires to pass.
+func (f Failure) Runs(r Rule, d *wire.Description) int {
+	if s := f.Scenario; s != nil {
+		return r.Runs(Rate{s.Fails, s.Seeds}, d)
+	}
+	return r.Runs(f.Rate, d)
+}
+
+// A Result says whether a failure is still there.
+type Result int
+
+const (
+	Fails          Result = iota
+	FailsOtherwise        // the input fails, but no run does as expected
+	Passes                // with each seed, and each step has acted with some
+	Inapplicable          // the scenario names what is not there, or no seed got to its last step
+	Ineffective           // no seed fails, but a step has had no effect with any
+)
+
+// A Verdict is what the runs of an input and of similar ones have shown.
+type Verdict struct {
+	Result
+	Outcome wire.Outcome // of the run that has failed, or else of the first
+	Tried   int          // runs, the first included
+
+	// Of a scenario:
+	Seed      uint64       // of that run
+	Exact     bool         // the run with the scenario's own seed is the recorded one
+	Effective int          // runs that passed, and in which all faults had an effect
+	Idle      []wire.Idle  // the steps that had none in any run that passed, or in the one that failed
+	Why       string       // if Inapplicable: what is wrong with the furthest step
+	Pos       scenario.Pos // and where
+}
+
+// Failed reports whether a run has failed, as expected or not.
+func (v *Verdict) Failed() bool { return v.Result == Fails || v.Result == FailsOtherwise }
+
+// Judge runs the input of a failure, and up to n similar ones until one fails as expected.
+// [Failure.Runs] says how many are enough.
+func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
+	if f.Scenario != nil {
+		return judgeScenario(ctx, h, f.Scenario, n)
+	}
+	o, err := h.Run(ctx, f.Input, false)
+	switch {
+	case err != nil:
+		return nil, err
+	case o.Fault == wire.OK:
+	case f.Key == "" || o.FailsWith(f.Key):
+		return &Verdict{Result: Fails, Outcome: o, Tried: 1}, nil
+	default:
+		return &Verdict{Result: FailsOtherwise, Outcome: o, Tried: 1}, nil
+	}
+	v := &Verdict{Result: Passes, Outcome: o, Tried: 1}
+	for o, err := range h.Similar(ctx, f.Input, n) {
+		if err != nil {
+			return nil, err
+		}
+		if v.Tried++; o.FailsWith(f.Key) { // a mutant with another key has found another bug
+			v.Result, v.Outcome = Fails, o
+			break
+		}
+	}
+	return v, nil
+}
+
+func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (*Verdict, error) {
+	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
+	seeds, drawn, furthest := append([]uint64{s.Seed}, otherSeeds(s.Seed, 1, n)...), Drawn(s), -1
+	blame := func(m *wire.Mistake) {
+		if m.Step > furthest {
+			furthest, v.Why, v.Pos = m.Step, m.Text, s.Steps[m.Step].Positions()[m.Part]
+		}
+	}
+	for o, err := range r.Each(ctx, withSeeds(s, seeds), false) {
+		if err != nil {
+			return nil, err
+		}
+		seed := seeds[v.Tried]
+		if v.Tried++; v.Tried == 1 {
+			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
+		}
+		switch {
+		case Expected(s, o):
+			v.fail(Fails, seed, o)
+			return v, nil
+		case o.Fault != wire.OK && v.Result != FailsOtherwise:
+			v.fail(FailsOtherwise, seed, o)
+		case o.Fault != wire.OK:
+		case o.Played.Refused != nil:
+			v.Why = o.Played.Refused.Text // it may be outside the steps
+			blame(o.Played.Refused)
+			return v, nil
+		case o.Played.Missed != nil:
+			blame(o.Played.Missed)
+		default:
+			v.pass(o.Played.Idle, drawn)
+		}
+	}
+	if v.Result == Passes && !drawn && slices.ContainsFunc(v.Idle, isFault) {
+		v.Result = Ineffective
+	}
+	return v, nil
+}
+
+func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
+	if v.Result, v.Seed, v.Outcome, v.Idle = r, seed, o, nil; o.Played != nil {
+		v.Idle = o.Played.Idle
+	}
+}
+
+// pass counts a run that has passed, with some steps that had no effect.
+func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
+	if drawn || !slices.ContainsFunc(idle, isFault) {
+		v.Effective++
+	}
+	switch v.Result {
+	case Inapplicable:
+		v.Result, v.Idle = Passes, slices.Clone(idle)
+	case Passes:
+		v.Idle = slices.DeleteFunc(v.Idle, func(before wire.Idle) bool {
+			return !slices.ContainsFunc(idle, func(now wire.Idle) bool { return now.Step == before.Step })
+		})
+	}
+}
+
+func isFault(i wire.Idle) bool { return !i.Repair }
+
+// Drawn reports whether a scenario is as a search has drawn it: a converted byte input or a
+// steered run, never shrunk. Some of its many steps have no effect, and none was meant to have
+// one, so it can pass all the same.
+func Drawn(s *scenario.Scenario) bool {
+	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
+		return false
+	}
+	last := s.Steps[len(s.Steps)-1]
+	return s.Watch || isWait(last) && last.Seed == 0
+}
+
+// Expected reports whether a run has the failure that a scenario expects: any, if it names none.
+func Expected(s *scenario.Scenario, o wire.Outcome) bool {
+	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
+}

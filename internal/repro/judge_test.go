@@ -1,0 +1,113 @@
+package repro
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+func TestJudge(t *testing.T) {
+	const text = "ijongo scenario 1\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
+	for name, test := range map[string]struct {
+		run  func(s *scenario.Scenario) wire.Outcome
+		want Verdict
+	}{
+		"the recorded run": {
+			func(*scenario.Scenario) wire.Outcome { return outcome("data is lost") },
+			Verdict{Result: Fails, Seed: 2, Exact: true, Tried: 1},
+		},
+		"the expected failure after another one": {
+			func(s *scenario.Scenario) wire.Outcome {
+				return outcome(map[uint64]string{1: "other", 4: "lost"}[s.Seed])
+			},
+			Verdict{Result: Fails, Seed: 4, Exact: true, Tried: 4, Effective: 2},
+		},
+		"only another one": {
+			func(s *scenario.Scenario) wire.Outcome { return outcome(map[uint64]string{3: "other"}[s.Seed]) },
+			Verdict{Result: FailsOtherwise, Seed: 3, Exact: true, Tried: 6, Effective: 5},
+		},
+		"one seed takes all steps": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return outcome("")
+				}
+				return missed(s, 0)
+			},
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Effective: 1, Why: "never", Pos: scenario.Pos{Line: 4, Col: 6}},
+		},
+		"each step acts with some seed": {
+			func(s *scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: int(s.Seed % 2)}) },
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6},
+		},
+		"one step acts with no seed": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return idle(wire.Idle{Step: 1})
+				}
+				return idle(wire.Idle{Step: 0}, wire.Idle{Step: 1})
+			},
+			Verdict{Result: Ineffective, Seed: 2, Exact: true, Tried: 6, Idle: []wire.Idle{{Step: 1}}},
+		},
+		"there is nothing to repair": {
+			func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: 1, Repair: true}) },
+			Verdict{Result: Passes, Seed: 2, Exact: true, Tried: 6, Effective: 6, Idle: []wire.Idle{{Step: 1, Repair: true}}},
+		},
+		"no seed takes all steps, and the furthest step is blamed": {
+			func(s *scenario.Scenario) wire.Outcome { return missed(s, int(s.Seed%2)) },
+			Verdict{Result: Inapplicable, Seed: 2, Exact: true, Tried: 6, Why: "never", Pos: scenario.Pos{Line: 5, Col: 10}},
+		},
+	} {
+		got, err := Judge(t.Context(), (&model{run: test.run}).harness(), Failure{Scenario: parse(text)}, 5)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Outcome = (wire.Outcome{}); fmt.Sprint(*got) != fmt.Sprint(test.want) {
+			t.Errorf("%s:\n got %+v\nwant %+v", name, *got, test.want)
+		}
+	}
+}
+
+func TestDrawnStepsNeedNoEffect(t *testing.T) {
+	const converted = "ijongo scenario 1\nmachines a\nat 1s: slow a to a by 1ms for 1s, seed 9\nat 2s: wait, seed 0\n"
+	for text, want := range map[string]Result{
+		converted:                     Passes,
+		converted + "fails 20 of 20":  Ineffective,
+		converted + "at 3s: kill a\n": Ineffective,
+	} {
+		m := &model{run: func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{}) }}
+		v, err := Judge(t.Context(), m.harness(), Failure{Scenario: parse(text)}, 2)
+		if err != nil || v.Result != want {
+			t.Errorf("%s\ngot %+v, %v; want the result %d", text, v, err, want)
+		}
+	}
+}
+
+func TestJudgeBytes(t *testing.T) {
+	const input = "input"
+	for name, test := range map[string]struct {
+		key, own, mutants string // the recorded key, and those of the runs
+		want              Result
+		tried             int
+	}{
+		"as before":            {"lost", "lost", "", Fails, 1},
+		"no key is recorded":   {"", "other", "", Fails, 1},
+		"with another key":     {"lost", "other", "", FailsOtherwise, 1},
+		"only a mutant":        {"lost", "", "lost", Fails, 2},
+		"mutants hit more":     {"lost", "", "other", Passes, 6},
+		"nothing fails at all": {"lost", "", "", Passes, 6},
+	} {
+		m := new(model)
+		m.bytes = func([]byte) wire.Outcome {
+			if m.runs == 1 {
+				return outcome(test.own)
+			}
+			return outcome(test.mutants)
+		}
+		v, err := Judge(t.Context(), m.harness(), Failure{Input: []byte(input), Key: test.key}, 5)
+		if err != nil || v.Result != test.want || v.Tried != test.tried {
+			t.Errorf("%s: got %+v, %v; want the result %d after %d runs", name, v, err, test.want, test.tried)
+		}
+	}
+}

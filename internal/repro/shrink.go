@@ -1,0 +1,222 @@
+package repro
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"runtime"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// The most runs for shrinking a byte input, and again if that has halved it.
+const (
+	shrinkRuns        = 20000
+	shrinkFatalRuns   = 1000 // if failing runs end the process
+	shrinkClusterRuns = 100  // each takes a second, and the layout bounds the input
+)
+
+// Lanes returns how many processes share the branches of a cluster. Each plays a shared prefix
+// once for itself, and has memory of its own for the snapshots.
+func Lanes() int { return min(runtime.GOMAXPROCS(0), 4) }
+
+// A Goal is the failure that a smaller input has to keep.
+type Goal struct {
+	Same     func(wire.Outcome) bool // reports whether a run has it
+	Fault    wire.Fault
+	Tries    int            // runs of a byte input before it counts as passing; see [Rate.Tries]
+	Progress func(size int) // is called with each smaller [Size] that fails
+
+	// Quick, if not nil, runs the cluster with little time to recover. A run that fails takes
+	// several times less then, and mostly would not have recovered anyway.
+	Quick Runner
+}
+
+// Shrunk is the smallest input that has failed.
+type Shrunk struct {
+	Input    []byte
+	Scenario *scenario.Scenario // if the input is one
+	Text     string             // of its failure; empty if it has not run
+}
+
+// Shrink looks for a smaller input with the same failure. A scenario loses steps, and comes to wait
+// for states instead of instants. When ctx ends, Shrink returns its error and the best so far.
+func Shrink(ctx context.Context, h Harness, input []byte, g Goal) (Shrunk, error) {
+	m := &minimizer{Harness: h, Goal: g, best: Shrunk{Input: input}, size: Size(input, h.Description), runs: shrinkRuns}
+	var err error
+	switch s := ScenarioOf(input, h.Description); {
+	case s != nil:
+		err = m.steps(ctx, s)
+	case h.IsCluster():
+		m.runs = shrinkClusterRuns
+		err = m.cluster(ctx)
+	case Fatal(g.Fault):
+		m.runs = shrinkFatalRuns
+		fallthrough
+	default:
+		err = m.bytes(ctx, h, m.keep)
+	}
+	return m.best, err
+}
+
+// A minimizer is the state of one call of Shrink.
+type minimizer struct {
+	Harness
+	Goal
+	best Shrunk // it has failed with the full time to recover
+	size int    // the least that was reported
+	runs int
+}
+
+// An accept function gets each candidate that fails. Its error ends the search for more.
+type accept func(wire.Outcome) error
+
+// keep makes the input of a failing run the best.
+func (m *minimizer) keep(o wire.Outcome) error {
+	m.best = Shrunk{Input: bytes.Clone(o.Input), Text: o.Text}
+	m.report(o.Input)
+	return nil
+}
+
+func (m *minimizer) report(input []byte) {
+	if n := Size(input, m.Description); n < m.size {
+		m.size = n
+		m.Progress(n)
+	}
+}
+
+// steps shrinks a scenario.
+func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
+	best, err := shrinkSteps(ctx, m.Runner, s, func(o wire.Outcome) bool {
+		fails := m.Same(o)
+		if fails && scenario.Is(o.Input) {
+			m.report(o.Input)
+		}
+		return fails
+	})
+	m.best = Shrunk{best.Format(), best.Scenario, best.text}
+	return err
+}
+
+// errRecovers is a candidate that only fails in [Goal.Quick].
+var errRecovers = errors.New("the cluster would have recovered")
+
+// cluster shrinks a schedule of faults, with little time to recover as long as that gives the same
+// outcomes. Each time the schedule has halved, and at the end, it has to fail with the full time.
+// If it does not, shrinking goes on from the last one that did.
+func (m *minimizer) cluster(ctx context.Context) error {
+	if m.Quick != nil {
+		faultless, err := m.Quick.Run(ctx, m.prefix(m.best.Input, 0), false)
+		if err != nil {
+			return err
+		}
+		if faultless.Fault == wire.OK {
+			if err := m.quickly(ctx); !errors.Is(err, errRecovers) {
+				return err
+			}
+		}
+	}
+	return m.bytes(ctx, m.Harness, m.keep)
+}
+
+func (m *minimizer) quickly(ctx context.Context) error {
+	last := m.best.Input
+	verify := func() error {
+		if bytes.Equal(last, m.best.Input) {
+			return nil
+		}
+		o, fails, err := m.fails(ctx, m.Runner, last)
+		if !fails {
+			return cmp.Or(err, errRecovers)
+		}
+		return m.keep(o)
+	}
+	err := m.bytes(ctx, Harness{m.Quick, m.Description}, func(o wire.Outcome) error {
+		if last = bytes.Clone(o.Input); 2*Size(last, m.Description) > m.size {
+			return nil
+		}
+		return verify()
+	})
+	if err != nil {
+		return err
+	}
+	return verify()
+}
+
+// bytes tries smaller and smaller byte inputs in h.
+func (m *minimizer) bytes(ctx context.Context, h Harness, take accept) (err error) {
+	if h.IsCluster() && m.Tries == 1 {
+		return m.speculate(ctx, h, take)
+	}
+	smaller := m.best.Input
+	for {
+		before, left := len(smaller), m.runs/m.Tries
+		smaller = fuzz.Minimize(smaller, h.Declared(), left, func(input []byte) (fails bool) {
+			if left--; err != nil {
+				return false
+			}
+			var o wire.Outcome
+			if o, fails, err = m.fails(ctx, h, input); fails {
+				err = take(o)
+			}
+			return fails
+		})
+		if left > 0 || 2*len(smaller) > before || err != nil {
+			return err
+		}
+	}
+}
+
+// speculate is for long runs. While a candidate runs, so do the ones that come next if it passes,
+// as most do.
+func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error {
+	first, latest := m.best.Input, m.best.Input
+	known := map[string]bool{} // whether a candidate fails
+	for {
+		var next [][]byte
+		fuzz.Minimize(first, h.Declared(), m.runs, func(input []byte) bool {
+			fails, there := known[string(input)]
+			if !there && len(next) < Lanes() {
+				next = append(next, bytes.Clone(input))
+				known[string(input)] = false
+			}
+			return fails
+		})
+		if len(next) == 0 {
+			return nil
+		}
+		var failing *wire.Outcome
+		for o, err := range h.eachFrom(ctx, latest, slices.Values(next)) {
+			if err != nil {
+				return err
+			}
+			if next = next[1:]; m.Same(o) {
+				failing = &o
+				break
+			}
+		}
+		for _, input := range next { // those that did not get to their end
+			delete(known, string(input))
+		}
+		if failing != nil {
+			known[string(failing.Input)], latest = true, failing.Input
+			if err := take(*failing); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// fails runs an input until it has the failure, or has had its tries.
+func (m *minimizer) fails(ctx context.Context, r Runner, input []byte) (o wire.Outcome, fails bool, err error) {
+	for range m.Tries {
+		if o, err = r.Run(ctx, input, false); err != nil || m.Same(o) {
+			return o, err == nil, err
+		}
+	}
+	return o, false, nil
+}
