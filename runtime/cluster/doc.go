@@ -26,7 +26,7 @@
 // one more process, on a machine that no fault touches. They may share variables. One
 // of them runs at a time, until it waits for something, so they need no locks.
 //
-// With [Cluster.OneProcess] all of that is in one process, which makes run after run (reuse.go).
+// With [Cluster.OneProcess] all of that is in one process, which makes run after run.
 //
 // # A run
 //
@@ -37,24 +37,9 @@
 // # The input
 //
 // A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
-// and inject a fault. Random schedules are bytes, which convert to scenarios
-// (internal/schedule). The steered search writes its scenario while the run goes on. Each step reseeds
-// the cluster, and no machine knows of a fault before its time. So a change late in an input
-// leaves the run before it as it was.
-//
-//	compile.go    looks up a scenario's names; the result is a script
-//	steps.go      takes its steps, in the harness
-//	visits.go     reports protocol states, on each machine
-//	states.go     follows them, in the harness
-//	lifecycle.go  starts machines again
-//	live.go       pauses a run, so that its script can be rewritten on the desk (desk.go)
-//	steer.go      gives the states to the steered search; pilot.go makes its runs
-//	snapshot.go   freezes a paused run and branches from it; shelf.go keeps snapshots
-//	shortcut.go   continues a scenario from the snapshot of its longest known prefix
-//	files.go      puts files on their disks
-//	lines.go      follows the lines that make them ready, or are forbidden
-//	lastwords.go  finds the message that says why one has exited
-//	records.go    reads what the run has written
+// and inject a fault. Random schedules are bytes, which convert to scenarios. The steered search
+// writes its scenario while the run goes on. Each step reseeds the cluster, and no machine knows of
+// a fault before its time. So a change late in an input leaves the run before it as it was.
 //
 // # What is sound and what is not
 //

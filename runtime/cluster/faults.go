@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/schedule"
 )
 
 // Faults is a set of kinds of fault.
@@ -50,16 +49,4 @@ func (f Faults) meant() Faults {
 		return f &^ (everything &^ inComplement)
 	}
 	return f
-}
-
-// spec returns what the searches have to know of the cluster.
-func (c *Cluster) spec() *schedule.Spec {
-	s := &schedule.Spec{
-		Machines: c.Machines(), Faults: fault.Class(c.Faults), MostDown: c.MostDown, Startup: c.Startup,
-		WithoutOne: len(c.without) > 0, Aimed: len(aims()) > 0,
-	}
-	for i := range c.machines {
-		s.Versions[i] = c.machines[i].versionNames()
-	}
-	return s
 }

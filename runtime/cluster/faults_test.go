@@ -25,10 +25,10 @@ func TestFaultsMeant(t *testing.T) {
 		if got := cluster.Faults & everything; got != c.want {
 			t.Errorf("%b means %b, want %b", c.written, got, c.want)
 		}
-		if cluster.defaultFaults != (c.written == 0) {
-			t.Errorf("%b: the default is used: %v", c.written, cluster.defaultFaults)
+		if cluster.spec.DefaultFaults != (c.written == 0) {
+			t.Errorf("%b: the default is used: %v", c.written, cluster.spec.DefaultFaults)
 		}
-		if cluster.spec().Layout().Kinds[0].Share() == 0 {
+		if cluster.spec.Schedules().Layout().Kinds[0].Share() == 0 {
 			t.Errorf("%b leaves no kind of event, not even a wait", c.written)
 		}
 	}

@@ -3,29 +3,17 @@ package fuzz
 import (
 	"fmt"
 	"runtime/debug"
-	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// aborted is why the run in progress could not be made.
-var aborted error
-
-// Abort ends a run that could not be made. In a campaign that is an error, and no failure of
-// the code under test. It is for package cluster.
-func Abort(t testing.TB, err error) {
-	aborted = err
-	Fatal(t, err.Error())
-}
-
 // ownFault returns an error if the run that has just been settled has failed because of ijongo
 // or the host.
 func (r *runner) ownFault() error {
-	if err := aborted; err != nil {
-		aborted = nil
-		return err
+	if r.aborted != nil {
+		return r.aborted
 	}
 	if r.exit.panicked {
 		if err := (crash.Process{Output: panicReport(r.exit.value, r.exit.stack)}).Err(); err != nil {

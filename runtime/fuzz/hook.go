@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
 // maxStack bounds the stack of a goroutine: endless recursion is then a crash
@@ -19,7 +20,10 @@ const maxStack = 256 << 20
 // Hook replaces f.Fuzz in an instrumented copy. Outside a campaign it is f.Fuzz. In
 // one, f.Fuzz still creates the *testing.T and reads the seeds, but the function that
 // it calls is the engine.
-func Hook(f *testing.F) func(interface{}) {
+func Hook(f *testing.F) func(interface{}) { return hook(f, nil) }
+
+// hook is Hook. In a campaign the executor, if there is one, takes the place of the function.
+func hook(f *testing.F, e run.Executor) func(interface{}) {
 	if isAFLTarget(f) {
 		return aflHook(f)
 	}
@@ -41,7 +45,7 @@ func Hook(f *testing.F) func(interface{}) {
 			describe(f, fn, signature, link)
 			return
 		}
-		host(f, fn, signature, config, link)
+		host(f, fn, signature, e, config, link)
 	})
 }
 
@@ -58,7 +62,7 @@ func hosted(f *testing.F, host func(fn interface{}, signature args.Signature)) f
 }
 
 // host makes the first seed's call the home of all runs.
-func host(f *testing.F, fn interface{}, signature args.Signature, config wire.Config, link *link) {
+func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, config wire.Config, link *link) {
 	tune(maxStack)
 	shared, err := wire.OpenShared(config.Shared)
 	if err != nil {
@@ -73,6 +77,11 @@ func host(f *testing.F, fn interface{}, signature args.Signature, config wire.Co
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
 		r := newRunner(caller(fn, signature), shared)
+		if e != nil {
+			r.use(e)
+		} else {
+			r.serveLegacy()
+		}
 		d, err := newDriver(r, config, link)
 		if err == nil {
 			err = r.loop(t, d)
@@ -108,8 +117,8 @@ func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.cover = cover; exchange.steerer != nil {
-		return &steered{search: s, steerer: exchange.steerer}, nil
+	if s.cover = cover; r.steerer != nil {
+		return &steered{s}, nil
 	}
 	return s, nil
 }

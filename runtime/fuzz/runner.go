@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
 // maxBatch bounds the runs that share a *testing.T, so that what a T collects
@@ -41,11 +42,16 @@ type runner struct {
 	last   bool      // the driver has no more
 	exit   exit
 	res    wire.Outcome
+
+	// Of a target that has an executor:
+	steerer run.Steerer // or nil
+	request run.Request // of the run in progress; the driver fills it in
+	outcome run.Outcome
+	aborted error // why that run could not be made
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
-	exchange.shared = shared
-	return &runner{call: call, shared: shared, counters: ijon.Counters()}
+	return &runner{call: call, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat}}
 }
 
 // loop makes all runs of the driver as subtests of host.
@@ -93,7 +99,7 @@ func (r *runner) batch(t *testing.T, d driver) {
 		}
 		r.begin(input)
 		r.invoke(t)
-		if r.exit.panicked || t.Failed() || in.used() {
+		if r.exit.panicked || r.aborted != nil || t.Failed() || in.used() {
 			return // loop settles it
 		}
 		r.settle(false, false, "")
@@ -104,7 +110,7 @@ func (r *runner) batch(t *testing.T, d driver) {
 // begin clears the feedback of the run before.
 func (r *runner) begin(input []byte) {
 	r.input, r.open = input, true
-	r.exit = exit{}
+	r.exit, r.outcome = exit{}, run.Outcome{}
 	r.scratch = append(r.scratch[:0], input...)
 	for i := range r.counters {
 		r.counters[i] = 0
@@ -148,6 +154,8 @@ func (r *runner) settle(failed, skipped bool, output string) {
 		r.res.Fault = wire.Panic
 		r.res.Key = "panic " + r.exit.site
 		r.res.Text = fmt.Sprintf("panic: %s\n\n%s%s", r.exit.value, output, r.exit.stack)
+	case r.outcome.Failure != nil:
+		r.res.Former, r.res.Text = r.outcome.Failure.Former, r.outcome.Failure.Text+"\n"
 	case failed:
 		r.res.Fault = wire.Failed
 		r.res.Key = "failed " + failSite(r.exit.site, output)
@@ -158,7 +166,6 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	if oracle != "" {
 		r.res.Fault, r.res.Oracle, r.res.State = wire.Violated, oracle, ijon.Run{}.State()
 		r.res.Key = ijon.ViolationKey(oracle, r.res.State)
-		r.res.Former, formerKey = formerKey, ""
 		r.res.Text = "violated: " + r.res.Key + "\n" + r.res.Text
 	}
 }

@@ -12,7 +12,6 @@ type server struct {
 	link     *link
 	run      *runner
 	timeline []string
-	touch    bool
 	declared bool // there are bins, and pairs guide nothing
 	feedback feedback
 	cover    *coverage
@@ -20,6 +19,7 @@ type server struct {
 }
 
 func newServer(r *runner, link *link, cover *coverage) *server {
+	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
 	return &server{link: link, run: r, cover: cover, declared: newItems(newNotes(channels{}, "")).declared}
 }
 
@@ -32,9 +32,7 @@ func (s *server) next() ([]byte, bool) {
 		s.failed = err
 		return nil, false
 	}
-	s.timeline, s.touch = nil, request.Touch
-	exchange.census, exchange.shortcut, exchange.played = request.Census, request.Shortcut, nil
-	exchange.stop, exchange.link = request.Stop, s.link
+	s.timeline, s.run.request.Request = nil, request
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
 		ijon.Trace(s.trace)
@@ -56,8 +54,8 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline
-	o.Played = exchange.played
-	if s.touch {
+	o.Played = s.run.outcome.Played
+	if s.run.request.Touch {
 		o.Touched = s.feedback.touched()
 	}
 	s.link.send(&wire.Message{Outcome: o})

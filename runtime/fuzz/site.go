@@ -18,6 +18,7 @@ var ours = []string{
 	"github.com/ijongo/ijongo/runtime/fuzz.",
 	"github.com/ijongo/ijongo/runtime/sim.",
 	"github.com/ijongo/ijongo/runtime/cluster.",
+	"github.com/ijongo/ijongo/runtime/internal/",
 	"pgregory.net/rapid.", "github.com/stretchr/testify/",
 }
 

@@ -161,8 +161,8 @@ func (s *search) report() *wire.Stats {
 	for i, p := range s.arms.parts {
 		report.Arms = append(report.Arms, wire.Arm{Name: p.name, Share: s.arms.share(i), Execs: p.execs, Finds: p.finds})
 	}
-	if exchange.steerer != nil {
-		exchange.steerer.Describe(report)
+	if s.run.steerer != nil {
+		s.run.steerer.Describe(report)
 	}
 	return report
 }

@@ -1,0 +1,97 @@
+package cluster
+
+import (
+	"encoding/json"
+	"os"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/executor"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
+)
+
+// Fuzz searches for schedules of faults with which a check does not hold. The function
+// describe adds the machines, clients and checks. It is called in each process of a
+// run, so it should do nothing else.
+func Fuzz(f *testing.F, describe func(c *Cluster)) {
+	f.Helper()
+	c, err := newCluster(describe)
+	if err != nil {
+		f.Fatalf("cluster.Fuzz: %v", err)
+	}
+	switch number, simulated := harness.Machine(); {
+	case !simulated:
+		c.search(f)
+	case harness.SimulatorVersion() != abi.Version:
+		f.Fatal(errVersion)
+	case c.OneProcess:
+		harness.Repeat(func() {
+			c, err := newCluster(describe)
+			misused(err)
+			c.lead()
+		})
+	case number == 0:
+		c.lead()
+	default:
+		harness.Serve(&c.spec, number)
+	}
+}
+
+// errVersion is for a program that was built with the overlay of another release.
+const errVersion = "cluster.Fuzz: module runtime and the overlay of ijongo are of different versions " +
+	"(run it with ijongo fuzz, or go get github.com/ijongo/ijongo/runtime at the version that ijongo version prints)"
+
+// lead is the process of machine 0.
+func (c *Cluster) lead() {
+	c.running = harness.New(&c.spec)
+	c.running.Run()
+}
+
+// A machine that runs another program never calls Fuzz. The rewriter makes it import this package.
+func init() {
+	if os.Getenv(abi.EnvProgram) != "" {
+		harness.ObserveProgram()
+	}
+}
+
+// search lets an engine, or plain go test, make runs.
+func (c *Cluster) search(f *testing.F) {
+	f.Helper()
+	if os.Getenv(abi.EnvRun) != "" {
+		f.Fatal("cluster.Fuzz: the simulation has not begun")
+	}
+	text, engine := os.LookupEnv(wire.EnvConfig)
+	simulated := engine || executor.Simulates()
+	if !engine {
+		announceLeftOut(f.Name(), simulated)
+	}
+	if !simulated {
+		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
+	}
+	var config wire.Config
+	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
+	e, err := executor.New(&c.spec, f.Name(), config)
+	if err != nil {
+		f.Fatalf("cluster.Fuzz: %v", err)
+	}
+	f.Cleanup(func() {
+		if err := e.Close(); err != nil {
+			f.Errorf("cluster.Fuzz: %v", err)
+		}
+	})
+	layout := c.spec.Schedules().Layout()
+	if config.Mode == wire.Describe {
+		if layout.Note, err = e.Note(); err != nil {
+			f.Fatalf("cluster.Fuzz: %v", err)
+		}
+	}
+	if config.Target == f.Name() { // not for AFL++, which maps its memory over the program's counters
+		ijon.Remote()
+	}
+	ijon.Schedule(layout)
+	f.Add([]byte(nil)) // a run without faults
+	fuzz.HookExecutor(f, e)
+}

@@ -1,0 +1,76 @@
+package cluster
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestIncomplete(t *testing.T) {
+	for _, test := range []struct {
+		machines, want string
+	}{
+		{"", "no machine (call c.Machine)"},
+		{"a b_c", `machine "b_c" (a name has 1 to 31 letters, digits and hyphens)`},
+		{"a b a", `machine "a": the name is taken (give each machine its own)`},
+		{"harness", `machine "harness": the name is taken (give each machine its own)`},
+		{"1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17", "17 machines (at most 16)"},
+		{"a-1", ""},
+	} {
+		c := new(Cluster)
+		for _, name := range strings.Fields(test.machines) {
+			c.Machine(name, nil)
+		}
+		err := c.complete()
+		if err == nil {
+			err = errors.New("")
+		}
+		if err.Error() != test.want {
+			t.Errorf("%s: %v, want %s", test.machines, err, test.want)
+		}
+	}
+}
+
+func TestUnknownDisks(t *testing.T) {
+	c := &Cluster{Disks: "names=zfs"}
+	c.Machine("a", nil)
+	want := `disks "names=zfs" (write cluster.Btrfs, Strict or Careless, or nothing)`
+	if err := c.complete(); err == nil || err.Error() != want {
+		t.Errorf("%v, want %s", err, want)
+	}
+}
+
+func TestBadProvisions(t *testing.T) {
+	for want, provide := range map[string]func(c *Cluster){
+		`file "x" for machine "b", which is not there`:       func(c *Cluster) { c.WriteFile("b", "x", "") },
+		`file "x" for machine "harness", which is not there`: func(c *Cluster) { c.WriteFile("harness", "x", "") },
+		`file "conf/" for machine "a" is a directory`:        func(c *Cluster) { c.WriteFile("a", "conf/", "") },
+		`file "" for machine "a" is a directory`:             func(c *Cluster) { c.WriteFile("a", "", "") },
+		`the files for "conf" on machine "a": `:              func(c *Cluster) { c.CopyFS("a", "conf", os.DirFS("missing")) },
+	} {
+		_, err := newCluster(func(c *Cluster) {
+			provide(c)
+			c.Machine("a", func() {})
+		})
+		if err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestBadSigns(t *testing.T) {
+	for want, declare := range map[string]func(c *Cluster){
+		`the text "" of Ready or Forbid`:                           func(c *Cluster) { c.Forbid("") },
+		`the text "up\n" of Ready or Forbid`:                       func(c *Cluster) { c.Ready("up\n") },
+		`the text "a" for machine "listening", which is not there`: func(c *Cluster) { c.Ready("a", "listening") },
+	} {
+		_, err := newCluster(func(c *Cluster) {
+			declare(c)
+			c.Machine("a", func() {})
+		})
+		if err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}

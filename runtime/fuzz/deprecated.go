@@ -1,0 +1,91 @@
+package fuzz
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+)
+
+// legacy gives the functions of this file the request and outcome of the run in progress.
+// Nothing else reads it.
+var legacy = struct {
+	*runner
+	steerer Steerer
+}{runner: new(runner)}
+
+// serveLegacy makes r the runner of those functions.
+func (r *runner) serveLegacy() {
+	legacy.runner = r
+	s, call := legacy.steerer, r.call
+	if s == nil {
+		return
+	}
+	r.steerer, r.call = s, func(t *testing.T, input []byte) {
+		if r.request.Steered {
+			defer r.takePlayed(s)
+		}
+		call(t, input)
+	}
+}
+
+func (r *runner) takePlayed(s Steerer) {
+	var ways []Way
+	r.outcome.Input, ways = s.Played()
+	for _, w := range ways {
+		r.outcome.Prefixes = append(r.outcome.Prefixes, run.Prefix(w))
+	}
+}
+
+// Census reports whether the run in progress is to record each state that it visits.
+//
+// Deprecated: Package cluster no longer needs it.
+func Census() bool { return legacy.request.Census }
+
+// Shortcut returns how the run in progress may use snapshots, or nil if it may not.
+//
+// Deprecated: Package cluster no longer needs it.
+func Shortcut() *wire.Shortcut { return legacy.request.Shortcut }
+
+// Report adds to the outcome of the run in progress.
+//
+// Deprecated: Package cluster no longer needs it.
+func Report(p *wire.Played) { legacy.outcome.Played = p }
+
+// Stop returns where the run in progress is to wait for a debugger, or nil.
+//
+// Deprecated: Package cluster no longer needs it.
+func Stop() *wire.Stop { return legacy.request.Stop }
+
+// Stopped tells the campaign that it does.
+//
+// Deprecated: Package cluster no longer needs it.
+func Stopped(s wire.Stopped) { legacy.request.Stopped(s) }
+
+// Alive restarts the timeout of the run in progress. An input that is not nil is now that of the run.
+//
+// Deprecated: Package cluster no longer needs it.
+func Alive(input []byte) { legacy.shared.Beat(input) }
+
+// Steer makes a steerer part of the search. Call it before [Hook].
+//
+// Deprecated: Package cluster no longer needs it.
+func Steer(s Steerer) { legacy.steerer = s }
+
+// A Steerer is a search of the target's own, for [Steer]. It takes turns with the engine.
+type Steerer interface {
+	// Due reports whether the next run is the steerer's. That run ignores its input.
+	Due() bool
+	// Played returns the input of the steerer's last run, and the prefixes that are worth keeping.
+	Played() (input []byte, ways []Way)
+	// Adopt offers an entry of the corpus. If it reports true, the entry is not run.
+	Adopt(input []byte) bool
+	// Describe adds to a report.
+	Describe(*wire.Stats)
+}
+
+// A Way is an input that leads to a state.
+type Way struct {
+	State string
+	Input []byte
+}

@@ -1,0 +1,87 @@
+package control
+
+import (
+	"time"
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Block is what a run and its executor say to each other. It lies in the memory that the
+// machines share, so that its contents do not change their heaps. The executor uses it before
+// the run, while that is paused, and after it.
+type Block struct {
+	Status  status
+	Monitor steer.Monitor
+	Entries ijon.Entries
+	Values  ValueLog
+	Script  script.Script
+}
+
+// A status says where a run is.
+type status struct {
+	Acted [scenario.MaxSteps]time.Duration // when each step has, or 0
+
+	Step      int         // whose cue is awaited, or has come; the script's length after the last
+	Triggered bool        // the cue was a trigger, and it has come
+	It        int         // the machine of the latest trigger
+	Trigger   abi.Trigger // which that was
+
+	schedule.State
+	Violator spec.Set // machines that are ending because an annotation does not hold
+}
+
+// Times returns when the steps have acted, as far as the run has got.
+func (s *status) Times() (all []time.Duration) {
+	for i := 0; i < len(s.Acted) && s.Acted[i] != 0; i++ {
+		all = append(all, s.Acted[i])
+	}
+	return all
+}
+
+// A Block has to fit.
+var _ [unsafe.Sizeof(abi.Head{}.Desk) - unsafe.Sizeof(Block{})]byte
+
+// BlockOf returns the control block in the shared memory of a run.
+func BlockOf(head *abi.Head) *Block { return (*Block)(unsafe.Pointer(&head.Desk)) }
+
+// HeadOf returns the shared memory that a shared plan is part of.
+func HeadOf(plan *abi.Plan) *abi.Head {
+	return (*abi.Head)(unsafe.Pointer(uintptr(unsafe.Pointer(plan)) - unsafe.Offsetof(abi.Head{}.Plan)))
+}
+
+// Load puts a script in the control block of a run that has not begun. It touches no more of the
+// sparse file than it needs.
+func (b *Block) Load(s *script.Script) {
+	b.Status, b.Values.used = status{}, 0
+	b.Monitor.Reset()
+	b.Script.Settings, b.Script.Length = s.Settings, s.Length
+	copy(b.Script.Steps[:], s.Steps[:s.Length])
+	b.forgetEntries()
+	b.Report(nil)
+}
+
+// Report makes the machines report the functions that the script waits for, and some others.
+func (b *Block) Report(functions []int) {
+	for _, f := range functions {
+		b.Entries.Heard[f] = true
+	}
+	for i := range b.Script.Steps[:b.Script.Length] {
+		if f := b.Script.Steps[i].Function; f > 0 {
+			b.Entries.Heard[f-1] = true
+		}
+	}
+}
+
+// forgetEntries clears what an earlier run has left.
+func (b *Block) forgetEntries() {
+	for f := range ijon.Functions() {
+		b.Entries.Counts[f], b.Entries.Heard[f] = 0, false
+	}
+}

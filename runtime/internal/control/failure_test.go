@@ -1,0 +1,26 @@
+package control
+
+import (
+	"os"
+	"testing"
+)
+
+func TestFailureIsStoredWhole(t *testing.T) {
+	dir := Dir(t.TempDir())
+	if got, err := dir.Failure(); got != nil || err != nil {
+		t.Fatalf("before a failure: %v, %v", got, err)
+	}
+	want := Failure{Check: "two\nlines", Detail: "\"\xff\" \n"}
+	if err := dir.SetFailure(want); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := dir.Failure(); err != nil || *got != want {
+		t.Errorf("got %q, %v, want %q", got, err, want)
+	}
+	if err := os.Truncate(dir.result(), 15); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := dir.Failure(); err == nil {
+		t.Error("a truncated failure is read")
+	}
+}

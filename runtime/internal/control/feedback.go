@@ -1,0 +1,119 @@
+package control
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"sort"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// EncodeFeedback encodes the feedback of this process: its counters, the touches of each map, and the
+// annotation that was violated, each after its length.
+func EncodeFeedback(counters []byte, moreValues func([]ijon.Touch) []ijon.Touch) []byte {
+	var b bytes.Buffer
+	write := func(v interface{}) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
+	write(uint32(len(counters)))
+	write(counters)
+	for m := ijon.Map(0); m < ijon.NumMaps; m++ {
+		touches := ijon.Run{}.Touched(m, nil)
+		if m == ijon.Values && moreValues != nil {
+			touches = moreValues(touches)
+		}
+		write(uint32(len(touches)))
+		write(touches)
+	}
+	oracle := ijon.Run{}.Oracle()
+	write(uint32(len(oracle)))
+	b.WriteString(oracle)
+	return b.Bytes()
+}
+
+// WriteFeedback appends what this process has touched to a file of the run.
+func (d Dir) WriteFeedback(touched []byte) error {
+	file, err := os.OpenFile(d.touched(), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(touched)
+	if closed := file.Close(); err == nil {
+		err = closed
+	}
+	return err
+}
+
+// CollectFeedback makes what all processes have touched the feedback of this one. Event says
+// which event was the current one at a time.
+func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
+	file, err := os.Open(d.touched())
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil // none has lived long enough
+	}
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	counters := ijon.Counters()
+	for i := range counters { // packages may have started something that goes on in this process too
+		counters[i] = 0
+	}
+	var all [ijon.NumMaps][]ijon.Touch
+	r := bufio.NewReader(file)
+	for err == nil {
+		err = readFeedback(r, &all)
+	}
+	if err != io.EOF {
+		return err
+	}
+	for m, touches := range all {
+		sort.SliceStable(touches, func(i, j int) bool { return touches[i].Event < touches[j].Event })
+		for _, t := range touches {
+			t.Event = uint32(event(time.Duration(t.Event) * time.Microsecond))
+			ijon.Run{}.Add(ijon.Map(m), t)
+		}
+	}
+	return nil
+}
+
+// readFeedback reads what one process has handed over, and adds up the counters.
+func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) error {
+	var n uint32
+	if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
+		return err
+	}
+	counters := make([]byte, n)
+	if _, err := io.ReadFull(r, counters); err != nil {
+		return err
+	}
+	sum := ijon.Counters()
+	for i, c := range counters {
+		if sum[i] += c; sum[i] < c {
+			sum[i] = 255
+		}
+	}
+	for m := range all {
+		if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
+			return err
+		}
+		touches := make([]ijon.Touch, n)
+		if err := binary.Read(r, binary.LittleEndian, touches); err != nil {
+			return err
+		}
+		all[m] = append(all[m], touches...)
+	}
+	if err := binary.Read(r, binary.LittleEndian, &n); err != nil || n == 0 {
+		return err
+	}
+	oracle := make([]byte, n)
+	if _, err := io.ReadFull(r, oracle); err != nil {
+		return err
+	}
+	ijon.Violated(string(oracle))
+	return nil
+}

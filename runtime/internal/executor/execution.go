@@ -1,0 +1,111 @@
+package executor
+
+import (
+	"os"
+	"sync/atomic"
+	"syscall"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fork"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+)
+
+// An execution is a run in progress. It pauses at the steps that ask for it, when their cue has come
+// and before their action is read. The executor may then rewrite the rest of the script: the run
+// is the same as one that had this script from the start.
+//
+// An executor has one at a time. Its head is valid until the executor is cleared.
+type execution struct {
+	executor *Executor
+	head     *abi.Head
+	block    *control.Block
+	branch   *fork.Branch // nil if it has been played from the start
+	over     chan struct{}
+
+	// Set when it is over.
+	ended *os.ProcessState // nil if the process goes on to make other runs
+	err   error
+}
+
+// begin starts a run. If prepare is not nil, it may add to the control block before.
+func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*execution, error) {
+	ready := e.readyProcesses
+	if e.OneProcess {
+		ready = e.readyShared
+	}
+	play, err := ready(j)
+	if err != nil {
+		return nil, err
+	}
+	l := e.newExecution()
+	if l.block.Load(j.Script); prepare != nil {
+		prepare(l.block)
+	}
+	atomic.StoreUint32(&l.head.Pause, abi.Running)
+	l.follow(play)
+	return l, nil
+}
+
+func (e *Executor) newExecution() *execution {
+	e.unplayed = 0
+	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{})}
+	return e.active
+}
+
+// follow calls play, which returns when the run is over, in a goroutine.
+func (x *execution) follow(play func() (*os.ProcessState, error)) {
+	go func() {
+		defer close(x.over)
+		x.ended, x.err = play()
+		atomic.StoreUint32(&x.head.Pause, abi.RunOver)
+		wake(&x.head.Pause)
+	}()
+}
+
+// wait waits until the run pauses or is over.
+func (x *execution) wait() (paused bool, err error) {
+	for {
+		switch state := atomic.LoadUint32(&x.head.Pause); state {
+		case abi.Paused:
+			return true, nil
+		case abi.RunOver:
+			<-x.over
+			return false, x.err
+		default:
+			sleepOn(&x.head.Pause, state)
+		}
+	}
+}
+
+// resume lets a paused run go on.
+func (x *execution) resume() {
+	if atomic.CompareAndSwapUint32(&x.head.Pause, abi.Paused, abi.Running) {
+		wake(&x.head.Pause)
+	}
+}
+
+// finish plays the rest of the script, and returns how the harness has ended.
+func (x *execution) finish() (*os.ProcessState, error) {
+	for {
+		if paused, err := x.wait(); !paused {
+			return x.ended, err
+		}
+		x.executor.request.Alive(nil)
+		x.resume()
+	}
+}
+
+// cut ends a paused run where it is, without the recovery. Its processes hand over their feedback.
+func (x *execution) cut() (*os.ProcessState, error) {
+	x.block.Script.Cut = true
+	return x.finish()
+}
+
+// abandon ends a run that is paused or over. It is cheaper than cut, and gives no feedback.
+func (x *execution) abandon() {
+	if atomic.LoadUint32(&x.head.Pause) == abi.Paused {
+		syscall.Kill(int(x.head.State[0].PID), syscall.SIGKILL) // an error means that it has ended
+	}
+	<-x.over
+}

@@ -1,0 +1,174 @@
+package executor
+
+import (
+	"fmt"
+	"hash/crc32"
+	"os"
+	"runtime"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/timeline"
+)
+
+// An Executor makes the runs of one cluster, one after the other. It is a [run.Executor].
+type Executor struct {
+	*spec.Spec
+	test    string
+	dir     control.Dir
+	steerer *steerer  // of a search by protocol states, or nil
+	head    *abi.Head // of the run in the directory, if there is one
+	active  *execution
+	cache   *snapshotCache
+	dismiss func() // ends the janitor
+
+	request  *run.Request // in progress
+	unstable string       // for its outcome
+
+	memLimit int64  // of each process; 0 is none
+	oomKills uint64 // of the host, before the first run
+	unplayed int    // inputs since the latest run began
+
+	// Of a cluster in one process:
+	process  *sharedProcess // nil between two runs, unless it searches
+	searches bool           // its runs need not be the same in a new process
+	picked   bool           // the trial is over
+	alone    bool           // each run has a new one
+	deadline time.Time      // for runs; zero is no limit
+}
+
+// New returns the executor of a cluster, which the fuzz test of that name describes in
+// each process of a run. A process has at most one.
+func New(c *spec.Spec, test string, config wire.Config) (r *Executor, err error) {
+	removeStale()
+	r = &Executor{
+		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
+		memLimit: config.MemLimit, oomKills: crash.OOMKills(),
+		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
+	}
+	cacheInHugePages("/proc/self/exe")
+	for _, m := range c.Machines {
+		for _, path := range m.Versions {
+			if _, err := os.Stat(spec.ProgramFile(path)); err != nil {
+				return nil, fmt.Errorf("machine %s: %v (ijongo fuzz builds programs whose path is a string literal)", m.Name, err)
+			}
+			cacheInHugePages(spec.ProgramFile(path))
+		}
+	}
+	if config.Mode == wire.Search && config.Steer != "" && config.Steer != wire.SteerOff {
+		r.steerer = r.newSteerer(config)
+	}
+	go r.explainHang()
+	r.cache = r.newCache(config)
+	r.dismiss, err = startJanitor()
+	return r, err
+}
+
+// Close ends all processes and removes all files.
+func (e *Executor) Close() error {
+	defer e.dismiss()
+	return also(also(e.clear(), e.cache.close()), removeAll(e.dir))
+}
+
+// CPU returns the time that living snapshots have used.
+func (e *Executor) CPU() time.Duration { return e.cache.cpu() }
+
+// Steerer returns the search by protocol states, or nil.
+func (e *Executor) Steerer() run.Steerer {
+	if e.steerer == nil {
+		return nil
+	}
+	return e.steerer
+}
+
+// Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
+// all processes.
+func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
+	e.request, e.unstable = request, ""
+	play := e.play
+	if e.steerer != nil {
+		play = e.steerer.play
+	}
+	o, err = play()
+	if o.Unstable = e.unstable; err == nil && (e.process == nil || !e.searches) {
+		err = e.clear()
+	}
+	if err == nil {
+		err = e.countInput()
+	}
+	if err != nil {
+		return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
+	}
+	return o, nil
+}
+
+// play makes the run of the request's input.
+func (e *Executor) play() (o run.Outcome, err error) {
+	played := &wire.Played{Machines: e.Roster()[1:], Go: runtime.Version(), DefaultFaults: e.DefaultFaults}
+	o.Played = played
+	j, refused := script.Prepare(e.Spec, e.request.Input)
+	if refused != nil {
+		played.Refused = timeline.Mistake(j.Scenario, refused)
+		return o, nil
+	}
+	j.Watch.Census = e.request.Census
+	var output []byte
+	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {
+		return o, err
+	}
+	sum, err := e.takeOver(j)
+	if err != nil {
+		return o, err
+	}
+	played.Acted = control.BlockOf(e.head).Status.Times()
+	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
+	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
+		t := timeline.Read(output, e.Roster(), j.Scenario)
+		played.Missed = t.MissedStep(&control.BlockOf(e.head).Values)
+		if played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil); j.Watch.Census {
+			played.Records, played.Scenario = timeline.InOrder(timeline.OfCensus(t.Records)), string(j.Scenario.Format())
+		}
+	}
+	if e.request.Trace && !j.Watch.Census {
+		o.Timeline, err = e.trace(j, o.Failure, output)
+		played.Records = o.Timeline
+	}
+	return o, err
+}
+
+// takeOver makes the feedback of the run that has just ended that of this process.
+func (e *Executor) takeOver(j *script.Job) (abi.Summary, error) {
+	if err := e.dir.CollectFeedback(j.Event); err != nil {
+		return abi.Summary{}, err
+	}
+	for i := 1; i < j.Length; i++ { // the last step of a schedule is no event
+		ijon.Step()
+	}
+	sum, err := e.dir.Summary()
+	ijon.Run{}.SetWork(sum.Turns)
+	return sum, err
+}
+
+// once makes a run.
+func (e *Executor) once(j *script.Job) (v *run.Failure, output []byte, err error) {
+	if e.OneProcess {
+		return e.inOne(j)
+	}
+	return e.verdict(e.whole(j))
+}
+
+// whole makes a run from its start to its end, and returns how the harness has ended.
+func (e *Executor) whole(j *script.Job) (*os.ProcessState, error) {
+	l, err := e.begin(j, nil)
+	if err != nil {
+		return nil, err
+	}
+	return l.finish()
+}

@@ -1,0 +1,93 @@
+package executor
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// explainHang waits until a campaign asks for the goroutines of this process, as a run takes
+// too long. They only wait for the run. So it prints what the machine does that has the
+// turn, and ends the process.
+func (e *Executor) explainHang() {
+	quit := make(chan os.Signal, 1)
+	signal.Notify(quit, syscall.SIGQUIT)
+	<-quit
+	output, err := os.Open(e.dir.Output()) // it is removed when the run ends
+	machine, pid := 0, 0
+	if err == nil {
+		machine, pid, err = e.dir.Running()
+		if own := e.ownHang(machine, pid); own != nil {
+			err = own
+		}
+	}
+	for try := 0; try < 20 && err == nil; try++ {
+		time.Sleep(10 * time.Millisecond)
+		if again, _, failed := e.dir.Running(); failed != nil || again != machine {
+			err = errors.New("all machines have their turns, so it only takes long")
+		}
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(2)
+	}
+	name := spec.HarnessName
+	if machine > 0 {
+		name = e.Machines[machine-1].Name
+	}
+	who := "machine " + name + " computes, and does not wait for anything"
+	if e.OneProcess { // which machine that is cannot be seen from outside
+		who = "this goroutine has the turn"
+	}
+	syscall.Kill(pid, syscall.SIGQUIT) // an error means that it has ended: it says nothing then
+	fmt.Fprintf(os.Stderr, "%s:\n%s\n", who, stackIn(output))
+	os.Exit(2)
+}
+
+// ownHang returns an error if ijongo or the host is why a run does not go on: a process that
+// dies before it has joined the cluster, or of SIGKILL, keeps the turn for ever. The machine
+// with the turn has a process unless pid is 0.
+func (e *Executor) ownHang(machine, pid int) error {
+	if pid != 0 && wasKilled(pid) {
+		return e.killed(e.Roster()[machine])
+	}
+	output, _ := os.ReadFile(e.dir.Output()) // a run that has ended meanwhile has not crashed
+	if err := e.crashed(nil, output); err != nil {
+		return err
+	}
+	return e.dir.Full()
+}
+
+// wasKilled reports whether a process has died of SIGKILL, and has not been reaped.
+func wasKilled(pid int) bool {
+	const state, exitCode = 0, 49 // fields 3 and 52 in proc_pid_stat(5)
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
+	return len(fields) > exitCode && fields[state] == "Z" && fields[exitCode] == strconv.Itoa(int(syscall.SIGKILL))
+}
+
+// stackIn waits until a process has printed the stack of its running goroutine.
+func stackIn(output *os.File) string {
+	for try := 0; try < 100; try++ {
+		time.Sleep(10 * time.Millisecond)
+		text, err := io.ReadAll(io.NewSectionReader(output, 0, 1<<40))
+		if err != nil {
+			return err.Error()
+		}
+		if i := strings.LastIndex(string(text), "SIGQUIT: quit\n"); i >= 0 {
+			if parts := strings.SplitN(string(text[i:]), "\n\n", 3); len(parts) == 3 {
+				return parts[1]
+			}
+		}
+	}
+	return "(it does not say what)"
+}

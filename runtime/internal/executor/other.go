@@ -1,0 +1,22 @@
+//go:build !linux
+// +build !linux
+
+package executor
+
+import (
+	"errors"
+	"os/exec"
+	"syscall"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+var errSystem = errors.New("clusters are simulated on Linux only")
+
+func runTogether(*exec.Cmd) error       { return errSystem }
+func cacheInHugePages(string)           {}
+func attributes() *syscall.SysProcAttr  { return nil }
+func mapHead(string) (*abi.Head, error) { return nil, errSystem }
+func unmapHead(*abi.Head) error         { return errSystem }
+func sleepOn(*uint32, uint32)           {}
+func wake(*uint32)                      {}

@@ -1,0 +1,112 @@
+package executor
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+)
+
+// Simulates reports whether this program was built with the simulation: then it writes
+// a report.
+func Simulates() bool {
+	removeStale()
+	dir := dirOf(os.Getpid())
+	if os.Mkdir(string(dir), 0o700) != nil {
+		return false
+	}
+	defer os.RemoveAll(string(dir))
+	report := dir.Report()
+	cmd, err := command("^$", abi.EnvSeed+"=1", abi.EnvReport+"="+report)
+	if err != nil || cmd.Run() != nil {
+		return false
+	}
+	_, err = os.Stat(report)
+	return err == nil
+}
+
+// command starts this program again, with an environment that is the same in a search
+// and in a replay.
+func command(test string, env ...string) (*exec.Cmd, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.Command(self, "-test.run="+test, "-test.timeout=0")
+	for _, v := range os.Environ() {
+		if !strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
+			cmd.Env = append(cmd.Env, v)
+		}
+	}
+	cmd.Env = append(cmd.Env, env...)
+	cmd.SysProcAttr = attributes()
+	return cmd, nil
+}
+
+// readyProcesses prepares a run with a process for each machine. Play makes it.
+func (e *Executor) readyProcesses(j *script.Job) (play func() (*os.ProcessState, error), err error) {
+	cmd, output, err := e.harness(j.Seed, j.Scenario.Date)
+	if err != nil {
+		return nil, err
+	}
+	return func() (*os.ProcessState, error) {
+		defer output.Close()
+		var exit *exec.ExitError
+		if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
+			return nil, err
+		}
+		return cmd.ProcessState, nil
+	}, nil
+}
+
+// harness makes a new directory, and returns the command of the harness and the file for its output.
+func (e *Executor) harness(seed uint64, date string) (*exec.Cmd, *os.File, error) {
+	if err := e.clear(); err != nil {
+		return nil, nil, err
+	}
+	if err := os.Mkdir(string(e.dir), 0o700); err != nil {
+		return nil, nil, err
+	}
+	if err := makeSparse(e.dir.Machines()); err != nil {
+		return nil, nil, err
+	}
+	var err error
+	if e.head, err = mapHead(e.dir.Machines()); err != nil {
+		return nil, nil, err
+	}
+	packets := "/" // a name of the same length, so that the processes have the same memory
+	if e.request.Trace && len(e.Protocols) > 0 {
+		packets = "*"
+	} else if e.request.Trace {
+		packets = "+"
+	}
+	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + e.dir.Machines(),
+		abi.EnvReport + "=" + packets + e.dir.Report(), abi.EnvRun + "=" + string(e.dir),
+		fmt.Sprintf("%s=%020dns", abi.EnvRecovery, *e.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
+	if date == "" {
+		date = abi.FixedDate
+	}
+	env = append(env, abi.EnvDate+"="+date)
+	if turns := os.Getenv(abi.EnvTurns); turns != "" {
+		env = append(env, abi.EnvTrace+"="+turns)
+	}
+	cmd, err := command("^"+e.test+"$", env...)
+	if err != nil {
+		return nil, nil, err
+	}
+	output, err := os.OpenFile(e.dir.Output(), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	cmd.Stdout, cmd.Stderr = output, output
+	return cmd, output, err
+}
+
+func makeSparse(name string) error {
+	if err := os.WriteFile(name, nil, 0o600); err != nil {
+		return err
+	}
+	return os.Truncate(name, abi.SharedSize)
+}

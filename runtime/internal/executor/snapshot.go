@@ -1,0 +1,121 @@
+package executor
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+
+	"github.com/ijongo/ijongo/runtime/internal/fork"
+)
+
+// errNoFork is wrapped by the error of a run that cannot become a snapshot.
+var errNoFork = fork.ErrRefused
+
+// A snapshot is a run that has been frozen at a pause. Package fork says how.
+type snapshot struct {
+	*fork.Snapshot
+	executor *Executor
+}
+
+// snapshot ends a paused run, and returns it as a snapshot. If the error wraps errNoFork, the
+// run is still paused and can go on.
+func (x *execution) snapshot() (*snapshot, error) {
+	r := x.executor
+	if r.cache.disabled != nil {
+		return nil, r.cache.disabled
+	}
+	frozen, err := fork.Inspect(string(r.dir), r.dir.Machines(), x.head)
+	if r.cache.refused = err; err != nil {
+		return nil, err
+	}
+	if err := os.Mkdir(snapshotsOf(r.dir), 0o700); err != nil && !os.IsExist(err) {
+		return nil, err
+	}
+	r.cache.taken++
+	s := &snapshot{frozen, r}
+	err = frozen.Freeze(snapshotsOf(r.dir)+"/"+strconv.Itoa(r.cache.taken), func() {
+		if x.branch != nil {
+			x.branch.Release()
+		}
+		<-x.over // a harness that is no branch has replaced itself by a fork
+	})
+	if err == nil {
+		r.active, r.head = nil, nil // the processes in the head belong to the snapshot
+		err = unmapHead(x.head)
+	}
+	if err != nil {
+		return nil, also(err, frozen.Close())
+	}
+	r.cache.living[s] = true
+	return s, nil
+}
+
+// branch returns a run that is paused where the snapshot was taken. It takes the place of the
+// executor's current one.
+func (s *snapshot) branch() (l *execution, err error) {
+	r := s.executor
+	if err := r.clear(); err != nil {
+		return nil, err
+	}
+	if err := s.Restore(); err != nil {
+		return nil, err
+	}
+	if r.head, err = mapHead(r.dir.Machines()); err != nil {
+		return nil, err
+	}
+	b, err := s.Fork(r.head)
+	if err != nil {
+		return nil, err
+	}
+	l = r.newExecution()
+	l.branch = b
+	l.follow(b.Wait)
+	return l, nil
+}
+
+// keep puts a snapshot of a paused run in the cache, and returns the run that goes on in its
+// place. That is l if it cannot become a snapshot; the cache notes why.
+func (x *execution) keep(key string) (*execution, error) {
+	s, err := x.snapshot()
+	if errors.Is(err, errNoFork) {
+		return x, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	x.executor.cache.put(key, s)
+	return s.branch()
+}
+
+// branchOf returns a branch of the snapshot with a key, or nil if the cache has none that works.
+// Linux may have killed its processes for lack of memory; the cache then notes that.
+func (e *Executor) branchOf(key string) *execution {
+	s := e.cache.get(key)
+	if s == nil {
+		return nil
+	}
+	l, err := s.branch()
+	if err != nil {
+		e.cache.drop(key)
+		e.cache.refused = err
+	}
+	return l
+}
+
+// close ends a snapshot that is not in the cache. Its branches and their snapshots live on.
+func (s *snapshot) close() error {
+	delete(s.executor.cache.living, s)
+	return s.Close()
+}
+
+// also returns the first error, with the text of a later one.
+func also(first, later error) error {
+	switch {
+	case first == nil:
+		return later
+	case later == nil:
+		return first
+	}
+	return fmt.Errorf("%w; then %v", first, later)
+}

@@ -1,0 +1,92 @@
+package executor
+
+import (
+	"fmt"
+	"os"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/timeline"
+)
+
+// A runLog is what one run has left for a timeline.
+type runLog struct {
+	hash             uint64
+	records, packets []wire.Record
+}
+
+func (e *Executor) readLog(j *script.Job, output []byte) (t runLog, err error) {
+	sum, err := e.dir.Summary()
+	if err != nil {
+		return t, err
+	}
+	t.hash, t.records = sum.Hash, ofTimeline(timeline.Read(output, e.Roster(), j.Scenario).Records)
+	t.packets, err = timeline.Packets(e.dir, e.Roster(), e.Protocols)
+	return t, err
+}
+
+// trace returns the timeline of the run that has just ended.
+func (e *Executor) trace(j *script.Job, v *run.Failure, output []byte) ([]wire.Record, error) {
+	last, err := timeline.End(e.dir)
+	if err != nil {
+		return nil, err
+	}
+	t, err := e.readLog(j, output)
+	if err == nil && len(ijon.Annotations()) > 0 {
+		t, err = e.annotate(j, v, t)
+	}
+	if err != nil {
+		return nil, err
+	}
+	records := timeline.InOrder(append(t.records, t.packets...))
+	if os.Getenv(wire.EnvWholeTimeline) == "" {
+		records = timeline.Shorten(records)
+	}
+	return append(records, last...), nil
+}
+
+// annotate adds the annotations to what a run has left, from another run that records them. That
+// takes no simulated time, but it moves objects in memory, on which the order of a map may depend.
+// If the two runs diverge, the annotations end where their packets last agree.
+func (e *Executor) annotate(j *script.Job, v *run.Failure, plain runLog) (runLog, error) {
+	j.Watch.Annotations = true
+	again, output, err := e.once(j)
+	if err != nil {
+		return plain, err
+	}
+	annotated, err := e.readLog(j, output)
+	if err != nil || annotated.hash == plain.hash && groupOf(again) == groupOf(v) {
+		return annotated, err
+	}
+	until := agreeUntil(timeline.InOrder(plain.packets), timeline.InOrder(annotated.packets))
+	for _, record := range annotated.records {
+		if record.Kind == wire.Annotation && record.At < until {
+			plain.records = append(plain.records, record)
+		}
+	}
+	text := fmt.Sprintf("(from %.6f on without annotations: recording them changes the run)", until.Seconds())
+	plain.records = append(plain.records, wire.Record{At: until, Kind: wire.Remark, Text: text})
+	return plain, nil
+}
+
+// agreeUntil returns the time of the last record with which two lists begin alike.
+func agreeUntil(a, b []wire.Record) (until time.Duration) {
+	for i := 0; i < len(a) && i < len(b) && a[i] == b[i]; i++ {
+		until = a[i].At
+	}
+	return until
+}
+
+// ofTimeline leaves out the records that only a verdict needs.
+func ofTimeline(records []wire.Record) []wire.Record {
+	shown := records[:0]
+	for _, r := range records {
+		if r.Kind != wire.Struck {
+			shown = append(shown, r)
+		}
+	}
+	return shown
+}

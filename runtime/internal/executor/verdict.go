@@ -1,0 +1,78 @@
+package executor
+
+import (
+	"os"
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/timeline"
+)
+
+// verdict reads what has come of a run that could be made.
+func (e *Executor) verdict(ended *os.ProcessState, err error) (v *run.Failure, output []byte, _ error) {
+	if err != nil {
+		return nil, nil, err
+	}
+	if output, err = os.ReadFile(e.dir.Output()); err != nil {
+		return nil, nil, err
+	}
+	if err := e.ownFault(ended, output); err != nil {
+		return nil, nil, err
+	}
+	if e.request.Trace {
+		if output, err = e.dir.AppendOverflow(output, len(e.Machines)); err != nil {
+			return nil, nil, err
+		}
+	}
+	if v, err = e.judge(ended, output); v != nil {
+		err = e.dir.Full()
+	}
+	return v, output, err
+}
+
+// judge returns the check that did not hold, or nil. The one process of a cluster ends only
+// if something is wrong.
+func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, error) {
+	f, err := e.dir.Failure()
+	if err != nil || f == nil && (ended == nil || ended.Success() && !e.OneProcess) {
+		return nil, err
+	}
+	if f == nil {
+		f = &control.Failure{Check: control.HarnessCheck, Detail: ended.String()}
+	}
+	var former, report string
+	if state := logline.FormerKey(f.State, e.Roster()); state != f.State {
+		former = ijon.ViolationKey(f.Check, state)
+	}
+	if f.State == "" && (f.Check == control.ExitCheck || f.Check == control.HarnessCheck || f.Check == control.AnnotationCheck) {
+		f.State, report = timeline.LastFault(output)
+	}
+	if f.Check == control.HarnessCheck && control.BlockOf(e.head).Status.Violator.Has(0) {
+		f.Check, f.Detail = control.AnnotationCheck, "not on "+spec.HarnessName
+	}
+	if f.State == "" && f.Check == control.ExitCheck {
+		f.State = "without a message"
+	}
+	return &run.Failure{Check: f.Check, State: f.State, Former: former, Text: describe(f, report)}, nil
+}
+
+// describe returns the text of a failure, with the report of the panic that has ended a process.
+// That of an annotation begins with its own words.
+func describe(f *control.Failure, report string) string {
+	if f.Check == control.AnnotationCheck {
+		return report + "\n\n" + f.Check + ": " + f.Detail
+	}
+	return strings.TrimSuffix(f.Check+": "+f.Detail+"\n"+report, "\n")
+}
+
+// groupOf returns what failures are grouped by, or "" for nil.
+func groupOf(f *run.Failure) string {
+	if f == nil {
+		return ""
+	}
+	return f.Check + " " + f.State
+}

@@ -1,0 +1,8 @@
+// Package harness is the part of a cluster that runs in the simulator. Machine 0 ([Harness]) plays
+// the script, starts the other machines, runs the clients and makes the checks. Every process
+// reports its protocol states to it (visits.go), and leaves its feedback when it ends (observe.go).
+//
+// A steered run has to equal its replay. So the harness makes the same calls and allocations for
+// an open step as for the one that it turns out to be, and keeps what only the executor needs in
+// the control block.
+package harness

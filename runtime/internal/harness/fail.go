@@ -1,0 +1,80 @@
+package harness
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"runtime"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// checkTimeout is for checks that do not return.
+const checkTimeout = time.Minute
+
+// Fail ends the run, unless the failure is known. The state, if there is one, tells the failures
+// of one check apart. Any process of the run may call it.
+func Fail(c *spec.Spec, check, state, detail string) {
+	if text := check + ": " + detail; c.IsKnown(text) || state != "" && knownIn(c, check, state) {
+		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
+		return
+	}
+	end(control.Failure{Check: check, State: state, Detail: detail})
+}
+
+func (h *Harness) fail(check, detail string) { Fail(h.Spec, check, "", detail) }
+
+// knownIn reports whether the key of a failure is known, also as earlier releases had it.
+func knownIn(c *spec.Spec, check, state string) bool {
+	return c.Known != nil && (c.IsKnown(ijon.ViolationKey(check, state)) || c.IsKnown(ijon.ViolationKey(check, logline.FormerKey(state, c.Roster()))))
+}
+
+// end ends the run with a failure.
+func end(f control.Failure) {
+	record(abi.Record{Kind: abi.RecordViolation}, "", f.Check+": "+f.Detail)
+	must(control.OwnDir().SetFailure(f))
+	os.Exit(1)
+}
+
+// giveUp ends a run that the harness cannot finish.
+func giveUp(format string, args ...interface{}) {
+	end(control.Failure{Check: control.HarnessCheck, Detail: fmt.Sprintf(format, args...)})
+}
+
+// stuck ends a run that does not end by itself.
+func (h *Harness) stuck() {
+	what := "a client or check"
+	if h.doing != "" {
+		what = "the check " + h.doing
+	}
+	giveUp("%s has not returned for %v (give it a timeout)\n%s", what, checkTimeout, stacksIn((*Harness).await, (*Harness).check, (*Harness).work))
+}
+
+// stacksIn returns those of the goroutines that are in one of some functions.
+func stacksIn(functions ...interface{}) string {
+	buf := make([]byte, 1<<20)
+	var found []string
+	for _, stack := range strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
+		for _, f := range functions {
+			if strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(") {
+				found = append(found, stack)
+				break
+			}
+		}
+	}
+	return strings.TrimSpace(strings.Join(found, "\n\n"))
+}
+
+// must ends a run that cannot go on because of the simulation itself.
+func must(err error) {
+	if err != nil {
+		panic(crash.Prefix + err.Error())
+	}
+}

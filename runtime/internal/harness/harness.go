@@ -1,0 +1,181 @@
+package harness
+
+import (
+	"math/rand"
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// A Harness is the process of machine 0: it starts the machines, injects the faults, works
+// as their clients, and checks. One of its goroutines runs at a time, so they need no locks.
+type Harness struct {
+	*spec.Spec
+	plan
+	states
+	head     *abi.Head
+	block    *control.Block
+	script   *script.Script
+	shared   *abi.Plan
+	reporter *reporter
+	lives    [1 + spec.MaxMachines]life
+	changed  chan struct{} // closed when what a goroutine may wait for has changed
+	end      time.Duration // of the faults
+
+	checking    sync.Mutex // a check may wait, though it should not
+	doing       string     // the check in hand
+	healed      bool       // clients do no more
+	returned    bool       // some client has done something
+	readyWaived bool       // clients no longer wait for machines to be ready
+}
+
+// Run plays the script, and makes the checks. It ends the process.
+func (h *Harness) Run() {
+	h.bootAll()
+	go h.listen()
+	for _, do := range h.Clients {
+		go h.work(do, h.script.Think)
+	}
+	h.end = h.play()
+	time.AfterFunc(h.end-Now()+2*(*h.Recovery)+checkTimeout, h.stuck)
+	sleepUntil(h.end - lead)
+	h.healAll()
+	sleepUntil(h.end)
+	lifecycle(control.FaultsOver)
+	h.recover()
+	os.Exit(0)
+}
+
+// New joins the run that the executor has prepared, as machine 0.
+func New(c *spec.Spec) *Harness {
+	shared, err := share(nil)
+	must(err)
+	h := &Harness{Spec: c, plan: plan{names: c.Roster()}, shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
+	h.block = control.BlockOf(h.head)
+	h.script = &h.block.Script
+	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch}
+	for k, name := range h.names {
+		copy(first.Names[k][:], name)
+	}
+	_, err = share(first)
+	must(err)
+	h.reporter = observe(c.OneProcess)
+	return h
+}
+
+// recover makes the checks that hold after the faults.
+func (h *Harness) recover() {
+	h.healed = true
+	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
+	h.checkReady()
+	for len(h.Clients) > 0 && !h.returned {
+		time.Sleep(time.Second) // until the harness is stuck
+	}
+	if lost := h.lost(); lost != 0 {
+		for _, check := range h.WithoutOne {
+			h.await(check)
+		}
+		h.release(lost, Now())
+		h.end = Now()
+		h.checkReady()
+	}
+	for _, check := range h.Finally {
+		h.await(check)
+	}
+	h.check(h.Always)
+}
+
+// notify wakes all who are in awaitChange.
+func (h *Harness) notify() {
+	close(h.changed)
+	h.changed = make(chan struct{})
+}
+
+// awaitChange waits for the next notify, or until some time.
+func (h *Harness) awaitChange(until time.Duration) {
+	changed, timer := h.changed, time.NewTimer(until-Now())
+	defer timer.Stop()
+	select {
+	case <-changed:
+	case <-timer.C:
+	}
+}
+
+// await makes a check until it holds, or until the cluster had all the time that it has
+// to recover.
+func (h *Harness) await(c spec.Check) {
+	for {
+		h.doing = c.Name
+		err := c.Holds()
+		h.doing = ""
+		if err == nil {
+			return
+		}
+		if Now() >= h.end+*h.Recovery {
+			h.fail(c.Name, err.Error())
+			return
+		}
+		time.Sleep(200 * time.Millisecond)
+	}
+}
+
+func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
+
+// work is a client.
+func (h *Harness) work(do func(), pause time.Duration) {
+	h.awaitReady()
+	for first := true; first || !h.healed; first = false {
+		do()
+		h.returned = true
+		h.check(h.Always)
+		time.Sleep(time.Duration(rand.Int63n(int64(2 * pause))))
+	}
+}
+
+// check ends the run if something does not hold.
+func (h *Harness) check(list []spec.Check) {
+	h.checking.Lock()
+	defer h.checking.Unlock()
+	for _, c := range list {
+		h.doing = c.Name
+		if err := c.Holds(); err != nil {
+			h.fail(c.Name, err.Error())
+		}
+		h.doing = ""
+	}
+}
+
+// listen receives what machines say, which states they visit, and that they have ended.
+func (h *Harness) listen() {
+	for l := new(mail); ; {
+		text, err := receive(l)
+		must(err)
+		switch from, at := int(l.From), time.Duration(l.At); l.Kind {
+		case abi.MailGone:
+			h.ended(from, at, text)
+		case abi.MailVisit:
+			h.visited(from, at-abi.MinLatency, parseVisit(text))
+		case abi.MailLine:
+			h.sawLine(from, text)
+		default:
+			h.received(from, at, text)
+		}
+	}
+}
+
+// Say sends a message on a topic to the harness.
+func Say(topic, text string) { send(topic + "\x00" + text) }
+
+func (h *Harness) received(from int, at time.Duration, message string) {
+	i := strings.IndexByte(message, 0)
+	topic, text, name := message[:i], message[i+1:], h.names[from]
+	h.Hear(topic, name, at, text)
+	record(abi.Record{Kind: abi.RecordSaid}, name, name+" says "+topic+": "+text)
+	h.check(h.Always)
+}

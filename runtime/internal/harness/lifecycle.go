@@ -1,0 +1,163 @@
+package harness
+
+import (
+	"os"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// A life is where a machine is between its starts and ends.
+type life struct {
+	up      bool
+	began   time.Duration // when it started last
+	ended   time.Duration // when it ended last
+	back    time.Duration // when it starts again, unless a fault holds it
+	version int
+	program abi.Program    // on the heap: the simulator keeps its address
+	pending []func() error // before it does
+
+	provided int      // how many of the cluster's files it has had
+	awaited  []string // what it has yet to print to be ready
+}
+
+// bootAll starts the machines, but for those that join later.
+func (h *Harness) bootAll() {
+	var joining spec.Set
+	for i := range h.script.Steps[:h.script.Length] {
+		if s := &h.script.Steps[i]; s.Move().Has(fault.AtStart) {
+			joining |= s.Target.Machines
+		}
+	}
+	for _, m := range h.names.Servers().Numbers() {
+		if joining.Has(m) {
+			h.lives[m].back = script.Open
+			go h.restart(m)
+		} else {
+			h.boot(m)
+		}
+	}
+}
+
+func (h *Harness) boot(m int) {
+	l, machine := &h.lives[m], &h.Machines[m-1]
+	l.program = machine.Program
+	if l.version > 0 {
+		l.program.File = spec.ProgramFile(machine.Versions[l.version])
+	}
+	h.writeFiles(m)
+	l.up, l.began, l.awaited = true, Now(), machine.Readiness
+	must(boot(m, &l.program))
+}
+
+// restart starts a machine that is down, when its time has come.
+func (h *Harness) restart(m int) {
+	l := &h.lives[m]
+	for {
+		due := later(l.back, h.held(m, Now()))
+		if due <= Now() {
+			break
+		}
+		h.awaitChange(due)
+	}
+	for _, chore := range l.pending {
+		must(chore())
+	}
+	l.pending = nil
+	h.noteIdleDisk(m)
+	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], "start "+h.names[m])
+	h.boot(m)
+	h.notify()
+}
+
+// admit lets machines start at some time, if they are still waiting to join.
+func (h *Harness) admit(machines spec.Set, at time.Duration) {
+	for _, m := range machines.Numbers() {
+		if l := &h.lives[m]; l.back == script.Open {
+			l.back = at
+		}
+	}
+	h.notify()
+}
+
+// release lets machines start at some time, whatever keeps them down.
+func (h *Harness) release(machines spec.Set, at time.Duration) {
+	for i := range h.faults {
+		if f := &h.faults[i]; f.From&machines != 0 && f.Until > at && f.HoldsDown() {
+			f.Until, f.Lasts = at, 0
+		}
+	}
+	for _, m := range machines.Numbers() {
+		if l := &h.lives[m]; l.back > at {
+			l.back = at
+		}
+	}
+	h.notify()
+}
+
+// ended starts a machine again, if it may have ended. The cause is a word and the exit code.
+func (h *Harness) ended(m int, at time.Duration, cause string) {
+	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
+	l.up, l.ended, l.back = false, at, h.back(m, at)
+	h.forget(m)
+	h.reporter.machines[m] = visitLog{}
+	if cause == "exit 1" && control.OwnDir().Failed() { // by Violated
+		os.Exit(1)
+	}
+	switch {
+	case h.block.Status.Violator.Has(m):
+		// Nothing excuses this. Even a known violation ends the run, as it would hide any later failure.
+		h.recordOf(m, " has ended: it violates an annotation")
+		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
+	case how == "kill" || how == "power":
+		h.recordOf(m, " is down")
+	case how == "exit" && h.had(m, at, at, fault.Graceful):
+		h.recordOf(m, " is down: "+cause)
+	default:
+		h.recordOf(m, " has ended: "+cause)
+		if !*h.MayExit && !h.had(m, l.began, at, fault.OnDisk) {
+			var last logline.Message
+			if how == "exit" { // a panic speaks for itself
+				last = h.lastMessage(m)
+			}
+			Fail(h.Spec, control.ExitCheck, last.Key(h.names), h.names[m]+": "+cause+whyExit(cause)+last.Quote(h.names[m]))
+		}
+		if how == "panic" {
+			h.checkCrash(m)
+		}
+		l.back += time.Second
+	}
+	h.notify()
+	go h.restart(m)
+}
+
+// whyExit says what has probably happened when a server ends as if all were well.
+func whyExit(cause string) string {
+	if cause != "exit 0" {
+		return ""
+	}
+	return " (its main has returned: make it log the error of what should go on, as log.Fatal does)"
+}
+
+// lost returns the machines that stay down until the checks of WithoutOne have been made.
+func (h *Harness) lost() (machines spec.Set) {
+	for _, m := range h.names.Servers().Numbers() {
+		if h.held(m, Now()) == script.Forever {
+			machines |= spec.Only(m)
+		}
+	}
+	return machines
+}
+
+func lifecycle(text string) { record(abi.Record{Kind: abi.RecordLifecycle}, "", text) }
+
+// recordOf records the name of a machine and what has become of it, for that machine's lane.
+func (h *Harness) recordOf(m int, what string) {
+	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], h.names[m]+what)
+}

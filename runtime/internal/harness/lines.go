@@ -1,0 +1,93 @@
+package harness
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+const (
+	readyCheck     = "every machine gets ready"
+	forbiddenCheck = "no machine prints a forbidden line"
+)
+
+// sawLine takes a line that has a pattern.
+func (h *Harness) sawLine(m int, line string) {
+	name, l := h.names[m], &h.lives[m]
+	h.checkLine(name, line)
+	var awaited []string
+	for _, text := range l.awaited {
+		if !strings.Contains(line, text) {
+			awaited = append(awaited, text)
+		}
+	}
+	if len(l.awaited) > 0 && len(awaited) == 0 {
+		record(abi.Record{Kind: abi.RecordLifecycle}, name, name+" is ready")
+		h.notify()
+	}
+	l.awaited = awaited
+}
+
+// checkLine fails the run if a machine must not print a line.
+func (h *Harness) checkLine(machine, line string) {
+	for _, s := range h.Patterns {
+		if s.Forbidden && s.AppliesTo(machine) && strings.Contains(line, s.Text) {
+			Fail(h.Spec, forbiddenCheck, logline.Key(line, h.names), machine+": "+logline.Plain(line))
+			return
+		}
+	}
+}
+
+// checkCrash is checkLine for the message of a panic or fatal error. That bypasses the machine's
+// kernel, and ends the tail of its output.
+func (h *Harness) checkCrash(m int) {
+	if len(h.Patterns) == 0 {
+		return
+	}
+	if report := logline.Panic(tailOf(outputOf(h.shared, m))); report != "" {
+		for _, line := range strings.Split(report, "\n") {
+			h.checkLine(h.names[m], line)
+		}
+	}
+}
+
+// starting reports whether a machine is up, and not ready yet.
+func (l *life) starting() bool { return l.up && len(l.awaited) > 0 }
+
+// awaitReady holds a client back while a machine is starting.
+func (h *Harness) awaitReady() {
+	for m := 1; m < len(h.names); m++ {
+		for h.lives[m].starting() && !h.readyWaived {
+			h.awaitChange(script.Forever)
+		}
+	}
+}
+
+// checkReady waits until all machines are ready, but for those that stay down.
+func (h *Harness) checkReady() {
+	if len(h.Patterns) == 0 {
+		return
+	}
+	if !h.IsKnown(readyCheck) {
+		h.await(spec.Check{Name: readyCheck, Holds: h.unready})
+	}
+	h.readyWaived = true
+	h.notify()
+}
+
+func (h *Harness) unready() error {
+	for _, m := range (h.names.Servers() &^ h.lost()).Numbers() {
+		l, name := &h.lives[m], h.names[m]
+		switch {
+		case l.starting():
+			return fmt.Errorf("%s has not printed %q%s", name, l.awaited[0], h.lastMessage(m).Quote(name))
+		case !l.up && len(h.Machines[m-1].Readiness) > 0:
+			return fmt.Errorf("%s is down%s", name, h.lastMessage(m).Quote(name))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,91 @@
+package harness
+
+import (
+	"os"
+	"runtime/debug"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// observe makes this process hand over at its end what its annotations and edges have
+// touched: it appends that to a file of the run. In place of events, of which it does
+// not know, it notes the time.
+func observe(oneProcess bool) *reporter {
+	dir := control.OwnDir()
+	plan, err := share(nil)
+	must(err)
+	counters := ijon.Counters()
+	for i := range counters {
+		counters[i] = 0
+	}
+	ijon.Enable()
+	ijon.Begin(0)
+	began, start := Now(), time.Now()
+	ijon.Clock(func() uint32 { return uint32((began + time.Since(start)) / time.Microsecond) })
+	aimed, places := spec.Aims(), lastVisits{}
+	ijon.OnReach(func(place ijon.ID, named bool) {
+		if aimed[place] {
+			mark(uint64(1 + place))
+		} else if named && places.rare(place, time.Since(start)) {
+			mark(0)
+		}
+	})
+	ijon.OnAgree(agree)
+	if plan.Watch.Annotations {
+		ijon.Trace(traceLine)
+	}
+	r := watchStates(plan, oneProcess)
+	seen, err := watchOrders()
+	must(err)
+	ending := false
+	ijon.OnFail(func(v *ijon.Violation) {
+		if ending {
+			select {} // what happens on a dying machine does not count
+		}
+		stop(v, control.BlockOf(control.HeadOf(plan)))
+	})
+	must(last(func() func() {
+		ending = true
+		ijon.Trace(nil)
+		ijon.Run{}.Observe(ijon.Observer{})
+		ijon.End()
+		all := control.EncodeFeedback(counters, seen.appendTo)
+		return func() { must(dir.WriteFeedback(all)) }
+	}))
+	return r
+}
+
+// traceLine records a line of ijon.Trace: an annotation, or what the program logs by ijon.Logf.
+func traceLine(line string) {
+	if strings.HasPrefix(line, "    ijon ") {
+		record(abi.Record{Kind: abi.RecordAnnotation}, "", line)
+	} else {
+		record(abi.Record{Kind: abi.RecordPrinted}, "", line+"\n")
+	}
+}
+
+// stop ends this process like a panic that is not recovered.
+func stop(v *ijon.Violation, d *control.Block) {
+	ijon.Violated(v.Oracle)
+	machine, _ := Machine()
+	d.Status.Violator |= spec.Only(machine)
+	message := strings.ReplaceAll(v.Error(), "\n", "\n\t") // as the Go runtime indents it
+	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+message+"\n\n"+string(debug.Stack()))
+	forgetTail()
+	os.Exit(2)
+}
+
+// lastVisits are when the program has come to each place last.
+type lastVisits map[ijon.ID]time.Duration
+
+// rare notes a visit. It reports whether there was none for a second.
+func (v lastVisits) rare(place ijon.ID, at time.Duration) bool {
+	last, seen := v[place]
+	v[place] = at
+	return !seen || at-last > time.Second
+}

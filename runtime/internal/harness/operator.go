@@ -1,0 +1,66 @@
+package harness
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file is what clients and checks can do as an operator. Package cluster documents it.
+
+// Operate takes an action, and returns when it has effect.
+func (h *Harness) Operate(a scenario.Action) {
+	a.For = scenario.Open
+	s, at := h.stepOf(a), soonest()
+	h.act(s, at, s.Target.Machines, s.Other.Machines)
+	record(abi.Record{Kind: abi.RecordLifecycle, At: int64(at)}, "", "the harness: "+a.String())
+	sleepUntil(at)
+}
+
+func (h *Harness) stepOf(a scenario.Action) *script.Step {
+	s, err := script.CompileAction(h.Spec, &a)
+	if err != nil {
+		panic("cluster: " + a.Verb.String() + ": " + err.Msg)
+	}
+	return s
+}
+
+// TakeDown kills or stops a machine, and returns when it is down.
+func (h *Harness) TakeDown(verb scenario.Verb, machine string) {
+	h.Operate(scenario.Action{Verb: verb, Target: scenario.Machines(machine)})
+	for l, asked := &h.lives[h.names.Number(machine)], Now(); l.up && l.began <= asked; {
+		h.awaitChange(script.Forever)
+	}
+}
+
+// Start starts a machine that is down, and waits until it is ready.
+func (h *Harness) Start(machine string) {
+	h.Operate(scenario.Action{Verb: scenario.Start, Target: scenario.Machines(machine)})
+	m := h.names.Number(machine)
+	l := &h.lives[m]
+	for !l.up && later(l.back, h.held(m, Now())) <= Now() {
+		h.awaitChange(soonest())
+	}
+	if l.starting() {
+		for until := Now() + *h.Recovery; l.starting() && Now() < until; {
+			h.awaitChange(until)
+		}
+	}
+}
+
+// Use makes a machine run another version from its next start on.
+func (h *Harness) Use(machine, version string) {
+	s := h.stepOf(scenario.Action{Verb: scenario.Upgrade, Target: scenario.Machines(machine), Name: version})
+	effects[s.Verb](h, s, Now(), s.Target.Machines)
+	lifecycle("the harness: " + machine + " will run " + version)
+}
+
+// Crashed returns the machines that are down.
+func (h *Harness) Crashed() (machines []string) {
+	for _, m := range h.names.Servers().Numbers() {
+		if !h.lives[m].up {
+			machines = append(machines, h.names[m])
+		}
+	}
+	return machines
+}

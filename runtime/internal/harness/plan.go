@@ -1,0 +1,68 @@
+package harness
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// A plan is the faults that have been injected so far.
+type plan struct {
+	names  spec.Roster
+	faults []script.Injection
+}
+
+// back returns when a machine that has ended at some time may start again: when what has
+// ended it is over. Faults without a duration are left to [plan.held].
+func (p *plan) back(machine int, at time.Duration) time.Duration {
+	back := at
+	for _, f := range p.on(machine, at, at) {
+		until := f.Until
+		if f.CrashesLater() && f.Lasts >= 0 {
+			until = at + f.Lasts // from the end of the process on
+		}
+		if endsWithProcess := f.Has(fault.OnProcess) && !f.Has(fault.Crashes); !endsWithProcess && until < script.Open {
+			back = later(back, until)
+		}
+	}
+	return back
+}
+
+// held returns until when the crashes that have begun keep a machine down.
+func (p *plan) held(machine int, now time.Duration) (until time.Duration) {
+	for _, f := range p.faults {
+		if f.From.Has(machine) && f.At <= now && f.HoldsDown() {
+			until = later(until, f.Until)
+		}
+	}
+	return until
+}
+
+// had reports whether a fault with some traits kept a machine from working between two instants.
+func (p *plan) had(machine int, since, until time.Duration, traits fault.Traits) bool {
+	for _, f := range p.on(machine, since, until) {
+		if f.Has(traits) {
+			return true
+		}
+	}
+	return false
+}
+
+// on returns the faults that keep a machine from working between two instants.
+func (p *plan) on(machine int, since, until time.Duration) (list []script.Injection) {
+	for _, f := range p.faults {
+		if f.From.Has(machine) && f.At <= until && since < f.Until+f.Delay() && f.Has(fault.Stops) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+func later(a, b time.Duration) time.Duration {
+	if a > b {
+		return a
+	}
+	return b
+}

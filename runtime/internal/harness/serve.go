@@ -1,0 +1,37 @@
+package harness
+
+import (
+	"encoding/binary"
+	"io"
+	"os"
+
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// Serve is the process of a machine. It ends with main.
+func Serve(c *spec.Spec, number int) {
+	if name, err := os.Hostname(); err != nil || number > len(c.Machines) || c.Machines[number-1].Name != name {
+		panic("cluster.Fuzz: its function describes other machines each time (it may not use what changes, such as random numbers)")
+	}
+	observe(false)
+	c.Machines[number-1].Main()
+	os.Exit(0)
+}
+
+// ObserveProgram is serve for a machine that has a main function of its own.
+func ObserveProgram() { observe(false) }
+
+// Repeat is the process of a cluster that has only one. It calls lead for each run, and ends when
+// a run fails or the executor asks for no more.
+func Repeat(lead func()) {
+	ask, answer := os.NewFile(control.AskFD, "ask"), os.NewFile(control.AnswerFD, "answer")
+	for seed := make([]byte, 8); ; {
+		if _, err := io.ReadFull(ask, seed); err != nil {
+			os.Exit(0)
+		}
+		must(runInProcess(binary.LittleEndian.Uint64(seed), lead))
+		_, err := answer.Write(seed[:1])
+		must(err)
+	}
+}

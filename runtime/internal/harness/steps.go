@@ -1,0 +1,250 @@
+package harness
+
+import (
+	"os"
+	"runtime"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// lead is how long before its time a fault is injected. The clock of a machine may be ahead
+// of that of the harness by the minimum latency, and nothing may happen in its past.
+const lead = abi.MinLatency*time.Nanosecond + 20*time.Microsecond
+
+// soonest is the first instant at which the harness can still make something happen.
+func soonest() time.Duration { return Now() + lead }
+
+// play takes the steps in order, until one waits in vain. It returns when the faults are over.
+func (h *Harness) play() (end time.Duration) {
+	last := time.Duration(0)               // when the step before acted
+	for i := 0; i < h.script.Length; i++ { // a pause may change the script
+		s := &h.script.Steps[i]
+		h.block.Status.Step = i
+		at, came := h.cue(s, last)
+		var from, to spec.Set
+		if came {
+			from, to, came = h.aim(s)
+		}
+		if !came {
+			break
+		}
+		last = later(at, soonest())
+		h.block.Status.Acted[i] = last
+		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: s.Seed})
+		why := h.idleness(s, last, from, to)
+		if h.act(s, last, from, to); why != control.Acts {
+			recordIdle(s, why, h.names.List(from), "")
+		}
+		if h.script.Watch.Census {
+			record(abi.Record{Kind: abi.RecordActed, Step: int32(i), At: int64(last)}, "", "")
+		}
+		if s.Move().Has(fault.OnGoroutine) {
+			h.resume(last, time.Duration(s.Amount))
+		}
+		h.resume(last, 0)
+		if over := s.End(last); s.Cue < script.RareWindow && over < script.Open {
+			end = later(end, over)
+		}
+		end = later(end, later(last, s.Closes))
+	}
+	h.block.Status.Step = h.script.Length
+	return later(end, later(h.script.Until, h.openUntil()))
+}
+
+// openUntil returns until when the steps' faults without a duration last at least, if no step has
+// ended them. The last one would otherwise be healed as it begins.
+func (h *Harness) openUntil() (end time.Duration) {
+	for i, f := range h.faults {
+		if f.Until == script.Open && h.shared.Faults[i].Step >= 0 {
+			end = later(end, f.At+schedule.LeastTime)
+		}
+	}
+	return end
+}
+
+// cue waits until it is time to inject a step's fault, and returns the time of the fault.
+//
+// It makes the same calls for a trigger and for an instant, so that an open step is the same as
+// the one that it turns out to be.
+func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, came bool) {
+	if at = s.At; s.Relative {
+		at += last
+	}
+	deadline := at - lead
+	if s.Cue == script.Triggered && !s.Open {
+		deadline = Now() + h.script.Timeout
+	}
+	came = h.awaitTrigger(s, deadline)
+	if !came && s.Cue == script.Triggered && !s.Open {
+		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.Number), Count: uint32(h.visits)}, "", "")
+		return 0, false
+	}
+	h.pause(s, at, came)
+	if !came {
+		return at, true
+	}
+	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.Number)}, "", h.names[h.it])
+	if at = soonest(); s.Delay == 0 {
+		return at, true // with the machine still at the trigger
+	}
+	h.resume(at, 0)
+	at += s.Delay
+	sleepUntil(at - lead)
+	return at, true
+}
+
+// pause lets the executor change the rest of the script, if the step asks for that. The cluster
+// pauses between two turns, so the harness yields at every step.
+func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
+	status := &h.block.Status
+	status.State, status.Triggered, status.It = schedule.State{Now: due}, triggered, h.it
+	for m, at := 1, Now(); m < len(h.names); m++ {
+		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
+			status.Down |= 1 << uint(m-1)
+		}
+		status.Lost = status.Lost || h.held(m, at+lead) == script.Forever
+		status.Versions[m-1] = h.lives[m].version
+	}
+	if s.Pause {
+		h.head.Pause = abi.PauseAsked
+	}
+	runtime.Gosched()
+	if h.script.Cut {
+		os.Exit(0)
+	}
+}
+
+// aim chooses the machines of a step. If no machine holds a state that it names, it waits.
+func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
+	if s.Cue == script.RareWindow || s.Cue == script.AimedWindow {
+		return s.On.Machines, 0, true
+	}
+	for deadline := Now() + h.script.Timeout; ; h.awaitChange(deadline) {
+		from = h.choose(s.Target, spec.Only(h.it), s.Seed)
+		to = h.choose(s.Other, from, s.Seed)
+		if (from != 0 || s.Target.Kind != scenario.Holder) && (to != 0 || s.Other.Kind != scenario.Holder) {
+			return from, to, true
+		}
+		h.resume(soonest(), 0)
+		if Now() >= deadline {
+			record(abi.Record{Kind: abi.RecordVacant, Step: int32(s.Number)}, "", "")
+			return 0, 0, false
+		}
+	}
+}
+
+// choose returns the machines of a target. Peers are those of the given machines.
+func (h *Harness) choose(t script.Target, of spec.Set, seed uint64) spec.Set {
+	peers := h.names.Servers() &^ of
+	switch t.Kind {
+	case scenario.It:
+		return spec.Only(h.it)
+	case scenario.Peers:
+		return peers
+	case scenario.Peer:
+		if all := peers.Numbers(); len(all) > 0 {
+			return spec.Only(all[seed%uint64(len(all))])
+		}
+	case scenario.All:
+		return h.names.Servers()
+	case scenario.Holder:
+		_, latest := h.holders(t.Name, t.Value)
+		return latest
+	}
+	return t.Machines
+}
+
+// act takes the action of a step. It records the machines, and the executor puts that into words.
+func (h *Harness) act(s *script.Step, at time.Duration, from, to spec.Set) {
+	for _, f := range s.Faults(at, from, to) {
+		h.inject(s, f)
+	}
+	if effect := effects[s.Verb]; effect != nil {
+		effect(h, s, at, from)
+	}
+	must(publish(at))
+	if s.Verb == scenario.Wait {
+		return
+	}
+	if s.Number >= 0 {
+		record(abi.Record{Kind: abi.RecordInjected, Step: int32(s.Number), At: int64(at)}, "", h.names.List(from)+control.LinkMark+h.names.List(to))
+	}
+	time.AfterFunc(at-Now(), func() { h.check(h.Always) })
+}
+
+// An effect is what the harness does for a move, beside injecting its faults.
+type effect func(h *Harness, s *script.Step, at time.Duration, on spec.Set)
+
+var effects = map[scenario.Verb]effect{
+	scenario.Wipe:    beforeStart((*Harness).wipe),
+	scenario.Corrupt: beforeStart((*Harness).corrupt),
+	scenario.Upgrade: func(h *Harness, s *script.Step, _ time.Duration, on spec.Set) {
+		for _, m := range on.Numbers() {
+			h.lives[m].version = h.Machines[m-1].Version(s.Text())
+		}
+	},
+	scenario.Start: func(h *Harness, _ *script.Step, at time.Duration, on spec.Set) { h.release(on, at) },
+	scenario.Join:  func(h *Harness, s *script.Step, at time.Duration, on spec.Set) { h.admit(on, at+later(s.Lasts, 0)) },
+	scenario.Heal: func(h *Harness, _ *script.Step, at time.Duration, _ spec.Set) {
+		h.noteHealedAtOnce(at)
+		h.shorten(at, healable)
+	},
+	scenario.Do: func(h *Harness, s *script.Step, at time.Duration, on spec.Set) {
+		for _, name := range h.names.Of(on) {
+			name := name
+			time.AfterFunc(at-Now(), func() { h.Operations[s.Amount](name) })
+		}
+	},
+}
+
+// healable reports whether heal ends a fault. Machines that are down stay so.
+func healable(f *script.Injection) bool { return !f.HoldsDown() }
+
+// beforeStart is the effect of doing something to a disk while its machine is down.
+func beforeStart(do func(*Harness, int, *script.Step) error) effect {
+	return func(h *Harness, s *script.Step, _ time.Duration, on spec.Set) {
+		for _, m := range on.Numbers() {
+			m := m
+			h.lives[m].pending = append(h.lives[m].pending, func() error { return do(h, m, s) })
+		}
+	}
+}
+
+// inject adds a fault. The machines learn of it from publish.
+func (h *Harness) inject(s *script.Step, f script.Injection) {
+	if len(h.faults) == abi.MaxFaults {
+		giveUp("more than %d faults in one run (inject fewer from the harness)", abi.MaxFaults)
+	}
+	h.shared.Faults[len(h.faults)] = abi.Fault{
+		Kind: f.Kind, From: uint64(f.From), To: uint64(f.To), At: int64(f.At), Until: int64(f.Until), Arg: f.Arg, Step: int64(s.Number),
+	}
+	h.faults = append(h.faults, f)
+	h.shared.Planned = uint64(len(h.faults))
+}
+
+// shorten ends some of the faults that would last beyond an instant. The machines learn of
+// it from publish.
+func (h *Harness) shorten(at time.Duration, which func(*script.Injection) bool) {
+	for i := range h.faults {
+		if f := &h.faults[i]; f.Until > at && which(f) {
+			if f.Until = at; h.shared.Faults[i].Until > int64(at) { // a window closes at its injection
+				h.shared.Faults[i].Until = int64(at)
+			}
+		}
+	}
+}
+
+// healAll ends the faults that have no duration, and lets machines start that wait for that.
+func (h *Harness) healAll() {
+	at := soonest()
+	h.shorten(at, func(f *script.Injection) bool { return f.Until == script.Open })
+	h.admit(h.names.Servers(), at)
+	must(publish(at))
+}

@@ -1,0 +1,160 @@
+package harness
+
+import (
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// A reporter tells the harness of the visits that it has asked for. It runs in the process
+// of a machine, or in the one process of all.
+type reporter struct {
+	plan     *abi.Plan
+	block    *control.Block
+	machines [1 + spec.MaxMachines]visitLog
+}
+
+// A visitLog is what the process of one machine has visited.
+type visitLog struct {
+	values map[[2]uint64]uint64 // by name or group, and instance
+	counts map[[2]uint64]int    // by name and value, in a census
+}
+
+// censusCap bounds the visits of one state and value that a process records. A state that
+// comes more often makes no good trigger.
+const censusCap = 200
+
+// watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
+// instances: those of other processes are known to the harness only.
+func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
+	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
+	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names}
+	if plan.Watch.Visits || plan.Watch.Census {
+		o.Visit = r.visit
+	}
+	if !oneProcess {
+		o.Sample = r.sample
+	}
+	ijon.Run{}.Observe(o)
+	ijon.Run{}.Simulate(worldOf(plan))
+	return r
+}
+
+// log returns the calling machine and its log, or 0 for the harness. It does not allocate: a
+// steered run reports the entries of more functions than its replay, and must have the same heap.
+func (r *reporter) log() (int, *visitLog) {
+	m, _ := Machine()
+	if m <= 0 {
+		return 0, nil
+	}
+	return m, &r.machines[m]
+}
+
+// change notes the value of an instance, and reports whether it had another one.
+func (l *visitLog) change(name, by, value uint64) bool {
+	key := [2]uint64{name, by}
+	old, known := l.values[key]
+	if l.values == nil {
+		l.values = map[[2]uint64]uint64{}
+	}
+	l.values[key] = value
+	return !known || old != value
+}
+
+func (r *reporter) visit(seen ijon.Visit) {
+	t, v := &r.plan.Trigger, abi.Visit{Name: script.Key(seen.Name), Value: script.Key(seen.Value), By: seen.By}
+	m, l := r.log()
+	if m == 0 {
+		return
+	}
+	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
+	if r.plan.Watch.Census {
+		l.count(&v, seen)
+	}
+	if r.block.Monitor.See(&v, &seen, r.block.Status.Step) && t.Open != 0 && int64(Now()) < t.Open {
+		r.block.Monitor.Claim(t, &v, &seen)
+	}
+	s := visitReport{Visit: v, rank: seen.Rank, named: v.Value}
+	if r.block.Script.Names && (v.Name == t.Name || r.tracked(v.Name)) {
+		if seen.Named != "" {
+			s.named, seen.Value = script.Key(seen.Named), seen.Named
+		}
+		r.block.Values.Add(v.Name, seen.Value)
+	}
+	if s.Stops = spec.Set(t.Machines).Has(m) && s.matches(t); s.Stops || v.Changed && r.tracked(v.Name) {
+		s.report()
+	}
+}
+
+func (r *reporter) tracked(name uint64) bool {
+	for _, t := range &r.plan.Watch.Tracked {
+		if t == name {
+			return true
+		}
+	}
+	return false
+}
+
+// count records a visit for a census. Changes are counted apart, as they may be rare where
+// visits are not.
+func (l *visitLog) count(v *abi.Visit, seen ijon.Visit) {
+	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
+	if v.Changed {
+		key[1], kind = ^key[1], abi.RecordChanged
+	}
+	if l.counts == nil {
+		l.counts = map[[2]uint64]int{}
+	}
+	switch l.counts[key]++; {
+	case l.counts[key] <= censusCap:
+		record(abi.Record{Kind: kind}, seen.Name, seen.Value)
+	case l.counts[key] == censusCap+1:
+		record(abi.Record{Kind: abi.RecordCapped}, seen.Name, seen.Value)
+	}
+}
+
+func (r *reporter) sample(s ijon.Sample) {
+	hash := ijon.Hash
+	for _, bin := range s.Bins {
+		hash = hash*0x100000001b3 ^ uint64(bin)
+	}
+	m, l := r.log()
+	if m == 0 || !l.change(s.Group, s.By, hash) {
+		return
+	}
+	t := &r.plan.Trigger
+	visitReport{Visit: abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && spec.Set(t.Machines).Has(m)}, bins: s.Bins}.report()
+}
+
+// A visitReport is a visit as the harness gets it. The simulator reads only the abi.Visit, and
+// sends nothing else for a system call.
+type visitReport struct {
+	abi.Visit
+	rank  uint64 // of a record
+	named uint64 // the value with the names of its enums
+	bins  []int  // of a sample
+}
+
+func (s *visitReport) head() []byte {
+	return (*[unsafe.Offsetof(s.bins)]byte)(unsafe.Pointer(s))[:]
+}
+
+func (s visitReport) report() {
+	message := s.head()
+	for _, bin := range s.bins {
+		message = append(message, byte(bin), byte(bin>>8), byte(bin>>16), byte(bin>>24))
+	}
+	report(message)
+}
+
+func parseVisit(message string) *visitReport {
+	s := new(visitReport)
+	for b := message[copy(s.head(), message):]; len(b) >= 4; b = b[4:] {
+		s.bins = append(s.bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
+	}
+	return s
+}

@@ -1,0 +1,61 @@
+package harness
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"syscall"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// worldOf returns what annotations need to know of the run that has a plan.
+func worldOf(plan *abi.Plan) *ijon.World {
+	d := control.BlockOf(control.HeadOf(plan))
+	return &ijon.World{
+		Entries: &d.Entries,
+		Aside:   aside,
+		Seed:    func() uint64 { return d.Script.Seed },
+		Instant: func() uint64 {
+			m, _ := Machine()
+			return uint64(Now())*(1+spec.MaxMachines) + uint64(m)
+		},
+		Awaits: func(name string) bool { return plan.Trigger.Name != 0 && plan.Trigger.Name == script.Key(name) },
+		Injected: func(details ijon.Details) bool {
+			m, _ := Machine()
+			return m > 0 && injected(plan.Faults[:plan.Planned], m, int64(Now()), details)
+		},
+	}
+}
+
+// injected reports whether details mention the error of a disk fault that a machine has had
+// until some time. A server may remember an error long after the fault.
+func injected(faults []abi.Fault, machine int, until int64, details ijon.Details) bool {
+	for _, f := range faults {
+		if errno := fault.Errno(f.Kind); errno != 0 && spec.Set(f.From).Has(machine) && f.At <= until && mentions(details, errno) {
+			return true
+		}
+	}
+	return false
+}
+
+func mentions(details ijon.Details, errno syscall.Errno) bool {
+	for _, value := range details {
+		text, _ := value.(string)
+		if err, ok := value.(error); ok {
+			if errors.Is(err, errno) {
+				return true
+			}
+			text = fmt.Sprint(err)
+		}
+		if strings.Contains(text, errno.Error()) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,3 @@
+// Package logline finds the message that says why a program has ended, and reduces a line of a
+// log to the key by which failures are grouped.
+package logline

@@ -1,0 +1,65 @@
+// Package run is the contract between the engine and an executor, which makes the runs of a
+// target in other processes: a request goes in, and an outcome comes out.
+package run
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// An Executor makes one run at a time. When Run returns, the feedback of the run is that of the
+// calling process. An error is a fault of ijongo or of the host, never of the code under test.
+type Executor interface {
+	Run(*Request) (Outcome, error)
+	// Steerer returns the executor's own search, or nil.
+	Steerer() Steerer
+	// CPU returns the time used by child processes that have not been reaped.
+	CPU() time.Duration
+}
+
+// A Steerer is a search that decides during a run how the run goes on. It takes turns with the engine.
+type Steerer interface {
+	// Due reports whether the next request is to be Steered.
+	Due() bool
+	// Adopt offers an entry of the corpus. If it reports true, the entry is not run.
+	Adopt(input []byte) bool
+	// Describe adds to a report.
+	Describe(*wire.Stats)
+}
+
+// A Request asks for one run.
+type Request struct {
+	wire.Request
+	Steered bool // the Steerer chooses the input
+
+	// Alive restarts the timeout of the run. An input that is not nil is now that of the run.
+	Alive func(input []byte)
+	// Stopped says that a machine waits for a debugger, as Stop has asked.
+	Stopped func(wire.Stopped)
+}
+
+// An Outcome is the result of one run.
+type Outcome struct {
+	Failure  *Failure
+	Played   *wire.Played
+	Timeline []wire.Record // if the request has Trace
+	Unstable string        // what differed when the executor repeated the run
+
+	// Of a steered run:
+	Input    []byte   // replays it
+	Prefixes []Prefix // are worth keeping
+}
+
+// A Failure is a check that does not hold.
+type Failure struct {
+	Check, State string // group failures
+	Former       string // the key that earlier releases gave it, if that is another
+	Text         string
+}
+
+// A Prefix is an input that leads to a state.
+type Prefix struct {
+	State string
+	Input []byte
+}

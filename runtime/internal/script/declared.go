@@ -1,0 +1,107 @@
+package script
+
+import (
+	"sort"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A declaredState is an annotation or item that a scenario can name.
+type declaredState struct {
+	Name, short string
+	Bins        []string
+	AnyValue    bool   // its values are not known in advance
+	Hashed      bool   // they are known as text only on request
+	Holds       bool   // a machine keeps its value
+	Ranked      bool   // its values are records
+	Near        bool   // they are near misses of a property
+	Group       uint64 // if it crosses two machines
+	ijon.Clauses
+}
+
+// DeclaredStates returns those of the program.
+func DeclaredStates() (all []declaredState) {
+	for _, a := range ijon.Annotations() {
+		if near := a.NearName(); near != "" {
+			all = append(all, declaredState{Name: near, AnyValue: true, Holds: true, Ranked: true, Near: true, Clauses: a.Clauses})
+		}
+		d := declaredState{Name: a.StateName(), Clauses: a.Clauses}
+		switch a.Verb {
+		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
+			continue
+		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
+			d.Hashed = a.Goal != ijon.ChangeGoal
+			d.AnyValue, d.Holds = d.Hashed, d.Hashed
+		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
+		case ijon.VerbPlace, ijon.VerbBuggify:
+		default:
+			d.AnyValue, d.Holds, d.Ranked = true, true, true
+		}
+		all = append(all, d)
+	}
+	for _, item := range ijon.Items() {
+		if item.Group == "" {
+			continue
+		}
+		d := declaredState{Name: item.Title(), short: item.Name, Holds: item.Kind == "point", Group: item.Meets(), Clauses: item.Clauses}
+		for _, bin := range item.Bins {
+			if bin.Kind != ijon.Info {
+				d.Bins = append(d.Bins, bin.Name)
+			}
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// lookUp returns the states with a name. A member of a group may go without its group.
+func lookUp(all []declaredState, name string) []declaredState {
+	var exact, short []declaredState
+	for _, d := range all {
+		if d.Name == name {
+			exact = append(exact, d)
+		} else if d.short == name {
+			short = append(short, d)
+		}
+	}
+	if exact != nil {
+		return exact
+	}
+	return short
+}
+
+// spellings returns all names by which the states can be looked up.
+func spellings(states []declaredState) []string {
+	names := namesOf(states)
+	for _, d := range states {
+		if d.short != "" {
+			names = append(names, d.short)
+		}
+	}
+	return names
+}
+
+func namesOf(states []declaredState) (names []string) {
+	seen := map[string]bool{}
+	for _, d := range states {
+		if !seen[d.Name] {
+			seen[d.Name], names = true, append(names, d.Name)
+		}
+	}
+	sort.Strings(names)
+	return names
+}
+
+// FunctionOf returns the index of the function whose entry a state is, or -1. A census names
+// it as a visit does.
+func FunctionOf(s scenario.State) int {
+	switch {
+	case s.Value != "":
+		return -1
+	case s.Kind == scenario.Func:
+		return spec.Index(ijon.Functions(), ijon.FuncPrefix+s.Name)
+	}
+	return spec.Index(ijon.Functions(), s.Name)
+}

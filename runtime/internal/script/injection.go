@@ -1,0 +1,95 @@
+package script
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An Injection is an abi.Fault, and what only the harness needs to know of it.
+type Injection struct {
+	Kind abi.FaultKind
+	fault.Traits
+	Window    bool // it comes after a rare operation or aimed code, if there is any before it ends
+	From, To  spec.Set
+	At, Until time.Duration
+	Arg       uint64
+	Lasts     time.Duration // as its step says
+}
+
+// HoldsDown reports whether the machine is down until the injection ends.
+func (f *Injection) HoldsDown() bool { return f.Has(fault.Crashes) && !f.Window }
+
+// CrashesLater reports whether the process may outlive the injection's time, by arg.
+func (f *Injection) CrashesLater() bool {
+	return f.Has(fault.Graceful) || f.Has(fault.Crashes) && f.Window
+}
+
+// The ends of faults that have no duration.
+const (
+	Open    = 1 << 61 // until it is healed
+	Forever = 1 << 62 // until the checks of WithoutOne have been made
+)
+
+// Faults returns those of a step that acts at some time, on some machines.
+func (s *Step) Faults(at time.Duration, from, to spec.Set) []Injection {
+	m := s.Move()
+	f := Injection{Kind: m.Kind, Traits: m.Traits, From: from, To: to, At: at, Until: s.End(at), Arg: uint64(s.Amount), Lasts: s.Lasts}
+	switch {
+	case s.Cue == RareWindow || s.Cue == AimedWindow:
+		if f.Kind, f.Window, f.Until = m.InWindow, true, s.Closes; f.Until < at {
+			f.Until = at
+		}
+		if m.Has(fault.Crashes) {
+			f.Arg = uint64(s.Delay)
+		}
+		if s.Cue == AimedWindow {
+			f.To = spec.Set(s.Seed | 1)
+		}
+	case m.Kind == 0:
+		return nil
+	case m.Has(fault.Crashes):
+		return s.crashes(f)
+	case m.Lasts == "":
+		f.Until, f.Lasts = at, 0
+	case m.Has(fault.Symmetric):
+		back := f
+		back.From, back.To = to, from
+		return []Injection{f, back}
+	}
+	return []Injection{f}
+}
+
+// crashes returns a fault for each machine of f, so that each can be started alone.
+func (s *Step) crashes(f Injection) (each []Injection) {
+	if f.Has(fault.Seeded) {
+		f.Arg = s.Seed
+	}
+	for _, m := range f.From.Numbers() {
+		f.From = spec.Only(m)
+		each = append(each, f)
+	}
+	return each
+}
+
+// End returns when the action of a step is over.
+func (s *Step) End(at time.Duration) time.Duration {
+	switch s.Lasts {
+	case scenario.Open:
+		return Open
+	case scenario.Ever:
+		return Forever
+	}
+	return at + s.Lasts
+}
+
+// Delay is how long after the fault a machine may die of it.
+func (f *Injection) Delay() time.Duration {
+	if f.CrashesLater() {
+		return time.Duration(f.Arg)
+	}
+	return 0
+}

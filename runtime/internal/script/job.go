@@ -1,0 +1,65 @@
+package script
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Job is an input, ready to run.
+type Job struct {
+	*Script
+	Scenario *scenario.Scenario
+	Event    func(at time.Duration) int // the one that is current at some time
+	Written  bool                       // the input is the text of the scenario
+}
+
+// Prepare reads an input: a schedule, or the text of a scenario.
+func Prepare(c *spec.Spec, input []byte) (*Job, *scenario.Error) {
+	j := &Job{Event: func(time.Duration) int { return 0 }, Written: scenario.Is(input)}
+	var mistake *scenario.Error
+	if j.Written {
+		var err error
+		if j.Scenario, err = scenario.Parse(input); errors.As(err, &mistake) {
+			return j, mistake
+		}
+	} else {
+		s := c.Schedules().Decode(input)
+		j.Scenario, j.Event = s.Scenario(), s.EventAt
+		j.Scenario.Date = os.Getenv(abi.EnvDate)
+	}
+	j.Script, mistake = Compile(c, j.Scenario)
+	return j, mistake
+}
+
+// PrefixKeys returns, for each step, a hash of all that a run depends on until its cue has come.
+func (j *Job) PrefixKeys() []string {
+	settings, h := j.Settings, sha256.New()
+	settings.Until = 0 // is read after the last step
+	fmt.Fprintln(h, settings, j.Scenario.Date)
+	for _, step := range j.Scenario.Steps {
+		if fault.Moves[step.Verb].Has(fault.AtStart) {
+			fmt.Fprintln(h, step.Target)
+		}
+	}
+	keys := make([]string, len(j.Scenario.Steps))
+	for i, step := range j.Scenario.Steps {
+		cue := scenario.Step{At: step.At, Relative: step.Relative}
+		if step.When != nil && !step.When.Window() {
+			if cue.When = step.When; step.When.On.Kind == scenario.Peer {
+				cue.Seed = step.Seed
+			}
+		}
+		fmt.Fprintln(h, cue, cue.Seed)
+		keys[i] = string(h.Sum(nil))
+		fmt.Fprintln(h, step, step.Seed)
+	}
+	return keys
+}

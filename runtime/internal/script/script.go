@@ -1,0 +1,91 @@
+package script
+
+import (
+	"bytes"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Script is a scenario whose names have been looked up, as the harness plays it from the
+// control block. It has no pointers.
+type Script struct {
+	Settings
+	Length int
+	Steps  [scenario.MaxSteps]Step
+}
+
+// Settings are those of a whole run.
+type Settings struct {
+	Seed                  uint64
+	Think, Until, Timeout time.Duration
+	Watch                 abi.Watch
+	Names                 bool // a step has a value that may be the name of an enum
+	Cut                   bool // the run ends when the pause does
+}
+
+// A Step is a scenario.Step.
+type Step struct {
+	Number   int // in the scenario, or -1 for what the harness does itself
+	At       time.Duration
+	Relative bool
+
+	// Only an executor sets these; a scenario has no words for them.
+	Pause bool // the run waits for the executor when the cue has come
+	Open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Monitor
+
+	Cue      cue
+	Trigger  abi.Trigger
+	Function int // 1 + the index of the one whose entry the trigger is, or 0
+	On       Target
+	Nth      int
+	Closes   time.Duration // the window
+	Delay    time.Duration
+
+	Verb          scenario.Verb
+	Target, Other Target
+	Amount        int64 // nanoseconds, packets of 256, or the index of an operation
+	name          [MaxText]byte
+	Lasts         time.Duration
+	Seed          uint64
+}
+
+// MaxText bounds the file pattern or version of a step.
+const MaxText = 128
+
+// A cue is what a step waits for.
+type cue int
+
+const (
+	Timed cue = iota
+	Triggered
+	RareWindow
+	AimedWindow
+)
+
+// A Target is a scenario.Target.
+type Target struct {
+	Kind        scenario.TargetKind
+	Machines    spec.Set // of Named
+	Name, Value uint64   // of Holder
+}
+
+// stepSeed returns what seeds the cluster from a step on.
+func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
+
+// Key returns what stands for the name or value of a state.
+func Key(text string) uint64 { return steer.Key(text) }
+
+// Move returns the row of its verb.
+func (s *Step) Move() *fault.Move { return &fault.Moves[s.Verb] }
+
+// Text returns its file pattern, version or operation.
+func (s *Step) Text() string { return TextOf(s.name[:]) }
+
+// TextOf returns the text in an array, which ends at a zero byte if it is shorter.
+func TextOf(b []byte) string { return string(bytes.TrimRight(b, "\x00")) }

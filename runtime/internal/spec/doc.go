@@ -1,0 +1,3 @@
+// Package spec is the plain description of a cluster, which package cluster yields to the harness
+// and the executor.
+package spec

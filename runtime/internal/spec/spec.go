@@ -1,0 +1,149 @@
+package spec
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+)
+
+// A Spec is a cluster as its harness function has described it. Package cluster documents the
+// settings. Clients and checks may add to it during a run.
+type Spec struct {
+	Machines      []Machine // machine k is at k-1
+	Faults        fault.Class
+	DefaultFaults bool // the harness names none
+	MostDown      int
+	Startup       time.Duration
+	OneProcess    bool
+
+	// These point into the user's Cluster, which a client may change during a run.
+	Recovery *time.Duration
+	MayExit  *bool
+
+	Clients                     []func()
+	Always, WithoutOne, Finally []Check
+	Operations                  []func(machine string)
+	OperationNames              []string
+	Files                       []File
+	Patterns                    []Pattern
+	Protocols                   []Protocol
+	Known                       *regexp.Regexp // failures that do not end the run, or nil
+
+	// Hear receives what a machine says.
+	Hear func(topic, machine string, at time.Duration, text string)
+}
+
+// A Machine is a server.
+type Machine struct {
+	Name string
+	abi.Program
+	Versions  []string // of a Program: its path, and those of Upgrade
+	Readiness []string // what it prints when it is ready
+}
+
+// A Check returns an error if it does not hold.
+type Check struct {
+	Name  string
+	Holds func() error
+}
+
+// A File is a file, or a tree of files, that the harness puts on a machine's disk.
+type File struct {
+	Machine, Name string
+	Text          string
+	Tree          fs.FS // or nil
+}
+
+// A Pattern is a text that means something in the output of a machine. The machine's kernel
+// looks for it, and sends the harness only the lines that have it.
+type Pattern struct {
+	Text      string
+	Machines  []string // none is all
+	Forbidden bool     // or else the machine is ready
+}
+
+// A Protocol names the messages to and from a port.
+type Protocol struct {
+	Port int
+	Name func(Segment) (text string, size int)
+}
+
+// A Segment is a cluster.Traffic.
+type Segment struct {
+	From, To string
+	Reply    bool
+	Offset   int
+	Data     []byte
+}
+
+// Roster returns the names of all machines.
+func (s *Spec) Roster() Roster {
+	r := Roster{HarnessName}
+	for _, m := range s.Machines {
+		r = append(r, m.Name)
+	}
+	return r
+}
+
+// IsKnown reports whether a failure is known, and does not end the run.
+func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.MatchString(failure) }
+
+// Schedules returns what the searches have to know of the cluster.
+func (c *Spec) Schedules() *schedule.Spec {
+	s := &schedule.Spec{
+		Machines: c.Roster()[1:], Faults: c.Faults, MostDown: c.MostDown, Startup: c.Startup,
+		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0,
+	}
+	for i := range c.Machines {
+		s.Versions[i] = c.Machines[i].VersionNames()
+	}
+	return s
+}
+
+// AppliesTo reports whether the pattern is for a machine.
+func (s Pattern) AppliesTo(machine string) bool {
+	return len(s.Machines) == 0 || Index(s.Machines, machine) >= 0
+}
+
+// VersionOf returns the name of the version that a program's path stands for.
+func VersionOf(path string) string { return path[strings.IndexByte(path, '@')+1:] }
+
+// Version returns the index of the version with a name, or -1.
+func (m *Machine) Version(name string) int { return Index(m.VersionNames(), name) }
+
+// VersionNames returns those of its versions, the oldest first.
+func (m *Machine) VersionNames() (names []string) {
+	for _, path := range m.Versions {
+		names = append(names, VersionOf(path))
+	}
+	return names
+}
+
+// ProgramFile returns the file of a program, which is beside this one.
+func ProgramFile(path string) string {
+	self, err := os.Executable()
+	if err != nil {
+		panic(crash.Prefix + err.Error())
+	}
+	return filepath.Join(filepath.Dir(self), "programs", path)
+}
+
+// Aims returns the places at which the search is aimed, such as code that has changed.
+func Aims() map[ijon.ID]bool {
+	places := map[ijon.ID]bool{}
+	for id, a := range ijon.Annotations() {
+		if a.Goal == ijon.ChangeGoal {
+			places[ijon.ID(id)] = true
+		}
+	}
+	return places
+}
