@@ -24,14 +24,14 @@ func Find(ctx context.Context, dir string) (*Build, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &Build{Main: main}
-	if b.work, err = findWorkspace(goenv.From(ctx), main.Dir); err != nil {
+	b := &Build{Main: main, env: goenv.From(ctx)}
+	if b.work, err = findWorkspace(b.env, main.Dir); err != nil {
 		return nil, err
 	}
 	if b.work != nil {
 		return b, b.work.checkVendor()
 	}
-	b.vendored = usesVendor(goenv.From(ctx), main)
+	b.vendored = usesVendor(b.env, main)
 	return b, nil
 }
 

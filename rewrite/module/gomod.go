@@ -19,7 +19,7 @@ func (c *Copy) Require(runtime []Source, injected []byte, share bool) (err error
 	runtime = append(runtime, Source{"go.mod", c.addedGoMod(Runtime)})
 	inject := []Source{{"go.mod", c.addedGoMod(Injected, Runtime)}, {"injected.go", injected}}
 	if share && !c.vendored {
-		if c.shared, err = newShared(runtime); err != nil {
+		if c.shared, err = c.newShared(runtime); err != nil {
 			return err
 		}
 		rt.at = filepath.ToSlash(c.shared.dir)

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // The copy requires two modules beside those of the original: Runtime is the same in
@@ -35,6 +37,7 @@ type Build struct {
 	deps     []*Module  // that are copied beside it, by path
 	vendored bool       // built from the vendor directory
 	work     *workspace // nil without one
+	env      goenv.Env  // in which it was found
 }
 
 // Holding is the module that holds the packages of a dependency in the copy. With

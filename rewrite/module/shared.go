@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
@@ -21,8 +20,8 @@ type shared struct {
 	files map[string]File
 }
 
-func newShared(files []Source) (*shared, error) {
-	cache, err := exec.Command("go", "env", "GOCACHE").Output()
+func (b *Build) newShared(files []Source) (*shared, error) {
+	cache, err := b.env.Go(context.Background(), "", "env", "GOCACHE")
 	if err != nil {
 		return nil, fmt.Errorf("go env GOCACHE: %w", err)
 	}

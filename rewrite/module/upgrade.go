@@ -20,7 +20,7 @@ func (c *Copy) checkRuntime(gomod *modfile.File) error {
 	if i < 0 {
 		return nil
 	}
-	provider, err := Go(context.Background(), c.Main.Dir, "list", "-e", "-find", "-f", "{{with .Module}}{{.Path}}{{end}}", Runtime)
+	provider, err := Go(c.env.Context(context.Background()), c.Main.Dir, "list", "-e", "-find", "-f", "{{with .Module}}{{.Path}}{{end}}", Runtime)
 	if err != nil || strings.TrimSpace(string(provider)) != root {
 		return err
 	}

@@ -58,7 +58,7 @@ func with(ctx context.Context, dir string, versions []string) (gowork string, er
 		return "", err
 	}
 	f.Cleanup()
-	s, err := newShared([]Source{{"go.work", modfile.Format(f.Syntax)}})
+	s, err := b.newShared([]Source{{"go.work", modfile.Format(f.Syntax)}})
 	if err != nil {
 		return "", err
 	}
