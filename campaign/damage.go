@@ -73,11 +73,7 @@ func readRecord(dir string) (*failureRecord, []byte, error) {
 
 func (r *failureRecord) write(dir string) error {
 	r.Format = failureFormat
-	text, err := json.MarshalIndent(r, "", "\t")
-	if err != nil {
-		return err
-	}
-	return wholefile.Write(filepath.Join(dir, failureFile), append(text, '\n'), 0o644)
+	return wholefile.WriteJSON(filepath.Join(dir, failureFile), r)
 }
 
 // replaceFailure calls write, which replaces the files in dir, failure.json last.

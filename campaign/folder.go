@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,7 +9,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
@@ -24,7 +22,7 @@ const Format = 2
 
 const (
 	infoFile  = "campaign.json"
-	lockFile  = "lock"
+	lockFile  = results.LockFile
 	statsFile = "stats.jsonl"
 
 	inboxDir    = "corpus"
@@ -68,13 +66,9 @@ func (i *Info) PackageDir(dir string) string {
 // ReadInfo reads campaign.json of the campaign in dir.
 func ReadInfo(dir string) (*Info, error) {
 	path := filepath.Join(dir, infoFile)
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
 	var i Info
-	if err := json.Unmarshal(text, &i); err != nil {
-		return nil, fmt.Errorf("%s: %w (restore it, or delete it: the next campaign writes a new one)", path, err)
+	if err := wholefile.ReadJSON(path, &i, "restore it, or delete it: the next campaign writes a new one"); err != nil {
+		return nil, err
 	}
 	if i.Format < oldestFormat || i.Format > Format {
 		return nil, fmt.Errorf("%s: format %d, this ijongo reads %d to %d (use the ijongo that wrote it, or another -dir)", path, i.Format, oldestFormat, Format)
@@ -168,23 +162,10 @@ func (f *Folder) covering() string    { return filepath.Join(f.home(), cover.Inp
 func (f *Folder) aflDir() string   { return filepath.Join(f.home(), ".afl") }
 func (f *Folder) aflSeeds() string { return filepath.Join(f.aflDir(), "in") }
 
-// take locks the campaign. The kernel releases the lock when the process ends, so there
-// are no stale locks.
-func (f *Folder) take() error {
-	path := filepath.Join(f.home(), lockFile)
-	lock, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o644)
-	if err != nil {
-		return err
-	}
-	if err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		lock.Close()
-		if errors.Is(err, syscall.EWOULDBLOCK) {
-			return fmt.Errorf("%s: %w", f.home(), ErrLocked)
-		}
-		return fmt.Errorf("lock %s: %w", path, err)
-	}
-	f.lock = lock
-	return nil
+// take locks the campaign.
+func (f *Folder) take() (err error) {
+	f.lock, err = results.Lock(f.home(), ErrLocked)
+	return err
 }
 
 // claim checks that the directory belongs to the target, and removes temporary files.
@@ -224,11 +205,7 @@ func (f *Folder) describe() error {
 	i := f.info
 	i.Format = Format
 	i.Dir = beneath(f.Dir, i.Dir)
-	text, err := json.MarshalIndent(i, "", "\t")
-	if err != nil {
-		return err
-	}
-	return wholefile.Write(filepath.Join(f.Dir, infoFile), append(text, '\n'), 0o644)
+	return wholefile.WriteJSON(filepath.Join(f.Dir, infoFile), i)
 }
 
 // beneath returns the package directory relative to the campaign directory, if the latter is

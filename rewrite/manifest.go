@@ -1,13 +1,12 @@
 package rewrite
 
 import (
-	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -72,13 +71,9 @@ func (m *Manifest) Annotated() int {
 // ReadManifest reads the manifest of the copy in dir.
 func ReadManifest(dir string) (*Manifest, error) {
 	path := filepath.Join(dir, module.Manifest)
-	b, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
 	m := new(Manifest)
-	if err := json.Unmarshal(b, m); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+	if err := wholefile.ReadJSON(path, m, "instrument again"); err != nil {
+		return nil, err
 	}
 	if m.Format != module.Format {
 		return nil, fmt.Errorf("%s: format %q, want %q (instrument again)", path, m.Format, module.Format)

@@ -94,12 +94,8 @@ func (tc *toolchain) link(name string) error {
 }
 
 func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
-	out, err := goenv.From(ctx).Go(ctx, dir, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE")
+	tc, err := goenv.DecodeOne[*toolchain](goenv.From(ctx).Go(ctx, dir, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE"))
 	if err != nil {
-		return nil, fmt.Errorf("go env: %w", err)
-	}
-	tc := new(toolchain)
-	if err := json.Unmarshal(out, tc); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
 	if tc.GOOS != "linux" || tc.GOARCH != "amd64" && tc.GOARCH != "arm64" {

@@ -205,10 +205,4 @@ func linkTarget(env goenv.Env, target string, dwarf bool) string {
 const targetVariable = "github.com/ijongo/ijongo/runtime/afl.target"
 
 // Install copies what was built to where it is wanted.
-func Install(made, path string) error {
-	data, err := os.ReadFile(made)
-	if err != nil {
-		return err
-	}
-	return wholefile.Write(path, data, 0o755)
-}
+func Install(made, path string) error { return wholefile.Copy(path, made, 0o755) }

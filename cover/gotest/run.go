@@ -67,11 +67,11 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := results.Make(c.Dir); err != nil {
 		return nil, err
 	}
-	unlock, err := lock(c.Dir)
+	lock, err := results.Lock(c.Dir, errors.New("tests are running in this directory (wait for them, or use another -dir)"))
 	if err != nil {
 		return nil, err
 	}
-	defer unlock()
+	defer lock.Close()
 	r := runner{Config: c, wd: wd, module: m.Main, copy: filepath.Join(c.Dir, "copy"), raw: filepath.Join(c.Dir, "raw")}
 	if err := r.find(ctx); err != nil {
 		return nil, err
@@ -84,23 +84,6 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 		return nil, err
 	}
 	return r.collect(code)
-}
-
-// lock keeps other runs out of the folder. The kernel releases it when the process
-// ends.
-func lock(dir string) (unlock func() error, err error) {
-	f, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR|os.O_CREATE, 0o666)
-	if err != nil {
-		return nil, err
-	}
-	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		f.Close() // nothing was written
-		if errors.Is(err, syscall.EWOULDBLOCK) {
-			return nil, fmt.Errorf("%s: tests are running in this directory (wait for them, or use another -dir)", dir)
-		}
-		return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
-	}
-	return f.Close, nil
 }
 
 type runner struct {

@@ -2,13 +2,13 @@ package suite
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"go/parser"
 	"go/token"
 	"os"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/simulator/preempt"
 )
@@ -16,13 +16,9 @@ import (
 // preemptible writes an overlay that has what c.Overlay has, and the Go files
 // of the main module with places where a goroutine can lose its turn.
 func (c *Config) preemptible(ctx context.Context) (string, error) {
-	text, err := os.ReadFile(c.Overlay)
-	if err != nil {
-		return "", err
-	}
 	var overlay struct{ Replace map[string]string }
-	if err := json.Unmarshal(text, &overlay); err != nil {
-		return "", fmt.Errorf("%s: %w", c.Overlay, err)
+	if err := wholefile.ReadJSON(c.Overlay, &overlay, "run ijongo clean"); err != nil {
+		return "", err
 	}
 	dir, err := c.Scratch.Folder("sources")
 	if err != nil {
@@ -46,11 +42,8 @@ func (c *Config) preemptible(ctx context.Context) (string, error) {
 		}
 		overlay.Replace[source] = copied
 	}
-	if text, err = json.Marshal(overlay); err != nil {
-		return "", err
-	}
 	merged := filepath.Join(dir, "overlay.json")
-	return merged, os.WriteFile(merged, text, 0o600)
+	return merged, wholefile.WriteJSON(merged, overlay)
 }
 
 // changes are the functions of a file that have changed, by name.

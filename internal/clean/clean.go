@@ -7,14 +7,13 @@ package clean
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 
+	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -69,7 +68,7 @@ var built = []string{"key", "target.test", "target.test.new", "programs", "copy"
 
 // build removes the build of dir, if that is the directory of a campaign or of ijongo test.
 func (c *Cleaner) build(dir string) error {
-	if info, err := os.Lstat(filepath.Join(dir, "lock")); err != nil || !info.Mode().IsRegular() {
+	if info, err := os.Lstat(filepath.Join(dir, results.LockFile)); err != nil || !info.Mode().IsRegular() {
 		return nil
 	}
 	if copied := filepath.Join(dir, "copy"); isCopy(copied) {
@@ -121,17 +120,11 @@ func isDir(path string) bool {
 
 // locked calls f with the lock that a campaign or a test run holds on dir.
 func locked(dir string, f func() error) error {
-	lock, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR, 0)
+	lock, err := results.Lock(dir, errors.New("in use, so its build is kept (wait for the campaign or the tests to end)"))
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
-	switch err := syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); {
-	case errors.Is(err, syscall.EWOULDBLOCK):
-		return fmt.Errorf("%s: in use, so its build is kept (wait for the campaign or the tests to end)", dir)
-	case err != nil:
-		return fmt.Errorf("lock %s: %w", dir, err)
-	}
 	return f()
 }
 

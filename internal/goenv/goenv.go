@@ -130,3 +130,11 @@ func Decode[T any](out []byte, err error) ([]T, error) {
 	}
 	return list, nil
 }
+
+// DecodeOne is like Decode for a command that prints one value.
+func DecodeOne[T any](out []byte, err error) (v T, _ error) {
+	if err == nil {
+		err = json.Unmarshal(out, &v)
+	}
+	return v, err
+}

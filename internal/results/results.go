@@ -1,4 +1,4 @@
-// Package results makes the directories for what is built and found.
+// Package results makes and locks the directories for what is built and found.
 package results
 
 import (
@@ -36,4 +36,24 @@ func Make(dir string) error {
 	}
 	_, err = file.WriteString("*\n")
 	return errors.Join(err, file.Close())
+}
+
+// LockFile is the file that [Lock] locks.
+const LockFile = "lock"
+
+// Lock keeps other processes out of a directory until the file is closed. If one is there, the
+// error wraps busy. The kernel releases the lock when its process ends, so none is ever stale.
+func Lock(dir string, busy error) (*os.File, error) {
+	f, err := os.OpenFile(filepath.Join(dir, LockFile), os.O_RDWR|os.O_CREATE, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	if err = syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err == nil {
+		return f, nil
+	}
+	f.Close() // nothing was written
+	if errors.Is(err, syscall.EWOULDBLOCK) {
+		return nil, fmt.Errorf("%s: %w", dir, busy)
+	}
+	return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
 }

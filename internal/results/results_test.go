@@ -1,6 +1,7 @@
 package results
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,5 +27,21 @@ func TestMakeWithoutPermission(t *testing.T) {
 	dir := "/sys/ijongo" // where nobody may make one, not even root
 	if err := Make(dir); err == nil || !strings.HasSuffix(err.Error(), "(write -dir DIR to keep the results elsewhere)") {
 		t.Error(err)
+	}
+}
+
+func TestLock(t *testing.T) {
+	dir, busy := t.TempDir(), errors.New("busy")
+	for range 2 { // closing releases it
+		lock, err := Lock(dir, busy)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := Lock(dir, busy); !errors.Is(err, busy) {
+			t.Errorf("a second lock: %v", err)
+		}
+		if err := lock.Close(); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

@@ -2,7 +2,6 @@ package scaffold
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"go/build"
 	"io/fs"
@@ -12,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -61,8 +61,7 @@ func localCommands(dir string) []string {
 // at a version. The go command runs in dir.
 func releasedCommands(ctx context.Context, dir, pkg, query string) []string {
 	for ; pkg != "."; pkg = path.Dir(pkg) {
-		var m module.Listed
-		if out, err := module.Go(ctx, dir, "mod", "download", "-json", pkg+"@"+query); err == nil && json.Unmarshal(out, &m) == nil {
+		if m, err := goenv.DecodeOne[module.Listed](module.Go(ctx, dir, "mod", "download", "-json", pkg+"@"+query)); err == nil {
 			return commands(m.Dir, m.Path)
 		}
 	}

@@ -2,7 +2,6 @@ package scaffold
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"go/build"
 	"os"
@@ -59,8 +58,8 @@ func FindServer(ctx context.Context, arg string) (*Server, error) {
 // missingHere returns an error if path is a slip for a main package of the module in the current
 // directory. A download would fail too, and not say why.
 func missingHere(ctx context.Context, path string) error {
-	var m module.Listed
-	if out, err := module.Go(ctx, ".", "list", "-m", "-json"); err != nil || json.Unmarshal(out, &m) != nil || m.Dir == "" || !strings.HasPrefix(path, m.Path+"/") {
+	m, err := goenv.DecodeOne[module.Listed](module.Go(ctx, ".", "list", "-m", "-json"))
+	if err != nil || m.Dir == "" || !strings.HasPrefix(path, m.Path+"/") {
 		return nil // no module, several, or another one
 	}
 	if list := commands(m.Dir, m.Path); annot.Nearest(path, list) != "" && !slices.Contains(list, path) {
@@ -70,16 +69,12 @@ func missingHere(ctx context.Context, path string) error {
 }
 
 func localServer(ctx context.Context, dir string) (*Server, error) {
-	out, err := module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", ".")
-	if err != nil {
-		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package)", dir, err), dir, localCommands(dir))
-	}
-	var p struct {
+	p, err := goenv.DecodeOne[struct {
 		ImportPath string
 		Module     *module.Listed
-	}
-	if err := json.Unmarshal(out, &p); err != nil {
-		return nil, fmt.Errorf("go list: %w", err)
+	}](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", "."))
+	if err != nil {
+		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package)", dir, err), dir, localCommands(dir))
 	}
 	if p.Module == nil {
 		return nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)

@@ -3,7 +3,11 @@
 package wholefile
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,11 +17,46 @@ import (
 // that runs the old file, or has it open, keeps it. If the writer is killed,
 // a file .ijongo-* stays beside it, which corpus.Sweep removes.
 func Write(name string, data []byte, perm fs.FileMode) error {
+	return write(name, bytes.NewReader(data), perm)
+}
+
+// Copy is like Write, with the content of another file.
+func Copy(name, from string, perm fs.FileMode) error {
+	f, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer f.Close() // it is only read
+	return write(name, f, perm)
+}
+
+// WriteJSON is like Write, with v as indented JSON.
+func WriteJSON(name string, v any) error {
+	text, err := json.MarshalIndent(v, "", "\t")
+	if err != nil {
+		return err
+	}
+	return Write(name, append(text, '\n'), 0o644)
+}
+
+// ReadJSON reads a file into v. If it does not parse, the error ends with the advice.
+func ReadJSON(name string, v any, advice string) error {
+	text, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(text, v); err != nil {
+		return fmt.Errorf("%s: %w (%s)", name, err, advice)
+	}
+	return nil
+}
+
+func write(name string, content io.Reader, perm fs.FileMode) error {
 	temp, err := os.CreateTemp(filepath.Dir(name), ".ijongo-*")
 	if err != nil {
 		return err
 	}
-	_, err = temp.Write(data)
+	_, err = io.Copy(temp, content)
 	err = errors.Join(err, temp.Chmod(perm))
 	if _, missing := os.Stat(name); missing == nil {
 		err = errors.Join(err, temp.Sync()) // the old content goes only when the new is on the disk

@@ -1,8 +1,10 @@
 package wholefile
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -48,5 +50,22 @@ func TestAnErrorLeavesNothing(t *testing.T) {
 	entries, err := os.ReadDir(dir)
 	if err != nil || len(entries) != 1 || !entries[0].IsDir() {
 		t.Errorf("left: %v, %v", entries, err)
+	}
+}
+
+func TestCopyAndJSON(t *testing.T) {
+	name, copied := filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b")
+	if err := errors.Join(WriteJSON(name, []int{7}), Copy(copied, name, 0o644)); err != nil {
+		t.Fatal(err)
+	}
+	var list []int
+	if err := ReadJSON(copied, &list, ""); err != nil || len(list) != 1 || list[0] != 7 {
+		t.Errorf("read %v, %v", list, err)
+	}
+	if err := ReadJSON(name, new(int), "delete it"); err == nil || !strings.HasPrefix(err.Error(), name+": ") || !strings.HasSuffix(err.Error(), " (delete it)") {
+		t.Errorf("of another type: %v", err)
+	}
+	if err := ReadJSON(name+".missing", &list, ""); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("a missing file: %v", err)
 	}
 }

@@ -2,9 +2,7 @@ package module
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +10,8 @@ import (
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
+
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // A Listed is a module as go list describes it.
@@ -24,13 +24,9 @@ type Listed struct {
 
 // Providing returns the module that provides a package to the module around dir.
 func Providing(ctx context.Context, dir, pkg string) (*Listed, error) {
-	out, err := Go(ctx, dir, "list", "-find", "-json=Module", "--", pkg)
+	p, err := goenv.DecodeOne[struct{ Module *Listed }](Go(ctx, dir, "list", "-find", "-json=Module", "--", pkg))
 	if err != nil {
 		return nil, err
-	}
-	var p struct{ Module *Listed }
-	if err := json.Unmarshal(out, &p); err != nil {
-		return nil, fmt.Errorf("go list %s: %w", pkg, err)
 	}
 	if p.Module == nil {
 		return nil, noModule(pkg)
@@ -60,7 +56,7 @@ func (m *Listed) Replacements() (list []Replacement, err error) {
 			if !filepath.IsAbs(to.Path) {
 				to.Path = filepath.Join(m.Dir, filepath.FromSlash(to.Path))
 			}
-			if _, err := os.Stat(filepath.Join(to.Path, "go.mod")); err != nil {
+			if !IsRoot(to.Path) {
 				continue
 			}
 		}
@@ -92,17 +88,16 @@ func (m *Listed) RepeatReplacements(dir string) error {
 func (m *Listed) MissingReplacements(ctx context.Context, dir string) ([]Replacement, error) {
 	list, err := m.Replacements()
 	return slices.DeleteFunc(list, func(r Replacement) bool {
-		var have Listed
-		out, err := Go(ctx, dir, "list", "-m", "-json", r.Old.Path)
-		switch {
-		case err != nil || json.Unmarshal(out, &have) != nil: // not in the build
+		switch have, err := goenv.DecodeOne[Listed](Go(ctx, dir, "list", "-m", "-json", r.Old.Path)); {
+		case err != nil: // not in the build
 			return true
 		case r.Old.Version != "" && r.Old.Version != have.Version || r.Old.Path == Runtime:
 			return true
 		case r.New.Version == "":
 			return sameFile(have.Dir, r.New.Path)
+		default:
+			return have.Replace != nil && have.Replace.Path == r.New.Path && have.Replace.Version == r.New.Version
 		}
-		return have.Replace != nil && have.Replace.Path == r.New.Path && have.Replace.Version == r.New.Version
 	}), err
 }
 

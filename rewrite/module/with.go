@@ -2,7 +2,6 @@ package module
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/version"
@@ -90,12 +89,8 @@ func (b *Build) exchange(ctx context.Context, f *modfile.WorkFile, with string) 
 	if _, err := Go(ctx, b.Main.Dir, "list", "-m", path); err != nil {
 		return fmt.Errorf("%s does not depend on it (go list -m all prints what there is)", b.Main.Path)
 	}
-	out, err := Go(ctx, b.Main.Dir, "list", "-m", "-json", with)
+	m, err := goenv.DecodeOne[struct{ Version, GoVersion string }](Go(ctx, b.Main.Dir, "list", "-m", "-json", with))
 	if err != nil {
-		return err
-	}
-	var m struct{ Version, GoVersion string }
-	if err := json.Unmarshal(out, &m); err != nil {
 		return err
 	}
 	if err := raiseGo(f, m.GoVersion); err != nil {

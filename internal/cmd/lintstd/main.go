@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -80,13 +81,9 @@ func lint(staticcheck string) (err error) {
 
 // readOverlay returns what replaces each file, by its name relative to goroot.
 func readOverlay(name, goroot string) (map[string]string, error) {
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return nil, err
-	}
 	var overlay struct{ Replace map[string]string }
-	if err := json.Unmarshal(text, &overlay); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+	if err := wholefile.ReadJSON(name, &overlay, "run ijongo clean"); err != nil {
+		return nil, err
 	}
 	files := make(map[string]string)
 	for from, to := range overlay.Replace {

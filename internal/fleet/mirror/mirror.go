@@ -61,7 +61,7 @@ func (m *Mirror) Describe(ctx context.Context, pkgDir string) error {
 		}
 		if report != nil && err == nil {
 			relocate(&info, pkgDir, func(file string) string { return filepath.Join(pkgDir, file) })
-			return errors.Join(m.writeJSON(infoFile, info), m.writeJSON(resultFile, m.Result))
+			return errors.Join(wholefile.WriteJSON(filepath.Join(m.Dir, infoFile), info), wholefile.WriteJSON(filepath.Join(m.Dir, resultFile), m.Result))
 		}
 		if err := m.leaveOut(err); err != nil {
 			return err
@@ -87,23 +87,11 @@ func (m *Mirror) info(report shard.Files) (info campaign.Info, err error) {
 
 func isFlag(word string) bool { return strings.HasPrefix(word, "-") }
 
-func (m *Mirror) writeJSON(name string, v any) error {
-	text, err := json.MarshalIndent(v, "", "\t")
-	if err != nil {
-		return err
-	}
-	return wholefile.Write(filepath.Join(m.Dir, name), append(text, '\n'), 0o644)
-}
-
 // ResultOf returns the result that a directory mirrors, or nil for any other directory.
 func ResultOf(dir string) (*shard.Result, error) {
-	text, err := os.ReadFile(filepath.Join(dir, resultFile))
-	if err != nil {
-		return nil, ignoreMissing(err)
-	}
 	r := new(shard.Result)
-	if err := json.Unmarshal(text, r); err != nil {
-		return nil, fmt.Errorf("%s: %w (delete it)", filepath.Join(dir, resultFile), err)
+	if err := wholefile.ReadJSON(filepath.Join(dir, resultFile), r, "delete it"); err != nil {
+		return nil, ignoreMissing(err)
 	}
 	return r, nil
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
@@ -176,14 +177,9 @@ func (p *Package) Source() *build.Package {
 
 // Binary returns the target of a package with fuzz functions.
 func (p *Package) Binary() (*build.Binary, error) {
-	file := filepath.Join(p.bin, manifestName)
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
 	m := new(rewrite.Manifest)
-	if err := json.Unmarshal(text, m); err != nil {
-		return nil, fmt.Errorf("%s: %w (make the bundle again)", file, err)
+	if err := wholefile.ReadJSON(filepath.Join(p.bin, manifestName), m, "make the bundle again"); err != nil {
+		return nil, err
 	}
 	return &build.Binary{Path: p.Path(), Manifest: m}, nil
 }

@@ -1,16 +1,15 @@
 package bundle
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
 // A Writer makes a bundle beside its destination, so that a failure leaves the old one intact.
@@ -99,7 +98,7 @@ func (w *Writer) AddTarget(p *Package, source string, b *build.Binary) error {
 	if err := w.Add(p, source, b.Path); err != nil {
 		return err
 	}
-	if err := writeJSON(filepath.Join(p.bin, manifestName), b.Manifest); err != nil {
+	if err := wholefile.WriteJSON(filepath.Join(p.bin, manifestName), b.Manifest); err != nil {
 		return err
 	}
 	return w.copyIfThere(filepath.Join(filepath.Dir(b.Path), "programs"), filepath.Join(p.bin, "programs"))
@@ -118,7 +117,7 @@ func (w *Writer) Commit() (err error) {
 	if w.Files, err = listFiles(w.Dir); err != nil {
 		return err
 	}
-	if err := errors.Join(writeJSON(filepath.Join(w.Dir, Index), w.Bundle), replaceable(w.dest)); err != nil {
+	if err := errors.Join(wholefile.WriteJSON(filepath.Join(w.Dir, Index), w.Bundle), replaceable(w.dest)); err != nil {
 		return err
 	}
 	if err := os.Rename(w.dest, filepath.Join(w.temp, "old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -129,14 +128,6 @@ func (w *Writer) Commit() (err error) {
 
 // Close removes what Commit has not moved, or has replaced.
 func (w *Writer) Close() error { return os.RemoveAll(w.temp) }
-
-func writeJSON(file string, v any) error {
-	text, err := json.MarshalIndent(v, "", "\t")
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, append(text, '\n'), 0o644)
-}
 
 func (w *Writer) copyIfThere(from, to string) error {
 	if _, err := os.Stat(from); errors.Is(err, fs.ErrNotExist) {
@@ -164,8 +155,10 @@ func (w *Writer) copyBelow(fromRoot, toRoot, rel string) error {
 	switch {
 	case err != nil:
 		return err
+	case info.Mode().IsRegular() && fileOf(info).Executable:
+		return wholefile.Copy(to, from, 0o755)
 	case info.Mode().IsRegular():
-		return copyFile(from, to, fileOf(info))
+		return wholefile.Copy(to, from, 0o644)
 	case !info.IsDir():
 		return fmt.Errorf("%s: neither a file nor a directory (move it out of what is bundled)", from)
 	case w.isOwn(info):
@@ -187,22 +180,4 @@ func (w *Writer) isOwn(dir fs.FileInfo) bool {
 		}
 	}
 	return false
-}
-
-func copyFile(from, to string, f File) error {
-	in, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer in.Close() // it is only read
-	mode := fs.FileMode(0o644)
-	if f.Executable {
-		mode = 0o755
-	}
-	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(out, in)
-	return errors.Join(err, out.Close())
 }
