@@ -117,10 +117,8 @@ func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.cover = cover; r.steerer != nil {
-		return &steered{s}, nil
-	}
-	return s, nil
+	s.cover = cover
+	return s.driver(), nil
 }
 
 // tune sets what suits a process that runs millions of short tests. A

@@ -68,7 +68,7 @@ func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layou
 		t.Fatal(err)
 	}
 	tune(s)
-	if err := r.loop(host, s); err != nil {
+	if err := r.loop(host, s.driver()); err != nil {
 		link.fail(err)
 	}
 	c := &campaign{search: s}

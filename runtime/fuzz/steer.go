@@ -5,6 +5,14 @@ import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 // A steered is the driver of a search that takes turns with the steerer of its runner.
 type steered struct{ *search }
 
+// driver returns the search, in turns with a steerer if there is one.
+func (s *search) driver() driver {
+	if s.run.steerer != nil {
+		return &steered{s}
+	}
+	return s
+}
+
 func (s *steered) next() ([]byte, bool) {
 	s.adopt()
 	c := &s.now
