@@ -26,12 +26,12 @@ type meter struct {
 
 // report shows how the cluster in dir starts, and prints its times. It writes them into a
 // module that is new.
-func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Module) error {
+func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffold.Module) error {
 	source, err := ownSource(m.stderr)
 	if err != nil {
 		return err
 	}
-	in, err := stored.Open(ctx, stored.Package(dir, run), stored.Options{Command: "init", Source: source, Whole: true, Timeout: m.timeout})
+	in, err := stored.Open(ctx, stored.Package(dir, function), stored.Options{Command: "init", Source: source, Whole: true, Timeout: m.timeout})
 	if err != nil {
 		return err
 	}
@@ -53,15 +53,17 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 	if err := printOutcome(m.stdout, in, calm, shown); err != nil {
 		return err
 	}
-	if times.Recovery, err = m.recovery(ctx, in, times, calm.Played.Machines); err != nil {
+	var schedules [][]byte
+	if fresh == nil { // a new harness has no checks yet
+		schedules = scaffold.Schedules(in.Layout)
+	}
+	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
+	random, err := times.Measure(run, calm.Played.Machines, schedules, func(t scaffold.Trial) { m.print(ctx, in, t) })
+	if err != nil {
 		return err
 	}
-	if fresh == nil { // a new harness has no checks yet
-		took, err := m.random(ctx, in)
-		if err != nil {
-			return err
-		}
-		times.Recovery = max(times.Recovery, took)
+	if len(random) > 0 {
+		fmt.Fprintf(m.stdout, "after %d of %d random schedules all checks hold within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
 	}
 	what := "to copy into the harness"
 	if fresh != nil {
@@ -75,53 +77,24 @@ func (m *meter) report(ctx context.Context, dir, run string, fresh *scaffold.Mod
 	return err
 }
 
-// recovery returns the longest recovery from a few faults. One that fails is a first find, or
-// needs more time than the harness allows.
-func (m *meter) recovery(ctx context.Context, in *stored.Input, t scaffold.Times, machines []string) (longest time.Duration, err error) {
-	for _, fault := range scaffold.Faults(machines) {
-		o, err := in.Run(ctx, []byte(t.Scenario(fault)), true)
-		switch {
-		case err != nil:
-			return 0, err
-		case o.Played != nil && o.Played.Refused != nil:
-			return 0, fmt.Errorf("%s: %s", fault, o.Played.Refused.Text)
-		case o.Fault != wire.OK:
-			fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", fault, indent(headline(o)))
-			continue
-		}
-		took := scaffold.Recovery(o.Records())
-		fmt.Fprintf(m.stdout, "after %q all checks hold within %v\n", fault, took.Round(time.Millisecond))
-		longest = max(longest, took)
-	}
-	return longest, nil
-}
 
-// random returns the longest recovery from some random schedules. Those that fail are saved in
-// the campaign directory, one for each kind of failure.
-func (m *meter) random(ctx context.Context, in *stored.Input) (longest time.Duration, err error) {
-	schedules, passed, seen := scaffold.Schedules(in.Layout), 0, map[string]bool{}
-	for i, input := range schedules {
-		switch o, err := in.Run(ctx, input, true); {
-		case err != nil:
-			return 0, err
-		case o.Fault == wire.OK:
-			passed++
-			longest = max(longest, scaffold.Recovery(o.Records()))
-		case !seen[o.Key]:
-			seen[o.Key] = true
-			fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(o)))
-			file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", i+1, campaign.ScenarioExt))
-			if err := saveScenario(ctx, in, input, file); err != nil {
-				in.Target.Logf("the run is not saved: %v", err)
-			} else {
-				fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
-			}
+
+// print reports a trial. It saves a random schedule, which has failed, in the campaign directory.
+func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) {
+	switch {
+	case t.Action == "":
+		fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(t.Outcome)))
+		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
+		if err := saveScenario(ctx, in, t.Input, file); err != nil {
+			in.Target.Logf("the run is not saved: %v", err)
+		} else {
+			fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
 		}
+	case t.Fault != wire.OK:
+		fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", t.Action, indent(headline(t.Outcome)))
+	default:
+		fmt.Fprintf(m.stdout, "after %q all checks hold within %v\n", t.Action, scaffold.Recovery(t.Records()).Round(time.Millisecond))
 	}
-	if passed > 0 {
-		fmt.Fprintf(m.stdout, "after %d of %d random schedules all checks hold within %v\n", passed, len(schedules), longest.Round(time.Millisecond))
-	}
-	return longest, nil
 }
 
 // saveScenario writes the scenario that makes the same run as input.

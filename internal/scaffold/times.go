@@ -84,6 +84,50 @@ func Schedules(l wire.Layout) [][]byte {
 	return list
 }
 
+// A Trial is a run with faults. One that fails is a first find, or needs more time than the
+// harness allows.
+type Trial struct {
+	wire.Outcome
+	Action string // one of the Faults, or "" for a random schedule
+	Input  []byte
+	Number int // of the schedule, from 1
+}
+
+// Measure raises t.Recovery to the longest recovery from the Faults of the machines, and from
+// schedules. It reports each of the former, and the first schedule with each kind of failure.
+// It returns the recoveries from the schedules that pass.
+func (t *Times) Measure(run func(input []byte) (wire.Outcome, error), machines []string, schedules [][]byte, report func(Trial)) (random []time.Duration, err error) {
+	var trials []Trial
+	for _, action := range Faults(machines) {
+		trials = append(trials, Trial{Action: action, Input: []byte(t.Scenario(action))})
+	}
+	for i, input := range schedules {
+		trials = append(trials, Trial{Input: input, Number: i + 1})
+	}
+	seen := map[string]bool{}
+	for _, trial := range trials {
+		if trial.Outcome, err = run(trial.Input); err != nil {
+			return nil, err
+		}
+		passed, took := trial.Fault == wire.OK, Recovery(trial.Records())
+		if passed {
+			t.Recovery = max(t.Recovery, took)
+		}
+		switch p := trial.Played; {
+		case trial.Action != "" && p != nil && p.Refused != nil:
+			return nil, fmt.Errorf("%s: %s", trial.Action, p.Refused.Text)
+		case trial.Action != "":
+			report(trial)
+		case passed:
+			random = append(random, took)
+		case !seen[trial.Key]:
+			seen[trial.Key] = true
+			report(trial)
+		}
+	}
+	return random, nil
+}
+
 // Scenario returns the scenario of one of the Faults.
 func (t Times) Scenario(fault string) string {
 	return fmt.Sprintf("%sat %v: %s\n", header, t.Startup+time.Second, fault)
