@@ -1,0 +1,56 @@
+package structure
+
+import (
+	"path"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// layers are the directories of the repository, from the top. A package is in the layer of the
+// nearest directory around it, and imports only from that layer and from those below.
+var layers = [][]string{
+	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // commands, and earlier import paths
+	{"internal/fleet"},
+	{"internal/search", "internal/seeds", "internal/repro/stored", "internal/scaffold", "internal/clean"}, // what commands do
+	{"internal/target"},
+	{"campaign"},
+	{"internal/repro", "flake", "internal/baseline", "suggest", "cover/gotest", "internal/source", "internal/untrusted"},
+	{"rewrite"},
+	{"annot", "cover", "story", "simulator", "linearizable", "internal"},
+	{"runtime"}, // in the user's program
+}
+
+// layerOf returns the index of a package's layer, or -1.
+func layerOf(dir string) int {
+	for ; dir != "."; dir = path.Dir(dir) {
+		if i := slices.IndexFunc(layers, func(layer []string) bool { return slices.Contains(layer, dir) }); i >= 0 {
+			return i
+		}
+	}
+	return -1
+}
+
+func TestImportsRunDownwards(t *testing.T) {
+	used := map[string]bool{}
+	for name, file := range readSources(t) {
+		for dir := name; dir != "."; dir = path.Dir(dir) {
+			used[dir] = true
+		}
+		own := layerOf(path.Dir(name))
+		if own < 0 {
+			t.Errorf("%s is in no layer (add its directory to the table)", name)
+		}
+		for _, spec := range file.Imports {
+			dir, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "github.com/ijongo/ijongo/")
+			if ours && layerOf(dir) < own {
+				t.Errorf("%s imports %s, which is in a higher layer", name, dir)
+			}
+		}
+	}
+	for _, dir := range slices.Concat(layers...) {
+		if !used[dir] {
+			t.Errorf("%s has no source (remove it from the table)", dir)
+		}
+	}
+}
