@@ -83,7 +83,7 @@ func (c *Spec) Layout() ijon.Layout {
 		Nodes: func([]byte) int { return len(c.Machines) },
 	}
 	if !c.Aimed {
-		// Some bugs come three times sooner with the one, and some with the other (docs/results.md).
+		// Some bugs come three times sooner with the one, and some with the other (bench/README.md).
 		l.Lengths = []int{25, 100}
 	}
 	for i := range kinds {
