@@ -123,20 +123,17 @@ func (c *Config) fill() {
 	if c.Logf == nil {
 		c.Logf = func(string, ...any) {}
 	}
-	if c.Received == nil {
-		c.Received = func(wire.Message) {}
-	}
-	if c.Progress == nil {
-		c.Progress = func(Progress) {}
-	}
-	if c.Suspected == nil {
-		c.Suspected = func(*Failure) {}
-	}
-	if c.Failed == nil {
-		c.Failed = func(*Failure) {}
-	}
-	if c.Minimized == nil {
-		c.Minimized = func(*Failure) {}
+	orNothing(&c.Received)
+	orNothing(&c.Progress)
+	orNothing(&c.Suspected)
+	orNothing(&c.Failed)
+	orNothing(&c.Minimized)
+}
+
+// orNothing makes a nil callback do nothing.
+func orNothing[T any](f *func(T)) {
+	if *f == nil {
+		*f = func(T) {}
 	}
 }
 
@@ -187,7 +184,7 @@ func (c *Config) seed(d *wire.Description) error {
 		if len(seed) > wire.MaxInput {
 			return &TargetError{What: fmt.Sprintf("a seed of %d bytes: the longest input is %d", len(seed), wire.MaxInput)}
 		}
-		if err := in.insist(seed); err != nil {
+		if err := in.force(seed); err != nil {
 			return err
 		}
 	}

@@ -68,7 +68,7 @@ func (i *instance) session(ctx context.Context) (over bool, err error) {
 		return true, err
 	}
 	stopped := i.watch(ctx, p)
-	runs := p.look()
+	runs := p.scan()
 	i.report(p)
 	err = p.tally.Close()
 	i.ran += runs
@@ -176,7 +176,7 @@ func (i *instance) setup(name string) *afl.Instance {
 // beside the queue, which this version would not remove.
 func prepareInstance(dir, version string) (goesOn bool, err error) {
 	for _, kind := range []string{"crashes", "hangs"} {
-		if err := setBy(filepath.Join(dir, kind)); err != nil {
+		if err := rotate(filepath.Join(dir, kind)); err != nil {
 			return false, err
 		}
 	}
@@ -194,8 +194,8 @@ func prepareInstance(dir, version string) (goesOn bool, err error) {
 	return goesOn, nil
 }
 
-// setBy renames a directory that is not empty.
-func setBy(dir string) error {
+// rotate renames a directory that is not empty.
+func rotate(dir string) error {
 	files, err := os.ReadDir(dir)
 	if len(files) == 0 {
 		return ignoreMissing(err)
@@ -244,7 +244,7 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			i.report(p)
 		case <-look.C:
 			count := p.count
-			p.look()
+			p.scan()
 			if p.count > count && count > 0 {
 				name := filepath.Base(p.newest.Path)
 				i.events <- event{worker: i.index, find: &wire.Find{File: name, Why: madeBy(name)}}
@@ -285,8 +285,8 @@ func (p *aflProcess) runs() uint64 {
 	return max(p.tally.Runs(), reported)
 }
 
-// look reads the directory of the instance as far as it is written.
-func (p *aflProcess) look() (runs uint64) {
+// scan reads the directory of the instance as far as it is written.
+func (p *aflProcess) scan() (runs uint64) {
 	if s, err := afl.ReadStats(p.dir); err == nil {
 		p.stats = s
 	}

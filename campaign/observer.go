@@ -15,7 +15,7 @@ import (
 type observer struct {
 	*search
 	runner *Runner
-	seen   sightings // of files that were run
+	seen   seenFiles // of files that were run
 	news   watched
 }
 
@@ -38,7 +38,7 @@ func (s *search) observe(ctx context.Context) {
 	if s.cover.shared == nil {
 		return // there is nothing to cover
 	}
-	o := &observer{search: s, runner: NewRunner(s.Target, 2*s.Timeout), seen: make(sightings)}
+	o := &observer{search: s, runner: NewRunner(s.Target, 2*s.Timeout), seen: make(seenFiles)}
 	o.runner.cover = s.cover
 	o.runner.first = func(c *wire.Covered) { o.news.first = c }
 	s.watching = true
@@ -72,18 +72,18 @@ func (o *observer) run(ctx context.Context) error {
 		case <-o.idle:
 			last, cancel := context.WithTimeout(ctx, observeLast)
 			defer cancel()
-			return o.look(last, true)
+			return o.scan(last, true)
 		case <-tick.C:
-			if err := o.look(ctx, false); err != nil {
+			if err := o.scan(ctx, false); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// look runs the new inputs in the queues. If final is set, their writers have ended, so
+// scan runs the new inputs in the queues. If final is set, their writers have ended, so
 // that all files are complete.
-func (o *observer) look(ctx context.Context, final bool) error {
+func (o *observer) scan(ctx context.Context, final bool) error {
 	files, err := corpus.AllFiles(o.Folder.Dir)
 	if err != nil {
 		return err

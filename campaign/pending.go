@@ -18,13 +18,13 @@ type pending struct {
 	final   bool            // no instance of this campaign writes any more
 	aside   []string        // names in suspects/ when the campaign began
 	records []*Failure      // that were unconfirmed then
-	seen    sightings       // of files that have been read
+	seen    seenFiles       // of files that have been read
 	judged  map[string]bool // names of inputs, also by earlier campaigns
 	file    *os.File        // of these names, one a line
 }
 
 func openPending(f *Folder) (*pending, error) {
-	p := &pending{folder: f, seen: make(sightings), judged: make(map[string]bool)}
+	p := &pending{folder: f, seen: make(seenFiles), judged: make(map[string]bool)}
 	names, err := os.ReadFile(f.judged())
 	if err := ignoreMissing(err); err != nil {
 		return nil, err
@@ -111,12 +111,11 @@ func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), w
 	return nil, nil
 }
 
-// sightings are the paths of files that AFL++ has written and that have been read.
-type sightings map[string]bool
+// seenFiles are the paths of files that AFL++ has written and that have been read.
+type seenFiles map[string]bool
 
-// take tells once that a file is there, when it is complete. It is if nobody
-// writes any more.
-func (s sightings) take(f corpus.File, final bool) bool {
+// take reports true once for each file, when it is complete. All are if no instance writes any more.
+func (s seenFiles) take(f corpus.File, final bool) bool {
 	if s[f.Path] || !final && !f.Complete() {
 		return false
 	}
@@ -157,23 +156,23 @@ func (s *search) addPending() error {
 	return err
 }
 
-// fewNotTheCause is how many inputs are named that are not the cause of anything.
-const fewNotTheCause = 5
+// fewHarmless is how many inputs are named that are not the cause of anything.
+const fewHarmless = 5
 
-// logNotTheCause prints the first notes about inputs that do no harm: an instance
+// logHarmless prints the first notes about inputs that do no harm: an instance
 // of AFL++ with another target may have saved thousands.
-func (s *search) logNotTheCause(note string) {
-	switch s.innocent++; {
-	case s.innocent <= fewNotTheCause:
+func (s *search) logHarmless(note string) {
+	switch s.harmless++; {
+	case s.harmless <= fewHarmless:
 		s.Logf("%s", note)
-	case s.innocent == fewNotTheCause+1:
+	case s.harmless == fewHarmless+1:
 		s.Logf("more such inputs do no harm; they are not named")
 	}
 }
 
 // dropPending ends the wait of a pending input. One that does no harm goes back to
 // the corpus.
-func (s *search) dropPending(v verdict) error {
+func (s *search) dropPending(v triaged) error {
 	if v.failure == nil {
 		if err := s.Folder.restore(v.suspect.Input); err != nil {
 			return err

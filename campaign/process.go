@@ -235,16 +235,14 @@ func (p *process) abandon() { p.signalAll(syscall.SIGKILL) }
 // dump ends the target after it has printed its goroutines.
 func (p *process) dump() {
 	p.cmd.Process.Signal(syscall.SIGQUIT) // an error means that it has ended
-	late := time.AfterFunc(printing, p.abandon)
-	defer late.Stop()
+	defer time.AfterFunc(printing, p.abandon).Stop()
 	p.drain()
 }
 
 // end asks the target to end, and kills it if it does not.
 func (p *process) end() {
 	p.stop()
-	late := time.AfterFunc(grace, p.abandon)
-	defer late.Stop()
+	defer time.AfterFunc(grace, p.abandon).Stop()
 	p.drain()
 }
 

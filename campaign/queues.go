@@ -90,8 +90,8 @@ func (in *intake) add(data []byte) error {
 	return err
 }
 
-// insist adds an input even if it has ended a process.
-func (in *intake) insist(data []byte) error {
+// force adds an input even if it has ended a process.
+func (in *intake) force(data []byte) error {
 	name := corpus.Name(data)
 	if file, ok := in.dead[name]; ok {
 		delete(in.dead, name) // two seeds may be the same

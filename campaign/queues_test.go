@@ -19,7 +19,7 @@ func TestSameSeeds(t *testing.T) {
 	if in, err = f.intake(); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(in.insist(input), in.insist(input)); err != nil {
+	if err := errors.Join(in.force(input), in.force(input)); err != nil {
 		t.Error(err)
 	}
 	if n, _, err := f.inspect(); n != 1 || err != nil {

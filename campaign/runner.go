@@ -84,7 +84,7 @@ func (r *Runner) Touch(ctx context.Context, input []byte) (wire.Outcome, error) 
 func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) {
 	o, err := r.once(ctx, q)
 	for again := 1; again < maxIdleDeaths && errors.Is(err, errIdle); again++ {
-		// Something from an earlier run ended the process, or somebody killed it.
+		// Something from an earlier run ended the process, or another program killed it.
 		o, err = r.once(ctx, q)
 	}
 	o.Input = q.Input
@@ -213,14 +213,16 @@ func (r *Runner) hang() (wire.Outcome, error) {
 	if err := p.ownFault(); err != nil {
 		return wire.Outcome{}, err
 	}
-	return wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: hangText(r.Timeout, p.output.String())}, nil
+	return hung(r.Timeout, p.output.String()), nil
 }
 
 // hangKey is the key of all hangs.
 const hangKey = "hang"
 
-func hangText(timeout time.Duration, printed string) string {
-	return fmt.Sprintf("the run takes longer than %v; the target's goroutines are:\n%s", timeout, steady(printed))
+// hung returns the outcome of a run that was ended after the timeout.
+func hung(timeout time.Duration, printed string) wire.Outcome {
+	text := fmt.Sprintf("the run takes longer than %v; the target's goroutines are:\n%s", timeout, steady(printed))
+	return wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: text}
 }
 
 // A TargetError says why a target cannot be fuzzed, and what it printed.

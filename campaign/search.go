@@ -35,7 +35,7 @@ type event struct {
 	covered *wire.Covered
 	failure *wire.Outcome
 	spent   *wire.Spent // by all processes of the worker until now
-	verdict chan<- bool // with a failure that ended its process: says whether to stop
+	stop    chan<- bool // with a failure that ended its process: says whether to stop
 	causes  []ijon.ID   // of that failure
 	ended   bool        // the process has ended, after runs
 	runs    uint64
@@ -53,7 +53,7 @@ type search struct {
 	log      *os.File
 	triage   *triage
 	pending  *pending
-	innocent int // pending inputs that are not the cause of anything
+	harmless int // pending inputs that are not the cause of anything
 	events   chan event
 	tally    *tally
 	cover    *coverage
@@ -249,7 +249,7 @@ func (s *search) renewed(held int64) {
 // addSuspect queues a failing run, unless one with the same key has been queued. A worker
 // that waits for its suspect always gets it confirmed.
 func (s *search) addSuspect(e event) {
-	c := suspect{Outcome: *e.failure, died: e.verdict != nil, causes: e.causes, verdict: e.verdict}
+	c := suspect{Outcome: *e.failure, died: e.stop != nil, causes: e.causes, stop: e.stop}
 	if c.died {
 		s.tally.restarts++
 	}
@@ -285,7 +285,7 @@ func (s *search) dropSuspect(c suspect) {
 	c.answer(!s.KeepGoing)
 }
 
-// clear is what becomes of the file of a suspect that ended its process, if nobody looks at it.
+// clear is what becomes of the file of a suspect that ended its process, if it is not confirmed.
 func (s *search) clear(c suspect) {
 	if !c.died {
 		return
@@ -311,7 +311,7 @@ func (s *search) dropSuspects() {
 	s.queue = nil
 }
 
-func (s *search) confirmed(v verdict) {
+func (s *search) confirmed(v triaged) {
 	s.busy = !v.last
 	if !errors.Is(v.err, context.Canceled) && !errors.Is(v.err, errBusy) {
 		s.fail(v.err)
@@ -324,7 +324,7 @@ func (s *search) confirmed(v verdict) {
 	}
 	if v.note != "" {
 		if v.suspect.pending {
-			s.logNotTheCause(v.note)
+			s.logHarmless(v.note)
 		} else {
 			s.Logf("%s", v.note)
 		}
@@ -341,8 +341,8 @@ func (s *search) confirmed(v verdict) {
 
 // addFailure counts a failure when it has been recorded, and replaces it when it has been
 // minimized.
-func (s *search) addFailure(v verdict) {
-	if v.minimised {
+func (s *search) addFailure(v triaged) {
+	if v.minimized {
 		s.found[s.index(v.failure.Key)] = v.failure
 		s.write(line{Type: "failure", Failure: v.failure})
 		s.Minimized(v.failure)

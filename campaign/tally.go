@@ -114,43 +114,44 @@ func (t *tally) sumWhy() *Why {
 func (t *tally) ended(worker int, runs uint64) {
 	t.pastWhy, t.why[worker] = addWhy(t.pastWhy, t.why[worker]), nil
 	last := &t.now[worker]
-	t.past.Execs += max(runs, last.Execs)
-	t.past.Events += last.Events
-	t.past.Checked += last.Checked
-	t.past.Equal += last.Equal
-	t.past.Known += last.Known
-	t.past.Costly += last.Costly
+	last.Execs = max(runs, last.Execs)
+	addCounts(&t.past, last)
 	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
-	t.past.Channels = addChannels(t.past.Channels, last.Channels)
 	t.past.Steering = addSteering(t.past.Steering, last.Steering)
 	t.past.Best = t.addBest(t.past.Best, last.Best)
 	last.Skipped, last.Channels, last.Steering = nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
 }
 
+// addCounts adds those counts of a process that its successor begins again at zero.
+func addCounts(sum, s *wire.Stats) {
+	sum.Execs += s.Execs
+	sum.Events += s.Events
+	sum.Checked += s.Checked
+	sum.Equal += s.Equal
+	sum.Known += s.Known
+	sum.Costly += s.Costly
+	sum.Channels = addChannels(sum.Channels, s.Channels)
+}
+
 func (t *tally) progress() Progress {
 	p := Progress{
-		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures, Known: t.past.Known, Costly: t.past.Costly,
+		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures,
 		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds),
-		Runs: t.past.Execs, Events: t.past.Events, Checked: t.past.Checked, Equal: t.past.Equal,
 	}
+	var sum wire.Stats
 	for _, s := range t.now {
-		p.Runs += s.Execs
-		p.Events += s.Events
-		p.Checked += s.Checked
-		p.Equal += s.Equal
-		p.Known += s.Known
-		p.Costly += s.Costly
+		addCounts(&sum, &s)
 		p.Corpus, p.Values, p.Cells = max(p.Corpus, s.Corpus), max(p.Values, s.Values), max(p.Cells, s.Cells)
 		p.Edges, p.Length = max(p.Edges, s.Edges), max(p.Length, s.Length)
 		p.Unstable = union(p.Unstable, s.Unstable)
 		p.Muted = union(p.Muted, s.Muted)
 		p.Arms = addArms(p.Arms, s.Arms, len(t.now))
 		p.Mutators = addArms(p.Mutators, s.Mutators, len(t.now))
-		p.Channels = addChannels(p.Channels, s.Channels)
 	}
+	addCounts(&sum, &t.past)
+	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
 	p.Steering = t.steering()
-	p.Channels = addChannels(p.Channels, t.past.Channels)
 	p.Best = t.best()
 	p.Skipped = t.skipped()
 	p.AFL = t.instances()

@@ -33,26 +33,26 @@ type suspect struct {
 	pending bool        // it does not come from this search; the key says why it is here
 	keep    bool        // its file stays in suspects/ if it does no harm
 	causes  []ijon.ID   // of one that died: others have been credited by their process
-	verdict chan<- bool // may be nil
+	stop    chan<- bool // may be nil
 	record  *Failure    // that an earlier campaign left unconfirmed; may be nil
 }
 
-// answer lets the worker that waits for the verdict go on, or end.
+// answer lets the worker that waits for the triage go on, or end.
 func (s suspect) answer(stop bool) {
-	if s.verdict != nil {
+	if s.stop != nil {
 		select {
-		case s.verdict <- stop:
+		case s.stop <- stop:
 		default: // it has its answer
 		}
 	}
 }
 
-// A verdict is what became of a suspect: a recorded failure, first as it was
+// A triaged is what became of a suspect: a recorded failure, first as it was
 // found and then minimized, or a note that it is not the cause.
-type verdict struct {
+type triaged struct {
 	suspect   suspect
 	failure   *Failure
-	minimised bool
+	minimized bool
 	note      string
 	err       error
 	last      bool // nothing more comes of this suspect
@@ -69,7 +69,7 @@ type triage struct {
 	runner      *Runner
 	left        atomic.Int64 // size of the failure that is being minimized
 	in          chan suspect
-	out         chan verdict
+	out         chan triaged
 	ended       chan struct{}
 }
 
@@ -84,7 +84,7 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	}
 	t := &triage{
 		Config: c, selects: selects, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
-		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan verdict), ended: make(chan struct{}),
+		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan triaged), ended: make(chan struct{}),
 	}
 	t.runner.Note = func(text string) { c.Logf("%s", text) }
 	for _, f := range failures {
@@ -117,15 +117,15 @@ func (t *triage) work(ctx context.Context) {
 	for s := range t.in {
 		f, note, err := t.confirm(ctx, s)
 		if f == nil || err != nil {
-			t.out <- verdict{suspect: s, note: note, err: err, last: true}
+			t.out <- triaged{suspect: s, note: note, err: err, last: true}
 			continue
 		}
 		found := *f // minimizing goes on with a copy of its own
-		t.out <- verdict{suspect: s, failure: &found}
+		t.out <- triaged{suspect: s, failure: &found}
 		if !t.Unminimized && (t.MayShrink == nil || t.MayShrink(ctx, f)) {
 			err = t.refine(ctx, limited, f)
 		}
-		t.out <- verdict{suspect: s, failure: f, minimised: true, err: err, last: true}
+		t.out <- triaged{suspect: s, failure: f, minimized: true, err: err, last: true}
 	}
 }
 
@@ -155,10 +155,10 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 	if !t.selects(&c.Outcome) {
 		return nil, fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key), t.release(c.Fault, s.Input)
 	}
-	if killed(c.Outcome) && c.hits < c.runs {
-		c.hits = 0 // whoever ended the search may have ended these runs too
+	if killed(c.Outcome) && c.Hits < c.Runs {
+		c.Hits = 0 // whoever ended the search may have ended these runs too
 	}
-	if note, err := t.notTheCause(s, c); note != "" || err != nil {
+	if note, err := t.harmless(s, c); note != "" || err != nil {
 		return nil, note, err
 	}
 	f := t.failure(c, s.Input)
@@ -172,8 +172,8 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 // A confirmation is how a suspect fails, and how often it has in so many runs.
 type confirmation struct {
 	wire.Outcome
-	hits, runs int
-	exact      int // runs of a cluster that were the same as the one before, in every decision
+	repro.Rate
+	exact int // runs of a cluster that were the same as the one before, in every decision
 }
 
 // repeat counts how often the suspect fails in the same way. If it never does but
@@ -184,9 +184,9 @@ func (t *triage) repeat(ctx context.Context, s suspect) (confirmation, error) {
 		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
 			return c, err
 		}
-		c.runs++
-		if o.Fault != wire.OK && (o.Key == c.Key || c.runs == 1) {
-			if c.hits++; o.Played != nil && c.Played != nil && c.runs > 1 && o.Played.Hash == c.Played.Hash {
+		c.Runs++
+		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
+			if c.Hits++; o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
 			}
 			c.Outcome = o
@@ -203,20 +203,20 @@ func (t *triage) enough(s *suspect, c *confirmation) bool {
 	switch {
 	case s.pending && t.found[c.Key]:
 		return true
-	case t.ConfirmOnce && c.hits > 0, c.runs == confirmFirst && c.exact == c.runs-1:
+	case t.ConfirmOnce && c.Hits > 0, c.Runs == confirmFirst && c.exact == c.Runs-1:
 		return true
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout
-	case s.died && c.runs == confirmFirst && c.hits == c.runs && (!s.pending || repro.Fatal(c.Fault)):
+	case s.died && c.Runs == confirmFirst && c.Hits == c.Runs && (!s.pending || repro.Fatal(c.Fault)):
 		return true // each run costs a process
 	}
 	return false
 }
 
-// notTheCause says why nothing is held against an input that does not fail when
-// it runs alone; "" if it is a failure all the same, and a flaky one.
-func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
-	if c.hits > 0 {
+// harmless says why an input that does not fail when it runs alone is no
+// failure; "" if it is a failure all the same, and a flaky one.
+func (t *triage) harmless(s suspect, c confirmation) (string, error) {
+	if c.Hits > 0 {
 		return "", nil
 	}
 	file := filepath.Join(t.Folder.suspects(), corpus.Name(s.Input))
@@ -224,7 +224,7 @@ func (t *triage) notTheCause(s suspect, c confirmation) (string, error) {
 	case s.pending && !s.keep:
 		return fmt.Sprintf("the input %s does no harm (%s)", corpus.Name(s.Input), s.Key), nil
 	case s.pending:
-		return fmt.Sprintf("%s, and it does not in %s alone; no failure, the input is %s", s.Key, plural.Of(c.runs, "run"), file), t.Folder.keepSuspect(s.Input)
+		return fmt.Sprintf("%s, and it does not in %s alone; no failure, the input is %s", s.Key, plural.Of(c.Runs, "run"), file), t.Folder.keepSuspect(s.Input)
 	case s.Fault == wire.Hang:
 		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s", t.Timeout, file), nil
 	case s.Fault == wire.Memory:
@@ -281,11 +281,11 @@ func killed(o wire.Outcome) bool {
 
 // failure is what is recorded of it.
 func (t *triage) failure(c confirmation, input []byte) *Failure {
-	if c.hits == 0 {
-		c.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.runs)
+	if c.Hits == 0 {
+		c.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
 	}
 	f := t.newFailure(c.Outcome, input)
-	f.Hits, f.Runs = c.hits, c.runs
+	f.Hits, f.Runs = c.Hits, c.Runs
 	return f
 }
 

@@ -26,8 +26,8 @@ func (s *search) saveUnconfirmed(c suspect) {
 	s.Suspected(f)
 }
 
-// settle removes the unconfirmed records that a verdict replaces.
-func (s *search) settle(v verdict) {
+// settle removes the unconfirmed records that the result of a triage replaces.
+func (s *search) settle(v triaged) {
 	keys := []string{v.suspect.Key}
 	if v.failure != nil {
 		keys = append(keys, v.failure.Key)

@@ -132,15 +132,15 @@ func newWhy(w *wire.Why) *Why {
 }
 
 const (
-	dearShare = 0.05 // of the cost: an annotation with less is cheap
-	dearRuns  = 1000 // the same in runs
-	poorYield = 10   // how many times fewer finds than its share of the cost are poor
-	fewFinds  = 100  // with fewer in the campaign, nobody can say what is poor
+	costlyShare = 0.05 // of the cost: an annotation with less is cheap
+	costlyRuns  = 1000 // the same in runs
+	poorYield   = 10   // how many times fewer finds than its share of the cost are poor
+	fewFinds    = 100  // with fewer in the campaign, no yield counts as poor
 )
 
 func (y *Yield) judge(finds uint64) (Advice, string) {
 	kept := y.Admitted + y.Known
-	dear := y.Share >= dearShare && y.Runs >= dearRuns
+	costly := y.Share >= costlyShare && y.Runs >= costlyRuns
 	switch {
 	case y.Observe:
 		return Keep, "it only observes"
@@ -160,11 +160,11 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 		return Keep, "it was visited; the search has kept too few inputs to judge it"
 	case kept == 0 && y.Failures == 0:
 		return Delete, "it was visited, but was never new"
-	case dear && y.Led == 0 && y.Failures == 0 && y.Verb == "edges":
+	case costly && y.Led == 0 && y.Failures == 0 && y.Verb == "edges":
 		return Delete, fmt.Sprintf("%.0f %% of the cost led to nothing (leave edges out of -x feedback)", 100*y.Share)
-	case dear && y.Led == 0 && y.Failures == 0:
+	case costly && y.Led == 0 && y.Failures == 0:
 		return Delete, fmt.Sprintf("%.0f %% of the cost led to nothing", 100*y.Share)
-	case dear && y.Failures == 0 && finds >= fewFinds && float64(poorYield*y.Led) < y.Share*float64(finds) && y.Verb != "edges":
+	case costly && y.Failures == 0 && finds >= fewFinds && float64(poorYield*y.Led) < y.Share*float64(finds) && y.Verb != "edges":
 		return Coarsen, fmt.Sprintf("%.0f %% of the cost led to %.1f %% of the finds", 100*y.Share, 100*float64(y.Led)/float64(finds))
 	case y.Failures > 0:
 		return Keep, "it led to " + plural.Of(y.Failures, "kind") + " of failure"

@@ -139,8 +139,7 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 			stop = nil
 			end.stopped = true
 			p.stop()
-			late := time.AfterFunc(grace, p.abandon)
-			defer late.Stop()
+			defer time.AfterFunc(grace, p.abandon).Stop()
 		}
 	}
 }
@@ -174,10 +173,9 @@ func (w *worker) receive(m wire.Message, end *ending) {
 
 // outcome returns the outcome of the run in which the process died.
 func (w *worker) outcome(p *process, end ending, input []byte) wire.Outcome {
-	printed := p.output.String()
-	o := wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: hangText(w.Timeout, printed)}
+	o := hung(w.Timeout, p.output.String())
 	if !end.hung {
-		o = died(p.cmd.ProcessState, printed)
+		o = died(p.cmd.ProcessState, p.output.String())
 	}
 	o.Input = input
 	return o
@@ -191,10 +189,10 @@ func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bo
 	if err := w.Folder.setAside(w.index, o.Input); err != nil {
 		return true, err
 	}
-	verdict := make(chan bool, 1)
+	stop := make(chan bool, 1)
 	spent := w.spent
-	w.events <- event{worker: w.index, failure: &o, causes: causes, spent: &spent, verdict: verdict}
-	if !w.KeepGoing && <-verdict {
+	w.events <- event{worker: w.index, failure: &o, causes: causes, spent: &spent, stop: stop}
+	if !w.KeepGoing && <-stop {
 		return true, nil
 	}
 	if w.exhausted() {
