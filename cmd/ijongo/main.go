@@ -112,7 +112,11 @@ func main() {
 }
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	err := dispatch(ctx, args, stdout, stderr)
+	return exitCode(ctx, dispatch(ctx, args, stdout, stderr), stdout, stderr)
+}
+
+// exitCode prints the error of a command, which may be nil, and returns its exit code.
+func exitCode(ctx context.Context, err error, stdout, stderr io.Writer) int {
 	if help, ok := errors.AsType[helpRequest](err); ok {
 		help.print(stdout)
 		return 0

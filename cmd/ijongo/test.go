@@ -59,7 +59,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := s.checkBundle(seeds); err != nil {
 		return err
 	}
-	replayEnv := goenv.From(ctx).WithTags(a.Tags).List() // a replay applies -with itself
+	replayCtx := goenv.From(ctx).WithTags(a.Tags).Context(ctx) // a replay applies -with itself
 	if ctx, err = s.source.TestContext(ctx, a.Packages, campaign.Info{Tags: a.Tags, With: f.with, Setting: campaign.Setting{Changed: s.changed}}); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
@@ -83,7 +83,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if a.JSON {
 		stdout = stderr // standard output is JSON
 	}
-	code, err := replayStored(ctx, stored, f.with, replayEnv, stdout)
+	code, err := replayStored(replayCtx, stored, f.with, stdout)
 	if err != nil || code == 0 {
 		return cmp.Or(err, tested)
 	}
