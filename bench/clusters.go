@@ -158,7 +158,7 @@ const anyLength = 0
 func randomSchedules(l wire.Layout, n, length int) iter.Seq[[]byte] {
 	layout := ijon.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
 	longest := 40
-	if l.Most == 0 {
+	if !l.IsCluster() {
 		longest = 400
 	}
 	return func(yield func([]byte) bool) {

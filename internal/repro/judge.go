@@ -52,9 +52,6 @@ type Verdict struct {
 	Pos       scenario.Pos // and where
 }
 
-// Failed reports whether a run has failed, as expected or not.
-func (v *Verdict) Failed() bool { return v.Result == Fails || v.Result == FailsOtherwise }
-
 // Judge runs the input of a failure, and up to n similar ones until one fails as expected.
 // [Failure.Runs] says how many are enough.
 func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {

@@ -49,7 +49,7 @@ func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, 
 		return o, err
 	}
 	v, err := in.JudgeScenario(ctx, 0)
-	if err != nil || !v.Failed() || v.Outcome.Played == nil {
+	if err != nil || v.Outcome.Fault == wire.OK || v.Outcome.Played == nil {
 		return o, err
 	}
 	in.Target.Logf("the scenario fails with seed %d", v.Seed)

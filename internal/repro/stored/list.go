@@ -94,10 +94,6 @@ func looksLikeScenario(path, pkgDir string) bool {
 // selects reports whether a pattern of go test matches a name, element by element. A
 // pattern that is malformed selects nothing: go test reports it.
 func selects(pattern string, name []string) bool {
-	if !strings.Contains(pattern, "/") {
-		matches, _ := regexp.MatchString(pattern, name[0])
-		return matches
-	}
 	return slices.ContainsFunc(testpattern.Split(pattern, '|'), func(alternative string) bool {
 		parts := testpattern.Split(alternative, '/')
 		for i, part := range parts[:min(len(parts), len(name))] {
