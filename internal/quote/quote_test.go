@@ -90,3 +90,11 @@ func TestWriterJoinsCharacters(t *testing.T) {
 		}
 	}
 }
+
+func TestCut(t *testing.T) {
+	for s, want := range map[string]string{"": "", "größe": "größe", "größer": "größe…"} {
+		if got := Cut(s, 5); got != want {
+			t.Errorf("%q: got %q, want %q", s, got, want)
+		}
+	}
+}

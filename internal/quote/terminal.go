@@ -34,6 +34,14 @@ func Line(s string) string { return oneLine.Replace(Terminal(s)) }
 
 var oneLine = strings.NewReplacer("\n", `\n`, "\t", `\t`)
 
+// Cut returns the first n characters of s, and an ellipsis if there are more.
+func Cut(s string, n int) string {
+	if runes := []rune(s); len(runes) > n {
+		return string(runes[:n]) + "…"
+	}
+	return s
+}
+
 // indexControl returns the offset and the size of the first character that
 // Terminal escapes, or len(s) and 0.
 func indexControl(s string) (at, size int) {

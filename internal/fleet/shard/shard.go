@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // The defaults and bounds of Config.
@@ -283,13 +284,7 @@ func (s *Shard) end(stopped bool, err error) {
 }
 
 // cut shortens a text for a state, which other shards read often.
-func cut(text string) string {
-	const longest = 300
-	if runes := []rune(text); len(runes) > longest {
-		return string(runes[:longest]) + "…"
-	}
-	return text
-}
+func cut(text string) string { return quote.Cut(text, 300) }
 
 // put stores v under a new key.
 func (s *Shard) put(ctx context.Context, k kind, order int64, v any) (Ref, error) {

@@ -1,0 +1,19 @@
+// Package ordered groups values without the random order of a map, so that equal input gives
+// equal reports.
+package ordered
+
+// Groups returns the values that have the same key, in their order. The groups are in the order
+// of their first values. None is empty.
+func Groups[V any, K comparable](values []V, key func(V) K) (groups [][]V) {
+	index := make(map[K]int)
+	for _, v := range values {
+		k := key(v)
+		n, ok := index[k]
+		if !ok {
+			n = len(groups)
+			index[k], groups = n, append(groups, nil)
+		}
+		groups[n] = append(groups[n], v)
+	}
+	return groups
+}
