@@ -1,6 +1,7 @@
 package cover
 
 import (
+	"cmp"
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -40,8 +41,11 @@ func Diff(from, to *Profile) (list []Change) {
 				if b.Kind != ijon.Info {
 					list = append(list, Change{New, i, b, 0, b.Hits})
 				}
-			} else if old := &from.Items[at].Bins[n]; change(from.Items[at], old, i, b) != "" {
-				list = append(list, Change{change(from.Items[at], old, i, b), i, b, old.Hits, b.Hits})
+				continue
+			}
+			old := &from.Items[at].Bins[n]
+			if kind := change(from.Items[at], old, i, b); kind != "" {
+				list = append(list, Change{kind, i, b, old.Hits, b.Hits})
 			}
 		}
 	}
@@ -87,18 +91,13 @@ type FuncChange struct {
 func DiffEdges(from, to *Profile) (list []FuncChange) {
 	was, is := byFunction(from.Edges), byFunction(to.Edges)
 	for _, e := range slices.Concat(to.Edges, from.Edges) {
-		name := e.Package + "." + e.Func
+		name := e.function()
 		before, now := EdgeScore(was[name]), EdgeScore(is[name])
 		delete(was, name)
 		delete(is, name)
-		if before.Covered == now.Covered {
-			continue
+		if before.Covered != now.Covered {
+			list = append(list, FuncChange{e.Package, e.Func, before.Covered, now.Covered, cmp.Or(now.Wanted, before.Wanted)})
 		}
-		of := now.Wanted
-		if of == 0 {
-			of = before.Wanted
-		}
-		list = append(list, FuncChange{e.Package, e.Func, before.Covered, now.Covered, of})
 	}
 	return list
 }

@@ -32,7 +32,11 @@ func Read(path string) (*Profile, error) {
 		return nil, err
 	}
 	if len(homes) > 0 && (len(homes) > 1 || homes[0] != path) {
-		p, _, err := ReadAll(profilesOf(homes)...)
+		var paths []string
+		for _, home := range homes {
+			paths = append(paths, ProfileIn(home))
+		}
+		p, _, err := ReadAll(paths...)
 		return p, err
 	}
 	p, err := readFile(ProfileIn(path))
@@ -49,7 +53,7 @@ func Read(path string) (*Profile, error) {
 		return nil, fmt.Errorf("%s: no coverage in this directory (name that of a campaign or of ijongo test, one that was IJONGO_COVERDIR, or a profile)", path)
 	}
 	manifest := filepath.Join(path, manifestName)
-	if _, err := os.Stat(manifest); err != nil {
+	if !exists(manifest) {
 		manifest = ""
 	}
 	return ReadRaw(path, manifest)
@@ -61,7 +65,7 @@ const campaignName = "campaign.json"
 // Homes returns the directories in which the campaigns in dir keep their profiles. It
 // returns none if dir is not the directory of a campaign.
 func Homes(dir string) (homes []string, err error) {
-	if _, err := os.Stat(filepath.Join(dir, campaignName)); err != nil {
+	if !exists(filepath.Join(dir, campaignName)) {
 		return nil, nil // if dir cannot be read, the caller notices
 	}
 	if exists(ProfileIn(dir)) {
@@ -78,13 +82,6 @@ func Homes(dir string) (homes []string, err error) {
 		}
 	}
 	return homes, nil
-}
-
-func profilesOf(homes []string) (paths []string) {
-	for _, h := range homes {
-		paths = append(paths, ProfileIn(h))
-	}
-	return paths
 }
 
 func readFile(path string) (*Profile, error) {

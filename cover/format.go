@@ -52,10 +52,15 @@ func Parse(name string, text []byte) (*Profile, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := f.check(); err != nil {
+	return f.checked(name)
+}
+
+// checked returns the profile that was read from the file name, or what is wrong with it.
+func (p *Profile) checked(name string) (*Profile, error) {
+	if err := p.check(); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	return f.Profile, nil
+	return p, nil
 }
 
 // options are how files are written and read: as encoding/json would, but twice

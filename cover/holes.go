@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -24,7 +25,12 @@ type Hole struct {
 // Hole Analysis for Functional Coverage Data, DAC 2002).
 func (i *Item) Holes() []Hole {
 	const most = 6 // axes, because the loop visits all their subsets
-	left := i.cold()
+	left := make(map[int]bool)
+	for k := range i.Bins {
+		if i.Hole(&i.Bins[k]) {
+			left[k] = true
+		}
+	}
 	var holes []Hole
 	if n := len(i.Axes); i.Kind == "cross" && n <= most && len(left) > 1 {
 		masks := make([]uint, 1<<n-1)
@@ -44,40 +50,21 @@ func (i *Item) Holes() []Hole {
 	return holes
 }
 
-func (i *Item) cold() map[int]bool {
-	cold := make(map[int]bool)
-	for k := range i.Bins {
-		if i.Hole(&i.Bins[k]) {
-			cold[k] = true
-		}
-	}
-	return cold
-}
-
 // wide lists the holes of several bins that share the coordinates on the axes of
 // mask. It removes their bins from left.
 func (i *Item) wide(mask uint, left map[int]bool) (holes []Hole) {
-	tuples := make(map[uint64][]int)
-	warm := make(map[uint64]bool)
-	var order []uint64
+	var wanted []int
 	for k := range i.Bins {
-		b := &i.Bins[k]
-		if b.Kind != ijon.Wanted || len(b.At) != len(i.Axes) {
-			continue
+		if b := &i.Bins[k]; b.Kind == ijon.Wanted && len(b.At) == len(i.Axes) {
+			wanted = append(wanted, k)
 		}
-		key := i.project(b, mask)
-		if tuples[key] == nil {
-			order = append(order, key)
-		}
-		tuples[key] = append(tuples[key], k)
-		warm[key] = warm[key] || i.Covered(b)
 	}
-	for _, key := range order {
-		if warm[key] || len(tuples[key]) < 2 {
+	for _, tuples := range ordered.Groups(wanted, func(k int) uint64 { return i.project(&i.Bins[k], mask) }) {
+		if len(tuples) < 2 || slices.ContainsFunc(tuples, func(k int) bool { return i.Covered(&i.Bins[k]) }) {
 			continue
 		}
-		h := Hole{Name: i.projected(&i.Bins[tuples[key][0]], mask)}
-		for _, k := range tuples[key] {
+		h := Hole{Name: i.projected(&i.Bins[tuples[0]], mask)}
+		for _, k := range tuples {
 			if left[k] {
 				h.Bins = append(h.Bins, k)
 				delete(left, k)
@@ -117,8 +104,8 @@ func (i *Item) projected(b *Bin, mask uint) string {
 }
 
 // From returns the bin of the item from which to start to hit bin k, or nil if no
-// bin was hit. Somebody who wants to write a test for k reads the input that hit
-// that bin first. For
+// bin was hit. To write a test for k, read the input that hit that bin
+// first. For
 //
 //   - a cross, it is the tuple that differs in the fewest coordinates;
 //   - a sequence, the longest prefix;
@@ -130,7 +117,10 @@ func (i *Item) From(k int) *Bin {
 		return hole
 	}
 	var best *Bin
-	least := 0
+	least, closest := 0, 0 // closest is the least possible distance, in units of near
+	if i.Kind == "cross" {
+		closest = 1
+	}
 	for step := 1; step < len(i.Bins); step++ { // outwards, to stop early
 		for _, n := range [...]int{k - step, k + step} {
 			if n < 0 || n >= len(i.Bins) || i.Bins[n].Hits == 0 || i.Kind == "seq" && n > k {
@@ -140,7 +130,7 @@ func (i *Item) From(k int) *Bin {
 				best, least = &i.Bins[n], d
 			}
 		}
-		if best != nil && least/near <= i.closest() {
+		if best != nil && least/near <= closest {
 			break // bins further away cannot be better
 		}
 	}
@@ -156,10 +146,7 @@ const (
 
 // distance returns how bad bin b is as a start for bin a.
 func (i *Item) distance(a, b int) int {
-	apart := a - b
-	if apart < 0 {
-		apart = -apart
-	}
+	apart := max(a-b, b-a)
 	from, to := &i.Bins[a], &i.Bins[b]
 	if to.Kind == ijon.Info {
 		apart += far
@@ -171,14 +158,6 @@ func (i *Item) distance(a, b int) int {
 		return apart + near*grade(from.Name, to.Name)
 	}
 	return apart
-}
-
-// closest returns the least distance between two bins, in units of near.
-func (i *Item) closest() int {
-	if i.Kind == "cross" {
-		return 1
-	}
-	return 0
 }
 
 // differ returns how many coordinates differ.
@@ -196,9 +175,10 @@ func differ(a, b []int) (n int) {
 // hole begins, or none of these.
 func grade(hole, other string) int {
 	start, rest, _ := strings.Cut(hole, "=>")
+	second, _, _ := strings.Cut(rest, "=>")
 	steps := strings.Split(other, "=>")
 	switch {
-	case steps[0] == start && strings.HasPrefix(other, start+"=>"+first(rest)):
+	case steps[0] == start && strings.HasPrefix(other, start+"=>"+second):
 		return 0
 	case steps[0] == start:
 		return 1
@@ -206,10 +186,4 @@ func grade(hole, other string) int {
 		return 2
 	}
 	return 3
-}
-
-// first returns the first state of the rest of a transition.
-func first(rest string) string {
-	step, _, _ := strings.Cut(rest, "=>")
-	return step
 }

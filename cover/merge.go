@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/ordered"
 )
 
 // A Side is a profile that takes part in a merge, and what to call it.
@@ -97,18 +99,14 @@ func (m *merger) result() (*Profile, []string) {
 	return m.p, m.notes
 }
 
+// newItem adds a copy of i.
 func (m *merger) newItem(i *Item) {
 	fresh := *i
-	fresh.Axes, fresh.Bins = cloneAxes(i.Axes), slices.Clone(i.Bins)
-	m.append(&fresh)
-}
-
-func cloneAxes(axes []Axis) []Axis {
-	axes = slices.Clone(axes)
-	for k := range axes {
-		axes[k].Bins = slices.Clone(axes[k].Bins)
+	fresh.Axes, fresh.Bins = slices.Clone(i.Axes), slices.Clone(i.Bins)
+	for k, a := range i.Axes {
+		fresh.Axes[k].Bins = slices.Clone(a.Bins)
 	}
-	return axes
+	m.append(&fresh)
 }
 
 func (m *merger) addItem(k int, i *Item) {
@@ -234,60 +232,52 @@ func (l sideList) only(n int) string {
 }
 
 func (m *merger) addEdges(s Side) {
-	if len(m.p.Edges) == 0 {
-		for _, e := range s.Edges {
-			fresh := *e
-			m.p.Edges = append(m.p.Edges, &fresh)
+	switch {
+	case len(m.p.Edges) == 0:
+		m.newEdges(s.Edges)
+	case s.Manifest != "" && s.Manifest == m.p.Manifest && len(s.Edges) == len(m.p.Edges): // by number
+		addEdgeHits(m.p.Edges, s.Edges)
+	default:
+		if m.funcs == nil {
+			m.funcs = byFunction(m.p.Edges)
 		}
-		return
-	}
-	if m.sameEdges(s) {
-		for k, e := range s.Edges {
-			m.p.Edges[k].Hits += e.Hits
-		}
-		return
-	}
-	if m.funcs == nil {
-		m.funcs = byFunction(m.p.Edges)
-	}
-	added := byFunction(s.Edges)
-	for _, e := range s.Edges {
-		name := e.Package + "." + e.Func
-		if edges := added[name]; edges != nil {
-			delete(added, name)
-			m.addFunction(s.Name, name, edges)
+		for _, edges := range ordered.Groups(s.Edges, (*Edge).function) {
+			m.addFunction(s.Name, edges)
 		}
 	}
 }
 
-// sameEdges reports whether the edges of s can be added by number.
-func (m *merger) sameEdges(s Side) bool {
-	return s.Manifest != "" && s.Manifest == m.p.Manifest && len(s.Edges) == len(m.p.Edges)
-}
-
-func (m *merger) addFunction(side, name string, edges []*Edge) {
-	have := m.funcs[name]
-	if have == nil {
-		for _, e := range edges {
-			fresh := *e
-			m.p.Edges = append(m.p.Edges, &fresh)
-			m.funcs[name] = append(m.funcs[name], &fresh)
-		}
-		return
-	}
-	if !slices.EqualFunc(have, edges, func(a, b *Edge) bool { return a.Kind == b.Kind }) {
+// addFunction adds the edges of one function.
+func (m *merger) addFunction(side string, edges []*Edge) {
+	name := edges[0].function()
+	switch have := m.funcs[name]; {
+	case have == nil:
+		m.funcs[name] = m.newEdges(edges)
+	case slices.EqualFunc(have, edges, func(a, b *Edge) bool { return a.Kind == b.Kind }):
+		addEdgeHits(have, edges)
+	default:
 		m.notes = append(m.notes, fmt.Sprintf("%s has changed: its edges in %s are left out", name, side))
-		return
 	}
-	for k, e := range edges {
-		have[k].Hits += e.Hits
+}
+
+// newEdges adds copies of the edges, and returns them.
+func (m *merger) newEdges(edges []*Edge) []*Edge {
+	for _, e := range edges {
+		m.p.Edges = append(m.p.Edges, new(*e))
+	}
+	return m.p.Edges[len(m.p.Edges)-len(edges):]
+}
+
+func addEdgeHits(to, from []*Edge) {
+	for k, e := range from {
+		to[k].Hits += e.Hits
 	}
 }
 
 func byFunction(edges []*Edge) map[string][]*Edge {
 	funcs := make(map[string][]*Edge)
 	for _, e := range edges {
-		name := e.Package + "." + e.Func
+		name := e.function()
 		funcs[name] = append(funcs[name], e)
 	}
 	return funcs

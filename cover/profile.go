@@ -47,6 +47,9 @@ type Edge struct {
 	Hits    uint64 `json:",omitempty"`
 }
 
+// function returns the name of the edge's function with its package.
+func (e *Edge) function() string { return e.Package + "." + e.Func }
+
 // SplitPos splits a position, file:line:col. What it lacks is 0.
 func SplitPos(pos string) (file string, line, column int) {
 	for _, n := range []*int{&column, &line} {

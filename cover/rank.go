@@ -1,6 +1,7 @@
 package cover
 
 import (
+	"cmp"
 	"container/heap"
 	"slices"
 )
@@ -25,15 +26,15 @@ func Rank(sets [][]int) []Pick {
 			size = max(size, e+1)
 		}
 	}
-	chosen := thin(sets, greedy(sets, size), size)
-	return count(sets, chosen, size)
+	kept := thin(sets, greedy(sets, size), size)
+	return greedy(kept, size) // again, for their order and what is new in each
 }
 
 // greedy picks by the number of new elements. That number only gets smaller while
 // sets are picked, so it counts again only for the set that seems best
 // (Minoux 1978).
-func greedy(sets [][]int, size int) (chosen []int) {
-	have := make([]bool, size)
+func greedy(sets [][]int, size int) (picks []Pick) {
+	have, covered := make([]bool, size), 0
 	var q queue
 	for k, s := range sets {
 		q = append(q, candidate{k, fresh(s, have)})
@@ -49,10 +50,11 @@ func greedy(sets [][]int, size int) (chosen []int) {
 		for _, e := range sets[best.set] {
 			have[e] = true
 		}
-		chosen = append(chosen, best.set)
+		covered += best.gain
+		picks = append(picks, Pick{best.set, best.gain, covered})
 		heap.Pop(&q)
 	}
-	return chosen
+	return picks
 }
 
 // fresh returns how many elements of set are not in have.
@@ -65,47 +67,27 @@ func fresh(set []int, have []bool) (n int) {
 	return n
 }
 
-// thin drops the sets that others make redundant, beginning with the smallest.
-func thin(sets [][]int, chosen []int, size int) []int {
+// thin drops the picks that others make redundant, beginning with the smallest. It returns the
+// sets of the rest at their indexes, and nil at all others.
+func thin(sets [][]int, picks []Pick, size int) [][]int {
 	times := make([]int, size)
-	for _, k := range chosen {
-		for _, e := range sets[k] {
+	for _, p := range picks {
+		for _, e := range sets[p.Set] {
 			times[e]++
 		}
 	}
-	bySize := slices.Clone(chosen)
-	slices.SortStableFunc(bySize, func(a, b int) int { return len(sets[a]) - len(sets[b]) })
-	dropped := make(map[int]bool)
-	for _, k := range bySize {
-		if slices.ContainsFunc(sets[k], func(e int) bool { return times[e] == 1 }) {
+	slices.SortStableFunc(picks, func(a, b Pick) int { return len(sets[a.Set]) - len(sets[b.Set]) })
+	kept := make([][]int, len(sets))
+	for _, p := range picks {
+		if slices.ContainsFunc(sets[p.Set], func(e int) bool { return times[e] == 1 }) {
+			kept[p.Set] = sets[p.Set]
 			continue
 		}
-		dropped[k] = true
-		for _, e := range sets[k] {
+		for _, e := range sets[p.Set] {
 			times[e]--
 		}
 	}
-	return slices.DeleteFunc(chosen, func(k int) bool { return dropped[k] })
-}
-
-// count ranks the chosen sets by new elements, the most first.
-func count(sets [][]int, chosen []int, size int) (picks []Pick) {
-	slices.Sort(chosen)
-	part := make([][]int, len(chosen))
-	for n, k := range chosen {
-		part[n] = sets[k]
-	}
-	covered := 0
-	have := make([]bool, size)
-	for _, n := range greedy(part, size) {
-		gain := fresh(part[n], have)
-		for _, e := range part[n] {
-			have[e] = true
-		}
-		covered += gain
-		picks = append(picks, Pick{chosen[n], gain, covered})
-	}
-	return picks
+	return kept
 }
 
 // A candidate is a set with its number of new elements when that was last counted.
@@ -118,10 +100,7 @@ func (q queue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
 func (q *queue) Push(x any)   { *q = append(*q, x.(candidate)) }
 
 func (q queue) Less(i, j int) bool {
-	if q[i].gain != q[j].gain {
-		return q[i].gain > q[j].gain
-	}
-	return q[i].set < q[j].set
+	return cmp.Or(q[j].gain-q[i].gain, q[i].set-q[j].set) < 0
 }
 
 func (q *queue) Pop() any {

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -29,12 +30,12 @@ func rawFiles(dir string) ([]string, error) {
 	described := make(map[string]bool)
 	for _, e := range entries {
 		if base, ok := strings.CutSuffix(e.Name(), ".json"); ok && e.Name() != manifestName {
-			described[base] = true
+			described[filepath.Join(dir, base)] = true
 		}
 	}
 	for _, e := range entries {
 		base, ok := strings.CutSuffix(e.Name(), ".bins")
-		if !ok || described[base] {
+		if !ok || described[filepath.Join(dir, base)] {
 			continue
 		}
 		data, err := os.ReadFile(filepath.Join(dir, e.Name()))
@@ -45,12 +46,7 @@ func rawFiles(dir string) ([]string, error) {
 			return nil, fmt.Errorf("%s: its description, %s.json, is missing", filepath.Join(dir, e.Name()), base)
 		}
 	}
-	var bases []string
-	for base := range described {
-		bases = append(bases, filepath.Join(dir, base))
-	}
-	slices.Sort(bases)
-	return bases, nil
+	return slices.Sorted(maps.Keys(described)), nil
 }
 
 func zero(data []byte) bool {

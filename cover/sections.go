@@ -1,5 +1,11 @@
 package cover
 
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/ordered"
+)
+
 // A Group is the items of one covergroup, or with an empty Name the
 // properties of a package.
 type Group struct {
@@ -37,27 +43,17 @@ func (p *Profile) Packages() []*Package {
 		}
 		return known
 	}
-	for _, i := range p.Items {
-		pkg(i.Package).add(i)
+	for _, items := range ordered.Groups(p.Items, func(i *Item) [2]string { return [2]string{i.Package, i.Group} }) {
+		g := Group{items[0].Package, items[0].Group, items}
+		if to := pkg(g.Package); g.Name == "" {
+			to.Groups = slices.Insert(to.Groups, 0, g)
+		} else {
+			to.Groups = append(to.Groups, g)
+		}
 	}
 	for _, e := range p.Edges {
 		last := pkg(e.Package)
 		last.Edges = append(last.Edges, e)
 	}
 	return list
-}
-
-func (p *Package) add(i *Item) {
-	for k := range p.Groups {
-		if g := &p.Groups[k]; g.Name == i.Group {
-			g.Items = append(g.Items, i)
-			return
-		}
-	}
-	g := Group{Package: p.Path, Name: i.Group, Items: []*Item{i}}
-	if i.Group == "" {
-		p.Groups = append([]Group{g}, p.Groups...)
-	} else {
-		p.Groups = append(p.Groups, g)
-	}
 }

@@ -44,7 +44,8 @@ func parseTextProfile(name, text string) (*Profile, error) {
 	if want := fmt.Sprintf("end items=%d bins=%d edges=%d crc32=%08x", len(t.Items), t.Bins(), len(t.Edges), crc32.ChecksumIEEE([]byte(body))); end != want {
 		return nil, fmt.Errorf("%s:%d: damaged: the last line should be %q (restore the file)", name, len(lines), want)
 	}
-	return t.upgraded(name)
+	t.AddAxes()
+	return t.checked(name)
 }
 
 // A textProfile is a profile that is being read from text.

@@ -2,7 +2,6 @@ package cover
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -79,16 +78,8 @@ func parseExport(name string, text []byte) (*Profile, error) {
 		i.Forgotten = i.Crowded
 		p.Items = append(p.Items, &i.Item)
 	}
-	return p.upgraded(name)
-}
-
-// upgraded completes and checks a profile of an earlier format.
-func (p *Profile) upgraded(name string) (*Profile, error) {
 	p.AddAxes()
-	if err := p.check(); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return p, nil
+	return p.checked(name)
 }
 
 // AddAxes gives axes to the transitions that have none, as in the profiles of earlier

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"io"
+	"slices"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/lines"
@@ -79,13 +80,8 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
 		return err
 	}
-	n := 0
-	for _, f := range formats {
-		if f.path != "" {
-			n++
-		}
-	}
-	if n == 0 {
+	formats = slices.DeleteFunc(formats, func(f *exportFormat) bool { return f.path == "" })
+	if len(formats) == 0 {
 		return errors.New("ijongo cover export: no format (write -html FILE, -lcov FILE or -cobertura FILE)")
 	}
 	p, err := readProfiles(fs, stderr)
@@ -93,9 +89,6 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		return err
 	}
 	for _, f := range formats {
-		if f.path == "" {
-			continue
-		}
 		var text bytes.Buffer
 		if err := f.write(&text, p, fs.Args()); err != nil {
 			return err

@@ -27,7 +27,7 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	g := table.Gaps{Most: mostHoles, Again: func(first string) string { return again(fs.Args(), first) }}
-	if *all || *asJSON {
+	if *all {
 		g.Most = 0
 	}
 	if *asJSON {
@@ -66,6 +66,7 @@ func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	r := table.Ranking{What: "profile", Names: fs.Args()}
+	var sets [][]int
 	if fs.NArg() == 1 {
 		if *edges {
 			return errors.New("ijongo cover rank: -edges with one directory (for inputs, only bins are known)")
@@ -75,20 +76,18 @@ func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error
 			return err
 		}
 		r = table.Ranking{What: "input"}
-		var sets [][]int
 		for _, in := range inputs {
 			r.Names = append(r.Names, in.Name)
 			sets = append(sets, in.Bins)
 		}
-		r.Picks = cover.Rank(sets)
 	} else {
 		sides, err := cover.ReadSides(fs.Args()...)
 		if err != nil {
 			return err
 		}
-		sets, _ := cover.Sets(*edges, sides...)
-		r.Picks = cover.Rank(sets)
+		sets, _ = cover.Sets(*edges, sides...)
 	}
+	r.Picks = cover.Rank(sets)
 	if *asJSON {
 		return printJSON(stdout, r.List())
 	}

@@ -173,7 +173,10 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 	cmd := module.Command(ctx, dir, append(args, r.Rest...)...)
 	cmd.Env = append(cmd.Env, "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
 	cmd.Stdout, cmd.Stderr = r.Stdout, r.Stderr
-	endTogether(cmd)
+	// An interrupt ends the tests along with the go command.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
+	cmd.WaitDelay = 5 * time.Second
 	err = cmd.Run()
 	if ctx.Err() != nil {
 		return 0, ctx.Err()
@@ -182,14 +185,6 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 		return exit.ExitCode(), nil
 	}
 	return 0, err
-}
-
-// endTogether makes an interrupt end the tests along with the go command.
-func endTogether(cmd *exec.Cmd) {
-	const patience = 5 * time.Second
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
-	cmd.WaitDelay = patience
 }
 
 // inCopy returns the folder of the copy that corresponds to a folder of the module.

@@ -7,6 +7,7 @@ import (
 	"path"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/ordered"
 )
 
 // doctype is the beginning of Cobertura's own reports.
@@ -37,22 +38,16 @@ type (
 		Name     string `xml:"name,attr"`
 		Filename string `xml:"filename,attr"`
 		xmlRates
-		Complexity int        `xml:"complexity,attr"`
-		Methods    xmlMethods `xml:"methods"`
-		Lines      xmlLines   `xml:"lines"`
-	}
-	xmlMethods struct {
-		Method []xmlMethod `xml:"method"`
+		Complexity int         `xml:"complexity,attr"`
+		Methods    []xmlMethod `xml:"methods>method"`
+		Lines      []xmlLine   `xml:"lines>line"`
 	}
 	xmlMethod struct {
 		Name      string `xml:"name,attr"`
 		Signature string `xml:"signature,attr"`
 		xmlRates
-		Complexity int      `xml:"complexity,attr"`
-		Lines      xmlLines `xml:"lines"`
-	}
-	xmlLines struct {
-		Line []xmlLine `xml:"line"`
+		Complexity int       `xml:"complexity,attr"`
+		Lines      []xmlLine `xml:"lines>line"`
 	}
 	xmlLine struct {
 		Number    int    `xml:"number,attr"`
@@ -75,65 +70,52 @@ func WriteCobertura(w io.Writer, p *cover.Profile, root string, where func(name 
 	if err != nil {
 		return err
 	}
-	var all tally
-	c := xmlCoverage{Version: "ijongo", Sources: []string{root}}
-	for len(list) > 0 {
-		n := 1
-		for n < len(list) && list[n].pkg == list[0].pkg {
-			n++
-		}
-		for _, f := range list[:n] {
-			all.add(f.lines)
-		}
-		c.Packages = append(c.Packages, packageOf(list[:n]))
-		list = list[n:]
-	}
-	c.xmlRates = all.rates()
+	all := tallyOf(linesIn(list))
+	c := xmlCoverage{xmlRates: all.rates(), Version: "ijongo", Sources: []string{root}}
 	c.LinesCovered, c.LinesValid, c.BranchesCovered, c.BranchesValid = all.linesHit, all.lines, all.branchesHit, all.branches
-	if _, err := io.WriteString(w, xml.Header+doctype); err != nil {
+	for _, pkg := range ordered.Groups(list, func(f *file) string { return f.pkg }) {
+		c.Packages = append(c.Packages, packageOf(pkg))
+	}
+	text, err := xml.MarshalIndent(&c, "", "\t")
+	if err != nil {
 		return err
 	}
-	e := xml.NewEncoder(w)
-	e.Indent("", "\t")
-	if err := e.Encode(&c); err != nil {
-		return err
-	}
-	_, err = io.WriteString(w, "\n")
+	_, err = fmt.Fprintf(w, "%s%s\n", xml.Header+doctype, text)
 	return err
 }
 
 func packageOf(list []*file) xmlPackage {
-	var t tally
-	pkg := xmlPackage{Name: list[0].pkg}
+	pkg := xmlPackage{Name: list[0].pkg, xmlRates: tallyOf(linesIn(list)).rates()}
 	for _, f := range list {
-		t.add(f.lines)
-		var own tally
-		own.add(f.lines)
-		class := xmlClass{Name: path.Base(f.path), Filename: f.path, xmlRates: own.rates(), Lines: linesOf(f.lines)}
+		class := xmlClass{Name: path.Base(f.path), Filename: f.path, xmlRates: tallyOf(f.lines).rates(), Lines: linesOf(f.lines)}
 		for _, fn := range f.funcs {
-			var t tally
-			t.add(fn.lines)
-			class.Methods.Method = append(class.Methods.Method, xmlMethod{Name: fn.name, Signature: "()", xmlRates: t.rates(), Lines: linesOf(fn.lines)})
+			class.Methods = append(class.Methods, xmlMethod{Name: fn.name, Signature: "()", xmlRates: tallyOf(fn.lines).rates(), Lines: linesOf(fn.lines)})
 		}
 		pkg.Classes = append(pkg.Classes, class)
 	}
-	pkg.xmlRates = t.rates()
 	return pkg
 }
 
-func linesOf(list []*line) (x xmlLines) {
+func linesIn(list []*file) (all []*line) {
+	for _, f := range list {
+		all = append(all, f.lines...)
+	}
+	return all
+}
+
+func linesOf(list []*line) (x []xmlLine) {
 	for _, l := range list {
 		out := xmlLine{Number: l.number, Hits: l.hits}
 		if n := len(l.branches); n > 0 {
 			hit := l.branchesHit()
 			out.Branch, out.Condition = true, fmt.Sprintf("%d%% (%d/%d)", 100*hit/n, hit, n)
 		}
-		x.Line = append(x.Line, out)
+		x = append(x, out)
 	}
 	return x
 }
 
-func (t *tally) rates() xmlRates {
+func (t tally) rates() xmlRates {
 	return xmlRates{rate(t.linesHit, t.lines), rate(t.branchesHit, t.branches)}
 }
 

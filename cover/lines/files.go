@@ -120,12 +120,10 @@ func (f *file) sort() {
 	}
 }
 
-// A tally counts lines, branches and functions, and how many were reached.
-type tally struct {
-	lines, linesHit, branches, branchesHit, funcs, funcsHit int
-}
+// A tally counts lines and branches, and how many were reached.
+type tally struct{ lines, linesHit, branches, branchesHit int }
 
-func (t *tally) add(lines []*line) {
+func tallyOf(lines []*line) (t tally) {
 	for _, l := range lines {
 		t.lines++
 		if l.hits > 0 {
@@ -134,15 +132,7 @@ func (t *tally) add(lines []*line) {
 		t.branches += len(l.branches)
 		t.branchesHit += l.branchesHit()
 	}
-}
-
-func (t *tally) addFuncs(funcs []*function) {
-	for _, fn := range funcs {
-		t.funcs++
-		if fn.hits > 0 {
-			t.funcsHit++
-		}
-	}
+	return t
 }
 
 func (l *line) branchesHit() (n int) {

@@ -24,17 +24,18 @@ func WriteLCOV(w io.Writer, p *cover.Profile, where func(name string) string) er
 }
 
 func (f *file) lcov(w *bufio.Writer) {
-	var t tally
-	t.add(f.lines)
-	t.addFuncs(f.funcs)
+	t, entered := tallyOf(f.lines), 0
 	fmt.Fprintf(w, "TN:\nSF:%s\n", f.path)
 	for _, fn := range f.funcs {
 		fmt.Fprintf(w, "FN:%d,%s\n", fn.line, fn.name)
 	}
 	for _, fn := range f.funcs {
 		fmt.Fprintf(w, "FNDA:%d,%s\n", fn.hits, fn.name)
+		if fn.hits > 0 {
+			entered++
+		}
 	}
-	fmt.Fprintf(w, "FNF:%d\nFNH:%d\n", t.funcs, t.funcsHit)
+	fmt.Fprintf(w, "FNF:%d\nFNH:%d\n", len(f.funcs), entered)
 	for _, l := range f.lines {
 		for k, hits := range l.branches {
 			fmt.Fprintf(w, "BRDA:%d,0,%d,%d\n", l.number, k, hits)

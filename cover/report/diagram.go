@@ -59,10 +59,8 @@ func newDiagram(i *item, states []string) *diagram {
 		return nil
 	}
 	margin := 14
-	for _, b := range i.Rows {
-		if len(b.At) == 2 && b.At[0] == b.At[1] {
-			margin = 34 // room for a loop
-		}
+	if slices.ContainsFunc(i.Rows, func(b *bin) bool { return len(b.At) == 2 && b.At[0] == b.At[1] }) {
+		margin = 34 // room for a loop
 	}
 	d.layOut(margin)
 	for _, b := range i.Rows {
@@ -79,10 +77,7 @@ func newDiagram(i *item, states []string) *diagram {
 }
 
 func newNode(name string) node {
-	n := node{Name: name, Shown: name}
-	if utf8.RuneCountInString(name) > longest {
-		n.Shown = string([]rune(name)[:longest-1]) + "…"
-	}
+	n := node{Name: name, Shown: clip(name, longest)}
 	n.Width = math.Ceil(charWidth*float64(utf8.RuneCountInString(n.Shown))) + 18
 	return n
 }
@@ -225,13 +220,7 @@ func (d *diagram) loop(a *arrow, n node) {
 // leaves its box, plus a gap.
 func (n node) edge(x, y, gap float64) (float64, float64) {
 	dx, dy := x-n.X, y-n.Y
-	t := math.Inf(1)
-	if dx != 0 {
-		t = min(t, (n.Width/2+gap)/math.Abs(dx))
-	}
-	if dy != 0 {
-		t = min(t, (nodeHeight/2+gap)/math.Abs(dy))
-	}
+	t := min((n.Width/2+gap)/math.Abs(dx), (nodeHeight/2+gap)/math.Abs(dy)) // a division by 0 gives +Inf
 	return n.X + t*dx, n.Y + t*dy
 }
 

@@ -18,9 +18,13 @@ func (f *file) cold(text []byte) map[int]bool {
 	if err != nil {
 		return nil // it has changed; the counts are still shown
 	}
+	taken := make(map[place]bool) // whether one of the edges that begin there was
+	for _, e := range f.Places {
+		taken[e.place] = taken[e.place] || e.Hits > 0
+	}
 	lines := make(map[int]bool)
 	for at, to := range extents(fset, tree) {
-		if f.taken(at) {
+		if ran, counted := taken[at]; ran || !counted {
 			continue
 		}
 		for n := to.from; n <= to.to; n++ {
@@ -31,30 +35,10 @@ func (f *file) cold(text []byte) map[int]bool {
 }
 
 // A place is a line and a column.
-type place struct{ line, column int }
+type place struct{ Line, Column int }
 
 // An extent has the lines of a block, without those of its braces.
 type extent struct{ from, to int }
-
-// taken reports whether an edge that begins at p was taken, or there is no such
-// edge.
-func (f *file) taken(p place) bool {
-	m := f.marks[p.line]
-	if m == nil {
-		return true
-	}
-	known := false
-	for _, e := range m.edges {
-		if e.Column != p.column {
-			continue
-		}
-		if e.Hits > 0 {
-			return true
-		}
-		known = true
-	}
-	return !known
-}
 
 // extents returns the lines of all blocks and clauses by the position of the edge
 // into them: the brace, or the word case or default.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -48,17 +49,17 @@ func duration(d time.Duration) string {
 	case d < time.Minute:
 		return strconv.FormatFloat(d.Seconds(), 'f', 1, 64) + "s"
 	case d < time.Hour:
-		return pair(int(d/time.Minute), "m", int(d%time.Minute/time.Second), "s")
+		return fmt.Sprintf("%dm%02ds", d/time.Minute, d%time.Minute/time.Second)
 	}
-	return pair(int(d/time.Hour), "h", int(d%time.Hour/time.Minute), "m")
+	return fmt.Sprintf("%dh%02dm", d/time.Hour, d%time.Hour/time.Minute)
 }
 
-func pair(large int, unit string, small int, smaller string) string {
-	rest := strconv.Itoa(small)
-	if small < 10 {
-		rest = "0" + rest
+// clip returns name in at most n characters.
+func clip(name string, n int) string {
+	if runes := []rune(name); len(runes) > n {
+		return string(runes[:n-1]) + "…"
 	}
-	return strconv.Itoa(large) + unit + rest + smaller
+	return name
 }
 
 // percent returns x with one decimal. Only 100 becomes 100, and only 0 becomes 0.

@@ -108,7 +108,7 @@ func (g *grid) fill(i *item) {
 	}
 }
 
-// show computes the look of the square.
+// show computes the look of the square. A folded one shows how many of its wanted bins are covered.
 func (c *square) show(folded bool) {
 	if len(c.bins) == 0 {
 		return
@@ -131,11 +131,6 @@ func (c *square) show(folded bool) {
 			wanted++
 		}
 	}
-	c.summarise(wanted, met)
-}
-
-// summarise shows how many of the wanted bins are covered.
-func (c *square) summarise(wanted, met int) {
 	switch {
 	case wanted == 0:
 		c.State = c.bins[0].State

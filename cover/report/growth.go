@@ -2,6 +2,7 @@ package report
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -108,8 +109,8 @@ func (g *growth) channels(samples []Sample) {
 	var names []string
 	for _, s := range samples {
 		for _, c := range s.Counts {
-			if c.N > 0 {
-				names = include(names, c.Name)
+			if c.N > 0 && !slices.Contains(names, c.Name) {
+				names = append(names, c.Name)
 			}
 		}
 	}
@@ -118,7 +119,7 @@ func (g *growth) channels(samples []Sample) {
 		for k, s := range samples {
 			for _, c := range s.Counts {
 				if c.Name == name {
-					values[k] = number(float64(c.N))
+					values[k] = new(float64(c.N))
 				}
 			}
 		}
@@ -142,7 +143,7 @@ func (g *growth) best(samples []Sample) {
 				values[id] = make([]*float64, len(samples))
 				order = append(order, id)
 			}
-			values[id][k] = number(x)
+			values[id][k] = new(x)
 		}
 	}
 	for _, id := range order {
@@ -153,38 +154,19 @@ func (g *growth) best(samples []Sample) {
 // arms makes one chart of the shares of all arms.
 func (g *growth) arms(samples []Sample) {
 	var names []string
-	for _, s := range samples {
+	var values [][]*float64
+	for k, s := range samples {
 		for _, a := range s.Arms {
-			names = include(names, a.Name)
-		}
-	}
-	if names == nil {
-		return
-	}
-	values := make([][]*float64, len(names))
-	for n, name := range names {
-		values[n] = make([]*float64, len(samples))
-		for k, s := range samples {
-			for _, a := range s.Arms {
-				if a.Name == name {
-					values[n][k] = number(100 * a.Share)
-				}
+			if !slices.Contains(names, a.Name) {
+				names, values = append(names, a.Name), append(values, make([]*float64, len(samples)))
 			}
+			values[slices.Index(names, a.Name)][k] = new(100 * a.Share)
 		}
 	}
-	g.Arms = g.chart("share of the time, by way of making inputs, in percent", "", names, values)
-}
-
-func include(names []string, name string) []string {
-	for _, known := range names {
-		if known == name {
-			return names
-		}
+	if names != nil {
+		g.Arms = g.chart("share of the time, by way of making inputs, in percent", "", names, values)
 	}
-	return append(names, name)
 }
-
-func number(x float64) *float64 { return &x }
 
 // chart adds a chart to the data and draws it.
 func (g *growth) chart(title, verb string, names []string, values [][]*float64) *chart {

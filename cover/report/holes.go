@@ -39,11 +39,11 @@ type gap struct {
 }
 
 // holeSets returns the holes of all items, those of rare items last.
-func (b *builder) holeSets(packages []*pkg) []*holeSet {
+func holeSets(items []*item) []*holeSet {
 	var sets, rare []*holeSet
-	each(packages, func(i *item) {
+	for _, i := range items {
 		if i.Uncovered() == 0 {
-			return
+			continue
 		}
 		set := &holeSet{i, clustersOf(i)}
 		if i.Rare {
@@ -51,7 +51,7 @@ func (b *builder) holeSets(packages []*pkg) []*holeSet {
 		} else {
 			sets = append(sets, set)
 		}
-	})
+	}
 	return append(sets, rare...)
 }
 

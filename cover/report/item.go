@@ -20,7 +20,7 @@ type item struct {
 	Diagram *diagram // of transitions
 	Open    bool     // unfolded at first
 	Timed   bool     // some bin has the time of its first hit
-	scale   scale    // of its hits
+	scale   scale    // of its hits, but for those of info bins
 }
 
 // The states of a bin.
@@ -47,8 +47,12 @@ const unfolded = 24
 
 func (b *builder) item(from *cover.Item) *item {
 	i := &item{Item: from, N: len(b.items), Lookup: make(map[*cover.Bin]*bin, len(from.Bins))}
-	b.items[from] = i
-	i.scale = scaleOf(from)
+	b.items[from], b.all = i, append(b.all, i)
+	for k := range from.Bins {
+		if known := &from.Bins[k]; known.Kind != ijon.Info {
+			i.scale.add(known.Hits)
+		}
+	}
 	rows := make([]bin, len(from.Bins))
 	for k := range from.Bins {
 		known := &from.Bins[k]
@@ -97,16 +101,6 @@ func stateOf(i *cover.Item, b *cover.Bin) string {
 		return hole
 	}
 	return covered
-}
-
-// scaleOf returns the scale for all bins but the info bins.
-func scaleOf(i *cover.Item) (s scale) {
-	for k := range i.Bins {
-		if b := &i.Bins[k]; b.Kind != ijon.Info {
-			s.add(b.Hits)
-		}
-	}
-	return s
 }
 
 // Uncovered returns how many bins of the item are holes.

@@ -1,11 +1,13 @@
 package report
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/ordered"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -64,11 +66,8 @@ type breach struct {
 func newPage(d *Data) (*page, error) {
 	b := &builder{data: d, first: make(map[string]string), items: make(map[*cover.Item]*item)}
 	p := &page{
-		Title: d.Title, Profile: d.Profile,
+		Title: cmp.Or(d.Title, d.Profile.Module), Profile: d.Profile,
 		Score: d.Profile.Score(), Edges: cover.EdgeScore(d.Profile.Edges),
-	}
-	if p.Title == "" {
-		p.Title = d.Profile.Module
 	}
 	for _, f := range d.Failures {
 		p.Failures = append(p.Failures, failure{f, eventsOf(f.Timeline), spacetimeOf(story.Of(f.Records, f.Timeline))})
@@ -77,8 +76,8 @@ func newPage(d *Data) (*page, error) {
 		p.Packages = append(p.Packages, b.pkg(known, len(p.Packages)))
 	}
 	p.Items = len(d.Profile.Items)
-	p.HoleSets = b.holeSets(p.Packages)
-	p.Breaches = breaches(p.Packages)
+	p.HoleSets = holeSets(b.all)
+	p.Breaches = breaches(b.all)
 	p.Files, p.LeftOut = b.files()
 	b.link(p.Packages)
 	p.Growth = newGrowth(d.Samples)
@@ -92,6 +91,7 @@ type builder struct {
 	data  *Data
 	first map[string]string // the command for each input or test
 	items map[*cover.Item]*item
+	all   []*item           // in the order of the page
 	lines map[string]string // anchors of lines of source, by FILE:LINE
 }
 
@@ -120,26 +120,15 @@ func (b *builder) pkg(from *cover.Package, n int) *pkg {
 	return p
 }
 
-func breaches(packages []*pkg) (all []breach) {
-	each(packages, func(i *item) {
+func breaches(items []*item) (all []breach) {
+	for _, i := range items {
 		for _, b := range i.Rows {
 			if b.State == breached {
 				all = append(all, breach{i, b})
 			}
 		}
-	})
-	return all
-}
-
-// each calls f for the items of these packages.
-func each(packages []*pkg, f func(*item)) {
-	for _, p := range packages {
-		for _, g := range p.Groups {
-			for _, i := range g.Items {
-				f(i)
-			}
-		}
 	}
+	return all
 }
 
 // A function is one function and its edges.
@@ -151,28 +140,22 @@ type function struct {
 	Covered int
 }
 
-func functions(edges []*cover.Edge) (list []*function) {
-	byName := make(map[string]*function)
-	for _, e := range edges {
+func functions(all []*cover.Edge) (list []*function) {
+	key := func(e *cover.Edge) [2]string {
 		file, _, _ := cover.SplitPos(e.Pos)
-		name := file + "\x00" + e.Func // init and literals may be in several files
-		f := byName[name]
-		if f == nil {
-			f = &function{Name: e.Func, Pos: e.Pos}
-			byName[name] = f
-			list = append(list, f)
-		}
-		f.Edges++
-		if e.Hits > 0 {
-			f.Covered++
-		}
+		return [2]string{file, e.Func} // init and literals may be in several files
+	}
+	for _, edges := range ordered.Groups(all, key) {
+		list = append(list, &function{Name: edges[0].Func, Pos: edges[0].Pos, Edges: len(edges), Covered: cover.EdgeScore(edges).Covered})
 	}
 	return list
 }
 
 // link links items and functions to their lines of source.
 func (b *builder) link(packages []*pkg) {
-	each(packages, func(i *item) { i.Link = b.lines[lineOf(i.Pos)] })
+	for _, i := range b.all {
+		i.Link = b.lines[lineOf(i.Pos)]
+	}
 	for _, p := range packages {
 		for _, f := range p.Funcs {
 			f.Link = b.lines[lineOf(f.Pos)]

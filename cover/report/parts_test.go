@@ -118,7 +118,7 @@ func TestNoDiagramOfManyStates(t *testing.T) {
 func TestPolyline(t *testing.T) {
 	var values []*float64
 	for _, v := range []float64{0, 10, 10, 10, 20} {
-		values = append(values, number(v))
+		values = append(values, new(v))
 	}
 	values[2] = nil
 	if got, want := polyline([]float64{0, 1, 2, 3, 4}, values, 0, 20), "0.0,60.0 75.0,30.0 225.0,30.0 300.0,0.0"; got != want {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
 	"slices"
@@ -19,12 +20,14 @@ type file struct {
 	Lines   int
 	Notes   []note    // items that stand in the file
 	Missing string    // why there is no text
-	Places  []*placed // its edges, if there is no text
+	Places  []*placed // its edges, which are listed if there is no text
 	Numbers template.HTML
 	Counts  template.HTML
 	Margin  template.HTML // empty if no item stands in the file
 	Text    template.HTML
-	marks   map[int]*mark
+
+	edges map[int][]*placed // by line
+	items map[int][]*item   // by line
 }
 
 // A note is an item in the margin.
@@ -36,13 +39,7 @@ type note struct {
 // A placed is an edge and its position.
 type placed struct {
 	*cover.Edge
-	Line, Column int
-}
-
-// A mark has the edges and items of one line.
-type mark struct {
-	edges []*placed
-	notes []*item
+	place
 }
 
 // maxSource is how many bytes of source a page may have. The page names the files
@@ -67,7 +64,7 @@ func (b *builder) files() (shown []*file, leftOut []string) {
 		shown = append(shown, f)
 		if err != nil {
 			f.Missing = err.Error()
-			f.list()
+			slices.SortStableFunc(f.Places, byPlace)
 			continue
 		}
 		size += len(text)
@@ -76,7 +73,7 @@ func (b *builder) files() (shown []*file, leftOut []string) {
 	return shown, leftOut
 }
 
-// marked returns the files and the marks of their lines.
+// marked returns the files with the edges and items of their lines.
 func (b *builder) marked() []*file {
 	var list []*file
 	byName := make(map[string]*file)
@@ -84,7 +81,7 @@ func (b *builder) marked() []*file {
 		name, line, column := cover.SplitPos(pos)
 		f := byName[name]
 		if f == nil {
-			f = &file{Name: name, marks: make(map[int]*mark)}
+			f = &file{Name: name, edges: make(map[int][]*placed), items: make(map[int][]*item)}
 			byName[name] = f
 			list = append(list, f)
 		}
@@ -95,12 +92,13 @@ func (b *builder) marked() []*file {
 			continue
 		}
 		f, line, _ := at(i.Pos)
-		f.mark(line).notes = append(f.mark(line).notes, b.items[i])
+		f.items[line] = append(f.items[line], b.items[i])
 		f.Notes = append(f.Notes, note{line, b.items[i]})
 	}
 	for _, e := range b.data.Profile.Edges {
 		f, line, column := at(e.Pos)
-		f.mark(line).edges = append(f.mark(line).edges, &placed{e, line, column})
+		p := &placed{e, place{line, column}}
+		f.Places, f.edges[line] = append(f.Places, p), append(f.edges[line], p)
 		f.Edges++
 		if e.Hits > 0 {
 			f.Covered++
@@ -115,27 +113,7 @@ func (b *builder) marked() []*file {
 	return list
 }
 
-func (f *file) mark(line int) *mark {
-	m := f.marks[line]
-	if m == nil {
-		m = new(mark)
-		f.marks[line] = m
-	}
-	return m
-}
-
-// list returns the edges of a file without text, by position.
-func (f *file) list() {
-	for _, m := range f.marks {
-		f.Places = append(f.Places, m.edges...)
-	}
-	slices.SortFunc(f.Places, func(x, y *placed) int {
-		if x.Line != y.Line {
-			return x.Line - y.Line
-		}
-		return x.Column - y.Column
-	})
-}
+func byPlace(x, y *placed) int { return cmp.Or(x.Line-y.Line, x.Column-y.Column) }
 
 // show fills the columns of the file and adds the anchors of its lines.
 func (f *file) show(text []byte, anchors map[string]string) {
@@ -145,15 +123,14 @@ func (f *file) show(text []byte, anchors map[string]string) {
 	var numbers, counts, margin, code strings.Builder
 	for k, line := range lines {
 		n := k + 1
-		m := f.marks[n]
-		if m == nil {
+		if f.edges[n] == nil && f.items[n] == nil {
 			numbers.WriteString(strconv.Itoa(n))
 		} else {
 			anchor := fmt.Sprintf("s%d-%d", f.N, n)
 			anchors[f.Name+":"+strconv.Itoa(n)] = anchor
 			fmt.Fprintf(&numbers, `<i id="%s">%d</i>`, anchor, n)
-			m.counts(&counts)
-			m.names(&margin)
+			writeCounts(&counts, f.edges[n])
+			writeLinks(&margin, f.items[n])
 		}
 		writeLine(&code, line, cold[n])
 		for _, b := range []*strings.Builder{&numbers, &counts, &margin, &code} {
@@ -186,16 +163,16 @@ func writeLine(b *strings.Builder, line string, cold bool) {
 	fmt.Fprintf(b, `%s<i class="%s">%s</i>`, line[:len(line)-len(body)], class, template.HTMLEscapeString(body))
 }
 
-// counts writes the hits of the edges that begin in the line: two of them beside
+// writeCounts writes the hits of the edges that begin in a line: two of them beside
 // the line, and all in the title.
-func (m *mark) counts(b *strings.Builder) {
-	if len(m.edges) == 0 {
+func writeCounts(b *strings.Builder, edges []*placed) {
+	if len(edges) == 0 {
 		return
 	}
-	slices.SortStableFunc(m.edges, func(x, y *placed) int { return x.Column - y.Column })
+	slices.SortStableFunc(edges, byPlace)
 	var parts, title []string
 	cold := 0
-	for _, e := range m.edges {
+	for _, e := range edges {
 		if e.Hits == 0 {
 			cold++
 		}
@@ -204,44 +181,32 @@ func (m *mark) counts(b *strings.Builder) {
 	}
 	class := "warm"
 	switch {
-	case cold == len(m.edges):
+	case cold == len(edges):
 		class = "cold"
 	case cold > 0:
 		class = "part"
 	}
 	const most = 2
 	if len(parts) > most {
-		parts = append(parts[:most-1], short(least(m.edges)), "…")
+		least := slices.MinFunc(edges[1:], func(x, y *placed) int { return cmp.Compare(x.Hits, y.Hits) })
+		parts = append(parts[:most-1], short(least.Hits), "…")
 	}
 	fmt.Fprintf(b, `<i class="%s" title="%s">%s</i>`, class,
 		template.HTMLEscapeString(strings.Join(title, ", ")), template.HTMLEscapeString(strings.Join(parts, "|")))
 }
 
-// least returns the fewest hits of the edges after the first.
-func least(edges []*placed) uint64 {
-	n := edges[1].Hits
-	for _, e := range edges[2:] {
-		n = min(n, e.Hits)
-	}
-	return n
-}
-
-// names writes links to the items that are declared in the line.
-func (m *mark) names(b *strings.Builder) {
+// writeLinks writes links to the items that are declared in a line.
+func writeLinks(b *strings.Builder, items []*item) {
 	const longest = 24
-	for k, i := range m.notes {
+	for k, i := range items {
 		if k > 0 {
 			b.WriteString(" ")
-		}
-		title := []rune(i.Title())
-		if len(title) > longest {
-			title = append(title[:longest-1], '…')
 		}
 		class := "warm"
 		if i.Uncovered() > 0 {
 			class = "part"
 		}
 		fmt.Fprintf(b, `<a class="%s" href="#i%d" title="%s">%s %d/%d</a>`, class, i.N,
-			template.HTMLEscapeString(i.Kind+" "+i.Title()), template.HTMLEscapeString(string(title)), i.Covered, i.Wanted)
+			template.HTMLEscapeString(i.Kind+" "+i.Title()), template.HTMLEscapeString(clip(i.Title(), longest)), i.Covered, i.Wanted)
 	}
 }

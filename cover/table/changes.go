@@ -22,12 +22,9 @@ func Diff(w io.Writer, from, to *cover.Profile) error {
 		}
 		g.row(kind, fmt.Sprintf("%s func %s", f.Package, f.Func), fmt.Sprintf("of %s", plural.Of(f.Of, "edge")), fmt.Sprintf("%d -> %d", f.Was, f.Is))
 	}
-	if err := g.write(w); err != nil {
-		return err
-	}
 	was, is := from.Score(), to.Score()
 	wasEdges, isEdges := cover.EdgeScore(from.Edges), cover.EdgeScore(to.Edges)
-	_, err := fmt.Fprintf(w, "total %s -> %s, edges %s -> %s\n",
+	_, err := fmt.Fprintf(w, "%stotal %s -> %s, edges %s -> %s\n", &g,
 		Percent(was.Percent()), Percent(is.Percent()), Percent(wasEdges.Percent()), Percent(isEdges.Percent()))
 	return err
 }
@@ -65,19 +62,16 @@ type Ranking struct {
 
 // Write prints the ranking.
 func (r *Ranking) Write(w io.Writer) error {
+	g := grid{right: map[int]bool{0: true, 1: true, 2: true}}
 	if len(r.Picks) > 0 {
-		g := grid{right: map[int]bool{0: true, 1: true, 2: true}}
 		g.row("NEW", "COVERED", "SHARE", "NAME")
 		all := r.Picks[len(r.Picks)-1].Covered
 		for _, p := range r.Picks {
 			g.row(fmt.Sprint(p.New), fmt.Sprint(p.Covered), Percent(100*float64(p.Covered)/float64(all)), r.Names[p.Set])
 		}
-		if err := g.write(w); err != nil {
-			return err
-		}
 	}
-	_, err := fmt.Fprintf(w, "%d of %s cover all that these cover; chosen greedily, so that none of them can be left out, but fewer others might do\n",
-		len(r.Picks), plural.Of(len(r.Names), r.What))
+	_, err := fmt.Fprintf(w, "%s%d of %s cover all that these cover; chosen greedily, so that none of them can be left out, but fewer others might do\n",
+		&g, len(r.Picks), plural.Of(len(r.Names), r.What))
 	return err
 }
 

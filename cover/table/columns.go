@@ -31,42 +31,35 @@ func oneLine(s string) string {
 	}, s)
 }
 
-// gap is the number of blanks between columns.
-const gap = 2
+// gap stands between columns.
+const gap = "  "
 
-func (g *grid) write(w io.Writer) error {
-	var width []int
+func (g *grid) String() string {
+	width := make(map[int]int)
 	for _, row := range g.rows {
 		for k, c := range row {
-			if len(row) == 1 {
-				break
+			if len(row) > 1 {
+				width[k] = max(width[k], utf8.RuneCountInString(c))
 			}
-			if k == len(width) {
-				width = append(width, 0)
-			}
-			width[k] = max(width[k], utf8.RuneCountInString(c))
 		}
 	}
 	var b strings.Builder
 	for _, row := range g.rows {
 		line := ""
 		for k, c := range row {
-			fill := ""
-			if len(row) > 1 {
-				fill = strings.Repeat(" ", width[k]-utf8.RuneCountInString(c))
-			}
-			if k > 0 {
-				line += strings.Repeat(" ", gap)
-			}
+			fill := strings.Repeat(" ", max(0, width[k]-utf8.RuneCountInString(c)))
 			if g.right[k] {
-				line += fill + c
+				line += fill + c + gap
 			} else {
-				line += c + fill
+				line += c + fill + gap
 			}
 		}
-		b.WriteString(strings.TrimRight(line, " "))
-		b.WriteByte('\n')
+		b.WriteString(strings.TrimRight(line, " ") + "\n")
 	}
-	_, err := io.WriteString(w, b.String())
+	return b.String()
+}
+
+func (g *grid) write(w io.Writer) error {
+	_, err := io.WriteString(w, g.String())
 	return err
 }

@@ -3,6 +3,7 @@ package table
 import (
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -17,34 +18,24 @@ type Gaps struct {
 // Write prints the holes of the profile, item by item. Each has the bin from which
 // to start, and the command that runs the input or test that hit it.
 func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
-	found := false
+	var items []string
 	for _, i := range p.Items {
-		holes := i.Holes()
-		if len(holes) == 0 {
-			continue
-		}
-		if found {
-			if _, err := io.WriteString(w, "\n"); err != nil {
-				return err
-			}
-		}
-		found = true
-		if err := o.item(w, i, holes); err != nil {
-			return err
+		if holes := i.Holes(); len(holes) > 0 {
+			items = append(items, o.item(i, holes))
 		}
 	}
-	text := ""
+	text := strings.Join(items, "\n")
 	switch {
 	case len(p.Items) == 0:
 		text = "nothing is declared, so there are no holes to name (annotate the code, or see the edges: ijongo cover -func)\n"
-	case !found:
+	case items == nil:
 		text = "no holes\n"
 	}
 	_, err := io.WriteString(w, text)
 	return err
 }
 
-func (o *Gaps) item(w io.Writer, i *cover.Item, holes []cover.Hole) error {
+func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 	g := grid{}
 	g.row(heading(i))
 	for k, h := range holes {
@@ -54,7 +45,7 @@ func (o *Gaps) item(w io.Writer, i *cover.Item, holes []cover.Hole) error {
 		}
 		g.row("  "+hole(i, &h), o.start(i, &h))
 	}
-	return g.write(w)
+	return g.String()
 }
 
 func heading(i *cover.Item) string {

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
-
+	"github.com/ijongo/ijongo/internal/ordered"
 	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -113,27 +113,15 @@ func neverDone(i *cover.Item) string {
 	return "never sampled"
 }
 
-// A function has the edges of one, in the order of the source.
-type function struct{ edges []*cover.Edge }
-
-func functions(p *cover.Profile) (list []*function) {
-	type key struct{ pkg, fn string }
-	known := make(map[key]*function)
-	for _, e := range p.Edges {
-		k := key{e.Package, e.Func}
-		if known[k] == nil {
-			known[k] = new(function)
-			list = append(list, known[k])
-		}
-		known[k].edges = append(known[k].edges, e)
-	}
-	return list
+// functions returns the edges of each function, in the order of the source.
+func functions(p *cover.Profile) [][]*cover.Edge {
+	return ordered.Groups(p.Edges, func(e *cover.Edge) [2]string { return [2]string{e.Package, e.Func} })
 }
 
-// row is a line of a table that ends in what is known of the edges.
-func (f *function) row(g *grid, text string) {
-	file, line, _ := cover.SplitPos(f.edges[0].Pos)
-	g.row(fmt.Sprintf("%s:%d:", file, line), f.edges[0].Func, text)
+// addFunction adds a row that ends in what is known of the edges of a function.
+func addFunction(g *grid, edges []*cover.Edge, text string) {
+	file, line, _ := cover.SplitPos(edges[0].Pos)
+	g.row(fmt.Sprintf("%s:%d:", file, line), edges[0].Func, text)
 }
 
 // Funcs prints the share of edges taken in each function, as go tool cover -func
@@ -141,8 +129,8 @@ func (f *function) row(g *grid, text string) {
 func Funcs(w io.Writer, p *cover.Profile) error {
 	g := grid{right: map[int]bool{2: true}}
 	for _, f := range functions(p) {
-		s := cover.EdgeScore(f.edges)
-		f.row(&g, Percent(s.Percent()))
+		s := cover.EdgeScore(f)
+		addFunction(&g, f, Percent(s.Percent()))
 	}
 	total := cover.EdgeScore(p.Edges)
 	g.row("total:", "(edges)", Percent(total.Percent()))
@@ -152,12 +140,12 @@ func Funcs(w io.Writer, p *cover.Profile) error {
 // Missed prints the n functions in which most edges were not taken.
 func Missed(w io.Writer, p *cover.Profile, n int) error {
 	list := functions(p)
-	missed := func(f *function) int { s := cover.EdgeScore(f.edges); return s.Wanted - s.Covered }
-	slices.SortStableFunc(list, func(a, b *function) int { return cmp.Compare(missed(b), missed(a)) })
+	missed := func(f []*cover.Edge) int { return len(f) - cover.EdgeScore(f).Covered }
+	slices.SortStableFunc(list, func(a, b []*cover.Edge) int { return cmp.Compare(missed(b), missed(a)) })
 	g := grid{}
 	for _, f := range list[:min(n, len(list))] {
 		if missed(f) > 0 {
-			f.row(&g, fmt.Sprintf("%d of %d", missed(f), len(f.edges)))
+			addFunction(&g, f, fmt.Sprintf("%d of %d", missed(f), len(f)))
 		}
 	}
 	return g.write(w)

@@ -1,6 +1,8 @@
 package ucis
 
 import (
+	"bytes"
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -15,7 +17,7 @@ import (
 // what of it is left out.
 func Read(name string, text []byte) (p *cover.Profile, notes []string, err error) {
 	var doc document
-	d := xml.NewDecoder(strings.NewReader(string(text)))
+	d := xml.NewDecoder(bytes.NewReader(text))
 	if err := d.Decode(&doc); err != nil {
 		line, column := d.InputPos()
 		return nil, nil, fmt.Errorf("%s:%d:%d: no UCIS document: %w", name, line, column, err)
@@ -144,10 +146,7 @@ func (im *importer) assertion(in *instance, a *assertion) error {
 	}
 	slices.SortStableFunc(slots, func(a, b slot) int { return a.n - b.n })
 	for _, s := range slots {
-		b := cover.Bin{Name: s.name, Kind: s.kind, Hits: s.bin.Contents.Count}
-		if s.bin.Alias != "" {
-			b.Name = s.bin.Alias
-		}
+		b := cover.Bin{Name: cmp.Or(s.bin.Alias, s.name), Kind: s.kind, Hits: s.bin.Contents.Count}
 		if s.bin.Excluded || a.Excluded || zero(a.Weight) {
 			b.Kind = ijon.Info
 		}
@@ -162,10 +161,7 @@ func zero(weight *int) bool { return weight != nil && *weight == 0 }
 
 func (im *importer) group(in *instance, g *groupInstance) error {
 	points := make(map[string]*cover.Item)
-	name := g.Name
-	if name == "" {
-		name = g.ID.Name
-	}
+	name := cmp.Or(g.Name, g.ID.Name)
 	for k := range g.Coverpoints {
 		c := &g.Coverpoints[k]
 		if err := im.coverpoint(in, name, c, points); err != nil {

@@ -1,6 +1,7 @@
 package ucis
 
 import (
+	"cmp"
 	"encoding/json"
 	"time"
 
@@ -33,12 +34,11 @@ type runNote struct {
 	Time             time.Duration
 }
 
-func note(what any) ([]userAttr, error) {
+// note returns a user attribute that holds what as JSON.
+func (e *exporter) note(what any) []userAttr {
 	text, err := json.Marshal(what)
-	if err != nil {
-		return nil, err
-	}
-	return []userAttr{{userKey, "str", string(text)}}, nil
+	e.err = cmp.Or(e.err, err)
+	return []userAttr{{userKey, "str", string(text)}}
 }
 
 // noteOf takes a note out of user attributes, and reports whether there is one.
@@ -52,10 +52,10 @@ func noteOf(list []userAttr, into any) (bool, error) {
 }
 
 // noteBin notes what there is to note of a bin; nothing for most.
-func noteBin(b *cover.Bin, n binNote) ([]userAttr, error) {
+func (e *exporter) noteBin(b *cover.Bin, n binNote) []userAttr {
 	n.First, n.When, n.Only = b.First, b.When, b.Only
 	if n.N == 0 && n.At == nil && n.First == "" && n.When == 0 && n.Only == "" {
-		return nil, nil
+		return nil
 	}
-	return note(n)
+	return e.note(n)
 }

@@ -1,7 +1,9 @@
 package ucis
 
 import (
+	"cmp"
 	"encoding/xml"
+	"fmt"
 	"io"
 	"math"
 	"strconv"
@@ -19,35 +21,28 @@ const propertyGroup = "properties"
 
 // Write writes the items of a profile.
 func Write(w io.Writer, p *cover.Profile) error {
-	e := exporter{files: make(map[string]int)}
+	e := exporter{files: make(map[string]int), n: make(map[*cover.Item]int)}
+	for k, i := range p.Items {
+		e.n[i] = k
+	}
 	e.source("") // ids count from 1, and something must have the first
 	for _, pkg := range p.Packages() {
-		if len(pkg.Groups) == 0 {
-			continue
-		}
-		if err := e.pkg(p, pkg); err != nil {
-			return err
+		if len(pkg.Groups) > 0 {
+			e.doc.Instances = append(e.doc.Instances, e.instance(pkg))
 		}
 	}
 	if len(e.doc.Instances) == 0 { // the schema wants one
 		e.doc.Instances = []instance{{Name: p.Module, Key: p.Module, ID: e.source("")}}
 	}
-	user, err := note(runNote{p.Module, p.Manifest, p.Runs, p.Time})
-	if err != nil {
-		return err
-	}
+	user := e.note(runNote{p.Module, p.Manifest, p.Runs, p.Time})
 	e.doc.UCISVersion, e.doc.WrittenBy, e.doc.WrittenTime = "1.0", "ijongo", epoch
 	e.doc.History = []history{{LogicalName: p.Module, Kind: "test", TestStatus: true, Date: epoch, Category: "UCIS:simulator",
 		UCISVersion: "1.0", VendorID: "ijongo", VendorTool: "ijongo", ToolVersion: "1", User: user}}
-	if _, err := io.WriteString(w, xml.Header); err != nil {
+	text, err := xml.MarshalIndent(&e.doc, "", "\t")
+	if err := cmp.Or(e.err, err); err != nil {
 		return err
 	}
-	enc := xml.NewEncoder(w)
-	enc.Indent("", "\t")
-	if err := enc.Encode(&e.doc); err != nil {
-		return err
-	}
-	_, err = io.WriteString(w, "\n")
+	_, err = fmt.Fprintf(w, "%s%s\n", xml.Header, text)
 	return err
 }
 
@@ -55,17 +50,14 @@ type exporter struct {
 	doc   document
 	files map[string]int
 	n     map[*cover.Item]int
+	err   error // the first of note
 }
 
 // source is the place of file:line:col. Nowhere is line 1 of the first file.
 func (e *exporter) source(pos string) statementID {
-	parts := strings.Split(pos, ":")
-	line := 1
-	name := "(none)"
-	if n := len(parts); n >= 3 {
-		if k, err := strconv.Atoi(parts[n-2]); err == nil && k > 0 {
-			name, line = strings.Join(parts[:n-2], ":"), k
-		}
+	name, line, _ := cover.SplitPos(pos)
+	if line < 1 {
+		name, line = "(none)", 1
 	}
 	id := e.files[name]
 	if id == 0 {
@@ -76,49 +68,27 @@ func (e *exporter) source(pos string) statementID {
 	return statementID{id, line, 1}
 }
 
-func (e *exporter) pkg(p *cover.Profile, pkg *cover.Package) error {
-	if e.n == nil {
-		e.n = make(map[*cover.Item]int)
-		for k, i := range p.Items {
-			e.n[i] = k
-		}
-	}
-	in := instance{Name: name(pkg.Path), Key: name(pkg.Path), ModuleName: name(pkg.Path), ID: e.source("")}
+func (e *exporter) instance(pkg *cover.Package) instance {
+	name := cmp.Or(pkg.Path, "harness")
+	in := instance{Name: name, Key: name, ModuleName: name, ID: e.source("")}
 	for _, g := range pkg.Groups {
 		var list assertions
-		group := cover.Group{Package: g.Package, Name: g.Name}
+		group := cover.Group{Package: name, Name: cmp.Or(g.Name, propertyGroup)}
 		for _, i := range g.Items {
-			if !assertable(i) {
+			if assertable(i) {
+				list.Assertion = append(list.Assertion, e.assertion(i))
+			} else {
 				group.Items = append(group.Items, i)
-				continue
 			}
-			a, err := e.assertion(i)
-			if err != nil {
-				return err
-			}
-			list.Assertion = append(list.Assertion, a)
 		}
 		if list.Assertion != nil {
 			in.Assertions = append(in.Assertions, list)
 		}
 		if group.Items != nil {
-			cg, err := e.group(&group)
-			if err != nil {
-				return err
-			}
-			in.Groups = append(in.Groups, covergroup{[]groupInstance{cg}})
+			in.Groups = append(in.Groups, covergroup{[]groupInstance{e.group(&group)}})
 		}
 	}
-	e.doc.Instances = append(e.doc.Instances, in)
-	return nil
-}
-
-// name is that of a package as an instance.
-func name(path string) string {
-	if path == "" {
-		return "harness"
-	}
-	return path
+	return in
 }
 
 // assertable reports whether the item is a property with at most one bin of each
@@ -131,20 +101,14 @@ func assertable(i *cover.Item) bool {
 	return i.Property() && count[ijon.Wanted] <= 1 && count[ijon.Never] <= 1 && count[ijon.Info] <= 1
 }
 
-func (e *exporter) assertion(i *cover.Item) (a assertion, err error) {
-	a = assertion{Name: i.Name, Kind: "cover", Weight: &i.Weight}
-	if i.Weight == 0 {
-		a.Weight = nil
-	}
+func (e *exporter) assertion(i *cover.Item) assertion {
+	a := assertion{Name: i.Name, Kind: "cover", Weight: optionsOf(i).Weight, User: e.noteItem(i)}
 	if i.Kind == "always" || i.Kind == "unreachable" {
 		a.Kind = "assert"
 	}
 	for k := range i.Bins {
 		b := &i.Bins[k]
-		x := &bin{Alias: b.Name, Contents: contents{b.Hits}}
-		if x.User, err = noteBin(b, binNote{N: k}); err != nil {
-			return a, err
-		}
+		x := &bin{Alias: b.Name, Contents: contents{b.Hits}, User: e.noteBin(b, binNote{N: k})}
 		switch {
 		case b.Kind == ijon.Never:
 			a.Fail = x
@@ -156,39 +120,26 @@ func (e *exporter) assertion(i *cover.Item) (a assertion, err error) {
 			a.Cover, x.Goal = x, i.AtLeast
 		}
 	}
-	a.User, err = e.note(i)
-	return a, err
+	return a
 }
 
-func (e *exporter) note(i *cover.Item) ([]userAttr, error) {
+func (e *exporter) noteItem(i *cover.Item) []userAttr {
 	bare := *i
 	bare.Bins = nil
-	return note(itemNote{e.n[i], bare})
+	return e.note(itemNote{e.n[i], bare})
 }
 
-func (e *exporter) group(g *cover.Group) (x groupInstance, err error) {
-	title := g.Name
-	if title == "" {
-		title = propertyGroup
-	}
+func (e *exporter) group(g *cover.Group) groupInstance {
 	at := e.source(g.Items[0].Pos)
-	x = groupInstance{Name: title, Key: name(g.Package) + ":" + title, ID: groupID{title, name(g.Package), at, at}}
+	x := groupInstance{Name: g.Name, Key: g.Package + ":" + g.Name, ID: groupID{g.Name, g.Package, at, at}}
 	for _, i := range g.Items {
 		if i.Kind == "cross" {
-			c, err := e.cross(i)
-			if err != nil {
-				return x, err
-			}
-			x.Crosses = append(x.Crosses, c)
-			continue
+			x.Crosses = append(x.Crosses, e.cross(i))
+		} else {
+			x.Coverpoints = append(x.Coverpoints, e.coverpoint(g, i))
 		}
-		c, err := e.coverpoint(g, i)
-		if err != nil {
-			return x, err
-		}
-		x.Coverpoints = append(x.Coverpoints, c)
 	}
-	return x, nil
+	return x
 }
 
 func optionsOf(i *cover.Item) options {
@@ -199,8 +150,8 @@ func optionsOf(i *cover.Item) options {
 	return o
 }
 
-func (e *exporter) coverpoint(g *cover.Group, i *cover.Item) (c coverpoint, err error) {
-	c = coverpoint{Name: i.Name, Key: i.Kind + " " + i.Key, Expr: i.Expr, Options: optionsOf(i)}
+func (e *exporter) coverpoint(g *cover.Group, i *cover.Item) coverpoint {
+	c := coverpoint{Name: i.Name, Key: i.Kind + " " + i.Key, Expr: i.Expr, Options: optionsOf(i), User: e.noteItem(i)}
 	if i.Kind == "trans" {
 		c.Name += ".trans" // the name is the point's
 	}
@@ -214,13 +165,10 @@ func (e *exporter) coverpoint(g *cover.Group, i *cover.Item) (c coverpoint, err 
 			from, to := bounds(b.Name, k)
 			x.Ranges = []valueSet{{strconv.FormatInt(from, 10), strconv.FormatInt(to, 10), contents{b.Hits}}}
 		}
-		if x.User, err = noteBin(b, binNote{At: b.At}); err != nil {
-			return c, err
-		}
+		x.User = e.noteBin(b, binNote{At: b.At})
 		c.Bins = append(c.Bins, x)
 	}
-	c.User, err = e.note(i)
-	return c, err
+	return c
 }
 
 func binType(b *cover.Bin, goal string) string {
@@ -279,8 +227,8 @@ func bounds(name string, place int) (from, to int64) {
 	return from, to
 }
 
-func (e *exporter) cross(i *cover.Item) (c cross, err error) {
-	c = cross{Name: i.Name, Key: i.Key, Options: optionsOf(i)}
+func (e *exporter) cross(i *cover.Item) cross {
+	c := cross{Name: i.Name, Key: i.Key, Options: optionsOf(i), User: e.noteItem(i)}
 	for _, a := range i.Axes {
 		point, _, _ := strings.Cut(a.Name, "@") // at an instance: UCIS has no word for that
 		c.Exprs = append(c.Exprs, point)
@@ -291,11 +239,8 @@ func (e *exporter) cross(i *cover.Item) (c cross, err error) {
 		if x.Index == nil {
 			x.Index = []int{-1} // nowhere
 		}
-		if x.User, err = noteBin(b, binNote{}); err != nil {
-			return c, err
-		}
+		x.User = e.noteBin(b, binNote{})
 		c.Bins = append(c.Bins, x)
 	}
-	c.User, err = e.note(i)
-	return c, err
+	return c
 }

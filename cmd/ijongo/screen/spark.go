@@ -1,6 +1,9 @@
 package screen
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 var levels = []rune("▁▂▃▄▅▆▇█")
 
@@ -11,10 +14,7 @@ func spark(values []float64, width int) string {
 		return ""
 	}
 	width = min(width, len(values))
-	var most float64
-	for _, v := range values {
-		most = max(most, v)
-	}
+	most := slices.Max(values)
 	var b strings.Builder
 	for k := range width {
 		v := values[(k+1)*len(values)/width-1]
@@ -29,8 +29,7 @@ func spark(values []float64, width int) string {
 
 // bar draws a share of width columns, to an eighth of a column.
 func bar(share float64, width int) string {
-	const eighths = " ▏▎▍▌▋▊▉█"
-	parts := []rune(eighths)
+	parts := []rune(" ▏▎▍▌▋▊▉█")
 	n := int(max(0, min(share, 1))*float64(8*width) + 0.5)
 	text := strings.Repeat(string(parts[8]), n/8)
 	if n%8 > 0 {

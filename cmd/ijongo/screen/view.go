@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -176,13 +177,11 @@ func (m *model) coverage() block {
 	if p.Wanted > 0 {
 		rows = append(rows, row("bins", "%-18s %s", fmt.Sprintf("%d of %d", p.Bins, p.Wanted), m.plot(func(s sample) float64 { return float64(s.bins) })))
 	}
-	if p.AFL != nil { // afl-fuzz has one map for everything
-		return block{title: "coverage", rows: append(rows, row("edges", "%-18d %s", p.Edges, m.plot(func(s sample) float64 { return float64(s.edges) })))}
+	if p.AFL == nil { // afl-fuzz has one map for everything
+		rows = append(rows, row("values", "%-18d %s", p.Values, m.plot(func(s sample) float64 { return float64(s.values) })))
 	}
-	return block{title: "coverage", rows: append(rows,
-		row("values", "%-18d %s", p.Values, m.plot(func(s sample) float64 { return float64(s.values) })),
-		row("edges", "%-18d %s", p.Edges, m.plot(func(s sample) float64 { return float64(s.edges) })),
-	)}
+	rows = append(rows, row("edges", "%-18d %s", p.Edges, m.plot(func(s sample) float64 { return float64(s.edges) })))
+	return block{title: "coverage", rows: rows}
 }
 
 func (m *model) arms() block {
@@ -215,8 +214,7 @@ func (m *model) best() block {
 
 func (m *model) finds() block {
 	b := block{title: "last finds", elastic: true}
-	for i := len(m.now.Finds) - 1; i >= 0; i-- {
-		f := m.now.Finds[i]
+	for _, f := range slices.Backward(m.now.Finds) {
 		why := f.Why
 		if len(f.For) > 0 {
 			why = strings.Join(f.For, ", ")
@@ -228,8 +226,8 @@ func (m *model) finds() block {
 
 func (m *model) failed() block {
 	b := block{title: fmt.Sprintf("failures: %d", len(m.failures)), elastic: true}
-	for i := len(m.failures) - 1; i >= 0; i-- {
-		b.rows = append(b.rows, " "+bad.Render(quote.Line(m.failures[i].Key))+" "+detail(m.failures[i]))
+	for _, f := range slices.Backward(m.failures) {
+		b.rows = append(b.rows, " "+bad.Render(quote.Line(f.Key))+" "+detail(f))
 	}
 	return b
 }
