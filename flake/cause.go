@@ -13,9 +13,9 @@ import (
 const DefaultMaxDelay = 2 * time.Millisecond
 
 // Late returns the sum of the delays that the failure needs.
-func (f *Flake) Late() time.Duration { return late(f.Needed) }
+func (f *Flake) Late() time.Duration { return totalDelay(f.Needed) }
 
-func late(list []Disturbance) (sum time.Duration) {
+func totalDelay(list []Disturbance) (sum time.Duration) {
 	for _, d := range list {
 		sum += d.For
 	}
@@ -54,7 +54,7 @@ func (b *Binary) involved(list []Disturbance) (funcs []string) {
 	for _, d := range list {
 		funcs = append(funcs, d.Where.Func)
 		for _, call := range d.Stack {
-			if _, ok := b.own([]Frame{call}); ok {
+			if b.isOwn(call) {
 				funcs = append(funcs, call.Func)
 			}
 		}

@@ -154,7 +154,7 @@ func (b *Binary) race(log string) Failure {
 	report, _, _ = strings.Cut(report, "==================")
 	var sides []Frame
 	for part := range strings.SplitSeq(report, "\n\n") {
-		if f, ok := b.own(frames(part)); ok && len(sides) < 2 {
+		if f := b.own(frames(part)); f.Pos != "" && len(sides) < 2 {
 			sides = append(sides, f)
 		}
 	}

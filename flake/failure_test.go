@@ -75,11 +75,11 @@ func TestLeaked(t *testing.T) {
 func TestYours(t *testing.T) {
 	b := &Binary{GOROOT: "/go"}
 	locks, helper, test := Frame{"sync.f", "/go/src/sync/f.go:1"}, Frame{"m.Equal", "/home/me/go/pkg/mod/m@v1.2.3/m.go:2"}, Frame{"x.TestX", "/home/me/x_test.go:3"}
-	if got, ok := b.yours([]Frame{locks, helper, test}); got != test || !ok {
-		t.Errorf("got %v, %v", got, ok)
+	if got := b.yours([]Frame{locks, helper, test}); got != test {
+		t.Errorf("got %v", got)
 	}
-	if got, ok := b.yours([]Frame{locks, helper}); got != helper || !ok {
-		t.Errorf("got %v, %v", got, ok)
+	if got := b.yours([]Frame{locks, helper}); got != helper {
+		t.Errorf("got %v", got)
 	}
 }
 

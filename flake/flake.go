@@ -154,7 +154,8 @@ func (f *Flake) reduce(ctx context.Context, r *reduction) error {
 	}
 	switch needed = r.failing.numbers(); {
 	case len(needed) > 0:
-		err = r.compare(ctx, needed)
+		// The run without the last disturbance that is needed is the failing one until then.
+		_, err = r.fails(ctx, needed[:len(needed)-1])
 	case len(f.Conditions) > 0:
 	case r.test.members != nil:
 		r.passing = nil

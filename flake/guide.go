@@ -19,12 +19,12 @@ type guide struct {
 	spots   []known
 	index   map[uint32]int32 // by name
 	changed []int32
-	learned int          // runs, from the first one on
-	ended   map[int]*way // the others that are over, by number
+	learned int            // runs, from the first one on
+	ended   map[int]*input // the others that are over, by number
 }
 
-// A way is how a run came to its spots.
-type way struct {
+// An input is the seed and the recipe with which a run came to its spots.
+type input struct {
 	seed   uint64
 	recipe Recipe
 	spots  []Spot // until they are learned
@@ -32,9 +32,9 @@ type way struct {
 
 // known is what the guide knows of a spot.
 type known struct {
-	name, visits uint32 // on its way
+	name, visits uint32 // visits are those with input
 	runs, holds  uint32
-	way          *way // the latest one of those with the fewest holds
+	input        *input // the latest one of those with the fewest holds
 }
 
 const (
@@ -63,9 +63,9 @@ func (g *guide) ready(n int) bool {
 // add notes that run n is over. One that has failed leads nowhere new.
 func (g *guide) add(n int, r *Run) {
 	if g.ended == nil {
-		g.ended, g.index = map[int]*way{}, map[uint32]int32{}
+		g.ended, g.index = map[int]*input{}, map[uint32]int32{}
 	}
-	g.ended[n] = &way{seed: r.World.Seed, recipe: r.World.Recipe}
+	g.ended[n] = &input{seed: r.World.Seed, recipe: r.World.Recipe}
 	if !r.Failed() {
 		g.ended[n].spots = r.Spots
 	}
@@ -87,11 +87,11 @@ func (g *guide) next(n int, fresh uint64) (uint64, Recipe) {
 	if 2*int(s.runs) > g.learned {
 		return fresh, Recipe{hold}
 	}
-	return s.way.seed, append(slices.Clip(s.way.recipe), hold)
+	return s.input.seed, append(slices.Clip(s.input.recipe), hold)
 }
 
 // learn takes up the spots of a run, unless its recipe has no room for another hold.
-func (g *guide) learn(r *rand.Rand, w *way) {
+func (g *guide) learn(r *rand.Rand, w *input) {
 	spots, room := w.spots, newSpots
 	if w.spots = nil; len(w.recipe) == maxHolds {
 		return
@@ -106,8 +106,8 @@ func (g *guide) learn(r *rand.Rand, w *way) {
 			i = g.admit(s)
 		}
 		k := &g.spots[i]
-		if k.runs++; k.way == nil || len(w.recipe) <= len(k.way.recipe) {
-			k.way, k.visits = w, max(s.Visits, 1)
+		if k.runs++; k.input == nil || len(w.recipe) <= len(k.input.recipe) {
+			k.input, k.visits = w, max(s.Visits, 1)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package flake
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -31,9 +32,9 @@ func (b *Binary) leaked(log string) Failure {
 // starter is the call that has started a goroutine, the last one of its stack. If that is
 // in the standard library, as with sync.WaitGroup.Go, it is the outermost that is not.
 func (b *Binary) starter(stack []Frame) Frame {
-	slices.Reverse(stack)
-	if f, ok := b.own(stack); ok || len(stack) == 0 {
-		return f
+	if len(stack) == 0 {
+		return Frame{}
 	}
-	return stack[0]
+	slices.Reverse(stack)
+	return cmp.Or(b.own(stack), stack[0])
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -31,8 +32,10 @@ type process struct {
 func (b *Binary) command(ctx context.Context, args, env []string, out *os.File) *exec.Cmd {
 	cmd := exec.Command(b.Path, args...)
 	cmd.Dir = b.Dir
+	// Variables that make a world are not inherited.
+	inherited := slices.DeleteFunc(goenv.From(ctx).List(), func(v string) bool { return strings.HasPrefix(v, abi.EnvPrefix) })
 	// The race detector would sleep for a real second at exit. The user's options come last and win.
-	cmd.Env = append(append(outside(goenv.From(ctx).List()), env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
+	cmd.Env = append(append(inherited, env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
 	cmd.Stdout, cmd.Stderr = out, out
 	// What a shell has left open would change the numbers of the test's files.
 	cmd.ExtraFiles = make([]*os.File, abi.ForkSocket-3)
@@ -126,15 +129,4 @@ func (p *process) ending() string {
 		return "signal: " + p.status.Signal().String()
 	}
 	return fmt.Sprint("exit status ", p.status.ExitStatus())
-}
-
-// outside is an environment without the variables that make a world.
-func outside(env []string) []string {
-	var out []string
-	for _, v := range env {
-		if !strings.HasPrefix(v, abi.EnvPrefix) {
-			out = append(out, v)
-		}
-	}
-	return out
 }

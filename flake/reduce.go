@@ -190,10 +190,3 @@ func (r *reduction) thin(ctx context.Context, before Set, last int) (Set, error)
 	}
 	return with(before), nil
 }
-
-// compare makes the run without the last disturbance that is needed, which is the failing
-// one until then.
-func (r *reduction) compare(ctx context.Context, needed Set) error {
-	_, err := r.fails(ctx, needed[:len(needed)-1])
-	return err
-}

@@ -2,6 +2,7 @@ package flake
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -42,26 +43,28 @@ type Frame struct {
 	Pos  string // file:line
 }
 
-// readReport reads a report. It is empty if the process was killed.
-func readReport(f *os.File) (*Report, error) {
+// read reads the report of a run of b. It is empty if the process was killed.
+func (r *Report) read(f *os.File, b *Binary) error {
 	size, err := f.Seek(0, io.SeekEnd)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	text, err := readAt(f, 0, size)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	text = text[:bytes.LastIndexByte(text, '\n')+1] // or it ends in the middle of a line
-	r := new(Report)
 	n := 0
 	for line := range bytes.Lines(text) {
 		n++
 		if err := r.add(strings.Split(strings.TrimSuffix(string(line), "\n"), "\t")); err != nil {
-			return nil, fmt.Errorf("%s:%d: %w", f.Name(), n, err)
+			return fmt.Errorf("%s:%d: %w", f.Name(), n, err)
 		}
 	}
-	return r, nil
+	for i, d := range r.Disturbances {
+		r.Disturbances[i].Where = cmp.Or(b.yours(d.Stack), d.Start)
+	}
+	return nil
 }
 
 // add adds a line of the report.

@@ -152,7 +152,7 @@ func (r *Run) collect(p *process, log, report *os.File) (err error) {
 		return err
 	}
 	if p.simulated {
-		if err := r.read(p.binary, report); err != nil {
+		if err := r.Report.read(report, p.binary); err != nil {
 			return err
 		}
 	}
@@ -165,23 +165,6 @@ func (r *Run) collect(p *process, log, report *os.File) (err error) {
 	r.Failure = p.binary.judge(r, p)
 	r.all = []Failure{r.Failure}
 	r.judgeBy(nil)
-	return nil
-}
-
-// read reads the report of the world.
-func (r *Run) read(b *Binary, file *os.File) error {
-	report, err := readReport(file)
-	if err != nil {
-		return err
-	}
-	for i := range report.Disturbances {
-		d := &report.Disturbances[i]
-		d.Where = d.Start
-		if f, ok := b.yours(d.Stack); ok {
-			d.Where = f
-		}
-	}
-	r.Report = *report
 	return nil
 }
 

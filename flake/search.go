@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/ijongo/ijongo/internal/fatal"
 )
 
@@ -35,7 +37,6 @@ type Search struct {
 	trials []*Trial
 	all    []*Trial // those that run: trials and groups
 	open   bool     // more tests may come
-	err    error
 }
 
 // enough is how often a test has to fail in a row to be called broken.
@@ -46,26 +47,22 @@ const enough = 10
 // error the trials tell what was known by then.
 func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error) {
 	s.change, s.open = sync.NewCond(&s.mu), true
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	workers, ctx := errgroup.WithContext(ctx)
 	seeding, stop := context.WithCancel(ctx)
 	defer stop()
 	defer context.AfterFunc(seeding, s.wake)()
-	var workers sync.WaitGroup
-	workers.Go(func() {
+	workers.Go(func() error {
 		defer fatal.OnPanic()
 		s.admit(seeding, stop, tests)
+		return nil
 	})
 	for range s.Workers {
-		workers.Go(func() {
+		workers.Go(func() error {
 			defer fatal.OnPanic()
-			if err := s.work(ctx, seeding); err != nil {
-				s.fail(err)
-				cancel()
-			}
+			return s.work(ctx, seeding)
 		})
 	}
-	workers.Wait()
+	err := workers.Wait() // the first; those that follow come from the stop
 	for _, t := range slices.Concat(s.trials, s.Groups) {
 		t.count()
 		t.Untested = t.Runs == 0 && t.seeds > 0
@@ -75,7 +72,7 @@ func (s *Search) Run(ctx context.Context, tests <-chan []*Test) ([]*Trial, error
 			t.Untested = t.Untested && g.Untested
 		}
 	}
-	return s.trials, s.err
+	return s.trials, err
 }
 
 // admit takes in the tests of one package after the other. With the first the
@@ -128,15 +125,6 @@ func (s *Search) wake() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.change.Broadcast()
-}
-
-// fail keeps the first error. Those that follow come from the stop.
-func (s *Search) fail(err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.err == nil {
-		s.err = err
-	}
 }
 
 // work runs seeds and explains failures until there is nothing left to do.

@@ -1,6 +1,7 @@
 package flake
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"regexp"
@@ -31,25 +32,25 @@ func frames(stack string) (list []Frame) {
 	return list
 }
 
-// own is the innermost call that is not in the standard library.
-func (b *Binary) own(stack []Frame) (Frame, bool) {
-	for _, f := range stack {
-		if !strings.HasPrefix(f.Pos, b.GOROOT+"/") && !strings.HasPrefix(f.Pos, "_testmain.go") {
-			return f, true
-		}
+// isOwn reports whether a call is outside of the standard library.
+func (b *Binary) isOwn(f Frame) bool {
+	return !strings.HasPrefix(f.Pos, b.GOROOT+"/") && !strings.HasPrefix(f.Pos, "_testmain.go")
+}
+
+// own is the innermost call that is not in the standard library, or the zero Frame.
+func (b *Binary) own(stack []Frame) Frame {
+	if i := slices.IndexFunc(stack, b.isOwn); i >= 0 {
+		return stack[i]
 	}
-	return Frame{}, false
+	return Frame{}
 }
 
 // yours is the innermost call in the module that is tested, or else in one that it uses.
-func (b *Binary) yours(stack []Frame) (Frame, bool) {
+func (b *Binary) yours(stack []Frame) Frame {
 	tested := slices.DeleteFunc(slices.Clone(stack), func(f Frame) bool {
 		return strings.Contains(f.Pos, "@v") || strings.Contains(f.Pos, "/vendor/")
 	})
-	if f, ok := b.own(tested); ok {
-		return f, true
-	}
-	return b.own(stack)
+	return cmp.Or(b.own(tested), b.own(stack))
 }
 
 // blocked is where the test waits, in a log that shows all goroutines. A test that waits for
@@ -57,9 +58,9 @@ func (b *Binary) yours(stack []Frame) (Frame, bool) {
 func (b *Binary) blocked(log string) (pos string) {
 	for _, g := range crash.Stacks(log) {
 		stack := frames(g)
-		at, ok := b.yours(stack)
+		at := b.yours(stack)
 		isTest := strings.Contains(g, "\ntesting.tRunner(")
-		if !ok || !isTest && !strings.Contains(g, "\nmain.main(") {
+		if at.Pos == "" || !isTest && !strings.Contains(g, "\nmain.main(") {
 			continue
 		}
 		inner := stack[:slices.Index(stack, at)]
@@ -76,9 +77,7 @@ func (b *Binary) blocked(log string) (pos string) {
 // blamed is where the goroutine is that has panicked: the first one shown.
 func (b *Binary) blamed(log string) string {
 	if all := crash.Stacks(log); len(all) > 0 {
-		if f, ok := b.own(frames(all[0])); ok {
-			return f.Pos
-		}
+		return b.own(frames(all[0])).Pos
 	}
 	return ""
 }

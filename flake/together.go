@@ -2,6 +2,7 @@ package flake
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -40,9 +41,7 @@ func Together(tests []*Test) *Test {
 	}
 	g := &Test{Binary: tests[0].Binary, members: tests, usual: usual{}}
 	for _, t := range tests {
-		for what := range t.usual {
-			g.usual[what] = true
-		}
+		maps.Copy(g.usual, t.usual)
 	}
 	return g
 }
@@ -111,7 +110,7 @@ func (p *separation) fails(ctx context.Context, tests []*Test, tries int) (bool,
 		if err != nil {
 			return false, err
 		}
-		if p.time -= r.CPU; late(r.Disturbances) == 0 && r.fails(p.failing.Failure) {
+		if p.time -= r.CPU; totalDelay(r.Disturbances) == 0 && r.fails(p.failing.Failure) {
 			p.group, p.failing = g, r
 			return true, nil
 		}

@@ -2,6 +2,7 @@ package flake
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -61,12 +62,8 @@ func (t *Test) split(ctx context.Context, one, other World) (s *Split, err error
 
 // locate finds where a goroutine goes on, if there is a turn.
 func (b *Binary) locate(t *Turn) {
-	if t == nil || len(t.Stack) == 0 {
-		return
-	}
-	t.Where = t.Stack[0]
-	if f, ok := b.yours(t.Stack); ok {
-		t.Where = f
+	if t != nil && len(t.Stack) > 0 {
+		t.Where = cmp.Or(b.yours(t.Stack), t.Stack[0])
 	}
 }
 

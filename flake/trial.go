@@ -101,7 +101,7 @@ func (t *Trial) add(r *Run, maxDelay time.Duration) {
 		t.killed++
 	}
 	class := min(len(r.Disturbances), 1)
-	if late(r.Disturbances) > maxDelay {
+	if totalDelay(r.Disturbances) > maxDelay {
 		class++
 	}
 	for _, one := range r.all {

@@ -82,33 +82,20 @@ func rate(times, all int) int {
 // String is the value of IJONGO_WORLD.
 func (w World) String() string {
 	list := []string{fmt.Sprintf("delays=%d", w.Delays), fmt.Sprintf("switches=%d", w.Switches)}
-	if w.DelayMax > 0 {
-		list = append(list, fmt.Sprintf("delaymax=%dns", w.DelayMax))
+	add := func(set bool, format string, args ...any) {
+		if set {
+			list = append(list, fmt.Sprintf(format, args...))
+		}
 	}
-	if w.DelayCap > 0 {
-		list = append(list, fmt.Sprintf("delaycap=%dus", w.DelayCap.Microseconds()))
-	}
-	if w.Clock > 0 {
-		list = append(list, fmt.Sprintf("clock=%d", w.Clock))
-	}
-	if w.Pools {
-		list = append(list, "pools=1")
-	}
-	if w.Listings {
-		list = append(list, "listings=1")
-	}
-	if w.Draws > 0 {
-		list = append(list, fmt.Sprintf("draws=%d", w.Draws))
-	}
-	if w.Depth > 0 {
-		list = append(list, fmt.Sprintf("depth=%d,length=%d", w.Depth, w.Length))
-	}
-	if w.Turn > 0 {
-		list = append(list, fmt.Sprintf("turn=%dns", w.Turn))
-	}
-	if w.Leaks {
-		list = append(list, "leaks="+leakPatience.String())
-	}
+	add(w.DelayMax > 0, "delaymax=%dns", w.DelayMax)
+	add(w.DelayCap > 0, "delaycap=%dus", w.DelayCap.Microseconds())
+	add(w.Clock > 0, "clock=%d", w.Clock)
+	add(w.Pools, "pools=1")
+	add(w.Listings, "listings=1")
+	add(w.Draws > 0, "draws=%d", w.Draws)
+	add(w.Depth > 0, "depth=%d,length=%d", w.Depth, w.Length)
+	add(w.Turn > 0, "turn=%dns", w.Turn)
+	add(w.Leaks, "leaks=%v", leakPatience)
 	for _, h := range w.Recipe {
 		list = append(list, "hold="+h.String())
 	}

@@ -4,34 +4,23 @@ import "strings"
 
 // lanes draws the lines of the machines.
 type lanes struct {
-	at    []int // the column of each
-	width int
+	at    []int  // the column of each
+	names string // of the machines, each above its line, and as wide as all lanes
 }
 
 func newLanes(machines []string) *lanes {
 	l := new(lanes)
 	for _, name := range machines {
-		l.at = append(l.at, l.width+len(name)/2)
-		l.width += laneWidth(name)
+		width := max(4, len(name)+2)
+		l.at = append(l.at, len(l.names)+len(name)/2)
+		l.names += name + strings.Repeat(" ", width-len(name))
 	}
 	return l
 }
 
-// laneWidth is the room for a machine, in characters.
-func laneWidth(name string) int { return max(4, len(name)+2) }
-
-// names returns the names of the machines, each above its line.
-func (l *lanes) names(machines []string) string {
-	var b strings.Builder
-	for _, name := range machines {
-		b.WriteString(name + strings.Repeat(" ", laneWidth(name)-len(name)))
-	}
-	return b.String()
-}
-
 // draw returns the lines of the machines with what happens in a row.
 func (l *lanes) draw(row *Row) string {
-	cells := []rune(strings.Repeat(" ", l.width))
+	cells := []rune(strings.Repeat(" ", len(l.names)))
 	for _, at := range l.at {
 		cells[at] = '│'
 	}

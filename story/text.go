@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // longest is how much is shown of a row, in characters.
@@ -18,7 +20,7 @@ func (s *Story) Write(w io.Writer, margin func(event int) string) error {
 	var b strings.Builder
 	head := margin(-1)
 	if len(s.Machines) > 0 {
-		fmt.Fprintln(&b, strings.TrimRight(head+l.names(s.Machines), " "))
+		fmt.Fprintln(&b, strings.TrimRight(head+l.names, " "))
 	}
 	blank, last := strings.Repeat(" ", len([]rune(head))), -1
 	for i := range s.Rows {
@@ -27,17 +29,10 @@ func (s *Story) Write(w io.Writer, margin func(event int) string) error {
 			last = row.Event
 			beside = margin(last)
 		}
-		fmt.Fprintf(&b, "%s%s%s\n", beside, l.draw(row), short(row.Text))
+		fmt.Fprintf(&b, "%s%s%s\n", beside, l.draw(row), quote.Cut(row.Text, longest))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
-}
-
-func short(text string) string {
-	if runes := []rune(text); len(runes) > longest {
-		return string(runes[:longest]) + "…"
-	}
-	return text
 }
 
 var number = regexp.MustCompile(`[0-9]+`)
@@ -73,13 +68,13 @@ func (s *Story) Brief(first, last int) *Story {
 	return b
 }
 
-// longestRefrain is how many rows a repetition may have: a client that asks again and again.
-const longestRefrain = 8
+// longestRepetition is how many rows a repetition may have: a client that asks again and again.
+const longestRepetition = 8
 
 // folded returns the rows with each repetition once, and how often it comes again.
 func folded(rows []Row) (all []Row) {
 	for len(rows) > 0 {
-		length, times := refrain(rows)
+		length, times := repetition(rows)
 		all = append(all, rows[:length]...)
 		if times > 1 {
 			text := fmt.Sprintf("… the same %d more times", times-1)
@@ -93,10 +88,10 @@ func folded(rows []Row) (all []Row) {
 	return all
 }
 
-// refrain returns how many of the first rows come again at once, and how often they are there.
+// repetition returns how many of the first rows come again at once, and how often they are there.
 // Below three times is no repetition.
-func refrain(rows []Row) (length, times int) {
-	for length := 1; length <= longestRefrain; length++ {
+func repetition(rows []Row) (length, times int) {
+	for length := 1; length <= longestRepetition; length++ {
 		times := 1
 		for end := length * (times + 1); end <= len(rows) && slices.EqualFunc(rows[:length], rows[end-length:end], lookAlike); end += length {
 			times++

@@ -8,11 +8,12 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/ordered"
 )
 
 type suites struct {
 	XMLName xml.Name `xml:"testsuites"`
-	Suites  []*suite `xml:"testsuite"`
+	Suites  []suite  `xml:"testsuite"`
 }
 
 type suite struct {
@@ -23,8 +24,6 @@ type suite struct {
 	Skipped  int        `xml:"skipped,attr"`
 	Time     string     `xml:"time,attr"`
 	Cases    []testcase `xml:"testcase"`
-
-	time time.Duration
 }
 
 type testcase struct {
@@ -47,11 +46,23 @@ type failure struct {
 // failure says why the test fails and how to run it again.
 func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) error {
 	var all suites
+	for _, pkg := range ordered.Groups(trials, func(t *flake.Trial) string { return t.Binary.Package }) {
+		all.Suites = append(all.Suites, suiteOf(pkg, again))
+	}
+	text, err := xml.MarshalIndent(all, "", "\t")
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(w, xml.Header+string(text))
+	return err
+}
+
+// suiteOf returns the suite for the trials of one package.
+func suiteOf(trials []*flake.Trial, again func(*flake.Flake) string) suite {
+	s := suite{Name: trials[0].Binary.Package, Tests: len(trials)}
+	var wall time.Duration
 	for _, t := range trials {
-		s := all.of(t.Binary.Package)
-		s.Tests++
-		s.time += t.Wall
-		s.Time = seconds(s.time)
+		wall += t.Wall
 		c := testcase{Class: s.Name, Name: t.Name, Time: seconds(t.Wall)}
 		if t.Skipped {
 			c.Skipped = new(struct{})
@@ -77,26 +88,8 @@ func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) 
 		}
 		s.Cases = append(s.Cases, c)
 	}
-	if _, err := io.WriteString(w, xml.Header); err != nil {
-		return err
-	}
-	e := xml.NewEncoder(w)
-	e.Indent("", "\t")
-	if err := e.Encode(all); err != nil {
-		return err
-	}
-	return e.Close()
-}
-
-// of is the suite of a package.
-func (s *suites) of(name string) *suite {
-	for _, have := range s.Suites {
-		if have.Name == name {
-			return have
-		}
-	}
-	s.Suites = append(s.Suites, &suite{Name: name})
-	return s.Suites[len(s.Suites)-1]
+	s.Time = seconds(wall)
+	return s
 }
 
 func seconds(d time.Duration) string { return fmt.Sprintf("%.3f", d.Seconds()) }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // A Text writes flakes for people.
@@ -22,17 +23,16 @@ type Text struct {
 // it. Tests that fail without injected delays come first, then the others by shortest
 // failing delay, and notes last.
 func (t *Text) Flakes(list []*flake.Flake) error {
+	const longest = 160 // characters of a message
+	var b strings.Builder
 	for _, f := range sorted(list) {
-		if _, err := fmt.Fprintf(t.W, "%-6s %s  %d of %d  %s\n", label(f), f.Name(), f.Failed, f.Runs, cut(f.Failure.String())); err != nil {
-			return err
-		}
+		fmt.Fprintf(&b, "%-6s %s  %d of %d  %s\n", label(f), f.Name(), f.Failed, f.Runs, quote.Cut(f.Failure.String(), longest))
 		for _, line := range explanation(f, t.Again) {
-			if _, err := fmt.Fprintf(t.W, "       %s\n", line); err != nil {
-				return err
-			}
+			fmt.Fprintf(&b, "       %s\n", line)
 		}
 	}
-	return nil
+	_, err := io.WriteString(t.W, b.String())
+	return err
 }
 
 func sorted(list []*flake.Flake) []*flake.Flake {
@@ -184,15 +184,6 @@ func at(d time.Duration) string {
 		return short(d).String()
 	}
 	return fmt.Sprintf("%.3f s", d.Seconds())
-}
-
-// cut leaves out the end of a long message.
-func cut(s string) string {
-	const most = 160
-	if r := []rune(s); len(r) > most {
-		return string(r[:most]) + "…"
-	}
-	return s
 }
 
 // short has three digits.
