@@ -41,54 +41,45 @@ type mutatorTest struct {
 
 // aflMutator compares the mutators of afl-fuzz with ours on etcd/raft, with equal
 // CPU time.
-func aflMutator(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("afl mutator", flag.ContinueOnError)
-	cpu := fs.Duration("cpu", 20*time.Second, "CPU time of a campaign, of the tool and the target")
-	rounds := fs.Int("rounds", 3, "campaigns of each version and mixture")
-	first := fs.Uint64("first", 1001, "seed of the first")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	versions, err := tools()
-	if err != nil {
-		return err
-	}
-	m := &mutatorTest{dir: dir, cpu: *cpu}
-	if err := m.build(ctx); err != nil {
-		return err
-	}
-	fmt.Printf("etcd/raft for %v of CPU time, %d rounds in turn: median [least, most].\n\n", *cpu, *rounds)
-	fmt.Println("| AFL++ | mutators | runs a CPU-second | events a run | events a CPU-second | edges | bins |\n|---|---|---|---|---|---|---|")
-	for _, t := range versions {
-		outcomes := make([]outcome, len(mixtures))
-		for r := range *rounds {
-			for k := range mixtures {
-				if err := m.campaign(ctx, t, mixtures[k], *first+uint64(r), &outcomes[k]); err != nil {
-					return fmt.Errorf("AFL++ %s, %s: %w", t.Version, mixtures[k].name, err)
+func aflMutator(flags *flag.FlagSet) action {
+	cpu := flags.Duration("cpu", 20*time.Second, "CPU time of a campaign, of the tool and the target")
+	rounds := flags.Int("rounds", 3, "campaigns of each version and mixture")
+	first := flags.Uint64("first", 1001, "seed of the first")
+	return func(ctx context.Context, dir string) error {
+		versions, err := tools()
+		if err != nil {
+			return err
+		}
+		m := &mutatorTest{dir: dir, cpu: *cpu}
+		if err := m.build(ctx); err != nil {
+			return err
+		}
+		fmt.Printf("etcd/raft for %v of CPU time, %d rounds in turn: median [least, most].\n\n", *cpu, *rounds)
+		fmt.Println("| AFL++ | mutators | runs a CPU-second | events a run | events a CPU-second | edges | bins |\n|---|---|---|---|---|---|---|")
+		for _, t := range versions {
+			outcomes := make([]outcome, len(mixtures))
+			for r := range *rounds {
+				for k := range mixtures {
+					if err := m.campaign(ctx, t, mixtures[k], *first+uint64(r), &outcomes[k]); err != nil {
+						return fmt.Errorf("AFL++ %s, %s: %w", t.Version, mixtures[k].name, err)
+					}
 				}
 			}
+			for k, y := range outcomes {
+				fmt.Printf("| %s | %s | %s | %s | %s | %s | %s |\n", t.Version, mixtures[k].name,
+					spread(y.runs, "%.0f"), spread(y.perRun, "%.0f"), spread(y.events, "%.0f"), spread(y.edges, "%.0f"), spread(y.bins, "%.0f"))
+			}
 		}
-		for k, y := range outcomes {
-			fmt.Printf("| %s | %s | %s | %s | %s | %s | %s |\n", t.Version, mixtures[k].name,
-				spread(y.runs, "%.0f"), spread(y.perRun, "%.0f"), spread(y.events, "%.0f"), spread(y.edges, "%.0f"), spread(y.bins, "%.0f"))
-		}
+		return nil
 	}
-	return nil
 }
 
 // build builds the target and the mutator.
-func (m *mutatorTest) build(ctx context.Context) error {
-	p, err := build.Find(ctx, "./examples/etcd-raft")
-	if err != nil {
+func (m *mutatorTest) build(ctx context.Context) (err error) {
+	if m.target, err = makeTarget(ctx, "./"+trial.Example, "^FuzzRaft$", build.Options{}, m.dir); err != nil {
 		return err
 	}
-	b, err := build.Build(ctx, p, build.Options{}, filepath.Join(m.dir, "build"), func(string, ...any) {})
-	if err != nil {
-		return err
-	}
-	m.target = campaign.Target{Binary: b.Path, Dir: p.Dir, Name: "FuzzRaft", Env: []string{"RAFT_KNOWN=pass"}}
+	m.target.Env = trial.Unmodified.Env
 	if m.desc, err = campaign.Describe(ctx, m.target, campaign.DefaultTimeout); err != nil {
 		return err
 	}
@@ -112,7 +103,7 @@ func (m *mutatorTest) campaign(ctx context.Context, t rig.Tool, mix mixture, see
 		return err
 	}
 	defer tally.Close()
-	used, err := m.run(ctx, m.command(ctx, t, mix, i))
+	used, err := m.run(ctx, trial.Command(ctx, &t, m.target, i, mix.use, m.mutator))
 	if err != nil {
 		return err
 	}
@@ -129,16 +120,10 @@ func (m *mutatorTest) campaign(ctx context.Context, t rig.Tool, mix mixture, see
 	return nil
 }
 
-// command starts afl-fuzz for an instance.
-func (m *mutatorTest) command(ctx context.Context, t rig.Tool, mix mixture, i afl.Instance) *exec.Cmd {
-	c := trial.Command(ctx, &t, m.target, i, mix.use, m.mutator)
-	c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) } // it ends its target
-	c.WaitDelay = 10 * time.Second
-	return c
-}
-
 // run runs afl-fuzz until it has used its CPU time.
 func (m *mutatorTest) run(ctx context.Context, c *exec.Cmd) (used time.Duration, err error) {
+	c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) } // it ends its target
+	c.WaitDelay = 10 * time.Second
 	if err := c.Start(); err != nil {
 		return 0, err
 	}

@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,38 +44,30 @@ const kinds = 21
 // longer hangs.
 const patience = 2 * time.Minute
 
-func aflStress(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("afl stress", flag.ContinueOnError)
-	length := fs.Duration("time", 20*time.Minute, "how long, for all versions and protocols together")
-	load := fs.Int("load", 4, "number of processes that keep the machine busy")
-	seed := fs.Uint64("seed", 1, "of the kills")
-	only := fs.String("only", "", "only versions and protocols that match `REGEXP`, such as '5.* futex'")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
+func aflStress(flags *flag.FlagSet) action {
+	length := flags.Duration("time", 20*time.Minute, "how long, for all versions and protocols together")
+	load := flags.Int("load", 4, "number of processes that keep the machine busy")
+	seed := flags.Uint64("seed", 1, "of the kills")
+	only := onlyFlag(flags, "only versions and protocols that match `REGEXP`, such as '5.* futex'")
+	return func(ctx context.Context, dir string) error {
+		versions, err := tools()
+		if err != nil {
+			return err
+		}
+		target, err := aflTarget(ctx, "stress", dir)
+		if err != nil {
+			return err
+		}
+		ctx, idle := context.WithCancel(ctx)
+		defer idle()
+		if err := keepBusy(ctx, *load); err != nil {
+			return err
+		}
+		tests := stressTests(versions, target, dir, *seed)
+		tests = slices.DeleteFunc(tests, func(s *stressTest) bool { return !only.MatchString(s.name()) })
+		each := *length / time.Duration(max(1, len(tests)))
+		return stressAll(ctx, tests, func(s *stressTest) bool { return time.Since(s.begun) >= each }, os.Stdout)
 	}
-	defer remove()
-	versions, err := tools()
-	if err != nil {
-		return err
-	}
-	target, err := aflTarget(ctx, "stress", dir)
-	if err != nil {
-		return err
-	}
-	ctx, idle := context.WithCancel(ctx)
-	defer idle()
-	if err := keepBusy(ctx, *load); err != nil {
-		return err
-	}
-	wanted, err := regexp.Compile(*only)
-	if err != nil {
-		return fmt.Errorf("-only %s: %w", *only, err)
-	}
-	tests := stressTests(versions, target, dir, *seed)
-	tests = slices.DeleteFunc(tests, func(s *stressTest) bool { return !wanted.MatchString(s.name()) })
-	each := *length / time.Duration(max(1, len(tests)))
-	return stressAll(ctx, tests, func(s *stressTest) bool { return time.Since(s.begun) >= each }, os.Stdout)
 }
 
 func (s *stressTest) name() string { return s.instance.Tool.Version + " " + s.sync }
@@ -192,12 +183,7 @@ func (s *stressTest) disturb(ctx context.Context, enough func(*stressTest) bool,
 // kill kills a process that was started by another process of the target.
 func (s *stressTest) kill() {
 	all := s.processes()
-	var started []int
-	for _, pid := range all {
-		if slices.Contains(all, rig.Parent(pid)) {
-			started = append(started, pid)
-		}
-	}
+	started := slices.DeleteFunc(slices.Clone(all), func(pid int) bool { return !slices.Contains(all, rig.Parent(pid)) })
 	if len(started) > 0 && syscall.Kill(started[s.rng.IntN(len(started))], syscall.SIGKILL) == nil {
 		s.kills++
 	}

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/sim"
@@ -34,66 +34,58 @@ type comparison func(ctx context.Context, t campaign.Target, d *wire.Description
 
 // branches continues clusters from snapshots, or steers them, and compares each run with its
 // replay from the start.
-func branches(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("branches", flag.ContinueOnError)
+func branches(flags *flag.FlagSet) action {
 	n := flags.Int("n", 300, "compare `N` runs of each example")
 	seed := flags.Uint64("seed", 1, "of the runs")
 	steered := flags.Bool("steered", false, "compare the runs of a search with -x steer=check, and not random branches")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	compare, head := comparison(compareBranches), "branches | that differ from their replay | CPU ms of a branch | of its replay"
-	if *steered {
-		compare, head = compareSteered, "steered runs | from a snapshot | compared with their replay | that differ"
-	}
-	fmt.Printf("| example | %s |\n|---|---|---|---|---|\n", head)
-	differ := 0
-	for i, e := range branchExamples {
-		if !which.MatchString(e.dir) {
-			continue
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		compare, head := comparison(compareBranches), "branches | that differ from their replay | CPU ms of a branch | of its replay"
+		if *steered {
+			compare, head = compareSteered, "steered runs | from a snapshot | compared with their replay | that differ"
 		}
-		t, d, err := buildAnnotated(ctx, e.dir, e.target, filepath.Join(dir, fmt.Sprint(i)))
-		if err != nil {
-			return err
+		fmt.Printf("| example | %s |\n|---|---|---|---|---|\n", head)
+		differ := 0
+		for i, e := range branchExamples {
+			if !which.MatchString(e.dir) {
+				continue
+			}
+			t, d, err := buildCluster(ctx, e.dir, e.target, annotated, filepath.Join(dir, fmt.Sprint(i)))
+			if err != nil {
+				return err
+			}
+			row, more, err := compare(ctx, t, d, *n, *seed, filepath.Join(dir, fmt.Sprint(i), "campaign"))
+			if err != nil {
+				return fmt.Errorf("%s: %w", e.dir, err)
+			}
+			fmt.Printf("| %s | %s |\n", e.dir, row)
+			differ += more
 		}
-		row, more, err := compare(ctx, t, d, *n, *seed, filepath.Join(dir, fmt.Sprint(i), "campaign"))
-		if err != nil {
-			return fmt.Errorf("%s: %w", e.dir, err)
+		if differ > 0 {
+			return fmt.Errorf("%d runs differ from their replay", differ)
 		}
-		fmt.Printf("| %s | %s |\n", e.dir, row)
-		differ += more
+		return nil
 	}
-	if differ > 0 {
-		return fmt.Errorf("%d runs differ from their replay", differ)
-	}
-	return nil
 }
 
 func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64, _ string) (string, int, error) {
 	g := &grove{layout: ijon.Layout{Header: d.Header, Record: d.Record, Kinds: d.Kinds, Most: d.Most}, rng: rand.New(rand.NewSource(int64(seed)))}
-	if err := g.grow(ctx, t, n); err != nil {
+	growing, err := timeRunner(t, func(r *campaign.Runner) error { return g.grow(ctx, r, n) }) // with roots and snapshots
+	if err != nil {
 		return "", 0, err
 	}
-	if err := g.replay(ctx, t); err != nil {
-		return "", 0, err
-	}
+	t.SnapshotMemory = -1
+	replaying, err := timeRunner(t, func(r *campaign.Runner) error { return g.replay(ctx, r) })
 	each := func(d time.Duration) float64 { return d.Seconds() * 1e3 / float64(len(g.branches)) }
-	return fmt.Sprintf("%d | %d | %.0f | %.0f", len(g.branches), g.differ, each(g.growing), each(g.replaying)), g.differ, nil
+	return fmt.Sprintf("%d | %d | %.0f | %.0f", len(g.branches), g.differ, each(growing), each(replaying)), g.differ, err
 }
 
 // compareSteered searches until a report has n comparisons. Failing runs are compared like the others.
 func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description, n int, seed uint64, dir string) (string, int, error) {
-	folder, err := campaign.Open(dir, "", campaign.Info{Target: t.Name, Dir: t.Dir})
-	if err != nil {
-		return "", 0, err
-	}
-	defer folder.Close()
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
-	r, err := campaign.Run(searching, campaign.Config{
-		Target: t, Folder: folder, Seed: seed, Timeout: clusterTimeout, Steer: wire.SteerCheck,
+	r, err := trial.RunIn(searching, dir, campaign.Config{
+		Target: t, Seed: seed, Timeout: clusterTimeout, Steer: wire.SteerCheck,
 		KeepGoing: true, Unminimized: true, ConfirmOnce: true,
 		Progress: func(p campaign.Progress) {
 			if p.Steering != nil && p.Steering.Compared >= uint64(n) {
@@ -114,25 +106,13 @@ func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description,
 	return fmt.Sprintf("%d | %d | %d | %d", s.Runs, s.Branches, s.Compared, s.Differed), int(s.Differed), nil
 }
 
-// buildAnnotated builds an example as ijongo fuzz does.
-func buildAnnotated(ctx context.Context, dir, name, out string) (campaign.Target, *wire.Description, error) {
-	t, err := makeTarget(ctx, dir, "^"+name+"$", build.Options{Target: name}, out)
-	if err != nil {
-		return t, nil, err
-	}
-	d, err := campaign.Describe(ctx, t, time.Minute)
-	return t, d, err
-}
-
 // A grove is trees of random schedules, each of which continues an earlier one. There is a
 // snapshot at each shared step, so they nest.
 type grove struct {
 	layout   ijon.Layout
 	rng      *rand.Rand
 	branches []branch
-
-	differ             int
-	growing, replaying time.Duration // CPU time; the first includes roots and snapshots
+	differ   int
 }
 
 type branch struct {
@@ -148,12 +128,7 @@ const (
 )
 
 // grow makes n branches.
-func (g *grove) grow(ctx context.Context, t campaign.Target, n int) error {
-	r, before := campaign.NewRunner(t, clusterTimeout), childrenCPU()
-	defer func() {
-		r.Fresh()
-		g.growing = childrenCPU() - before
-	}()
+func (g *grove) grow(ctx context.Context, r *campaign.Runner, n int) error {
 	var parent []byte
 	for i := 0; len(g.branches) < n; i++ {
 		if i%treeSize == 0 {
@@ -180,14 +155,8 @@ func (g *grove) grow(ctx context.Context, t campaign.Target, n int) error {
 	return nil
 }
 
-// replay runs each branch from its start, in another process, which has no snapshots.
-func (g *grove) replay(ctx context.Context, t campaign.Target) error {
-	t.SnapshotMemory = -1
-	r, before := campaign.NewRunner(t, clusterTimeout), childrenCPU()
-	defer func() {
-		r.Fresh()
-		g.replaying = childrenCPU() - before
-	}()
+// replay runs each branch from its start, with a runner that has no snapshots.
+func (g *grove) replay(ctx context.Context, r *campaign.Runner) error {
 	for i, b := range g.branches {
 		o, err := r.Branch(ctx, b.Input, wire.Shortcut{Cut: b.cut})
 		if err != nil {

@@ -9,7 +9,6 @@ import (
 	"math/rand"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"syscall"
 	"time"
@@ -35,41 +34,27 @@ var clusterExamples = []struct{ dir, target string }{
 
 // clusters runs random schedules of whole servers, each at least twice, and compares who had
 // the turn when on all machines, and which code has run how often.
-func clusters(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("clusters", flag.ContinueOnError)
+func clusters(flags *flag.FlagSet) action {
 	n := flags.Int("n", 100, "run `N` schedules of each example")
 	times := flags.Int("times", 2, "run each schedule `N` times")
 	verbose := flags.Bool("v", false, "print how each schedule fails")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	fmt.Println("| example | schedules | runs that differed from the first | schedules that failed | simulated s of a run | CPU s of a run | simulated s per CPU s |\n|---|---|---|---|---|---|---|")
-	for i, e := range clusterExamples {
-		if !which.MatchString(e.dir + "/" + e.target) {
-			continue
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		fmt.Println("| example | schedules | runs that differed from the first | schedules that failed | simulated s of a run | CPU s of a run | simulated s per CPU s |\n|---|---|---|---|---|---|---|")
+		for i, e := range clusterExamples {
+			if !which.MatchString(e.dir + "/" + e.target) {
+				continue
+			}
+			r, err := compareRuns(ctx, e.dir, e.target, filepath.Join(dir, fmt.Sprint(i)), *n, *times, *verbose)
+			if err != nil {
+				return err
+			}
+			runs := float64(min(r.schedules, timedRuns))
+			fmt.Printf("| %s, %s | %d | %d | %d | %.1f | %.3f | %.0f |\n", e.dir, e.target, r.schedules, r.differ, r.failed,
+				r.simulated.Seconds()/runs, r.cpu.Seconds()/runs, r.simulated.Seconds()/r.cpu.Seconds())
 		}
-		r, err := compareRuns(ctx, e.dir, e.target, filepath.Join(dir, fmt.Sprint(i)), *n, *times, *verbose)
-		if err != nil {
-			return err
-		}
-		runs := float64(min(r.schedules, timedRuns))
-		fmt.Printf("| %s, %s | %d | %d | %d | %.1f | %.3f | %.0f |\n", e.dir, e.target, r.schedules, r.differ, r.failed,
-			r.simulated.Seconds()/runs, r.cpu.Seconds()/runs, r.simulated.Seconds()/r.cpu.Seconds())
+		return nil
 	}
-	return nil
-}
-
-// beginSome is begin for a command that has the flag -only.
-func beginSome(fs *flag.FlagSet, args []string) (dir string, which *regexp.Regexp, remove func(), err error) {
-	which = regexp.MustCompile("")
-	fs.Func("only", "leave out what does not match `REGEXP`", func(text string) (err error) {
-		which, err = regexp.Compile(text)
-		return err
-	})
-	dir, remove, err = begin(fs, args)
-	return dir, which, remove, err
 }
 
 // clusterTimeout is for a run of whole servers, also on a busy machine.
@@ -85,7 +70,7 @@ const timedRuns = 40
 
 // compareRuns builds an example and runs n random schedules, each several times.
 func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbose bool) (r compared, err error) {
-	t, d, err := buildCluster(ctx, dir, name, out)
+	t, d, err := buildCluster(ctx, dir, name, unannotated, out)
 	if err != nil {
 		return r, err
 	}
@@ -129,9 +114,12 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	return r, err
 }
 
-// buildCluster builds an example without the annotations of its files.
-func buildCluster(ctx context.Context, dir, name, out string) (t campaign.Target, d *wire.Description, err error) {
-	t, err = makeTarget(ctx, dir, "^"+name+"$", build.Options{Target: name, Annotations: []string{}}, out)
+// The sidecars of an example: those that ijongo fuzz finds, or none.
+var annotated, unannotated = []string(nil), []string{}
+
+// buildCluster builds a fuzz function of an example, and describes it.
+func buildCluster(ctx context.Context, dir, name string, sidecars []string, out string) (t campaign.Target, d *wire.Description, err error) {
+	t, err = makeTarget(ctx, dir, "^"+name+"$", build.Options{Target: name, Annotations: sidecars}, out)
 	if err != nil {
 		return t, nil, err
 	}
@@ -149,6 +137,14 @@ func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]by
 	}
 	runner.Fresh()
 	return childrenCPU() - before, nil
+}
+
+// timeRunner returns the CPU time of what f does with a new runner.
+func timeRunner(t campaign.Target, f func(*campaign.Runner) error) (time.Duration, error) {
+	r, before := campaign.NewRunner(t, clusterTimeout), childrenCPU()
+	err := f(r)
+	r.Fresh()
+	return childrenCPU() - before, err
 }
 
 // anyLength is up to 40 faults, or up to 400 events of a cluster that goes step by step.

@@ -2,11 +2,9 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,45 +17,37 @@ import (
 
 // coverage prints tables of which bins of the example's
 // groups the test suite of etcd/raft covers, and which a campaign adds.
-func coverage(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("coverage", flag.ContinueOnError)
-	limit := fs.Duration("time", 10*time.Minute, "length of the campaign, of one worker")
-	seed := fs.Uint64("seed", 1, "of the campaign")
-	keep := fs.String("dir", "", "keep the profiles in this directory, as suite and campaign")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	if *keep == "" {
-		*keep = dir
-	}
-	ijongo, err := buildCommand(ctx, dir)
-	if err != nil {
-		return err
-	}
-	suite, err := suiteProfile(ctx, ijongo, dir, filepath.Join(*keep, "suite"))
-	if err != nil {
-		return err
-	}
-	campaign, err := campaignProfile(ctx, ijongo, filepath.Join(*keep, "campaign"), *limit, *seed)
-	if err != nil {
-		return err
-	}
-	fmt.Printf("%d tests; a campaign of %v, %d runs\n\n", suite.Runs, campaign.Time.Round(time.Second), campaign.Runs)
-	printItems(suite, campaign)
-	for _, t := range crossTables {
-		if err := t.print(suite, campaign); err != nil {
+func coverage(flags *flag.FlagSet) action {
+	limit := flags.Duration("time", 10*time.Minute, "length of the campaign, of one worker")
+	seed := flags.Uint64("seed", 1, "of the campaign")
+	keep := flags.String("dir", "", "keep the profiles in this directory, as suite and campaign")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
+		if *keep == "" {
+			*keep = dir
+		}
+		suite, err := suiteProfile(ctx, ijongo, dir, filepath.Join(*keep, "suite"))
+		if err != nil {
 			return err
 		}
-	}
-	return nil
+		campaign, err := campaignProfile(ctx, ijongo, filepath.Join(*keep, "campaign"), *limit, *seed)
+		if err != nil {
+			return err
+		}
+		fmt.Printf("%d tests; a campaign of %v, %d runs\n\n", suite.Runs, campaign.Time.Round(time.Second), campaign.Runs)
+		printItems(suite, campaign)
+		for _, t := range crossTables {
+			if err := t.print(suite, campaign); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
 // suiteProfile runs the tests of raft. The sidecar is copied beside them, so that
 // positions are short.
 func suiteProfile(ctx context.Context, ijongo, dir, to string) (*cover.Profile, error) {
-	raft, err := copyModule(ctx, raftModule+"@v3.7.0", filepath.Join(dir, "raft"))
+	raft, err := copyRaft(ctx, filepath.Join(dir, "raft"))
 	if err != nil {
 		return nil, err
 	}
@@ -78,11 +68,11 @@ func suiteProfile(ctx context.Context, ijongo, dir, to string) (*cover.Profile, 
 	return cover.Read(to)
 }
 
-// campaignProfile searches. It may find failures, which make the exit code 1.
+// campaignProfile searches. It may find failures.
 func campaignProfile(ctx context.Context, ijongo, to string, limit time.Duration, seed uint64) (*cover.Profile, error) {
 	_, err := command(ctx, ".", ijongo, "fuzz", "-time", limit.String(), "-workers", "1", "-seed", fmt.Sprint(seed),
 		"-keep-going", "-dir", to, "./examples/etcd-raft")
-	if exit := (*exec.ExitError)(nil); err != nil && !(errors.As(err, &exit) && exit.ExitCode() == 1) {
+	if broken(err) {
 		return nil, err
 	}
 	return cover.Read(to)

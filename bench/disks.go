@@ -17,38 +17,34 @@ import (
 
 // disks cuts the power of databases at random operations of their disk and counts in how many trials
 // one does not open or takes no writes afterwards, or lacks a write that it had acknowledged.
-func disks(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("disks", flag.ContinueOnError)
+func disks(flags *flag.FlagSet) action {
 	t := trials{}
-	fs.IntVar(&t.count, "n", 100, "trials for each engine and disk")
-	fs.IntVar(&t.cuts, "cuts", 3, "power cuts in a trial")
-	fs.BoolVar(&t.verbose, "v", false, "print how each bad trial ends")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	if t.program, err = buildDisks(ctx, dir); err != nil {
-		return err
-	}
-	// Files that are in memory make it faster.
-	if t.dir, err = os.MkdirTemp("/dev/shm", "ijongo-bench-"); err != nil {
-		t.dir = dir
-	}
-	defer os.RemoveAll(t.dir)
-	fmt.Printf("| of %d trials | default | Btrfs | Strict | Careless |\n|---|---|---|---|---|\n", t.count)
-	for _, engine := range []string{"bbolt", "pebble", "goleveldb", "badger", "raft-wal", "tidwall/wal"} {
-		fmt.Printf("| %s |", engine)
-		for _, disk := range []string{"", ",names=btrfs", ",names=strict", ",sync=never"} {
-			bad, err := t.run(ctx, engine, disk)
-			if err != nil {
-				return err
-			}
-			fmt.Printf(" %d |", bad)
+	flags.IntVar(&t.count, "n", 100, "trials for each engine and disk")
+	flags.IntVar(&t.cuts, "cuts", 3, "power cuts in a trial")
+	flags.BoolVar(&t.verbose, "v", false, "print how each bad trial ends")
+	return func(ctx context.Context, dir string) (err error) {
+		if t.program, err = buildDisks(ctx, dir); err != nil {
+			return err
 		}
-		fmt.Println()
+		// Files that are in memory make it faster.
+		if t.dir, err = os.MkdirTemp("/dev/shm", "ijongo-bench-"); err != nil {
+			t.dir = dir
+		}
+		defer os.RemoveAll(t.dir)
+		fmt.Printf("| of %d trials | default | Btrfs | Strict | Careless |\n|---|---|---|---|---|\n", t.count)
+		for _, engine := range []string{"bbolt", "pebble", "goleveldb", "badger", "raft-wal", "tidwall/wal"} {
+			fmt.Printf("| %s |", engine)
+			for _, disk := range []string{"", ",names=btrfs", ",names=strict", ",sync=never"} {
+				bad, err := t.run(ctx, engine, disk)
+				if err != nil {
+					return err
+				}
+				fmt.Printf(" %d |", bad)
+			}
+			fmt.Println()
+		}
+		return nil
 	}
-	return nil
 }
 
 // buildDisks builds the program that writes to the databases, to be simulated.

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
+	"golang.org/x/sync/errgroup"
 )
 
 // An experiment runs the campaigns that its settings ask for, and keeps them.
@@ -147,32 +148,21 @@ func (e *experiment) cpuPerEvent() float64 {
 
 // each runs plans, a few in parallel, until one of them cannot be run.
 func (e *experiment) each(ctx context.Context, plans []trial.Plan, run func(context.Context, trial.Plan) (trial.Campaign, error)) error {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	next := make(chan trial.Plan)
-	var running sync.WaitGroup
-	for range e.jobs {
-		running.Go(func() {
-			for p := range next {
-				c, err := run(ctx, p)
-				if err == nil {
-					err = e.add(c)
-				}
-				if err != nil {
-					cancel(err)
-				}
+	g, ctx := errgroup.WithContext(ctx)
+	g.SetLimit(e.jobs)
+	for _, p := range plans {
+		g.Go(func() error {
+			if err := context.Cause(ctx); err != nil {
+				return err
 			}
+			c, err := run(ctx, p)
+			if err != nil {
+				return err
+			}
+			return e.add(c)
 		})
 	}
-	for _, p := range plans {
-		if ctx.Err() != nil {
-			break
-		}
-		next <- p
-	}
-	close(next)
-	running.Wait()
-	return context.Cause(ctx)
+	return g.Wait()
 }
 
 // add keeps a campaign and reports it.

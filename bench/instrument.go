@@ -29,32 +29,24 @@ type tool struct {
 
 // instrument compares the cost of instrumenting a module: time, CPU time and memory
 // of the process and its children.
-func instrument(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("instrument", flag.ContinueOnError)
-	rounds := fs.Int("rounds", 5, "how often each tool runs")
-	etcd := fs.String("etcd", "go.etcd.io/etcd/server/v3@v3.7.3", "large module to measure the memory with; empty for none")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	ijongo, err := buildCommand(ctx, dir)
-	if err != nil {
-		return err
-	}
-	tools, err := raftTools(ctx, dir, ijongo)
-	if err != nil {
-		return err
-	}
-	if *etcd != "" {
-		t, err := etcdTool(ctx, dir, ijongo, *etcd)
+func instrument(flags *flag.FlagSet) action {
+	rounds := flags.Int("rounds", 5, "how often each tool runs")
+	etcd := flags.String("etcd", "go.etcd.io/etcd/server/v3@v3.7.3", "large module to measure the memory with; empty for none")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
+		tools, err := raftTools(ctx, dir, ijongo)
 		if err != nil {
-			fmt.Printf("%s is left out: %v\n", *etcd, err)
-		} else {
-			tools = append(tools, t)
+			return err
 		}
-	}
-	return measureTools(ctx, tools, *rounds)
+		if *etcd != "" {
+			t, err := etcdTool(ctx, dir, ijongo, *etcd)
+			if err != nil {
+				fmt.Printf("%s is left out: %v\n", *etcd, err)
+			} else {
+				tools = append(tools, t)
+			}
+		}
+		return measureTools(ctx, tools, *rounds)
+	})
 }
 
 // raftTools instrument the packages of etcd/raft, as a main module. go build -cover
@@ -63,12 +55,11 @@ func instrument(ctx context.Context, args []string) error {
 // "ijongo, edited" has the same constants: the go command then compiles the packages
 // for their types.
 func raftTools(ctx context.Context, dir, ijongo string) ([]tool, error) {
-	const version = raftModule + "@v3.7.0"
-	raft, err := copyModule(ctx, version, filepath.Join(dir, "raft"))
+	raft, err := copyRaft(ctx, filepath.Join(dir, "raft"))
 	if err != nil {
 		return nil, err
 	}
-	edited, err := copyModule(ctx, version, filepath.Join(dir, "edited"))
+	edited, err := copyRaft(ctx, filepath.Join(dir, "edited"))
 	if err != nil {
 		return nil, err
 	}
@@ -96,9 +87,9 @@ func raftTools(ctx context.Context, dir, ijongo string) ([]tool, error) {
 	}), nil
 }
 
-// copyModule copies a module from the module cache, to be a main module.
-func copyModule(ctx context.Context, version, to string) (string, error) {
-	if err := trial.CopyModule(ctx, version, to); err != nil {
+// copyRaft copies etcd/raft from the module cache, to be a main module.
+func copyRaft(ctx context.Context, to string) (string, error) {
+	if err := trial.CopyModule(ctx, raftModule+"@"+trial.Version, to); err != nil {
 		return "", err
 	}
 	_, err := command(ctx, to, "go", "mod", "download")
@@ -140,13 +131,8 @@ func etcdTool(ctx context.Context, dir, ijongo, version string) (tool, error) {
 		"go.mod":  "module example.com/etcd\n\ngo 1.26\n",
 		"main.go": "package main\n\nimport _ \"" + module + "/embed\"\n\nfunc main() {}\n",
 	}
-	if err := os.Mkdir(app, 0o777); err != nil {
+	if err := writeFiles(app, files); err != nil {
 		return tool{}, err
-	}
-	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(app, name), []byte(text), 0o666); err != nil {
-			return tool{}, err
-		}
 	}
 	if _, err := command(ctx, app, "go", "get", version); err != nil {
 		return tool{}, err
@@ -166,27 +152,13 @@ type cost struct {
 
 // measureTools runs the tools in turn, once to warm the caches and then rounds times.
 func measureTools(ctx context.Context, tools []tool, rounds int) error {
-	costs := make([][]cost, len(tools))
-	for round := -1; round < rounds; round++ {
-		for i, t := range tools {
-			c, err := t.run(ctx)
-			if err != nil {
-				return err
-			}
-			if round >= 0 {
-				costs[i] = append(costs[i], c)
-			}
-		}
+	costs, err := inTurn(1+rounds, tools, func(t tool, _ int) (cost, error) { return t.run(ctx) })
+	if err != nil {
+		return err
 	}
 	fmt.Printf("%-20s %8s %8s %8s   (median of %d)\n", "", "wall s", "cpu s", "peak MB", rounds)
 	for i, t := range tools {
-		pick := func(f func(cost) float64) float64 {
-			var x []float64
-			for _, c := range costs[i] {
-				x = append(x, f(c))
-			}
-			return median(x)
-		}
+		pick := func(number func(cost) float64) float64 { return median(column(costs[i][1:], number)) }
 		fmt.Printf("%-20s %8.2f %8.2f %8.0f\n", t.name,
 			pick(func(c cost) float64 { return c.wall.Seconds() }),
 			pick(func(c cost) float64 { return c.cpu.Seconds() }),
@@ -210,5 +182,5 @@ func (t tool) run(ctx context.Context) (cost, error) {
 	}
 	wall := time.Since(begin)
 	u := cmd.ProcessState.SysUsage().(*syscall.Rusage)
-	return cost{wall, cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), float64(u.Maxrss) / 1024}, nil
+	return cost{wall, cpuOf(cmd), float64(u.Maxrss) / 1024}, nil
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"golang.org/x/sync/errgroup"
@@ -17,30 +18,27 @@ import (
 
 // long runs a random and a guided campaign on whole servers side by side. They go on after
 // failures, so that the guided one can make use of all that it has learned.
-func long(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("long", flag.ContinueOnError)
+func long(flags *flag.FlagSet) action {
 	file := flags.String("bugs", "bench/rare.csv", "read the bugs from `FILE`")
 	budget := flags.Duration("cpu", time.Hour, "give each campaign `D` of CPU time")
 	seed := flags.Uint64("seed", 1001, "begin the random campaign with seed `N`, and the guided one with the next")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	bugs, err := readBugs(*file)
-	if err != nil {
-		return err
-	}
-	for i, b := range bugs {
-		if !which.MatchString(b.name) {
-			continue
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		bugs, err := readBugs(*file)
+		if err != nil {
+			return err
 		}
-		h := hunt{bug: b, work: filepath.Join(dir, fmt.Sprint(i))}
-		if err := h.sideBySide(ctx, *seed, *budget); err != nil {
-			return fmt.Errorf("%s: %w", b.name, err)
+		for i, b := range bugs {
+			if !which.MatchString(b.name) {
+				continue
+			}
+			h := hunt{bug: b, work: filepath.Join(dir, fmt.Sprint(i))}
+			if err := h.sideBySide(ctx, *seed, *budget); err != nil {
+				return fmt.Errorf("%s: %w", b.name, err)
+			}
 		}
+		return nil
 	}
-	return nil
 }
 
 // A marathon is a long campaign of one worker.
@@ -109,18 +107,9 @@ func (m *marathon) run(ctx context.Context, c campaign.Config, dir string, budge
 			stop()
 		}
 	}
-	r, err := runIn(ctx, c, dir)
+	r, err := trial.RunIn(ctx, dir, c)
 	if err == nil {
 		m.Progress = r.Progress
 	}
 	return err
-}
-
-// runIn runs a campaign in a new directory.
-func runIn(ctx context.Context, c campaign.Config, dir string) (_ *campaign.Result, err error) {
-	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
-		return nil, err
-	}
-	defer c.Folder.Close()
-	return campaign.Run(ctx, c)
 }

@@ -39,7 +39,7 @@ import (
 	"maps"
 	"os"
 	"os/signal"
-	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -57,10 +57,15 @@ func main() {
 	}
 }
 
-var commands = map[string]func(context.Context, []string) error{
-	"afl": underAFL, "branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find,
+// An action is what a command does after its flags are parsed. Dir is a temporary directory.
+type action func(ctx context.Context, dir string) error
+
+// commands declare their flags. The flags of steer depend on its figure, so it parses them itself.
+var commands = map[string]func(*flag.FlagSet) action{
+	"afl mutator": aflMutator, "afl speed": aflSpeed, "afl stress": aflStress,
+	"branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find,
 	"instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
-	"shards": shards, "shrink": shrink, "soak": soak, "speed": speed, "stages": stages, "std": std, "steer": steered,
+	"shards": shards, "shrink": shrink, "soak": soak, "speed": speed, "stages": stages, "std": std,
 	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,
 }
 
@@ -68,25 +73,51 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
-	if commands[args[0]] == nil {
-		return fmt.Errorf("no command %s (there are %s)", args[0], strings.Join(slices.Sorted(maps.Keys(commands)), ", "))
+	name, args := args[0], args[1:]
+	if name == "afl" && len(args) > 0 {
+		name, args = name+" "+args[0], args[1:]
 	}
-	return commands[args[0]](ctx, args[1:])
+	if name == "steer" {
+		return steered(ctx, args)
+	}
+	if commands[name] == nil {
+		return fmt.Errorf("no command %s (there are %s, steer)", name, strings.Join(slices.Sorted(maps.Keys(commands)), ", "))
+	}
+	flags := flag.NewFlagSet(name, flag.ContinueOnError)
+	do := commands[name](flags)
+	if err := flags.Parse(args); err != nil {
+		return err
+	}
+	dir, remove, err := workspace()
+	if err != nil {
+		return err
+	}
+	if err = do(ctx, dir); errors.As(err, new(lostError)) {
+		return fmt.Errorf("%w (%s is kept)", err, dir)
+	}
+	remove()
+	return err
 }
 
-// buildCommand builds the ijongo command into dir.
-func buildCommand(ctx context.Context, dir string) (string, error) {
-	path := filepath.Join(dir, "ijongo")
-	_, err := command(ctx, ".", "go", "build", "-o", path, "./cmd/ijongo")
-	return path, err
+// withCommand returns an action that first builds the ijongo command.
+func withCommand(do func(ctx context.Context, dir, ijongo string) error) action {
+	return func(ctx context.Context, dir string) error {
+		ijongo, err := buildCommand(ctx, dir)
+		if err != nil {
+			return err
+		}
+		return do(ctx, dir, ijongo)
+	}
 }
 
-// begin parses the flags of a command and makes its workspace.
-func begin(fs *flag.FlagSet, args []string) (dir string, remove func(), err error) {
-	if err := fs.Parse(args); err != nil {
-		return "", nil, err
-	}
-	return workspace()
+// leaveOut is the usual usage of -only.
+const leaveOut = "leave out what does not match `REGEXP`"
+
+// onlyFlag declares the flag -only. Without it everything matches.
+func onlyFlag(flags *flag.FlagSet, usage string) *regexp.Regexp {
+	only := regexp.MustCompile("")
+	flags.Func("only", usage, func(text string) error { return only.UnmarshalText([]byte(text)) })
+	return only
 }
 
 // workspace makes a temporary directory. The function removes it.

@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strconv"
 	"time"
+
+	"github.com/ijongo/ijongo/bench/trial"
 )
 
 // A variant is a way to make the test binary of the kernels.
@@ -22,49 +24,41 @@ type variant struct {
 // counted are the packages that have counters, whoever makes them.
 const (
 	kernelModule = "example.com/kernels"
-	raftModule   = "go.etcd.io/raft/v3"
+	raftModule   = trial.Module
 )
 
 var kernels = []string{"Sort", "Interpret", "Propose"}
 
 // overhead compares the cost of counters at run time.
-func overhead(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("overhead", flag.ContinueOnError)
-	rounds := fs.Int("rounds", 15, "how often each binary runs")
-	benchtime := fs.Duration("benchtime", 100*time.Millisecond, "time of one measurement")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	builds, err := kernelBuilds(ctx, dir)
-	if err != nil {
-		return err
-	}
-	var made []variant
-	for _, b := range builds {
-		args := append([]string{"test", "-c", "-o", filepath.Join(dir, b.name)}, b.args...)
-		if _, err := command(ctx, b.dir, "go", append(args, ".")...); err != nil {
-			fmt.Printf("%s is left out: %v\n", b.name, err)
-			continue
+func overhead(flags *flag.FlagSet) action {
+	rounds := flags.Int("rounds", 15, "how often each binary runs")
+	benchtime := flags.Duration("benchtime", 100*time.Millisecond, "time of one measurement")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
+		builds, err := kernelBuilds(ctx, dir, ijongo)
+		if err != nil {
+			return err
 		}
-		made = append(made, b)
-	}
-	if len(made) == 0 || made[0].name != builds[0].name {
-		return errors.New("the kernels do not build")
-	}
-	return compareKernels(ctx, dir, made, *rounds, *benchtime)
+		var made []variant
+		for _, b := range builds {
+			args := append([]string{"test", "-c", "-o", filepath.Join(dir, b.name)}, b.args...)
+			if _, err := command(ctx, b.dir, "go", append(args, ".")...); err != nil {
+				fmt.Printf("%s is left out: %v\n", b.name, err)
+				continue
+			}
+			made = append(made, b)
+		}
+		if len(made) == 0 || made[0].name != builds[0].name {
+			return errors.New("the kernels do not build")
+		}
+		return compareKernels(ctx, dir, made, *rounds, *benchtime)
+	})
 }
 
 // kernelBuilds copies the kernels and instruments the copy. The first build has no
 // counters; libfuzzer is what go test -fuzz builds.
-func kernelBuilds(ctx context.Context, dir string) ([]variant, error) {
+func kernelBuilds(ctx context.Context, dir, ijongo string) ([]variant, error) {
 	plain, copied := filepath.Join(dir, "kernels"), filepath.Join(dir, "copy")
 	if err := os.CopyFS(plain, os.DirFS("bench/testdata/kernels")); err != nil {
-		return nil, err
-	}
-	ijongo, err := buildCommand(ctx, dir)
-	if err != nil {
 		return nil, err
 	}
 	if _, err := command(ctx, plain, ijongo, "instrument", "-module", raftModule, "-o", copied, "."); err != nil {
@@ -83,31 +77,22 @@ func kernelBuilds(ctx context.Context, dir string) ([]variant, error) {
 // compareKernels runs the binaries in turn and prints, for each kernel, the median
 // of the ratios to the first binary in the same round.
 func compareKernels(ctx context.Context, dir string, builds []variant, rounds int, benchtime time.Duration) error {
-	ratios := map[string][]float64{} // by build and kernel
-	for range rounds {
-		first := map[string]float64{}
-		for i, b := range builds {
-			ns, err := runKernels(ctx, filepath.Join(dir, b.name), benchtime)
-			if err != nil {
-				return err
-			}
-			if i == 0 {
-				first = ns
-			}
-			for kernel, t := range ns {
-				ratios[b.name+kernel] = append(ratios[b.name+kernel], t/first[kernel])
-			}
-		}
+	times, err := inTurn(rounds, builds, func(b variant, _ int) (map[string]float64, error) {
+		return runKernels(ctx, filepath.Join(dir, b.name), benchtime)
+	})
+	if err != nil {
+		return err
 	}
 	fmt.Printf("CPU time of a kernel with counters, as a multiple of the time without; median of %d rounds\n%-10s", rounds, "")
 	for _, kernel := range kernels {
 		fmt.Printf(" %9s", kernel)
 	}
 	fmt.Println()
-	for _, b := range builds[1:] {
+	for i, b := range builds[1:] {
 		fmt.Printf("%-10s", b.name)
 		for _, kernel := range kernels {
-			fmt.Printf(" %9.2f", median(ratios[b.name+kernel]))
+			ns := func(t map[string]float64) float64 { return t[kernel] }
+			fmt.Printf(" %9.2f", median(ratios(column(times[1+i], ns), column(times[0], ns))))
 		}
 		fmt.Println()
 	}

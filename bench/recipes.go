@@ -11,32 +11,29 @@ import (
 )
 
 // recipes searches the tests of well-known modules with the same seeds twice: guided, and not.
-func recipes(ctx context.Context, args []string) error {
+func recipes(flags *flag.FlagSet) action {
 	var v survey
-	flags := flag.NewFlagSet("recipes", flag.ContinueOnError)
 	flags.IntVar(&v.most, "tests", 25, "run `N` tests of each module, drawn at random; 0 is all")
 	seeds := flags.Int("seeds", 200, "run each test with `N` seeds")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		fmt.Println("| tests of | failures, seeds alone | CPU s | failures, guided | CPU s |\n|---|---|---|---|---|")
+		for i, s := range subjects {
+			if !which.MatchString(s.module) {
+				continue
+			}
+			v.dir = filepath.Join(dir, fmt.Sprint(i))
+			if err := s.fetch(ctx, v.dir); err != nil {
+				return err
+			}
+			fmt.Printf("| %s |", s)
+			if err := v.built(ctx, s, func(list []*flake.Test) error { return searchTwice(ctx, draw(list, v.most), *seeds) }); err != nil {
+				return err
+			}
+			fmt.Println()
+		}
+		return nil
 	}
-	defer remove()
-	fmt.Println("| tests of | failures, seeds alone | CPU s | failures, guided | CPU s |\n|---|---|---|---|---|")
-	for i, s := range subjects {
-		if !which.MatchString(s.module) {
-			continue
-		}
-		v.dir = filepath.Join(dir, fmt.Sprint(i))
-		if err := s.fetch(ctx, v.dir); err != nil {
-			return err
-		}
-		fmt.Printf("| %s |", s)
-		if err := v.built(ctx, s, func(list []*flake.Test) error { return searchTwice(ctx, draw(list, v.most), *seeds) }); err != nil {
-			return err
-		}
-		fmt.Println()
-	}
-	return nil
 }
 
 // searchTwice prints how many different failures each search finds that depend on the seed, and its time.

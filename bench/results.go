@@ -1,11 +1,10 @@
 package main
 
 import (
-	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -41,20 +40,14 @@ func newExperiment(ctx context.Context, s settings, tool *rig.Tool, stdout, stde
 
 // load takes the campaigns of an earlier experiment that this one needs too.
 func (e *experiment) load() error {
-	f, err := os.Open(e.from)
+	all, err := os.ReadFile(e.from)
 	if err != nil {
 		return err
 	}
-	defer f.Close()
-	in := bufio.NewReader(f)
-	for n := 1; ; n++ {
-		text, err := in.ReadBytes('\n')
-		if errors.Is(err, io.EOF) {
-			return nil // an unfinished last line is of a run that was killed
-		}
-		if err != nil {
-			return err
-		}
+	all = all[:bytes.LastIndexByte(all, '\n')+1] // an unfinished last line is of a run that was killed
+	n := 0
+	for text := range bytes.Lines(all) {
+		n++
 		var l line
 		if err := json.Unmarshal(text, &l); err != nil {
 			return fmt.Errorf("%s:%d: %w (write the name of a file that -json has written)", e.from, n, err)
@@ -63,6 +56,7 @@ func (e *experiment) load() error {
 			return fmt.Errorf("%s:%d: %w", e.from, n, err)
 		}
 	}
+	return nil
 }
 
 // take takes a line of an earlier experiment.

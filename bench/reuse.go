@@ -7,37 +7,32 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // reuse runs random schedules of hashicorp/raft in memory as a search does: one after the other in one
 // process. It compares the first ones with their replays, each of which has a new process.
-func reuse(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("reuse", flag.ContinueOnError)
+func reuse(flags *flag.FlagSet) action {
 	n := flags.Int("n", 10000, "run `N` schedules")
 	compare := flags.Int("compare", 500, "compare and time the first `N`")
-	dir, remove, err := begin(flags, args)
-	if err != nil {
-		return err
+	return func(ctx context.Context, dir string) error {
+		alone, d, err := buildCluster(ctx, "examples/hashicorp-raft/inmemory", "FuzzRaft", unannotated, dir)
+		if err != nil {
+			return err
+		}
+		alone.Env = []string{"KV=nosnapshots"} // a failure would end the process
+		shared := alone
+		shared.Env = []string{alone.Env[0], "IJONGO_REUSE=1"}
+		if err := compareReuse(ctx, alone, shared, d.Layout, *compare); err != nil {
+			return err
+		}
+		return watchReuse(ctx, shared, d.Layout, *n)
 	}
-	defer remove()
-	alone, d, err := buildCluster(ctx, "examples/hashicorp-raft/inmemory", "FuzzRaft", dir)
-	if err != nil {
-		return err
-	}
-	alone.Env = []string{"KV=nosnapshots"} // a failure would end the process
-	shared := alone
-	shared.Env = []string{alone.Env[0], "IJONGO_REUSE=1"}
-	if err := compareReuse(ctx, alone, shared, d.Layout, *compare); err != nil {
-		return err
-	}
-	return watchReuse(ctx, shared, d.Layout, *n)
 }
 
 // compareReuse prints how many timelines differ, and what runs cost.
@@ -94,16 +89,12 @@ func watchReuse(ctx context.Context, t campaign.Target, l wire.Layout, n int) er
 // describeHost is the fields for the process of a program that makes runs. Processes come and go
 // meanwhile, so what cannot be read is left out.
 func describeHost(program string) string {
-	all, _ := filepath.Glob("/proc/[0-9]*")
-	for _, dir := range all {
-		file, _ := os.Readlink(dir + "/exe")
-		env, _ := os.ReadFile(dir + "/environ")
-		if file != program || !bytes.Contains(env, []byte("IJONGO_RUN=")) {
-			continue
+	for _, pid := range rig.Running(func(file string) bool { return file == program }) {
+		dir := fmt.Sprint("/proc/", pid)
+		if env, _ := os.ReadFile(dir + "/environ"); bytes.Contains(env, []byte("IJONGO_RUN=")) {
+			open, _ := os.ReadDir(dir + "/fd")
+			return fmt.Sprintf("%d | %d | %d", pid, resident(pid)>>10, len(open))
 		}
-		pid, _ := strconv.Atoi(filepath.Base(dir))
-		open, _ := os.ReadDir(dir + "/fd")
-		return fmt.Sprintf("%d | %d | %d", pid, resident(pid)>>10, len(open))
 	}
 	return "none | | "
 }

@@ -74,7 +74,7 @@ func TestWitnessesKill(t *testing.T) {
 		if m.Name != "H33-stableto-ignores-term" && m.Name != "vote-forgotten-at-restart" {
 			continue
 		}
-		p := witnessTest{example: "../examples/etcd-raft", out: t.Output()}
+		p := witnessTest{root: "..", out: t.Output()}
 		if killed, err := p.try(t.Context(), m); err != nil || !killed {
 			t.Errorf("%s: killed %v, %v", m.Name, killed, err)
 		}

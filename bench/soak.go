@@ -44,36 +44,25 @@ type soakTest struct {
 	total                     int // and of the whole campaign
 }
 
-func soak(ctx context.Context, args []string) error {
-	fs := flag.NewFlagSet("soak", flag.ContinueOnError)
-	length := fs.Duration("time", 30*time.Minute, "how long")
-	kills := fs.Int("kills", 0, "end after `N` kills of the supervisor, and not after -time")
-	correct := fs.Bool("correct", false, "the target has no bug, so any failure is an error")
-	every := fs.Duration("every", 4*time.Second, "mean time between two kills")
-	workers := fs.Int("workers", 2, "workers of the campaign")
-	seed := fs.Uint64("seed", 1, "of the kills")
-	pkg := fs.String("package", "./examples/etcd-raft", "package of the fuzz test")
-	dir, remove, err := begin(fs, args)
-	if err != nil {
-		return err
-	}
-	ijongo, err := buildCommand(ctx, dir)
-	if err == nil {
+func soak(flags *flag.FlagSet) action {
+	length := flags.Duration("time", 30*time.Minute, "how long")
+	kills := flags.Int("kills", 0, "end after `N` kills of the supervisor, and not after -time")
+	correct := flags.Bool("correct", false, "the target has no bug, so any failure is an error")
+	every := flags.Duration("every", 4*time.Second, "mean time between two kills")
+	workers := flags.Int("workers", 2, "workers of the campaign")
+	seed := flags.Uint64("seed", 1, "of the kills")
+	pkg := flags.String("package", "./examples/etcd-raft", "package of the fuzz test")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		s, end := newSoakTest(ijongo, *pkg, filepath.Join(dir, "campaign"), *workers, *seed, os.Stdout), time.Now().Add(*length)
 		enough := func(*soakTest) bool { return time.Now().After(end) }
 		if s.correct = *correct; *kills > 0 {
 			enough = func(s *soakTest) bool { return s.kills >= *kills }
 		}
-		err = s.run(ctx, enough, *every)
-	}
-	if errors.As(err, new(lostError)) {
-		return fmt.Errorf("%w (%s is kept)", err, dir)
-	}
-	remove()
-	return err
+		return s.run(ctx, enough, *every)
+	})
 }
 
-// A lostError names what was in the directory and is missing now.
+// A lostError names what was in the directory and is missing now. The directory is then kept.
 type lostError string
 
 func (e lostError) Error() string { return "lost: " + string(e) }
@@ -176,11 +165,7 @@ func (s *soakTest) undisturbed(flags ...string) error {
 	if err != nil {
 		return err
 	}
-	err = c.Wait()
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 1 {
-		err = nil // it has found failures
-	}
-	if err != nil {
+	if err := c.Wait(); broken(err) {
 		return fmt.Errorf("an undisturbed campaign: %w\n%s", err, printed)
 	}
 	if err := s.record(); err != nil {
@@ -243,10 +228,7 @@ func (s *soakTest) check() error {
 		}
 	}
 	failures, err := campaign.LoadFailures(s.dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		err = nil
-	}
-	if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	for key := range s.failed {
@@ -263,7 +245,7 @@ func (s *soakTest) measure(supervisor int) (workers []int) {
 	sum := resident(supervisor)
 	s.supervisor = max(s.supervisor, sum)
 	for _, pid := range rig.Running(func(program string) bool { return strings.HasPrefix(program, s.dir) }) {
-		if procStatus(pid, "PPid") == supervisor {
+		if rig.Parent(pid) == supervisor {
 			workers = append(workers, pid)
 		}
 		kB := resident(pid)
@@ -274,16 +256,13 @@ func (s *soakTest) measure(supervisor int) (workers []int) {
 	return workers
 }
 
-// resident is the memory of a process in kB.
-func resident(pid int) int { return procStatus(pid, "VmRSS") }
-
-// procStatus returns a number of /proc/PID/status, or 0 if the process has ended.
-func procStatus(pid int, field string) (n int) {
+// resident is the memory of a process in kB, or 0 if it has ended.
+func resident(pid int) (n int) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
 		return 0
 	}
-	_, rest, _ := strings.Cut(string(text), "\n"+field+":")
+	_, rest, _ := strings.Cut(string(text), "\nVmRSS:")
 	fmt.Sscan(rest, &n)
 	return n
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// regainRuns are enough for a steered search to play the best way of each max in its corpus.
+// regainRuns are enough for a steered search to play the best prefix of each max in its corpus.
 const regainRuns = 200
 
 // lastReport returns the last progress of the latest campaign, or nil unless that was steered.
@@ -21,7 +21,7 @@ func (s *soakTest) lastReport() (*campaign.Progress, error) {
 	return all[0].Progress, nil
 }
 
-// noteResumed counts the latest campaign if it has gone on from a way of the corpus.
+// noteResumed counts the latest campaign if it has gone on from a prefix of the corpus.
 func (s *soakTest) noteResumed() error {
 	p, err := s.lastReport()
 	if p != nil && p.Steering.Adopted > 0 {
@@ -30,8 +30,8 @@ func (s *soakTest) noteResumed() error {
 	return err
 }
 
-// regain checks that one more campaign of a steered cluster gets back to each record that the
-// corpus has a way to.
+// regain checks that one more campaign of a steered cluster gets back to each record at which
+// a prefix of the corpus ends.
 func (s *soakTest) regain() error {
 	if p, err := s.lastReport(); p == nil {
 		return err
@@ -61,7 +61,7 @@ func (s *soakTest) regain() error {
 	return nil
 }
 
-// storedRecords returns the highest value at which a way of the corpus ends, by the name of its state.
+// storedRecords returns the highest value at which a prefix of the corpus ends, by the name of its state.
 func (s *soakTest) storedRecords() (map[string]float64, error) {
 	files, err := corpus.AllFiles(s.dir)
 	if err != nil {
@@ -76,12 +76,12 @@ func (s *soakTest) storedRecords() (map[string]float64, error) {
 		if err != nil {
 			return nil, err
 		}
-		way, err := scenario.Parse(text)
+		prefix, err := scenario.Parse(text)
 		if err != nil {
 			return nil, fmt.Errorf("%s:%w", f.Path, err)
 		}
-		if n := len(way.Steps); n > 0 && way.Steps[n-1].When != nil {
-			when := way.Steps[n-1].When
+		if n := len(prefix.Steps); n > 0 && prefix.Steps[n-1].When != nil {
+			when := prefix.Steps[n-1].When
 			value, err := strconv.ParseFloat(when.Value, 64)
 			if old, known := records[when.Name]; err == nil && (!known || value > old) {
 				records[when.Name] = value

@@ -17,25 +17,21 @@ import (
 )
 
 // stages measures how likely a search is to get each step of known failures right.
-func stages(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("stages", flag.ContinueOnError)
+func stages(flags *flag.FlagSet) action {
 	runs := flags.Int("n", 20, "make `N` runs of each variant")
-	dir, remove, err := begin(flags, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	if flags.NArg() == 0 || *runs < 1 {
-		return errors.New("stages needs a positive -n, and scenarios (name files in examples/*/found)")
-	}
-	for _, file := range flags.Args() {
-		s, err := measureStages(ctx, file, dir, *runs)
-		if err != nil {
-			return err
+	return func(ctx context.Context, dir string) error {
+		if flags.NArg() == 0 || *runs < 1 {
+			return errors.New("stages needs a positive -n, and scenarios (name files in examples/*/found)")
 		}
-		fmt.Println(s.Report(file))
+		for _, file := range flags.Args() {
+			s, err := measureStages(ctx, file, dir, *runs)
+			if err != nil {
+				return err
+			}
+			fmt.Println(s.Report(file))
+		}
+		return nil
 	}
-	return nil
 }
 
 // measureStages plays a scenario in the example above its directory. Its triggers must be

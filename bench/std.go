@@ -2,22 +2,21 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
+	"golang.org/x/sync/errgroup"
 )
 
 // stdPackages are the packages of the standard library that depend most on the kernel.
@@ -29,7 +28,7 @@ type stdSurvey struct {
 	seed      uint64
 	wall      time.Duration
 	workers   int
-	keep      string // directory of plain results
+	keep      store // of plain results
 	verbose   bool
 
 	goroot, version, overlay string
@@ -38,50 +37,48 @@ type stdSurvey struct {
 }
 
 // std compares the tests of the standard library under a seed with plain go test.
-func std(ctx context.Context, args []string) (err error) {
+func std(flags *flag.FlagSet) action {
 	var s stdSurvey
-	flags := flag.NewFlagSet("std", flag.ContinueOnError)
 	packages := flags.String("packages", stdPackages, "comma-separated `LIST` of packages")
 	flags.StringVar(&s.run, "run", "", "run only the tests that match `REGEXP`")
 	flags.StringVar(&s.skip, "skip", "", "skip the tests that match `REGEXP`")
 	flags.Uint64Var(&s.seed, "seed", 0, "the seed `N`")
 	flags.DurationVar(&s.wall, "wall", time.Minute, "a test hangs if it takes longer than `D` in real time")
 	flags.IntVar(&s.workers, "workers", runtime.GOMAXPROCS(0), "run `N` tests at a time")
-	flags.StringVar(&s.keep, "keep", "", "store the results of plain go test in `DIR`, and reuse those that are there")
+	flags.StringVar((*string)(&s.keep), "keep", "", "store the results of plain go test in `DIR`, and reuse those that are there")
 	flags.BoolVar(&s.verbose, "v", false, "print the log of each test that fails only under the seed")
-	if err := flags.Parse(args); err != nil {
-		return err
-	}
-	if flags.NArg() > 0 || s.workers < 1 {
-		return errors.New("std takes no arguments and at least one worker (select packages with -packages os,net)")
-	}
-	if inside, err := isolate(ctx); !inside || err != nil {
-		return err
-	}
-	if s.overlay, s.env, err = simulator.Prepare(ctx, "."); err != nil {
-		return err
-	}
-	env, err := s.env.Go(ctx, ".", "env", "GOROOT", "GOVERSION")
-	if err != nil {
-		return err
-	}
-	s.goroot, s.version, _ = strings.Cut(strings.TrimSpace(string(env)), "\n")
-	if s.scratch, err = flake.NewScratch(); err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, s.scratch.Remove()) }()
-
-	var results []stdResult
-	for pkg := range strings.SplitSeq(*packages, ",") {
-		r, err := s.measure(ctx, pkg)
-		if err != nil {
-			return fmt.Errorf("%s: %w", pkg, err)
+	return func(ctx context.Context, _ string) (err error) {
+		if flags.NArg() > 0 || s.workers < 1 {
+			return errors.New("std takes no arguments and at least one worker (select packages with -packages os,net)")
 		}
-		fmt.Fprintf(os.Stderr, "%s: %d of %d\n", pkg, r.plain-len(r.failed), r.plain)
-		results = append(results, r)
+		if inside, err := isolate(ctx); !inside || err != nil {
+			return err
+		}
+		if s.overlay, s.env, err = simulator.Prepare(ctx, "."); err != nil {
+			return err
+		}
+		env, err := s.env.Go(ctx, ".", "env", "GOROOT", "GOVERSION")
+		if err != nil {
+			return err
+		}
+		s.goroot, s.version, _ = strings.Cut(strings.TrimSpace(string(env)), "\n")
+		if s.scratch, err = flake.NewScratch(); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, s.scratch.Remove()) }()
+
+		var results []stdResult
+		for pkg := range strings.SplitSeq(*packages, ",") {
+			r, err := s.measure(ctx, pkg)
+			if err != nil {
+				return fmt.Errorf("%s: %w", pkg, err)
+			}
+			fmt.Fprintf(os.Stderr, "%s: %d of %d\n", pkg, r.plain-len(r.failed), r.plain)
+			results = append(results, r)
+		}
+		printStd(os.Stdout, results, s.verbose)
+		return nil
 	}
-	printStd(os.Stdout, results, s.verbose)
-	return nil
 }
 
 // A stdResult is how the tests of one package fare.
@@ -134,20 +131,13 @@ func (s *stdSurvey) build(ctx context.Context, pkg string) ([]*flake.Test, error
 }
 
 // passing returns the tests that pass in plain go test. It runs those whose outcome is not stored.
-func (s *stdSurvey) passing(ctx context.Context, pkg string, tests []*flake.Test) (passed []*flake.Test, err error) {
-	name := filepath.Join(s.keep, s.version+"-"+strings.ReplaceAll(pkg, "/", "_")+".json")
+func (s *stdSurvey) passing(ctx context.Context, pkg string, tests []*flake.Test) ([]*flake.Test, error) {
+	name := s.version + "-" + strings.ReplaceAll(pkg, "/", "_") + ".json"
 	outcomes := make(map[string]flake.Outcome)
-	if s.keep != "" {
-		if err := readOutcomes(name, outcomes); err != nil {
-			return nil, err
-		}
+	if _, err := s.keep.load(name, &outcomes); err != nil {
+		return nil, err
 	}
-	var unknown []*flake.Test
-	for _, t := range tests {
-		if outcomes[t.Name] == "" {
-			unknown = append(unknown, t)
-		}
-	}
+	unknown := slices.DeleteFunc(slices.Clone(tests), func(t *flake.Test) bool { return outcomes[t.Name] != "" })
 	runs, err := s.each(unknown, func(t *flake.Test) (*flake.Run, error) { return t.Binary.Plain(ctx, t.Name) })
 	if err != nil {
 		return nil, err
@@ -155,61 +145,24 @@ func (s *stdSurvey) passing(ctx context.Context, pkg string, tests []*flake.Test
 	for _, r := range runs {
 		outcomes[r.Test] = r.Outcome
 	}
-	for _, t := range tests {
-		if outcomes[t.Name] == flake.Pass {
-			passed = append(passed, t)
-		}
+	if len(runs) > 0 {
+		err = s.keep.save(name, outcomes)
 	}
-	if s.keep == "" || len(runs) == 0 {
-		return passed, nil
-	}
-	return passed, writeOutcomes(name, outcomes)
-}
-
-func readOutcomes(name string, outcomes map[string]flake.Outcome) error {
-	text, err := os.ReadFile(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err == nil {
-		err = json.Unmarshal(text, &outcomes)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w (remove it to run the tests again)", name, err)
-	}
-	return nil
-}
-
-func writeOutcomes(name string, outcomes map[string]flake.Outcome) error {
-	text, err := json.MarshalIndent(outcomes, "", "\t")
-	if err != nil {
-		return err
-	}
-	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-		return err
-	}
-	return os.WriteFile(name, text, 0o666)
+	return slices.DeleteFunc(tests, func(t *flake.Test) bool { return outcomes[t.Name] != flake.Pass }), err
 }
 
 // each runs the tests on all workers, and returns the runs in the order of the tests.
 func (s *stdSurvey) each(tests []*flake.Test, run func(*flake.Test) (*flake.Run, error)) ([]*flake.Run, error) {
-	runs, errs := make([]*flake.Run, len(tests)), make([]error, len(tests))
-	slots := make(chan struct{}, s.workers)
-	var workers sync.WaitGroup
+	runs := make([]*flake.Run, len(tests))
+	var g errgroup.Group
+	g.SetLimit(s.workers)
 	for i, t := range tests {
-		slots <- struct{}{}
-		workers.Go(func() {
-			runs[i], errs[i] = run(t)
-			<-slots
+		g.Go(func() (err error) {
+			runs[i], err = run(t)
+			return err
 		})
 	}
-	workers.Wait()
-	for _, err := range errs {
-		if err != nil {
-			return nil, err // after an interrupt all have the same
-		}
-	}
-	return runs, nil
+	return runs, g.Wait()
 }
 
 // The ways in which a test does not pass under the seed.

@@ -82,11 +82,7 @@ func parseSteering(args []string) (*steering, error) {
 	sets := s.Sets
 	s.Sets = slices.DeleteFunc(slices.Clone(sets), func(set string) bool { return set == steer.Further || set == steer.Fixed })
 	flags.Func("sets", "run the subjects of the sets in `LIST` (default "+strings.Join(s.Sets, ",")+")", listOf(&s.Sets, sets))
-	only := regexp.MustCompile("")
-	flags.Func("only", "leave out subjects whose names do not match `REGEXP`", func(text string) (err error) {
-		only, err = regexp.Compile(text)
-		return err
-	})
+	only := onlyFlag(flags, "leave out subjects whose names do not match `REGEXP`")
 	if err := flags.Parse(args[1:]); err != nil {
 		return nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/simulator"
@@ -41,22 +42,14 @@ func (s subject) String() string {
 
 // fetch copies the module out of the module cache.
 func (s subject) fetch(ctx context.Context, dir string) error {
-	out, err := command(ctx, os.TempDir(), "go", "mod", "download", "-json", s.module)
-	if err != nil {
+	if err := trial.CopyModule(ctx, s.module, dir); err != nil {
 		return err
 	}
-	var m struct{ Dir string }
-	if err := json.Unmarshal(out, &m); err != nil {
-		return err
-	}
-	if err := os.CopyFS(dir, os.DirFS(m.Dir)); err != nil {
-		return err
-	}
-	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		return os.Chmod(path, 0o755) // the cache is read-only
+		return os.Chmod(path, 0o755) // in the cache no script is executable
 	})
 	return errors.Join(err, alone(ctx, dir))
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -25,46 +26,43 @@ import (
 )
 
 // systems measures how soon searches find bugs that released versions of servers have.
-func systems(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("systems", flag.ContinueOnError)
+func systems(flags *flag.FlagSet) action {
 	file := flags.String("bugs", "bench/systems.csv", "read the bugs from `FILE`")
 	most := flags.Int("n", 200, "end a search for a bug after `N` runs")
 	seeds := flags.Int("seeds", 10, "or after it has found the bug with `N` seeds")
 	chosen := flags.String("arms", "random,crashes,guided,aimed,fixed,fixed-aimed", "run the searches in `LIST`, and compare them with the first")
 	verbose := flags.Bool("v", false, "print how each run fails")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
-	}
-	defer remove()
-	bugs, err := readBugs(*file)
-	if err != nil {
-		return err
-	}
-	names := strings.Split(*chosen, ",")
-	for _, name := range names {
-		if searches[name] == nil {
-			return fmt.Errorf("-arms %s: no search %s (there are %s)", *chosen, name, strings.Join(slices.Sorted(maps.Keys(searches)), ", "))
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		bugs, err := readBugs(*file)
+		if err != nil {
+			return err
 		}
-	}
-	fmt.Printf("| bug | version | fixed in | %s | that replay |\n|---|---|---|%s---|\n", strings.Join(names, " | "), strings.Repeat("---|", len(names)))
-	found := map[string][]hunted{}
-	for i, b := range bugs {
-		if !which.MatchString(b.name) {
-			continue
+		names := strings.Split(*chosen, ",")
+		for _, name := range names {
+			if searches[name] == nil {
+				return fmt.Errorf("-arms %s: no search %s (there are %s)", *chosen, name, strings.Join(slices.Sorted(maps.Keys(searches)), ", "))
+			}
 		}
-		h := hunt{bug: b, most: *most, seeds: *seeds, verbose: *verbose, work: filepath.Join(dir, fmt.Sprint(i))}
-		if err := h.all(ctx, names, found); err != nil {
-			return fmt.Errorf("%s: %w", b.name, err)
+		fmt.Printf("| bug | version | fixed in | %s | that replay |\n|---|---|---|%s---|\n", strings.Join(names, " | "), strings.Repeat("---|", len(names)))
+		found := map[string][]hunted{}
+		for i, b := range bugs {
+			if !which.MatchString(b.name) {
+				continue
+			}
+			h := hunt{bug: b, most: *most, seeds: *seeds, verbose: *verbose, work: filepath.Join(dir, fmt.Sprint(i))}
+			if err := h.all(ctx, names, found); err != nil {
+				return fmt.Errorf("%s: %w", b.name, err)
+			}
 		}
-	}
-	fmt.Println()
-	for _, name := range names[1:] {
-		if base, arm := found[names[0]], found[name]; !strings.HasPrefix(name, "fixed") {
-			fmt.Printf("%s / %s, for a find: %v in runs, %v in CPU time\n", names[0], name, compare(base, arm, inRuns), compare(base, arm, inCPU))
+		fmt.Println()
+		for _, name := range names[1:] {
+			if base, arm := found[names[0]], found[name]; !strings.HasPrefix(name, "fixed") {
+				fmt.Printf("%s / %s, for a find: %v in runs, %v in CPU time\n", names[0], name, compare(base, arm, inRuns), compare(base, arm, inCPU))
+			}
 		}
+		return nil
 	}
-	return nil
 }
 
 // searches are the ways to look for a bug. A control must search as hard as what it controls: random
@@ -102,7 +100,7 @@ type bug struct {
 	modules     []string       // that have the version
 	has, fixed  string         // versions; fixed may be open
 	failure     *regexp.Regexp // what a run says in which the bug shows
-	aims        []string       // functions that somebody suspects; without any the aim is what the fixed version changes
+	aims        []string       // suspected functions; without any the aim is what the fixed version changes
 }
 
 // open stands for the fixed version if there is none.
@@ -338,7 +336,7 @@ func (h *hunt) campaign(ctx context.Context, c campaign.Config, dir string, r *h
 			stop()
 		}
 	}
-	done, err := runIn(searching, c, dir)
+	done, err := trial.RunIn(searching, dir, c)
 	if err != nil {
 		return err
 	}

@@ -2,14 +2,13 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -42,6 +41,8 @@ var subjects = []subject{
 // A result says how the tests of a subject did. What is in it was measured with one
 // binary, but for Rebuilt.
 type result struct {
+	of subject
+
 	Tests        int      // that do not skip themselves
 	Plain, World int      // that pass in plain go test; of these, that pass with a seed
 	Same         int      // that have the same hash twice
@@ -59,47 +60,48 @@ type result struct {
 
 // A survey measures subjects.
 type survey struct {
-	dir     string        // for the module
-	keep    string        // folder for the results
+	dir     string // for the module
+	keep    store
 	most    int           // tests of each subject; 0 is all
 	limit   time.Duration // to look for flaky tests
 	replays int           // of each failure
 }
 
 // tests runs the tests of well-known modules in plain go test and with seeds.
-func tests(ctx context.Context, args []string) error {
+func tests(flags *flag.FlagSet) action {
 	var v survey
-	flags := flag.NewFlagSet("tests", flag.ContinueOnError)
 	flags.IntVar(&v.most, "tests", 25, "run `N` tests of each module, drawn at random; 0 is all")
 	flags.DurationVar(&v.limit, "for", 20*time.Second, "look for flaky tests for `D` in each module")
 	flags.IntVar(&v.replays, "replays", 50, "repeat each failing seed `N` times, half of them after the tests are built again")
-	flags.StringVar(&v.keep, "keep", "", "write the result of each module into `DIR`, and do not measure those that are there")
+	flags.StringVar((*string)(&v.keep), "keep", "", "write the result of each module into `DIR`, and do not measure those that are there")
 	ci := flags.Bool("ci", false, "print what ijongo test -ci reports instead, also for four modules as dependencies")
 	against := flags.String("against", "", "compare the seeds per CPU second with those of another ijongo `COMMAND` instead")
 	seeds := flags.Int("seeds", 100, "with -ci and -against, run each test with `N` seeds")
-	dir, which, remove, err := beginSome(flags, args)
-	if err != nil {
-		return err
+	which := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, dir string) error {
+		v.dir = filepath.Join(dir, "module")
+		if *ci || *against != "" {
+			ijongo, err := buildCommand(ctx, dir)
+			if err != nil {
+				return err
+			}
+			if *ci {
+				return v.gate(ctx, ijongo, which, *seeds)
+			}
+			return v.rates(ctx, []string{ijongo, *against}, *seeds)
+		}
+		return v.all(ctx, which)
 	}
-	defer remove()
-	v.dir = filepath.Join(dir, "module")
-	if *ci || *against != "" {
-		ijongo, err := buildCommand(ctx, dir)
-		if err != nil {
+}
+
+// all measures the subjects that match, and prints the table.
+func (v *survey) all(ctx context.Context, which *regexp.Regexp) error {
+	if v.keep != "" { // fails before anything is measured
+		if err := os.MkdirAll(string(v.keep), 0o777); err != nil {
 			return err
 		}
-		if *ci {
-			return v.gate(ctx, ijongo, which, *seeds)
-		}
-		return v.rates(ctx, []string{ijongo, *against}, *seeds)
 	}
-	if v.keep != "" {
-		if err := os.MkdirAll(v.keep, 0o777); err != nil {
-			return err
-		}
-	}
-	var measured []subject
-	results := make(map[string]*result)
+	var results []*result
 	for _, s := range subjects {
 		if !which.MatchString(s.module) {
 			continue
@@ -112,33 +114,23 @@ func tests(ctx context.Context, args []string) error {
 			fmt.Fprintf(os.Stderr, "%s: %v\n", s, err)
 			continue
 		}
-		measured, results[s.module] = append(measured, s), r
+		results = append(results, r)
 	}
-	printTests(measured, results)
+	printTests(results)
 	return nil
 }
 
 // result measures a subject, unless that has been done.
 func (v *survey) result(ctx context.Context, s subject) (*result, error) {
-	name := filepath.Join(v.keep, strings.NewReplacer("/", "_", "@", "_").Replace(s.module)+".json")
-	r := new(result)
-	if v.keep != "" {
-		text, err := os.ReadFile(name)
-		if err == nil {
-			return r, json.Unmarshal(text, r)
-		}
-		if !errors.Is(err, fs.ErrNotExist) {
-			return nil, err
-		}
-	}
-	if err := v.measure(ctx, s, r); err != nil || v.keep == "" {
+	name := strings.NewReplacer("/", "_", "@", "_").Replace(s.module) + ".json"
+	r := &result{of: s}
+	if ok, err := v.keep.load(name, r); ok || err != nil {
 		return r, err
 	}
-	text, err := json.MarshalIndent(r, "", "\t")
-	if err != nil {
+	if err := v.measure(ctx, s, r); err != nil {
 		return nil, err
 	}
-	return r, os.WriteFile(name, text, 0o666)
+	return r, v.keep.save(name, r)
 }
 
 // measure runs the tests of the subject both ways, and then with many seeds. What fails
@@ -322,13 +314,12 @@ func (r *result) describe(flakes []*flake.Flake) error {
 }
 
 // printTests prints the table, and below it each test that does not do as in plain go test.
-func printTests(list []subject, results map[string]*result) {
+func printTests(results []*result) {
 	fmt.Println("| tests of | tests | pass in plain go test | of these with a seed | same run twice | failures found | plain, wall / CPU s | with a seed, wall / CPU s |\n|---|---|---|---|---|---|---|---|")
 	seconds := func(wall, cpu time.Duration) string { return fmt.Sprintf("%.0f / %.1f", wall.Seconds(), cpu.Seconds()) }
 	var all result
-	for _, s := range list {
-		r := results[s.module]
-		fmt.Printf("| %s | %d | %d | %d | %d | %d | %s | %s |\n", s, r.Tests, r.Plain, r.World, r.Same, r.Flakes, seconds(r.PlainWall, r.PlainCPU), seconds(r.WorldWall, r.WorldCPU))
+	for _, r := range results {
+		fmt.Printf("| %s | %d | %d | %d | %d | %d | %s | %s |\n", r.of, r.Tests, r.Plain, r.World, r.Same, r.Flakes, seconds(r.PlainWall, r.PlainCPU), seconds(r.WorldWall, r.WorldCPU))
 		all.Tests, all.Plain, all.World, all.Same = all.Tests+r.Tests, all.Plain+r.Plain, all.World+r.World, all.Same+r.Same
 		all.Replays, all.Replayed, all.Rebuilt = all.Replays+r.Replays, all.Replayed+r.Replayed, all.Rebuilt+r.Rebuilt
 	}
@@ -336,10 +327,9 @@ func printTests(list []subject, results map[string]*result) {
 	fmt.Printf("\nOf %d tests that pass in plain go test %d pass with a seed, %.2f %%. Of %d tests %d are the same run twice, %.2f %%.\n",
 		all.Plain, all.World, percent(all.World, all.Plain), all.Tests, all.Same, percent(all.Same, all.Tests))
 	fmt.Printf("%d of %d failing runs were the same again, %d of them after the tests were built again.\n", all.Replayed, all.Replays, all.Rebuilt)
-	for _, s := range list {
-		r := results[s.module]
+	for _, r := range results {
 		for _, line := range slices.Concat(r.Failed, r.Differ) {
-			fmt.Printf("\n%s %s\n", s.module, line)
+			fmt.Printf("\n%s %s\n", r.of.module, line)
 		}
 		fmt.Print(r.Found)
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,11 +28,8 @@ func (s subject) prepare(ctx context.Context, dir string) error {
 	if !slices.ContainsFunc(dependencies, func(d subject) bool { return d.module == s.module }) {
 		return s.fetch(ctx, dir)
 	}
-	if err := os.Mkdir(dir, 0o777); err != nil {
-		return err
-	}
 	mod := "module user\n\ngo 1.26\n\nrequire " + strings.Replace(s.module, "@", " ", 1) + "\n"
-	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
+	if err := writeFiles(dir, map[string]string{"go.mod": mod}); err != nil {
 		return err
 	}
 	_, err := command(ctx, dir, "go", append([]string{"list", "-mod=mod", "-test", "-deps"}, strings.Fields(s.packages)...)...)
@@ -81,10 +77,10 @@ func seeded(ctx context.Context, ijongo, dir string, args ...string) (out string
 	cmd := exec.CommandContext(ctx, ijongo, append([]string{"test"}, args...)...)
 	var stdout, stderr bytes.Buffer
 	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &stdout, &stderr
-	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || cmd.ProcessState.ExitCode() != 1) {
+	if err := cmd.Run(); broken(err) {
 		return "", 0, fmt.Errorf("%w\n%s%s", err, &stdout, &stderr)
 	}
-	return stdout.String() + stderr.String(), cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
+	return stdout.String() + stderr.String(), cpuOf(cmd), nil
 }
 
 // gate prints what ijongo test -ci reports for each subject, for a reader to judge.
@@ -126,29 +122,23 @@ var shortTests = []struct{ name, imports, body string }{
 // rates compares the seeds per CPU second of two commands. They take turns, as the load of a
 // machine changes the CPU time of the same work.
 func (v *survey) rates(ctx context.Context, commands []string, seeds int) error {
-	if err := os.Mkdir(v.dir, 0o777); err != nil {
-		return err
-	}
 	fmt.Println("| test | seeds per CPU second | with the other command | ratio |\n|---|---|---|---|")
 	for _, t := range shortTests {
 		source := fmt.Sprintf("package short\n\nimport (\"testing\"; %s)\n\nfunc TestShort(t *testing.T) { %s }\n", t.imports, t.body)
-		for name, text := range map[string]string{"go.mod": "module short\n\ngo 1.26\n", "short_test.go": source} {
-			if err := os.WriteFile(filepath.Join(v.dir, name), []byte(text), 0o666); err != nil {
-				return err
-			}
+		if err := writeFiles(v.dir, map[string]string{"go.mod": "module short\n\ngo 1.26\n", "short_test.go": source}); err != nil {
+			return err
 		}
-		var each []func() (float64, error)
 		for _, ijongo := range commands {
 			if _, _, err := seeded(ctx, ijongo, v.dir, "-seeds=1", "."); err != nil { // fills the build cache
 				return err
 			}
-			each = append(each, func() (float64, error) { return v.rate(ctx, ijongo, seeds) })
 		}
-		rates, err := inTurn(3, each...)
+		rates, err := inTurn(3, commands, func(ijongo string, _ int) (float64, error) { return v.rate(ctx, ijongo, seeds) })
 		if err != nil {
 			return err
 		}
-		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, rates[0], rates[1], rates[0]/rates[1])
+		ours, other := median(rates[0]), median(rates[1])
+		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, ours, other, ours/other)
 	}
 	return nil
 }

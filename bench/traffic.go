@@ -24,32 +24,30 @@ const roundsPerMinute = int(time.Minute / shard.DefaultPeriod)
 // traffic runs the real protocol of shards with simulated searches, a store in memory and a
 // simulated clock. It prints what one shard costs when every shard finds something in every
 // round, and when none does; and how long a single find takes to reach all.
-func traffic(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("traffic", flag.ContinueOnError)
+func traffic(flags *flag.FlagSet) action {
 	minutes := flags.Int("minutes", 5, "simulate `N` minutes of each kind")
-	if err := flags.Parse(args); err != nil {
-		return err
-	}
-	fmt.Println("| shards | busy: requests | kB | idle: requests | kB | one find reaches all in |\n|---|---|---|---|---|---|")
-	for _, n := range []int{4, 16, 64, 256} {
-		fmt.Printf("| %d |", n)
-		var f *simulatedFleet
-		for _, busy := range []bool{true, false} {
-			f = &simulatedFleet{Fleet: shardtest.New(n), noise: rand.NewChaCha8([32]byte{}), busy: busy}
-			t, err := f.run(ctx, n, *minutes)
+	return func(ctx context.Context, _ string) error {
+		fmt.Println("| shards | busy: requests | kB | idle: requests | kB | one find reaches all in |\n|---|---|---|---|---|---|")
+		for _, n := range []int{4, 16, 64, 256} {
+			fmt.Printf("| %d |", n)
+			var f *simulatedFleet
+			for _, busy := range []bool{true, false} {
+				f = &simulatedFleet{Fleet: shardtest.New(n), noise: rand.NewChaCha8([32]byte{}), busy: busy}
+				t, err := f.run(ctx, n, *minutes)
+				if err != nil {
+					return err
+				}
+				each := float64(n * *minutes)
+				fmt.Printf(" %.0f | %.0f |", float64(t.Requests)/each, float64(t.Up+t.Down)/each/1000)
+			}
+			took, err := f.spread(ctx)
 			if err != nil {
 				return err
 			}
-			each := float64(n * *minutes)
-			fmt.Printf(" %.0f | %.0f |", float64(t.Requests)/each, float64(t.Up+t.Down)/each/1000)
+			fmt.Printf(" %v |\n", took)
 		}
-		took, err := f.spread(ctx)
-		if err != nil {
-			return err
-		}
-		fmt.Printf(" %v |\n", took)
+		return nil
 	}
-	return nil
 }
 
 type simulatedFleet struct {

@@ -6,7 +6,6 @@ import (
 	"go/token"
 	"io"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -47,9 +46,9 @@ func Parse(name string, r io.Reader) ([]Mutant, error) {
 	return p.mutants, nil
 }
 
-// words begin the lines of a mutant, in this order. After replace another file may
-// follow.
-var words = [...]string{"mutant", "file", "find", "replace"}
+// follows has the words that begin the lines of a mutant, each with the word of the next line
+// of that mutant.
+var follows = map[string]string{"mutant": "file", "file": "find", "find": "replace", "replace": "file"}
 
 type parser struct {
 	mutants []Mutant
@@ -79,7 +78,7 @@ func (p *parser) line(s string) {
 	arg := p.pos
 	arg.Column += len(text) - len(strings.TrimLeft(rest, " \t"))
 	rest = strings.TrimLeft(rest, " \t")
-	if !slices.Contains(words[:], word) {
+	if follows[word] == "" {
 		p.fail(p.pos, fmt.Sprintf("unknown word %q", word), "a line is mutant, file, find, replace or a comment")
 		p.bad = true
 		return
@@ -121,20 +120,12 @@ func (p *parser) inOrder(word string) bool {
 	if p.bad {
 		return false
 	}
-	next := ""
-	switch p.last {
-	case "":
+	if p.last == "" {
 		p.fail(p.pos, word+" without a mutant", "begin with mutant NAME")
 		p.bad = true
 		return false
-	case "mutant", "replace":
-		next = "file"
-	case "file":
-		next = "find"
-	case "find":
-		next = "replace"
 	}
-	if word != next {
+	if next := follows[p.last]; word != next {
 		p.fail(p.pos, fmt.Sprintf("%s after %s", word, p.last), "write "+next+" here; a triple is file, find, replace")
 		p.bad = true
 	}

@@ -66,6 +66,30 @@ func Bootstrap(estimate func(Pick) float64) Interval {
 	return Interval{value, quantile(all, 0.025), quantile(all, 0.975)}
 }
 
+// A Contest is the searches of a base and of an arm, and what some finds cost each of them.
+type Contest struct {
+	Base, Arm int         // numbers of searches
+	Finds     [][2][]Cost // of the base and of the arm, by search
+}
+
+// PerFind is the value of [MeanOf].
+func PerFind(costs []Cost, picked []int) float64 { return MeanOf(costs, picked).Value }
+
+// Speedup estimates the geometric mean, over all finds, of the base's mean cost divided by the
+// arm's. A search is picked with all its finds, because they are not independent.
+func Speedup(contests []Contest, mean func(costs []Cost, picked []int) float64) func(Pick) float64 {
+	return func(pick Pick) float64 {
+		var ratios []float64
+		for _, c := range contests {
+			base, arm := pick(c.Base), pick(c.Arm)
+			for _, costs := range c.Finds {
+				ratios = append(ratios, mean(costs[0], base)/mean(costs[1], arm))
+			}
+		}
+		return GeoMean(ratios)
+	}
+}
+
 // drawing picks n of n searches, with replacement.
 func drawing() Pick {
 	rng := rand.New(rand.NewPCG(drawsSeed, 0))
@@ -93,12 +117,7 @@ func MedianInterval(costs []Cost) (low, high Cost) {
 		all[i] = Median(some)
 	}
 	// A lower bound sorts after all known medians.
-	slices.SortFunc(all, func(a, b Cost) int {
-		if c := cmp.Compare(one(a.Censored), one(b.Censored)); c != 0 {
-			return c
-		}
-		return cmp.Compare(a.Value, b.Value)
-	})
+	slices.SortFunc(all, func(a, b Cost) int { return cmp.Or(one(a.Censored)-one(b.Censored), compare(a, b)) })
 	return all[rounds/40], all[rounds-1-rounds/40]
 }
 

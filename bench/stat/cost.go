@@ -44,10 +44,7 @@ func Median(costs []Cost) Cost {
 // compare sorts a censored cost after a find at the same cost, because the search
 // had no find yet.
 func compare(a, b Cost) int {
-	if c := cmp.Compare(a.Value, b.Value); c != 0 {
-		return c
-	}
-	return cmp.Compare(one(a.Censored), one(b.Censored))
+	return cmp.Or(cmp.Compare(a.Value, b.Value), one(a.Censored)-one(b.Censored))
 }
 
 func one(b bool) int {

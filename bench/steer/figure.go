@@ -166,7 +166,7 @@ func (r *report) speedups(what string) {
 func (r *report) speedupRow(name, arm string, contests []contest) {
 	if n := compared(contests); n > 0 {
 		mine, theirs := only(contests)
-		r.row(name, arm, n, speedup(contests, perFind), speedup(contests, restricted), mine, theirs)
+		r.row(name, arm, n, speedup(contests, stat.PerFind), speedup(contests, restricted), mine, theirs)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -75,10 +76,6 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
-		return nil, err
-	}
-	defer c.Folder.Close()
 	runner := campaign.NewRunner(c.Target, timeout)
 	defer runner.Fresh()
 	w := newWatcher(j, d, func(b *Bug, input []byte) (wire.Outcome, error) {
@@ -95,7 +92,7 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 			stop()
 		}
 	}
-	r, err := campaign.Run(searching, c)
+	r, err := trial.RunIn(searching, dir, c)
 	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
 		return nil, err
 	}

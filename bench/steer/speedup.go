@@ -1,8 +1,6 @@
 package steer
 
 import (
-	"slices"
-
 	"github.com/ijongo/ijongo/bench/stat"
 )
 
@@ -32,12 +30,6 @@ func finds(costs []stat.Cost) (n int) {
 	return n
 }
 
-// An estimator is the mean cost of a find, from the picked campaigns.
-type estimator func(costs []stat.Cost, picked []int) float64
-
-// perFind divides the time of all campaigns by their finds, or by half a find if there is none.
-func perFind(costs []stat.Cost, picked []int) float64 { return stat.MeanOf(costs, picked).Value }
-
 // restricted counts a campaign without a find as a find at its limit. It assumes nothing about
 // later times, and so draws every ratio towards 1.
 func restricted(costs []stat.Cost, picked []int) (mean float64) {
@@ -47,26 +39,19 @@ func restricted(costs []stat.Cost, picked []int) (mean float64) {
 	return mean
 }
 
-// speedup is the geometric mean of the base's cost divided by the arm's, over all names. The
-// bootstrap draws whole campaigns, because the finds of one are not independent.
-func speedup(contests []contest, mean estimator) stat.Interval {
-	contests = slices.DeleteFunc(slices.Clone(contests), func(c contest) bool { return len(c.names) == 0 })
-	pairs := make([][][2][]stat.Cost, len(contests))
-	for i, c := range contests {
+// speedup is the geometric mean of the base's cost divided by the arm's, over all names.
+func speedup(contests []contest, mean func([]stat.Cost, []int) float64) stat.Interval {
+	var all []stat.Contest
+	for _, c := range contests {
+		s := stat.Contest{Base: len(c.base), Arm: len(c.arm)}
 		for _, name := range c.names {
-			pairs[i] = append(pairs[i], [2][]stat.Cost{c.base.costs(name), c.arm.costs(name)})
+			s.Finds = append(s.Finds, [2][]stat.Cost{c.base.costs(name), c.arm.costs(name)})
+		}
+		if s.Finds != nil {
+			all = append(all, s)
 		}
 	}
-	return stat.Bootstrap(func(pick stat.Pick) float64 {
-		var ratios []float64
-		for i, c := range contests {
-			base, arm := pick(len(c.base)), pick(len(c.arm))
-			for _, p := range pairs[i] {
-				ratios = append(ratios, mean(p[0], base)/mean(p[1], arm))
-			}
-		}
-		return stat.GeoMean(ratios)
-	})
+	return stat.Bootstrap(stat.Speedup(all, mean))
 }
 
 // only counts the names that the arm has found and the base has not, and the reverse.

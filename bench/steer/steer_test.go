@@ -193,7 +193,7 @@ func TestSpeedup(t *testing.T) {
 	arm := campaigns("", "", map[string]float64{"both": 10, "mine": 25})
 	c := []contest{newContest(base, arm, []string{"both", "mine", "neither"})}
 	// Half a find in 200 s is one in 400 s; the restricted mean is the limit.
-	if got := speedup(c, perFind).Value; math.Abs(got-8) > 1e-9 {
+	if got := speedup(c, stat.PerFind).Value; math.Abs(got-8) > 1e-9 {
 		t.Errorf("speedup %v, want the geometric mean of 4 and 16", got)
 	}
 	if got := speedup(c, restricted).Value; math.Abs(got-4) > 1e-9 {

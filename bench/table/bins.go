@@ -147,29 +147,22 @@ func (c *comparison) ratio(u unit) *stat.Interval { return interval(stat.Bootstr
 // estimate is the geometric mean, over all bins, of the base's mean cost of a hit
 // divided by that of the arm. A campaign is drawn with all its hits.
 func (c *comparison) estimate(u unit) func(stat.Pick) float64 {
-	var pairs [2][][2][]stat.Cost
+	var halves []stat.Contest
 	for i, names := range c.rare {
+		half := stat.Contest{Base: len(c.base[i].campaigns), Arm: len(c.mine[i].campaigns)}
 		for _, name := range names {
-			pairs[i] = append(pairs[i], [2][]stat.Cost{c.base[i].costs(name, u), c.mine[i].costs(name, u)})
+			half.Finds = append(half.Finds, [2][]stat.Cost{c.base[i].costs(name, u), c.mine[i].costs(name, u)})
 		}
+		halves = append(halves, half)
 	}
-	return func(pick stat.Pick) float64 {
-		var ratios []float64
-		for i := range pairs {
-			theirs, ours := pick(len(c.base[i].campaigns)), pick(len(c.mine[i].campaigns))
-			for _, p := range pairs[i] {
-				ratios = append(ratios, stat.MeanOf(p[0], theirs).Value/stat.MeanOf(p[1], ours).Value)
-			}
-		}
-		return stat.GeoMean(ratios)
-	}
+	return stat.Speedup(halves, stat.PerFind)
 }
 
 // binTable has the ratios, and how many bins were hit by which time.
 func (r *Report) binTable(list []Summary) string {
 	base := r.bins(r.Base)
 	limit := min(countAt, cpuOf(base.campaigns))
-	goal := math.Floor(countOf(base, limit).Value)
+	goal := math.Floor(countOf(base, limit))
 	var b strings.Builder
 	fmt.Fprintf(&b, "### Rare bins\n\nBins of the groups cluster and member for which half of the campaigns of %s need more than %s events in the median, or\n"+
 		"which they do not hit. The arms are compared on the other half, by the bins that either has hit there. Cost of %s divided by\n"+
@@ -178,7 +171,7 @@ func (r *Report) binTable(list []Summary) string {
 		"all bins", "hit by "+r.Base+" alone", "never hit by "+r.Base)
 	for _, s := range list {
 		mine := r.bins(s.Arm)
-		row(&b, s.Arm, fmt.Sprint(s.Items), ratio(s.Events), ratio(s.CPU), fmt.Sprint(countOf(mine, limit).Value), inCPU.cost(timeTo(mine, int(goal))),
+		row(&b, s.Arm, fmt.Sprint(s.Items), ratio(s.Events), ratio(s.CPU), fmt.Sprint(countOf(mine, limit)), inCPU.cost(timeTo(mine, int(goal))),
 			fmt.Sprint(len(mine.any)), fmt.Sprint(missing(base.any, mine.any)), fmt.Sprint(missing(mine.any, base.any)))
 	}
 	return b.String()
@@ -194,18 +187,15 @@ func cpuOf(campaigns []*trial.Campaign) float64 {
 }
 
 // countOf is the median number of bins that were hit by a time.
-func countOf(b *bins, cpu float64) stat.Cost {
-	var counts []stat.Cost
-	for _, c := range b.campaigns {
-		n := 0
+func countOf(b *bins, cpu float64) float64 {
+	return median(b.campaigns, func(c *trial.Campaign) (n float64) {
 		for _, h := range c.Hits {
 			if h.CPU <= cpu {
 				n++
 			}
 		}
-		counts = append(counts, stat.Cost{Value: float64(n)})
-	}
-	return stat.Median(counts)
+		return n
+	})
 }
 
 // timeTo is the median time until a number of bins were hit.

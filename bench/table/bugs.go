@@ -172,22 +172,15 @@ func halves(campaigns []*trial.Campaign) (half [2][]*trial.Campaign) {
 // bugRatio is the geometric mean, over all pairs, of the base's mean cost of a
 // find divided by that of the arm. The campaigns of each pair are drawn separately.
 func bugRatio(pairs []pair, u unit) *stat.Interval {
-	var spent [][2][]stat.Cost
+	var contests []stat.Contest
 	for _, p := range pairs {
 		both := [2][]stat.Cost{costs(p.base, u), costs(p.mine, u)}
 		if len(both[0]) == 0 || len(both[1]) == 0 || stat.Mean(both[1]).Value == 0 {
 			return nil // no campaigns, or none that counts this unit
 		}
-		spent = append(spent, both)
+		contests = append(contests, stat.Contest{Base: len(p.base), Arm: len(p.mine), Finds: [][2][]stat.Cost{both}})
 	}
-	return interval(stat.Bootstrap(func(pick stat.Pick) float64 {
-		var ratios []float64
-		for _, p := range spent {
-			base, mine := stat.MeanOf(p[0], pick(len(p[0]))), stat.MeanOf(p[1], pick(len(p[1])))
-			ratios = append(ratios, base.Value/mine.Value)
-		}
-		return stat.GeoMean(ratios)
-	}))
+	return interval(stat.Bootstrap(stat.Speedup(contests, stat.PerFind)))
 }
 
 // bugTables has a table of the finds of each arm, and one of the ratios.

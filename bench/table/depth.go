@@ -26,16 +26,11 @@ func (r *Report) Depth() Chapter {
 	var b strings.Builder
 	fmt.Fprintf(&b, "### Depth\n\nBest value of each max annotation, median over seeds: at %s events, and at %s CPU-seconds.\n"+
 		"The first row is the number of values that set annotations have had.\n\n", whole(r.Budget), number(limit))
-	var arms []string
-	for _, arm := range r.Arms {
-		if len(of[arm]) > 0 {
-			arms = append(arms, arm)
-		}
-	}
+	arms := slices.DeleteFunc(slices.Clone(r.Arms), func(arm string) bool { return len(of[arm]) == 0 })
 	head(&b, append([]string{"max"}, arms...)...)
 	fields := []string{"values of set annotations"}
 	for _, arm := range arms {
-		fields = append(fields, fmt.Sprintf("%.0f", values(of[arm])))
+		fields = append(fields, whole(median(of[arm], func(c *trial.Campaign) float64 { return float64(c.Values) })))
 	}
 	row(&b, fields...)
 	for _, name := range extremes(all) {
@@ -52,35 +47,30 @@ func (r *Report) Depth() Chapter {
 func extremes(campaigns []*trial.Campaign) (names []string) {
 	for _, c := range campaigns {
 		for _, b := range c.Best {
-			if !slices.Contains(names, b.Name) {
-				names = append(names, b.Name)
-			}
+			names = append(names, b.Name)
 		}
 	}
 	slices.Sort(names)
-	return names
+	return slices.Compact(names)
 }
 
 // best is the median of the values that the campaigns had reached at a time.
 func best(campaigns []*trial.Campaign, name string, cpu float64) float64 {
-	var values []stat.Cost
-	for _, c := range campaigns {
-		v := 0.0
+	return median(campaigns, func(c *trial.Campaign) (v float64) {
 		for _, b := range c.Best {
 			if b.Name == name && b.CPU <= cpu {
 				v = max(v, b.Value)
 			}
 		}
-		values = append(values, stat.Cost{Value: v})
-	}
-	return stat.Median(values).Value
+		return v
+	})
 }
 
-// values is the median number of values of set annotations.
-func values(campaigns []*trial.Campaign) float64 {
-	var counts []stat.Cost
+// median is that of a number of each campaign.
+func median(campaigns []*trial.Campaign, number func(*trial.Campaign) float64) float64 {
+	var values []stat.Cost
 	for _, c := range campaigns {
-		counts = append(counts, stat.Cost{Value: float64(c.Values)})
+		values = append(values, stat.Cost{Value: number(c)})
 	}
-	return stat.Median(counts).Value
+	return stat.Median(values).Value
 }

@@ -3,6 +3,7 @@ package table
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/stat"
@@ -43,10 +44,8 @@ type Summary struct {
 // subjects are the names of the subjects of a measure, in the order of the
 // campaigns.
 func (r *Report) subjects(measure string) (names []string) {
-	seen := map[string]bool{}
 	for i := range r.Campaigns {
-		if c := &r.Campaigns[i]; c.Measure == measure && !seen[c.Subject] {
-			seen[c.Subject] = true
+		if c := &r.Campaigns[i]; c.Measure == measure && !slices.Contains(names, c.Subject) {
 			names = append(names, c.Subject)
 		}
 	}

@@ -170,7 +170,7 @@ func (h *aflRun) follow(ctx context.Context, p Plan) (input []byte, err error) {
 			return nil, ctx.Err()
 		case <-look.C:
 			h.spend(rig.CPU(h.cmd.Process.Pid))
-			if h.within(p.Budget) && !h.saved() {
+			if h.within(p.Budget) && len(h.failures()) == 0 {
 				continue
 			}
 			h.end()
@@ -189,7 +189,7 @@ func (h *aflRun) follow(ctx context.Context, p Plan) (input []byte, err error) {
 // spend updates the cost. CPU time is measured in two ways, each of which may miss
 // a process, so the higher one counts.
 func (h *aflRun) spend(cpu time.Duration) {
-	h.cost = Cost{float64(h.tally.Events()), max(h.cost.CPU, seconds(cpu))}
+	h.cost = Cost{float64(h.tally.Events()), max(h.cost.CPU, cpu.Seconds())}
 }
 
 // within reports whether some of the budget is left.
@@ -208,7 +208,7 @@ func (h *aflRun) end() {
 	}
 }
 
-// failures are the files of inputs that are printed to fail.
+// failures are the files of inputs that afl-fuzz reports as failing.
 func (h *aflRun) failures() (paths []string) {
 	for _, kind := range []string{"crashes", "hangs"} {
 		more, _ := filepath.Glob(filepath.Join(h.dir, "afl0", kind, "id:*")) // the pattern is good
@@ -216,8 +216,6 @@ func (h *aflRun) failures() (paths []string) {
 	}
 	return paths
 }
-
-func (h *aflRun) saved() bool { return len(h.failures()) > 0 }
 
 // first is the input that failed first.
 func (h *aflRun) first() ([]byte, error) {

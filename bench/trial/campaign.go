@@ -1,7 +1,5 @@
 package trial
 
-import "time"
-
 // A Cost is what a worker has spent. Engines other than ours and AFL++ do not
 // count events.
 type Cost struct {
@@ -44,5 +42,3 @@ type Best struct {
 	Value float64
 	Cost
 }
-
-func seconds(d time.Duration) float64 { return d.Seconds() }

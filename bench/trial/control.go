@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 )
 
@@ -26,7 +27,7 @@ func NewControl(ctx context.Context, root, dir string) (*Control, error) {
 		return nil, err
 	}
 	c := &Control{dir, filepath.Join(dir, "control.test")}
-	_, err = run(ctx, filepath.Join(root, Example), "go", "test", "-c", "-vet=off", "-o", c.binary, ".")
+	_, err = goenv.From(ctx).Go(ctx, filepath.Join(root, Example), "test", "-c", "-vet=off", "-o", c.binary, ".")
 	return c, err
 }
 

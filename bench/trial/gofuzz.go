@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 )
 
@@ -21,7 +22,7 @@ func (s *Build) GoTarget(ctx context.Context) (string, error) {
 		return s.goTest, nil
 	}
 	path := filepath.Join(s.dir, "go.test")
-	if _, err := run(ctx, s.pkg.Dir, "go", "test", "-c", "-vet=off", "-fuzz=^"+target+"$", "-o", path, "."); err != nil {
+	if _, err := goenv.From(ctx).Go(ctx, s.pkg.Dir, "test", "-c", "-vet=off", "-fuzz=^"+target+"$", "-o", path, "."); err != nil {
 		return "", fmt.Errorf("%s: %w", s.Name, err)
 	}
 	s.goTest = path
@@ -45,20 +46,18 @@ func (s *Build) RunGo(ctx context.Context, binary string, p Plan) (Campaign, err
 		"-test.fuzzminimizetime=1x", "-test.fuzzcachedir="+filepath.Join(dir, "cache"), "-test.fuzztime="+limit.String())
 	cmd.Dir = dir
 	cmd.Env = append(append(os.Environ(), "GOGC=400", "GOMAXPROCS=1"), s.Env...)
-	var printed bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &printed, &printed
-	err = cmd.Run()
+	printed, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
 		return c, ctx.Err()
 	}
 	if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 		return c, err
 	}
-	c.CPU = seconds(cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()) // with its worker
-	m := goFail.FindSubmatch(printed.Bytes())
+	c.CPU = (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds() // with its worker
+	m := goFail.FindSubmatch(printed)
 	switch {
 	case m == nil && err != nil:
-		return c, fmt.Errorf("%s: %s: %w\n%s", s.Name, goFuzz, err, printed.Bytes())
+		return c, fmt.Errorf("%s: %s: %w\n%s", s.Name, goFuzz, err, printed)
 	case m == nil:
 		return c, nil
 	}

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"slices"
@@ -37,29 +38,30 @@ func (s *Build) Run(ctx context.Context, t campaign.Target, p Plan) (Campaign, e
 		return w.result, err
 	}
 	defer os.RemoveAll(dir)
-	folder, err := campaign.Open(dir, "", campaign.Info{Target: t.Name, Dir: t.Dir})
-	if err != nil {
-		return w.result, err
-	}
-	defer folder.Close()
 	enough, stop := context.WithCancel(ctx)
 	defer stop()
 	w.stop = stop
-	r, err := campaign.Run(enough, campaign.Config{
-		Target: t, Folder: folder, Events: uint64(p.Budget), Seed: p.Seed, Workers: 1, Timeout: campaign.DefaultTimeout,
+	r, err := RunIn(enough, dir, campaign.Config{
+		Target: t, Events: uint64(p.Budget), Seed: p.Seed, Workers: 1, Timeout: campaign.DefaultTimeout,
 		Feedback: p.Arm.feedback, Goal: p.Arm.goal, Length: p.Arm.length, AtOnce: p.Arm.atOnce,
 		Unminimized: true, Unmuted: p.Arm.unmuted, NoSnapshots: p.Arm.noSnapshots,
 		KeepGoing: p.Measure == States, Received: w.heard, Failed: w.failed,
 	})
-	if err == nil {
-		err = ctx.Err()
-	}
-	if err != nil {
+	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return w.result, err
 	}
 	w.result.Runs = r.Runs
 	w.end(p)
 	return w.result, s.Control.review(ctx, s, &w.result, w.find)
+}
+
+// RunIn runs a campaign in a new directory.
+func RunIn(ctx context.Context, dir string, c campaign.Config) (_ *campaign.Result, err error) {
+	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+		return nil, err
+	}
+	defer c.Folder.Close()
+	return campaign.Run(ctx, c)
 }
 
 // A watcher collects the result of a campaign from what the worker reports.
@@ -70,14 +72,14 @@ type watcher struct {
 	best   map[int32]float64
 	find   find
 	fail   Cost // when the first failure came
-	late   Cost // of the latest message
+	latest Cost // of the latest message
 	stop   func()
 }
 
 func (w *watcher) heard(m wire.Message) {
-	at := Cost{float64(m.Spent.Events), seconds(m.Spent.CPU)}
-	if at.Events >= w.late.Events {
-		w.late = at
+	at := Cost{float64(m.Spent.Events), m.Spent.CPU.Seconds()}
+	if at.Events >= w.latest.Events {
+		w.latest = at
 	}
 	switch {
 	case m.Failure != nil && w.fail == Cost{}:
@@ -147,7 +149,7 @@ func (w *watcher) failed(f *campaign.Failure) {
 // end fills in what the campaign cost. A failure after the end of the budget, in
 // the run that exceeded it, does not count.
 func (w *watcher) end(p Plan) {
-	w.result.Cost = w.late
+	w.result.Cost = w.latest
 	if w.result.Found {
 		w.result.Cost = w.fail
 	}

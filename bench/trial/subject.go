@@ -3,18 +3,16 @@ package trial
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"sync"
 
 	"github.com/ijongo/ijongo/bench/mutant"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/goenv"
 )
 
 // Module is searched. The faults are written for Version.
@@ -48,6 +46,20 @@ var Unmodified = Subject{Name: "unmodified", Env: quiet}
 // Mutated is the subject with a fault.
 func Mutated(m *mutant.Mutant) Subject { return Subject{Name: m.Name, Mutant: m, Env: quiet} }
 
+// Copy copies the module, with the subject's fault, and the example that uses that copy into dir.
+// It returns their directories. Root is that of ijongo.
+func (s Subject) Copy(ctx context.Context, root, dir string) (raft, example string, err error) {
+	raft, example = filepath.Join(dir, "raft"), filepath.Join(dir, "example")
+	err = CopyModule(ctx, Module+"@"+Version, raft)
+	if err == nil && s.Mutant != nil {
+		err = s.Mutant.Apply(raft)
+	}
+	if err != nil {
+		return "", "", err
+	}
+	return raft, example, copyExample(ctx, root, example, raft)
+}
+
 // A Build is a subject in a directory of its own, with the binaries built from it.
 type Build struct {
 	Subject
@@ -69,17 +81,8 @@ type binaries struct {
 // NewBuild copies the module and the example into dir, which must stay until the
 // last campaign has ended. Root is the directory of ijongo.
 func NewBuild(ctx context.Context, root, dir string, s Subject) (*Build, error) {
-	raft := filepath.Join(dir, "raft")
-	if err := CopyModule(ctx, Module+"@"+Version, raft); err != nil {
-		return nil, err
-	}
-	if s.Mutant != nil {
-		if err := s.Mutant.Apply(raft); err != nil {
-			return nil, err
-		}
-	}
-	example := filepath.Join(dir, "example")
-	if err := copyExample(ctx, root, example, raft); err != nil {
+	_, example, err := s.Copy(ctx, root, dir)
+	if err != nil {
 		return nil, err
 	}
 	pkg, err := build.Find(ctx, example)
@@ -99,23 +102,15 @@ func CopyModule(ctx context.Context, version, to string) error {
 	if err := os.MkdirAll(to, 0o777); err != nil {
 		return err
 	}
-	out, err := run(ctx, to, "go", "mod", "download", "-json", version)
+	out, err := goenv.From(ctx).Go(ctx, to, "mod", "download", "-json", version)
 	if err != nil {
-		return err
+		return fmt.Errorf("go mod download %s: %w\n%s", version, err, out) // -json prints the cause
 	}
 	var module struct{ Dir string }
 	if err := json.Unmarshal(out, &module); err != nil {
 		return fmt.Errorf("go mod download %s: %w", version, err)
 	}
-	if err := os.CopyFS(to, os.DirFS(module.Dir)); err != nil {
-		return err
-	}
-	return filepath.WalkDir(to, func(name string, d fs.DirEntry, err error) error {
-		if err == nil && d.IsDir() {
-			err = os.Chmod(name, 0o777)
-		}
-		return err
-	})
+	return os.CopyFS(to, os.DirFS(module.Dir))
 }
 
 // copyExample copies the example without the results of earlier campaigns.
@@ -147,7 +142,7 @@ func copyExample(ctx context.Context, root, to, raft string) error {
 	if err != nil {
 		return fmt.Errorf("%w (run it in the root of ijongo)", err)
 	}
-	_, err = run(ctx, to, "go", "mod", "edit", "-replace=github.com/ijongo/ijongo/runtime="+filepath.Join(root, "runtime"), "-replace="+Module+"="+raft)
+	_, err = goenv.From(ctx).Go(ctx, to, "mod", "edit", "-replace=github.com/ijongo/ijongo/runtime="+filepath.Join(root, "runtime"), "-replace="+Module+"="+raft)
 	return err
 }
 
@@ -195,15 +190,4 @@ func (s *Build) options(v variant) (o build.Options, err error) {
 func (s *Build) sidecar(name string, text []byte) (path string, err error) {
 	path = filepath.Join(s.dir, name)
 	return path, os.WriteFile(path, text, 0o666)
-}
-
-// run runs a program and returns its standard output.
-func run(ctx context.Context, dir, name string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, name, args...)
-	cmd.Dir = dir
-	out, err := cmd.Output()
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
-		err = fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, exit.Stderr)
-	}
-	return out, err
 }
