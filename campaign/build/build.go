@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/sidecar"
+	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
@@ -92,7 +92,7 @@ func current(ctx context.Context, p *Package, o *Options, dir string) (b *Binary
 
 func (o *Options) complete(p *Package) error {
 	if o.Annotations == nil {
-		found, err := sidecar.In(p.Dir)
+		found, err := source.Sidecars(p.Dir)
 		o.Annotations = found
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"path/filepath"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -24,7 +23,11 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if fs.NArg() != 1 {
 		return fmt.Errorf("ijongo cmin: %d directories (name one campaign directory, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
 	}
-	t, err := campaignOf(ctx, fs.Arg(0), *run, stderr)
+	source, err := ownSource(stderr)
+	if err != nil {
+		return err
+	}
+	t, err := source.OpenSearched(ctx, fs.Arg(0), *run)
 	if err != nil {
 		return err
 	}
@@ -32,38 +35,6 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		*timeout = 2 * t.Info.Timeout
 	}
 	return shrinkCorpus(ctx, t, *out, *timeout, stdout)
-}
-
-// campaignOf is the target of a campaign directory, or of that of a package.
-func campaignOf(ctx context.Context, arg, run string, stderr io.Writer) (*target.Target, error) {
-	dir, err := filepath.Abs(arg)
-	if err != nil {
-		return nil, err
-	}
-	source, err := ownSource(stderr)
-	if err != nil {
-		return nil, err
-	}
-	if t, err := source.OpenCampaign(ctx, dir); t != nil || err != nil {
-		return t, err
-	}
-	pkg, err := source.Find(ctx, arg)
-	if files, _ := filepath.Glob(filepath.Join(dir, "*.go")); err != nil && len(files) == 0 {
-		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", campaign.NoFolder(arg))
-	}
-	if err != nil {
-		return nil, err
-	}
-	name, err := pkg.Select(run)
-	if err != nil {
-		return nil, err
-	}
-	dir = source.DefaultDir(target.Function{Package: pkg, Name: name})
-	t, err := source.OpenCampaign(ctx, dir)
-	if t == nil && err == nil {
-		err = fmt.Errorf("ijongo cmin: %s: no campaign directory (run ijongo fuzz first, or name the directory)", dir)
-	}
-	return t, err
 }
 
 // shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.

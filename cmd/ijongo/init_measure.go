@@ -77,8 +77,6 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	return err
 }
 
-
-
 // print reports a trial. It saves a random schedule, which has failed, in the campaign directory.
 func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) {
 	switch {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/results"
-	"github.com/ijongo/ijongo/internal/sidecar"
+	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -135,7 +135,7 @@ func (r *runner) find(ctx context.Context) error {
 // beside lists the annotation files in the folders of the packages.
 func (r *runner) beside() (list []string, err error) {
 	for _, dir := range r.dirs {
-		found, err := sidecar.In(dir)
+		found, err := source.Sidecars(dir)
 		if err != nil {
 			return nil, err
 		}

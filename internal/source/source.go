@@ -47,6 +47,19 @@ func List(ctx context.Context, dir string, flags, patterns []string) ([]*Package
 	return slices.DeleteFunc(list, func(p *Package) bool { return p.Standard }), err
 }
 
+// Sidecars returns the *.ijon files in the directory of a package, sorted, which all commands use
+// by default. It skips hidden ones, such as the lock files of an editor.
+func Sidecars(dir string) ([]string, error) {
+	entries, err := os.ReadDir(dir)
+	var names []string
+	for _, e := range entries {
+		if name := e.Name(); strings.HasSuffix(name, ".ijon") && name[0] != '.' && !e.IsDir() {
+			names = append(names, filepath.Join(dir, name))
+		}
+	}
+	return names, err
+}
+
 // OfSidecar returns the paths of a sidecar and of the files that it adds to packages. It leaves
 // errors in the sidecar to the rewriter.
 func OfSidecar(path string) []string {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/sidecar"
 	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -127,7 +126,7 @@ func (t *Target) Sum(ctx context.Context) (_ string, err error) {
 	}
 	sidecars := t.Info.Annotations
 	if sidecars == nil {
-		if sidecars, err = sidecar.In(t.Package.Dir); err != nil {
+		if sidecars, err = source.Sidecars(t.Package.Dir); err != nil {
 			return "", err
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/sidecar"
+	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
@@ -35,7 +35,7 @@ func selectPackages(ctx context.Context, c rewrite.Config) (s selection, err err
 	for _, p := range packages {
 		var names []string
 		if p.InMainModule() {
-			if names, err = sidecar.In(p.Dir); err != nil {
+			if names, err = source.Sidecars(p.Dir); err != nil {
 				return s, err
 			}
 		}

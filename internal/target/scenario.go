@@ -101,7 +101,7 @@ func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) 
 			return nil, err
 		}
 	}
-	t, err := s.open(ctx, fn, s.DefaultDir(fn)+scenarioSuffix+versionSuffix(info.With), info)
+	t, err := s.open(ctx, fn, s.defaultDir(fn)+scenarioSuffix+versionSuffix(info.With), info)
 	if err != nil {
 		return nil, err
 	}

@@ -135,9 +135,9 @@ func (s Source) bundled(patterns ...string) (list []*build.Package, err error) {
 	return list, err
 }
 
-// DefaultDir returns the campaign directory of a fuzz function. A bundle may be shared or
+// defaultDir returns the campaign directory of a fuzz function. A bundle may be shared or
 // read-only, so its campaigns are below the current directory.
-func (s Source) DefaultDir(fn Function) string {
+func (s Source) defaultDir(fn Function) string {
 	if s.Bundle == nil {
 		return filepath.Join(fn.Package.Dir, results.Home, fn.Name)
 	}

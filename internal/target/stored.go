@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/untrusted"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -16,8 +17,8 @@ import (
 // defaults are the settings of a target that no campaign has recorded.
 var defaults = campaign.Info{Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
 
-// OpenCampaign returns the target of the campaign in an absolute directory, or nil if there is none.
-func (s Source) OpenCampaign(ctx context.Context, dir string) (*Target, error) {
+// openCampaign returns the target of the campaign in an absolute directory, or nil if there is none.
+func (s Source) openCampaign(ctx context.Context, dir string) (*Target, error) {
 	info, err := campaign.ReadInfo(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -39,11 +40,35 @@ func (s Source) OpenCampaign(ctx context.Context, dir string) (*Target, error) {
 	return s.open(ctx, Function{pkg, info.Target}, dir, info.Moved(pkg.Dir))
 }
 
+// OpenSearched returns the target of the campaign in a directory, or of the campaign of the fuzz
+// function that run selects in a package. It is for ijongo cmin.
+func (s Source) OpenSearched(ctx context.Context, arg, run string) (*Target, error) {
+	dir, err := filepath.Abs(arg)
+	if err != nil {
+		return nil, err
+	}
+	if t, err := s.openCampaign(ctx, dir); t != nil || err != nil {
+		return t, err
+	}
+	fn, err := s.function(ctx, arg, run)
+	if files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*.go")); fn.Package == nil && len(files) == 0 {
+		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", campaign.NoFolder(arg))
+	}
+	if err != nil {
+		return nil, err
+	}
+	t, err := s.openCampaign(ctx, s.defaultDir(fn))
+	if t == nil && err == nil {
+		err = fmt.Errorf("ijongo cmin: %s: no campaign directory (run ijongo fuzz first, or name the directory)", s.defaultDir(fn))
+	}
+	return t, err
+}
+
 // OpenInput returns the target of the input at an absolute path: that of the campaign directory
 // around it, or of the package whose testdata it is in.
 func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {
-		if t, err := s.OpenCampaign(ctx, dir); t != nil || err != nil {
+		if t, err := s.openCampaign(ctx, dir); t != nil || err != nil {
 			return t, err
 		}
 		if pkgDir, name, ok := InTestdata(dir, "fuzz"); ok {
@@ -59,10 +84,10 @@ func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 	}
 }
 
-// OpenPackage returns the target of the fuzz function that [Source.Select] selects, built as its
+// OpenPackage returns the target of the fuzz function that run selects in a package, built as its
 // campaign or the bundle has it.
 func (s Source) OpenPackage(ctx context.Context, arg, run string) (*Target, error) {
-	fn, err := s.Select(ctx, arg, run)
+	fn, err := s.function(ctx, arg, run)
 	if err != nil {
 		return nil, err
 	}
@@ -76,8 +101,8 @@ func (s Source) OpenPackage(ctx context.Context, arg, run string) (*Target, erro
 // openDefault returns the target of a function in its default directory, with the build settings
 // of the campaign there, if any.
 func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
-	dir := s.DefaultDir(fn)
-	switch t, err := s.OpenCampaign(ctx, dir); {
+	dir := s.defaultDir(fn)
+	switch t, err := s.openCampaign(ctx, dir); {
 	case err != nil:
 		return nil, err
 	case t != nil:

@@ -48,11 +48,11 @@ type Target struct {
 
 // Open returns the target of a spec. It builds nothing.
 func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
-	fn, err := s.Select(withTags(ctx, spec.Info.Tags), spec.Package, spec.Run)
+	fn, err := s.function(withTags(ctx, spec.Info.Tags), spec.Package, spec.Run)
 	if err != nil {
 		return nil, err
 	}
-	dir, info := cmp.Or(spec.Dir, s.DefaultDir(fn)+versionSuffix(spec.Info.With)+spec.Suffix), spec.Info
+	dir, info := cmp.Or(spec.Dir, s.defaultDir(fn)+versionSuffix(spec.Info.With)+spec.Suffix), spec.Info
 	info.Annotations = slices.Clone(info.Annotations)
 	paths := []*string{&dir, &info.Dictionary}
 	for i := range info.Annotations {
@@ -83,8 +83,8 @@ func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
 	return t, nil
 }
 
-// Select returns the fuzz function that matches run in the package that arg names.
-func (s Source) Select(ctx context.Context, arg, run string) (Function, error) {
+// function returns the fuzz function that matches run in the package that arg names.
+func (s Source) function(ctx context.Context, arg, run string) (Function, error) {
 	pkg, err := s.Find(ctx, arg)
 	if err != nil {
 		return Function{}, err
