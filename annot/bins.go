@@ -18,7 +18,7 @@ const (
 // bins parses the bins of a point.
 func (p *parser) bins(c *clauseRule, rest segment) *Bins {
 	s := trim(p.src, rest.span)
-	b := &Bins{Pos: p.position(s.lo), Text: string(p.src[s.lo:s.hi])}
+	b := &Bins{Pos: p.position(s.lo), Text: p.text(s)}
 	if len(rest.toks) == 0 {
 		p.errorf(s.lo, binForms, "clause bins needs bins")
 		return nil
@@ -198,7 +198,7 @@ func (p *parser) binRange(b Bin, seg segment, dots int) (Bin, bool) {
 // selection parses what ignore and never are about, which depends on the verb.
 func (p *parser) selection(d *Directive, c *clauseRule, rest segment) *Selection {
 	s := trim(p.src, rest.span)
-	sel := &Selection{Pos: p.position(s.lo), Text: string(p.src[s.lo:s.hi])}
+	sel := &Selection{Pos: p.position(s.lo), Text: p.text(s)}
 	if len(rest.toks) == 0 {
 		form := map[Verb]string{Point: "BINS", Cross: "COND", Trans: "A=>B {, C=>D}"}[d.Verb]
 		p.errorf(s.lo, "write "+c.name+" "+form, "clause %s does not say what", c.name)

@@ -34,9 +34,6 @@ func (p *parser) end(c *comment) int {
 	if c.block {
 		return c.body.hi + bytes.Index(p.src[c.body.hi:], []byte("*/")) + 2
 	}
-	end := len(p.src)
-	if n := bytes.IndexByte(p.src[c.off:], '\n'); n >= 0 {
-		end = c.off + n
-	}
-	return c.off + len(bytes.TrimRight(p.src[c.off:end], "\r"))
+	line, _, _ := bytes.Cut(p.src[c.off:], []byte("\n"))
+	return c.off + len(bytes.TrimRight(line, "\r"))
 }

@@ -59,15 +59,7 @@ const (
 
 var atNames = map[string]At{"entry": AtEntry, "exit": AtExit}
 
-func (a At) String() string {
-	switch a {
-	case AtEntry:
-		return "entry"
-	case AtExit:
-		return "exit"
-	}
-	return ""
-}
+func (a At) String() string { return map[At]string{AtEntry: "entry", AtExit: "exit"}[a] }
 
 // An Expr is a Go expression inside a directive.
 //

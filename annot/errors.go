@@ -1,8 +1,9 @@
 package annot
 
 import (
+	"cmp"
 	"go/token"
-	"sort"
+	"slices"
 	"strings"
 )
 
@@ -17,14 +18,10 @@ type Error struct {
 // Error is "file:line:col: msg (hint)", with "warning: " before the message
 // of a warning.
 func (e *Error) Error() string {
-	var b strings.Builder
-	b.WriteString(e.Pos.String())
-	b.WriteString(": ")
 	if e.Warning {
-		b.WriteString("warning: ")
+		return e.Pos.String() + ": warning: " + e.Text()
 	}
-	b.WriteString(e.Text())
-	return b.String()
+	return e.Pos.String() + ": " + e.Text()
 }
 
 // Text is "msg (hint)".
@@ -41,37 +38,21 @@ type Errors []*Error
 
 // Error has one fault a line, sorted by position.
 func (es Errors) Error() string {
-	sorted := append(Errors(nil), es...)
+	sorted := slices.Clone(es)
 	sorted.Sort()
-	lines := make([]string, len(sorted))
-	for i, e := range sorted {
-		lines[i] = e.Error()
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(texts(sorted, (*Error).Error), "\n")
 }
 
 // Fatal reports whether anything in the list forbids writing output: an
 // error, or with strict a warning too.
 func (es Errors) Fatal(strict bool) bool {
-	for _, e := range es {
-		if strict || !e.Warning {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(es, func(e *Error) bool { return strict || !e.Warning })
 }
 
 // Sort orders the list by file, line and column, keeping the order of faults
 // at one position.
 func (es Errors) Sort() {
-	sort.SliceStable(es, func(i, j int) bool {
-		a, b := es[i].Pos, es[j].Pos
-		if a.Filename != b.Filename {
-			return a.Filename < b.Filename
-		}
-		if a.Line != b.Line {
-			return a.Line < b.Line
-		}
-		return a.Column < b.Column
+	slices.SortStableFunc(es, func(a, b *Error) int {
+		return cmp.Or(cmp.Compare(a.Pos.Filename, b.Pos.Filename), cmp.Compare(a.Pos.Line, b.Pos.Line), cmp.Compare(a.Pos.Column, b.Pos.Column))
 	})
 }

@@ -7,7 +7,6 @@ import (
 	goparser "go/parser"
 	"go/scanner"
 	"go/token"
-	"slices"
 	"strings"
 )
 
@@ -25,7 +24,7 @@ func (p *parser) expr(seg segment) *Expr {
 		p.exprError(s, seg.toks, err)
 		return nil
 	}
-	e := &Expr{Text: string(p.src[s.lo:s.hi]), Pos: p.position(s.lo), Node: node, start: start}
+	e := &Expr{Text: p.text(s), Pos: p.position(s.lo), Node: node, start: start}
 	if !p.pureSyntax(e) {
 		return nil
 	}
@@ -50,11 +49,7 @@ func Text(list []Expr) string {
 // selectors is the text of a span with a dot for every @, so that P@a reads as
 // an expression.
 func (p *parser) selectors(s span, toks []tok) []byte {
-	text := p.src[s.lo:s.hi]
-	if !slices.ContainsFunc(toks, tok.isAt) {
-		return text
-	}
-	text = bytes.Clone(text)
+	text := bytes.Clone(p.src[s.lo:s.hi])
 	for _, t := range toks {
 		if t.isAt() {
 			text[t.off-s.lo] = '.'
@@ -77,29 +72,25 @@ func fileSetFrom(pos token.Pos) *token.FileSet {
 // pureSyntax reports what is seen to be no plain reading expression without
 // knowing types.
 func (p *parser) pureSyntax(e *Expr) bool {
-	ok := true
-	forbid := func(pos token.Pos, msg, hint string) {
-		if ok {
-			p.errs = append(p.errs, &Error{Pos: e.Position(pos), Msg: msg, Hint: hint})
-		}
-		ok = false
+	forbid := func(pos token.Pos, msg, hint string) bool {
+		p.fault(e.Position(pos), hint, "%s", msg)
+		return false
 	}
-	ast.Inspect(e.Node, func(n ast.Node) bool {
+	for n := range ast.Preorder(e.Node) {
 		switch n := n.(type) {
 		case *ast.FuncLit:
-			forbid(n.Pos(), "an annotation must not contain a func literal", onlyReads)
+			return forbid(n.Pos(), "an annotation must not contain a func literal", onlyReads)
 		case *ast.UnaryExpr:
 			if n.Op == token.ARROW {
-				forbid(n.OpPos, "an annotation must not receive from a channel", "len(c) reads how many values wait; "+onlyReads)
+				return forbid(n.OpPos, "an annotation must not receive from a channel", "len(c) reads how many values wait; "+onlyReads)
 			}
 		case *ast.TypeAssertExpr:
 			if n.Type == nil {
-				forbid(n.Lparen, ".(type) belongs in a type switch", "name a type: x.(T)")
+				return forbid(n.Lparen, ".(type) belongs in a type switch", "name a type: x.(T)")
 			}
 		}
-		return ok
-	})
-	return ok
+	}
+	return true
 }
 
 const onlyReads = "it only reads"
@@ -141,22 +132,11 @@ func tokenAt(toks []tok, off int) *tok {
 
 // sideEffect says what a statement's token would do, or "".
 func sideEffect(t token.Token) string {
-	switch t {
-	case token.INC:
-		return "increment"
-	case token.DEC:
-		return "decrement"
-	case token.ARROW:
-		return "send to a channel"
-	case token.GO:
-		return "start a goroutine"
-	case token.DEFER:
-		return "defer a call"
-	case token.ASSIGN, token.DEFINE:
-		return "assign"
-	}
 	if token.ADD_ASSIGN <= t && t <= token.AND_NOT_ASSIGN {
-		return "assign"
+		t = token.ASSIGN
 	}
-	return ""
+	return map[token.Token]string{
+		token.ASSIGN: "assign", token.DEFINE: "assign", token.INC: "increment", token.DEC: "decrement",
+		token.ARROW: "send to a channel", token.GO: "start a goroutine", token.DEFER: "defer a call",
+	}[t]
 }

@@ -38,42 +38,32 @@ func (p *parser) find(file *ast.File) []comment {
 // mentionsUs reports whether a comment starts with our name, in any case and
 // after any white space.
 func mentionsUs(text string) bool {
-	i := 2
-	for i < len(text) && (text[i] == ' ' || text[i] == '\t') {
-		i++
-	}
-	return i+4 <= len(text) && text[i]|0x20 == 'i' && strings.EqualFold(text[i:i+4], "ijon")
+	text = strings.TrimLeft(text[2:], " \t")
+	return len(text) >= 4 && strings.EqualFold(text[:4], "ijon")
 }
 
 // read takes a comment's text from the source, where carriage returns are
 // still in place. A block comment over several lines is not ours.
 func (p *parser) read(group *ast.CommentGroup, c *ast.Comment) (comment, bool) {
 	off := p.file.Offset(c.Slash)
-	rest := p.src[off+2:]
-	end := bytes.IndexByte(rest, '\n')
-	if end < 0 {
-		end = len(rest)
-	}
+	text, _, _ := bytes.Cut(p.src[off+2:], []byte("\n"))
 	block := p.src[off+1] == '*'
 	if block {
-		end = bytes.Index(rest[:end], []byte("*/"))
+		end := bytes.Index(text, []byte("*/"))
 		if end < 0 {
 			return comment{}, false
 		}
+		text = text[:end]
 	}
-	body := span{off + 2, off + 2 + end}
-	body.hi = body.lo + len(bytes.TrimRight(p.src[body.lo:body.hi], blank))
-	return comment{group, off, body, block, string(p.src[body.lo:body.hi])}, true
+	text = bytes.TrimRight(text, blank)
+	return comment{group, off, span{off + 2, off + 2 + len(text)}, block, string(text)}, true
 }
 
 // directive returns the span from VERB on if the comment has the form of a
 // directive. //ijon: max x, which has it but for one space, is a near miss.
 func (c *comment) directive() (s span, ok bool) {
-	if !strings.HasPrefix(c.text, prefix) {
-		return span{}, false
-	}
-	rest := c.text[len(prefix):]
-	if verb := strings.TrimLeft(rest, blank); verb != rest && findVerb(verbWord(verb)) != nil {
+	rest, ok := strings.CutPrefix(c.text, prefix)
+	if verb := strings.TrimLeft(rest, blank); !ok || verb != rest && findVerb(verbWord(verb)) != nil {
 		return span{}, false
 	}
 	return span{c.body.lo + len(prefix), c.body.hi}, true

@@ -76,7 +76,7 @@ func TypeName(t ast.Expr) string {
 
 // function checks a function's name and spells it as FuncName does.
 func (p *parser) function(s span) (string, bool) {
-	text := string(p.src[s.lo:s.hi])
+	text := p.text(s)
 	recv, method, isMethod := strings.Cut(text, ".")
 	if !isMethod && token.IsIdentifier(text) {
 		return text, true

@@ -3,6 +3,9 @@ package annot
 import (
 	"go/ast"
 	"go/token"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // atLabel places a directive between a label and its statement. A break or
@@ -13,7 +16,7 @@ func (l *locator) atLabel(d *Directive, c *comment, path []ast.Node) *Placed {
 	label := path[len(path)-1].(*ast.LabeledStmt)
 	first, parent := outermostLabel(path)
 	list := Statements(parent)
-	pl := &Placed{Directive: d, Func: enclosingFunc(path), Block: parent, Offset: c.off, Place: Before, Before: first}
+	pl := &Placed{Directive: d, Func: gocode.EnclosingFunc(path), Block: parent, Offset: c.off, Place: Before, Before: first}
 	pl.Index = firstAt(list, first.Pos())
 	if pl.Index > 0 {
 		pl.After = list[pl.Index-1]
@@ -72,10 +75,8 @@ func gotoOneOf(names []string, fn ast.Node) (target string) {
 		case *ast.FuncLit:
 			return n == fn // labels belong to one function
 		case *ast.BranchStmt:
-			for _, name := range names {
-				if n.Tok == token.GOTO && n.Label != nil && n.Label.Name == name {
-					target = name
-				}
+			if n.Tok == token.GOTO && n.Label != nil && slices.Contains(names, n.Label.Name) {
+				target = n.Label.Name
 			}
 		}
 		return target == ""

@@ -127,6 +127,9 @@ func hintFor(text []byte, off int) string {
 	return ""
 }
 
+// nesting is how a token changes the depth of brackets.
+var nesting = map[token.Token]int{token.LPAREN: 1, token.LBRACK: 1, token.LBRACE: 1, token.RPAREN: -1, token.RBRACK: -1, token.RBRACE: -1}
+
 // split cuts a span at every separator that is not inside brackets.
 func split(s span, toks []tok, sep token.Token) []segment {
 	return cutAt(s, toks, func(i int) bool { return toks[i].tok == sep })
@@ -137,12 +140,7 @@ func split(s span, toks []tok, sep token.Token) []segment {
 func cutAt(s span, toks []tok, at func(i int) bool) (segs []segment) {
 	depth, lo, first := 0, s.lo, 0
 	for i, t := range toks {
-		switch t.tok {
-		case token.LPAREN, token.LBRACK, token.LBRACE:
-			depth++
-		case token.RPAREN, token.RBRACK, token.RBRACE:
-			depth--
-		}
+		depth += nesting[t.tok]
 		if depth == 0 && at(i) {
 			segs = append(segs, segment{span{lo, t.off}, toks[first:i]})
 			lo, first = t.off+1, i+1

@@ -5,28 +5,6 @@ import (
 	"go/token"
 )
 
-// fault reports what is wrong at the position of a parsed part.
-func (p *parser) fault(pos token.Position, hint, format string, args ...any) {
-	p.errs = append(p.errs, &Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
-}
-
-// coverage parses what follows the verb of a group or of its members.
-func (p *parser) coverage(d *Directive, rule *verbRule, seg segment) {
-	d.argOff = trim(p.src, seg.span).lo
-	switch d.Verb {
-	case Group:
-		p.group(d, rule, seg)
-	case Point:
-		p.point(d, rule, seg)
-	case Cross:
-		p.cross(d, rule, seg)
-	case Trans:
-		p.trans(d, rule, seg)
-	case Seq:
-		p.seq(d, rule, seg)
-	}
-}
-
 // group parses G.
 func (p *parser) group(d *Directive, rule *verbRule, seg segment) {
 	switch {

@@ -17,8 +17,16 @@ func (p *parser) position(off int) token.Position {
 	return p.file.PositionFor(p.file.Pos(off), false)
 }
 
+// text is the source of a span.
+func (p *parser) text(s span) string { return string(p.src[s.lo:s.hi]) }
+
+// fault reports what is wrong at a position.
+func (p *parser) fault(pos token.Position, hint, format string, args ...any) {
+	p.errs = append(p.errs, &Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+}
+
 func (p *parser) errorf(off int, hint, format string, args ...any) {
-	p.errs = append(p.errs, &Error{Pos: p.position(off), Msg: fmt.Sprintf(format, args...), Hint: hint})
+	p.fault(p.position(off), hint, format, args...)
 }
 
 // directive parses the text from VERB on. It returns nil when it reported
@@ -26,7 +34,7 @@ func (p *parser) errorf(off int, hint, format string, args ...any) {
 func (p *parser) directive(s span) *Directive {
 	s = trim(p.src, s)
 	reported := len(p.errs)
-	d := &Directive{Pos: p.position(s.lo), Text: string(p.src[s.lo:s.hi])}
+	d := &Directive{Pos: p.position(s.lo), Text: p.text(s)}
 	rule, rest := p.verb(s)
 	if rule == nil {
 		return nil
@@ -53,7 +61,7 @@ func (p *parser) directive(s span) *Directive {
 
 // verb reads the verb at the start of a trimmed span and returns what follows.
 func (p *parser) verb(s span) (rule *verbRule, rest span) {
-	name := verbWord(string(p.src[s.lo:s.hi]))
+	name := verbWord(p.text(s))
 	rest = span{s.lo + len(name), s.hi}
 	rule = findVerb(name)
 	switch {
@@ -64,7 +72,7 @@ func (p *parser) verb(s span) (rule *verbRule, rest span) {
 	case rule == nil:
 		p.errorf(s.lo, didYouMean(name, "verbs", verbNames()), "unknown verb %s", name)
 	case rest.lo < rest.hi && !strings.ContainsRune(blank+";", rune(p.src[rest.lo])):
-		arg := strings.TrimLeft(string(p.src[rest.lo:rest.hi]), ":=,.")
+		arg := strings.TrimLeft(p.text(rest), ":=,.")
 		p.errorf(rest.lo, strings.TrimRight("write "+name+" "+arg, blank), "a space is missing after %s", name)
 	default:
 		return rule, rest
@@ -86,22 +94,35 @@ func verbWord(text string) string {
 
 func (r *verbRule) usage() string { return "write " + string(r.verb) + " " + r.form }
 
-// arguments parses [NAME =] ARG {, ARG}.
+// arguments parses what stands between the verb and the clauses.
 func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
-	switch {
-	case rule.verb.Control():
-		p.alone(rule, seg)
-		return
-	case rule.verb == Group || rule.verb.Member():
-		p.coverage(d, rule, seg)
-		return
-	case rule.verb == Buggify:
-		p.buggify(d, rule, seg)
-		return
-	case rule.max == 0:
+	d.argOff = trim(p.src, seg.span).lo
+	switch d.Verb {
+	case Off, On, Skip:
+		if len(seg.toks) > 0 {
+			p.errorf(seg.toks[0].off, "write "+string(d.Verb), "%s stands alone", d.Verb)
+		}
+	case Cover, Reachable, Unreachable:
 		p.nameAlone(d, rule, seg)
-		return
+	case Buggify:
+		p.buggify(d, rule, seg)
+	case Group:
+		p.group(d, rule, seg)
+	case Point:
+		p.point(d, rule, seg)
+	case Cross:
+		p.cross(d, rule, seg)
+	case Trans:
+		p.trans(d, rule, seg)
+	case Seq:
+		p.seq(d, rule, seg)
+	default:
+		p.values(d, rule, seg)
 	}
+}
+
+// values parses [NAME =] ARG {, ARG}.
+func (p *parser) values(d *Directive, rule *verbRule, seg segment) {
 	if len(seg.toks) > 1 && seg.toks[1].tok == token.ASSIGN && !rule.verb.nameless() {
 		d.Name = p.name(seg.toks[0])
 		seg = seg.from(2)
@@ -112,18 +133,14 @@ func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
 	}
 	args := split(seg.span, seg.toks, token.COMMA)
 	if n := len(args); n < rule.min || n > rule.max {
-		p.errorf(p.firstSurplus(args, rule.max), rule.usage(), "%s takes %s, found %d", rule.verb, rule.count(), n)
+		count := "one argument"
+		if rule.min != 1 {
+			count = fmt.Sprintf("%d arguments", rule.min)
+		}
+		p.errorf(p.firstSurplus(args, rule.max), rule.usage(), "%s takes %s, found %d", rule.verb, count, n)
 		return
 	}
 	d.Args = p.exprs(args)
-}
-
-// count spells the number of arguments that the verb takes.
-func (r *verbRule) count() string {
-	if r.min == 1 {
-		return "one argument"
-	}
-	return fmt.Sprintf("%d arguments", r.min)
 }
 
 // firstSurplus is where the first argument too many starts, or the last
@@ -132,32 +149,21 @@ func (p *parser) firstSurplus(args []segment, max int) int {
 	return trim(p.src, args[min(max, len(args)-1)].span).lo
 }
 
-// alone checks that nothing follows the verb.
-func (p *parser) alone(rule *verbRule, seg segment) {
-	if len(seg.toks) > 0 {
-		p.errorf(seg.toks[0].off, "write "+string(rule.verb), "%s stands alone", rule.verb)
-	}
-}
-
 // nameAlone parses the NAME of cover and its like.
 func (p *parser) nameAlone(d *Directive, rule *verbRule, seg segment) {
 	if len(seg.toks) == 0 {
-		p.errorf(trim(p.src, seg.span).lo, rule.usage(), "%s needs a name", rule.verb)
+		p.errorf(d.argOff, rule.usage(), "%s needs a name", rule.verb)
 		return
 	}
 	if len(seg.toks) > 1 {
-		p.errorf(seg.toks[1].off, rule.usage()+"; for a condition, "+string(conditional(rule.verb))+" COND", "%s takes a name, not an expression", rule.verb)
+		conditional := Sometimes
+		if rule.verb == Unreachable {
+			conditional = Always
+		}
+		p.errorf(seg.toks[1].off, rule.usage()+"; for a condition, "+string(conditional)+" COND", "%s takes a name, not an expression", rule.verb)
 		return
 	}
 	d.Name = p.name(seg.toks[0])
-}
-
-// conditional is the verb that takes a condition where v takes a name.
-func conditional(v Verb) Verb {
-	if v == Unreachable {
-		return Always
-	}
-	return Sometimes
 }
 
 func (p *parser) name(t tok) string {

@@ -45,7 +45,7 @@ func (p *parser) paths(seg segment) (list []Path) {
 // path parses one A=>B=>C.
 func (p *parser) path(seg segment) (path Path, ok bool) {
 	s := trim(p.src, seg.span)
-	path.Pos, path.Text = p.position(s.lo), string(p.src[s.lo:s.hi])
+	path.Pos, path.Text = p.position(s.lo), p.text(s)
 	parts, ops, ok := p.arrows(seg)
 	if !ok {
 		return path, false
@@ -83,12 +83,7 @@ func (path *Path) samples() (n int) {
 
 // pair reports whether the path is A=>B.
 func (path *Path) pair() bool {
-	for _, s := range path.Steps {
-		if s.Max != 1 || s.Goto != 0 {
-			return false
-		}
-	}
-	return len(path.Steps) == 2
+	return len(path.Steps) == 2 && !slices.ContainsFunc(path.Steps, func(s Step) bool { return s.Max != 1 || s.Goto != 0 })
 }
 
 // step parses a bin with a repetition after it.
@@ -146,12 +141,7 @@ func (p *parser) times(t tok) int {
 func (p *parser) arrows(seg segment) (parts []segment, ops []SeqOp, ok bool) {
 	depth, first, lo, op := 0, 0, seg.lo, OpNone
 	for i, t := range seg.toks {
-		switch t.tok {
-		case token.LPAREN, token.LBRACK, token.LBRACE:
-			depth++
-		case token.RPAREN, token.RBRACK, token.RBRACE:
-			depth--
-		}
+		depth += nesting[t.tok]
 		if depth != 0 || i+1 == len(seg.toks) || seg.toks[i+1].tok != token.GTR || seg.toks[i+1].off != t.off+len(t.text()) {
 			continue
 		}

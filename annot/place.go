@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"go/ast"
 	"go/token"
+	"slices"
 	"sort"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // Place says where an inline directive is among the statements around it.
@@ -60,12 +63,8 @@ type Watched struct {
 // Names are the names of the field, or of several in one line; that of an
 // embedded one is the name of its type.
 func (w *Watched) Names() []string {
-	var names []string
-	for _, id := range w.Field.Names {
-		names = append(names, id.Name)
-	}
-	if len(names) > 0 {
-		return names
+	if len(w.Field.Names) > 0 {
+		return texts(w.Field.Names, (*ast.Ident).String)
 	}
 	if name := TypeName(w.Field.Type); name != "" {
 		return []string{name}
@@ -95,48 +94,29 @@ type locator struct {
 func newLocator(p *parser, file *ast.File) *locator {
 	l := &locator{p, file, make(map[*ast.CommentGroup]*ast.FuncDecl), make(map[*ast.CommentGroup]*Watched), make(map[*ast.CommentGroup]bool)}
 	for _, decl := range file.Decls {
-		switch decl := decl.(type) {
-		case *ast.FuncDecl:
-			if decl.Doc != nil {
-				l.docs[decl.Doc] = decl
+		if fn, ok := decl.(*ast.FuncDecl); ok && fn.Doc != nil {
+			l.docs[fn.Doc] = fn
+		}
+	}
+	for decl, typ := range gocode.Specs[*ast.TypeSpec](file) {
+		if st, ok := typ.Type.(*ast.StructType); ok {
+			for _, f := range st.Fields.List {
+				w := &Watched{decl, typ, st, f}
+				l.fields[f.Doc], l.fields[f.Comment] = w, w
 			}
-		case *ast.GenDecl:
-			l.notePreambles(decl)
-			l.noteFields(decl)
 		}
 	}
-	return l
-}
-
-// noteFields notes the comments that belong to fields of a struct type.
-func (l *locator) noteFields(decl *ast.GenDecl) {
-	for _, spec := range decl.Specs {
-		typ, ok := spec.(*ast.TypeSpec)
-		if !ok {
-			continue
-		}
-		st, ok := typ.Type.(*ast.StructType)
-		if !ok {
-			continue
-		}
-		for _, f := range st.Fields.List {
-			w := &Watched{decl, typ, st, f}
-			l.fields[f.Doc], l.fields[f.Comment] = w, w
-		}
-	}
-	delete(l.fields, nil)
-}
-
-func (l *locator) notePreambles(decl *ast.GenDecl) {
-	for _, spec := range decl.Specs {
-		if imp, ok := spec.(*ast.ImportSpec); ok && imp.Path != nil && imp.Path.Value == `"C"` {
+	for decl, imp := range gocode.Specs[*ast.ImportSpec](file) {
+		if imp.Path != nil && imp.Path.Value == `"C"` {
 			l.preambles[imp.Doc] = true
 			if len(decl.Specs) == 1 {
 				l.preambles[decl.Doc] = true
 			}
 		}
 	}
+	delete(l.fields, nil)
 	delete(l.preambles, nil)
+	return l
 }
 
 // place returns nil when it reported something.
@@ -145,7 +125,10 @@ func (l *locator) place(d *Directive, c *comment) *Placed {
 	case d.Verb == Skip:
 		return l.skip(d, c, fn)
 	case l.fields[c.group] != nil:
-		return l.onField(d, c, l.fields[c.group])
+		if !l.watching(d, c.off) {
+			return nil
+		}
+		return &Placed{Directive: d, Place: OnField, Offset: c.off, Watch: l.fields[c.group]}
 	case fn != nil && d.Verb.Control():
 		l.errorf(c.off, "write skip to leave out the function", "%s belongs in a statement list", d.Verb)
 		return nil
@@ -168,17 +151,9 @@ func (l *locator) place(d *Directive, c *comment) *Placed {
 	case label:
 		return l.atLabel(d, c, path)
 	}
-	pl := &Placed{Directive: d, Offset: c.off, Func: enclosingFunc(path), Block: block}
+	pl := &Placed{Directive: d, Offset: c.off, Func: gocode.EnclosingFunc(path), Block: block}
 	l.index(pl)
 	return l.reachable(pl, c, Statements(block))
-}
-
-// onField places a watch.
-func (l *locator) onField(d *Directive, c *comment, w *Watched) *Placed {
-	if !l.watching(d, c.off) {
-		return nil
-	}
-	return &Placed{Directive: d, Place: OnField, Offset: c.off, Watch: w}
 }
 
 // watching checks a directive of a field, which is reported at an offset.
@@ -258,32 +233,16 @@ func (l *locator) path(pos token.Pos) (longest []ast.Node) {
 	if i == len(decls) {
 		return nil
 	}
-	var path []ast.Node
-	ast.Inspect(decls[i], func(n ast.Node) bool {
-		if n == nil {
-			path = path[:len(path)-1]
-			return false
-		}
+	ast.PreorderStack(decls[i], nil, func(n ast.Node, stack []ast.Node) bool {
 		if _, doc := n.(*ast.CommentGroup); doc || pos < n.Pos() || n.End() <= pos {
 			return false
 		}
-		path = append(path, n)
-		if len(path) > len(longest) {
-			longest = append(longest[:0], path...)
+		if len(stack) >= len(longest) {
+			longest = append(slices.Clone(stack), n)
 		}
 		return true
 	})
 	return longest
-}
-
-func enclosingFunc(path []ast.Node) ast.Node {
-	for i := len(path) - 1; i >= 0; i-- {
-		switch path[i].(type) {
-		case *ast.FuncDecl, *ast.FuncLit:
-			return path[i]
-		}
-	}
-	return nil
 }
 
 // statementList returns the node whose statement list a comment stands in, or

@@ -3,7 +3,10 @@ package annot
 import (
 	"go/ast"
 	"go/token"
+	"slices"
 	"strconv"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A Region is a part of a file that is not instrumented: no counters, and no
@@ -75,21 +78,14 @@ func BlockEnd(file *ast.File, block ast.Node) token.Pos {
 	if b, ok := block.(*ast.BlockStmt); ok {
 		return b.Rbrace
 	}
-	end := block.End()
-	ast.Inspect(file, func(n ast.Node) bool {
-		body, ok := n.(*ast.BlockStmt)
-		if !ok {
-			return true
+	for body := range gocode.Nodes[*ast.BlockStmt](file) {
+		switch i := slices.IndexFunc(body.List, func(s ast.Stmt) bool { return s == block }); {
+		case i < 0:
+		case i+1 < len(body.List):
+			return body.List[i+1].Pos()
+		default:
+			return body.Rbrace
 		}
-		for i, s := range body.List {
-			if s != block {
-				continue
-			}
-			if end = body.Rbrace; i+1 < len(body.List) {
-				end = body.List[i+1].Pos()
-			}
-		}
-		return true
-	})
-	return end
+	}
+	return block.End()
 }

@@ -146,10 +146,8 @@ func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
 	}
 	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename}}
 	for lo := skipBOM(src); lo < len(src); {
-		hi := len(src)
-		if n := bytes.IndexByte(src[lo:], '\n'); n >= 0 {
-			hi = lo + n
-		}
+		line, _, _ := bytes.Cut(src[lo:], []byte("\n"))
+		hi := lo + len(line)
 		if s := trim(src, span{lo, hi}); s.lo < s.hi && src[s.lo] != '#' {
 			p.line(s)
 		}
@@ -236,8 +234,6 @@ func (p *sidecarParser) words(s span) []span {
 	}
 	return words
 }
-
-func (p *sidecarParser) text(s span) string { return string(p.src[s.lo:s.hi]) }
 
 // version checks the first line.
 func (p *sidecarParser) version(s span, words []span) {

@@ -3,6 +3,8 @@ package annot
 import (
 	"go/ast"
 	"go/token"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 const (
@@ -21,7 +23,7 @@ func (l *locator) where(path []ast.Node, c *comment) (where, hint string) {
 		}
 		if hint == "" {
 			hint = hintPackage
-			if enclosingFunc(path) != nil {
+			if gocode.EnclosingFunc(path) != nil {
 				hint = hintStmt
 			}
 		}
@@ -64,25 +66,16 @@ func inNode(n ast.Node, pos token.Pos) (where, hint string) {
 	case *ast.LabeledStmt:
 		return "between a label and its colon", "put it above the label"
 	case *ast.GenDecl:
-		return inDecl(n)
+		if n.Tok == token.IMPORT {
+			return "among imports", hintPackage
+		}
+		return "in a " + n.Tok.String() + " declaration", ""
 	case ast.Expr:
 		return "in the middle of an expression", ""
 	case ast.Stmt:
 		return "in the middle of a statement", ""
 	}
 	return "", ""
-}
-
-func inDecl(decl *ast.GenDecl) (where, hint string) {
-	switch decl.Tok {
-	case token.IMPORT:
-		return "among imports", hintPackage
-	case token.CONST:
-		return "in a const declaration", ""
-	case token.VAR:
-		return "in a var declaration", ""
-	}
-	return "in a type declaration", ""
 }
 
 // inClauses describes a place in the body of a switch or select that is in
@@ -108,31 +101,13 @@ func (l *locator) atPackageScope(c *comment, pos token.Pos) (where, hint string)
 	if pos < l.ast.Name.End() {
 		return "in the package clause", hintPackage
 	}
-	if !l.afterDecl(pos) {
-		if fn, ok := l.nextDecl(pos).(*ast.FuncDecl); ok {
+	for _, decl := range l.ast.Decls {
+		if fn, ok := decl.(*ast.FuncDecl); ok && decl.Pos() > pos {
 			return "at package scope", "to run at entry of " + fn.Name.Name + ", put it on the line above the func; otherwise move it into a function"
+		}
+		if decl.Pos() > pos || decl.End() <= pos && l.sameLine(decl.End(), pos) {
+			break // it stands above another declaration, or after one on its line
 		}
 	}
 	return "at package scope", hintPackage
-}
-
-// nextDecl returns the first declaration after pos, or nil.
-func (l *locator) nextDecl(pos token.Pos) ast.Decl {
-	for _, decl := range l.ast.Decls {
-		if decl.Pos() > pos {
-			return decl
-		}
-	}
-	return nil
-}
-
-// afterDecl reports whether a declaration ends on the line of pos, in front
-// of it.
-func (l *locator) afterDecl(pos token.Pos) bool {
-	for _, decl := range l.ast.Decls {
-		if decl.End() <= pos && l.sameLine(decl.End(), pos) {
-			return true
-		}
-	}
-	return false
 }

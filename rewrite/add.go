@@ -48,10 +48,10 @@ func (prog *program) planAdds(ctx context.Context) (annot.Errors, error) {
 func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 	name := line.Path()
 	src, err := os.ReadFile(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return annot.Errors{{Pos: line.Pos, Msg: "there is no file " + line.File, Hint: "a path is relative to the directory of this file"}}
+	}
 	if err != nil {
-		if errors.Is(err, fs.ErrNotExist) {
-			return annot.Errors{{Pos: line.Pos, Msg: "there is no file " + line.File, Hint: "a path is relative to the directory of this file"}}
-		}
 		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
 	}
 	f, err := parser.ParseFile(prog.Fset, name, src, parser.SkipObjectResolution)
@@ -223,13 +223,10 @@ func refusedImport(p *pkg, path string, loaded map[string]*packages.Package) str
 	if l == nil || len(l.Errors) > 0 {
 		return "the build has no package " + path
 	}
-	cycle := false
-	packages.Visit([]*packages.Package{l}, func(q *packages.Package) bool {
-		cycle = cycle || q.PkgPath == p.PkgPath
-		return !cycle
-	}, nil)
-	if cycle {
-		return fmt.Sprintf("%s imports %s: that would be a cycle", path, p.PkgPath)
+	for q := range packages.Postorder([]*packages.Package{l}) {
+		if q.PkgPath == p.PkgPath {
+			return fmt.Sprintf("%s imports %s: that would be a cycle", path, p.PkgPath)
+		}
 	}
 	return ""
 }

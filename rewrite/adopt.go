@@ -14,18 +14,14 @@ import (
 // planAdopted makes annotations of what the code says to other tools. That was not written for
 // us, so what cannot be used is listed with the reason, and is no fault.
 func (prog *program) planAdopted() {
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			prog.planGofail(f)
-			prog.planFailpoints(f)
-			prog.planSDK(f)
-		}
+	for _, f := range filesOf(prog.pkgs) {
+		prog.planGofail(f)
+		prog.planFailpoints(f)
+		prog.planSDK(f)
 	}
 	if prog.cfg.Hook || prog.cfg.TestFiles { // a harness may be a workload that was written for the SDK
-		for _, p := range prog.tests {
-			for _, f := range p.files {
-				prog.planSDK(f)
-			}
+		for _, f := range filesOf(prog.tests) {
+			prog.planSDK(f)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"go/token"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 )
 
@@ -31,15 +32,13 @@ func (prog *program) planAfter(p *pkg, line *annot.AfterStmt, group string) anno
 	if line.Directive.Verb.Member() {
 		return prog.join(p, line.Directive, group, nil)
 	}
-	var errs annot.Errors
-	found := 0
-	for _, m := range f.statements(prog.Fset, fn, want) {
-		found++
-		errs = append(errs, prog.planMatch(f, m, line)...)
+	matches := statements(prog.Fset, fn, want)
+	if len(matches) == 0 {
+		return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("%s has no statement %s", line.Func, want), Hint: "a statement is compared as gofmt writes it"}}
 	}
-	if found == 0 {
-		errs = append(errs, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s has no statement %s", line.Func, want),
-			Hint: "a statement is compared as gofmt writes it"})
+	var errs annot.Errors
+	for _, m := range matches {
+		errs = append(errs, prog.planMatch(f, m, line)...)
 	}
 	return errs
 }
@@ -63,42 +62,29 @@ func (prog *program) planMatch(f *file, m match, line *annot.AfterStmt) annot.Er
 	if m.last {
 		at.Pos = m.stmt.Pos() // a clause ends with its last statement
 	}
+	put := func(stmt string) { f.Insert(f.tok.Offset(m.stmt.End()), "; "+stmt+"; ") }
 	if line.Directive.Verb == annot.Group {
-		put := func(stmt string) { f.Insert(f.tok.Offset(m.stmt.End()), "; "+stmt+"; ") }
 		return prog.declare(f.pkg, line.Directive, &covergroup.Place{Spot: at, When: covergroup.Line, Put: put})
 	}
 	stmt, errs := prog.statement(f, at, line.Directive, 0, false)
 	if stmt != "" {
-		f.Insert(f.tok.Offset(m.stmt.End()), "; "+stmt+"; ")
+		put(stmt)
 	}
 	return errs
 }
 
 // statements finds the statements of a function that read as want.
-func (f *file) statements(fset *token.FileSet, fn *ast.FuncDecl, want string) (found []match) {
-	var in []ast.Node
-	ast.Inspect(fn, func(n ast.Node) bool {
-		if n == nil {
-			in = in[:len(in)-1]
-			return false
-		}
-		outer := ast.Node(fn)
-		if len(in) > 0 {
-			outer = in[len(in)-1]
-		}
+func statements(fset *token.FileSet, fn *ast.FuncDecl, want string) (found []match) {
+	ast.PreorderStack(fn, nil, func(n ast.Node, stack []ast.Node) bool {
 		_, block := n.(*ast.BlockStmt)
 		for i, s := range annot.Statements(n) {
 			if label, ok := s.(*ast.LabeledStmt); ok {
 				s = label.Stmt
 			}
 			if text, err := formatted(fset, s); err == nil && text == want {
-				found = append(found, match{s, !block && i == len(annot.Statements(n))-1, outer})
+				found = append(found, match{s, !block && i == len(annot.Statements(n))-1, gocode.EnclosingFunc(stack)})
 			}
 		}
-		if _, ok := n.(*ast.FuncLit); ok {
-			outer = n
-		}
-		in = append(in, outer)
 		return true
 	})
 	return found

@@ -1,7 +1,6 @@
 package rewrite
 
 import (
-	"go/ast"
 	"go/token"
 	"path/filepath"
 	"strings"
@@ -29,10 +28,14 @@ func analyze(pass *analysis.Pass) (any, error) {
 	prog, p := alone(pass)
 	var errs annot.Errors
 	for _, tree := range pass.Files {
-		f, err := passFile(pass, p, tree)
+		// Of a file with cgo, a pass has the translation: comments are where they were, and
+		// line directives lead back.
+		tok := pass.Fset.File(tree.FileStart)
+		src, err := pass.ReadFile(tok.Name())
 		if err != nil {
 			return nil, err
 		}
+		f := &file{pkg: p, name: tok.Name(), Buffer: edit.Buffer{Src: src}, ast: tree, tok: tok}
 		if strings.HasSuffix(pass.Fset.Position(tree.Package).Filename, "_test.go") {
 			placed, faults := annot.ParseFile(pass.Fset, f.ast, f.Src)
 			errs = append(errs, leaveOut(placed, faults, testsAreNot)...)
@@ -81,25 +84,12 @@ func alone(pass *analysis.Pass) (*program, *pkg) {
 	return prog, p
 }
 
-// passFile is a file of a pass. One with cgo is what cgo has made of it, where
-// comments are where they were and line directives lead back.
-func passFile(pass *analysis.Pass, p *pkg, tree *ast.File) (*file, error) {
-	tok := pass.Fset.File(tree.FileStart)
-	src, err := pass.ReadFile(tok.Name())
-	if err != nil {
-		return nil, err
-	}
-	return &file{pkg: p, name: tok.Name(), Buffer: edit.Buffer{Src: src}, ast: tree, tok: tok}, nil
-}
-
 // posOf is a physical position in the numbering of the pass.
 func posOf(pass *analysis.Pass, at token.Position) token.Pos {
-	pos := token.NoPos
-	pass.Fset.Iterate(func(f *token.File) bool {
+	for f := range pass.Fset.Iterate {
 		if f.Name() == at.Filename {
-			pos = f.Pos(min(at.Offset, f.Size()))
+			return f.Pos(min(at.Offset, f.Size()))
 		}
-		return pos == token.NoPos
-	})
-	return pos
+	}
+	return token.NoPos
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // planAtomics lets a simulation see in which order goroutines use an atomic variable. Locks and
@@ -21,14 +23,10 @@ func (p *pkg) planAtomics(f *file) {
 		return
 	}
 	sim, used := p.Prefix+"sim", false
-	ast.Inspect(f.ast, func(n ast.Node) bool {
-		call, ok := n.(*ast.CallExpr)
-		if !ok || f.excluded(call.Pos()) {
-			return true
-		}
+	for call := range gocode.Nodes[*ast.CallExpr](f.ast) {
 		variable, name := p.atomicUse(call)
-		if variable == nil {
-			return true
+		if variable == nil || f.excluded(call.Pos()) {
+			continue
 		}
 		open := sim + ".SimStore("
 		if strings.HasPrefix(name, "Load") {
@@ -40,16 +38,14 @@ func (p *pkg) planAtomics(f *file) {
 		f.Insert(f.tok.Offset(variable.Pos()), open)
 		f.InsertFirst(f.tok.Offset(variable.End()), ")")
 		used = true
-		return true
-	})
+	}
 	if used {
 		f.InsertFirst(f.tok.Offset(f.ast.Name.End()), "; import "+sim+` "runtime"`)
 	}
 }
 
 func (p *pkg) isPointer(e ast.Expr) bool {
-	_, ok := p.TypesInfo.TypeOf(e).Underlying().(*types.Pointer)
-	return ok
+	return gocode.Is[*types.Pointer](p.TypesInfo.TypeOf(e))
 }
 
 func hasGenerics(goVersion string) bool {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A Cause is code by which two runs of one input may differ.
@@ -33,16 +34,12 @@ var clock = []string{"Now", "Since", "Until", "After", "AfterFunc", "NewTimer", 
 
 // causes finds them in the instrumented code, except for what sidecars have replaced.
 func (prog *program) causes() (list []Cause) {
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			if f.skipped != "" || f.cgo != nil {
-				continue
-			}
-			for _, d := range f.ast.Decls {
-				if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil {
-					list = append(list, prog.causesIn(f, fn)...)
-				}
-			}
+	for _, f := range filesOf(prog.pkgs) {
+		if f.skipped != "" || f.cgo != nil {
+			continue
+		}
+		for _, fn := range gocode.Funcs(f.ast) {
+			list = append(list, prog.causesIn(f, fn)...)
 		}
 	}
 	return list
@@ -58,7 +55,7 @@ func (prog *program) causesIn(f *file, fn *ast.FuncDecl) (list []Cause) {
 		case *ast.GoStmt:
 			add(n, "go statement", ByThread)
 		case *ast.RangeStmt:
-			if t := info.TypeOf(n.X); t != nil && n.Key != nil && isMap(t) {
+			if n.Key != nil && gocode.Is[*types.Map](info.TypeOf(n.X)) {
 				add(n, "range over the map "+types.ExprString(n.X), ByOrder)
 			}
 		case *ast.SelectorExpr:
@@ -90,11 +87,6 @@ func isDraw(s *types.Selection) bool {
 	g, ok := drawing(s)
 	return ok && g.stream != "crypto/rand" && // any io.Reader would be one
 		strings.Contains(strings.ToLower(types.TypeString(s.Recv(), nil)), "rand")
-}
-
-func isMap(t types.Type) bool {
-	_, ok := t.Underlying().(*types.Map)
-	return ok
 }
 
 // Advice is what to do about a cause.

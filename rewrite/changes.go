@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -154,11 +155,8 @@ func (prog *program) situation(at expr.Spot, text string) *annot.Expr {
 		return nil
 	case x.Kind == expr.Bool:
 		return e
-	case x.Kind == expr.String:
-		return prog.reads(at, "len("+text+") == 0")
-	}
-	switch x.Type.Underlying().(type) {
-	case *types.Slice, *types.Map: // a state that is saved and loaded may have an empty one for nil
+	case x.Kind == expr.String || gocode.Is[*types.Slice](x.Type) || gocode.Is[*types.Map](x.Type):
+		// A state that is saved and loaded may have an empty one for nil.
 		return prog.reads(at, "len("+text+") == 0")
 	}
 	return prog.reads(at, text+" == nil")

@@ -115,13 +115,11 @@ func outsider(p *pkg, f *ast.File) string {
 		return notInBuild + ", and of package " + f.Name.Name
 	case ignored(f):
 		return notInBuild + " nor of another: its constraint has the tag ignore"
-	case p.Name == "main" && declaresMain(f) && hasConstraint(f):
+	case p.Name == "main" && declaresMain(f) && len(constraints(f)) > 0:
 		return notInBuild + ", and may be a program of its own"
 	}
 	return ""
 }
-
-func hasConstraint(f *ast.File) bool { return len(constraints(f)) > 0 }
 
 // ignored reports whether a file has the tag of files that go run takes alone.
 func ignored(f *ast.File) bool {

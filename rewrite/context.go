@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
+	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 )
@@ -102,10 +103,8 @@ func (p *pkg) enterContext() string {
 func (c *contexts) function(fn ast.Node) {
 	body := bodyOf(fn)
 	c.file.InsertFirst(c.file.tok.Offset(body.Lbrace)+1, c.file.pkg.enterContext())
-	b := branches{labels: map[string]ast.Stmt{}}
-	b.walk(body)
-	for _, br := range b.list {
-		from, to := c.around(fn, c.file.tok.Offset(br.Pos())), c.around(fn, c.file.tok.Offset(br.target().Pos()))
+	for _, br := range branches(body) {
+		from, to := c.around(fn, c.file.tok.Offset(br.Pos())), c.around(fn, c.file.tok.Offset(br.target.Pos()))
 		if to < from {
 			c.file.Insert(c.file.tok.Offset(br.Pos()), c.leave(to))
 		}
@@ -119,55 +118,46 @@ func bodyOf(fn ast.Node) *ast.BlockStmt {
 	return fn.(*ast.FuncDecl).Body
 }
 
-// branches are the branch statements of a function, with where they lead.
-type branches struct {
-	list   []branch
-	labels map[string]ast.Stmt // labelled statements
-}
-
+// A branch is a branch statement, with a node that has the contexts of the place it leads to:
+// those after a statement, and before the next turn of a loop, are those before it.
 type branch struct {
 	*ast.BranchStmt
-	inner  ast.Node // the statement that it leaves or goes on with; nil with a label
-	labels map[string]ast.Stmt
+	target ast.Node
 }
 
-// target is a node that has the contexts of the place the branch leads to: those
-// after a statement, and before the next turn of a loop, are those before it.
-func (b branch) target() ast.Node {
-	if b.Label != nil {
-		return b.labels[b.Label.Name]
-	}
-	return b.inner
-}
-
-func (b *branches) walk(body *ast.BlockStmt) { b.node(body, nil, nil) }
-
-// node collects the branches in n. A continue is about loop, a break about
-// breakable.
-func (b *branches) node(n ast.Node, loop, breakable ast.Node) {
-	ast.Inspect(n, func(m ast.Node) bool {
-		switch m := m.(type) {
+// branches returns those of a function.
+func branches(body *ast.BlockStmt) (list []branch) {
+	labels := map[string]ast.Node{}
+	ast.PreorderStack(body, nil, func(n ast.Node, stack []ast.Node) bool {
+		switch n := n.(type) {
 		case *ast.FuncLit:
 			return false
 		case *ast.LabeledStmt:
-			b.labels[m.Label.Name] = m
-		case *ast.ForStmt, *ast.RangeStmt:
-			if m != n {
-				b.node(m, m, m)
-				return false
-			}
-		case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			if m != n {
-				b.node(m, loop, m)
-				return false
-			}
+			labels[n.Label.Name] = n
 		case *ast.BranchStmt:
-			inner := breakable
-			if m.Tok == token.CONTINUE {
-				inner = loop
-			}
-			b.list = append(b.list, branch{m, inner, b.labels})
+			list = append(list, branch{n, innermost(stack, n.Tok)})
 		}
 		return true
 	})
+	for i, br := range list {
+		if br.Label != nil {
+			list[i].target = labels[br.Label.Name]
+		}
+	}
+	return list
+}
+
+// innermost returns the statement that a branch without a label leaves or goes on with.
+func innermost(stack []ast.Node, tok token.Token) ast.Node {
+	for _, n := range slices.Backward(stack) {
+		switch n.(type) {
+		case *ast.ForStmt, *ast.RangeStmt:
+			return n
+		case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
+			if tok != token.CONTINUE {
+				return n
+			}
+		}
+	}
+	return nil
 }

@@ -67,7 +67,7 @@ func (prog *program) runtime() (list []module.Source, err error) {
 func (prog *program) putPackage(p *pkg) {
 	for _, f := range p.edited() {
 		if f.Edited() {
-			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.output(f))
+			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(f.name, f.Bytes(f.tok)))
 		}
 	}
 	add := func(name string, data []byte) { prog.copy.Add(p.inCopy(name), data) }
@@ -83,11 +83,6 @@ func (prog *program) putPackage(p *pkg) {
 }
 
 var bom = []byte("\xEF\xBB\xBF")
-
-// output is the copy of an edited file.
-func (prog *program) output(f *file) []byte {
-	return prog.copied(f.name, f.Bytes(f.tok))
-}
 
 // copied is the content of a file of the copy that says where its original is.
 func (prog *program) copied(original string, body []byte) []byte {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/edge"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -49,21 +50,19 @@ func (prog *program) planCounters(f *file) {
 // An expression whose type is not bool itself, or that is constant, gets none, and
 // neither does a file without type information.
 func (prog *program) planOperands(f *file, name string, d ast.Decl) {
-	ast.Inspect(d, func(n ast.Node) bool {
-		x, ok := n.(*ast.BinaryExpr)
-		if !ok || x.Op != token.LAND && x.Op != token.LOR || f.excluded(x.Pos()) {
-			return true
+	for x := range gocode.Nodes[*ast.BinaryExpr](d) {
+		if x.Op != token.LAND && x.Op != token.LOR || f.excluded(x.Pos()) {
+			continue
 		}
 		tv := f.pkg.TypesInfo.Types[x]
 		if tv.Type == nil || tv.Value != nil || !types.Identical(tv.Type, types.Typ[types.Bool]) {
-			return true
+			continue
 		}
 		at := f.tok.Offset(x.Y.Pos())
 		id := prog.count(f, name, edge.Right, enclosingName(f, at), x.Y.Pos())
 		f.Insert(at, "("+f.pkg.Use("right")+"("+strconv.Itoa(id)+") && ")
 		f.Insert(f.tok.Offset(x.Y.End()), ")")
-		return true
-	})
+	}
 }
 
 // count adds a counter for a place in f, which the manifest calls name.

@@ -161,32 +161,24 @@ func blame(list []*Directive, faults annot.Errors) (rest annot.Errors) {
 		byLine[at] = append(byLine[at], d)
 	}
 	for _, e := range faults {
-		d := at(byLine[line{e.Pos.Filename, e.Pos.Line}], e.Pos.Column)
-		if d == nil {
-			rest = append(rest, e)
-			continue
+		same := byLine[line{e.Pos.Filename, e.Pos.Line}]
+		holds := func(d *Directive) bool {
+			return d.From == "sidecar" || d.Pos.Column <= e.Pos.Column && e.Pos.Column <= d.end
 		}
-		d.fault(e)
+		if i := slices.IndexFunc(same, holds); i >= 0 {
+			same[i].fault(e)
+		} else {
+			rest = append(rest, e)
+		}
 	}
 	return rest
 }
 
-// at is the directive of a line that a column belongs to.
-func at(list []*Directive, column int) *Directive {
-	for _, d := range list {
-		if d.From == "sidecar" || d.Pos.Column <= column && column <= d.end {
-			return d
-		}
-	}
-	return nil
-}
-
 func (d *Directive) fault(e *annot.Error) {
-	reason := e.Text()
 	if d.Reason != "" {
-		reason = d.Reason + "; " + reason
+		d.Reason += "; "
 	}
-	d.Reason = reason
+	d.Reason += e.Text()
 	switch {
 	case !e.Warning:
 		d.Status = InError

@@ -1,6 +1,7 @@
 package rewrite
 
 import (
+	"go/ast"
 	"path"
 	"path/filepath"
 	"slices"
@@ -25,8 +26,8 @@ func (prog *program) planEmbeds() (errs annot.Errors) {
 			}
 			for _, g := range f.ast.Comments {
 				for _, c := range g.List {
-					if rest, ok := strings.CutPrefix(c.Text, "//go:embed"); ok && strings.TrimLeft(rest, " \t") != rest {
-						errs = append(errs, prog.planEmbed(f, f.tok.Offset(c.Pos()))...)
+					if d, ok := ast.ParseDirective(c.Pos(), c.Text); ok && d.Tool == "go" && d.Name == "embed" {
+						errs = append(errs, prog.planEmbed(f, d)...)
 					}
 				}
 			}
@@ -35,14 +36,20 @@ func (prog *program) planEmbeds() (errs annot.Errors) {
 	return errs
 }
 
-// planEmbed edits the directive at an offset of f.
-func (prog *program) planEmbed(f *file, at int) annot.Errors {
+// planEmbed edits a directive of f.
+func (prog *program) planEmbed(f *file, d ast.Directive) annot.Errors {
+	args, err := d.ParseArgs()
+	if err != nil {
+		return nil // the compiler will say so
+	}
+	at := f.tok.Offset(d.Pos())
 	line, _, _ := strings.Cut(string(f.Src[at:]), "\n")
 	line = strings.TrimRight(line, " \t\r")
 	var words []string
 	var errs annot.Errors
 	changed := false
-	for _, pattern := range embedPatterns(line[len("//go:embed"):]) {
+	for _, arg := range args {
+		pattern := arg.Arg
 		takes := embeds(pattern, filepath.Base(f.name)) || f.pkg.Folder == prog.Main.Dir && embeds(pattern, module.Manifest)
 		var files []string
 		for _, name := range f.pkg.EmbedFiles {
@@ -79,35 +86,12 @@ func (f *file) embedWarning(at int, msg, hint string) *annot.Error {
 
 // edits reports whether text is inserted into a file.
 func (prog *program) edits(name string) bool {
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			if f.name == name {
-				return f.Edited()
-			}
+	for _, f := range filesOf(prog.pkgs) {
+		if f.name == name {
+			return f.Edited()
 		}
 	}
 	return false
-}
-
-// embedPatterns splits the arguments of go:embed, which may be quoted.
-func embedPatterns(args string) []string {
-	var list []string
-	for args = strings.TrimSpace(args); args != ""; args = strings.TrimSpace(args) {
-		if quoted, err := strconv.QuotedPrefix(args); err == nil {
-			word, err := strconv.Unquote(quoted)
-			if err != nil {
-				return list // the compiler will say so
-			}
-			list, args = append(list, word), args[len(quoted):]
-			continue
-		}
-		word := args
-		if i := strings.IndexAny(args, " \t"); i >= 0 {
-			word = args[:i]
-		}
-		list, args = append(list, word), args[len(word):]
-	}
-	return list
 }
 
 // embedWord spells a pattern, or the name of a file, as an argument.
@@ -125,20 +109,12 @@ func embeds(pattern, name string) bool {
 	for head := name; ; head = path.Dir(head) {
 		ok, err := path.Match(path.Clean(pattern), head)
 		if err == nil && ok {
-			return all || head == name || !hidden(below(head, name))
+			return all || head == name || !hidden(strings.TrimPrefix(name, head+"/"))
 		}
 		if head == "." {
 			return false
 		}
 	}
-}
-
-// below is the rest of a path below a directory.
-func below(dir, name string) string {
-	if dir == "." {
-		return name
-	}
-	return name[len(dir)+1:]
 }
 
 // hidden reports whether an element of a path begins with a dot or an

@@ -63,9 +63,7 @@ func (prog *program) leftOut(name, why string) (annot.Errors, error) {
 // isPlannedTest reports whether a file is a test file of this build that is
 // instrumented as well.
 func (prog *program) isPlannedTest(name string) bool {
-	return prog.cfg.TestFiles && slices.ContainsFunc(prog.tests, func(p *pkg) bool {
-		return slices.ContainsFunc(p.files, func(f *file) bool { return f.name == name })
-	})
+	return prog.cfg.TestFiles && slices.ContainsFunc(filesOf(prog.tests), func(f *file) bool { return f.name == name })
 }
 
 // planUntyped plans the counters of a file that this build excludes. Its
@@ -73,7 +71,10 @@ func (prog *program) isPlannedTest(name string) bool {
 func (prog *program) planUntyped(f *file) annot.Errors {
 	if f.ast == nil {
 		prog.skip(f.name, f.skipped)
-		return prog.unparsed(f)
+		if !mentionsUs(f.Src) {
+			return nil
+		}
+		return annot.Errors{{Pos: token.Position{Filename: f.name}, Msg: f.skipped + ": what it annotates is left out", Warning: true}}
 	}
 	placed, errs := annot.ParseFile(prog.Fset, f.ast, f.Src)
 	prog.parsed = append(prog.parsed, parsed{f.ast, f.Src})
@@ -89,19 +90,6 @@ func (prog *program) planUntyped(f *file) annot.Errors {
 		why = f.skipped
 		prog.skip(f.name, why)
 	}
-	var guidance []*annot.Placed
-	for _, d := range placed {
-		if !d.Verb.Control() {
-			guidance = append(guidance, d)
-		}
-	}
+	guidance := slices.DeleteFunc(placed, func(d *annot.Placed) bool { return d.Verb.Control() })
 	return leaveOut(guidance, errs, why)
-}
-
-// unparsed is a warning if a file that does not parse may have directives.
-func (prog *program) unparsed(f *file) annot.Errors {
-	if !mentionsUs(f.Src) {
-		return nil
-	}
-	return annot.Errors{{Pos: token.Position{Filename: f.name}, Msg: fmt.Sprintf("%s: what it annotates is left out", f.skipped), Warning: true}}
 }

@@ -55,7 +55,7 @@ func (prog *program) join(p *pkg, d *annot.Directive, name string, w *watched) a
 	if errs := w.refused(d); len(errs) > 0 {
 		return errs
 	}
-	field := &covergroup.Field{Type: w.spec.Name.Name, Names: w.fields, Has: w.fieldNames()}
+	field := &covergroup.Field{Type: w.spec.Name.Name, Names: w.fields, Has: w.hasField}
 	if name == "" {
 		at, recv := w.spot()
 		field.Write = &covergroup.Place{Spot: at, When: covergroup.Write, Owner: recv,

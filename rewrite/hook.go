@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -55,14 +56,10 @@ func (p *pkg) hookName() string {
 //
 // The method expression (*testing.F).Fuzz becomes a function that does the same.
 func (p *pkg) hook(f *file) (hooked bool) {
-	ast.Inspect(f.ast, func(n ast.Node) bool {
-		sel, ok := n.(*ast.SelectorExpr)
-		if !ok {
-			return true
-		}
+	for sel := range gocode.Nodes[*ast.SelectorExpr](f.ast) {
 		s := p.TypesInfo.Selections[sel]
 		if s == nil || !isFuzzMethod(s.Obj()) {
-			return true
+			continue
 		}
 		path := embeddedPath(s)
 		before, after := p.Prefix+"fuzz(", path+")"
@@ -74,8 +71,7 @@ func (p *pkg) hook(f *file) (hooked bool) {
 		hooked = true
 		f.Insert(f.tok.Offset(sel.Pos()), before)
 		f.Replace(f.tok.Offset(sel.X.End()), f.tok.Offset(sel.End()), after)
-		return true
-	})
+	}
 	return hooked
 }
 

@@ -93,10 +93,9 @@ func (prog *program) loadTyped(ctx context.Context, paths []string, tests bool) 
 		if err := prog.openFiles(p); err != nil {
 			return err
 		}
-		switch {
-		case lp.ForTest != "":
+		if lp.ForTest != "" {
 			prog.tests = append(prog.tests, p)
-		default:
+		} else {
 			prog.pkgs = append(prog.pkgs, p)
 			prog.Packages = append(prog.Packages, p.Package)
 			if err := prog.openForeign(p); err != nil {
@@ -204,11 +203,9 @@ func (prog *program) openForeign(p *pkg) error {
 			return err
 		}
 		f := &file{pkg: p, name: name, Buffer: edit.Buffer{Src: src}}
-		tree, err := prog.parse(prog.Fset, name, src)
-		switch {
-		case err != nil:
+		if tree, err := prog.parse(prog.Fset, name, src); err != nil {
 			f.skipped = notInBuild + ", and does not parse"
-		default:
+		} else {
 			f.ast, f.tok = tree, prog.Fset.File(tree.FileStart)
 			f.skipped = outsider(p, tree)
 		}
@@ -273,30 +270,15 @@ func loadError(p *packages.Package, e packages.Error) (errs annot.Errors) {
 
 var compilerError = regexp.MustCompile(`^(\S.*?:\d+:\d+): (.*)$`)
 
-// parsePosition reads file:line:col, file:line or file.
+// position matches file:line:col, file:line, and any other text as a file.
+var position = regexp.MustCompile(`(?s)^(.*?)(?::(\d+))?(?::(\d+))?$`)
+
 func parsePosition(s string) token.Position {
-	var nums []int
-	for len(nums) < 2 {
-		colon := strings.LastIndexByte(s, ':')
-		if colon < 0 {
-			break
-		}
-		n, err := strconv.Atoi(s[colon+1:])
-		if err != nil {
-			break
-		}
-		nums = append(nums, n)
-		s = s[:colon]
+	m := position.FindStringSubmatch(s)
+	if m[1] == "-" {
+		m[1] = ""
 	}
-	if s == "-" {
-		s = ""
-	}
-	pos := token.Position{Filename: s}
-	switch len(nums) {
-	case 2:
-		pos.Line, pos.Column = nums[1], nums[0]
-	case 1:
-		pos.Line = nums[0]
-	}
-	return pos
+	line, _ := strconv.Atoi(m[2]) // none is 0
+	column, _ := strconv.Atoi(m[3])
+	return token.Position{Filename: m[1], Line: line, Column: column}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/edit"
@@ -97,7 +98,7 @@ type addition struct {
 type watch struct {
 	pkg    *pkg
 	typ    string
-	fields map[string]bool
+	fields []string
 	number int
 	call   string // name of the function in its own package, which exports it
 	pos    token.Position
@@ -140,6 +141,14 @@ func (prog *program) packageByPath(path string) *pkg {
 	return nil
 }
 
+// filesOf returns the files that packages have in this build.
+func filesOf(pkgs []*pkg) (list []*file) {
+	for _, p := range pkgs {
+		list = append(list, p.files...)
+	}
+	return list
+}
+
 // edited are the files that text may be inserted into.
 func (p *pkg) edited() []*file { return slices.Concat(p.files, p.foreign) }
 
@@ -177,8 +186,8 @@ func (p *pkg) function(name string) (*file, *ast.FuncDecl) {
 }
 
 func declOf(file *ast.File, name string) *ast.FuncDecl {
-	for _, d := range file.Decls {
-		if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil && annot.FuncName(fn) == name {
+	for _, fn := range gocode.Funcs(file) {
+		if annot.FuncName(fn) == name {
 			return fn
 		}
 	}
@@ -209,8 +218,8 @@ func (p *pkg) stale(pos token.Position, name string) *annot.Error {
 func (p *pkg) similar(name string) string {
 	base := name[strings.LastIndexByte(name, '.')+1:]
 	for _, f := range p.files {
-		for _, d := range f.ast.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && strings.EqualFold(fn.Name.Name, base) && fn.Body != nil {
+		for _, fn := range gocode.Funcs(f.ast) {
+			if strings.EqualFold(fn.Name.Name, base) {
 				return "there is " + annot.FuncName(fn)
 			}
 		}

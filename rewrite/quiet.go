@@ -25,7 +25,7 @@ func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
 		if f.skipped != "" {
 			continue
 		}
-		ast.Inspect(f.ast, func(node ast.Node) bool {
+		for node := range ast.Preorder(f.ast) {
 			for _, s := range annot.Statements(node) {
 				if p.calls(s, q.Callee) {
 					f.Insert(f.tok.Offset(s.Pos()), "if "+p.Use("tracing")+"() { ")
@@ -33,8 +33,7 @@ func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
 					n++
 				}
 			}
-			return true
-		})
+		}
 	}
 	if n == 0 {
 		return &annot.Error{Pos: q.Pos, Msg: fmt.Sprintf("no statement of package %s is a call of %s", p.PkgPath, q.Callee)}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A stream is a package of random numbers that can be drawn from the run
@@ -106,27 +107,22 @@ func (prog *program) planReplace(p *pkg, r *annot.Replace) *annot.Error {
 	}
 	n := 0
 	var fault *annot.Error // unless it makes a generator
-	ast.Inspect(fn.Body, func(node ast.Node) bool {
-		sel, ok := node.(*ast.SelectorExpr)
-		if !ok || sel.Sel.Name != name {
-			return true
-		}
+	for sel := range gocode.Nodes[*ast.SelectorExpr](fn.Body) {
 		imported := packageOf(p.TypesInfo, sel)
-		if imported == nil || imported.Path() != where && imported.Name() != where {
-			return true
+		if sel.Sel.Name != name || imported == nil || imported.Path() != where && imported.Name() != where {
+			continue
 		}
 		s, ok := streams[imported.Path()]
 		if !ok || !hasRandom(imported, name) {
 			fault = &annot.Error{Pos: r.Pos, Msg: fmt.Sprintf("%s.%s has no replacement", imported.Path(), name),
 				Hint: "there are those of crypto/rand (Int, Read, Reader, Text), what math/rand and math/rand/v2 have as methods of Rand, and what makes a Rand or a Source"}
-			return true
+			continue
 		}
 		f.Replace(f.tok.Offset(sel.X.Pos()), f.tok.Offset(sel.X.End()), p.Prefix+s.name)
 		p.texts[p.added(s.name+".go")] = strings.TrimPrefix(s.text, "\n")
 		f.replaced = append(f.replaced, sel)
 		n++
-		return true
-	})
+	}
 	switch {
 	case n > 0 || prog.planGenerator(f, fn, r) > 0:
 		return nil
@@ -171,12 +167,11 @@ func (p *pkg) keepImports(f *file) {
 		gone[sel.X.(*ast.Ident)] = true
 	}
 	used := map[types.Object]bool{}
-	ast.Inspect(f.ast, func(n ast.Node) bool {
-		if id, ok := n.(*ast.Ident); ok && !gone[id] {
+	for id := range gocode.Nodes[*ast.Ident](f.ast) {
+		if !gone[id] {
 			used[p.TypesInfo.Uses[id]] = true
 		}
-		return true
-	})
+	}
 	end := f.tok.Offset(f.ast.Decls[len(f.ast.Decls)-1].End())
 	for _, sel := range f.replaced {
 		if obj := p.TypesInfo.Uses[sel.X.(*ast.Ident)]; !used[obj] {

@@ -101,10 +101,8 @@ func (prog *program) plan(ctx context.Context) error {
 		return err
 	}
 	if prog.cfg.TestFiles {
-		for _, p := range prog.tests {
-			for _, f := range p.files {
-				errs = append(errs, prog.planFile(f)...)
-			}
+		for _, f := range filesOf(prog.tests) {
+			errs = append(errs, prog.planFile(f)...)
 		}
 	}
 	errs = append(errs, prog.planSidecars()...)
@@ -119,12 +117,10 @@ func (prog *program) plan(ctx context.Context) error {
 	if n := len(prog.counters); n > ijon.MaxCounters {
 		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)
 	}
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			p.keepImports(f)
-			if prog.cfg.Atomics {
-				p.planAtomics(f)
-			}
+	for _, f := range filesOf(prog.pkgs) {
+		f.pkg.keepImports(f)
+		if prog.cfg.Atomics {
+			f.pkg.planAtomics(f)
 		}
 	}
 	if prog.cfg.Hook {
@@ -157,11 +153,9 @@ func (prog *program) planWords() error {
 			return err
 		}
 	}
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			if f.skipped == "" && f.cgo == nil {
-				prog.words.Collect(f.ast, p.Types, p.TypesInfo, f.excluded)
-			}
+	for _, f := range filesOf(prog.pkgs) {
+		if f.skipped == "" && f.cgo == nil {
+			prog.words.Collect(f.ast, f.pkg.Types, f.pkg.TypesInfo, f.excluded)
 		}
 	}
 	return nil

@@ -23,7 +23,10 @@ func (p *Plan) Diff(w io.Writer) error {
 		return err
 	}
 	originals := p.originals()
-	for _, name := range p.written(t) {
+	for _, name := range slices.Sorted(maps.Keys(t.Files)) {
+		if t.Files[name].Data == nil || path.Ext(name) != ".go" || ofRuntime(name) {
+			continue
+		}
 		from, old := "/dev/null", []byte(nil)
 		if original, ok := originals[name]; ok {
 			if old, err = os.ReadFile(original); err != nil {
@@ -81,23 +84,9 @@ func ofRuntime(name string) bool { return strings.Contains(name, "/"+module.Runt
 // which the tree has decided on.
 func (p *Plan) originals() map[string]string {
 	names := map[string]string{}
-	for _, list := range [][]*pkg{p.prog.pkgs, p.prog.tests} {
-		for _, q := range list {
-			for _, f := range q.edited() {
-				names[q.inCopy(path.Base(f.name))] = f.name
-			}
-		}
-	}
-	return names
-}
-
-// written are the Go files of the copy that are not copied, without those of
-// the runtime.
-func (p *Plan) written(t *module.Copy) []string {
-	var names []string
-	for _, name := range slices.Sorted(maps.Keys(t.Files)) {
-		if t.Files[name].Data != nil && path.Ext(name) == ".go" && !ofRuntime(name) {
-			names = append(names, name)
+	for _, q := range slices.Concat(p.prog.pkgs, p.prog.tests) {
+		for _, f := range q.edited() {
+			names[q.inCopy(path.Base(f.name))] = f.name
 		}
 	}
 	return names

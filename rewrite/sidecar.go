@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // planSidecars plans what the annotation files say. What they name must be
@@ -53,9 +54,7 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	}
 	of, errs := sp.Groups()
 	for _, o := range sp.Skips {
-		if err := p.checkOmission(o); err != nil {
-			errs = append(errs, err)
-		}
+		errs = append(errs, errorsOf(p.checkOmission(o))...)
 	}
 	for _, a := range sp.Anchors {
 		errs = append(errs, prog.planAnchor(p, a, of[a.Directive])...)
@@ -67,14 +66,10 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 		errs = append(errs, prog.planSidecarWatch(p, w, of[w.Directive])...)
 	}
 	for _, r := range sp.Replaces {
-		if err := prog.planReplace(p, r); err != nil {
-			errs = append(errs, err)
-		}
+		errs = append(errs, errorsOf(prog.planReplace(p, r))...)
 	}
 	for _, q := range sp.Quiets {
-		if err := p.planQuiet(q); err != nil {
-			errs = append(errs, err)
-		}
+		errs = append(errs, errorsOf(p.planQuiet(q))...)
 	}
 	return errs
 }
@@ -141,28 +136,20 @@ func (prog *program) planSidecarWatch(p *pkg, line *annot.Watch, group string) a
 // watchedField finds the field of a watch line.
 func (p *pkg) watchedField(line *annot.Watch) (*watched, *annot.Error) {
 	for _, f := range p.files {
-		for _, d := range f.ast.Decls {
-			decl, ok := d.(*ast.GenDecl)
-			if !ok {
+		for decl, spec := range gocode.Specs[*ast.TypeSpec](f.ast) {
+			if spec.Name.Name != line.Type {
 				continue
 			}
-			for _, s := range decl.Specs {
-				spec, ok := s.(*ast.TypeSpec)
-				if !ok || spec.Name.Name != line.Type {
-					continue
-				}
-				st, ok := spec.Type.(*ast.StructType)
-				if !ok {
-					return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s is not a struct", line.Type)}
-				}
-				if f.skipped != "" {
-					return nil, f.leftOut(line.Pos)
-				}
-				if !hasField(st, line.Field) {
-					return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s has no field %s", line.Type, line.Field), Hint: "name the struct that declares it"}
-				}
-				return &watched{f, decl, spec, st, []string{line.Field}}, nil
+			st, ok := spec.Type.(*ast.StructType)
+			switch {
+			case !ok:
+				return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s is not a struct", line.Type)}
+			case f.skipped != "":
+				return nil, f.leftOut(line.Pos)
+			case !hasField(st, line.Field):
+				return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("%s has no field %s", line.Type, line.Field), Hint: "name the struct that declares it"}
 			}
+			return &watched{f, decl, spec, st, []string{line.Field}}, nil
 		}
 	}
 	return nil, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("package %s has no type %s", p.PkgPath, line.Type)}

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -109,15 +110,13 @@ type entry struct {
 func (e entry) name() string { return qualified(e.f.pkg.PkgPath, annot.FuncName(e.fn)) }
 
 func (prog *program) entries() (list []entry) {
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			if f.skipped != "" || ast.IsGenerated(f.ast) || !prog.links(p.PkgPath) {
-				continue
-			}
-			for _, d := range f.ast.Decls {
-				if fn, ok := d.(*ast.FuncDecl); ok && isSubstantial(fn) && !f.excluded(fn.Body.Lbrace) {
-					list = append(list, entry{f, fn})
-				}
+	for _, f := range filesOf(prog.pkgs) {
+		if f.skipped != "" || ast.IsGenerated(f.ast) || !prog.links(f.pkg.PkgPath) {
+			continue
+		}
+		for _, fn := range gocode.Funcs(f.ast) {
+			if isSubstantial(fn) && !f.excluded(fn.Body.Lbrace) {
+				list = append(list, entry{f, fn})
 			}
 		}
 	}
@@ -130,7 +129,7 @@ const leastStatements = 3
 // isSubstantial reports whether the entry of a function may be a step of a protocol.
 func isSubstantial(fn *ast.FuncDecl) bool {
 	isPragma := func(c *ast.Comment) bool { return strings.HasPrefix(c.Text, "//go:nosplit") }
-	if fn.Body == nil || slices.Contains([]string{"_", "init", "String", "Error"}, fn.Name.Name) || fn.Doc != nil && slices.ContainsFunc(fn.Doc.List, isPragma) {
+	if slices.Contains([]string{"_", "init", "String", "Error"}, fn.Name.Name) || fn.Doc != nil && slices.ContainsFunc(fn.Doc.List, isPragma) {
 		return false
 	}
 	statements := 0

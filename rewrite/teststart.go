@@ -7,19 +7,17 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // planTests lets the tests, fuzz tests, benchmarks and examples of the
 // patterns say that they start. A test is called by the import path of its
 // package and its name.
 func (prog *program) planTests() {
-	for _, p := range prog.tests {
-		for _, f := range p.files {
-			for _, d := range f.ast.Decls {
-				fn, ok := d.(*ast.FuncDecl)
-				if !ok || fn.Body == nil || !p.runs(fn) {
-					continue
-				}
+	for _, f := range filesOf(prog.tests) {
+		for _, fn := range gocode.Funcs(f.ast) {
+			if p := f.pkg; p.runs(fn) {
 				p.texts[p.addedTest("start")] = startText
 				name := strconv.Quote(p.ForTest + "." + fn.Name.Name)
 				f.Insert(f.tok.Offset(fn.Body.Lbrace)+1, p.Prefix+"start("+name+"); ")
@@ -50,11 +48,8 @@ func (p *pkg) runs(fn *ast.FuncDecl) bool {
 // follows the prefix, so that Testing is no test.
 func IsTest(name, prefix string) bool {
 	rest, ok := strings.CutPrefix(name, prefix)
-	if !ok || rest == "" {
-		return ok
-	}
 	r, _ := utf8.DecodeRuneInString(rest)
-	return !unicode.IsLower(r)
+	return ok && !unicode.IsLower(r)
 }
 
 const startText = `import ijongo_rt "github.com/ijongo/ijongo/runtime"

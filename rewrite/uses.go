@@ -8,6 +8,8 @@ import (
 	"go/types"
 
 	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A use is one of a function of another package.
@@ -47,15 +49,13 @@ func (u use) unusable(f *file) string {
 	switch {
 	case u.call == nil:
 		return "the function is not called here"
-	case len(u.call.Args) == 1 && isTuple(f.pkg.TypesInfo.TypeOf(u.call.Args[0])):
+	case len(u.call.Args) == 1 && gocode.Is[*types.Tuple](f.pkg.TypesInfo.TypeOf(u.call.Args[0])):
 		return "its arguments are the results of a call"
 	case f.cgo != nil: // the typed syntax has other offsets
 		return "the file uses cgo"
 	}
 	return ""
 }
-
-func isTuple(t types.Type) bool { _, ok := t.(*types.Tuple); return ok }
 
 // stringArgument returns the argument for the first parameter of type string, or nil.
 func (u use) stringArgument() ast.Expr {

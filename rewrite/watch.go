@@ -39,7 +39,7 @@ func (prog *program) planWatch(w *watched, d *annot.Directive) annot.Errors {
 		return errs
 	}
 	at, recv := w.spot()
-	qualified, errs := qualify(d, recv, w.fieldNames())
+	qualified, errs := qualify(d, recv, w.hasField)
 	if len(errs) > 0 {
 		return errs
 	}
@@ -63,8 +63,7 @@ func (w *watched) refused(d *annot.Directive) annot.Errors {
 		return fault(fmt.Sprintf("%s has type parameters: its fields cannot be watched", name), "annotate the writes")
 	case w.spec.Assign.IsValid():
 		return fault(fmt.Sprintf("%s is an alias", name), "annotate the writes")
-	}
-	if w.object() == nil {
+	case w.object() == nil:
 		return fault(fmt.Sprintf("%s is not a type of the package", name), "")
 	}
 	return nil
@@ -76,20 +75,9 @@ func (w *watched) object() *types.TypeName {
 	return obj
 }
 
-// fieldNames reports which names are fields of the struct.
-func (w *watched) fieldNames() func(string) bool {
-	st, _ := w.object().Type().Underlying().(*types.Struct)
-	return func(name string) bool {
-		if st == nil || name == "_" {
-			return false
-		}
-		for f := range st.Fields() {
-			if f.Name() == name {
-				return true
-			}
-		}
-		return false
-	}
+// hasField reports whether the struct has a field of that name.
+func (w *watched) hasField(name string) bool {
+	return name != "_" && hasField(w.body, name)
 }
 
 // spot is a scope of its own, at a place that no other has, in which the
@@ -106,11 +94,8 @@ func (w *watched) spot() (at expr.Spot, recv string) {
 // addWatch adds a function that the writes to the fields call.
 func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt string) {
 	p := w.file.pkg
-	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: map[string]bool{}, pos: pos, number: len(prog.watches)}
+	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: w.fields, pos: pos, number: len(prog.watches)}
 	watch.call = p.exported() + watch.base()
-	for _, f := range w.fields {
-		watch.fields[f] = true
-	}
 	prog.watches = append(prog.watches, watch)
 	w.file.Insert(w.file.tok.Offset(w.decl.End()), watch.declaration(recv, stmt))
 }
@@ -118,7 +103,7 @@ func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt s
 // Unseen returns how many writes to a field of a type its watches cannot follow. Each is a warning.
 func (p *Plan) Unseen(pkg, typ, field string) (n int) {
 	for _, w := range p.prog.watches {
-		if w.pkg.PkgPath == pkg && w.typ == typ && w.fields[field] {
+		if w.pkg.PkgPath == pkg && w.typ == typ && slices.Contains(w.fields, field) {
 			n += w.unseen
 		}
 	}

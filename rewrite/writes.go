@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // planWrites calls the watches after the writes to their fields, and warns of
@@ -17,19 +18,17 @@ func (prog *program) planWrites() annot.Errors {
 		return nil
 	}
 	var errs annot.Errors
-	for _, p := range prog.pkgs {
-		for _, f := range p.files {
-			if f.skipped != "" {
-				continue
-			}
-			w := writer{prog: prog, file: f, info: p.TypesInfo}
-			if f.cgo != nil {
-				w.warn(f.ast.Package, "the file uses cgo: writes to watched fields are not looked for in it")
-			} else {
-				w.file.walk(&w)
-			}
-			errs = append(errs, w.errs...)
+	for _, f := range filesOf(prog.pkgs) {
+		if f.skipped != "" {
+			continue
 		}
+		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo}
+		if f.cgo != nil {
+			w.warn(f.ast.Package, "the file uses cgo: writes to watched fields are not looked for in it")
+		} else {
+			w.walk()
+		}
+		errs = append(errs, w.errs...)
 	}
 	for _, w := range prog.watches {
 		if w.writes == 0 && !prog.Alone {
@@ -58,19 +57,13 @@ func (w *writer) warn(pos token.Pos, what string) {
 	w.errs = append(w.errs, &annot.Error{Pos: w.file.tok.PositionFor(pos, false), Warning: true, Msg: what})
 }
 
-// walk visits the statements of a file with the place after each.
-func (f *file) walk(w *writer) {
+// walk visits the nodes of the file that are not excluded.
+func (w *writer) walk() {
 	w.stored = map[*ast.CompositeLit]bool{}
-	var parents []ast.Node
-	ast.Inspect(f.ast, func(n ast.Node) bool {
-		if n == nil {
-			parents = parents[:len(parents)-1]
-			return false
-		}
-		if f.regionAt(f.tok.Offset(n.Pos())) == nil {
+	ast.PreorderStack(w.file.ast, nil, func(n ast.Node, parents []ast.Node) bool {
+		if !w.file.excluded(n.Pos()) {
 			w.node(n, parents)
 		}
-		parents = append(parents, n)
 		return true
 	})
 }
@@ -94,7 +87,7 @@ func (w *writer) node(n ast.Node, parents []ast.Node) {
 			w.escape(n.X, n.Pos(), "the address of %s is taken: writes through it are not seen")
 		}
 	case *ast.SliceExpr:
-		if ofKind[*types.Array](w.info.TypeOf(n.X)) {
+		if gocode.Is[*types.Array](w.info.TypeOf(n.X)) {
 			w.escape(n.X, n.Pos(), "%s is sliced: writes to the slice are not seen")
 		}
 	case *ast.CallExpr:
@@ -131,7 +124,7 @@ func (w *writer) targets(e ast.Expr) (list []target) {
 			}
 			e = x.X
 		case *ast.IndexExpr: // an element of an array is part of the field
-			if !ofKind[*types.Array](w.info.TypeOf(x.X)) {
+			if !gocode.Is[*types.Array](w.info.TypeOf(x.X)) {
 				return list
 			}
 			e = x.X
@@ -139,15 +132,6 @@ func (w *writer) targets(e ast.Expr) (list []target) {
 			return list
 		}
 	}
-}
-
-// ofKind reports whether a type, which may be nil, is a pointer, a map or the like.
-func ofKind[T types.Type](t types.Type) bool {
-	if t == nil {
-		return false
-	}
-	_, ok := t.Underlying().(T)
-	return ok
 }
 
 // is reports whether t is the struct type that is watched. Another load of the
@@ -177,7 +161,7 @@ func (w *writer) selected(x *ast.SelectorExpr) (list []target) {
 		}
 		field := st.Field(index)
 		for _, watch := range w.prog.watches {
-			if watch.fields[field.Name()] && watch.is(t) {
+			if slices.Contains(watch.fields, field.Name()) && watch.is(t) {
 				list = append(list, target{watch, x.X, path, ptr})
 			}
 		}
@@ -281,7 +265,7 @@ func (w *writer) unsteady(base ast.Expr, lhs []ast.Expr) (why string) {
 // inMap reports whether e is an element of a map, which has no address.
 func (w *writer) inMap(e ast.Expr) bool {
 	x, ok := ast.Unparen(e).(*ast.IndexExpr)
-	return ok && ofKind[*types.Map](w.info.TypeOf(x.X))
+	return ok && gocode.Is[*types.Map](w.info.TypeOf(x.X))
 }
 
 // call is the call of a watch for the struct at a target; empty when it
@@ -344,10 +328,10 @@ func (w *writer) implicitAddress(call *ast.CallExpr) {
 		return
 	}
 	s := w.info.Selections[x]
-	if s == nil || s.Kind() != types.MethodVal || ofKind[*types.Pointer](s.Recv()) || types.IsInterface(s.Recv()) {
+	if s == nil || s.Kind() != types.MethodVal || gocode.Is[*types.Pointer](s.Recv()) || types.IsInterface(s.Recv()) {
 		return
 	}
-	if fn, ok := s.Obj().(*types.Func); ok && ofKind[*types.Pointer](fn.Signature().Recv().Type()) {
+	if fn, ok := s.Obj().(*types.Func); ok && gocode.Is[*types.Pointer](fn.Signature().Recv().Type()) {
 		w.escape(x.X, x.Pos(), "a method is called with the address of %s: its writes are not seen")
 	}
 }
@@ -372,18 +356,12 @@ func (w *writer) literal(lit *ast.CompositeLit, parents []ast.Node) {
 	if len(found) == 0 {
 		return
 	}
-	if !slices.ContainsFunc(parents, isFunc) {
+	if gocode.EnclosingFunc(parents) == nil {
 		// A call would take part in the order of initialisation.
 		w.warn(lit.Pos(), "the watch does not see this literal: it initialises the package")
 		return
 	}
 	w.wrap(lit, found, elidedPointer)
-}
-
-func isFunc(n ast.Node) bool {
-	_, decl := n.(*ast.FuncDecl)
-	_, lit := n.(*ast.FuncLit)
-	return decl || lit
 }
 
 // wrap hands the address of a literal to the watches: T{…} becomes
@@ -420,7 +398,7 @@ func (watch *watch) setBy(lit *ast.CompositeLit) bool {
 		if !ok {
 			return true // it gives all fields a value
 		}
-		if id, ok := kv.Key.(*ast.Ident); ok && watch.fields[id.Name] {
+		if id, ok := kv.Key.(*ast.Ident); ok && slices.Contains(watch.fields, id.Name) {
 			return true
 		}
 	}

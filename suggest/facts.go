@@ -9,6 +9,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A field is what the code does with a field of a struct type.
@@ -72,20 +73,17 @@ func gather(p *packages.Package) *facts {
 			}
 		}
 	}
-	f.each(f.access)
-	f.each(f.predicate)
-	f.each(func(fn *ast.FuncDecl) { ast.Inspect(fn.Body, func(n ast.Node) bool { f.visit(fn, n); return true }) })
-	return f
-}
-
-func (f *facts) each(do func(fn *ast.FuncDecl)) {
-	for _, file := range f.Syntax {
-		for _, d := range file.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil {
-				do(fn)
-			}
+	funcs := gocode.Funcs(p.Syntax...)
+	for _, fn := range funcs {
+		f.access(fn)
+		f.predicate(fn)
+	}
+	for _, fn := range funcs {
+		for n := range ast.Preorder(fn.Body) {
+			f.visit(fn, n)
 		}
 	}
+	return f
 }
 
 // access notes a method that is there to read or to write one field.
@@ -249,8 +247,7 @@ func isOption(t types.Type) bool {
 	if !ok {
 		return false
 	}
-	_, isFunc := t.Underlying().(*types.Signature)
-	return (isFunc || types.IsInterface(t)) && options.MatchString(named.Obj().Name())
+	return (gocode.Is[*types.Signature](t) || types.IsInterface(t)) && options.MatchString(named.Obj().Name())
 }
 
 var options = regexp.MustCompile(`(?i)(option|opt)(func|fn)?$`)

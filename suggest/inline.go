@@ -2,8 +2,8 @@ package suggest
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -18,21 +18,17 @@ import (
 // into its doc comment. It changes no file if one of them cannot be changed. It returns how
 // many there are of each file.
 func Write(list []Suggestion) (written map[string]int, err error) {
-	list = slices.Clone(list)
-	slices.SortStableFunc(list, func(a, b Suggestion) int { return cmp.Compare(a.Pos.Filename, b.Pos.Filename) })
+	byFile := map[string][]Suggestion{}
+	for _, s := range list {
+		byFile[s.Pos.Filename] = append(byFile[s.Pos.Filename], s)
+	}
 	files := map[string][]byte{}
 	written = map[string]int{}
-	for len(list) > 0 {
-		name := list[0].Pos.Filename
-		n := slices.IndexFunc(list, func(s Suggestion) bool { return s.Pos.Filename != name })
-		if n < 0 {
-			n = len(list)
-		}
-		if files[name], err = annotate(name, list[:n]); err != nil {
+	for _, name := range slices.Sorted(maps.Keys(byFile)) {
+		if files[name], err = annotate(name, byFile[name]); err != nil {
 			return nil, err
 		}
-		written[name] = n
-		list = list[n:]
+		written[name] = len(byFile[name])
 	}
 	for name, text := range files {
 		info, err := os.Stat(name)

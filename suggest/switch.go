@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/internal/plural"
 )
 
@@ -17,16 +18,15 @@ import (
 // enumeration the function that distinguishes most.
 func (f *facts) switches() (all []Suggestion) {
 	best := map[string]int{} // by type, in all
-	f.each(func(fn *ast.FuncDecl) {
-		ast.Inspect(fn.Body, func(n ast.Node) bool {
-			s, ok := n.(*ast.SwitchStmt)
-			if !ok || s.Tag == nil || len(s.Body.List) < 3 {
-				return true
+	for _, fn := range gocode.Funcs(f.Syntax...) {
+		for s := range gocode.Nodes[*ast.SwitchStmt](fn.Body) {
+			if s.Tag == nil || len(s.Body.List) < 3 {
+				continue
 			}
 			t := f.TypesInfo.TypeOf(s.Tag)
 			x := f.suggestion(fn.Pos())
 			if constantsOf(t) < 3 || f.prints(fn) || !f.place(x, fn, s.Tag) {
-				return true
+				continue
 			}
 			x.Directives = []string{"group " + fn.Name.Name, "point " + lastName(s.Tag) + " = " + types.ExprString(s.Tag) + " ; bins enum"}
 			x.Reason = fmt.Sprintf("%s distinguishes %s", fn.Name.Name, plural.Of(len(s.Body.List), "case"))
@@ -37,9 +37,8 @@ func (f *facts) switches() (all []Suggestion) {
 			} else if x.score > all[i].score {
 				all[i] = *x
 			}
-			return true
-		})
-	})
+		}
+	}
 	return all
 }
 
@@ -54,21 +53,20 @@ func (f *facts) place(s *Suggestion, fn *ast.FuncDecl, tag ast.Expr) bool {
 	if !ok {
 		return false
 	}
-	ast.Inspect(fn.Body, func(n ast.Node) bool {
-		a, ok := n.(*ast.AssignStmt)
-		if !ok || a.Tok != token.DEFINE || !slices.ContainsFunc(a.Lhs, func(e ast.Expr) bool {
-			v, ok := e.(*ast.Ident)
-			return ok && f.TypesInfo.Defs[v] != nil && f.TypesInfo.Defs[v] == f.TypesInfo.Uses[id]
-		}) {
-			return true
+	declares := func(e ast.Expr) bool {
+		v, ok := e.(*ast.Ident)
+		return ok && f.TypesInfo.Defs[v] != nil && f.TypesInfo.Defs[v] == f.TypesInfo.Uses[id]
+	}
+	for a := range gocode.Nodes[*ast.AssignStmt](fn.Body) {
+		if a.Tok != token.DEFINE || !slices.ContainsFunc(a.Lhs, declares) {
+			continue
 		}
 		var text strings.Builder
 		if err := format.Node(&text, f.Fset, a); err == nil && !strings.ContainsAny(text.String(), "\n`") {
 			s.Pos = f.Fset.Position(a.Pos())
 			s.Place = "after `" + text.String() + "` in " + annot.FuncName(fn)
 		}
-		return false
-	})
+	}
 	return s.Place != ""
 }
 

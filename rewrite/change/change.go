@@ -4,8 +4,10 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // A Change is a part of a function that is new, or before which something was removed.
@@ -26,12 +28,12 @@ func Find(fset *token.FileSet, file *ast.File, text, old []byte) ([]Change, erro
 		if err != nil {
 			return nil, err
 		}
-		for _, fn := range functions(f) {
+		for _, fn := range gocode.Funcs(f) {
 			known[annot.FuncName(fn)] = fn
 		}
 	}
 	var list []Change
-	for _, fn := range functions(file) {
+	for _, fn := range gocode.Funcs(file) {
 		var was []Part
 		if old := known[annot.FuncName(fn)]; old != nil {
 			was = before.parts(old)
@@ -57,16 +59,6 @@ func (s *source) changes(fn *ast.FuncDecl, was []Part) (list []Change) {
 	return list
 }
 
-// functions are those of a file that have a body.
-func functions(f *ast.File) (list []*ast.FuncDecl) {
-	for _, d := range f.Decls {
-		if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil {
-			list = append(list, fn)
-		}
-	}
-	return list
-}
-
 // A replacement is some parts in the place of others. Either may be empty.
 type replacement struct {
 	old, now []Part
@@ -84,7 +76,7 @@ func (r *replacement) changes() (list []Change) {
 		for i, p := range r.now {
 			c := Change{Part: p, Operands: operands(r.old[i:i+1], r.now[i:i+1])}
 			if p.Condition && r.old[i].Condition {
-				c.Was = text(r.old[i].Node)
+				c.Was = types.ExprString(r.old[i].Node.(ast.Expr))
 			}
 			list = append(list, c)
 		}

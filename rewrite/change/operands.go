@@ -68,7 +68,7 @@ func (f *found) condition(e ast.Expr) {
 	case *ast.UnaryExpr:
 		f.condition(e.X)
 	default:
-		f.cases = add(f.cases, text(e))
+		f.cases = add(f.cases, types.ExprString(e))
 	}
 }
 
@@ -101,7 +101,7 @@ func (f *found) visit(n ast.Node) bool {
 		}
 		return false
 	case *ast.SelectorExpr:
-		f.leaves = add(f.leaves, text(n))
+		f.leaves = add(f.leaves, types.ExprString(n))
 		return false
 	case *ast.Ident:
 		f.leaves = add(f.leaves, n.Name)
@@ -111,13 +111,6 @@ func (f *found) visit(n ast.Node) bool {
 
 // order adds in which order two values are.
 func (f *found) order(x, y ast.Expr) {
-	f.cases = add(f.cases, text(x)+" < "+text(y))
-	f.cases = add(f.cases, text(x)+" == "+text(y))
-}
-
-func text(n ast.Node) string {
-	if e, ok := n.(ast.Expr); ok {
-		return types.ExprString(e)
-	}
-	return ""
+	l, r := types.ExprString(x), types.ExprString(y)
+	f.cases = add(add(f.cases, l+" < "+r), l+" == "+r)
 }

@@ -194,12 +194,8 @@ func nameIn(e ast.Expr) string {
 
 // excluded are the values that an item of ignore or never stands for.
 func (m *binning) excluded(b *annot.Bin) (interval, bool) {
-	var names []string
-	conds := false
-	for _, have := range m.wanted {
-		names = append(names, have.name)
-		conds = conds || have.cond != nil
-	}
+	names := binNames(m.wanted)
+	conds := slices.ContainsFunc(m.wanted, func(b *bin) bool { return b.cond != nil })
 	if conds || m.point.domain.kind == expr.Other {
 		m.failAt(b.Pos, instead(b.Name, names, "name a bin"), "point %s has no bin %s", m.point.name, b.Name)
 		return interval{}, false

@@ -1,6 +1,8 @@
 package covergroup
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/annot"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -117,23 +119,10 @@ func (w *tupleWalk) from(i int) (list [][]int) {
 		for _, tail := range rest {
 			list = append(list, append([]int{b.index}, tail...))
 		}
-		whole = whole && len(rest) == 1 && allAny(rest[0])
+		whole = whole && len(rest) == 1 && !slices.ContainsFunc(rest[0], func(b int) bool { return b >= 0 })
 	}
 	if whole {
-		tuple := make([]int, len(w.axes)-i)
-		for k := range tuple {
-			tuple[k] = -1
-		}
-		return [][]int{tuple}
+		return [][]int{slices.Repeat([]int{-1}, len(w.axes)-i)}
 	}
 	return list
-}
-
-func allAny(tuple []int) bool {
-	for _, b := range tuple {
-		if b >= 0 {
-			return false
-		}
-	}
-	return true
 }

@@ -46,11 +46,6 @@ func (c *crossing) reject(n ast.Node, hint, format string, args ...any) test {
 	return nil
 }
 
-func (c *crossing) text(n ast.Node) string {
-	from, to := c.cond.Position(n.Pos()).Offset-c.cond.Pos.Offset, c.cond.Position(n.End()).Offset-c.cond.Pos.Offset
-	return c.cond.Text[from:to]
-}
-
 const crossForms = "write P == BIN, P < 3, P or !P of points of the cross, joined by &&, || and ()"
 
 // compile makes the test of a condition, or reports what it cannot be made of.
@@ -72,7 +67,7 @@ func (c *crossing) compile(e ast.Expr) test {
 	case *ast.Ident, *ast.SelectorExpr:
 		return c.holding(e)
 	}
-	return c.reject(e, crossForms, "%s is decided by no bins", c.text(e))
+	return c.reject(e, crossForms, "%s is decided by no bins", c.cond.Part(e))
 }
 
 func not(x test) test {
@@ -130,14 +125,14 @@ func (c *crossing) unknown(operands ...ast.Expr) test {
 		switch ast.Unparen(x).(type) {
 		case *ast.Ident, *ast.SelectorExpr, *ast.BasicLit:
 		default:
-			return c.reject(x, crossForms, "%s is decided by no bins", c.text(x))
+			return c.reject(x, crossForms, "%s is decided by no bins", c.cond.Part(x))
 		}
 	}
 	var names []string
 	for _, a := range c.axes {
 		names = append(names, a.term.String())
 	}
-	return c.reject(e, instead(c.text(e), names, ""), "%s is not a point of the cross", c.text(e))
+	return c.reject(e, instead(c.cond.Part(e), names, ""), "%s is not a point of the cross", c.cond.Part(e))
 }
 
 // holding is the test of a bool point that stands alone.
@@ -164,7 +159,7 @@ func (c *crossing) comparison(e *ast.BinaryExpr) test {
 	case i < 0:
 		return c.unknown(x, y)
 	case c.axisOf(y) >= 0:
-		return c.reject(e, crossForms, "%s compares two points", c.text(e))
+		return c.reject(e, crossForms, "%s compares two points", c.cond.Part(e))
 	}
 	p := c.axes[i].point
 	if name := nameIn(y); name != "" && (op == token.EQL || op == token.NEQ) {
@@ -192,22 +187,18 @@ func mirrored(op token.Token) token.Token {
 // constant is the value that a point is compared with.
 func (c *crossing) constant(p *point, e ast.Expr) constant.Value {
 	sub := *c.cond
-	sub.Node, sub.Text = e, c.text(e)
-	b := c.builder(c.g.places[0], p.Directive)
-	x := b.Operand(&sub)
-	if len(b.Errors) == 0 && x.Value != nil && p.domain.kind != expr.Other {
-		if v := p.domain.value(x.Value); v != nil {
-			return v
-		}
+	sub.Node, sub.Text = e, c.cond.Part(e)
+	if v := c.valueOf(p, &sub); v != nil {
+		return v
 	}
-	c.reject(e, instead(c.text(e), p.binNames(), "name a bin, or a constant"), "point %s has no bin %s", p.name, c.text(e))
+	c.reject(e, instead(c.cond.Part(e), binNames(p.bins), "name a bin, or a constant"), "point %s has no bin %s", p.name, c.cond.Part(e))
 	return nil
 }
 
 // against compares the point on an axis with a value.
 func (c *crossing) against(e ast.Expr, i int, op token.Token, v constant.Value) test {
 	p := c.axes[i].point
-	text := c.text(e)
+	text := c.cond.Part(e)
 	return func(at []*bin) verdict {
 		holds, decided := p.decide(at[i], op, v)
 		if decided {
@@ -219,15 +210,8 @@ func (c *crossing) against(e ast.Expr, i int, op token.Token, v constant.Value) 
 
 // decide compares all values of a bin with v.
 func (p *point) decide(b *bin, op token.Token, v constant.Value) (holds, decided bool) {
-	switch op {
-	case token.NEQ:
-		holds, decided = p.decide(b, token.EQL, v)
-		return !holds, decided
-	case token.GEQ:
-		holds, decided = p.decide(b, token.LSS, v)
-		return !holds, decided
-	case token.LEQ:
-		holds, decided = p.decide(b, token.GTR, v)
+	if opposite, ok := map[token.Token]token.Token{token.NEQ: token.EQL, token.GEQ: token.LSS, token.LEQ: token.GTR}[op]; ok {
+		holds, decided = p.decide(b, opposite, v)
 		return !holds, decided
 	}
 	if b.cond != nil {

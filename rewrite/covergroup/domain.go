@@ -1,6 +1,7 @@
 package covergroup
 
 import (
+	"cmp"
 	"go/constant"
 	"go/token"
 	"go/types"
@@ -98,13 +99,7 @@ func (d domain) has(v constant.Value) bool {
 
 // closed puts the ends of the type in place of open ones.
 func (d domain) closed(in interval) interval {
-	if in.lo == nil {
-		in.lo = d.min
-	}
-	if in.hi == nil {
-		in.hi = d.max
-	}
-	return in
+	return interval{cmp.Or(in.lo, d.min), cmp.Or(in.hi, d.max)}
 }
 
 // literal is v in Go, as a number or string of the kind that the runtime sees.

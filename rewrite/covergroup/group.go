@@ -3,6 +3,7 @@ package covergroup
 import (
 	"go/token"
 	"go/types"
+	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/expr"
@@ -98,13 +99,8 @@ type point struct {
 }
 
 // wanted are the bins of the point that may be hit.
-func (p *point) wanted() (list []*bin) {
-	for _, b := range p.bins {
-		if b.kind == ijon.Wanted {
-			list = append(list, b)
-		}
-	}
-	return list
+func (p *point) wanted() []*bin {
+	return slices.DeleteFunc(slices.Clone(p.bins), func(b *bin) bool { return b.kind != ijon.Wanted })
 }
 
 // named finds a bin of the point, or nil.
@@ -117,9 +113,8 @@ func (p *point) named(name string) *bin {
 	return nil
 }
 
-func (p *point) binNames() []string {
-	var names []string
-	for _, b := range p.bins {
+func binNames(bins []*bin) (names []string) {
+	for _, b := range bins {
 		names = append(names, b.name)
 	}
 	return names

@@ -11,9 +11,12 @@ import (
 	"github.com/ijongo/ijongo/rewrite/expr"
 )
 
-// ofType is the receiver, parameter or named result of a function that has
-// the type on whose field a member stands.
-func (at *Place) ofType(m *member) (string, *annot.Error) {
+// owner is the struct on whose field a member stands: the one that is written, or else the
+// receiver, parameter or named result of the function that has its type.
+func (at *Place) owner(m *member) (string, *annot.Error) {
+	if at.Owner != "" {
+		return at.Owner, nil
+	}
 	typ := m.field.Type
 	fault := func(hint, format string, args ...any) (string, *annot.Error) {
 		return "", &annot.Error{Pos: m.Pos, Hint: hint, Msg: fmt.Sprintf(format, args...)}
@@ -68,7 +71,7 @@ func (r *resolver) pointExpr(p *point, at *Place) (*annot.Expr, *annot.Error) {
 	if len(p.Args) > 0 {
 		return r.qualified(p.member, &p.Args[0], at)
 	}
-	owner, err := r.owner(p.member, at)
+	owner, err := at.owner(p.member)
 	if err != nil {
 		return nil, err
 	}
@@ -79,34 +82,17 @@ func (r *resolver) pointExpr(p *point, at *Place) (*annot.Expr, *annot.Error) {
 	return e, nil
 }
 
-// owner is the struct of a watched field where the group is sampled.
-func (r *resolver) owner(m *member, at *Place) (string, *annot.Error) {
-	if at.Owner != "" {
-		return at.Owner, nil
-	}
-	return at.ofType(m)
-}
-
-// value stands for the point in other expressions.
-func (r *resolver) value(p *point, at *Place) (string, *annot.Error) {
-	e, err := r.pointExpr(p, at)
-	if err != nil {
-		return "", err
-	}
-	return "(" + e.Text + ")", nil
-}
-
 // local is an expression of a member as it stands at a place: the points that
 // it may name stand for their values, and the fields of a watched struct are
 // those of the owner.
 func (r *resolver) local(m *member, e *annot.Expr, at *Place, points ...*point) (*annot.Expr, *annot.Error) {
 	values := map[string]string{}
 	for _, p := range points {
-		text, err := r.value(p, at)
+		value, err := r.pointExpr(p, at)
 		if err != nil {
 			return nil, err
 		}
-		values[p.name] = text
+		values[p.name] = "(" + value.Text + ")"
 	}
 	out, err := e.Substitute(func(name string) (string, bool) { text, ok := values[name]; return text, ok })
 	if err != nil {
@@ -124,7 +110,7 @@ func (r *resolver) qualified(m *member, e *annot.Expr, at *Place) (*annot.Expr, 
 	if at.Owner != "" {
 		return expr.QualifyWatched(e, at.Owner, m.field.Has)
 	}
-	owner, err := at.ofType(m)
+	owner, err := at.owner(m)
 	if err != nil {
 		return nil, err
 	}

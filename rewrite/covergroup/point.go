@@ -1,6 +1,7 @@
 package covergroup
 
 import (
+	"cmp"
 	"fmt"
 	"go/token"
 	"slices"
@@ -22,11 +23,7 @@ func (r *resolver) listPoints() {
 			continue
 		}
 		for _, field := range m.field.Names {
-			name := field
-			if m.Name != "" {
-				name = m.Name
-			}
-			r.addPoint(&point{member: m, name: name, field: field})
+			r.addPoint(&point{member: m, name: cmp.Or(m.Name, field), field: field})
 		}
 	}
 	for _, m := range r.g.members {

@@ -2,6 +2,7 @@ package covergroup
 
 import (
 	"fmt"
+	"go/constant"
 	"go/token"
 	"strings"
 
@@ -73,6 +74,15 @@ func (r *resolver) pointNames() (names []string) {
 		names = append(names, p.name)
 	}
 	return names
+}
+
+// valueOf returns a constant as a value of a point, or nil if it is none.
+func (r *resolver) valueOf(p *point, e *annot.Expr) constant.Value {
+	b := r.builder(r.g.places[0], p.Directive)
+	if x := b.Operand(e); len(b.Errors) == 0 && x.Value != nil {
+		return p.domain.value(x.Value)
+	}
+	return nil
 }
 
 // instead is the hint for an unknown name: the one that was meant, all that

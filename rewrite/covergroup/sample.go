@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/rewrite/expr"
 )
 
@@ -51,7 +52,7 @@ func (r *resolver) instance(b *expr.Builder, by []annot.Expr) string {
 	if len(b.Errors) > 0 || len(by) == 0 {
 		return b.Key(key)
 	}
-	object := len(by) == 1 && isPointer(key[0].Type)
+	object := len(by) == 1 && gocode.Is[*types.Pointer](key[0].Type)
 	if len(r.g.Spec.By) > 0 && object != r.g.object {
 		b.Fail(&by[0], token.NoPos, "use two groups", "%s is a pointer at one place and not at another", annot.Text(by))
 		return ""
@@ -61,11 +62,6 @@ func (r *resolver) instance(b *expr.Builder, by []annot.Expr) string {
 		return key[0].Text
 	}
 	return b.Key(key)
-}
-
-func isPointer(t types.Type) bool {
-	_, ok := t.Underlying().(*types.Pointer)
-	return ok
 }
 
 // placeOwn makes the places of a type's own group: the writes to each watched

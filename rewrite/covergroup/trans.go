@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -85,19 +84,15 @@ func (r *resolver) binNamed(p *point, b *annot.Bin) *bin {
 			return r.allowed(p, have, b)
 		}
 	}
-	if !b.Range && b.Lo != nil && p.domain.kind != expr.Other {
-		build := r.builder(r.g.places[0], p.Directive)
-		if x := build.Operand(b.Lo); len(build.Errors) == 0 && x.Value != nil {
-			if v := p.domain.value(x.Value); v != nil {
-				for _, have := range p.bins {
-					if have.cond == nil && !have.other && have.in.one() && equal(have.in.lo, v) {
-						return r.allowed(p, have, b)
-					}
-				}
+	if !b.Range && b.Lo != nil {
+		v := r.valueOf(p, b.Lo)
+		for _, have := range p.bins {
+			if v != nil && have.cond == nil && !have.other && have.in.one() && equal(have.in.lo, v) {
+				return r.allowed(p, have, b)
 			}
 		}
 	}
-	r.failAt(b.Pos, instead(b.Name, p.binNames(), "name a bin"), "point %s has no bin %s", p.name, b.Name)
+	r.failAt(b.Pos, instead(b.Name, binNames(p.bins), "name a bin"), "point %s has no bin %s", p.name, b.Name)
 	return nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"go/types"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // The bounds of a dictionary.
@@ -66,7 +67,7 @@ func (d *Dictionary) Collect(f *ast.File, p *types.Package, info *types.Info, le
 		}
 		switch n := n.(type) {
 		case *ast.BinaryExpr:
-			if compares(n.Op) && info.Types[n].Value == nil {
+			if n.Op.Precedence() == token.EQL.Precedence() && info.Types[n].Value == nil { // a comparison
 				take(n.X, n.Y)
 			}
 		case *ast.SwitchStmt:
@@ -82,7 +83,7 @@ func (d *Dictionary) Collect(f *ast.File, p *types.Package, info *types.Info, le
 			}
 		case *ast.CompositeLit:
 			for _, e := range n.Elts {
-				if pair, ok := e.(*ast.KeyValueExpr); ok && isMap(info.TypeOf(n)) {
+				if pair, ok := e.(*ast.KeyValueExpr); ok && gocode.Is[*types.Map](info.TypeOf(n)) {
 					take(pair.Key)
 				}
 			}
@@ -104,22 +105,6 @@ func initial(p *types.Package, info *types.Info, obj types.Object, e ast.Expr) a
 	return e
 }
 
-func isMap(t types.Type) bool {
-	if t == nil {
-		return false
-	}
-	_, ok := t.Underlying().(*types.Map)
-	return ok
-}
-
-func compares(op token.Token) bool {
-	switch op {
-	case token.EQL, token.NEQ, token.LSS, token.GTR, token.LEQ, token.GEQ:
-		return true
-	}
-	return false
-}
-
 // lookers are the functions of bytes and strings that compare a text with
 // another one.
 var lookers = map[string]bool{
@@ -134,11 +119,7 @@ func looksInto(info *types.Info, fun ast.Expr) bool {
 		return false
 	}
 	fn, ok := info.Uses[sel.Sel].(*types.Func)
-	if !ok || fn.Pkg() == nil {
-		return false
-	}
-	path := fn.Pkg().Path()
-	return path == "bytes" || path == "strings"
+	return ok && fn.Pkg() != nil && (fn.Pkg().Path() == "bytes" || fn.Pkg().Path() == "strings")
 }
 
 // take adds a constant, one that is converted to bytes, or a literal of bytes.
@@ -197,7 +178,8 @@ func (d *Dictionary) number(tv types.TypeAndValue) {
 	for !holds(least, v) {
 		least *= 2
 	}
-	for _, width := range []int{least, widthOf(basic)} {
+	size := types.SizesFor("gc", "amd64").Sizeof(types.Default(basic))
+	for _, width := range []int{least, int(size)} {
 		var word [8]byte
 		binary.LittleEndian.PutUint64(word[:], v)
 		d.add(string(word[:width]))
@@ -211,17 +193,4 @@ func (d *Dictionary) number(tv types.TypeAndValue) {
 func holds(width int, v uint64) bool {
 	unused := 64 - 8*width
 	return v<<unused>>unused == v || uint64(int64(v<<unused)>>unused) == v
-}
-
-// widthOf is the bytes of an integer type.
-func widthOf(t *types.Basic) int {
-	switch t.Kind() {
-	case types.Int8, types.Uint8:
-		return 1
-	case types.Int16, types.Uint16:
-		return 2
-	case types.Int32, types.Uint32, types.UntypedRune:
-		return 4
-	}
-	return 8
 }

@@ -46,7 +46,8 @@ func Sites(tok *token.File, f *ast.File, leaveOut func(token.Pos) bool) []Site {
 				p.function(annot.FuncName(d), d.Body)
 			}
 		case *ast.GenDecl:
-			p.literals("init", d)
+			p.fn = "init"
+			p.literals(d)
 		}
 	}
 	return p.sites
@@ -129,15 +130,13 @@ func labelsOf(body *ast.BlockStmt) *labels {
 	return l
 }
 
-// literals plans the function literals in n.
-func (p *planner) literals(name string, n ast.Node) {
-	if n == nil {
-		return
+// literals plans the function literals in nodes, which may be nil.
+func (p *planner) literals(nodes ...ast.Node) {
+	for _, n := range nodes {
+		if n != nil {
+			ast.Walk((*literals)(p), n)
+		}
 	}
-	outer := p.fn
-	p.fn = name
-	ast.Walk((*literals)(p), n)
-	p.fn = outer
 }
 
 // literals is a planner as a visitor that stops at function literals.
@@ -215,33 +214,26 @@ func (p *planner) stmt(s ast.Stmt) {
 	case *ast.IfStmt:
 		p.ifStmt(s)
 	case *ast.ForStmt:
-		p.literals(p.fn, s.Init)
-		p.literals(p.fn, s.Cond)
-		p.literals(p.fn, s.Post)
+		p.literals(s.Init, s.Cond, s.Post)
 		p.block(Loop, s.Body)
 	case *ast.RangeStmt:
-		p.literals(p.fn, s.Key)
-		p.literals(p.fn, s.Value)
-		p.literals(p.fn, s.X)
+		p.literals(s.Key, s.Value, s.X)
 		p.block(Loop, s.Body)
 	case *ast.SwitchStmt:
-		p.literals(p.fn, s.Init)
-		p.literals(p.fn, s.Tag)
+		p.literals(s.Init, s.Tag)
 		p.clauses(s.Body, true)
 	case *ast.TypeSwitchStmt:
-		p.literals(p.fn, s.Init)
-		p.literals(p.fn, s.Assign)
+		p.literals(s.Init, s.Assign)
 		p.clauses(s.Body, true)
 	case *ast.SelectStmt:
 		p.clauses(s.Body, false)
 	default:
-		p.literals(p.fn, s)
+		p.literals(s)
 	}
 }
 
 func (p *planner) ifStmt(s *ast.IfStmt) {
-	p.literals(p.fn, s.Init)
-	p.literals(p.fn, s.Cond)
+	p.literals(s.Init, s.Cond)
 	p.block(Then, s.Body)
 	switch e := s.Else.(type) {
 	case nil:
@@ -268,11 +260,11 @@ func (p *planner) clauses(body *ast.BlockStmt, isSwitch bool) {
 		case *ast.CaseClause:
 			hasDefault = hasDefault || c.List == nil
 			for _, e := range c.List {
-				p.literals(p.fn, e)
+				p.literals(e)
 			}
 			p.clause(c, c.Colon, c.Body)
 		case *ast.CommClause:
-			p.literals(p.fn, c.Comm)
+			p.literals(c.Comm)
 			p.clause(c, c.Colon, c.Body)
 		}
 	}

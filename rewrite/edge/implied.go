@@ -48,27 +48,19 @@ func straight(n ast.Node) bool {
 	if n == nil {
 		return true
 	}
-	var v straightVisitor
-	ast.Walk(&v, n)
-	return !v.leaves
-}
-
-// straightVisitor looks for what makes code not straight.
-type straightVisitor struct{ leaves bool }
-
-func (v *straightVisitor) Visit(n ast.Node) ast.Visitor {
-	switch n := n.(type) {
-	case *ast.FuncLit:
-		return nil
-	case *ast.CallExpr:
-		v.leaves = v.leaves || !returns(n.Fun)
-	case *ast.UnaryExpr:
-		v.leaves = v.leaves || n.Op == token.ARROW
-	}
-	if v.leaves {
-		return nil
-	}
-	return v
+	leaves := false
+	ast.Inspect(n, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.FuncLit:
+			return false
+		case *ast.CallExpr:
+			leaves = leaves || !returns(n.Fun)
+		case *ast.UnaryExpr:
+			leaves = leaves || n.Op == token.ARROW
+		}
+		return !leaves
+	})
+	return !leaves
 }
 
 // returns reports whether what looks like a call is a builtin function or a

@@ -6,6 +6,7 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 )
@@ -99,10 +100,8 @@ func (c *caller) constant(d *annot.Directive, args []Operand) bool {
 	case annot.State, annot.Action, annot.Ctx, annot.Xor, annot.Cover, annot.Reachable, annot.Unreachable:
 		return false
 	}
-	for _, x := range args {
-		if x.Value == nil {
-			return false
-		}
+	if slices.ContainsFunc(args, func(x Operand) bool { return x.Value == nil }) {
+		return false
 	}
 	what := args[0].Text + " is constant"
 	if len(args) > 1 {
@@ -181,9 +180,9 @@ func (c *caller) common(x, y Operand) (Kind, bool) {
 	switch {
 	case x.Kind == y.Kind:
 		return x.Kind, true
-	case x.Value != nil && representable(x, y.Kind):
+	case representable(x, y.Kind):
 		return y.Kind, true
-	case y.Value != nil && representable(y, x.Kind):
+	case representable(y, x.Kind):
 		return x.Kind, true
 	}
 	c.Fail(y.Expr, token.NoPos, "convert one of them", "%s and %s are different kinds of number", c.Describe(x), c.Describe(y))
@@ -237,20 +236,16 @@ func (c *caller) property(verb string, x Operand, want bool) string {
 // sometimes adds to a comparison of integers how far it is from being true.
 func (c *caller) sometimes(x Operand) string {
 	cmp, ok := ast.Unparen(x.Expr.Node).(*ast.BinaryExpr)
-	if !ok {
+	if !ok || cmp.Op.Precedence() != token.EQL.Precedence() { // no comparison
 		return c.property("sometimes", x, true)
 	}
 	extra := "0" // what the gap is when the operands are equal
-	switch cmp.Op {
-	case token.LSS, token.GTR, token.NEQ:
+	if cmp.Op == token.LSS || cmp.Op == token.GTR || cmp.Op == token.NEQ {
 		extra = "1"
-	case token.LEQ, token.GEQ, token.EQL:
-	default:
-		return c.property("sometimes", x, true)
 	}
 	l, r := c.part(x, cmp.X), c.part(x, cmp.Y)
 	for _, k := range []Kind{Int, Uint} {
-		if (l.Kind == k || l.Value != nil && representable(l, k)) && (r.Kind == k || r.Value != nil && representable(r, k)) {
+		if (l.Kind == k || representable(l, k)) && (r.Kind == k || representable(r, k)) {
 			cond := c.Boolean(x)
 			gap := c.Invoke("gap"+kindLetter[k], idMark, cond, extra, c.Convert(l, k), c.Convert(r, k))
 			return c.Invoke("sometimesgap", idMark, cond, gap)
@@ -280,25 +275,18 @@ const idMark = "\x00"
 
 // representable reports whether a constant can be a number of kind k.
 func representable(x Operand, k Kind) bool {
-	if x.Value == nil {
+	b, ok := x.Type.(*types.Basic)
+	if x.Value == nil || !ok || b.Info()&types.IsUntyped == 0 {
 		return false
 	}
-	b, untyped := x.Type.(*types.Basic)
-	if !untyped || b.Info()&types.IsUntyped == 0 {
-		return false
-	}
+	exact := false
 	switch k {
 	case Float:
-		return x.Value.Kind() == constant.Int || x.Value.Kind() == constant.Float
+		exact = x.Value.Kind() == constant.Int || x.Value.Kind() == constant.Float
 	case Int:
-		_, exact := constant.Int64Val(constant.ToInt(x.Value))
-		return constant.ToInt(x.Value).Kind() == constant.Int && exact
+		_, exact = constant.Int64Val(constant.ToInt(x.Value))
 	case Uint:
-		if constant.ToInt(x.Value).Kind() != constant.Int {
-			return false
-		}
-		_, exact := constant.Uint64Val(constant.ToInt(x.Value))
-		return exact
+		_, exact = constant.Uint64Val(constant.ToInt(x.Value))
 	}
-	return false
+	return exact
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // Operands checks expressions where they will stand.
@@ -55,22 +56,15 @@ func (b *Builder) Operand(e *annot.Expr) Operand {
 	if !b.Vouched && !b.pure(e, info) {
 		return x
 	}
-	if lock := copiesLock(tv.Type); lock != nil {
-		b.copiedLock(x, lock)
-		return x
-	}
-	b.assess(e.Node, info)
-	return x
-}
-
-func (b *Builder) copiedLock(x Operand, lock types.Type) {
-	name := b.TypeString(lock)
-	switch {
-	case isAtomic(x.Type):
-		b.Fail(x.Expr, token.NoPos, "write "+x.Text+".Load()", "%s must not be copied", b.Describe(x))
+	switch lock := findPart(tv.Type, isLock); {
+	case isAtomic(tv.Type):
+		b.Fail(e, token.NoPos, "write "+x.Text+".Load()", "%s must not be copied", b.Describe(x))
+	case lock != nil:
+		b.Fail(e, token.NoPos, "name the fields that matter", "%s holds a %s, which must not be copied", b.Describe(x), b.TypeString(lock))
 	default:
-		b.Fail(x.Expr, token.NoPos, "name the fields that matter", "%s holds a %s, which must not be copied", b.Describe(x), name)
+		b.assess(e.Node, info)
 	}
+	return x
 }
 
 // typeError reports what go/types says, at its place in the directive.
@@ -94,28 +88,25 @@ func (b *Builder) typeError(e *annot.Expr, err error, info *types.Info) {
 // unexportedHint says where the name at pos is declared, if it belongs to
 // another package that does not export it.
 func (b *Builder) unexportedHint(e *annot.Expr, pos token.Pos, info *types.Info) string {
-	hint := ""
-	ast.Inspect(e.Node, func(n ast.Node) bool {
-		sel, ok := n.(*ast.SelectorExpr)
-		if !ok || sel.Sel.Pos() != pos || info.TypeOf(sel.X) == nil {
-			return true
-		}
+	for sel := range gocode.Nodes[*ast.SelectorExpr](e.Node) {
 		t := info.TypeOf(sel.X)
+		if sel.Sel.Pos() != pos || t == nil {
+			continue
+		}
 		if ptr, ok := t.Underlying().(*types.Pointer); ok {
 			t = ptr.Elem()
 		}
 		named, ok := types.Unalias(t).(*types.Named)
 		if !ok || named.Obj().Pkg() == nil {
-			return false
+			break
 		}
 		obj, _, _ := types.LookupFieldOrMethod(t, true, named.Obj().Pkg(), sel.Sel.Name)
 		if obj != nil && !obj.Exported() && obj.Pkg() != b.Package.Types {
 			at := b.Program.Fset.PositionFor(obj.Pos(), false)
-			hint = fmt.Sprintf("package %s does not export it, declared at %s:%d", obj.Pkg().Name(), b.Program.Show(at.Filename), at.Line)
+			return fmt.Sprintf("package %s does not export it, declared at %s:%d", obj.Pkg().Name(), b.Program.Show(at.Filename), at.Line)
 		}
-		return false
-	})
-	return hint
+	}
+	return ""
 }
 
 // undefinedHint says why a name that exists is not seen here.
@@ -155,47 +146,30 @@ func (b *Builder) near(name string) string {
 // unseenHint says where in the function a variable of that name is declared, if
 // there is one.
 func (b *Builder) unseenHint(name string) string {
-	at, after := b.declared(name)
-	switch {
-	case at == "":
-		return ""
-	case after:
-		return fmt.Sprintf("declared at %s, after the annotation", at)
-	}
-	return fmt.Sprintf("declared at %s, in a block that does not contain the annotation", at)
-}
-
-// declared finds a variable of the enclosing function by name: its file and
-// line, and whether it is declared after the annotation.
-func (b *Builder) declared(name string) (at string, after bool) {
 	if b.In == nil {
-		return "", false
+		return ""
 	}
-	var found *ast.Ident
-	ast.Inspect(b.In, func(n ast.Node) bool {
-		if id, ok := n.(*ast.Ident); ok && id.Name == name && found == nil {
-			obj, defined := b.Package.TypesInfo.Defs[id] // nil for the variable of a type switch
-			if _, label := obj.(*types.Label); defined && !label {
-				found = id
-			}
+	for id := range gocode.Nodes[*ast.Ident](b.In) {
+		obj, defined := b.Package.TypesInfo.Defs[id] // nil for the variable of a type switch
+		if _, label := obj.(*types.Label); id.Name != name || !defined || label {
+			continue
 		}
-		return found == nil
-	})
-	if found == nil {
-		return "", false
+		where := "in a block that does not contain the annotation"
+		if id.Pos() >= b.Pos {
+			where = "after the annotation"
+		}
+		at := b.Program.Fset.PositionFor(id.Pos(), b.cgo())
+		return fmt.Sprintf("declared at %s:%d, %s", b.Program.Show(at.Filename), at.Line, where)
 	}
-	p := b.Program.Fset.PositionFor(found.Pos(), b.cgo())
-	return fmt.Sprintf("%s:%d", b.Program.Show(p.Filename), p.Line), found.Pos() >= b.Pos
+	return ""
 }
 
 // isPackageRef reports whether the name at pos is what a selector selects from.
 func isPackageRef(e ast.Expr, pos token.Pos) bool {
-	found := false
-	ast.Inspect(e, func(n ast.Node) bool {
-		if sel, ok := n.(*ast.SelectorExpr); ok && sel.X.Pos() == pos {
-			_, found = sel.X.(*ast.Ident)
+	for sel := range gocode.Nodes[*ast.SelectorExpr](e) {
+		if id, ok := sel.X.(*ast.Ident); ok && id.Pos() == pos {
+			return true
 		}
-		return !found
-	})
-	return found
+	}
+	return false
 }

@@ -8,6 +8,8 @@ import (
 	"go/types"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // Most expressions can only panic because a pointer is nil, in r.Term say. A
@@ -215,14 +217,12 @@ func unlessNil(pointers []string, stmt, otherwise string) string {
 
 // mayPanic reports whether evaluating e can panic.
 func mayPanic(e ast.Expr, info *types.Info) bool {
-	risky := false
-	ast.Inspect(e, func(n ast.Node) bool {
-		if x, ok := n.(ast.Expr); ok {
-			risky = risky || panics(x, info)
+	for x := range gocode.Nodes[ast.Expr](e) {
+		if panics(x, info) {
+			return true
 		}
-		return !risky
-	})
-	return risky
+	}
+	return false
 }
 
 // panics reports whether evaluating an expression can panic, once its operands
@@ -246,8 +246,7 @@ func throughPointer(n *ast.SelectorExpr, info *types.Info) bool {
 	if s == nil {
 		return false // package.Name
 	}
-	_, pointer := s.Recv().Underlying().(*types.Pointer)
-	return pointer || s.Indirect() || types.IsInterface(s.Recv())
+	return gocode.Is[*types.Pointer](s.Recv()) || s.Indirect() || types.IsInterface(s.Recv())
 }
 
 func binaryPanics(n *ast.BinaryExpr, info *types.Info) bool {
@@ -258,39 +257,18 @@ func binaryPanics(n *ast.BinaryExpr, info *types.Info) bool {
 	case token.SHL, token.SHR:
 		return y.Value == nil && kindsOf(y.Type)&(1<<Int) != 0
 	case token.EQL, token.NEQ:
-		if x.IsNil() || y.IsNil() {
-			return false
-		}
-		return holdsInterface(x.Type) || holdsInterface(y.Type)
+		return !x.IsNil() && !y.IsNil() && (holdsInterface(x.Type) || holdsInterface(y.Type))
 	}
 	return false
 }
 
 // holdsInterface reports whether comparing values of t may compare what is in an
 // interface, which panics for some dynamic types.
-func holdsInterface(t types.Type) bool {
-	switch u := t.Underlying().(type) {
-	case *types.Interface:
-		return true
-	case *types.Struct:
-		for f := range u.Fields() {
-			if holdsInterface(f.Type()) {
-				return true
-			}
-		}
-	case *types.Array:
-		return holdsInterface(u.Elem())
-	}
-	return false
-}
+func holdsInterface(t types.Type) bool { return findPart(t, types.IsInterface) != nil }
 
 // safeCall reports whether a call is a conversion between basic types, or a
 // builtin.
 func safeCall(n *ast.CallExpr, info *types.Info) bool {
 	tv := info.Types[n.Fun]
-	if tv.IsType() {
-		_, ok := tv.Type.Underlying().(*types.Basic)
-		return ok
-	}
-	return tv.IsBuiltin()
+	return tv.IsBuiltin() || tv.IsType() && gocode.Is[*types.Basic](tv.Type)
 }

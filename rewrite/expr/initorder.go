@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // references collects the graph of p, once.
@@ -14,35 +15,25 @@ func (p *Package) references() references {
 	if p.refs == nil {
 		p.refs = references{}
 		for _, f := range p.Syntax {
-			for _, d := range f.Decls {
-				p.addReferences(d)
-			}
+			p.addReferences(f)
 		}
 	}
 	return p.refs
 }
 
-func (p *Package) addReferences(d ast.Decl) {
-	switch d := d.(type) {
-	case *ast.FuncDecl:
-		if d.Body != nil {
-			p.refs[p.TypesInfo.Defs[d.Name]] = referred(d.Body, p.TypesInfo.Uses, p.Types)
-		}
-	case *ast.GenDecl:
-		for _, spec := range d.Specs {
-			v, ok := spec.(*ast.ValueSpec)
-			if !ok {
-				continue
+func (p *Package) addReferences(f *ast.File) {
+	for _, fn := range gocode.Funcs(f) {
+		p.refs[p.TypesInfo.Defs[fn.Name]] = referred(fn.Body, p.TypesInfo.Uses, p.Types)
+	}
+	for _, v := range gocode.Specs[*ast.ValueSpec](f) {
+		for i, name := range v.Names {
+			values := v.Values
+			if len(v.Values) == len(v.Names) {
+				values = v.Values[i : i+1]
 			}
-			for i, name := range v.Names {
-				values := v.Values
-				if len(v.Values) == len(v.Names) {
-					values = v.Values[i : i+1]
-				}
-				for _, x := range values {
-					obj := p.TypesInfo.Defs[name]
-					p.refs[obj] = append(p.refs[obj], referred(x, p.TypesInfo.Uses, p.Types)...)
-				}
+			for _, x := range values {
+				obj := p.TypesInfo.Defs[name]
+				p.refs[obj] = append(p.refs[obj], referred(x, p.TypesInfo.Uses, p.Types)...)
 			}
 		}
 	}
@@ -52,11 +43,7 @@ func (p *Package) addReferences(d ast.Decl) {
 // that a node names.
 func referred(n ast.Node, uses map[*ast.Ident]types.Object, in *types.Package) []types.Object {
 	var list []types.Object
-	ast.Inspect(n, func(n ast.Node) bool {
-		id, ok := n.(*ast.Ident)
-		if !ok {
-			return true
-		}
+	for id := range gocode.Nodes[*ast.Ident](n) {
 		switch obj := uses[id].(type) {
 		case *types.Var:
 			if obj.Parent() == in.Scope() {
@@ -67,8 +54,7 @@ func referred(n ast.Node, uses map[*ast.Ident]types.Object, in *types.Package) [
 				list = append(list, obj.Origin())
 			}
 		}
-		return true
-	})
+	}
 	return list
 }
 
@@ -141,17 +127,12 @@ func objects(vars []*types.Var) []types.Object {
 // declaration is around a position in typed syntax, or nil.
 func (p *Package) declarationAt(pos token.Pos) types.Object {
 	for _, f := range p.Syntax {
-		for _, d := range f.Decls {
-			if pos < d.Pos() || d.End() < pos {
-				continue
-			}
-			if fn, ok := d.(*ast.FuncDecl); ok {
-				return p.TypesInfo.Defs[fn.Name]
-			}
-			for _, spec := range d.(*ast.GenDecl).Specs {
-				if v, ok := spec.(*ast.ValueSpec); ok && v.Pos() <= pos && pos <= v.End() {
-					return p.TypesInfo.Defs[v.Names[0]]
-				}
+		if fn := annot.DeclAround(f, pos); fn != nil {
+			return p.TypesInfo.Defs[fn.Name]
+		}
+		for _, v := range gocode.Specs[*ast.ValueSpec](f) {
+			if v.Pos() <= pos && pos <= v.End() {
+				return p.TypesInfo.Defs[v.Names[0]]
 			}
 		}
 	}

@@ -140,30 +140,31 @@ func isAtomic(t types.Type) bool {
 	return ok && named.Obj().Pkg() != nil && named.Obj().Pkg().Path() == "sync/atomic"
 }
 
-// copiesLock finds a lock or an atomic value inside t that reading t would
-// copy.
-func copiesLock(t types.Type) types.Type {
-	if isAtomic(t) {
-		return t
+// isLock reports whether t is a lock or an atomic value, which must not be copied.
+func isLock(t types.Type) bool {
+	named, ok := types.Unalias(t).(*types.Named)
+	if !ok || types.IsInterface(t) {
+		return false
 	}
-	if named, ok := types.Unalias(t).(*types.Named); ok && !types.IsInterface(t) {
-		ptr := types.NewMethodSet(types.NewPointer(named))
-		if ptr.Lookup(nil, "Lock") != nil && ptr.Lookup(nil, "Unlock") != nil {
-			val := types.NewMethodSet(named)
-			if val.Lookup(nil, "Lock") == nil {
-				return t
-			}
-		}
+	ptr, val := types.NewMethodSet(types.NewPointer(named)), types.NewMethodSet(named)
+	return isAtomic(t) || ptr.Lookup(nil, "Lock") != nil && ptr.Lookup(nil, "Unlock") != nil && val.Lookup(nil, "Lock") == nil
+}
+
+// findPart returns the first type that matches among t and, recursively, the types of its
+// fields and array elements. It returns nil if none does.
+func findPart(t types.Type, matches func(types.Type) bool) types.Type {
+	if matches(t) {
+		return t
 	}
 	switch u := t.Underlying().(type) {
 	case *types.Struct:
-		for i := range u.NumFields() {
-			if l := copiesLock(u.Field(i).Type()); l != nil {
-				return l
+		for f := range u.Fields() {
+			if part := findPart(f.Type(), matches); part != nil {
+				return part
 			}
 		}
 	case *types.Array:
-		return copiesLock(u.Elem())
+		return findPart(u.Elem(), matches)
 	}
 	return nil
 }

@@ -5,8 +5,10 @@ import (
 	"go/token"
 	"go/types"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // pureBuiltins are the builtins that only read.
@@ -18,22 +20,16 @@ var purePackages = []string{"cmp", "math", "math/bits", "math/cmplx", "strings",
 
 // pure reports calls that might do more than read.
 func (b *Builder) pure(e *annot.Expr, info *types.Info) bool {
-	ok := true
-	ast.Inspect(e.Node, func(n ast.Node) bool {
-		call, isCall := n.(*ast.CallExpr)
-		if !isCall || !ok {
-			return ok
-		}
-		r := reader{prog: b.Program, info: info}
+	r := reader{prog: b.Program, info: info}
+	for call := range gocode.Nodes[*ast.CallExpr](e.Node) {
 		if !r.call(call) {
-			ok = false
 			b.Fail(e, call.Pos(), "an annotation only reads: it may call conversions, len, cap, min, max, Load of sync/atomic, "+
 				"and functions of instrumented packages that only read; the clause pure vouches for others",
 				"%s is called, which may do more than read", types.ExprString(call.Fun))
+			return false
 		}
-		return ok
-	})
-	return ok
+	}
+	return true
 }
 
 // reader decides whether code only reads: it looks into the functions that
@@ -64,7 +60,7 @@ func (r reader) call(call *ast.CallExpr) bool {
 	}
 	switch path := fn.Pkg().Path(); {
 	case path == "sync/atomic":
-		return len(fn.Name()) >= 4 && fn.Name()[:4] == "Load"
+		return strings.HasPrefix(fn.Name(), "Load")
 	case sig.Recv() == nil && slices.Contains(purePackages, path):
 		return !takesFunc(sig)
 	}
@@ -106,7 +102,7 @@ func (r reader) function(fn *types.Func) bool {
 		return true
 	}
 	p, decl := r.prog.declaration(fn)
-	if decl == nil || decl.Body == nil {
+	if decl == nil {
 		return false
 	}
 	in := reader{prog: r.prog, info: p.TypesInfo, busy: append(slices.Clone(r.busy), fn), own: decl}
@@ -156,31 +152,17 @@ func (r reader) notOwn(e ast.Expr) bool {
 	return obj == nil || obj.Pos() < r.own.Pos() || obj.Pos() >= r.own.End()
 }
 
-// declaration finds the syntax of a function among the loaded packages.
+// declaration finds the syntax of a function that has a body among the loaded packages. It
+// compares full names: another load of the package has other objects.
 func (prog *Program) declaration(fn *types.Func) (*Package, *ast.FuncDecl) {
 	fn = fn.Origin()
-	for _, p := range prog.Packages {
-		if p.PkgPath != fn.Pkg().Path() {
-			continue
-		}
-		for _, f := range p.Syntax {
-			for _, d := range f.Decls {
-				decl, ok := d.(*ast.FuncDecl)
-				if ok && sameFunc(p, decl, fn) {
-					return p, decl
-				}
+	if p := prog.Package(fn.Pkg().Path()); p != nil {
+		for _, decl := range gocode.Funcs(p.Syntax...) {
+			obj, ok := p.TypesInfo.Defs[decl.Name].(*types.Func)
+			if ok && obj.Name() == fn.Name() && obj.FullName() == fn.FullName() {
+				return p, decl
 			}
 		}
 	}
 	return nil, nil
-}
-
-// sameFunc compares by full name: another load of the package has other
-// objects.
-func sameFunc(p *Package, decl *ast.FuncDecl, fn *types.Func) bool {
-	if decl.Name.Name != fn.Name() {
-		return false
-	}
-	obj, ok := p.TypesInfo.Defs[decl.Name].(*types.Func)
-	return ok && obj.FullName() == fn.FullName()
 }

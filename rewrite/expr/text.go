@@ -112,29 +112,20 @@ func (b *Builder) unhashable(x Operand) (why, hint string) {
 	case *types.Interface:
 		return "", ""
 	}
-	if inner := addressIn(x.Type); inner != nil {
+	if inner := findPart(x.Type, isAddress); inner != nil {
 		t := b.TypeString(inner)
 		return "holds a " + t + ", which differs from run to run or cannot be compared", "name the fields that matter"
 	}
 	return "", ""
 }
 
-// addressIn finds in t a type whose printed value is an address.
-func addressIn(t types.Type) types.Type {
+// isAddress reports whether the printed value of t is an address.
+func isAddress(t types.Type) bool {
 	switch u := t.Underlying().(type) {
-	case *types.Struct:
-		for i := range u.NumFields() {
-			if a := addressIn(u.Field(i).Type()); a != nil {
-				return a
-			}
-		}
-		return nil
-	case *types.Array:
-		return addressIn(u.Elem())
+	case *types.Struct, *types.Array:
+		return false
 	case *types.Basic:
-		if u.Kind() != types.UnsafePointer {
-			return nil
-		}
+		return u.Kind() == types.UnsafePointer
 	}
-	return t
+	return true
 }

@@ -6,6 +6,7 @@ import (
 	"go/version"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/gocode"
 )
 
 // language is the version of Go that the file of the annotation is written in.
@@ -24,19 +25,12 @@ var predeclared = map[string]string{"min": "go1.21", "max": "go1.21", "any": "go
 // compiler of the copy.
 func (b *Builder) tooNew(e *annot.Expr, info *types.Info) bool {
 	have := b.language()
-	found := false
-	ast.Inspect(e.Node, func(n ast.Node) bool {
-		id, ok := n.(*ast.Ident)
-		if !ok || found {
-			return !found
-		}
+	for id := range gocode.Nodes[*ast.Ident](e.Node) {
 		since := predeclared[id.Name]
-		if since == "" || info.Uses[id] != types.Universe.Lookup(id.Name) || version.Compare(have, since) >= 0 {
+		if since != "" && info.Uses[id] == types.Universe.Lookup(id.Name) && version.Compare(have, since) < 0 {
+			b.Fail(e, id.Pos(), "write an expression of "+version.Lang(have)+", or raise the go directive of go.mod", "%s needs %s, and this file is written in %s", id.Name, since, version.Lang(have))
 			return true
 		}
-		found = true
-		b.Fail(e, n.Pos(), "write an expression of "+version.Lang(have)+", or raise the go directive of go.mod", "%s needs %s, and this file is written in %s", id.Name, since, version.Lang(have))
-		return false
-	})
-	return found
+	}
+	return false
 }

@@ -1,0 +1,66 @@
+package gocode
+
+import (
+	"go/ast"
+	"go/types"
+	"iter"
+	"slices"
+)
+
+// Nodes returns the nodes of type T in root, in preorder.
+func Nodes[T ast.Node](root ast.Node) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		for n := range ast.Preorder(root) {
+			if n, ok := n.(T); ok && !yield(n) {
+				return
+			}
+		}
+	}
+}
+
+// Funcs returns the declared functions that have a body.
+func Funcs(files ...*ast.File) (list []*ast.FuncDecl) {
+	for _, f := range files {
+		for _, d := range f.Decls {
+			if fn, ok := d.(*ast.FuncDecl); ok && fn.Body != nil {
+				list = append(list, fn)
+			}
+		}
+	}
+	return list
+}
+
+// Specs returns the package-level specs of type T, each with its declaration.
+func Specs[T ast.Spec](f *ast.File) iter.Seq2[*ast.GenDecl, T] {
+	return func(yield func(*ast.GenDecl, T) bool) {
+		for _, d := range f.Decls {
+			if decl, ok := d.(*ast.GenDecl); ok {
+				for _, spec := range decl.Specs {
+					if spec, ok := spec.(T); ok && !yield(decl, spec) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// EnclosingFunc returns the last function, declared or literal, on a path from the root, or nil.
+func EnclosingFunc(path []ast.Node) ast.Node {
+	for _, n := range slices.Backward(path) {
+		switch n.(type) {
+		case *ast.FuncDecl, *ast.FuncLit:
+			return n
+		}
+	}
+	return nil
+}
+
+// Is reports whether the underlying type of t, which may be nil, is a T.
+func Is[T types.Type](t types.Type) bool {
+	if t == nil {
+		return false
+	}
+	_, ok := t.Underlying().(T)
+	return ok
+}
