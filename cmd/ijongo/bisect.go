@@ -17,14 +17,14 @@ import (
 
 func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	var b stored.Bisection
-	arg, flags := newInputArg("bisect")
+	arg, flags := newInputArg("bisect", stderr)
 	flags.StringVar(&b.Module, "module", "", "try the versions of `MODULE`")
 	flags.IntVar(&b.Runs, "around", repro.BisectRule.Least, "before a version passes, also try `N` similar schedules and N random ones; more for a rare failure, unless N is given")
 	flags.Func("versions", "try only the versions in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
 		b.Among, err = annot.ParseVersionRange(text)
 		return err
 	})
-	err := arg.parse(argv, stdout, stderr)
+	err := arg.parse(argv)
 	switch {
 	case err != nil:
 		return err
@@ -33,7 +33,7 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	case b.Runs < 0:
 		return fmt.Errorf("ijongo bisect: -around %d (at least 0)", b.Runs)
 	}
-	if b.File, err = arg.read(ctx, stderr); err != nil {
+	if b.File, err = arg.read(ctx); err != nil {
 		return err
 	}
 	b.Options, b.ByRule = arg.Options, !givenFlags(flags)["around"]

@@ -27,22 +27,23 @@ type buildFlags struct {
 
 func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var f buildFlags
-	if err := f.parse(args, stdout); err != nil {
+	if err := f.parse(args); err != nil {
 		return err
 	}
-	t, err := openTarget(ctx, f.spec, stderr)
+	t, err := ownSource(stderr).Open(ctx, f.spec)
 	if err != nil {
 		return err
 	}
-	if f.out == "" {
-		f.out = t.Name + "." + f.engine
-	}
+	f.out = cmp.Or(f.out, t.Name+"."+f.engine)
 	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
 	err = t.Borrow(ctx, func(b *build.Binary) error {
 		describeBinary(t, b, stderr)
-		return f.deliver(ctx, t, b)
+		if err := f.writeSeeds(ctx, t, b); err != nil { // first, so that they are there when the binary is
+			return err
+		}
+		return build.Install(b.Path, f.out)
 	})
 	if err != nil {
 		return err
@@ -50,14 +51,14 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	return f.usage(stdout, t)
 }
 
-func (f *buildFlags) parse(args []string, stdout io.Writer) error {
+func (f *buildFlags) parse(args []string) error {
 	fs := flag.NewFlagSet("build", flag.ContinueOnError)
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
 	fs.StringVar(&f.engine, "engine", search.AFL, deprecated) // the binary is the same
 	targetFlags(fs, &f.spec)
-	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if err := cmp.Or(search.CheckEngine(f.engine), takePackage(&f.spec, fs.Args())); err != nil {
@@ -66,19 +67,11 @@ func (f *buildFlags) parse(args []string, stdout io.Writer) error {
 	return nil
 }
 
-// deliver writes the seeds and then the binary, so that the seeds are there when the
-// binary is.
-func (f *buildFlags) deliver(ctx context.Context, t *target.Target, b *build.Binary) error {
-	if f.seeds != "" {
-		if err := f.writeSeeds(ctx, t, b); err != nil {
-			return err
-		}
-	}
-	return build.Install(b.Path, f.out)
-}
-
-// writeSeeds writes the inputs to begin with.
+// writeSeeds writes the inputs to begin with, if they are wanted.
 func (f *buildFlags) writeSeeds(ctx context.Context, t *target.Target, b *build.Binary) error {
+	if f.seeds == "" {
+		return nil
+	}
 	d, err := t.Describe(ctx, b)
 	if err != nil {
 		return err

@@ -17,16 +17,12 @@ import (
 )
 
 func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	var out string
 	c := target.Contents{Built: func(t *target.Target, b *build.Binary) { describeBinary(t, b, stderr) }}
-	if err := parseBundle(&c, &out, args, stdout); err != nil {
-		return err
-	}
-	source, err := ownSource(stderr)
+	out, err := parseBundle(&c, args)
 	if err != nil {
 		return err
 	}
-	b, err := source.Pack(ctx, out, c)
+	b, err := ownSource(stderr).Pack(ctx, out, c)
 	if err != nil {
 		return err
 	}
@@ -43,9 +39,10 @@ func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	return err
 }
 
-func parseBundle(c *target.Contents, out *string, args []string, stdout io.Writer) error {
+// parseBundle sets the contents, and returns the directory of the bundle.
+func parseBundle(c *target.Contents, args []string) (out string, err error) {
 	fs := flag.NewFlagSet("bundle", flag.ContinueOnError)
-	fs.StringVar(out, "o", "bundle", "write the bundle to `DIR`, in place of one that is there")
+	fs.StringVar(&out, "o", "bundle", "write the bundle to `DIR`, in place of one that is there")
 	fs.Var((*list)(&c.Files), "file", "also include `PATH`, a file or directory of the module that is read at run time; may be repeated (testdata is always included)")
 	fs.BoolVar(&c.Tests, "tests", false, "bundle the tests, for ijongo test -seeds, instead of the fuzz functions")
 	fs.BoolVar(&c.Race, "race", false, "with -tests, build with the race detector")
@@ -53,9 +50,8 @@ func parseBundle(c *target.Contents, out *string, args []string, stdout io.Write
 	fs.StringVar(&c.Spec.Info.Changed, "changed", "", "aim at what has changed since `REVISION`, as ijongo fuzz and ijongo test do")
 	aimFlag(fs, (*list)(&c.Spec.Info.Aims))
 	targetFlags(fs, &c.Spec)
-	err := parseFlags(fs, args, "[flags] PACKAGES", stdout)
-	if err != nil {
-		return err
+	if err := parseFlags(fs, args); err != nil {
+		return "", err
 	}
 	fs.Visit(func(given *flag.Flag) {
 		if c.Tests && slices.Contains([]string{"run", "annotations", "dict", "instrument", "skip", "aim"}, given.Name) {
@@ -67,7 +63,7 @@ func parseBundle(c *target.Contents, out *string, args []string, stdout io.Write
 	})
 	c.Patterns = fs.Args()
 	if bad := takePackage(&c.Spec, c.Patterns[:min(len(c.Patterns), 1)]); bad != nil {
-		return fmt.Errorf("ijongo bundle: %w", bad)
+		return "", fmt.Errorf("ijongo bundle: %w", bad)
 	}
-	return err
+	return out, err
 }

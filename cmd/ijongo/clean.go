@@ -15,7 +15,7 @@ import (
 func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	fs := flag.NewFlagSet("clean", flag.ContinueOnError)
 	dryRun := fs.Bool("n", false, "print what would be removed, and remove nothing")
-	if err := parseFlags(fs, args, "[-n] [DIR…]", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	var roots []string

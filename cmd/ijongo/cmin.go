@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -17,24 +18,17 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	out := fs.String("o", "", "write the smaller corpus to `DIR`, a new campaign directory, and leave the old one as it is")
 	run := fs.String("run", "", "take the fuzz function of the package that matches `REGEXP`; not needed if there is only one")
 	timeout := timeoutFlag(fs)
-	if err := parseFlags(fs, args, "[flags] DIR|PACKAGE", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if fs.NArg() != 1 {
 		return fmt.Errorf("ijongo cmin: %d directories (name one campaign directory, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
 	}
-	source, err := ownSource(stderr)
+	t, err := ownSource(stderr).OpenSearched(ctx, fs.Arg(0), *run)
 	if err != nil {
 		return err
 	}
-	t, err := source.OpenSearched(ctx, fs.Arg(0), *run)
-	if err != nil {
-		return err
-	}
-	if *timeout == 0 {
-		*timeout = 2 * t.Info.Timeout
-	}
-	return shrinkCorpus(ctx, t, *out, *timeout, stdout)
+	return shrinkCorpus(ctx, t, *out, cmp.Or(*timeout, 2*t.Info.Timeout), stdout)
 }
 
 // shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.

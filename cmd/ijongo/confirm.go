@@ -12,16 +12,16 @@ import (
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	arg, flags := newInputArg("confirm")
+	arg, flags := newInputArg("confirm", stderr)
 	n := flags.Int("n", 0, "try `N` inputs (default enough to miss a failure as frequent as before once in 1000 times)")
 	withFlag(flags, (*list)(&arg.With))
-	if err := arg.parse(argv, stdout, stderr); err != nil {
+	if err := arg.parse(argv); err != nil {
 		return err
 	}
 	if *n < 0 {
 		return fmt.Errorf("ijongo confirm: -n %d (at least 1)", *n)
 	}
-	in, err := arg.open(ctx, stderr)
+	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}

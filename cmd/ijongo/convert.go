@@ -11,13 +11,13 @@ import (
 )
 
 func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	arg, flags := newInputArg("convert")
+	arg, flags := newInputArg("convert", stderr)
 	arg.searchFlags()
 	out := flags.String("o", "", "write the scenario to `FILE` instead of standard output")
-	if err := arg.parse(argv, stdout, stderr); err != nil {
+	if err := arg.parse(argv); err != nil {
 		return err
 	}
-	in, err := arg.open(ctx, stderr)
+	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}

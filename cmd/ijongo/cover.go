@@ -44,7 +44,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	var g gates
 	g.flags(fs)
-	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if err := g.check(); err != nil {

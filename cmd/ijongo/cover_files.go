@@ -17,7 +17,7 @@ import (
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cover merge", flag.ContinueOnError)
 	out := fs.String("o", "", "write the sum to `FILE`; - is standard output")
-	if err := parseFlags(fs, args, "-o FILE DIR|FILE…", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if *out == "" {
@@ -27,11 +27,15 @@ func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer)
 	if err != nil {
 		return err
 	}
+	return writeProfile(*out, p, stdout)
+}
+
+func writeProfile(path string, p *cover.Profile, stdout io.Writer) error {
 	text, err := p.Encode()
 	if err != nil {
 		return err
 	}
-	return writeOutput(*out, text, stdout)
+	return writeOutput(path, text, stdout)
 }
 
 // writeOutput writes a file; - is standard output.
@@ -56,12 +60,10 @@ func exportFormats(ctx context.Context) []*exportFormat {
 			return writeHTML(ctx, w, p, paths)
 		}},
 		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", write: func(w io.Writer, p *cover.Profile, _ []string) error {
-			s := sources{cache: moduleCache(ctx)}
-			return lines.WriteLCOV(w, p, s.path)
+			return lines.WriteLCOV(w, p, sources{cache: moduleCache(ctx)}.path)
 		}},
 		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", write: func(w io.Writer, p *cover.Profile, _ []string) error {
-			s := sources{cache: moduleCache(ctx)}
-			return lines.WriteCobertura(w, p, ".", s.path)
+			return lines.WriteCobertura(w, p, ".", sources{cache: moduleCache(ctx)}.path)
 		}},
 		{name: "json", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return p.WriteJSON(w) }},
 		{name: "ucis", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return ucis.Write(w, p) }},
@@ -77,7 +79,7 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		}
 		fs.StringVar(&f.path, f.name, "", f.usage)
 	}
-	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	formats = slices.DeleteFunc(formats, func(f *exportFormat) bool { return f.path == "" })

@@ -29,11 +29,10 @@ func (g *gates) check() error {
 
 // pass prints the limits that the profile does not reach, and returns errFound if
 // there are any.
-func (g *gates) pass(p *cover.Profile, stderr io.Writer) error {
-	failed := false
+func (g *gates) pass(p *cover.Profile, stderr io.Writer) (verdict error) {
 	s := p.Score()
 	if demand := s.Demand(); demand < g.under {
-		failed = true
+		verdict = errFound
 		fmt.Fprintf(stderr, "ijongo: %s covered, less than -fail-under %v\n", table.Percent(demand), g.under)
 	}
 	if g.lost != "" {
@@ -43,13 +42,10 @@ func (g *gates) pass(p *cover.Profile, stderr io.Writer) error {
 		}
 		for _, c := range cover.Diff(base, p) {
 			if c.Kind == cover.Lost && !c.Item.Rare {
-				failed = true
+				verdict = errFound
 				fmt.Fprintf(stderr, "ijongo: lost: %s %s %s: %s\n", table.PackageName(c.Item.Package), c.Item.Kind, c.Item.Title(), c.Bin.Name)
 			}
 		}
 	}
-	if failed {
-		return errFound
-	}
-	return nil
+	return verdict
 }

@@ -19,7 +19,7 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	fs := flag.NewFlagSet("cover gaps", flag.ContinueOnError)
 	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d of an item", mostHoles))
 	asJSON := fs.Bool("json", false, "print a JSON array")
-	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	p, err := readProfiles(fs, stderr)
@@ -39,7 +39,7 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 func runCoverDiff(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cover diff", flag.ContinueOnError)
 	asJSON := fs.Bool("json", false, "print a JSON object")
-	if err := parseFlags(fs, args, "[flags] BEFORE AFTER", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if fs.NArg() != 2 {
@@ -59,7 +59,7 @@ func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	fs := flag.NewFlagSet("cover rank", flag.ContinueOnError)
 	edges := fs.Bool("edges", false, "count the edges of the control flow graph too, of profiles")
 	asJSON := fs.Bool("json", false, "print a JSON array")
-	if err := parseFlags(fs, args, "[flags] DIR|FILE…", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if err := profileArgs(fs); err != nil {

@@ -22,7 +22,7 @@ type sources struct {
 }
 
 // read reads a file of the main module, or one named MODULE@VERSION/FILE.
-func (s *sources) read(name string) ([]byte, error) {
+func (s sources) read(name string) ([]byte, error) {
 	path, err := s.cached(name)
 	if err != nil {
 		return nil, err
@@ -38,7 +38,7 @@ func (s *sources) read(name string) ([]byte, error) {
 
 // path returns the path of a file for LCOV and Cobertura. It is relative to the root
 // of the main module if the file is in that module.
-func (s *sources) path(name string) string {
+func (s sources) path(name string) string {
 	if path, err := s.cached(name); err == nil && path != "" {
 		return path
 	}
@@ -47,7 +47,7 @@ func (s *sources) path(name string) string {
 
 // cached returns the path of MODULE@VERSION/FILE in the module cache, or "" for a
 // file of the main module.
-func (s *sources) cached(name string) (string, error) {
+func (s sources) cached(name string) (string, error) {
 	path, rest, ok := strings.Cut(name, "@")
 	if !ok {
 		return "", nil
@@ -68,18 +68,10 @@ func (s *sources) cached(name string) (string, error) {
 func moduleRoot(path string, profiles []string) string {
 	for _, start := range append([]string{"."}, profiles...) {
 		dir, err := filepath.Abs(start)
-		if err != nil {
-			continue
-		}
-		for {
+		for last := ""; err == nil && dir != last; dir, last = filepath.Dir(dir), dir {
 			if text, err := os.ReadFile(filepath.Join(dir, "go.mod")); err == nil && modfile.ModulePath(text) == path {
 				return dir
 			}
-			up := filepath.Dir(dir)
-			if up == dir {
-				break
-			}
-			dir = up
 		}
 	}
 	return ""

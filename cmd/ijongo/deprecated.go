@@ -33,7 +33,7 @@ func runImport(_ context.Context, args []string, stdout, stderr io.Writer) error
 	out := fs.String("o", "", "write the profile to `FILE`; - is standard output")
 	ucisFile := fs.String("ucis", "", "read UCIS 1.0 XML from `FILE`")
 	jsonFile := fs.String("json", "", "read JSON from `FILE`")
-	if err := parseFlags(fs, args, "-o FILE [flags]", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	switch {
@@ -48,11 +48,7 @@ func runImport(_ context.Context, args []string, stdout, stderr io.Writer) error
 	if err != nil {
 		return err
 	}
-	text, err := p.Encode()
-	if err != nil {
-		return err
-	}
-	return writeOutput(*out, text, stdout)
+	return writeProfile(*out, p, stdout)
 }
 
 // importProfile reads the file whose name is not empty.

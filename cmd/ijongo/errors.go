@@ -21,11 +21,10 @@ const (
 
 // message returns the text of an error, with at most maxErrors of a list in it.
 func message(err error) string {
-	var list annot.Errors
-	if !errors.As(err, &list) {
-		return err.Error()
+	if list, ok := errors.AsType[annot.Errors](err); ok {
+		return strings.Replace(err.Error(), list.Error(), abridge(list), 1)
 	}
-	return strings.Replace(err.Error(), list.Error(), abridge(list), 1)
+	return err.Error()
 }
 
 // hostLack returns a plain message for an error that is due to a lack of the host's resources
@@ -35,8 +34,8 @@ func hostLack(err error) error {
 	if errors.As(err, new(*campaign.TargetError)) { // it quotes the code under test
 		cause = crash.Behind(err.Error())
 	}
-	var e *crash.Error
-	if !errors.As(cause, &e) {
+	e, ok := errors.AsType[*crash.Error](cause)
+	if !ok {
 		return nil
 	}
 	if plain := (&crash.Error{Lack: e.Lack}); !strings.Contains(err.Error(), plain.Error()) {

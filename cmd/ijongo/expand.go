@@ -21,7 +21,7 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	hookFlag(fs, &c)
 	fs.BoolVar(&c.Generated, "generated", false, "count in generated files too")
 	fs.BoolVar(&c.Race, "race", false, deprecated)
-	if err := parseFlags(fs, args, "[flags] FILE.go", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if fs.NArg() != 1 {

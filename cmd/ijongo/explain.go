@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -18,16 +19,16 @@ import (
 const firstRows, lastRows = 8, 30
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	arg, flags := newInputArg("explain")
+	arg, flags := newInputArg("explain", stderr)
 	runs := flags.Int("n", 0, "try `N` random continuations after each event (default 200, or 20 for a simulated cluster)")
 	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", firstRows, lastRows))
-	if err := arg.parse(argv, stdout, stderr); err != nil {
+	if err := arg.parse(argv); err != nil {
 		return err
 	}
 	if *runs < 0 {
 		return fmt.Errorf("ijongo explain: -n %d (at least 1)", *runs)
 	}
-	in, err := arg.open(ctx, stderr)
+	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}
@@ -73,10 +74,7 @@ type explanation struct {
 }
 
 func explain(ctx context.Context, in *stored.Input, o wire.Outcome, runs int) (e *explanation, err error) {
-	e = &explanation{runs: runs, spare: -1, scenario: in.IsScenario()}
-	if runs == 0 {
-		e.runs = repro.Others(in.Description)
-	}
+	e = &explanation{runs: cmp.Or(runs, repro.Others(in.Description)), spare: -1, scenario: in.IsScenario()}
 	if in.Record == 0 || o.Fault == wire.Hang { // each of which takes as long as the timeout
 		return e, nil
 	}

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 )
 
@@ -32,7 +33,7 @@ func defineAliases(fs *flag.FlagSet) map[string]string {
 
 // parseFlags parses the arguments of a command, in which flags may follow operands. For -h it
 // returns a [helpRequest].
-func parseFlags(fs *flag.FlagSet, args []string, _ string, _ io.Writer) error {
+func parseFlags(fs *flag.FlagSet, args []string) error {
 	defineAliases(fs)
 	return parseInOrder(fs, flagsFirst(fs, args))
 }
@@ -101,4 +102,47 @@ func takesValue(f *flag.Flag) bool {
 	}
 	b, ok := f.Value.(interface{ IsBoolFlag() bool })
 	return !ok || !b.IsBoolFlag()
+}
+
+// list is a flag that may be repeated.
+type list []string
+
+func (l *list) String() string { return strings.Join(*l, " ") }
+
+func (l *list) Set(s string) error {
+	*l = append(*l, s)
+	return nil
+}
+
+// A size is a flag for a number of bytes: 2GB, 512MB, 1048576.
+type size int64
+
+var units = []struct {
+	name  string
+	bytes int64
+}{{"GB", 1 << 30}, {"MB", 1 << 20}, {"KB", 1 << 10}, {"", 1}}
+
+func (s size) String() string {
+	for _, u := range units {
+		if s != 0 && int64(s)%u.bytes == 0 {
+			return fmt.Sprint(int64(s)/u.bytes) + u.name
+		}
+	}
+	return "0"
+}
+
+func (s *size) Set(text string) error {
+	for _, u := range units {
+		number, ok := strings.CutSuffix(strings.ToUpper(text), u.name)
+		if !ok {
+			continue
+		}
+		n, err := strconv.ParseInt(number, 10, 64)
+		if err != nil || n < 0 || n > 1<<62/u.bytes {
+			break
+		}
+		*s = size(n * u.bytes)
+		return nil
+	}
+	return fmt.Errorf("not a size (write 2GB, 512MB or a number of bytes)")
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"flag"
 	"fmt"
-	"io"
 	"strings"
 	"testing"
 )
@@ -20,7 +19,7 @@ func TestFlagsMayFollowOperands(t *testing.T) {
 	} {
 		fs := flag.NewFlagSet("x", flag.ContinueOnError)
 		v, o := fs.Bool("v", false, ""), fs.String("o", "", "")
-		err := parseFlags(fs, strings.Fields(args), "", io.Discard)
+		err := parseFlags(fs, strings.Fields(args))
 		got := fmt.Sprintf("%v %q %v", *v, *o, fs.Args())
 		if err != nil {
 			got = err.Error()
@@ -47,7 +46,7 @@ func TestAliases(t *testing.T) {
 		{"explain", "-seeds 9", "", "ijongo explain: flag provided but not defined: -seeds (ijongo explain -h lists the flags)"},
 	} {
 		fs, got := flagsOf(t, c.command), ""
-		if err := parseFlags(fs, strings.Fields(c.args), "", io.Discard); err != nil {
+		if err := parseFlags(fs, strings.Fields(c.args)); err != nil {
 			got = err.Error()
 		} else if givenFlags(fs)[c.name] {
 			got = fs.Lookup(c.name).Value.String()

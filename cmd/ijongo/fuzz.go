@@ -36,28 +36,17 @@ type fuzzFlags struct {
 	inTurn   bool     // there are several searches, with one summary
 }
 
-// steadyShare is the share of second runs that must equal the first. Below it feedback
-// is mostly noise.
-const steadyShare = 0.95
+// leastMemory is what a target needs without any run.
+const leastMemory = 64 << 20
 
-func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
-	var f fuzzFlags
-	if f.Source, err = ownSource(stderr); err != nil {
+func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	f := fuzzFlags{Search: search.Search{Source: ownSource(stderr)}}
+	operands, err := f.parse(args)
+	if err != nil {
 		return err
 	}
-	if err := f.parse(args, stdout); err != nil {
-		return err
-	}
-	if err := f.Prepare(ctx); err != nil {
+	if err := f.prepare(ctx, operands, stdout, stderr); err != nil {
 		return fmt.Errorf("ijongo fuzz: %w", err)
-	}
-	if f.ui {
-		if err := isScreen(stdout); err != nil {
-			return fmt.Errorf("ijongo fuzz: %w", err)
-		}
-	}
-	if err := f.openShard(ctx, stdout, stderr); err != nil {
-		return err
 	}
 	// A second interrupt ends the program at once. A shard may get SIGTERM twice, from its
 	// scheduler and from the script around it, and still has to flush.
@@ -138,7 +127,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 	return f.summarize(all, comments, interrupted, stdout)
 }
 
-func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
+func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs := flag.NewFlagSet("fuzz", flag.ContinueOnError)
 	c, info := &f.Config, &f.Spec.Info
 	targetFlags(fs, &f.Spec)
@@ -176,19 +165,15 @@ func (f *fuzzFlags) parse(args []string, stdout io.Writer) error {
 	x := newExperiments(&f.Search)
 	fs.Var(x, "x", x.usage())
 	x.deprecatedFlags(fs)
-	if err := parseFlags(fs, args, "[flags] PACKAGES", stdout); err != nil {
-		return err
-	}
+	err = parseFlags(fs, args)
 	f.Given = make(map[string]bool)
 	fs.Visit(func(given *flag.Flag) { f.Given["-"+given.Name] = true })
 	x.Visit(func(given *flag.Flag) { f.Given["-x "+given.Name] = true })
-	if err := f.check(fs.Args()); err != nil {
-		return fmt.Errorf("ijongo fuzz: %w", err)
-	}
-	return nil
+	return fs.Args(), err
 }
 
-func (f *fuzzFlags) check(args []string) error {
+// prepare checks the command line, and does what all targets share.
+func (f *fuzzFlags) prepare(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if len(args) == 0 && f.Source.Bundle != nil {
 		args = []string{"./..."}
 	}
@@ -204,7 +189,16 @@ func (f *fuzzFlags) check(args []string) error {
 	case memory != 0 && memory < leastMemory:
 		return fmt.Errorf("-memlimit %v (at least %v, or 0 for none)", memory, size(leastMemory))
 	}
-	return f.Check()
+	if err := f.Check(); err != nil {
+		return err
+	}
+	if err := f.Prepare(ctx); err != nil {
+		return err
+	}
+	if f.ui && !isTerminal(stdout) {
+		return errNoScreen
+	}
+	return f.openShard(ctx, stdout, stderr)
 }
 
 // several reports whether args may name more than one package.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/search"
@@ -17,12 +18,10 @@ import (
 func (f *fuzzFlags) summarize(all []*search.Tally, comments map[*search.Tally]string, interrupted bool, stdout io.Writer) (err error) {
 	switch {
 	case f.json:
-		out := reporter{stdout: stdout}
-		out.line("summary", struct {
+		err = format.JSON{W: stdout}.Line("summary", struct {
 			Targets     []*search.Tally
 			Interrupted bool
 		}{all, interrupted})
-		err = out.err
 	case f.markdown:
 		_, err = io.WriteString(stdout, markdownSummary(all, comments, interrupted))
 	default:

@@ -112,13 +112,13 @@ func parseExample(t *testing.T, command string, args []string) error {
 	case "init":
 		return parseInOrder(fs, args)
 	case "test":
-		a, err := new(testFlags).parse(fs, args, io.Discard)
+		a, err := new(testFlags).parse(fs, args)
 		if err == nil && a.Rest != nil {
 			return errors.New("neither ijongo nor go test knows a flag")
 		}
 		return err
 	}
-	return parseFlags(fs, args, "", io.Discard)
+	return parseFlags(fs, args)
 }
 
 func TestHelpLayout(t *testing.T) {

@@ -27,11 +27,7 @@ type meter struct {
 // report shows how the cluster in dir starts, and prints its times. It writes them into a
 // module that is new.
 func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffold.Module) error {
-	source, err := ownSource(m.stderr)
-	if err != nil {
-		return err
-	}
-	in, err := stored.Open(ctx, stored.Package(dir, function), stored.Options{Command: "init", Source: source, Whole: true, Timeout: m.timeout})
+	in, err := stored.Open(ctx, stored.Package(dir, function), stored.Options{Command: "init", Source: ownSource(m.stderr), Whole: true, Timeout: m.timeout})
 	if err != nil {
 		return err
 	}

@@ -15,11 +15,12 @@ type inputArg struct {
 	stored.Options
 	fs      *flag.FlagSet
 	timeout *time.Duration
+	stderr  io.Writer
 }
 
-func newInputArg(command string) (*inputArg, *flag.FlagSet) {
+func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
 	fs := flag.NewFlagSet(command, flag.ContinueOnError)
-	return &inputArg{stored.Options{Command: command}, fs, timeoutFlag(fs)}, fs
+	return &inputArg{stored.Options{Command: command, Source: ownSource(stderr)}, fs, timeoutFlag(fs), stderr}, fs
 }
 
 // timeoutFlag is the flag -timeout of commands that run inputs alone.
@@ -34,21 +35,20 @@ func (a *inputArg) searchFlags() {
 	knownFlag(a.fs, &a.Known)
 }
 
-func (a *inputArg) parse(argv []string, stdout, stderr io.Writer) (err error) {
-	if err := parseFlags(a.fs, argv, "[flags] FILE", stdout); err != nil {
+func (a *inputArg) parse(argv []string) error {
+	if err := parseFlags(a.fs, argv); err != nil {
 		return err
 	}
 	if a.fs.NArg() != 1 {
 		return fmt.Errorf("ijongo %s: %d files (name one input of a campaign, or one file in testdata/fuzz)", a.Command, a.fs.NArg())
 	}
 	a.Timeout = *a.timeout
-	a.Source, err = ownSource(stderr)
-	return err
+	return nil
 }
 
 // read reads the input, which may be in a store.
-func (a *inputArg) read(ctx context.Context, stderr io.Writer) (f stored.File, err error) {
-	name, err := localFailure(ctx, a.fs.Arg(0), stderr)
+func (a *inputArg) read(ctx context.Context) (f stored.File, err error) {
+	name, err := localFailure(ctx, a.fs.Arg(0), a.stderr)
 	if err == nil {
 		f, err = stored.Read(name)
 	}
@@ -58,8 +58,8 @@ func (a *inputArg) read(ctx context.Context, stderr io.Writer) (f stored.File, e
 	return f, nil
 }
 
-func (a *inputArg) open(ctx context.Context, stderr io.Writer) (*stored.Input, error) {
-	f, err := a.read(ctx, stderr)
+func (a *inputArg) open(ctx context.Context) (*stored.Input, error) {
+	f, err := a.read(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/internal/target"
@@ -29,7 +28,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	verbose := fs.Bool("v", false, "print what is done")
 	var all allErrors
 	all.flag(fs)
-	if err := parsePackages(fs, &c, args, stdout); err != nil {
+	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
 	root := "" // of the module, if the copy goes to the default directory
@@ -112,30 +111,15 @@ func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
 }
 
 // parsePackages parses the arguments of a command that takes packages.
-func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string, stdout io.Writer) error {
+func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string) error {
 	fs.BoolVar(&c.Race, "race", false, deprecated)
-	if err := parseFlags(fs, args, "[flags] PACKAGES", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
-	return packageArgs(fs, c)
-}
-
-// packageArgs takes the patterns after the flags.
-func packageArgs(fs *flag.FlagSet, c *rewrite.Config) error {
 	if fs.NArg() == 0 {
 		return fmt.Errorf("ijongo %s: no packages (write ./... for the whole module)", fs.Name())
 	}
 	c.Patterns = fs.Args()
-	return nil
-}
-
-// list is a flag that may be repeated.
-type list []string
-
-func (l *list) String() string { return strings.Join(*l, " ") }
-
-func (l *list) Set(s string) error {
-	*l = append(*l, s)
 	return nil
 }
 

@@ -55,7 +55,7 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	var all allErrors
 	all.flag(fs)
-	if err := parsePackages(fs, &c, args, stdout); err != nil {
+	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
 	p, err := target.NewPlan(ctx, c)
@@ -69,18 +69,10 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		err = l.table(stdout)
 		all.print(stderr, faults)
 	}
-	if err != nil {
-		return err
+	if err == nil && p.Err() != nil { // the plan cannot be written, and the reasons have been printed
+		return &exitError{Code: 2}
 	}
-	return faulty(p)
-}
-
-// faulty returns an error if the plan cannot be written. The reasons have been printed.
-func faulty(p *rewrite.Plan) error {
-	if p.Err() == nil {
-		return nil
-	}
-	return &exitError{Code: 2}
+	return err
 }
 
 func makeListing(p *rewrite.Plan) (*listing, annot.Errors) {

@@ -16,9 +16,11 @@ import (
 	"strings"
 	"syscall"
 
+	"golang.org/x/tools/go/analysis/unitchecker"
+
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/target/bundle"
+	"github.com/ijongo/ijongo/rewrite"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.
@@ -97,7 +99,7 @@ func withCode(code int, err error) error {
 func main() {
 	defer fatal.OnPanic()
 	if isVetTool(os.Args[1:]) {
-		vetTool()
+		unitchecker.Main(rewrite.Analyzer) // it does not return
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// Much of what commands print comes from the code under test.
@@ -163,7 +165,7 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	for _, g := range commandGroups {
 		for _, c := range g.commands {
 			if c.name == name {
-				if _, err := bundle.Own(); err != nil { // no command runs from an incomplete copy
+				if _, err := ownBundle(); err != nil { // no command runs from an incomplete copy
 					return err
 				}
 				return c.run(ctx, rest, stdout, stderr)

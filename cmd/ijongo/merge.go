@@ -20,7 +20,7 @@ import (
 func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet("merge", flag.ContinueOnError)
 	out := flags.String("o", "", "merge into the campaign directory `DIR`, which may be new (default the first directory)")
-	if err := parseFlags(flags, args, "[-o DIR] DIR|URL…", stdout); err != nil {
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	from := flags.Args()

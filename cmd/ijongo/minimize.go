@@ -14,12 +14,12 @@ import (
 )
 
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	arg, flags := newInputArg("minimize")
+	arg, flags := newInputArg("minimize", stderr)
 	out := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
-	if err := arg.parse(argv, stdout, stderr); err != nil {
+	if err := arg.parse(argv); err != nil {
 		return err
 	}
-	in, err := arg.open(ctx, stderr)
+	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -16,24 +17,17 @@ func runMutator(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	fs := flag.NewFlagSet("mutator", flag.ContinueOnError)
 	out := fs.String("o", "", "write the shared object to `FILE` (default FuzzXxx.so in the current directory)")
 	targetFlags(fs, &spec)
-	if err := parseFlags(fs, args, "[flags] PACKAGE", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
-	err := takePackage(&spec, fs.Args())
-	if err == nil {
-		err = build.FindCompiler(ctx)
-	}
-	if err != nil {
+	if err := cmp.Or(takePackage(&spec, fs.Args()), build.FindCompiler(ctx)); err != nil {
 		return fmt.Errorf("ijongo mutator: %w", err)
 	}
-	t, err := openTarget(ctx, spec, stderr)
+	t, err := ownSource(stderr).Open(ctx, spec)
 	if err != nil {
 		return err
 	}
-	if *out == "" {
-		*out = t.Name + ".so"
-	}
-	if *out, err = filepath.Abs(*out); err != nil { // afl-fuzz looks for a bare name elsewhere
+	if *out, err = filepath.Abs(cmp.Or(*out, t.Name+".so")); err != nil { // afl-fuzz looks for a bare name elsewhere
 		return err
 	}
 	return t.Borrow(ctx, func(b *build.Binary) error { return writeMutator(ctx, t, b, *out, stdout) })

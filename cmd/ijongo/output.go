@@ -47,6 +47,11 @@ func logTo(w io.Writer, format string, args ...any) {
 	fmt.Fprintf(w, "ijongo: %s\n", text)
 }
 
+// logger returns logTo for w.
+func logger(w io.Writer) func(format string, args ...any) {
+	return func(format string, args ...any) { logTo(w, format, args...) }
+}
+
 // selfCommand returns the shell command that runs this program with args.
 func selfCommand(args ...string) string { return self() + " " + quote.Shell(args...) }
 
@@ -63,8 +68,8 @@ func near(path string) string { return quote.ShortPath(path) }
 
 // self is the command with which the user has called this program.
 func self() string {
-	if dir := bundle.OwnDir(); dir != "" {
-		return quote.Shell(quote.LocalPath(near(filepath.Join(dir, bundle.Command))))
+	if b, _ := ownBundle(); b != nil {
+		return quote.Shell(quote.LocalPath(near(filepath.Join(b.Dir, bundle.Command))))
 	}
 	path, err := os.Executable()
 	info, ok := debug.ReadBuildInfo()

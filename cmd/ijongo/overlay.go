@@ -14,7 +14,7 @@ import (
 
 func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("overlay", flag.ContinueOnError)
-	if err := parseFlags(fs, args, "", stdout); err != nil {
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	if fs.NArg() > 0 {

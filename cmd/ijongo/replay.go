@@ -12,7 +12,7 @@ import (
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	arg, flags := newInputArg("replay")
+	arg, flags := newInputArg("replay", stderr)
 	arg.searchFlags()
 	n := flags.Int("n", 1, "run it `N` times and print how often it fails, and whether all runs are the same")
 	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
@@ -22,7 +22,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
 	stop := stopFlags(flags)
-	switch err := arg.parse(argv, stdout, stderr); {
+	switch err := arg.parse(argv); {
 	case err != nil:
 		return err
 	case *n < 1:
@@ -39,7 +39,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if err := checkStop(flags, stop); err != nil {
 		return err
 	}
-	in, err := openReplay(ctx, arg, *run, stderr)
+	in, err := openReplay(ctx, arg, *run)
 	if err != nil {
 		return err
 	}
@@ -72,14 +72,14 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 }
 
 // openReplay opens the argument of replay: an input, or a package.
-func openReplay(ctx context.Context, arg *inputArg, run string, stderr io.Writer) (*stored.Input, error) {
+func openReplay(ctx context.Context, arg *inputArg, run string) (*stored.Input, error) {
 	switch name := arg.fs.Arg(0); {
 	case stored.IsPackage(arg.Source, name):
 		return stored.Open(ctx, stored.Package(name, run), arg.Options)
 	case run != "":
 		return nil, fmt.Errorf("ijongo replay: -run is for the directory of a package, and %s is none", name)
 	}
-	return arg.open(ctx, stderr)
+	return arg.open(ctx)
 }
 
 // repeated says how often a run fails, and whether its timeline is always the same. all may be nil.

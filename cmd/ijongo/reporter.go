@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"math"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
@@ -65,7 +65,8 @@ func (o *reporter) progress(p campaign.Progress) {
 		o.shown = p
 	}
 	o.last = p
-	const enough = 200 // second runs
+	const enough = 200       // second runs
+	const steadyShare = 0.95 // of them must equal the first, or feedback is mostly noise
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
 		o.target.Logf("only %.0f %% of second runs give the same feedback as the first: the target is not deterministic; what differs: %s",
@@ -114,17 +115,9 @@ func likely(causes []rewrite.Cause, unstable []string) []rewrite.Cause {
 	return list[:min(few, len(list))]
 }
 
+// line prints a line of JSON, and keeps the first error.
 func (o *reporter) line(kind string, v any) {
-	text, err := json.Marshal(struct {
-		Type string
-		Data any
-	}{kind, v})
-	if err == nil {
-		_, err = fmt.Fprintf(o.stdout, "%s\n", text)
-	}
-	if o.err == nil {
-		o.err = err
-	}
+	o.err = cmp.Or(o.err, format.JSON{W: o.stdout}.Line(kind, v))
 }
 
 func (o *reporter) suspected(f *campaign.Failure) {
@@ -172,11 +165,11 @@ func (o *reporter) failure(kind string, f *campaign.Failure) {
 
 // show prints everything that is known about a failure.
 func (o *reporter) show(f *campaign.Failure) {
-	file := filepath.Join(f.Dir, "input")
 	if o.json {
 		o.failure("failure", f)
 		return
 	}
+	file := filepath.Join(f.Dir, "input")
 	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.Name, quote.Line(f.Key), indent(f.Text))
 	what := "input:   "
 	if f.Events {

@@ -111,7 +111,7 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 		return fmt.Errorf("ijongo test: %w", err)
 	}
 	s.search.Gate, s.search.Budget, s.search.Workers, s.search.Together = s.gate.Gate, s.gate.budget, s.workers(), s.meeting()
-	s.search.Found, s.search.Logf = s.found, func(format string, args ...any) { logTo(s.stderr, format, args...) }
+	s.search.Found, s.search.Logf = s.found, logger(s.stderr)
 	if s.shard.URL != "" {
 		return s.runShard(ctx)
 	}

@@ -67,7 +67,7 @@ func (s *seeding) report(r *seeds.Result, err error) error {
 	if s.gate.update && err == nil {
 		var added int
 		if added, err = s.search.Gate.Accept(r.Flakes()); err == nil {
-			fmt.Fprintf(s.stderr, "ijongo: added %s to %s\n", plural.Of(added, "finding"), quote.ShortPath(s.gate.File))
+			fmt.Fprintf(s.stderr, "ijongo: added %s to %s\n", plural.Of(added, "finding"), near(s.gate.File))
 		}
 	}
 	if s.junit != "" {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/quote"
@@ -19,8 +20,8 @@ import (
 // the ID is used, which is zero without shards.
 type shardFlags struct {
 	fleet.Config
-	text   string    // of -shard
-	events *reporter // prints those of the store as JSON
+	text string // of -shard
+	said error  // why an event of the store could not be printed
 }
 
 const leastPeriod = 100 * time.Millisecond
@@ -55,16 +56,16 @@ func (s *shardFlags) open(ctx context.Context, asJSON bool, stdout, stderr io.Wr
 	case s.Limit < shard.MinLimit:
 		return fmt.Errorf("-store-limit %v (at least %v)", size(s.Limit), size(shard.MinLimit))
 	}
-	s.events, s.Logf = &reporter{stdout: stdout}, func(format string, args ...any) { logTo(stderr, format, args...) }
+	s.Logf = logger(stderr)
 	if asJSON {
-		s.Notify = func(e shard.Event) { s.events.line(string(e.Type), e) }
+		s.Notify = func(e shard.Event) { s.said = cmp.Or(s.said, format.JSON{W: stdout}.Line(string(e.Type), e)) }
 	}
 	return s.Open(ctx)
 }
 
 // verdict returns the error of a shard that has left the store: that of its search, if there is one.
 func (s *shardFlags) verdict(m *fleet.Member, search error) error {
-	code, message := m.Verdict(s.events.err)
+	code, message := m.Verdict(s.said)
 	if search != nil || code == 0 {
 		return search
 	}
@@ -76,12 +77,12 @@ func (f *fuzzFlags) openShard(ctx context.Context, stdout, stderr io.Writer) err
 	s := &f.shard
 	switch {
 	case s.URL != "" && f.Spec.Campaign != "":
-		return errors.New("ijongo fuzz: -name shares a directory, and -store does not (give each shard a -dir, or none)")
+		return errors.New("-name shares a directory, and -store does not (give each shard a -dir, or none)")
 	case s.URL != "" && f.ui:
-		return errors.New("ijongo fuzz: -ui cannot show a shard (watch ijongo status URL)")
+		return errors.New("-ui cannot show a shard (watch ijongo status URL)")
 	}
 	if err := s.open(ctx, f.json, stdout, stderr); err != nil {
-		return fmt.Errorf("ijongo fuzz: %w", err)
+		return err
 	}
 	f.Config.Shard, f.Config.Shards = s.ID.Index, s.ID.Count
 	if name := fmt.Sprint("shard-", s.ID.Index); s.URL != "" { // shards may share a file system

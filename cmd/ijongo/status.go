@@ -29,7 +29,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	why := flags.Bool("why", false, "print which annotations helped instead")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
-	if err := parseFlags(flags, args, "[flags] DIR…|URL", stdout); err != nil {
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if flags.NArg() == 0 {
@@ -42,16 +42,10 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		return printStoreStatus(ctx, flags.Arg(0), *job, *asJSON, *markdown, stdout)
 	case *markdown || *job != "":
 		return errors.New("ijongo status: -markdown and -job are for a store (give its URL)")
-	}
-	if *ui {
-		if flags.NArg() > 1 {
-			return errors.New("ijongo status: -ui shows one directory")
-		}
-		err := isScreen(stdout)
-		if err == nil {
-			err = follow(ctx, stdout, flags.Arg(0))
-		}
-		if err != nil {
+	case *ui && flags.NArg() > 1:
+		return errors.New("ijongo status: -ui shows one directory")
+	case *ui:
+		if err := follow(ctx, stdout, flags.Arg(0)); err != nil {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
 		return nil
@@ -121,7 +115,7 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		row("best", "%s", cmp.Or(best(p), "none"))
 		row("finds", "%s", cmp.Or(p.NewIn(), "none"))
 		row("arms", "%s", cmp.Or(arms(p.Arms), "none"))
-		row("second runs", "%s%s", steady(p), listed(", not: ", p.Unstable))
+		row("second runs", "%s", steady(p))
 		row("muted", "%s", cmp.Or(strings.Join(p.Muted, ", "), "none"))
 		if len(p.Forgotten) > 0 {
 			row("forgotten", "%s: instances, because there were more than 256 at once", strings.Join(p.Forgotten, ", "))
@@ -137,11 +131,7 @@ func printFailures(w io.Writer, failures []*campaign.Failure) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	byKey := func(a, b *campaign.Failure) int { return strings.Compare(a.Key, b.Key) }
 	for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
-		what := string(f.Fault)
-		if f.Fault == wire.Violated {
-			what = "violated"
-		}
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", what, quote.Line(f.Key), f.Confirmation(), f.Length(), near(filepath.Join(f.Dir, "input")))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", f.Fault, quote.Line(f.Key), f.Confirmation(), f.Length(), near(filepath.Join(f.Dir, "input")))
 	}
 	return t.Flush()
 }
@@ -177,11 +167,16 @@ func lastFind(p *campaign.Progress) string {
 	return fmt.Sprintf(", the last after %v", p.LastFind.Round(time.Second))
 }
 
+// steady says how many second runs were like the first, and what has differed.
 func steady(p *campaign.Progress) string {
-	if p.Checked == 0 {
-		return "none"
+	text := "none"
+	if p.Checked > 0 {
+		text = fmt.Sprintf("%.1f %% the same", 100*p.Steady())
 	}
-	return fmt.Sprintf("%.1f %% the same", 100*p.Steady())
+	if len(p.Unstable) > 0 {
+		text += ", not: " + strings.Join(p.Unstable, ", ")
+	}
+	return text
 }
 
 func covered(p *campaign.Progress) string {
@@ -209,11 +204,4 @@ func arms(list []wire.Arm) string {
 		out = append(out, fmt.Sprintf("%s %.0f %% (%s)", a.Name, 100*a.Share, plural.Of(a.Finds, "find")))
 	}
 	return strings.Join(out, ", ")
-}
-
-func listed(before string, list []string) string {
-	if len(list) == 0 {
-		return ""
-	}
-	return before + strings.Join(list, ", ")
 }

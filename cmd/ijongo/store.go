@@ -26,16 +26,12 @@ func localDir(ctx context.Context, arg string, stderr io.Writer, part fleet.Part
 	if j.Target == shard.Tests {
 		return "", fmt.Errorf("%s holds %v (%s shows them, and how to repeat each failure)", j.URL, j.Target, selfCommand("status", j.URL))
 	}
-	source, err := ownSource(stderr)
-	if err != nil {
-		return "", err
-	}
-	dir, err := j.Download(ctx, source, part)
+	dir, err := j.Download(ctx, ownSource(stderr), part)
 	if err != nil {
 		return "", err
 	}
 	for _, problem := range j.Problems {
-		fmt.Fprintf(stderr, "ijongo: %s: %s; left out\n", j.URL, quote.Line(problem))
+		logTo(stderr, "%s: %s; left out", j.URL, quote.Line(problem))
 	}
 	if !j.Complete() {
 		why := shardTally(j.Result)
@@ -44,7 +40,7 @@ func localDir(ctx context.Context, arg string, stderr io.Writer, part fleet.Part
 		}
 		fmt.Fprintf(stderr, "ijongo: %s is incomplete: %s\n", j.URL, why)
 	}
-	return quote.ShortPath(dir), nil
+	return near(dir), nil
 }
 
 // localFailure is localDir for URL#NAME, or the URL of a store with one failure.

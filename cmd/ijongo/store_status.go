@@ -153,19 +153,10 @@ func (s *storeStatus) trouble(now time.Time) (lines []string) {
 
 // shardRanges names ascending shards: "shards 1-3, 7".
 func shardRanges(list []int) string {
-	var parts []string
-	for i, j := 0, 0; i < len(list); i = j + 1 {
-		for j = i; j+1 < len(list) && list[j+1] == list[j]+1; {
-			j++
-		}
-		if parts = append(parts, fmt.Sprint(list[i])); j > i {
-			parts[len(parts)-1] += fmt.Sprint("-", list[j])
-		}
-	}
 	if len(list) == 1 {
-		return "shard " + parts[0]
+		return "shard " + ranges(list)
 	}
-	return "shards " + strings.Join(parts, ", ")
+	return "shards " + ranges(list)
 }
 
 // origin says who has found a failure, and what has become of it.

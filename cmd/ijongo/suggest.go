@@ -23,7 +23,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	n := fs.Int("n", 10, "propose the best `N`")
 	out := fs.String("o", "", "write a sidecar, `FILE.ijon`")
 	write := fs.Bool("w", false, "write them into the source, as comments")
-	if err := parsePackages(fs, &c, args, stdout); err != nil {
+	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
 	switch {

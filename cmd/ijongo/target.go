@@ -1,13 +1,13 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -15,10 +15,13 @@ import (
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
+// ownBundle returns the bundle that this command is part of, or nil.
+var ownBundle = sync.OnceValues(bundle.Own)
+
 // ownSource returns the bundle that this command is part of, or else the checkout.
-func ownSource(stderr io.Writer) (target.Source, error) {
-	b, err := bundle.Own()
-	return target.Source{Bundle: b, Logf: func(format string, args ...any) { logTo(stderr, format, args...) }}, err
+func ownSource(stderr io.Writer) target.Source {
+	b, _ := ownBundle() // after an error, dispatch runs no command
+	return target.Source{Bundle: b, Logf: logger(stderr)}
 }
 
 // targetFlags are the flags that say what is built.
@@ -55,15 +58,6 @@ func takePackage(s *target.Spec, args []string) error {
 	}
 	s.Package = args[0]
 	return nil
-}
-
-// openTarget returns the target of targetFlags.
-func openTarget(ctx context.Context, spec target.Spec, stderr io.Writer) (*target.Target, error) {
-	source, err := ownSource(stderr)
-	if err != nil {
-		return nil, err
-	}
-	return source.Open(ctx, spec)
 }
 
 // describeBinary reports what is instrumented, and what steers a search in place of annotations.

@@ -44,14 +44,12 @@ func (f *testFlags) set() *flag.FlagSet {
 func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var f testFlags
 	fs := f.set()
-	a, err := f.parse(fs, args, stdout)
+	a, err := f.parse(fs, args)
 	if err != nil {
 		return err
 	}
 	s := &f.seeding
-	if s.source, err = ownSource(stderr); err != nil {
-		return err
-	}
+	s.source = ownSource(stderr)
 	seeds, err := s.wanted(fs)
 	if err != nil {
 		return err
@@ -72,7 +70,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	if seeds {
 		if len(stored) > 0 {
-			fmt.Fprintf(stderr, "ijongo: tests with seeds leave out %s of clusters (ijongo test without seeds replays them)\n", plural.Of(len(stored), "stored failure"))
+			logTo(stderr, "tests with seeds leave out %s of clusters (ijongo test without seeds replays them)", plural.Of(len(stored), "stored failure"))
 		}
 		return s.run(ctx, a, stdout, stderr)
 	}
@@ -84,13 +82,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		stdout = stderr // standard output is JSON
 	}
 	code, err := replayStored(replayCtx, stored, f.with, stdout)
-	if err != nil || code == 0 {
-		return cmp.Or(err, tested)
-	}
-	if tested != nil {
-		return &exitError{code, tested.Error()}
-	}
-	return &exitError{Code: code}
+	return cmp.Or(err, withCode(code, nil), tested)
 }
 
 // checkBundle refuses what a bundle cannot do.
@@ -110,7 +102,7 @@ func (s *seeding) checkBundle(seeds bool) error {
 // cover runs go test on an instrumented copy, and reports what it has covered.
 func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
-		Logf: func(format string, args ...any) { logTo(stderr, format, args...) },
+		Logf: logger(stderr),
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}
 	r, err := gotest.Run(ctx, c)
@@ -133,28 +125,24 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 	if err := f.gates.pass(r.Profile, stderr); err != nil {
 		return err
 	}
-	if r.Code != 0 {
-		return &exitError{Code: r.Code}
-	}
-	return nil
+	return withCode(r.Code, nil)
 }
 
 // parse takes the arguments apart: flags of go test may stand among ours.
-func (f *testFlags) parse(fs *flag.FlagSet, args []string, stdout io.Writer) (*gotest.Args, error) {
-	const synopsis = "[flags] [go test flags] PACKAGES [-args …]"
+func (f *testFlags) parse(fs *flag.FlagSet, args []string) (*gotest.Args, error) {
 	for _, arg := range args {
 		if arg == "-args" || arg == "--args" {
 			break
 		}
 		if arg == "-h" || arg == "-help" || arg == "--help" {
-			return nil, parseFlags(fs, []string{"-h"}, synopsis, stdout)
+			return nil, helpRequest{fs}
 		}
 	}
 	a, own, err := gotest.ParseArgs(args, fs)
 	if err != nil {
 		return nil, fmt.Errorf("ijongo test: %w", err)
 	}
-	if err := parseFlags(fs, own, synopsis, stdout); err != nil {
+	if err := parseFlags(fs, own); err != nil {
 		return nil, err
 	}
 	return a, f.gates.check()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -15,13 +16,8 @@ import (
 	"github.com/ijongo/ijongo/internal/plural"
 )
 
-// isScreen returns an error if standard output is not a terminal.
-func isScreen(stdout io.Writer) error {
-	if isTerminal(stdout) {
-		return nil
-	}
-	return errors.New("-ui: standard output is not a terminal (leave -ui out, or use -json)")
-}
+// errNoScreen is the error of -ui without a terminal.
+var errNoScreen = errors.New("-ui: standard output is not a terminal (leave -ui out, or use -json)")
 
 // onScreen is campaign.Run with a full-screen view. Log lines are shown at the bottom, and
 // printed after the end.
@@ -32,28 +28,25 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	s := screen.New(unescaped(o.stdout), o.target.Name+" of "+o.target.Package.ImportPath, place, stop)
 	var notes bytes.Buffer
 	logf := o.target.Logf
-	c.Logf = func(format string, args ...any) { logTo(io.MultiWriter(s, &notes), format, args...) }
+	c.Logf = logger(io.MultiWriter(s, &notes))
 	o.target.Logf = c.Logf
 	c.Progress = s.Progress
 	c.Failed, c.Minimized = s.Failure, s.Failure
-	type ending struct {
-		result *campaign.Result
-		err    error
-	}
-	done := make(chan ending, 1)
-	go func() {
+	var result *campaign.Result
+	var failed error
+	var running sync.WaitGroup
+	running.Go(func() {
 		defer fatal.OnPanic()
-		r, err := campaign.Run(ctx, c)
-		done <- ending{r, err}
+		result, failed = campaign.Run(ctx, c)
 		s.Close()
-	}()
+	})
 	if err := s.Run(); err != nil {
 		return nil, fmt.Errorf("ijongo fuzz: -ui: %w", err)
 	}
-	end := <-done
+	running.Wait()
 	o.target.Logf = logf
 	_, err := notes.WriteTo(o.stderr)
-	return end.result, errors.Join(end.err, err)
+	return result, errors.Join(failed, err)
 }
 
 // followEvery is how often the directory is read.
@@ -62,6 +55,9 @@ const followEvery = time.Second
 // follow shows the campaign in a directory on the full screen until a key ends the view. The
 // campaign is not affected.
 func follow(ctx context.Context, stdout io.Writer, dir string) error {
+	if !isTerminal(stdout) {
+		return errNoScreen
+	}
 	status, err := liveliest(dir)
 	if err != nil {
 		return err
@@ -92,8 +88,7 @@ func liveliest(dir string) (*campaign.Status, error) {
 }
 
 func feed(ctx context.Context, s *screen.Screen, dir string) error {
-	tick := time.NewTicker(followEvery)
-	defer tick.Stop()
+	tick := time.Tick(followEvery)
 	for {
 		status, err := liveliest(dir)
 		if err != nil {
@@ -109,7 +104,7 @@ func feed(ctx context.Context, s *screen.Screen, dir string) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-tick.C:
+		case <-tick:
 		}
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"io"
 	"strings"
 
-	"golang.org/x/tools/go/analysis/unitchecker"
-
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -20,7 +18,7 @@ func runVet(ctx context.Context, args []string, stdout, stderr io.Writer) error 
 	selectionFlags(fs, &c)
 	var all allErrors
 	all.flag(fs)
-	if err := parsePackages(fs, &c, args, stdout); err != nil {
+	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
 	return all.wrap(target.Vet(ctx, c))
@@ -38,6 +36,3 @@ func isVetTool(args []string) bool {
 	isCommand := len(args) > 1 && !strings.HasPrefix(args[0], "-")
 	return !isCommand && strings.HasSuffix(args[len(args)-1], ".cfg")
 }
-
-// vetTool is the main function for go vet. It does not return.
-func vetTool() { unitchecker.Main(rewrite.Analyzer) }

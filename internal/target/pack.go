@@ -211,13 +211,9 @@ func (p *packer) addBaseline(ctx context.Context) error {
 
 // fromHere returns a directory as a relative package pattern, if it can be one.
 func fromHere(dir string) string {
-	wd, err := os.Getwd()
-	if err != nil {
-		return dir
+	wd, _ := os.Getwd() // without it, Rel fails
+	if rel, err := filepath.Rel(wd, dir); err == nil {
+		return quote.LocalPath(rel)
 	}
-	rel, err := filepath.Rel(wd, dir)
-	if err != nil {
-		return dir
-	}
-	return quote.LocalPath(rel)
+	return dir
 }

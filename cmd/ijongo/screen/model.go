@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -97,11 +98,9 @@ func (m *model) progress(p campaign.Progress) {
 
 // failure adds a failure, or replaces it by its minimized form.
 func (m *model) failure(f *campaign.Failure) {
-	for i, old := range m.failures {
-		if old.Key == f.Key {
-			m.failures[i] = f
-			return
-		}
+	if i := slices.IndexFunc(m.failures, func(old *campaign.Failure) bool { return old.Key == f.Key }); i >= 0 {
+		m.failures[i] = f
+	} else {
+		m.failures = append(m.failures, f)
 	}
-	m.failures = append(m.failures, f)
 }

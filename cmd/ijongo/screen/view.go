@@ -51,11 +51,8 @@ func (m *model) draw() string {
 	} else {
 		body = m.column(append(left, right...), m.width, room)
 	}
-	for len(body) < room {
-		body = append(body, "")
-	}
-	lines := append(m.head(), body[:room]...)
-	lines = append(lines, m.foot())
+	body = append(body, make([]string, room)...) // empty lines fill the rest
+	lines := slices.Concat(m.head(), body[:room], []string{m.foot()})
 	for i := range lines {
 		lines[i] = ansi.Truncate(lines[i], m.width, "…")
 	}

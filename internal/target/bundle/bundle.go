@@ -80,27 +80,20 @@ type Tests struct {
 	Lines map[string][]string `json:",omitempty"`
 }
 
-// OwnDir returns the directory of the bundle that this program is part of, or "".
-func OwnDir() string {
+// Own opens the bundle that this program is part of. It returns nil if there is none.
+func Own() (*Bundle, error) {
 	program, err := os.Executable()
 	if err == nil {
 		program, err = filepath.EvalSymlinks(program)
 	}
 	if err != nil {
-		return "" // a command that cannot find itself has nothing beside it
+		return nil, nil // a command that cannot find itself has nothing beside it
 	}
-	if _, err := os.Stat(filepath.Join(filepath.Dir(program), Index)); errors.Is(err, fs.ErrNotExist) {
-		return ""
+	b, err := Open(filepath.Dir(program))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
 	}
-	return filepath.Dir(program)
-}
-
-// Own opens the bundle that this program is part of. It returns nil if there is none.
-func Own() (*Bundle, error) {
-	if dir := OwnDir(); dir != "" {
-		return Open(dir)
-	}
-	return nil, nil
+	return b, err
 }
 
 // Open reads the bundle in dir, and checks that it is complete. If dir has no index, the
