@@ -159,11 +159,7 @@ func (c *Config) checkGoal(d *wire.Description) error {
 // seed counts the corpus, and adds the files in corpus/ and the target's seeds. Every
 // campaign runs the seeds, even one that ended a process of an earlier campaign.
 func (c *Config) seed(d *wire.Description) error {
-	in, err := c.Folder.intake()
-	if err != nil {
-		return err
-	}
-	bad, err := c.Folder.takeIn(in)
+	in, bad, err := c.Folder.takeIn()
 	if err != nil {
 		return err
 	}

@@ -206,7 +206,7 @@ func TestHang(t *testing.T) {
 	contains(t, "text", r.Found[0].Text, "longer than 400ms", "goroutine N [sleep", "target_test.go")
 }
 
-// A run that is slow under load but not alone, and a process that somebody
+// A run that is slow under load but not alone, and a process that another program
 // kills, are news and not failures.
 func TestWhatIsNoFailure(t *testing.T) {
 	slow(t)

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"sort"
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
@@ -46,9 +45,9 @@ type coverage struct {
 type past struct {
 	runs  uint64
 	time  time.Duration
-	bins  []uint64     // hits of each
-	edges []uint64     // runs that took each
-	stale map[int]bool // bins whose first input ran with other code
+	bins  []uint64 // hits of each
+	edges []uint64 // runs that took each
+	stale []bool   // whether the first input of each bin ran with other code
 }
 
 // newCoverage returns the coverage at the start of a campaign.
@@ -69,7 +68,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 			v.bins = append(v.bins, &i.Bins[k])
 		}
 	}
-	v.past.bins, v.past.edges = make([]uint64, len(v.bins)), make([]uint64, len(c.Edges))
+	v.past = past{bins: make([]uint64, len(v.bins)), edges: make([]uint64, len(c.Edges)), stale: make([]bool, len(v.bins))}
 	if err := v.resume(c.Logf); err != nil {
 		return nil, err
 	}
@@ -92,7 +91,7 @@ func (v *coverage) resume(logf func(string, ...any)) error {
 	same := old.Manifest == v.profile.Manifest
 	if !same {
 		logf("the target has changed: all inputs run again, and coverage is kept where keys and names are the same")
-		v.past.stale = make(map[int]bool)
+		v.markStale()
 	}
 	sum, notes := cover.Merge(cover.Side{Name: "this program", Profile: v.profile}, cover.Side{Name: "the one before", Profile: old})
 	for _, note := range notes {
@@ -105,9 +104,6 @@ func (v *coverage) resume(logf func(string, ...any)) error {
 		for j := range i.Bins {
 			b := sum.Items[n].Bins[j]
 			v.past.bins[k], i.Bins[j].First, i.Bins[j].When = b.Hits, b.First, b.When
-			if !same {
-				v.past.stale[k] = true
-			}
 			k++
 		}
 	}
@@ -120,16 +116,16 @@ func (v *coverage) resume(logf func(string, ...any)) error {
 	return v.resumeInputs()
 }
 
+// markStale notes that all first inputs ran with other code.
+func (v *coverage) markStale() { v.past.stale = slices.Repeat([]bool{true}, len(v.bins)) }
+
 func (v *coverage) resumeInputs() error {
 	manifest, inputs, err := cover.ReadInputs(cover.InputsIn(v.folder.home()), len(v.bins))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if manifest != "" && manifest != v.profile.Manifest { // a campaign of another program was killed before it wrote both files
-		v.past.stale = make(map[int]bool)
-		for k := range v.bins {
-			v.past.stale[k] = true
-		}
+		v.markStale()
 		return nil
 	}
 	if err != nil {
@@ -215,7 +211,7 @@ func (v *coverage) receive(m *wire.Covered, elapsed time.Duration) error {
 	for _, bin := range m.First {
 		if v.open(int(bin)) {
 			v.bins[bin].First, v.bins[bin].When = m.Name, v.past.time+elapsed
-			delete(v.past.stale, int(bin))
+			v.past.stale[bin] = false
 		}
 	}
 	return nil
@@ -315,12 +311,11 @@ func (v *coverage) present() (list []cover.Input, err error) {
 	for _, f := range firsts {
 		there[f.Name()] = true
 	}
-	for name, bins := range v.inputs {
+	for _, name := range slices.Sorted(maps.Keys(v.inputs)) {
 		if there[name] {
-			list = append(list, cover.Input{Name: name, Bins: bins})
+			list = append(list, cover.Input{Name: name, Bins: v.inputs[name]})
 		}
 	}
-	sort.Slice(list, func(i, j int) bool { return list[i].Name < list[j].Name })
 	return list, nil
 }
 

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -14,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/wholefile"
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -93,13 +95,9 @@ func (f *Failure) Shrinks() bool { return f.Hits > 0 && f.Fault != wire.Hang }
 // annotated reports whether an oracle is an annotation, which only the instrumented
 // copy has, and not a check of the harness.
 func annotated(oracle string, d *wire.Description) bool {
-	for k := range d.Items {
-		i := &d.Items[k]
-		if i.Pos != "" && (oracle == i.Kind+" "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": ")) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(d.Items, func(i ijon.Item) bool {
+		return i.Pos != "" && (oracle == i.Kind+" "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": "))
+	})
 }
 
 // Unit returns what Size counts.
@@ -147,10 +145,7 @@ func slug(s string) string {
 	if len(out) > longest {
 		out = strings.TrimRight(out[:longest], "-")
 	}
-	if out == "" {
-		return "failure"
-	}
-	return out
+	return cmp.Or(out, "failure")
 }
 
 // save writes the failure into its directory under failures.

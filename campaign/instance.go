@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -142,13 +143,13 @@ func (i *instance) launch() (*aflProcess, error) {
 	if p.tally, err = afl.CreateTally(setup.Tally); err != nil {
 		return nil, err
 	}
-	command := append(i.AFL.Tool.Command[:len(i.AFL.Tool.Command):len(i.AFL.Tool.Command)], setup.Args()...)
+	command := slices.Concat(i.AFL.Tool.Command, setup.Args())
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = i.Target.Dir
 	p.cmd.Env = setup.Env(append(os.Environ(), i.Target.Env...))
 	p.cmd.Stdout, p.cmd.Stderr = &p.output, &p.output
-	p.cmd.SysProcAttr = orderlyAttributes()
-	p.cmd.WaitDelay = grace // for processes that it started
+	p.cmd.SysProcAttr = attributes(syscall.SIGTERM) // so that it releases its shared memory and ends its target
+	p.cmd.WaitDelay = grace                         // for processes that it started
 	if err := p.cmd.Start(); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot start afl-fuzz: %w", err), p.tally.Close())
 	}
@@ -211,14 +212,10 @@ func rotate(dir string) error {
 // watch reports what the instance does until it has ended. It returns stopped if the
 // campaign ended it.
 func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
-	tick, look := time.NewTicker(tallyEvery), time.NewTicker(folderEvery)
-	defer tick.Stop()
-	defer look.Stop()
+	tick, look := time.Tick(tallyEvery), time.Tick(folderEvery)
 	var limit <-chan time.Time
 	if i.quota > 0 {
-		often := time.NewTicker(limitEvery)
-		defer often.Stop()
-		limit = often.C
+		limit = time.Tick(limitEvery)
 	}
 	halt := ctx.Done()
 	stop := func() {
@@ -240,9 +237,9 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			if i.ran+p.runs() >= i.quota {
 				stop() // afl-fuzz looks at its own limit less often
 			}
-		case <-tick.C:
+		case <-tick:
 			i.report(p)
-		case <-look.C:
+		case <-look:
 			count := p.count
 			p.scan()
 			if p.count > count && count > 0 {
@@ -278,10 +275,7 @@ func (p *aflProcess) abandon() {
 // runs returns how many runs the process has made: as the target counted them, or as
 // afl-fuzz reports them if the target does not count.
 func (p *aflProcess) runs() uint64 {
-	reported := uint64(0)
-	if p.stats.Execs > p.before.Execs {
-		reported = p.stats.Execs - p.before.Execs
-	}
+	reported := p.stats.Execs - min(p.stats.Execs, p.before.Execs)
 	return max(p.tally.Runs(), reported)
 }
 
@@ -300,10 +294,7 @@ func (p *aflProcess) scan() (runs uint64) {
 
 // saved counts the inputs in a directory of an instance.
 func saved(dir, kind string) (n int) {
-	files, err := os.ReadDir(filepath.Join(dir, kind))
-	if err != nil {
-		return 0 // not yet made
-	}
+	files, _ := os.ReadDir(filepath.Join(dir, kind)) // it may not be made yet
 	for _, f := range files {
 		if strings.HasPrefix(f.Name(), "id:") {
 			n++

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/wholefile"
@@ -58,24 +59,13 @@ func (f *Folder) mergeInputs(from string, m *Merged) error {
 		return err
 	}
 	for data := range live(files, &m.Bad) {
-		if err := m.take(in, data); err != nil {
+		if err := in.add(data); err != nil {
 			return err
 		}
 	}
-	entries, bad, err := corpus.Load(filepath.Join(from, inboxDir))
-	m.Bad = append(m.Bad, bad...)
-	for _, e := range entries {
-		err = errors.Join(err, m.take(in, e.Data))
-	}
+	bad, err := in.addAll(filepath.Join(from, inboxDir))
+	m.Inputs, m.Bad = in.added, append(m.Bad, bad...)
 	return ignoreMissing(err)
-}
-
-func (m *Merged) take(in *intake, data []byte) error {
-	if in.there[corpus.Name(data)] {
-		return nil
-	}
-	m.Inputs++
-	return in.add(data)
 }
 
 func (f *Folder) mergeFailures(from string, m *Merged) error {
@@ -87,15 +77,11 @@ func (f *Folder) mergeFailures(from string, m *Merged) error {
 	if err != nil {
 		return err
 	}
-	known := make(map[string]*Failure)
-	for _, o := range ours {
-		known[o.Name] = o
-	}
 	for _, t := range theirs {
 		for _, d := range t.Damaged {
 			m.Bad = append(m.Bad, &corpus.BadEntry{Path: d.Path, Err: errors.New(d.Problem)})
 		}
-		if o := known[t.Name]; len(t.Damaged) > 0 || o != nil && !t.improves(o) {
+		if len(t.Damaged) > 0 || slices.ContainsFunc(ours, func(o *Failure) bool { return o.Name == t.Name && !t.improves(o) }) {
 			continue
 		}
 		m.Failures++

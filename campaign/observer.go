@@ -63,8 +63,7 @@ func (s *search) receiveObserver(w *watched) {
 }
 
 func (o *observer) run(ctx context.Context) error {
-	tick := time.NewTicker(observeEvery)
-	defer tick.Stop()
+	tick := time.Tick(observeEvery)
 	for {
 		select {
 		case <-ctx.Done():
@@ -73,7 +72,7 @@ func (o *observer) run(ctx context.Context) error {
 			last, cancel := context.WithTimeout(ctx, observeLast)
 			defer cancel()
 			return o.scan(last, true)
-		case <-tick.C:
+		case <-tick:
 			if err := o.scan(ctx, false); err != nil {
 				return err
 			}

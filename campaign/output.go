@@ -20,13 +20,9 @@ type output struct {
 func (o *output) Write(p []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	rest := p
-	if room := keep - len(o.head); room > 0 {
-		k := min(room, len(rest))
-		o.head = append(o.head, rest[:k]...)
-		rest = rest[k:]
-	}
-	for len(rest) > 0 {
+	k := min(keep-len(o.head), len(p))
+	o.head = append(o.head, p[:k]...)
+	for rest := p[k:]; len(rest) > 0; {
 		k := copy(o.tail[o.n%keep:], rest)
 		o.n += k
 		rest = rest[k:]

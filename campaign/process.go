@@ -120,11 +120,11 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 	if coverage != nil {
 		p.cmd.ExtraFiles = append(p.cmd.ExtraFiles, coverage) // wire.CovFD
 	}
-	p.cmd.SysProcAttr = attributes()
+	p.cmd.SysProcAttr = attributes(syscall.SIGKILL)
 	err = p.cmd.Start()
-	pipes.closeTheirs()
+	closeAll(pipes.theirs[:]...)
 	if err != nil {
-		pipes.closeOurs()
+		closeAll(pipes.ours[:]...)
 		return fmt.Errorf("cannot start the target: %w", err)
 	}
 	p.requests = pipes.ours[2]
@@ -154,8 +154,8 @@ func newPipes() (*pipes, error) {
 	for i := range p.ours {
 		r, w, err := os.Pipe()
 		if err != nil {
-			p.closeOurs()
-			p.closeTheirs()
+			closeAll(p.ours[:]...)
+			closeAll(p.theirs[:]...)
 			return nil, err
 		}
 		p.ours[i], p.theirs[i] = r, w
@@ -164,10 +164,7 @@ func newPipes() (*pipes, error) {
 	return p, nil
 }
 
-func (p *pipes) closeOurs()   { closeAll(p.ours[:]) }
-func (p *pipes) closeTheirs() { closeAll(p.theirs[:]) }
-
-func closeAll(files []*os.File) {
+func closeAll(files ...*os.File) {
 	for _, f := range files {
 		if f != nil {
 			f.Close() // a pipe: nothing is buffered that could fail
@@ -192,7 +189,7 @@ func (p *process) follow(printed, sent *os.File, messages chan<- wire.Message) {
 	printed.SetReadDeadline(deadline)
 	sent.SetReadDeadline(deadline)
 	readers.Wait()
-	closeAll([]*os.File{printed, sent, p.requests})
+	closeAll(printed, sent, p.requests)
 	p.forget()
 	close(p.ended)
 }

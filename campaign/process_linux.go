@@ -2,14 +2,8 @@ package campaign
 
 import "syscall"
 
-// orderlyAttributes makes a process end in order when the campaign has died, so that
-// afl-fuzz releases its shared memory and ends its target.
-func orderlyAttributes() *syscall.SysProcAttr {
-	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
-}
-
-// attributes puts a target into its own process group, so that processes that it starts
-// end with it. The kernel kills it when the campaign dies, even if a run hangs.
-func attributes() *syscall.SysProcAttr {
-	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+// attributes puts a process into its own group, so that processes that it starts end with it.
+// The kernel sends it a signal when the campaign dies, even if a run hangs.
+func attributes(orphaned syscall.Signal) *syscall.SysProcAttr {
+	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: orphaned}
 }

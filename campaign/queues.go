@@ -61,6 +61,7 @@ type intake struct {
 	queue *corpus.Queue
 	there map[string]bool        // names of entries in any queue
 	dead  map[string]corpus.File // of this campaign, which must not run
+	added int
 }
 
 func (f *Folder) intake() (*intake, error) {
@@ -86,6 +87,7 @@ func (in *intake) add(data []byte) error {
 		return nil
 	}
 	in.there[name] = true
+	in.added++
 	_, err := in.queue.Add(data)
 	return err
 }
@@ -100,9 +102,19 @@ func (in *intake) force(data []byte) error {
 	return in.add(data)
 }
 
-// takeIn adds the files in corpus/, which stay there. It returns the damaged ones.
-func (f *Folder) takeIn(in *intake) ([]*corpus.BadEntry, error) {
-	entries, bad, err := corpus.Load(f.inbox())
+// takeIn returns an intake that has added the files in corpus/, which stay there, and the damaged ones.
+func (f *Folder) takeIn() (*intake, []*corpus.BadEntry, error) {
+	in, err := f.intake()
+	if err != nil {
+		return nil, nil, err
+	}
+	bad, err := in.addAll(f.inbox())
+	return in, bad, err
+}
+
+// addAll adds the files in a directory, and returns the damaged ones.
+func (in *intake) addAll(dir string) ([]*corpus.BadEntry, error) {
+	entries, bad, err := corpus.Load(dir)
 	for _, e := range entries {
 		err = errors.Join(err, in.add(e.Data))
 	}

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -101,7 +102,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		defer cancel()
 	}
 	s.halt = halt
-	s.write(line{Type: "start", Start: s.start()})
+	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})
 	for _, o := range s.Suspects {
 		s.addSuspect(event{failure: &o})
 	}
@@ -117,10 +118,6 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
 	return &Result{Progress: p, Why: why, Found: s.found, Interrupted: ctx.Err() != nil}, s.result()
-}
-
-func (s *search) start() *Start {
-	return &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}
 }
 
 // startWorkers starts the workers, which run until ctx ends, and an observer for those of
@@ -167,8 +164,7 @@ func share(all uint64, workers, i int) uint64 {
 
 // loop receives events until the workers have ended and the last suspect is confirmed.
 func (s *search) loop(ctx context.Context) {
-	second := time.NewTicker(time.Second)
-	defer second.Stop()
+	second := time.Tick(time.Second)
 	for s.tally.alive > 0 || s.busy || len(s.queue) > 0 || s.watching {
 		s.dropKnown()
 		var next chan<- suspect
@@ -183,7 +179,7 @@ func (s *search) loop(ctx context.Context) {
 			s.queue, s.busy = s.queue[1:], true
 		case v := <-s.triage.out:
 			s.confirmed(v)
-		case <-second.C:
+		case <-second:
 			p := s.report()
 			if s.cover.due() {
 				s.fail(s.cover.save(p))
@@ -362,13 +358,10 @@ func (s *search) addFailure(v triaged) {
 
 // fail stops the campaign on its first error.
 func (s *search) fail(err error) {
-	if err == nil {
-		return
+	if err != nil {
+		s.err = cmp.Or(s.err, err)
+		s.halt()
 	}
-	if s.err == nil {
-		s.err = err
-	}
-	s.halt()
 }
 
 // result returns the error of the campaign. For a full disk it says what to do.

@@ -1,12 +1,13 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"sort"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,11 +42,7 @@ type reached struct {
 // annotation, it keeps an input that reaches it. The choice is greedy. Of equally good
 // inputs it takes the shorter one. It keeps all entries that fail.
 func (f *Folder) Minimum(ctx context.Context, r *Runner) (*Minimum, error) {
-	in, err := f.intake()
-	if err != nil {
-		return nil, err
-	}
-	bad, err := f.takeIn(in)
+	_, bad, err := f.takeIn()
 	if err != nil {
 		return nil, err
 	}
@@ -85,12 +82,7 @@ func (m *Minimum) keep(data []byte) {
 
 // choose picks inputs that together reach everything.
 func (m *Minimum) choose(list []reached) {
-	sort.Slice(list, func(i, j int) bool {
-		if len(list[i].data) != len(list[j].data) {
-			return len(list[i].data) < len(list[j].data)
-		}
-		return list[i].name < list[j].name
-	})
+	slices.SortFunc(list, func(a, b reached) int { return cmp.Or(len(a.data)-len(b.data), cmp.Compare(a.name, b.name)) })
 	best := make(map[uint64]uint64) // of each slot
 	for _, b := range list {
 		for _, s := range b.Slots {
@@ -185,15 +177,12 @@ func (f *Folder) unused(prefix string) (string, error) {
 // discard removes the queues in which all files are of this program. Each disappears at
 // once.
 func (f *Folder) discard(files []corpus.File) error {
-	foreign, ours := make(map[string]bool), make(map[string]bool)
+	foreign := make(map[string]bool) // of each writer
 	for _, file := range files {
-		ours[file.Writer] = true
-		if file.Name == "" {
-			foreign[file.Writer] = true
-		}
+		foreign[file.Writer] = foreign[file.Writer] || file.Name == ""
 	}
-	for writer := range ours {
-		if foreign[writer] {
+	for writer, stays := range foreign {
+		if stays {
 			continue
 		}
 		trash := filepath.Join(f.Dir, ".trash-"+writer)

@@ -38,10 +38,7 @@ func (s *stall) tick(shared *wire.Shared) bool {
 // ready to run but had no core, because the machine was busy. It returns 0 on other systems
 // than Linux.
 func starved(pid int) time.Duration {
-	threads, err := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*")
-	if err != nil {
-		return 0
-	}
+	threads, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*") // the pattern is well-formed
 	var sum time.Duration
 	for _, thread := range threads { // a file is missing if it has ended
 		text, _ := os.ReadFile(thread + "/schedstat")

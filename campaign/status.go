@@ -141,18 +141,14 @@ func (s *Status) add(l line) {
 		s.over()
 		s.Start, s.Ended = l.Start, false
 	case l.Progress != nil:
-		s.progress(l.Progress)
+		if s.Progress != nil && l.Progress.Elapsed < s.Progress.Elapsed {
+			s.over() // the start line of this campaign was cut off
+		}
+		s.Progress = l.Progress
 	case l.Why != nil:
 		s.Why = l.Why
 	}
 	s.Ended = s.Ended || l.Type == "end"
-}
-
-func (s *Status) progress(p *Progress) {
-	if s.Progress != nil && p.Elapsed < s.Progress.Elapsed {
-		s.over() // the start line of this campaign was cut off
-	}
-	s.Progress = p
 }
 
 // over adds the campaign that was read to Before.

@@ -84,10 +84,8 @@ const lastFinds = 8
 // found notes an input that a worker kept.
 func (t *tally) found(worker int, f *wire.Find) {
 	t.lastFind = time.Since(t.begin)
-	if len(t.finds) == lastFinds {
-		t.finds = append(t.finds[:0], t.finds[1:]...)
-	}
 	t.finds = append(t.finds, Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
+	t.finds = t.finds[max(0, len(t.finds)-lastFinds):]
 }
 
 // failed counts a failure.
@@ -177,10 +175,9 @@ func (t *tally) rate(runs uint64) uint64 {
 	if d < shortest && t.lastTime != t.begin {
 		return t.lastRate
 	}
+	t.lastRate = 0
 	if d > 0 && runs > t.lastRuns {
 		t.lastRate = uint64(float64(runs-t.lastRuns) / d.Seconds())
-	} else {
-		t.lastRate = 0
 	}
 	t.lastRuns, t.lastTime = runs, time.Now()
 	return t.lastRate

@@ -161,12 +161,18 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 	if note, err := t.harmless(s, c); note != "" || err != nil {
 		return nil, note, err
 	}
-	f := t.failure(c, s.Input)
+	f := t.newFailure(c.Outcome, s.Input)
+	if f.Hits, f.Runs = c.Hits, c.Runs; f.Hits == 0 {
+		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
+	}
 	if err := t.prefer(ctx, f); err != nil {
 		return nil, "", err
 	}
 	t.found[f.Key] = true
-	return f, "", t.record(f, s)
+	if err = t.write(f); err == nil && s.died {
+		err = t.release(f.Fault, s.Input)
+	}
+	return f, "", err
 }
 
 // A confirmation is how a suspect fails, and how often it has in so many runs.
@@ -279,16 +285,6 @@ func killed(o wire.Outcome) bool {
 	return o.Fault == wire.Crash && (o.Key == "signal: killed" || o.Key == "signal: terminated")
 }
 
-// failure is what is recorded of it.
-func (t *triage) failure(c confirmation, input []byte) *Failure {
-	if c.Hits == 0 {
-		c.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
-	}
-	f := t.newFailure(c.Outcome, input)
-	f.Hits, f.Runs = c.Hits, c.Runs
-	return f
-}
-
 // newFailure returns the failure of one run. It changes nothing in t.
 func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f := &Failure{
@@ -303,17 +299,6 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f.setInput(input, t.desc)
 	f.Found = f.Size
 	return f
-}
-
-// record writes the failure of a suspect.
-func (t *triage) record(f *Failure, s suspect) error {
-	if err := t.write(f); err != nil {
-		return err
-	}
-	if s.died {
-		return t.release(f.Fault, s.Input)
-	}
-	return nil
 }
 
 // release is what becomes of the input of a process that died, when its

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/ordered"
 	"github.com/ijongo/ijongo/internal/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -52,22 +53,17 @@ const (
 
 // addWhy adds up the reports of two processes.
 func addWhy(sum, more *wire.Why) *wire.Why {
-	switch {
-	case more == nil:
+	if more == nil {
 		return sum
-	case sum == nil:
-		sum = new(wire.Why)
 	}
+	sum = cmp.Or(sum, new(wire.Why))
 	out := &wire.Why{Cost: sum.Cost + more.Cost, Finds: sum.Finds + more.Finds, Sampled: sum.Sampled + more.Sampled}
-	place := make(map[[3]string]int)
-	for _, y := range slices.Concat(sum.Yields, more.Yields) {
-		key := [3]string{y.Verb, y.Name, y.Pos}
-		if i, ok := place[key]; ok {
-			addYield(&out.Yields[i], y)
-			continue
+	key := func(y wire.Yield) [3]string { return [3]string{y.Verb, y.Name, y.Pos} }
+	for _, same := range ordered.Groups(slices.Concat(sum.Yields, more.Yields), key) {
+		for _, y := range same[1:] {
+			addYield(&same[0], y)
 		}
-		place[key] = len(out.Yields)
-		out.Yields = append(out.Yields, y)
+		out.Yields = append(out.Yields, same[0])
 	}
 	return out
 }

@@ -118,8 +118,7 @@ func (w *worker) wire(restarts int) wire.Config {
 // watch passes on the messages of the process until it has ended.
 func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 	slow := stall{timeout: w.Timeout}
-	tick := time.NewTicker(slow.period())
-	defer tick.Stop()
+	tick := time.Tick(slow.period())
 	stop := ctx.Done()
 	for {
 		select {
@@ -129,7 +128,7 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 				return end
 			}
 			w.receive(m, &end)
-		case <-tick.C:
+		case <-tick:
 			if w.Timeout > 0 && slow.tick(p.shared) {
 				end.hung = true
 				p.dump()

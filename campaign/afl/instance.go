@@ -1,8 +1,10 @@
 package afl
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -37,11 +39,7 @@ const longest = 24 * time.Hour
 
 // timeout returns the timeout in milliseconds. afl-fuzz accepts no less than 5.
 func (i *Instance) timeout() string {
-	d := i.Timeout
-	if d == 0 {
-		d = longest
-	}
-	return strconv.FormatInt(max(5, d.Milliseconds()), 10)
+	return strconv.FormatInt(max(5, cmp.Or(i.Timeout, longest).Milliseconds()), 10)
 }
 
 // schedules are the power schedules that the guide of AFL++ recommends for secondary
@@ -50,14 +48,11 @@ var schedules = []string{"explore", "fast", "coe", "lin", "quad", "exploit", "ra
 
 // Args returns the arguments of afl-fuzz.
 func (i *Instance) Args() []string {
-	role, seeds := "-M", i.Seeds
+	role := "-M"
 	if i.Number > 0 {
 		role = "-S"
 	}
-	if seeds == "" {
-		seeds = "-"
-	}
-	args := []string{role, i.Name, "-i", seeds, "-o", i.Sync, "-t", i.timeout(), "-m", "none", "-s", strconv.FormatUint(i.Seed, 10)}
+	args := []string{role, i.Name, "-i", cmp.Or(i.Seeds, "-"), "-o", i.Sync, "-t", i.timeout(), "-m", "none", "-s", strconv.FormatUint(i.Seed, 10)}
 	if i.Number > 0 {
 		args = append(args, "-p", schedules[(i.Number-1)%len(schedules)])
 	}
@@ -81,7 +76,7 @@ func (i *Instance) Env(env []string) []string {
 		name, _, _ := strings.Cut(v, "=")
 		set[name] = true
 	}
-	out := append([]string(nil), env...)
+	out := slices.Clone(env)
 	for _, v := range i.defaults(set["AFL_TRY_AFFINITY"]) {
 		if !set[v[0]] {
 			out = append(out, v[0]+"="+v[1])
@@ -140,10 +135,8 @@ func (i *Instance) defaults(bind bool) [][2]string {
 // false for a version of another form.
 func atLeast(version string, major, minor int) bool {
 	var x, y int
-	if n, _ := fmt.Sscanf(version, "%d.%d", &x, &y); n < 2 {
-		return false
-	}
-	return x > major || x == major && y >= minor
+	_, err := fmt.Sscanf(version, "%d.%d", &x, &y)
+	return err == nil && (x > major || x == major && y >= minor)
 }
 
 var instanceName = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -47,7 +48,7 @@ func Find(ctx context.Context) (*Tool, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, startTime)
 	defer cancel()
-	printed, err := exec.CommandContext(ctx, command[0], append(command[1:len(command):len(command)], "-h")...).CombinedOutput()
+	printed, err := exec.CommandContext(ctx, command[0], append(slices.Clip(command[1:]), "-h")...).CombinedOutput()
 	if err := ctx.Err(); errors.Is(err, context.Canceled) {
 		return nil, err
 	}

@@ -80,28 +80,22 @@ func current(ctx context.Context, p *Package, o *Options, dir string) (b *Binary
 		return nil, key, nil
 	}
 	m, err := rewrite.ReadManifest(filepath.Join(dir, copyDir))
-	if err != nil {
-		return nil, key, nil // build it again
-	}
 	path := filepath.Join(dir, binary)
-	if _, err := os.Stat(path); err != nil {
-		return nil, key, nil
+	if _, missing := os.Stat(path); err != nil || missing != nil {
+		return nil, key, nil // build it again
 	}
 	return &Binary{path, m}, key, nil
 }
 
-func (o *Options) complete(p *Package) error {
+func (o *Options) complete(p *Package) (err error) {
 	if o.Annotations == nil {
-		found, err := source.Sidecars(p.Dir)
-		o.Annotations = found
+		o.Annotations, err = source.Sidecars(p.Dir)
 		return err
 	}
 	for i, path := range o.Annotations {
-		abs, err := filepath.Abs(path)
-		if err != nil {
+		if o.Annotations[i], err = filepath.Abs(path); err != nil {
 			return err
 		}
-		o.Annotations[i] = abs
 	}
 	return nil
 }
@@ -206,3 +200,15 @@ const targetVariable = "github.com/ijongo/ijongo/runtime/afl.target"
 
 // Install copies what was built to where it is wanted.
 func Install(made, path string) error { return wholefile.Copy(path, made, 0o755) }
+
+// debugBinary is beside the target, so that it finds the same programs. Its name is as long,
+// so that the arguments of its processes take the same memory.
+const debugBinary = "symbol.test"
+
+// ForDebugger links the target at a path once more, with what a debugger reads, and returns
+// the path of that file. Both have the same code and data at the same addresses.
+func ForDebugger(ctx context.Context, p *Package, target, path string) (string, error) {
+	dir := filepath.Dir(path)
+	path = filepath.Join(dir, debugBinary)
+	return path, compile(p.context(ctx), p, linkTarget(goenv.From(ctx), target, true), filepath.Join(dir, copyDir), path)
+}

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/goenv"
@@ -95,19 +96,17 @@ func single(arg string, found []*Package) (*Package, error) {
 func (p *Package) Scan() error {
 	fset := token.NewFileSet()
 	p.Targets = nil
-	for _, name := range append(append([]string{}, p.TestGoFiles...), p.XTestGoFiles...) {
+	for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
 		file, err := parser.ParseFile(fset, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
-		if slices.ContainsFunc(file.Imports, isCluster) {
+		if imports(file, module.Runtime+"/cluster") {
 			p.Simulated = true
 			p.findPrograms(file)
 			p.orders = p.orders || setsOrders(file)
 		}
-		if slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"pgregory.net/rapid"` }) {
-			p.rapid = true
-		}
+		p.rapid = p.rapid || imports(file, "pgregory.net/rapid")
 		for _, d := range file.Decls {
 			if fn, ok := d.(*ast.FuncDecl); ok && isTarget(fn) {
 				p.Targets = append(p.Targets, fn.Name.Name)
@@ -135,7 +134,9 @@ func (p *Package) findTargets(env goenv.Env) error {
 	return nil
 }
 
-func isCluster(i *ast.ImportSpec) bool { return i.Path.Value == `"`+module.Runtime+`/cluster"` }
+func imports(file *ast.File, path string) bool {
+	return slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == strconv.Quote(path) })
+}
 
 func isTarget(fn *ast.FuncDecl) bool {
 	if !rewrite.IsTest(fn.Name.Name, "Fuzz") || fn.Recv != nil || fn.Type.Params.NumFields() != 1 {
@@ -152,12 +153,7 @@ func (p *Package) Select(pattern string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("-run %s: %w", pattern, err)
 	}
-	var match []string
-	for _, t := range p.Targets {
-		if re.MatchString(t) {
-			match = append(match, t)
-		}
-	}
+	match := slices.DeleteFunc(slices.Clone(p.Targets), func(name string) bool { return !re.MatchString(name) })
 	switch {
 	case len(match) == 1:
 		return match[0], nil

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -44,10 +45,7 @@ func FindCompiler(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	words := strings.Fields(string(out)) // with flags, perhaps
-	if len(words) == 0 {
-		words = []string{"gcc"}
-	}
+	words := strings.Fields(cmp.Or(strings.TrimSpace(string(out)), "gcc")) // with flags, perhaps
 	if _, err := exec.LookPath(words[0]); err != nil {
 		return fmt.Errorf("a shared object for afl-fuzz needs a C compiler, and there is no %s (apt-get install gcc libc6-dev, or name another one in CC)", words[0])
 	}

@@ -25,21 +25,20 @@ func (p *Package) context(ctx context.Context) context.Context {
 // findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
 // literal fail when the harness runs.
 func (p *Package) findPrograms(file *ast.File) {
-	ast.Inspect(file, func(n ast.Node) bool {
+	for n := range ast.Preorder(file) {
 		call, ok := n.(*ast.CallExpr)
 		if !ok || len(call.Args) < 2 {
-			return true
+			continue
 		}
 		method, isMethod := call.Fun.(*ast.SelectorExpr)
 		path, isLiteral := call.Args[1].(*ast.BasicLit)
 		if !isMethod || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" || !isLiteral {
-			return true
+			continue
 		}
 		if s, err := strconv.Unquote(path.Value); err == nil && !slices.Contains(p.Programs, s) {
 			p.Programs = append(p.Programs, s)
 		}
-		return true
-	})
+	}
 }
 
 // setsOrders reports whether a harness assigns to a field called Orders.
