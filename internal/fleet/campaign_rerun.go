@@ -24,8 +24,8 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 	if err != nil {
 		return nil, err
 	}
-	r := &rerunner{Config: c}
-	defer r.close()
+	r := newRerunner(c)
+	defer r.runner.Fresh()
 	list, stored := m.earlier(ctx), make(map[string]bool)
 	err = m.rerun(list, r.records(ctx, func(_ *shard.Earlier, _ shard.Files, o wire.Outcome) { failing = append(failing, o) }))
 	if err != nil {
@@ -56,8 +56,8 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 // campaign is left to record one that fails, so it is stored again as it is.
 func (m *Campaign) rerunAfter(ctx context.Context, c campaign.Config) error {
 	m.shard.Rejoin(ctx)
-	r := &rerunner{Config: c}
-	defer r.close()
+	r := newRerunner(c)
+	defer r.runner.Fresh()
 	return m.rerun(m.earlier(ctx), r.records(ctx, func(e *shard.Earlier, record shard.Files, _ wire.Outcome) {
 		m.shard.Found(shard.Finding{Name: e.Name, Key: e.Key, Size: e.Size, Shrunk: e.Shrunk}, record)
 	}))
@@ -70,10 +70,8 @@ type rerunner struct {
 	runner *campaign.Runner
 }
 
-func (r *rerunner) close() {
-	if r.runner != nil {
-		r.runner.Fresh()
-	}
+func newRerunner(c campaign.Config) *rerunner {
+	return &rerunner{Config: c, runner: campaign.NewRunner(c.Target, 2*c.Timeout)}
 }
 
 // records returns a function that runs each input of a failure once, and calls fails with a run
@@ -108,11 +106,10 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 
 // run returns a run of the failure, one that fails if there is any.
 func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
-	if r.runner == nil {
+	if r.desc == nil {
 		if r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout); err != nil {
 			return o, err
 		}
-		r.runner = campaign.NewRunner(r.Target, 2*r.Timeout)
 	}
 	r.runner.Fresh()
 	o, err = r.runner.Run(ctx, f.Input, false)

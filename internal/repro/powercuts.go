@@ -3,6 +3,7 @@ package repro
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/ordered"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -12,26 +13,16 @@ const (
 	recordsOfOneCut = 4
 )
 
-// A powerCut is the Disk records of one machine at one instant.
-type powerCut []wire.Record
-
-func (c powerCut) harmless() bool {
-	return !slices.ContainsFunc(c, func(r wire.Record) bool { return r.Name != wire.DiskLast })
+// powerCuts returns those of a timeline, in order. Each is the Disk records of one machine at one instant.
+func powerCuts(timeline []wire.Record) [][]wire.Record {
+	records := slices.DeleteFunc(slices.Clone(timeline), func(r wire.Record) bool {
+		return r.Kind != wire.Disk || !slices.Contains([]string{wire.DiskLast, wire.DiskLost, wire.DiskTorn}, r.Name)
+	})
+	return ordered.Groups(records, func(r wire.Record) [2]any { return [2]any{r.At, r.Machine} })
 }
 
-// powerCuts returns those of a timeline, in order.
-func powerCuts(timeline []wire.Record) (cuts []powerCut) {
-	for _, r := range timeline {
-		if r.Kind != wire.Disk || !slices.Contains([]string{wire.DiskLast, wire.DiskLost, wire.DiskTorn}, r.Name) {
-			continue
-		}
-		i := slices.IndexFunc(cuts, func(c powerCut) bool { return c[0].At == r.At && c[0].Machine == r.Machine })
-		if i < 0 {
-			i, cuts = len(cuts), append(cuts, nil)
-		}
-		cuts[i] = append(cuts[i], r)
-	}
-	return cuts
+func harmless(cut []wire.Record) bool {
+	return !slices.ContainsFunc(cut, func(r wire.Record) bool { return r.Name != wire.DiskLast })
 }
 
 // Losses returns a few records of a timeline on its last power cuts: the operation before each, and
@@ -41,7 +32,7 @@ func Losses(timeline []wire.Record) (shown []wire.Record, left int) {
 	for _, c := range cuts {
 		left += len(c)
 	}
-	if harmful := slices.DeleteFunc(slices.Clone(cuts), powerCut.harmless); len(harmful) > 0 {
+	if harmful := slices.DeleteFunc(slices.Clone(cuts), harmless); len(harmful) > 0 {
 		cuts = harmful
 	}
 	for _, c := range cuts[max(0, len(cuts)-shownCuts):] {

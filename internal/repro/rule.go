@@ -1,6 +1,7 @@
 package repro
 
 import (
+	"cmp"
 	"iter"
 	"math"
 
@@ -66,10 +67,7 @@ var (
 // Runs applies the rule to a failure that similar inputs had at some rate. Since a run of a
 // cluster takes a second, it asks for at most 1/Miss of those.
 func (r Rule) Runs(before Rate, d *wire.Description) int {
-	least, n := r.Least, Enough(before.Least(), r.Miss)
-	if least == 0 {
-		least = Others(d)
-	}
+	least, n := cmp.Or(r.Least, Others(d)), Enough(before.Least(), r.Miss)
 	switch {
 	case before.Runs > 0 && d.IsCluster():
 		return max(min(n, int(math.Round(1/r.Miss))), least)

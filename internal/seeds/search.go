@@ -3,7 +3,6 @@ package seeds
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/ordered"
 	"github.com/ijongo/ijongo/internal/plural"
 )
 
@@ -104,10 +104,10 @@ func (s *Search) run(ctx context.Context, tests <-chan []*flake.Test) (*Result, 
 // neighbors tries the seeds after one whose replay has passed. It returns their result if one
 // fails, and otherwise r.
 func (s *Search) neighbors(ctx context.Context, r *Result) (*Result, error) {
-	tests := make(map[*flake.Binary][]*flake.Test)
+	var tests []*flake.Test
 	for _, t := range r.Trials {
 		if !t.Skipped {
-			tests[t.Binary] = append(tests[t.Binary], t.Test)
+			tests = append(tests, t.Test)
 		}
 	}
 	if !s.Replay || s.Neighbors <= 0 || len(tests) == 0 || len(r.Flakes()) > 0 {
@@ -117,7 +117,7 @@ func (s *Search) neighbors(ctx context.Context, r *Result) (*Result, error) {
 	next := *s
 	next.Seeds = flake.Seeds{First: s.Seeds.First + 1, Step: 1, N: s.Neighbors}
 	next.Replay, next.Recipe, next.For = false, nil, neighborTime
-	found, err := next.run(ctx, queue(slices.Collect(maps.Values(tests))...))
+	found, err := next.run(ctx, queue(ordered.Groups(tests, func(t *flake.Test) *flake.Binary { return t.Binary })...))
 	if err != nil {
 		return r, err
 	}

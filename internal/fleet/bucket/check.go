@@ -2,6 +2,7 @@ package bucket
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,11 +18,7 @@ func Check(ctx context.Context, b Bucket, key string) error {
 	if err := b.Put(ctx, key, data); err != nil {
 		return err
 	}
-	err := readBack(ctx, b, key, data)
-	if failed := b.Delete(ctx, key); err == nil {
-		err = failed
-	}
-	return err
+	return cmp.Or(readBack(ctx, b, key, data), b.Delete(ctx, key))
 }
 
 func readBack(ctx context.Context, b Bucket, key string, want []byte) error {

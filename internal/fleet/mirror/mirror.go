@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -60,7 +61,7 @@ func (m *Mirror) Describe(ctx context.Context, pkgDir string) error {
 			}
 		}
 		if report != nil && err == nil {
-			relocate(&info, pkgDir, func(file string) string { return filepath.Join(pkgDir, file) })
+			relocate(&info, pkgDir)
 			return errors.Join(wholefile.WriteJSON(filepath.Join(m.Dir, infoFile), info), wholefile.WriteJSON(filepath.Join(m.Dir, resultFile), m.Result))
 		}
 		if err := m.leaveOut(err); err != nil {
@@ -68,6 +69,20 @@ func (m *Mirror) Describe(ctx context.Context, pkgDir string) error {
 		}
 	}
 	return errors.Join(append(m.Bad, errors.New("no shard of this job has stored a report"))...)
+}
+
+// relocate makes the paths of a report, which are relative to its package, those of the package in dir.
+func relocate(info *campaign.Info, dir string) {
+	for i, file := range info.Annotations {
+		info.Annotations[i] = filepath.Join(dir, file)
+	}
+	if info.Dictionary != "" {
+		info.Dictionary = filepath.Join(dir, info.Dictionary)
+	}
+	if revision.IsPatch(info.Changed) {
+		info.Changed = filepath.Join(dir, info.Changed)
+	}
+	info.Dir = dir
 }
 
 func (m *Mirror) info(report shard.Files) (info campaign.Info, err error) {

@@ -7,13 +7,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"syscall"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
@@ -32,13 +30,8 @@ const (
 
 // Report returns the report of the campaign in dir.
 func Report(dir string, info campaign.Info) (shard.Files, error) {
+	info = info.Moved(".")
 	info.Format = campaign.Format
-	relocate(&info, ".", func(file string) string {
-		if rel, err := filepath.Rel(info.Dir, file); err == nil {
-			return rel
-		}
-		return file
-	})
 	text, err := json.Marshal(info)
 	if err != nil {
 		return nil, err
@@ -63,21 +56,6 @@ func Report(dir string, info campaign.Info) (shard.Files, error) {
 		}
 	}
 	return files, nil
-}
-
-// relocate maps the paths in info, and then sets its directory.
-func relocate(info *campaign.Info, dir string, to func(string) string) {
-	info.Annotations = slices.Clone(info.Annotations)
-	for i, file := range info.Annotations {
-		info.Annotations[i] = to(file)
-	}
-	if info.Dictionary != "" {
-		info.Dictionary = to(info.Dictionary)
-	}
-	if revision.IsPatch(info.Changed) {
-		info.Changed = to(info.Changed)
-	}
-	info.Dir = dir
 }
 
 // Restore writes the coverage of a report into the campaign directory dir, unless that

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"encoding/json"
@@ -87,10 +88,7 @@ var (
 	errMissing = errors.New("the object is missing")
 )
 
-func isBad(err error) bool {
-	_, ok := errors.AsType[*BadObject](err)
-	return ok
-}
+func isBad(err error) bool { return errors.As(err, new(*BadObject)) }
 
 func prefix(i int) string { return fmt.Sprintf("%s/%04d", shardsDir, i) }
 
@@ -203,10 +201,8 @@ func (h *header) belongs(key string, t Target) error {
 // readPack returns the entries of a pack, and its size in the store.
 func readPack(ctx context.Context, b bucket.Bucket, key string, t Target) (entries [][]byte, size int64, err error) {
 	var p pack
-	if size, err = get(ctx, b, key, packKind, &p); err == nil {
-		err = p.belongs(key, t)
-	}
-	if err != nil {
+	size, err = get(ctx, b, key, packKind, &p)
+	if err := cmp.Or(err, p.belongs(key, t)); err != nil {
 		return nil, size, err
 	}
 	if len(p.Entries) > packEntries {
@@ -231,10 +227,7 @@ var fileName = regexp.MustCompile(`^(\w[\w.+-]{0,127}/){0,2}\w[\w.+-]{0,127}$`)
 func readFiles(ctx context.Context, b bucket.Bucket, key string, t Target) (Files, error) {
 	var o filesObject
 	_, err := get(ctx, b, key, filesKind, &o)
-	if err == nil {
-		err = o.belongs(key, t)
-	}
-	if err != nil {
+	if err := cmp.Or(err, o.belongs(key, t)); err != nil {
 		return nil, err
 	}
 	if len(o.Files) > MaxFiles {

@@ -44,8 +44,6 @@ type ownPack struct {
 	entries, bytes int
 }
 
-func newPacks() packs { return packs{stored: make(map[string]bool)} }
-
 // A batch is the entries of a pack.
 type batch [][]byte
 

@@ -120,7 +120,7 @@ func Join(ctx context.Context, c Config) (*Shard, error) {
 	}
 	c.Patience, c.Writer = cmp.Or(c.Patience, DefaultPatience), cmp.Or(c.Writer, rand.Text())
 	s := &Shard{
-		Config: c, packs: newPacks(), gossip: newGossip(c.ID), doubles: doubles{noticed: make(map[string]bool)},
+		Config: c, packs: packs{stored: make(map[string]bool)}, gossip: newGossip(c.ID), doubles: doubles{noticed: make(map[string]bool)},
 		reportGap: c.Period, stop: func() {},
 		claims: make(map[string]string), failures: make(map[string]bool),
 	}
@@ -188,13 +188,12 @@ func (s *Shard) Start() {
 	s.stop = func() { cancel(); rounds.Wait() }
 	rounds.Go(func() {
 		defer fatal.OnPanic()
-		tick := time.NewTicker(s.Period)
-		defer tick.Stop()
+		tick := time.Tick(s.Period)
 		for {
 			select {
 			case <-ctx.Done():
 				return
-			case <-tick.C:
+			case <-tick:
 				_ = s.Round(ctx) // it has notified, and Close returns what remains
 			}
 		}
@@ -228,9 +227,7 @@ func (s *Shard) steps(ctx context.Context, steps ...func(context.Context) error)
 		if !s.joined {
 			break
 		}
-		if failed := step(ctx); err == nil {
-			err = failed
-		}
+		err = cmp.Or(err, step(ctx))
 	}
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled), !s.began && permanent(err):

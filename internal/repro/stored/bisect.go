@@ -3,7 +3,6 @@ package stored
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -64,17 +64,14 @@ func (b *Bisection) list(ctx context.Context) (releases []Release, now int, err 
 	if err != nil {
 		return nil, 0, err
 	}
-	out, err := module.Go(in.Target.Context(ctx), in.Target.Package.Dir, "list", "-m", "-versions", "-json", b.Module)
-	if err != nil {
-		return nil, 0, fmt.Errorf("ijongo bisect: -module %s: %w", b.Module, err)
-	}
-	var m struct {
+	type listed struct {
 		Version  string
 		Versions []string
-		Replace  *struct{ Version string }
+		Replace  *listed
 	}
-	if err := json.Unmarshal(out, &m); err != nil {
-		return nil, 0, err
+	m, err := goenv.DecodeOne[listed](module.Go(in.Target.Context(ctx), in.Target.Package.Dir, "list", "-m", "-versions", "-json", b.Module))
+	if err != nil {
+		return nil, 0, fmt.Errorf("ijongo bisect: -module %s: %w", b.Module, err)
 	}
 	if m.Replace != nil {
 		m.Version = m.Replace.Version

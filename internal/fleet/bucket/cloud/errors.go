@@ -71,11 +71,11 @@ func (b *s3Bucket) translate(a action, err error) error {
 		return fmt.Errorf("%w: %s (%s)", bucket.ErrRefused, text, cmp.Or(remedies[code], remedy))
 	}
 	switch {
-	case is[*tls.CertificateVerificationError](err):
+	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return refused("set AWS_CA_BUNDLE to the certificate of the server's authority")
 	case errors.Is(err, http.ErrSchemeMismatch):
 		return refused("write http:// in the URL's endpoint")
-	case is[*net.DNSError](err): // name servers have outages too
+	case errors.As(err, new(*net.DNSError)): // name servers have outages too
 		return fmt.Errorf("%s (%s)", text, checkEndpoint)
 	case status == http.StatusInsufficientStorage, slices.Contains(fullCodes, code):
 		return fmt.Errorf("%w: %s", bucket.ErrFull, text)
@@ -89,11 +89,6 @@ func (b *s3Bucket) translate(a action, err error) error {
 		return refused("grant " + string(a))
 	}
 	return refused(checkEndpoint)
-}
-
-func is[E error](err error) bool {
-	_, ok := errors.AsType[E](err)
-	return ok
 }
 
 // transient reports whether the same request may succeed later. The status is 0 without a response.
