@@ -115,7 +115,7 @@ func (s *search) explore(c *candidate) {
 	case armMax:
 		s.further(c)
 	default:
-		s.mutant(c, s.pool.shelves[which].pick(s.rng))
+		s.mutant(c, s.pool.byArm[which].pick(s.rng))
 	}
 }
 
@@ -136,7 +136,7 @@ func (s *search) has(which arm) bool {
 	case armMax:
 		return len(s.seen.max.slots) > 0
 	}
-	return !s.pool.shelves[which].empty()
+	return !s.pool.byArm[which].empty()
 }
 
 // random is a fresh input of the length that is next.

@@ -23,8 +23,8 @@ type pool struct {
 	known  map[string]bool // names of entries that have run, or must not; true if a queue has them
 
 	all       []*entry
-	kept      int            // bytes of all
-	shelves   [numArms]shelf // of the arms that change entries
+	kept      int                // bytes of all
+	byArm     [numArms]armCorpus // of the arms that change entries
 	cellFiles int
 }
 
@@ -33,11 +33,11 @@ type corpusError struct{ err error }
 
 func (e corpusError) Error() string { return "corpus: " + e.err.Error() }
 
-// A shelf is the entries that one arm mutates. Those that are far from the aim get half of
+// An armCorpus is the entries that one arm mutates. Those that are far from the aim get half of
 // the picks, however many they are.
-type shelf struct{ near, far row }
+type armCorpus struct{ near, far row }
 
-func (f *shelf) add(e *entry, far bool) {
+func (f *armCorpus) add(e *entry, far bool) {
 	to := &f.near
 	if far {
 		to = &f.far
@@ -45,9 +45,9 @@ func (f *shelf) add(e *entry, far bool) {
 	to.entries, to.picks = append(to.entries, e), append(to.picks, 0)
 }
 
-func (f *shelf) empty() bool { return len(f.near.entries)+len(f.far.entries) == 0 }
+func (f *armCorpus) empty() bool { return len(f.near.entries)+len(f.far.entries) == 0 }
 
-func (f *shelf) pick(r *mutate.RNG) *entry {
+func (f *armCorpus) pick(r *mutate.RNG) *entry {
 	if len(f.far.entries) > 0 && (len(f.near.entries) == 0 || r.Intn(2) == 0) {
 		return f.far.pick(r)
 	}
@@ -154,7 +154,7 @@ func (p *pool) add(e *entry, found finds) (name string, err error) {
 	return name, nil
 }
 
-// keep puts an entry on the shelves of the arms that it is for.
+// keep gives an entry to the arms that it is for.
 func (p *pool) keep(e *entry, found finds) {
 	if p.kept += len(e.Data); p.kept > maxKept {
 		return
@@ -166,7 +166,7 @@ func (p *pool) keep(e *entry, found finds) {
 	}
 	for arm := armEdges; arm <= armSet; arm++ {
 		if of[arm] {
-			p.shelves[arm].add(e, arm == armEdges && e.far)
+			p.byArm[arm].add(e, arm == armEdges && e.far)
 		}
 	}
 }

@@ -86,7 +86,7 @@ const (
 	Called  RecordKind = "called"  // Machine makes the rare system call Name
 	Capped  RecordKind = "capped"  // further visits of this state and value are not recorded
 	Acted   RecordKind = "acted"   // Step takes its action, or opens its window
-	Struck  RecordKind = "struck"  // the window of Step strikes, at Machine's latest visit or call
+	Struck  RecordKind = "struck"  // the window of Step injects its fault, at Machine's latest visit or call
 )
 
 // The names of Disk records.

@@ -5,8 +5,8 @@ type SteerMode string
 
 // The modes. The zero value is SteerOff.
 const (
-	SteerOn    SteerMode = "on"    // they are places to strike, and the search goes on from the rare ones
-	SteerBlind SteerMode = "blind" // they are places to strike, chosen at random; for measurements
+	SteerOn    SteerMode = "on"    // faults are injected at them, and the search goes on from the rare ones
+	SteerBlind SteerMode = "blind" // faults are injected at them, chosen at random; for measurements
 	SteerCheck SteerMode = "check" // as SteerOn, and each steered run is compared with its replay; for tests
 	SteerOff   SteerMode = "off"   // nothing
 )

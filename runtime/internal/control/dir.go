@@ -28,17 +28,6 @@ func (d Dir) Machines() string           { return d.file("machines") } // of the
 // Files returns the part of a disk that the machine sees. Beside it the simulator keeps what a power cut needs.
 func (d Dir) Files(machine string) string { return d.Disk(machine) + "/files" }
 
-// Summary returns that of a run that has ended.
-func (d Dir) Summary() (sum abi.Summary, err error) {
-	file, err := os.Open(d.Machines())
-	if err != nil {
-		return sum, err
-	}
-	defer file.Close()
-	err = binary.Read(file, binary.LittleEndian, &sum)
-	return sum, err
-}
-
 // AppendOverflow adds the records that were too many for the output file.
 func (d Dir) AppendOverflow(output []byte, machines int) ([]byte, error) {
 	file, err := os.Open(d.Machines())

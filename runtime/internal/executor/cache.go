@@ -52,23 +52,23 @@ const maxFrozen = 512
 // newCache returns the cache of an executor. The files of all workers' snapshots may take half of
 // the free space where runs are made, which is 64 MB in a default Docker container.
 func (e *Executor) newCache(config wire.Config) *snapshotCache {
-	s := emptyCache(fork.Size{Processes: wire.DefaultSnapshotMemory})
+	c := emptyCache(fork.Size{Processes: wire.DefaultSnapshotMemory})
 	if config.SnapshotMemory > 0 {
-		s.limit.Processes = config.SnapshotMemory
+		c.limit.Processes = config.SnapshotMemory
 	}
 	room, err := fork.Room(filepath.Dir(string(e.dir)))
-	if s.limit.Files = room / 2; config.Workers > 1 {
-		s.limit.Files /= int64(config.Workers)
+	if c.limit.Files = room / 2; config.Workers > 1 {
+		c.limit.Files /= int64(config.Workers)
 	}
 	switch {
 	case config.NoSnapshots:
-		s.disabled = fork.Refuse("they are switched off")
+		c.disabled = fork.Refuse("they are switched off")
 	case e.OneProcess:
-		s.disabled = fork.Refuse("the machines share a process")
+		c.disabled = fork.Refuse("the machines share a process")
 	case err != nil:
-		s.disabled = fork.Refuse("%v", err)
+		c.disabled = fork.Refuse("%v", err)
 	}
-	return s
+	return c
 }
 
 func emptyCache(limit fork.Size) *snapshotCache {

@@ -25,40 +25,40 @@ type checker struct {
 const firstCheck = 16
 
 // due reports whether the steered run that has just ended is to be compared.
-func (c *checker) due(p *steeredCluster) bool {
-	if p.cut { // no text says when a run gives up on a trigger, and one process plays every replay to its end
-		return c.all && !p.missed && !p.OneProcess
+func (c *checker) due(s *steeredCluster) bool {
+	if s.cut { // no text says when a run gives up on a trigger, and one process plays every replay to its end
+		return c.all && !s.missed && !s.OneProcess
 	}
 	if c.whole++; c.whole != c.next {
 		return c.all
 	}
 	c.next *= 4
-	return c.all || !p.OneProcess // there the caches differ
+	return c.all || !s.OneProcess // there the caches differ
 }
 
 // compare replays the steered run that has just ended, from its text and without snapshots.
-func (c *checker) compare(p *steeredCluster, text []byte) error {
-	steered := fingerprint{p.head.Summary, groupOf(p.failure), p.output}
-	j, mistake := script.Prepare(p.Spec, text)
+func (c *checker) compare(s *steeredCluster, text []byte) error {
+	steered := fingerprint{s.head.Summary, groupOf(s.failure), s.output}
+	j, mistake := script.Prepare(s.Spec, text)
 	if mistake != nil {
 		return mistake
 	}
-	v, output, err := p.verdict(p.replay(j))
+	f, output, err := s.verdict(s.replay(j))
 	if err != nil {
 		return err
 	}
-	how := steered.differs(fingerprint{p.head.Summary, groupOf(v), output})
+	how := steered.differs(fingerprint{s.head.Summary, groupOf(f), output})
 	if c.compared++; how == "" {
 		return nil
 	}
 	if c.differed++; c.differed == 1 {
 		c.first = fmt.Sprintf("%s# %s\n", text, how)
 	}
-	p.unstable = wire.UnstableSteering
+	s.unstable = wire.UnstableSteering
 	return nil
 }
 
-// An fingerprint is what a run and its replay have in common.
+// A fingerprint is what a run and its replay have in common.
 type fingerprint struct {
 	abi.Summary
 	verdict string
@@ -66,29 +66,29 @@ type fingerprint struct {
 }
 
 // differs says in what a replay differs, or returns "".
-func (o fingerprint) differs(replay fingerprint) string {
+func (p fingerprint) differs(replay fingerprint) string {
 	switch {
-	case o.verdict != replay.verdict:
-		return fmt.Sprintf("the verdict was %q, and in the replay %q", o.verdict, replay.verdict)
-	case o.Summary != replay.Summary:
+	case p.verdict != replay.verdict:
+		return fmt.Sprintf("the verdict was %q, and in the replay %q", p.verdict, replay.verdict)
+	case p.Summary != replay.Summary:
 		return fmt.Sprintf("the run took %v and %d scheduling steps, with the hash %016x; the replay %v and %d, with %016x",
-			time.Duration(o.Now), o.Turns, o.Hash, time.Duration(replay.Now), replay.Turns, replay.Hash)
-	case !bytes.Equal(o.output, replay.output):
+			time.Duration(p.Now), p.Turns, p.Hash, time.Duration(replay.Now), replay.Turns, replay.Hash)
+	case !bytes.Equal(p.output, replay.output):
 		i := 0
-		for i < len(o.output) && i < len(replay.output) && o.output[i] == replay.output[i] {
+		for i < len(p.output) && i < len(replay.output) && p.output[i] == replay.output[i] {
 			i++
 		}
-		return fmt.Sprintf("from byte %d on the output was %.80q, and in the replay %.80q", i, o.output[i:], replay.output[i:])
+		return fmt.Sprintf("from byte %d on the output was %.80q, and in the replay %.80q", i, p.output[i:], replay.output[i:])
 	}
 	return ""
 }
 
 // replay makes a run from its start, and ends it as the last steered one has ended.
-func (p *steeredCluster) replay(j *script.Job) (*os.ProcessState, error) {
-	if !p.cut {
-		return p.whole(j)
+func (s *steeredCluster) replay(j *script.Job) (*os.ProcessState, error) {
+	if !s.cut {
+		return s.whole(j)
 	}
-	return (&prefixRun{Executor: p.Executor, Shortcut: wire.Shortcut{Cut: true}, job: j}).play()
+	return (&prefixRun{Executor: s.Executor, Shortcut: wire.Shortcut{Cut: true}, job: j}).play()
 }
 
 func (c *checker) describe(r *wire.Stats) {

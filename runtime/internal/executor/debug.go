@@ -23,10 +23,10 @@ const debugPoll = 20 * time.Millisecond
 
 // onceOrDebug is once, with the stop that the campaign may have asked for.
 func (e *Executor) onceOrDebug(j *script.Job) (*run.Failure, []byte, error) {
-	v, output, err := e.once(j)
+	f, output, err := e.once(j)
 	stop := e.request.Stop
 	if stop == nil || err != nil {
-		return v, output, err
+		return f, output, err
 	}
 	b, err := e.breakpoint(stop, timeline.Read(output, e.Roster(), j.Scenario).Records)
 	if err != nil {
@@ -37,13 +37,13 @@ func (e *Executor) onceOrDebug(j *script.Job) (*run.Failure, []byte, error) {
 			return nil, nil, err
 		}
 	}
-	l, err := e.begin(j, func(*control.Block) { e.head.Breakpoint = b })
+	x, err := e.begin(j, func(*control.Block) { e.head.Breakpoint = b })
 	if err != nil {
 		return nil, nil, err
 	}
 	watched := make(chan error, 1)
-	go func() { watched <- l.watchBreakpoint() }()
-	ended, err := l.finish()
+	go func() { watched <- x.watchBreakpoint() }()
+	ended, err := x.finish()
 	if other := <-watched; other != nil {
 		err = other
 	}

@@ -38,13 +38,13 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 	if err != nil {
 		return nil, err
 	}
-	l := e.newExecution()
-	if l.block.Load(j.Script); prepare != nil {
-		prepare(l.block)
+	x := e.newExecution()
+	if x.block.Load(j.Script); prepare != nil {
+		prepare(x.block)
 	}
-	atomic.StoreUint32(&l.head.Pause, abi.Running)
-	l.follow(play)
-	return l, nil
+	atomic.StoreUint32(&x.head.Pause, abi.Running)
+	x.follow(play)
+	return x, nil
 }
 
 func (e *Executor) newExecution() *execution {

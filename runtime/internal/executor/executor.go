@@ -46,9 +46,9 @@ type Executor struct {
 
 // New returns the executor of a cluster, which the fuzz test of that name describes in
 // each process of a run. A process has at most one.
-func New(c *spec.Spec, test string, config wire.Config) (r *Executor, err error) {
+func New(c *spec.Spec, test string, config wire.Config) (e *Executor, err error) {
 	removeStale()
-	r = &Executor{
+	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
 		memLimit: config.MemLimit, oomKills: crash.OOMKills(),
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
@@ -63,12 +63,12 @@ func New(c *spec.Spec, test string, config wire.Config) (r *Executor, err error)
 		}
 	}
 	if config.Mode == wire.Search && config.Steer != "" && config.Steer != wire.SteerOff {
-		r.steerer = r.newSteerer(config)
+		e.steerer = e.newSteerer(config)
 	}
-	go r.explainHang()
-	r.cache = r.newCache(config)
-	r.dismiss, err = startJanitor()
-	return r, err
+	go e.explainHang()
+	e.cache = e.newCache(config)
+	e.dismiss, err = startJanitor()
+	return e, err
 }
 
 // Close ends all processes and removes all files.
@@ -123,15 +123,15 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {
 		return o, err
 	}
-	sum, err := e.takeOver(j)
-	if err != nil {
+	if err := e.takeOver(j); err != nil {
 		return o, err
 	}
-	played.Acted = control.BlockOf(e.head).Status.Times()
+	block, sum := control.BlockOf(e.head), e.head.Summary
+	played.Acted = block.Status.Times()
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
 		t := timeline.Read(output, e.Roster(), j.Scenario)
-		played.Missed = t.MissedStep(&control.BlockOf(e.head).Values)
+		played.Missed = t.MissedStep(&block.Values)
 		if played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil); j.Watch.Census {
 			played.Records, played.Scenario = timeline.InOrder(timeline.OfCensus(t.Records)), string(j.Scenario.Format())
 		}
@@ -144,20 +144,19 @@ func (e *Executor) play() (o run.Outcome, err error) {
 }
 
 // takeOver makes the feedback of the run that has just ended that of this process.
-func (e *Executor) takeOver(j *script.Job) (abi.Summary, error) {
+func (e *Executor) takeOver(j *script.Job) error {
 	if err := e.dir.CollectFeedback(j.Event); err != nil {
-		return abi.Summary{}, err
+		return err
 	}
 	for i := 1; i < j.Length; i++ { // the last step of a schedule is no event
 		ijon.Step()
 	}
-	sum, err := e.dir.Summary()
-	ijon.Run{}.SetWork(sum.Turns)
-	return sum, err
+	ijon.Run{}.SetWork(e.head.Summary.Turns)
+	return nil
 }
 
 // once makes a run.
-func (e *Executor) once(j *script.Job) (v *run.Failure, output []byte, err error) {
+func (e *Executor) once(j *script.Job) (f *run.Failure, output []byte, err error) {
 	if e.OneProcess {
 		return e.inOne(j)
 	}
@@ -166,9 +165,9 @@ func (e *Executor) once(j *script.Job) (v *run.Failure, output []byte, err error
 
 // whole makes a run from its start to its end, and returns how the harness has ended.
 func (e *Executor) whole(j *script.Job) (*os.ProcessState, error) {
-	l, err := e.begin(j, nil)
+	x, err := e.begin(j, nil)
 	if err != nil {
 		return nil, err
 	}
-	return l.finish()
+	return x.finish()
 }

@@ -34,13 +34,13 @@ func dirPrefix() string {
 func dirOf(pid int) control.Dir { return control.Dir(fmt.Sprintf("%s%08d", dirPrefix(), pid)) }
 
 // snapshotsOf returns the directory to which the runs that become snapshots are moved.
-func snapshotsOf(f control.Dir) string {
-	parent, name := filepath.Split(string(f))
+func snapshotsOf(dir control.Dir) string {
+	parent, name := filepath.Split(string(dir))
 	return parent + strings.Replace(name, "-run-", "-snapshots-", 1)
 }
 
-func removeAll(f control.Dir) error {
-	return also(os.RemoveAll(string(f)), os.RemoveAll(snapshotsOf(f)))
+func removeAll(dir control.Dir) error {
+	return also(os.RemoveAll(string(dir)), os.RemoveAll(snapshotsOf(dir)))
 }
 
 // removeStale removes directories of processes that were killed. Those of other users and of other

@@ -37,72 +37,72 @@ func (e *Executor) onceBy(by *wire.Shortcut, j *script.Job, played *wire.Played)
 	if e.OneProcess {
 		return e.once(j)
 	}
-	s := &prefixRun{Executor: e, Shortcut: *by, job: j, keys: j.PrefixKeys()}
-	ended, err := s.play()
-	played.Skipped = s.from + 1
+	p := &prefixRun{Executor: e, Shortcut: *by, job: j, keys: j.PrefixKeys()}
+	ended, err := p.play()
+	played.Skipped = p.from + 1
 	return e.verdict(ended, err)
 }
 
 // play makes the run, and returns how the harness has ended.
-func (s *prefixRun) play() (*os.ProcessState, error) {
-	if err := s.enter(); err != nil {
+func (p *prefixRun) play() (*os.ProcessState, error) {
+	if err := p.enter(); err != nil {
 		return nil, err
 	}
 	for {
-		paused, err := s.current.wait()
+		paused, err := p.current.wait()
 		if !paused {
-			return s.current.ended, err
+			return p.current.ended, err
 		}
-		if err := s.keep(); err != nil {
-			s.cache.refused, s.Shared = err, 0 // the run is lost, as when Linux has no room for a fork
-			return s.play()
+		if err := p.keep(); err != nil {
+			p.cache.refused, p.Shared = err, 0 // the run is lost, as when Linux has no room for a fork
+			return p.play()
 		}
-		if s.Cut && s.current.block.Status.Step == s.job.Length-1 {
-			return s.current.cut()
+		if p.Cut && p.current.block.Status.Step == p.job.Length-1 {
+			return p.current.cut()
 		}
-		s.request.Alive(nil)
-		s.current.resume()
+		p.request.Alive(nil)
+		p.current.resume()
 	}
 }
 
 // enter begins the run, at a snapshot if there is one.
-func (s *prefixRun) enter() (err error) {
-	for s.from = len(s.keys) - 1; s.from >= 0; s.from-- {
-		if s.current = s.branchOf(s.keys[s.from]); s.current != nil {
-			script := &s.current.block.Script
-			script.Settings, script.Length = s.job.Settings, s.job.Length
-			copy(script.Steps[s.from:], s.job.Steps[s.from:s.job.Length])
-			s.plan(s.current.block)
-			s.saved = costOf(s.current.head, true)
+func (p *prefixRun) enter() (err error) {
+	for p.from = len(p.keys) - 1; p.from >= 0; p.from-- {
+		if p.current = p.branchOf(p.keys[p.from]); p.current != nil {
+			script := &p.current.block.Script
+			script.Settings, script.Length = p.job.Settings, p.job.Length
+			copy(script.Steps[p.from:], p.job.Steps[p.from:p.job.Length])
+			p.plan(p.current.block)
+			p.saved = costOf(p.current.head, true)
 			return nil
 		}
 	}
-	s.saved = 0
-	s.current, err = s.begin(s.job, s.plan)
+	p.saved = 0
+	p.current, err = p.begin(p.job, p.plan)
 	return err
 }
 
 // plan makes the run pause at each step that is left.
-func (s *prefixRun) plan(d *control.Block) {
-	for i := s.from + 1; i < d.Script.Length; i++ {
-		d.Script.Steps[i].Pause = true
+func (p *prefixRun) plan(b *control.Block) {
+	for i := p.from + 1; i < b.Script.Length; i++ {
+		b.Script.Steps[i].Pause = true
 	}
 }
 
 // keep makes a snapshot of the paused run if that pays, and goes on in a branch.
-func (s *prefixRun) keep() (err error) {
-	step, cost := s.current.block.Status.Step, costOf(s.current.head, true)
+func (p *prefixRun) keep() (err error) {
+	step, cost := p.current.block.Status.Step, costOf(p.current.head, true)
 	least := float64(snapshotSpacing)
-	if step == s.Shared-1 {
+	if step == p.Shared-1 {
 		least = snapshotCost
 	}
-	if step >= s.Shared || step == s.from || cost-s.saved < least && !s.Always {
+	if step >= p.Shared || step == p.from || cost-p.saved < least && !p.Always {
 		return nil
 	}
-	before := s.current
-	if s.current, err = before.keep(s.keys[step]); s.current == before {
-		s.Shared = 0 // it would be refused again
+	before := p.current
+	if p.current, err = before.keep(p.keys[step]); p.current == before {
+		p.Shared = 0 // it would be refused again
 	}
-	s.saved = cost
+	p.saved = cost
 	return err
 }

@@ -56,12 +56,16 @@ func (e *Executor) readyProcesses(j *script.Job) (play func() (*os.ProcessState,
 	}
 	return func() (*os.ProcessState, error) {
 		defer output.Close()
-		var exit *exec.ExitError
-		if err := runTogether(cmd); err != nil && !errors.As(err, &exit) {
-			return nil, err
-		}
-		return cmd.ProcessState, nil
+		return stateOf(cmd, runTogether(cmd))
 	}, nil
+}
+
+// stateOf returns how a command has ended, given the error of its Wait. An exit code is no error.
+func stateOf(cmd *exec.Cmd, err error) (*os.ProcessState, error) {
+	if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
+		return nil, err
+	}
+	return cmd.ProcessState, nil
 }
 
 // harness makes a new directory, and returns the command of the harness and the file for its output.

@@ -58,7 +58,7 @@ func (e *Executor) Note() (string, error) {
 func (e *Executor) pick() (string, error) {
 	empty, _ := script.Prepare(e.Spec, nil) // it names nothing
 	t, err := e.settle(empty, maxTurns)
-	v, _, err := e.verdict(t.ended, err)
+	f, _, err := e.verdict(t.ended, err)
 	if err != nil {
 		return "", err
 	}
@@ -66,10 +66,10 @@ func (e *Executor) pick() (string, error) {
 	const left = "what the one before has left in package variables"
 	why := ""
 	switch {
-	case v != nil && t.attempts == 1:
+	case f != nil && t.attempts == 1:
 		why = "even one without faults fails"
-	case v != nil:
-		why = fmt.Sprintf("one fails because of %s (%s)", left, strings.SplitN(v.Text, "\n", 2)[0])
+	case f != nil:
+		why = fmt.Sprintf("one fails because of %s (%s)", left, strings.SplitN(f.Text, "\n", 2)[0])
 	case t.Turns > maxTurns:
 		why = "they are so long that a start does not count"
 	case !t.settled:
@@ -82,7 +82,7 @@ func (e *Executor) pick() (string, error) {
 }
 
 // inOne is once for a cluster in one process.
-func (e *Executor) inOne(j *script.Job) (v *run.Failure, output []byte, err error) {
+func (e *Executor) inOne(j *script.Job) (f *run.Failure, output []byte, err error) {
 	if !e.picked {
 		if _, err := e.pick(); err != nil {
 			return nil, nil, err
@@ -98,12 +98,12 @@ func (e *Executor) inOne(j *script.Job) (v *run.Failure, output []byte, err erro
 }
 
 // inNewProcess makes a run in a new process. First is how it has failed after other runs, or nil.
-func (e *Executor) inNewProcess(j *script.Job, first *run.Failure) (v *run.Failure, output []byte, err error) {
+func (e *Executor) inNewProcess(j *script.Job, first *run.Failure) (f *run.Failure, output []byte, err error) {
 	t, err := e.settle(j, 1<<63)
-	if v, output, err = e.verdict(t.ended, err); first != nil && v == nil {
+	if f, output, err = e.verdict(t.ended, err); first != nil && f == nil {
 		e.unstable = fmt.Sprintf("the failure %q, which came only after other runs in its process", first.Check)
 	}
-	return v, output, err
+	return f, output, err
 }
 
 // A trial is what has come of the runs of one schedule in a new process.
@@ -125,9 +125,9 @@ func (e *Executor) settle(j *script.Job, turns uint64) (t trial, err error) {
 		if t.ended, err = e.whole(j); t.ended != nil || err != nil {
 			return t, err
 		}
-		t.Summary, err = e.dir.Summary()
-		if t.settled = t.Summary == before; err != nil || t.settled || e.alone || t.Turns > turns || t.attempts == maxAttempts {
-			return t, err
+		t.Summary = e.head.Summary
+		if t.settled = t.Summary == before; t.settled || e.alone || t.Turns > turns || t.attempts == maxAttempts {
+			return t, nil
 		}
 	}
 }
@@ -204,9 +204,9 @@ func closeAll(files ...*os.File) {
 
 // clear ends the run and its processes, if there are any, and removes the directory.
 func (e *Executor) clear() error {
-	if l := e.active; l != nil {
+	if x := e.active; x != nil {
 		e.active = nil
-		l.abandon()
+		x.abandon()
 	}
 	if p := e.process; p != nil && p.cmd.Process == nil {
 		e.process = nil
@@ -229,13 +229,8 @@ func (e *Executor) clear() error {
 }
 
 func (p *sharedProcess) wait() (*os.ProcessState, error) {
-	defer p.ask.Close()
-	defer p.answer.Close()
-	var exit *exec.ExitError
-	if err := p.cmd.Wait(); err != nil && !errors.As(err, &exit) {
-		return nil, err
-	}
-	return p.cmd.ProcessState, nil
+	defer closeAll(p.ask, p.answer)
+	return stateOf(p.cmd, p.cmd.Wait())
 }
 
 // exhausted reports whether the process has made too many runs, or has kept too much of them.

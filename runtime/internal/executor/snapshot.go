@@ -21,61 +21,61 @@ type snapshot struct {
 // snapshot ends a paused run, and returns it as a snapshot. If the error wraps errNoFork, the
 // run is still paused and can go on.
 func (x *execution) snapshot() (*snapshot, error) {
-	r := x.executor
-	if r.cache.disabled != nil {
-		return nil, r.cache.disabled
+	e := x.executor
+	if e.cache.disabled != nil {
+		return nil, e.cache.disabled
 	}
-	frozen, err := fork.Inspect(string(r.dir), r.dir.Machines(), x.head)
-	if r.cache.refused = err; err != nil {
+	frozen, err := fork.Inspect(string(e.dir), e.dir.Machines(), x.head)
+	if e.cache.refused = err; err != nil {
 		return nil, err
 	}
-	if err := os.Mkdir(snapshotsOf(r.dir), 0o700); err != nil && !os.IsExist(err) {
+	if err := os.Mkdir(snapshotsOf(e.dir), 0o700); err != nil && !os.IsExist(err) {
 		return nil, err
 	}
-	r.cache.taken++
-	s := &snapshot{frozen, r}
-	err = frozen.Freeze(snapshotsOf(r.dir)+"/"+strconv.Itoa(r.cache.taken), func() {
+	e.cache.taken++
+	s := &snapshot{frozen, e}
+	err = frozen.Freeze(snapshotsOf(e.dir)+"/"+strconv.Itoa(e.cache.taken), func() {
 		if x.branch != nil {
 			x.branch.Release()
 		}
 		<-x.over // a harness that is no branch has replaced itself by a fork
 	})
 	if err == nil {
-		r.active, r.head = nil, nil // the processes in the head belong to the snapshot
+		e.active, e.head = nil, nil // the processes in the head belong to the snapshot
 		err = unmapHead(x.head)
 	}
 	if err != nil {
 		return nil, also(err, frozen.Close())
 	}
-	r.cache.living[s] = true
+	e.cache.living[s] = true
 	return s, nil
 }
 
 // branch returns a run that is paused where the snapshot was taken. It takes the place of the
 // executor's current one.
-func (s *snapshot) branch() (l *execution, err error) {
-	r := s.executor
-	if err := r.clear(); err != nil {
+func (s *snapshot) branch() (x *execution, err error) {
+	e := s.executor
+	if err := e.clear(); err != nil {
 		return nil, err
 	}
 	if err := s.Restore(); err != nil {
 		return nil, err
 	}
-	if r.head, err = mapHead(r.dir.Machines()); err != nil {
+	if e.head, err = mapHead(e.dir.Machines()); err != nil {
 		return nil, err
 	}
-	b, err := s.Fork(r.head)
+	b, err := s.Fork(e.head)
 	if err != nil {
 		return nil, err
 	}
-	l = r.newExecution()
-	l.branch = b
-	l.follow(b.Wait)
-	return l, nil
+	x = e.newExecution()
+	x.branch = b
+	x.follow(b.Wait)
+	return x, nil
 }
 
 // keep puts a snapshot of a paused run in the cache, and returns the run that goes on in its
-// place. That is l if it cannot become a snapshot; the cache notes why.
+// place. That is x if it cannot become a snapshot; the cache notes why.
 func (x *execution) keep(key string) (*execution, error) {
 	s, err := x.snapshot()
 	if errors.Is(err, errNoFork) {
@@ -95,12 +95,12 @@ func (e *Executor) branchOf(key string) *execution {
 	if s == nil {
 		return nil
 	}
-	l, err := s.branch()
+	x, err := s.branch()
 	if err != nil {
 		e.cache.drop(key)
 		e.cache.refused = err
 	}
-	return l
+	return x
 }
 
 // close ends a snapshot that is not in the cache. Its branches and their snapshots live on.

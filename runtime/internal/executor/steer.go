@@ -25,20 +25,20 @@ type steerer struct {
 }
 
 func (e *Executor) newSteerer(config wire.Config) *steerer {
-	c := steer.Config{
+	sc := steer.Config{
 		Topics: topics(config.Goal), Spec: e.Schedules(), Date: os.Getenv(abi.EnvDate),
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
 		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
 	}
-	if c.Parts < 1 {
-		c.Parts = 1
+	if sc.Parts < 1 {
+		sc.Parts = 1
 	}
 	if config.Shards > 1 { // their seeds differ
-		c.Order, c.Part, c.Parts = 0, c.Part*config.Shards+config.Shard, c.Parts*config.Shards
+		sc.Order, sc.Part, sc.Parts = 0, sc.Part*config.Shards+config.Shard, sc.Parts*config.Shards
 	}
-	p := &steeredCluster{Executor: e, compiler: script.NewCompiler(e.Spec), standIns: newStandIns(len(ijon.Functions()))}
-	return &steerer{search: steer.New(p, c), cluster: p, best: map[ijon.ID]uint64{}, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}
+	c := &steeredCluster{Executor: e, compiler: script.NewCompiler(e.Spec), standIns: newStandIns(len(ijon.Functions()))}
+	return &steerer{search: steer.New(c, sc), cluster: c, best: map[ijon.ID]uint64{}, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}
 }
 
 // maxValues is how many values of a set steer, unless it says otherwise.
@@ -89,13 +89,13 @@ func topics(goal string) (all []steer.Topic) {
 // play makes the run of a request. The search learns from the engine's runs too.
 func (s *steerer) play() (o run.Outcome, err error) {
 	defer s.noteRecords()
-	p := s.cluster
-	if p.request.Steered {
+	c := s.cluster
+	if c.request.Steered {
 		return s.steer()
 	}
-	if o, err = p.play(); err == nil && p.head != nil && !scenario.Is(p.request.Input) {
-		s.search.Ran(costOf(p.head, false))
-		for _, f := range p.standIns.learn(control.BlockOf(p.head).Entries.Counts[:]) {
+	if o, err = c.play(); err == nil && c.head != nil && !scenario.Is(c.request.Input) {
+		s.search.Ran(costOf(c.head, false))
+		for _, f := range c.standIns.learn(control.BlockOf(c.head).Entries.Counts[:]) {
 			s.standIn(f)
 		}
 	}
@@ -104,20 +104,20 @@ func (s *steerer) play() (o run.Outcome, err error) {
 
 // steer makes a run of the search's own.
 func (s *steerer) steer() (o run.Outcome, err error) {
-	p := s.cluster
-	p.failure = nil
+	c := s.cluster
+	c.failure = nil
 	played, finds, err := s.search.Run()
 	if err != nil {
 		return o, err
 	}
-	o.Input, o.Failure = played.Format(), p.failure
+	o.Input, o.Failure = played.Format(), c.failure
 	for _, f := range finds {
 		o.Prefixes = append(o.Prefixes, run.Prefix{State: f.State, Input: f.Scenario.Format()})
 	}
-	if p.failure != nil && p.OneProcess {
+	if c.failure != nil && c.OneProcess {
 		o.Failure, err = s.confirm(o.Input)
-	} else if s.checker.due(p) {
-		err = s.checker.compare(p, o.Input)
+	} else if s.checker.due(c) {
+		err = s.checker.compare(c, o.Input)
 	}
 	return o, err
 }
@@ -141,16 +141,16 @@ func (s *steerer) noteRecords() {
 
 // confirm repeats a steered run that has failed in a process with other runs before it.
 func (s *steerer) confirm(played []byte) (*run.Failure, error) {
-	p := s.cluster
-	j, mistake := script.Prepare(p.Spec, played)
+	c := s.cluster
+	j, mistake := script.Prepare(c.Spec, played)
 	if mistake != nil {
 		return nil, mistake
 	}
-	v, _, err := p.inNewProcess(j, p.failure)
+	f, _, err := c.inNewProcess(j, c.failure)
 	if err == nil {
-		_, err = p.takeOver(j)
+		err = c.takeOver(j)
 	}
-	return v, err
+	return f, err
 }
 
 func (s *steerer) Due() bool { return s.search.Due() }

@@ -24,53 +24,53 @@ type steeredCluster struct {
 	missed   bool         // it was cut because the trigger of its last step had not come
 }
 
-func (p *steeredCluster) Applies(s *scenario.Scenario) bool {
-	return p.compiler.Rewrite(new(script.Script), s.Steps, 0) == nil
+func (c *steeredCluster) Applies(s *scenario.Scenario) bool {
+	return c.compiler.Rewrite(new(script.Script), s.Steps, 0) == nil
 }
 
-func (p *steeredCluster) Play(s *scenario.Scenario, w *steer.Wants) (steer.Stop, error) {
+func (c *steeredCluster) Play(s *scenario.Scenario, w *steer.Wants) (steer.Stop, error) {
 	last := len(s.Steps) - 1
-	open := func(d *control.Block) {
-		step := &d.Script.Steps[last]
+	open := func(b *control.Block) {
+		step := &b.Script.Steps[last]
 		step.Open, step.Pause = true, true
 		step.At, step.Relative = s.Steps[last].At, s.Steps[last].Relative // the text of a trigger has no deadline
 	}
 	var err error
-	if p.steered == nil {
-		err = p.launch(s, w, open)
-	} else if err = p.rewrite(s, w); err == nil {
-		open(p.steered.block)
-		p.steered.resume()
+	if c.steered == nil {
+		err = c.launch(s, w, open)
+	} else if err = c.rewrite(s, w); err == nil {
+		open(c.steered.block)
+		c.steered.resume()
 	}
-	for paused := true; err == nil; p.steered.resume() {
-		if paused, err = p.steered.wait(); err != nil {
+	for paused := true; err == nil; c.steered.resume() {
+		if paused, err = c.steered.wait(); err != nil {
 			break
 		}
-		if !paused || p.steered.block.Status.Step == last {
-			return p.stop(s, paused)
+		if !paused || c.steered.block.Status.Step == last {
+			return c.stop(s, paused)
 		}
-		p.request.Alive(nil)
+		c.request.Alive(nil)
 	}
 	return steer.Stop{}, err
 }
 
-func (p *steeredCluster) End(s *scenario.Scenario, w *steer.Wants, recover bool) (steer.Stop, error) {
-	if err := p.rewrite(s, w); err != nil {
+func (c *steeredCluster) End(s *scenario.Scenario, w *steer.Wants, recover bool) (steer.Stop, error) {
+	if err := c.rewrite(s, w); err != nil {
 		return steer.Stop{}, err
 	}
-	p.steered.block.Script.Cut = !recover
-	p.missed = s.Steps[len(s.Steps)-1].When != nil && !p.steered.block.Status.Triggered
-	if _, err := p.steered.finish(); err != nil {
+	c.steered.block.Script.Cut = !recover
+	c.missed = s.Steps[len(s.Steps)-1].When != nil && !c.steered.block.Status.Triggered
+	if _, err := c.steered.finish(); err != nil {
 		return steer.Stop{}, err
 	}
-	return p.stop(s, false)
+	return c.stop(s, false)
 }
 
 // asWritten makes the text of a scenario the input of the current run, and returns it as a replay
 // reads it. A run that is played from that cannot depend on a field that the text leaves out.
-func (p *steeredCluster) asWritten(s *scenario.Scenario) (*scenario.Scenario, error) {
+func (c *steeredCluster) asWritten(s *scenario.Scenario) (*scenario.Scenario, error) {
 	text := s.Format()
-	p.request.Alive(text)
+	c.request.Alive(text)
 	parsed, err := scenario.Parse(text)
 	if err != nil {
 		return nil, fmt.Errorf("the search has written an invalid scenario: %w\n%s", err, text)
@@ -79,40 +79,40 @@ func (p *steeredCluster) asWritten(s *scenario.Scenario) (*scenario.Scenario, er
 }
 
 // launch begins a run.
-func (p *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(*control.Block)) (err error) {
-	if s, err = p.asWritten(s); err != nil {
+func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(*control.Block)) (err error) {
+	if s, err = c.asWritten(s); err != nil {
 		return err
 	}
-	compiled, mistake := script.Compile(p.Spec, s)
+	compiled, mistake := script.Compile(c.Spec, s)
 	if mistake != nil {
 		return mistake
 	}
-	if p.OneProcess && p.alone {
-		if err := p.clear(); err != nil {
+	if c.OneProcess && c.alone {
+		if err := c.clear(); err != nil {
 			return err
 		}
 	}
-	p.steered, err = p.begin(&script.Job{Script: compiled, Scenario: s}, func(d *control.Block) {
-		d.Monitor.Want(w)
-		d.Report(p.standIns.chosen)
-		open(d)
+	c.steered, err = c.begin(&script.Job{Script: compiled, Scenario: s}, func(b *control.Block) {
+		b.Monitor.Want(w)
+		b.Report(c.standIns.chosen)
+		open(b)
 	})
 	return err
 }
 
 // rewrite replaces the script of the paused run, from the step at which it is.
-func (p *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
-	s, err := p.asWritten(s)
+func (c *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
+	s, err := c.asWritten(s)
 	if err != nil {
 		return err
 	}
-	d := p.steered.block
-	if mistake := p.compiler.Rewrite(&d.Script, s.Steps, d.Status.Step); mistake != nil {
+	b := c.steered.block
+	if mistake := c.compiler.Rewrite(&b.Script, s.Steps, b.Status.Step); mistake != nil {
 		return mistake
 	}
-	d.Monitor.Want(w)
-	d.Report(p.standIns.chosen)
-	d.Status.Trigger = abi.Trigger{}
+	b.Monitor.Want(w)
+	b.Report(c.standIns.chosen)
+	b.Status.Trigger = abi.Trigger{}
 	return nil
 }
 
@@ -120,19 +120,19 @@ func (p *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
 const spareFaults = 100
 
 // stop says where the run is. If it is over, its feedback becomes that of this process.
-func (p *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
-	l, last := p.steered, len(s.Steps)-1
-	now := &l.block.Status
+func (c *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, error) {
+	x, last := c.steered, len(s.Steps)-1
+	now := &x.block.Status
 	stop := steer.Stop{
-		Over: !paused, Cost: costOf(l.head, paused), Monitor: &l.block.Monitor,
+		Over: !paused, Cost: costOf(x.head, paused), Monitor: &x.block.Monitor,
 		Triggered: paused && now.Triggered, It: now.It - 1, State: now.State,
-		Full: l.head.Plan.Planned > abi.MaxFaults-spareFaults,
+		Full: x.head.Plan.Planned > abi.MaxFaults-spareFaults,
 	}
 	trigger := now.Trigger
 	if !paused && trigger == (abi.Trigger{}) { // a failure may come between a claim and its report
-		trigger = l.head.Plan.Trigger
+		trigger = x.head.Plan.Trigger
 	}
-	if step := &l.block.Script.Steps[last]; now.Step == last && step.Open && step.Cue == script.Timed && (stop.Triggered || !paused) {
+	if step := &x.block.Script.Steps[last]; now.Step == last && step.Open && step.Cue == script.Timed && (stop.Triggered || !paused) {
 		if stop.Claimed = trigger.Name != 0 || trigger.Call != 0; trigger.Call != 0 {
 			stop.Call = abi.RareCalls[trigger.Call-1]
 		}
@@ -140,16 +140,15 @@ func (p *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, er
 	if paused {
 		return stop, nil
 	}
-	p.steered, p.cut = nil, l.block.Script.Cut
+	c.steered, c.cut = nil, x.block.Script.Cut
 	var err error
-	if p.failure, p.output, err = p.verdict(l.ended, nil); err != nil {
+	if c.failure, c.output, err = c.verdict(x.ended, nil); err != nil {
 		return stop, err
 	}
-	if stop.Failed = p.failure != nil; stop.Failed && p.OneProcess {
+	if stop.Failed = c.failure != nil; stop.Failed && c.OneProcess {
 		return stop, nil // what counts is its run in a new process
 	}
-	_, err = p.takeOver(&script.Job{Script: &l.block.Script, Event: func(time.Duration) int { return 0 }})
-	return stop, err
+	return stop, c.takeOver(&script.Job{Script: &x.block.Script, Event: func(time.Duration) int { return 0 }})
 }
 
 // bootCost is that of starting a process, in scheduling steps.
@@ -166,18 +165,18 @@ func costOf(head *abi.Head, paused bool) float64 {
 	return float64(turns)
 }
 
-func (p *steeredCluster) Branch(key string) (bool, error) {
-	if p.cache.get(key) == nil {
+func (c *steeredCluster) Branch(key string) (bool, error) {
+	if c.cache.get(key) == nil {
 		return false, nil
 	}
-	p.steered = p.branchOf(key)
-	return p.steered != nil, nil
+	c.steered = c.branchOf(key)
+	return c.steered != nil, nil
 }
 
-func (p *steeredCluster) Snapshot(key string) (kept bool, err error) {
-	before := p.steered
-	p.steered, err = before.keep(key)
-	return p.steered != before && err == nil, err
+func (c *steeredCluster) Snapshot(key string) (kept bool, err error) {
+	before := c.steered
+	c.steered, err = before.keep(key)
+	return c.steered != before && err == nil, err
 }
 
-func (p *steeredCluster) Drop(key string) { p.cache.drop(key) }
+func (c *steeredCluster) Drop(key string) { c.cache.drop(key) }

@@ -19,24 +19,20 @@ type runLog struct {
 }
 
 func (e *Executor) readLog(j *script.Job, output []byte) (t runLog, err error) {
-	sum, err := e.dir.Summary()
-	if err != nil {
-		return t, err
-	}
-	t.hash, t.records = sum.Hash, ofTimeline(timeline.Read(output, e.Roster(), j.Scenario).Records)
+	t.hash, t.records = e.head.Summary.Hash, ofTimeline(timeline.Read(output, e.Roster(), j.Scenario).Records)
 	t.packets, err = timeline.Packets(e.dir, e.Roster(), e.Protocols)
 	return t, err
 }
 
 // trace returns the timeline of the run that has just ended.
-func (e *Executor) trace(j *script.Job, v *run.Failure, output []byte) ([]wire.Record, error) {
-	last, err := timeline.End(e.dir)
+func (e *Executor) trace(j *script.Job, f *run.Failure, output []byte) ([]wire.Record, error) {
+	last, err := timeline.End(e.dir, e.head.Summary)
 	if err != nil {
 		return nil, err
 	}
 	t, err := e.readLog(j, output)
 	if err == nil && len(ijon.Annotations()) > 0 {
-		t, err = e.annotate(j, v, t)
+		t, err = e.annotate(j, f, t)
 	}
 	if err != nil {
 		return nil, err
@@ -51,14 +47,14 @@ func (e *Executor) trace(j *script.Job, v *run.Failure, output []byte) ([]wire.R
 // annotate adds the annotations to what a run has left, from another run that records them. That
 // takes no simulated time, but it moves objects in memory, on which the order of a map may depend.
 // If the two runs diverge, the annotations end where their packets last agree.
-func (e *Executor) annotate(j *script.Job, v *run.Failure, plain runLog) (runLog, error) {
+func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog, error) {
 	j.Watch.Annotations = true
 	again, output, err := e.once(j)
 	if err != nil {
 		return plain, err
 	}
 	annotated, err := e.readLog(j, output)
-	if err != nil || annotated.hash == plain.hash && groupOf(again) == groupOf(v) {
+	if err != nil || annotated.hash == plain.hash && groupOf(again) == groupOf(f) {
 		return annotated, err
 	}
 	until := agreeUntil(timeline.InOrder(plain.packets), timeline.InOrder(annotated.packets))

@@ -13,7 +13,7 @@ import (
 )
 
 // verdict reads what has come of a run that could be made.
-func (e *Executor) verdict(ended *os.ProcessState, err error) (v *run.Failure, output []byte, _ error) {
+func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Failure, output []byte, _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
@@ -28,10 +28,10 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (v *run.Failure, o
 			return nil, nil, err
 		}
 	}
-	if v, err = e.judge(ended, output); v != nil {
+	if failure, err = e.judge(ended, output); failure != nil {
 		err = e.dir.Full()
 	}
-	return v, output, err
+	return failure, output, err
 }
 
 // judge returns the check that did not hold, or nil. The one process of a cluster ends only

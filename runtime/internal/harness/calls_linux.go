@@ -112,12 +112,12 @@ type mail struct {
 }
 
 // receive waits for the next message, and returns its text.
-func receive(l *mail) (string, error) {
-	n, _, err := syscall.Syscall(abi.Trap, abi.OpHear, uintptr(unsafe.Pointer(l)), unsafe.Sizeof(*l))
+func receive(m *mail) (string, error) {
+	n, _, err := syscall.Syscall(abi.Trap, abi.OpHear, uintptr(unsafe.Pointer(m)), unsafe.Sizeof(*m))
 	if err != 0 {
 		return "", os.NewSyscallError("hear", err)
 	}
-	return string(l.text[:n-unsafe.Sizeof(l.Notice)]), nil
+	return string(m.text[:n-unsafe.Sizeof(m.Notice)]), nil
 }
 
 // mark says that something rare happens on this machine, or that code runs at which the search is aimed.

@@ -153,10 +153,10 @@ func (h *Harness) check(list []spec.Check) {
 
 // listen receives what machines say, which states they visit, and that they have ended.
 func (h *Harness) listen() {
-	for l := new(mail); ; {
-		text, err := receive(l)
+	for m := new(mail); ; {
+		text, err := receive(m)
 		must(err)
-		switch from, at := int(l.From), time.Duration(l.At); l.Kind {
+		switch from, at := int(m.From), time.Duration(m.At); m.Kind {
 		case abi.MailGone:
 			h.ended(from, at, text)
 		case abi.MailVisit:

@@ -70,10 +70,10 @@ func traceLine(line string) {
 }
 
 // stop ends this process like a panic that is not recovered.
-func stop(v *ijon.Violation, d *control.Block) {
+func stop(v *ijon.Violation, b *control.Block) {
 	ijon.Violated(v.Oracle)
 	machine, _ := Machine()
-	d.Status.Violator |= spec.Only(machine)
+	b.Status.Violator |= spec.Only(machine)
 	message := strings.ReplaceAll(v.Error(), "\n", "\n\t") // as the Go runtime indents it
 	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+message+"\n\n"+string(debug.Stack()))
 	forgetTail()

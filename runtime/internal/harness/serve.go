@@ -19,7 +19,7 @@ func Serve(c *spec.Spec, number int) {
 	os.Exit(0)
 }
 
-// ObserveProgram is serve for a machine that has a main function of its own.
+// ObserveProgram is Serve for a machine that has a main function of its own.
 func ObserveProgram() { observe(false) }
 
 // Repeat is the process of a cluster that has only one. It calls lead for each run, and ends when

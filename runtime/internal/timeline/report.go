@@ -10,33 +10,30 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // End returns the last records of the timeline: what may differ in the next run, and
 // a hash of all decisions.
-func End(f control.Dir) (records []wire.Record, err error) {
-	err = reports(f, func(machine, kind string, fields []string) {
+func End(dir control.Dir, sum abi.Summary) (records []wire.Record, err error) {
+	err = reports(dir, func(machine, kind string, fields []string) {
 		if kind == "leak" {
 			records = append(records, wire.Record{Kind: wire.Remark, Text: "the next run may differ: " + machine + " " + fields[0]})
 		}
 	})
-	if err != nil {
-		return nil, err
-	}
-	sum, err := f.Summary()
 	return append(records, wire.Record{At: time.Duration(sum.Now), Kind: wire.End, Text: fmt.Sprintf("%016x", sum.Hash)}), err
 }
 
 // Packets returns the records of all that machines have sent, and that their disks have lost.
-func Packets(f control.Dir, names spec.Roster, protocols []spec.Protocol) ([]wire.Record, error) {
-	dir, err := os.Getwd()
+func Packets(dir control.Dir, names spec.Roster, protocols []spec.Protocol) ([]wire.Record, error) {
+	wd, err := os.Getwd()
 	if err != nil {
 		return nil, err
 	}
-	t, l := newTraffic(names, protocols), &losses{names: names, dir: dir}
-	err = reports(f, func(_, kind string, line []string) {
+	t, l := newTraffic(names, protocols), &losses{names: names, dir: wd}
+	err = reports(dir, func(_, kind string, line []string) {
 		fields := &fields{rest: line}
 		switch kind {
 		case "connect":
@@ -78,10 +75,10 @@ func (f *fields) bytes() []byte {
 	return b
 }
 
-// reports calls f for each line in the reports of the simulation, with the
+// reports calls each for each line in the reports of the simulation, with the
 // machine that it is of, its first field and the others.
-func reports(f control.Dir, each func(machine, kind string, fields []string)) error {
-	files, err := filepath.Glob(f.Report() + "*")
+func reports(dir control.Dir, each func(machine, kind string, fields []string)) error {
+	files, err := filepath.Glob(dir.Report() + "*")
 	if err != nil {
 		return err
 	}
@@ -92,7 +89,7 @@ func reports(f control.Dir, each func(machine, kind string, fields []string)) er
 		}
 		for _, line := range strings.Split(string(text), "\n") {
 			if fields := strings.Split(line, "\t"); len(fields) > 1 {
-				each(machineOf(name[len(f.Report()):]), fields[0], fields[1:])
+				each(machineOf(name[len(dir.Report()):]), fields[0], fields[1:])
 			}
 		}
 	}
