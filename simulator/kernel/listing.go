@@ -4,7 +4,7 @@ package kernel
 
 import (
 	"encoding/binary"
-	"sort"
+	"slices"
 	"strings"
 	"syscall"
 	"unsafe"
@@ -35,7 +35,6 @@ func (f *files) list(fd int, p place) (*listing, error) {
 			return nil, err
 		}
 	}
-	sort.Slice(l.entries, func(i, j int) bool { return entryName(l.entries[i]) < entryName(l.entries[j]) })
 	f.shuffle(l.entries)
 	for _, e := range l.entries {
 		dev, ino := binary.LittleEndian.Uint64(e[8:]), binary.LittleEndian.Uint64(e)
@@ -72,35 +71,44 @@ func (t *tree) mix(entries [][]byte, p place) ([][]byte, error) {
 			own = append(own, e)
 		}
 	}
+	sortByName(own)
 	return own, nil
 }
 
-// read reads all entries. Instead of its position each says on which device it is.
-// A signal may divide the answer, which must not change what is allocated.
+// read reads all entries, and sorts them. Instead of its position each says on which device it is.
+// What is allocated must not depend on the real order, which differs in a branch, or on how a
+// signal divides the answer.
 func (l *listing) read(fd int) error {
 	st := new(syscall.Stat_t)
 	if _, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: address((*byte)(unsafe.Pointer(st)))}); err != nil {
 		return err
 	}
-	all := make([]byte, 32<<10)
-	for {
-		n, err := raw(Args{Trap: syscall.SYS_GETDENTS64, A: uintptr(fd), B: address(&all[0]), C: uintptr(len(all))})
-		if err != nil || n == 0 {
+	all := make([]byte, 0, 4<<10)
+	for n := -1; n != 0; all = all[:len(all)+n] {
+		if cap(all)-len(all) < int(unsafe.Sizeof(syscall.Dirent{})) {
+			all = append(make([]byte, 0, 2*cap(all)), all...)
+		}
+		var err error
+		free := all[len(all):cap(all)]
+		if n, err = raw(Args{Trap: syscall.SYS_GETDENTS64, A: uintptr(fd), B: address(&free[0]), C: uintptr(len(free))}); err != nil {
 			return err
 		}
-		for b := all[:n]; len(b) > 0; {
-			size := binary.LittleEndian.Uint16(b[16:])
-			binary.LittleEndian.PutUint64(b[8:], uint64(st.Dev))
-			l.entries = append(l.entries, append([]byte(nil), b[:size]...))
-			b = b[size:]
-		}
 	}
+	for len(all) > 0 {
+		size := binary.LittleEndian.Uint16(all[16:])
+		binary.LittleEndian.PutUint64(all[8:], uint64(st.Dev))
+		l.entries, all = append(l.entries, all[:size]), all[size:]
+	}
+	sortByName(l.entries)
+	return nil
 }
 
-func entryName(e []byte) string {
-	name := e[19:]
-	return string(name[:strings.IndexByte(string(name), 0)])
+func sortByName(entries [][]byte) {
+	slices.SortFunc(entries, func(a, b []byte) int { return strings.Compare(entryName(a), entryName(b)) })
 }
+
+// entryName does not allocate: the name of an entry never changes.
+func entryName(e []byte) string { return unsafe.String(&e[19], slices.Index(e[19:], 0)) }
 
 // take moves as many entries to p as fit.
 func (l *listing) take(p []byte) (int, error) {

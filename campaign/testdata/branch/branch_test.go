@@ -133,6 +133,13 @@ var habits = []func() func() any{
 		f, b := must(os.Open("/etc/passwd")), make([]byte, 1)
 		return func() any { return fmt.Sprint(f.Read(b)) + string(b) }
 	},
+	func() func() any { // allocations, of which one more shows in addresses only by chance
+		var stats runtime.MemStats
+		return func() any {
+			runtime.ReadMemStats(&stats)
+			return [2]uint64{stats.Mallocs, stats.TotalAlloc}
+		}
+	},
 	func() func() any { // addresses, the collector and a thread
 		ask := make(chan uintptr)
 		go func() {
