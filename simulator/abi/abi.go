@@ -243,7 +243,7 @@ type Head struct {
 	Plan    Plan
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
-	Desk    [1 << 16]uint64 // belongs to package cluster
+	Desk    [1 << 16]uint64 // the control block of executor and harness
 
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit

@@ -52,8 +52,8 @@ func (f *Fault) WaitsFor(place uint64) bool {
 	return draw(&x)%few == 0
 }
 
-// strikes reports whether machine number from has a fault of some kind at an instant.
-func (f *Fault) strikes(kind FaultKind, from int, at instant) bool {
+// appliesTo reports whether machine number from has a fault of some kind at an instant.
+func (f *Fault) appliesTo(kind FaultKind, from int, at instant) bool {
 	return f.Kind == kind && f.From>>uint(from)&1 != 0 && instant(f.At) <= at && at < instant(f.Until)
 }
 

@@ -84,11 +84,11 @@ func (n *Network) link(from, to int) (slower instant, lost uint64) {
 		f := &n.Faults[i]
 		switch {
 		case f.To>>uint(to)&1 == 0:
-		case f.strikes(Slow, from, now):
+		case f.appliesTo(Slow, from, now):
 			slower += instant(f.Arg)
-		case f.strikes(Cut, from, now):
+		case f.appliesTo(Cut, from, now):
 			lost = allLost
-		case f.strikes(Lossy, from, now):
+		case f.appliesTo(Lossy, from, now):
 			lost = max(lost, f.Arg)
 		}
 	}

@@ -50,7 +50,7 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 			next = min(next, f.At)
 		default:
 			m.begun[i] = true
-			m.strike(f)
+			m.inject(f)
 		}
 	}
 	if m.deadline == 0 {
@@ -62,7 +62,7 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 	return min(next, m.deadline)
 }
 
-func (m *member) strike(f Fault) {
+func (m *member) inject(f Fault) {
 	switch f.Kind {
 	case Kill, PowerCut:
 		m.crash(f)
@@ -151,14 +151,14 @@ func (m *member) rare(place uint64, call bool) {
 		if !f.WaitsFor(place) {
 			continue
 		}
-		if f.strikes(Late, m.number, now) {
-			m.struck(i, call)
+		if f.appliesTo(Late, m.number, now) {
+			m.recordInjection(i, call)
 			defer time.Sleep(time.Duration(f.Arg))
 		}
-		if !f.strikes(RareKill, m.number, now) && !f.strikes(RarePower, m.number, now) {
+		if !f.appliesTo(RareKill, m.number, now) && !f.appliesTo(RarePower, m.number, now) {
 			continue
 		}
-		m.struck(i, call)
+		m.recordInjection(i, call)
 		m.over(i)
 		if f.Arg == 0 { // at once: the program does nothing more
 			simKeeps()

@@ -88,9 +88,9 @@ func rareKind(call string) string {
 	return "truncate" // also by open
 }
 
-// struck records that a fault with a window strikes now, perhaps after a system call: the first
+// recordInjection records that a fault with a window acts now, perhaps after a system call: the first
 // time, and in a census each time.
-func (m *member) struck(fault int, call bool) {
+func (m *member) recordInjection(fault int, call bool) {
 	if call {
 		m.reportDisk("rare", m.k.LatestRare())
 	}
