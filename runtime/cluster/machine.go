@@ -1,12 +1,10 @@
 package cluster
 
 import (
-	"fmt"
 	"io/fs"
-	"os"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -14,11 +12,7 @@ import (
 // digits and hyphens. main is what main would be in a program for it. It is called
 // again after each crash, in a new process unless there is only one ([Cluster.OneProcess]).
 func (c *Cluster) Machine(name string, main func()) {
-	main = orMisuse("Machine", main)
-	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: func() {
-		main()
-		fmt.Fprintln(os.Stderr, logline.MainReturns)
-	}}})
+	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: harness.MainOf(orMisuse("Machine", main))}})
 }
 
 // Program adds a machine that runs another program than this test: the main package with an

@@ -2,10 +2,12 @@ package harness
 
 import (
 	"encoding/binary"
+	"fmt"
 	"io"
 	"os"
 
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -17,6 +19,16 @@ func Serve(c *spec.Spec, number int) {
 	observe(false)
 	c.Machines[number-1].Main()
 	os.Exit(0)
+}
+
+// MainOf returns a main that says when it returns. Inlined, its frame would look like the user's.
+//
+//go:noinline
+func MainOf(main func()) func() {
+	return func() {
+		main()
+		fmt.Fprintln(os.Stderr, logline.MainReturns)
+	}
 }
 
 // ObserveProgram is Serve for a machine that has a main function of its own.

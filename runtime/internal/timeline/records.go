@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -127,6 +128,9 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 func actionText(s scenario.Step, machines string) string {
 	if s.When.Window() {
 		return s.String()
+	}
+	if fault.Moves[s.Verb].Has(fault.OnGoroutine) { // only "it" names a goroutine
+		return s.Action.String()
 	}
 	targets := []*scenario.Target{&s.Target, &s.Other}
 	for i, list := range strings.SplitN(machines, control.LinkMark, len(targets)) {
