@@ -86,8 +86,11 @@ func (b *Build) exchange(ctx context.Context, f *modfile.WorkFile, with string) 
 	if path == "" || query == "" {
 		return fmt.Errorf("no version (write MODULE@VERSION, such as go.etcd.io/raft/v3@v3.6.0)")
 	}
-	if _, err := Go(ctx, b.Main.Dir, "list", "-m", path); err != nil {
+	switch have, err := goenv.DecodeOne[Listed](Go(ctx, b.Main.Dir, "list", "-m", "-json", path)); {
+	case err != nil:
 		return fmt.Errorf("%s does not depend on it (go list -m all prints what there is)", b.Main.Path)
+	case have.Main:
+		return fmt.Errorf("it is built from %s, as the main module or one of its workspace (name a dependency, or set GOWORK=off)", have.Dir)
 	}
 	m, err := goenv.DecodeOne[struct{ Version, GoVersion string }](Go(ctx, b.Main.Dir, "list", "-m", "-json", with))
 	if err != nil {
