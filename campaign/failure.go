@@ -65,6 +65,7 @@ type Failure struct {
 	GoFile   string    `json:"-"` // where plain go test finds the input, or ""
 	Known    bool      `json:"-"` // recorded by an earlier campaign
 	Setting
+	Build *BuildFlags `json:",omitempty"` // nil if they were not recorded: then those of the campaign apply
 
 	// Of a simulated cluster:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for

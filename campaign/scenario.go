@@ -50,12 +50,10 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 // Stamp writes into s how the target that i describes is built, and what came of the run o.
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
-	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Skip: i.Skip, Tags: i.Tags, Known: i.Passes, Env: i.Env}
+	b := i.buildFlags(pkgDir)
+	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With}
 	if revision.IsPatch(i.Changed) {
 		s.Build.Changed = relative(pkgDir, i.Changed)
-	}
-	for _, sidecar := range i.Annotations {
-		s.Build.Annotations = append(s.Build.Annotations, relative(pkgDir, sidecar))
 	}
 	if o.Fault != wire.OK {
 		s.Expect = o.Key
@@ -73,10 +71,33 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	b := s.Build
 	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date, Env: b.Env}
-	i.With, i.Instrument, i.Skip, i.Tags, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, nil
 	if revision.IsPatch(b.Changed) {
 		i.Changed = absolute(pkgDir, b.Changed)
 	}
+	i.UseBuildFlags(&BuildFlags{b.Annotations, b.Instrument, b.Skip, b.Tags, b.With}, pkgDir)
+}
+
+// BuildFlags are the fields of [Info] that decide what is built. A failure keeps them, as the next
+// campaign in its directory may have others.
+type BuildFlags struct {
+	Annotations []string `json:",omitempty"` // relative to the package
+	Instrument  string   `json:",omitempty"`
+	Skip        []string `json:",omitempty"`
+	Tags        string   `json:",omitempty"`
+	With        []string `json:",omitempty"`
+}
+
+func (i *Info) buildFlags(pkgDir string) *BuildFlags {
+	b := &BuildFlags{nil, i.Instrument, i.Skip, i.Tags, i.With}
+	for _, sidecar := range i.Annotations {
+		b.Annotations = append(b.Annotations, relative(pkgDir, sidecar))
+	}
+	return b
+}
+
+// UseBuildFlags replaces those of i. Its package is in pkgDir.
+func (i *Info) UseBuildFlags(b *BuildFlags, pkgDir string) {
+	i.With, i.Instrument, i.Skip, i.Tags, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, nil
 	for _, sidecar := range b.Annotations {
 		i.Annotations = append(i.Annotations, absolute(pkgDir, sidecar))
 	}

@@ -289,7 +289,7 @@ func killed(o wire.Outcome) bool {
 func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
-		Setting: t.Folder.info.Setting, InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
+		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
 		former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if s := repro.ScenarioOf(input, t.desc); s != nil {

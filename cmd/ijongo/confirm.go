@@ -26,11 +26,11 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer in.Close()
-	v, err := in.Confirm(ctx, *n)
+	v, ofScenario, err := in.Confirm(ctx, *n)
 	switch {
 	case err != nil:
 		return err
-	case in.IsScenario():
+	case ofScenario:
 		return printVerdict(stdout, in, v, nil)
 	case v.Result == repro.Passes:
 		_, err := io.WriteString(stdout, describeFix(repro.Rate(in.Recorded.Near), v.Tried-1))
@@ -44,7 +44,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if err := in.Save(path, v.Outcome.Input); err != nil {
 		return err
 	}
-	return printFound(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", v.Tried-1, quote.Line(v.Outcome.Key), selfCommand("replay", pathArg(path)))
+	return printFound(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", v.Tried-1, quote.Line(v.Outcome.Key), arg.command(path, "replay"))
 }
 
 // describeFix says what it is worth that n similar inputs have passed.

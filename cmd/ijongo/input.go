@@ -46,6 +46,20 @@ func (a *inputArg) parse(argv []string) error {
 	return nil
 }
 
+// command returns another command for a file, with the same build and the same known failures.
+func (a *inputArg) command(file string, words ...string) string {
+	for _, version := range a.With {
+		words = append(words, "-with", version)
+	}
+	for _, function := range a.Aims {
+		words = append(words, "-aim", function)
+	}
+	if a.Known != "" {
+		words = append(words, "-known", a.Known)
+	}
+	return selfCommand(append(words, pathArg(file))...)
+}
+
 // read reads the input, which may be in a store.
 func (a *inputArg) read(ctx context.Context) (f stored.File, err error) {
 	name, err := localFailure(ctx, a.fs.Arg(0), a.stderr)

@@ -60,14 +60,14 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return printOutcome(stdout, in, r.Outcome, repeated(r.Repeated, *n))
 	case r.Diverged:
 		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
-			selfCommand("replay", "-diff", pathArg(in.Path))))
+			arg.command(in.Path, "replay", "-diff")))
 	}
 	if err := printVerdict(stdout, in, r.Verdict, r.Timeline); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
 		return err
 	}
 	logTo(stderr, "that proves little: a byte input does not record its aims and machines "+
 		"(if it was found with -aim, give that; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
-		selfCommand("convert", pathArg(in.Path)))
+		arg.command(in.Path, "convert"))
 	return nil
 }
 

@@ -114,10 +114,15 @@ func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
 	return s.open(ctx, fn, dir, defaults)
 }
 
-// UseSetting gives t the setting of the search that has recorded a failure in dir.
-func (t *Target) UseSetting(dir string, s campaign.Setting) error {
-	t.Info.Setting = s
-	return checkStored(dir, &t.Info)
+// UseSettings gives t those of the search that has recorded a failure.
+func (t *Target) UseSettings(ctx context.Context, f *campaign.Failure) error {
+	if t.Info.Setting = f.Setting; f.Build != nil {
+		t.Info.UseBuildFlags(f.Build, t.Package.Dir)
+	}
+	if err := checkStored(f.Dir, &t.Info); err != nil {
+		return err
+	}
+	return t.setEnv(ctx)
 }
 
 // checkStored checks the settings that were read from a directory. Like a scenario, it may

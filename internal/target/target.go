@@ -53,7 +53,9 @@ func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
 		return nil, err
 	}
 	dir, info := cmp.Or(spec.Dir, s.defaultDir(fn)+versionSuffix(spec.Info.With)+spec.Suffix), spec.Info
-	info.Annotations = slices.Clone(info.Annotations)
+	if info.Annotations = slices.Clone(info.Annotations); s.Bundle == nil {
+		info.Tags = cmp.Or(info.Tags, goenv.From(ctx).Flag("tags")) // so that failures record them
+	}
 	paths := []*string{&dir, &info.Dictionary}
 	for i := range info.Annotations {
 		paths = append(paths, &info.Annotations[i])
@@ -103,16 +105,19 @@ func (s Source) open(ctx context.Context, fn Function, dir string, info campaign
 		t.bundled, err = s.Bundle.Owner(fn.Package.ImportPath, "", "")
 		return t, err
 	}
-	return t, t.setEnv(ctx, info.With)
+	return t, t.setEnv(ctx)
 }
 
-// setEnv derives the environment from the settings, with other versions of dependencies.
-func (t *Target) setEnv(ctx context.Context, versions []string) error {
+// setEnv derives the environment from the settings. A bundle has its own.
+func (t *Target) setEnv(ctx context.Context) error {
+	if t.bundled != nil {
+		return nil
+	}
 	env := goenv.From(ctx).WithTags(t.Info.Tags)
 	if t.Package.Simulated {
 		env = env.WithoutCgo()
 	}
-	ctx, err := withVersions(env.Context(ctx), t.Package.Dir, versions)
+	ctx, err := withVersions(env.Context(ctx), t.Package.Dir, t.Info.With)
 	if err == nil {
 		t.env = goenv.From(ctx)
 	}
@@ -131,17 +136,14 @@ func withVersions(ctx context.Context, dir string, versions []string) (context.C
 func (t *Target) Context(ctx context.Context) context.Context { return t.env.Context(ctx) }
 
 // UseVersions makes t the target of another campaign directory, which is built with these versions
-// of dependencies in place of its own. Without versions it does nothing.
+// of dependencies on top of its own. Without versions it does nothing.
 func (t *Target) UseVersions(ctx context.Context, versions []string) error {
 	if len(versions) == 0 {
 		return nil
 	}
 	t.Dir += versionSuffix(versions)
 	t.Info.With = slices.Concat(t.Info.With, versions)
-	if t.bundled != nil {
-		return nil
-	}
-	return t.setEnv(ctx, versions)
+	return t.setEnv(ctx)
 }
 
 // versionSuffix distinguishes the campaign directory of other versions.

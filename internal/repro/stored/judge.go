@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -21,15 +22,25 @@ func (in *Input) failure() repro.Failure {
 }
 
 // Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [repro.ConfirmRule].
-func (in *Input) Confirm(ctx context.Context, n int) (*repro.Verdict, error) {
+// A byte input passes only if its scenario does not fail as before either, as in Replay. It reports
+// whether the verdict is that of a scenario.
+func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenario bool, err error) {
 	switch near := in.Recorded.Near; {
 	case in.IsScenario():
 	case !in.InFailure:
-		return nil, in.errorf("%s: not the input of a recorded failure (name one, such as .ijongo/FuzzXxx/failures/NAME)", in.Path)
+		return nil, false, in.errorf("%s: not the input of a recorded failure (name one, such as .ijongo/FuzzXxx/failures/NAME)", in.Path)
 	case near.Hits == 0 && near.Runs > 0:
-		return nil, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
+		return nil, false, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
 	}
-	return in.judge(ctx, in.failure(), repro.ConfirmRule, n)
+	v, err = in.judge(ctx, in.failure(), repro.ConfirmRule, n)
+	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != repro.Passes {
+		return v, in.IsScenario(), err
+	}
+	in.Target.Logf("the inputs pass; trying %s", quote.ShortPath(in.Scenario.Path))
+	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == repro.Fails {
+		return other, true, err
+	}
+	return v, false, nil
 }
 
 // JudgeScenario judges the scenario that the input is or has with up to so many other seeds, or if

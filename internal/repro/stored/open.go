@@ -103,7 +103,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 	if in.Recorded = *f; in.Kind == CampaignScenario {
 		in.Scenario.Expect = f.Key
 	}
-	return in.Target.UseSetting(dir, f.Setting)
+	return in.Target.UseSettings(ctx, f)
 }
 
 // start makes the input ready to run in a binary of its target.
