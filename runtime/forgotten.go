@@ -13,10 +13,7 @@ func (g *Group) noteForgotten() {
 // Forgotten appends the items that may have missed hits, as indices in Items: their
 // group had more instances at once than it remembers, in the life of the process.
 func (Run) Forgotten(buf []int) []int {
-	program.Lock()
-	groups := program.groups
-	program.Unlock()
-	for _, g := range groups {
+	for _, g := range program.allGroups() {
 		g.mu.Lock()
 		if g.live.forgot {
 			buf = append(buf, g.instanced...)

@@ -84,9 +84,7 @@ func (i *Item) Meets() uint64 {
 }
 
 func (r *registry) group(identity uint64) *Group {
-	r.Lock()
-	defer r.Unlock()
-	for _, g := range r.groups {
+	for _, g := range r.allGroups() {
 		if g.identity() == identity {
 			return g
 		}

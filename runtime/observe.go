@@ -51,20 +51,18 @@ func MinFloat(id ID, by uint64, v float64) {
 
 // DistInt favors runs in which a and b are close.
 func DistInt(id ID, by uint64, a, b int64) {
-	if !on {
-		return
+	if on {
+		Compared(id, uint64(a), uint64(b))
+		raise(id, by, ^GapInt(a, b))
 	}
-	Compared(id, uint64(a), uint64(b))
-	raise(id, by, ^GapInt(a, b))
 }
 
 // DistUint favors runs in which a and b are close.
 func DistUint(id ID, by uint64, a, b uint64) {
-	if !on {
-		return
+	if on {
+		Compared(id, a, b)
+		raise(id, by, ^GapUint(a, b))
 	}
-	Compared(id, a, b)
-	raise(id, by, ^GapUint(a, b))
 }
 
 // DistFloat favors runs in which a and b are close. NaN never wins.
@@ -202,9 +200,7 @@ func Reachable(id ID) { Cover(id) }
 // Unreachable reports a place that must never be reached: it fails the run,
 // as Always does with a false condition.
 func Unreachable(id ID) {
-	if counting {
-		happened(id)
-	}
+	Cover(id)
 	a := describe(id)
 	fail(&Violation{Oracle: "unreachable " + a.Name, Pos: a.Pos})
 }
@@ -212,9 +208,7 @@ func Unreachable(id ID) {
 // SometimesGap is Sometimes for a comparison. The gap is how far the operands are
 // from making it true; 0 when they do.
 func SometimesGap(id ID, ok bool, gap uint64) {
-	if counting {
-		evaluated(id, ok)
-	}
+	Sometimes(id, ok)
 	if on {
 		raise(id, 0, ^gap)
 		if observer.Visit != nil && !ok {
@@ -224,12 +218,7 @@ func SometimesGap(id ID, ok bool, gap uint64) {
 }
 
 // GapInt is the absolute difference of two operands, for SometimesGap.
-func GapInt(a, b int64) uint64 {
-	if a < b {
-		a, b = b, a
-	}
-	return uint64(a) - uint64(b)
-}
+func GapInt(a, b int64) uint64 { return GapUint(ordInt(a), ordInt(b)) }
 
 // GapUint is GapInt for unsigned operands.
 func GapUint(a, b uint64) uint64 {
@@ -254,14 +243,9 @@ func Always(id ID, ok bool) {
 // Guard, deferred around the evaluation of an annotation, recovers from a panic in its
 // expression. The visit is counted as skipped.
 func Guard(id ID) {
-	r := recover()
-	if r == nil {
-		return
+	if recovered(recover()) {
+		Skip(id)
 	}
-	if v, ok := r.(*Violation); ok {
-		panic(v)
-	}
-	Skip(id)
 }
 
 // ordInt maps the order of int64 to that of uint64.

@@ -117,12 +117,16 @@ func (r *registry) find(bin uint32) (*Item, *Bin) {
 	return item, &item.Bins[int(bin)-item.First]
 }
 
+// allGroups returns the groups so far, for use without the lock.
+func (r *registry) allGroups() []*Group {
+	r.Lock()
+	defer r.Unlock()
+	return r.groups
+}
+
 // forget forgets the instances of all groups.
 func (r *registry) forget() {
-	r.Lock()
-	groups := r.groups
-	r.Unlock()
-	for _, g := range groups {
+	for _, g := range r.allGroups() {
 		g.forget()
 	}
 }

@@ -8,18 +8,16 @@ const maxNodes = 64
 // random is the randomness of the run: the n-th draw of a node is a hash of
 // the seed, the node and n, so that a changed event on one node leaves the
 // draws of the others as they were.
-var random struct {
+var random streams
+
+type streams struct {
 	seed  uint64
 	node  uint64
 	draws [maxNodes]uint64
 }
 
 // Seed reseeds all random streams of the run, usually from the input.
-func Seed(seed uint64) {
-	random.seed = seed
-	random.node = 0
-	random.draws = [maxNodes]uint64{}
-}
+func Seed(seed uint64) { random = streams{seed: seed} }
 
 // Node declares that what follows happens on node n of the system under test. [Rand]
 // then draws from that node's stream; nodes above 63 share streams.

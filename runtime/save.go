@@ -72,9 +72,7 @@ type Saved struct {
 	system interface{}
 
 	event    uint32
-	seed     uint64
-	node     uint64
-	draws    [maxNodes]uint64
+	random   streams
 	xor      uint64
 	counters []Counter
 	maps     [len(maps)][]uint64
@@ -118,7 +116,7 @@ func (s *Saved) save() {
 		return
 	}
 	s.event, s.xor = Event(), atomic.LoadUint64(&xorNow)
-	s.seed, s.node, s.draws = random.seed, random.node, random.draws
+	s.random = random
 	s.counters = append(s.counters[:0], Cov[CovBase:CovBase+injected.Counters]...)
 	for i, m := range maps {
 		s.maps[i] = m.save(s.maps[i][:0])
@@ -139,7 +137,7 @@ func (s *Saved) restore() {
 	copy(Cov[CovBase:CovBase+injected.Counters], s.counters)
 	atomic.StoreUint32(&event, s.event)
 	atomic.StoreUint64(&xorNow, s.xor)
-	random.seed, random.node, random.draws = s.seed, s.node, s.draws
+	random = s.random
 	for i, m := range maps {
 		m.load(s.maps[i])
 	}
@@ -151,9 +149,7 @@ func (s *Saved) restore() {
 
 // saveLive copies the instances of all groups to the memory of old.
 func (r *registry) saveLive(old []savedLive) []savedLive {
-	r.Lock()
-	groups := r.groups
-	r.Unlock()
+	groups := r.allGroups()
 	for len(old) < len(groups) {
 		old = append(old, savedLive{})
 	}
@@ -169,10 +165,7 @@ func (r *registry) saveLive(old []savedLive) []savedLive {
 }
 
 func (r *registry) restoreLive(saved []savedLive, moved []move) {
-	r.Lock()
-	groups := r.groups
-	r.Unlock()
-	for k, g := range groups {
+	for k, g := range r.allGroups() {
 		if g.live.words == 0 || k >= len(saved) {
 			continue
 		}

@@ -129,10 +129,7 @@ func (r *registry) settle() {
 	if atomic.SwapUint32(&unsettled, 0) == 0 {
 		return
 	}
-	r.Lock()
-	groups := r.groups
-	r.Unlock()
-	for _, g := range groups {
+	for _, g := range r.allGroups() {
 		g.settle()
 	}
 }

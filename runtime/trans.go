@@ -170,7 +170,7 @@ func (s *PathSpec) pair() (from, to int, ok bool) {
 	return s.Steps[0].Bin, s.Steps[1].Bin, true
 }
 
-func (s StepSpec) once() bool { return s.Goto <= 1 && s.Max <= 1 && s.Goto == 0 }
+func (s StepSpec) once() bool { return s.Goto == 0 && s.Max <= 1 }
 
 func checkPath(p *PointSpec, s *PathSpec) error {
 	if s.Kind != Wanted && s.Kind != Never && s.Kind != Ignore {

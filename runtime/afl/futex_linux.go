@@ -51,7 +51,10 @@ func (s *supervisor) serveFutex() error {
 // keepDead answers that the child is dead until the tool asks for the next one: it may
 // be about to give the turn to the child.
 func (s *supervisor) keepDead(word *uint32) {
-	for step := int64(1e6); ; step = least(2*step, 1e8) {
+	for step := int64(1e6); ; step *= 2 {
+		if step > 1e8 {
+			step = 1e8
+		}
 		if turn := atomic.LoadUint32(word); turn != turnDead && atomic.CompareAndSwapUint32(word, turn, turnDead) {
 			futexRouse(word)
 		}
@@ -59,13 +62,6 @@ func (s *supervisor) keepDead(word *uint32) {
 			return
 		}
 	}
-}
-
-func least(a, b int64) int64 {
-	if a < b {
-		return a
-	}
-	return b
 }
 
 // turns is the child's side.

@@ -244,26 +244,12 @@ func (s *supervisor) expire(status syscall.WaitStatus) error {
 
 // settle sends the tool what a dead child has not sent.
 func (s *supervisor) settle(status syscall.WaitStatus) error {
-	switch atomic.LoadUint32(&s.shared.phase) {
-	case taking:
-		if !s.requested() {
-			return s.takeOver(status)
-		}
-	case naming:
-		if !s.sent() {
-			return s.takeOver(status)
-		}
+	switch phase := atomic.LoadUint32(&s.shared.phase); {
+	case phase == taking && !s.requested(), phase == naming && !s.sent():
+		return s.takeOver(status)
+	case phase == naming, phase == running:
 		return s.report(status)
-	case running:
-		return s.report(status)
-	case finishing:
-		if err := s.answer(0); err != nil {
-			return err
-		}
-	case reporting:
-		if s.sent() {
-			break
-		}
+	case phase == finishing, phase == reporting && !s.sent():
 		if err := s.answer(0); err != nil {
 			return err
 		}

@@ -99,9 +99,7 @@ func (s *supervisor) speech() speech {
 	switch {
 	case s.protocol == "old":
 		return old
-	case s.protocol == "new":
-		return modern
-	case os.Getenv(envCaseSize) != "", os.Getenv(envFutex) != "":
+	case s.protocol == "new", os.Getenv(envCaseSize) != "", os.Getenv(envFutex) != "":
 		return modern
 	case s.tool.fork != unknown:
 		return s.tool.fork

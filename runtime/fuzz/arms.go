@@ -55,25 +55,16 @@ type burst struct {
 
 func newArms(guides channels, f floors) *arms {
 	a := &arms{length: -1}
-	var parts []part
-	add := func(which arm, floor float64) {
-		a.which[len(parts)] = which
-		parts = append(parts, part{name: armNames[which], floor: floor})
-	}
-	var on [numArms]bool
+	on := [numArms]bool{armRandom: true}
 	for i, k := range channelKinds {
 		on[k.arm] = on[k.arm] || guides[i]
 	}
-	add(armRandom, f.random)
-	for which := armArchive; which < numArms; which++ {
-		switch {
-		case !on[which]:
-		case which == armArchive:
-			add(which, f.archive)
-		case which == armEdges:
-			add(which, f.edges)
-		default:
-			add(which, f.other)
+	var parts []part
+	floor := [numArms]float64{armRandom: f.random, armArchive: f.archive, armEdges: f.edges, armSet: f.other, armMax: f.other}
+	for which := armRandom; which < numArms; which++ {
+		if on[which] {
+			a.which[len(parts)] = which
+			parts = append(parts, part{name: armNames[which], floor: floor[which]})
 		}
 	}
 	if len(parts) == 1 {

@@ -2,6 +2,7 @@ package fuzz
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"reflect"
 	"runtime/debug"
@@ -144,7 +145,7 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	f.Fuzz(like(fn, func(t *testing.T, values []reflect.Value) {
 		seed, err := signature.Flat(values)
 		if err != nil && failed == nil {
-			failed = seedError{t.Name(), err}
+			failed = fmt.Errorf("seed %s: %v", t.Name(), err)
 		}
 		d.Seeds = append(d.Seeds, seed)
 	}))
@@ -154,13 +155,6 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	}
 	link.send(&wire.Message{Description: d})
 }
-
-type seedError struct {
-	name string
-	err  error
-}
-
-func (e seedError) Error() string { return "seed " + e.name + ": " + e.err.Error() }
 
 // like is a function of fn's type that calls body.
 func like(fn interface{}, body func(*testing.T, []reflect.Value)) interface{} {

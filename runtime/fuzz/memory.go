@@ -1,10 +1,9 @@
 package fuzz
 
 import (
+	"fmt"
 	"os"
 	"runtime/metrics"
-	"strconv"
-	"strings"
 	"syscall"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -20,13 +19,8 @@ func limitMemory(limit int64) error {
 	if limit <= 0 || err != nil {
 		return nil
 	}
-	f := strings.Fields(string(text)) // size, resident, shared, text, lib, data
-	resident, err := strconv.ParseInt(f[1], 10, 64)
-	if err != nil {
-		return err
-	}
-	data, err := strconv.ParseInt(f[5], 10, 64)
-	if err != nil {
+	var size, resident, shared, code, lib, data int64
+	if _, err := fmt.Sscan(string(text), &size, &resident, &shared, &code, &lib, &data); err != nil {
 		return err
 	}
 	most := limit

@@ -165,14 +165,4 @@ func cause(err error) error {
 }
 
 // IsName reports whether a file of that name is one that Add writes.
-func IsName(s string) bool {
-	if len(s) != nameLen {
-		return false
-	}
-	for i := 0; i < len(s); i++ {
-		if !('0' <= s[i] && s[i] <= '9' || 'a' <= s[i] && s[i] <= 'f') {
-			return false
-		}
-	}
-	return true
-}
+func IsName(s string) bool { return len(s) == nameLen && strings.Trim(s, "0123456789abcdef") == "" }

@@ -97,10 +97,7 @@ func (f File) replace(mark string, data []byte) error {
 	if err := write(dir, path, data); err != nil || path == f.Path {
 		return err
 	}
-	if err := os.Remove(f.Path); !os.IsNotExist(err) { // another worker may have replaced it, too
-		return err
-	}
-	return nil
+	return ignoreMissing(os.Remove(f.Path)) // another worker may have replaced it, too
 }
 
 func fileName(id int, mark, name string) string {
@@ -215,11 +212,8 @@ func AllFiles(root string) (all []File, err error) {
 
 func listQueue(dir string) ([]File, error) {
 	all, err := os.ReadDir(dir)
-	if os.IsNotExist(err) {
-		return nil, nil
-	}
 	if err != nil {
-		return nil, err
+		return nil, ignoreMissing(err)
 	}
 	files := make([]File, 0, len(all))
 	for _, e := range all {

@@ -48,13 +48,7 @@ func (s *scheduler) Lengths() []int {
 
 func (s *scheduler) Cost(events int) float64 { return float64(runCost + events) }
 
-func (s *scheduler) Fresh(buf []byte, n int) []byte {
-	s.used = 0
-	buf = buf[:s.header]
-	s.rng.Fill(buf)
-	s.swarm.renew(s.rng, nil)
-	return s.Grow(buf, n)
-}
+func (s *scheduler) Fresh(buf []byte, n int) []byte { return s.Like(buf, Recipe{}, n) }
 
 func (s *scheduler) Extend(input []byte) []byte {
 	s.used = 0
