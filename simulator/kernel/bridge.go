@@ -18,11 +18,8 @@ type bridge struct {
 
 	data   []byte // on its way, at the start of a buffer of a fixed size
 	eof    bool   // no input follows
-	pollfd struct {
-		fd              int32
-		events, revents int16
-	}
-	zero syscall.Timespec
+	pollfd pollEntry
+	zero   syscall.Timespec
 }
 
 const bridgeBuffer = 64 << 10

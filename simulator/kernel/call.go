@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"cmp"
 	"errors"
 	"runtime"
 	"slices"
@@ -47,7 +48,7 @@ var table [512]*row
 
 // allRows are the rows of all architectures.
 func allRows() [][]row {
-	return [][]row{descriptorRows, fileRows, oldRows, socketRows, processRows, clockRows}
+	return [][]row{descriptorRows, fileRows, oldRows, socketRows, signalRows, processRows, clockRows}
 }
 
 func init() {
@@ -97,10 +98,7 @@ func fails(err error) handler {
 // refuseCall reports a call that the simulation does not have, and returns its error.
 func (k *Kernel) refuseCall(trap uintptr, errno syscall.Errno) syscall.Errno {
 	k.net.refuse("system call " + callName(trap) + caller())
-	if errno == 0 {
-		return syscall.ENOSYS
-	}
-	return errno
+	return cmp.Or(errno, syscall.ENOSYS)
 }
 
 // wrappers are packages that make system calls on behalf of others.

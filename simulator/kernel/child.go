@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"slices"
 	"syscall"
 	"time"
 )
@@ -107,22 +108,12 @@ func (c *child) step(k *Kernel) (more bool) {
 
 // active reports whether a real process may still do something: the child, or one that has its pipes.
 func (c *child) active() bool {
-	for _, b := range c.bridges {
-		if b.real >= 0 {
-			return true
-		}
-	}
-	return !c.exited
+	return !c.exited || slices.ContainsFunc(c.bridges, func(b *bridge) bool { return b.real >= 0 })
 }
 
 // pending reports whether output waits for the program.
 func (c *child) pending() bool {
-	for _, b := range c.bridges {
-		if !b.input && len(b.data) > 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.bridges, func(b *bridge) bool { return !b.input && len(b.data) > 0 })
 }
 
 // watch lets real time catch up with the simulation, and looks whether the child has woken up.

@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"slices"
 	"syscall"
 	"time"
 )
@@ -92,12 +93,9 @@ func (s *socket) aim(to Addr) error {
 
 // duplicates reports whether another connection has the addresses and ports that s is to have.
 func (s *socket) duplicates(from Addr) bool {
-	for _, o := range s.k.bound[s.port()] {
-		if o != s && o.peer == s.peer && o.local.IP == from.IP && !o.over(s.k.net.present()) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.k.bound[s.port()], func(o *socket) bool {
+		return o != s && o.peer == s.peer && o.local.IP == from.IP && !o.over(s.k.net.present())
+	})
 }
 
 // disconnect is connect with AF_UNSPEC: a datagram socket has no peer any more.

@@ -41,14 +41,8 @@ func (k *Kernel) closeRights(files rights) {
 
 // callInside makes a system call as the program would. Nothing may be locked.
 func (k *Kernel) callInside(a Args) (int, error) {
-	switch n, errno, done := k.Call(a); {
-	case !done:
-		return raw(a)
-	case errno != 0:
-		return 0, errno
-	default:
-		return int(n), nil
-	}
+	k.net.spend(table[a.Trap].cost)
+	return k.perform(a)
 }
 
 // takeControl duplicates the descriptors that control messages name. It returns them even if it fails.

@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"path"
+	"slices"
 	"syscall"
 	"time"
 )
@@ -105,18 +106,13 @@ func (d *disk) renamed(p place, c change) {
 
 // last is called when names are on the disk: all up to an operation, or only some of these.
 func (d *disk) last(upto int, some func(change) bool) {
-	left := d.changes[:0]
-	for _, c := range d.changes {
-		if c.number > upto || some != nil && !some(c) {
-			left = append(left, c)
-		} else {
+	d.changes = slices.DeleteFunc(d.changes, func(c change) bool {
+		durable := c.number <= upto && (some == nil || some(c))
+		if durable {
 			c.replaced.discard()
 		}
-	}
-	for i := len(left); i < len(d.changes); i++ {
-		d.changes[i] = change{}
-	}
-	d.changes = left
+		return durable
+	})
 }
 
 // sync waits until a file or directory is on the disk. Others run meanwhile.

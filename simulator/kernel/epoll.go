@@ -91,17 +91,11 @@ func (k *Kernel) callEpollCreate1(a Args) (int, error) {
 	if a.A&^syscall.EPOLL_CLOEXEC != 0 {
 		return 0, syscall.EINVAL
 	}
-	s := &socket{k: k}
-	s.device = &epoll{self: s}
-	return k.addWithFlags(s, a.A)
-}
-
-// addWithFlags gives a device a descriptor, with O_NONBLOCK and O_CLOEXEC as in flags.
-func (k *Kernel) addWithFlags(s *socket, flags uintptr) (int, error) {
 	k.net.mu.Lock()
-	fd := k.add(s)
-	k.net.mu.Unlock()
-	return fd, k.setFlags(fd, flags)
+	defer k.net.mu.Unlock()
+	e, fd := new(epoll), 0
+	e.self, fd = k.addDevice(e, a.A)
+	return fd, nil
 }
 
 // getEpoll is get for an epoll instance.

@@ -21,9 +21,11 @@ func (k *Kernel) callEventfd(a Args) (int, error) {
 	if a.B&^(semaphore|syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
 		return 0, syscall.EINVAL
 	}
-	s := &socket{k: k}
-	s.device = &eventfd{self: s, count: uint64(uint32(a.A)), semaphore: a.B&semaphore != 0}
-	return k.addWithFlags(s, a.B)
+	k.net.mu.Lock()
+	defer k.net.mu.Unlock()
+	e, fd := &eventfd{count: uint64(uint32(a.A)), semaphore: a.B&semaphore != 0}, 0
+	e.self, fd = k.addDevice(e, a.B)
+	return fd, nil
 }
 
 func (e *eventfd) fits(n uint64) bool { return n < math.MaxUint64-e.count }

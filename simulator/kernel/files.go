@@ -91,7 +91,7 @@ func memfd(real, text string) (int, error) {
 	}
 	b := cstring(text)
 	if _, err = raw(Args{Trap: syscall.SYS_PWRITE64, A: uintptr(fd), B: address(&b[0]), C: uintptr(len(text))}); err != nil {
-		raw(Args{Trap: syscall.SYS_CLOSE, A: uintptr(fd)})
+		closeRaw(fd)
 		return 0, err
 	}
 	return fd, nil

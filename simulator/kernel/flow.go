@@ -37,14 +37,9 @@ const (
 
 // write takes as much of p as there is room for.
 func (f *flow) write(p []byte, now instant) int {
-	if room := max(f.limit-f.size, 0); len(p) > room {
-		p = p[:room]
-	}
+	p = p[:min(len(p), max(f.limit-f.size, 0))]
 	for rest := p; len(rest) > 0; { // much data arrives bit by bit
-		part := rest
-		if len(part) > slowBytes {
-			part = part[:slowBytes]
-		}
+		part := rest[:min(len(rest), slowBytes)]
 		f.add(part, f.line.arrival(f.line.sent(len(part), now)))
 		rest = rest[len(part):]
 	}

@@ -8,16 +8,13 @@ import (
 )
 
 func (k *Kernel) callUname(a Args) (int, error) {
-	_, err := raw(a)
-	if err != nil {
+	if _, err := raw(a); err != nil {
 		return 0, err
 	}
 	node := (*syscall.Utsname)(pointer(a.A)).Nodename[:]
-	for i := range node {
-		node[i] = 0
-		if i < len(k.name) {
-			node[i] = int8(k.name[i])
-		}
+	clear(node)
+	for i := range min(len(node), len(k.name)) {
+		node[i] = int8(k.name[i])
 	}
 	return 0, nil
 }

@@ -175,12 +175,7 @@ func (in *inotify) ready(m Mode, _ instant) (bool, instant) {
 	return m == Write || len(in.queue) > 0, 0
 }
 
-func (in *inotify) events(instant) int16 {
-	if len(in.queue) > 0 {
-		return pollIn
-	}
-	return 0
-}
+func (in *inotify) events(instant) int16 { return int16(bitIf(len(in.queue) > 0, pollIn)) }
 
 func (in *inotify) close(instant) { in.closed, in.watches, in.queue = true, nil, nil }
 
@@ -209,10 +204,7 @@ func (f *files) watching() bool {
 }
 
 func directoryBit(mode uint32) uint32 {
-	if mode&syscall.S_IFMT == syscall.S_IFDIR {
-		return syscall.IN_ISDIR
-	}
-	return 0
+	return uint32(bitIf(mode&syscall.S_IFMT == syscall.S_IFDIR, syscall.IN_ISDIR))
 }
 
 // eachWatch calls do for each watch of an inode. That reports whether the watch ends.

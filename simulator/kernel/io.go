@@ -17,14 +17,7 @@ func (k *Kernel) Read(fd int, p []byte) (int, error) {
 }
 
 // Write writes to a stream, or sends one datagram to whom the socket is connected with.
-func (k *Kernel) Write(fd int, p []byte) (int, error) {
-	d, err := k.get(fd)
-	defer k.unlock()
-	if err != nil {
-		return 0, err
-	}
-	return d.send(p, Addr{}, 0, nil)
-}
+func (k *Kernel) Write(fd int, p []byte) (int, error) { return k.Send(fd, p, Addr{}) }
 
 // Receive reads from a socket, with the flags MSG_PEEK, MSG_DONTWAIT and MSG_WAITALL. Whole is
 // the length of a datagram that was longer than p.

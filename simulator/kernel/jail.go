@@ -84,7 +84,7 @@ func (j *jail) landlock(t *tree) (err error) {
 
 // allow grants access to a real file, or to all below a directory.
 func (j *jail) allow(name string, access uint64) error {
-	const pathOnly, pathBeneath = 0x200000, 1 // O_PATH, LANDLOCK_RULE_PATH_BENEATH
+	const pathBeneath = 1 // LANDLOCK_RULE_PATH_BENEATH
 	fd, err := open(name, pathOnly, 0)
 	if err != nil {
 		return err

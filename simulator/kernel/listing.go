@@ -80,7 +80,7 @@ func (t *tree) mix(entries [][]byte, p place) ([][]byte, error) {
 // signal divides the answer.
 func (l *listing) read(fd int) error {
 	st := new(syscall.Stat_t)
-	if _, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: address((*byte)(unsafe.Pointer(st)))}); err != nil {
+	if _, err := raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: heapAddress(st)}); err != nil {
 		return err
 	}
 	all := make([]byte, 0, 4<<10)

@@ -40,21 +40,16 @@ func text(p uintptr) string {
 	return string(unsafe.Slice((*byte)(b), n))
 }
 
-// gather is a copy of what the buffers of an iovec hold.
-func gather(v *syscall.Iovec, n int) []byte {
-	var all []byte
-	for i := 0; i < n; i++ {
-		all = append(all, buffer(v, i)...)
-	}
-	return all
-}
-
 // contiguous is what the buffers of an iovec hold. It is a copy unless there is only one.
 func contiguous(v *syscall.Iovec, n int) []byte {
 	if n == 1 {
 		return buffer(v, 0)
 	}
-	return gather(v, n)
+	var all []byte
+	for i := range n {
+		all = append(all, buffer(v, i)...)
+	}
+	return all
 }
 
 // scatter copies b into the buffers of an iovec.

@@ -115,10 +115,7 @@ func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, flags int) (int, error) 
 
 func (k *Kernel) callRecvmmsg(a Args) (int, error) {
 	const waitForOne = 0x10000 // MSG_WAITFORONE
-	later := 0
-	if a.D&waitForOne != 0 {
-		later = syscall.MSG_DONTWAIT
-	}
+	later := bitIf(a.D&waitForOne != 0, syscall.MSG_DONTWAIT)
 	return messages(a, later, k.receiveMessage)
 }
 

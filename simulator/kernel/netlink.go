@@ -69,8 +69,7 @@ func (f *iface) link(index, seq uint32) []byte {
 	}
 	binary.LittleEndian.PutUint32(info[4:], index)
 	binary.LittleEndian.PutUint32(info[8:], f.flags)
-	mtu := make([]byte, 4)
-	binary.LittleEndian.PutUint32(mtu, f.mtu)
+	mtu := binary.LittleEndian.AppendUint32(nil, f.mtu)
 	return message(syscall.RTM_NEWLINK, seq, info, attribute(syscall.IFLA_ADDRESS, f.hardware),
 		attribute(syscall.IFLA_IFNAME, append([]byte(f.name), 0)), attribute(syscall.IFLA_MTU, mtu))
 }

@@ -12,7 +12,5 @@ const (
 	sysRenameat2     = 316
 	sysPidfdOpen     = 434
 	sysSendmmsg      = 307
-	sysFaccessat2    = 439
 	sysCopyFileRange = 326
-	sysSyncfs        = 306
 )

@@ -12,7 +12,5 @@ const (
 	sysRenameat2     = syscall.SYS_RENAMEAT2
 	sysPidfdOpen     = 434
 	sysSendmmsg      = syscall.SYS_SENDMMSG
-	sysFaccessat2    = 439
 	sysCopyFileRange = 285
-	sysSyncfs        = 267
 )

@@ -103,14 +103,6 @@ func (s *socket) option(o option) int {
 	return r.initial
 }
 
-// optionOr is the value of an option, or another one if it is zero or not set.
-func (s *socket) optionOr(o option, value int) int {
-	if v := s.options[o]; v != 0 {
-		return v
-	}
-	return value
-}
-
 func (s *socket) setOption(o option, value int) {
 	if s.options == nil {
 		s.options = map[option]int{}
@@ -272,7 +264,7 @@ func (o option) decode(b []byte) (int, error) {
 
 func (k *Kernel) callGetsockopt(a Args) (int, error) {
 	o := option{int(a.B), int(a.C)}
-	var room [sizeofTCPInfo]byte
+	var room [syscall.SizeofTCPInfo]byte
 	b, err := k.encodeOption(room[:0], int(a.A), o)
 	if err != nil {
 		return 0, err
@@ -289,8 +281,6 @@ var (
 	peerCredentials = option{syscall.SOL_SOCKET, syscall.SO_PEERCRED}
 	tcpInfo         = option{syscall.IPPROTO_TCP, syscall.TCP_INFO}
 )
-
-const sizeofTCPInfo = syscall.SizeofTCPInfo
 
 // encodeOption appends the value of an option as getsockopt gives it. It appends nothing
 // for the credentials of a peer, which are those of the program.
@@ -312,7 +302,7 @@ func (k *Kernel) encodeOption(b []byte, fd int, o option) ([]byte, error) {
 		}
 		return le.AppendUint64(le.AppendUint32(b, 0), math.MaxUint64), err // no process, user or group
 	case tcpInfo: // nothing is measured
-		return append(append(b, d.tcpState(k.net.now())), make([]byte, sizeofTCPInfo-1)...), err
+		return append(append(b, d.tcpState(k.net.now())), make([]byte, syscall.SizeofTCPInfo-1)...), err
 	default:
 		return le.AppendUint32(b, uint32(v)), err
 	}

@@ -155,10 +155,7 @@ func codeList[T any](c *codec, list *[]T, each func(*T)) {
 }
 
 func (c *codec) flag(v *bool) {
-	n := 0
-	if *v {
-		n = 1
-	}
+	n := bitIf(*v, 1)
 	codeInt(c, &n)
 	*v = n != 0
 }

@@ -169,7 +169,7 @@ func (e *pipeEnd) events(instant) (bits int16) {
 
 func (e *pipeEnd) close(now instant) {
 	p := e.pipe
-	if p.ends = slices.DeleteFunc(p.ends, func(o *pipeEnd) bool { return o == e }); len(p.ends) == 0 {
+	if p.ends = without(p.ends, e); len(p.ends) == 0 {
 		p.data, p.head, p.size, p.opened = nil, 0, pipeSize, [2]int{}
 	}
 	p.wake(Read, now)

@@ -104,14 +104,6 @@ func (f *files) named(dir, name uintptr, end ending) (place, error) {
 	return f.lookup(dir, text(name), end)
 }
 
-// lead is lookup for the name of a socket or a program.
-func (f *files) lead(dir uintptr, name string, follow bool) (place, error) {
-	if follow {
-		return f.lookup(dir, name, followed)
-	}
-	return f.lookup(dir, name, entry)
-}
-
 // lookup is where a name leads from a directory.
 func (f *files) lookup(dir uintptr, name string, end ending) (place, error) {
 	dir = uintptr(f.aliases.resolve(int(int32(dir))))

@@ -121,7 +121,7 @@ func pollReal(entries []pollEntry, patience time.Duration) (anyReal bool, err er
 			real[i].fd = -1
 		}
 	}
-	_, err = raw(Args{Trap: syscall.SYS_PPOLL, A: address((*byte)(unsafe.Pointer(&real[0]))), B: uintptr(len(real)), C: address((*byte)(unsafe.Pointer(&timeout)))})
+	_, err = raw(Args{Trap: syscall.SYS_PPOLL, A: heapAddress(&real[0]), B: uintptr(len(real)), C: heapAddress(&timeout)})
 	for i := range real {
 		entries[i].revents = real[i].revents
 	}

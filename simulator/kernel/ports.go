@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"net/netip"
+	"slices"
 	"syscall"
 	"time"
 )
@@ -94,12 +95,9 @@ func (k *Kernel) freePort(s *socket) uint16 {
 // mayShare reports whether s can connect from a port that others have: connections to
 // different addresses can.
 func (s *socket) mayShare(holders []*socket) bool {
-	for _, o := range holders {
-		if !s.tcp() || !s.peer.IP.IsValid() || o.ownPort || !o.peer.IP.IsValid() || o.peer == s.peer {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(holders, func(o *socket) bool {
+		return !s.tcp() || !s.peer.IP.IsValid() || o.ownPort || !o.peer.IP.IsValid() || o.peer == s.peer
+	})
 }
 
 // Bind gives a socket its address. Port 0 is a free one, and so is an empty name.
@@ -178,12 +176,9 @@ func (k *Kernel) freeName(kind int) string {
 
 // conflicts reports whether another socket keeps s from having an address.
 func (s *socket) conflicts(a Addr) bool {
-	for _, o := range s.k.bound[a.port(s.kind)] {
-		if o != s && (s.unix() || s.collides(o, a)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.k.bound[a.port(s.kind)], func(o *socket) bool {
+		return o != s && (s.unix() || s.collides(o, a))
+	})
 }
 
 // collides reports whether s cannot have address a because o has the same port.

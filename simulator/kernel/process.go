@@ -118,7 +118,7 @@ func (k *Kernel) realAttr(attr *syscall.ProcAttr) (*syscall.ProcAttr, error) {
 
 // ownTemp returns the real directory in which a machine has its temporary files.
 func (t *tree) ownTemp() (string, error) {
-	p, err := t.find(path.Clean(t.temp), true)
+	p, err := t.f.lookup(atCWD, path.Clean(t.temp), followed)
 	if err == nil {
 		err = t.f.claim(&p)
 	}

@@ -97,7 +97,5 @@ func (k *Kernel) callWaitid(a Args) (int, error) {
 
 // giveChildUsage stores what a child has used, which has to be the same in each run.
 func giveChildUsage(p uintptr) {
-	if p != 0 {
-		*(*syscall.Rusage)(pointer(p)) = syscall.Rusage{Utime: syscall.NsecToTimeval(int64(childTakes))}
-	}
+	give(p, syscall.Rusage{Utime: syscall.NsecToTimeval(int64(childTakes))})
 }

@@ -2,7 +2,10 @@
 
 package kernel
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A sender puts packets on a line to a remote machine, in order, and retransmits those that
 // are lost. Each attempt is decided when it is made. Acknowledgments are not simulated: the
@@ -213,13 +216,8 @@ var startAlarm = func(n *Network, at instant, f func()) (cancel func() bool) {
 
 // without removes v from a list, in place.
 func without[T comparable](list []T, v T) []T {
-	for i := range list {
-		if list[i] == v {
-			last := len(list) - 1
-			copy(list[i:], list[i+1:])
-			clear(list[last:])
-			return list[:last]
-		}
+	if i := slices.Index(list, v); i >= 0 {
+		return slices.Delete(list, i, i+1)
 	}
 	return list
 }

@@ -5,7 +5,6 @@ package kernel
 import (
 	"runtime"
 	"syscall"
-	"unsafe"
 )
 
 // oldRows are the calls of amd64 that arm64 has only in their newer forms. C libraries
@@ -97,5 +96,5 @@ func (k *Kernel) callFutimesat(a Args) (int, error) {
 
 func (k *Kernel) setTimes(dir, name uintptr, times *[2]syscall.Timespec) (int, error) {
 	defer runtime.KeepAlive(times)
-	return k.callUtimensat(Args{Trap: syscall.SYS_UTIMENSAT, A: dir, B: name, C: address((*byte)(unsafe.Pointer(times)))})
+	return k.callUtimensat(Args{Trap: syscall.SYS_UTIMENSAT, A: dir, B: name, C: heapAddress(times)})
 }

@@ -2,13 +2,10 @@
 
 package kernel
 
-import (
-	"slices"
-	"syscall"
-)
+import "syscall"
 
 // processRows are the calls for processes and the machine.
-var processRows = slices.Concat(signalRows, []row{
+var processRows = []row{
 	{name: "uname", support: simulated, cost: 200, call: (*Kernel).callUname},
 	{name: "sysinfo", support: simulated, cost: 300, call: (*Kernel).callSysinfo},
 	{name: "getrusage", support: simulated, cost: 300, call: (*Kernel).callGetrusage},
@@ -29,7 +26,7 @@ var processRows = slices.Concat(signalRows, []row{
 	{name: "rt_sigaction", support: harmless},
 	{name: "rt_sigprocmask", support: harmless},
 	{name: "sigaltstack", support: harmless},
-})
+}
 
 // callPrctl passes on the operations that only describe or harden the process.
 func (k *Kernel) callPrctl(a Args) (int, error) {

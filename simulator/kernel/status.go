@@ -5,7 +5,6 @@ package kernel
 import (
 	"syscall"
 	"time"
-	"unsafe"
 )
 
 // Calls that look at a file and change nothing.
@@ -102,7 +101,7 @@ func (k *Kernel) callStatx(a Args) (int, error) {
 		return 0, syscall.EFAULT
 	}
 	st := new(syscall.Stat_t)
-	if _, err := k.callFstatat(Args{A: a.A, B: a.B, C: address((*byte)(unsafe.Pointer(st))), D: a.C &^ syncType}); err != nil {
+	if _, err := k.callFstatat(Args{A: a.A, B: a.B, C: heapAddress(st), D: a.C &^ syncType}); err != nil {
 		return 0, err
 	}
 	device := func(n uint64) [2]uint32 { return [2]uint32{uint32(n >> 8 & 0xfff), uint32(n&0xff | n>>12&0xfff00)} }

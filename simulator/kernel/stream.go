@@ -2,7 +2,10 @@
 
 package kernel
 
-import "syscall"
+import (
+	"cmp"
+	"syscall"
+)
 
 // join connects two sockets. A stream gets its flows.
 func (s *socket) join(o *socket) {
@@ -22,7 +25,7 @@ func (s *socket) room() int {
 	if s.unix() {
 		return s.option(sendBuffer)
 	}
-	return s.optionOr(sendBuffer, tcpSend) + s.other.optionOr(receiveBuffer, tcpReceive)
+	return cmp.Or(s.options[sendBuffer], tcpSend) + cmp.Or(s.other.options[receiveBuffer], tcpReceive)
 }
 
 // resize is called when the size of a buffer of s has changed.

@@ -61,11 +61,7 @@ func (f *files) times(i *inode, st *syscall.Stat_t) {
 	if i.chosen && !i.own && st.Mtim != i.mtime.Timespec { // a child has written since
 		i.mtime, i.chosen = moment{}, false
 	}
-	if i.mtime.set {
-		st.Mtim = i.mtime.Timespec
-	} else {
-		st.Mtim = f.foundTime(st, i.own)
-	}
+	st.Mtim = i.mtime.or(f.foundTime(st, i.own))
 	st.Atim, st.Ctim = i.atime.or(st.Mtim), i.ctime.or(st.Mtim)
 }
 

@@ -5,7 +5,6 @@ package kernel
 import (
 	"runtime"
 	"syscall"
-	"unsafe"
 )
 
 // Calls that move data between two descriptors. They read and write like a program, so
@@ -69,7 +68,7 @@ func (e endpoint) describe(k *Kernel, m Mode) (st *syscall.Stat_t, flags int, er
 		return nil, 0, syscall.EBADF
 	}
 	st = new(syscall.Stat_t)
-	_, err = k.perform(Args{Trap: syscall.SYS_FSTAT, A: e.fd, B: address((*byte)(unsafe.Pointer(st)))})
+	_, err = k.perform(Args{Trap: syscall.SYS_FSTAT, A: e.fd, B: heapAddress(st)})
 	if access := flags & syscall.O_ACCMODE; m == Read && access == syscall.O_WRONLY || m == Write && access == syscall.O_RDONLY {
 		err = syscall.EBADF
 	}

@@ -50,9 +50,6 @@ func newTree(f *files) *tree {
 // whole reports whether all that the machine changes is its own.
 func (t *tree) whole() bool { return t.top == "" }
 
-// find is where an absolute name leads.
-func (t *tree) find(name string, follow bool) (place, error) { return t.f.lead(atCWD, name, follow) }
-
 // look finds an entry of a directory.
 func (t *tree) look(in place, first string) (p place, err error) {
 	p = place{name: in.name + "/" + first}
@@ -101,11 +98,8 @@ func (t *tree) behind(p place) uint32 {
 
 // seen is the name by which the program knows a file.
 func (t *tree) seen(real string) string {
-	if rest := strings.TrimPrefix(real, t.own); rest != real && (rest == "" || rest[0] == '/') {
-		if t.top+rest == "" {
-			return "/"
-		}
-		return t.top + rest
+	if rest, ok := strings.CutPrefix(real, t.own); ok && (rest == "" || rest[0] == '/') {
+		return or(t.top+rest, "/")
 	}
 	return real
 }
@@ -173,7 +167,7 @@ func (t *tree) remove() {
 func (t *tree) translate(s string) string {
 	if t.whole() {
 		if path.IsAbs(s) {
-			if p, err := t.find(s, true); err == nil {
+			if p, err := t.f.lookup(atCWD, s, followed); err == nil {
 				return p.real
 			}
 		}

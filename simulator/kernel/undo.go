@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sort"
 	"syscall"
-	"unsafe"
 )
 
 // A write is a change of a file that is not on the disk yet.
@@ -118,7 +117,7 @@ func (i *inode) hold(fd int) {
 	i.held, _ = open(name, syscall.O_RDWR, 0)
 	if i.held == 0 { // a file may forbid that to its owner
 		mode := new(syscall.Stat_t)
-		sure(rawPath(sysFstatat, name, address((*byte)(unsafe.Pointer(mode))), 0, 0))
+		sure(rawPath(sysFstatat, name, heapAddress(mode), 0, 0))
 		sure(rawPath(syscall.SYS_FCHMODAT, name, 0o600, 0, 0))
 		i.held = sure(open(name, syscall.O_RDWR, 0))
 		sure(rawPath(syscall.SYS_FCHMODAT, name, uintptr(mode.Mode&0o7777), 0, 0))

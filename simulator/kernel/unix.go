@@ -2,10 +2,7 @@
 
 package kernel
 
-import (
-	"syscall"
-	"unsafe"
-)
+import "syscall"
 
 // A unix socket whose name does not begin with a zero byte is a file too. It is
 // known by its inode, as several names may lead there, and one name to another
@@ -15,7 +12,7 @@ import (
 func (f *files) create(a *Addr) (hold int, err error) {
 	f.Lock()
 	defer f.Unlock()
-	p, err := f.lead(atCWD, a.Path, false)
+	p, err := f.lookup(atCWD, a.Path, entry)
 	if err != nil {
 		return 0, err
 	}
@@ -26,7 +23,6 @@ func (f *files) create(a *Addr) (hold int, err error) {
 		}
 		return 0, err
 	}
-	const pathOnly = 0x200000 // O_PATH
 	hold, err = open(name, pathOnly, 0)
 	if err == nil {
 		err = f.locate(a)
@@ -36,11 +32,11 @@ func (f *files) create(a *Addr) (hold int, err error) {
 
 // locate finds the inode of a socket by its name.
 func (f *files) locate(a *Addr) error {
-	p, err := f.lead(atCWD, a.Path, true)
+	p, err := f.lookup(atCWD, a.Path, followed)
 	if err != nil {
 		return err
 	}
-	if _, err := rawPath(sysFstatat, or(p.real, a.Path), uintptr(unsafe.Pointer(&f.stat)), 0, 0); err != nil {
+	if _, err := rawPath(sysFstatat, or(p.real, a.Path), f.statAddress(), 0, 0); err != nil {
 		return err
 	}
 	a.file = f.number(f.inode(&f.stat)) // the real one is another in each run and branch
@@ -66,7 +62,7 @@ func (k *Kernel) callBind(a Args) (int, error) {
 		return 0, err
 	}
 	if err := k.Bind(int(a.A), to); err != nil {
-		raw(Args{Trap: syscall.SYS_CLOSE, A: uintptr(hold)})
+		closeRaw(hold)
 		return 0, err
 	}
 	d, err := k.get(int(a.A))

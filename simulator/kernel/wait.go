@@ -56,18 +56,7 @@ func (w *sleeper) by(n *Network, at instant) {
 		return
 	}
 	w.until = at
-	d := time.Duration(at - n.now())
-	if d < 0 {
-		d = 0
-	}
-	w.timer.Reset(d)
-}
-
-// wake lets all who wait look again at an instant.
-func (q *queue) wake(n *Network, at instant) {
-	for _, w := range q.sleepers {
-		w.by(n, at)
-	}
+	w.timer.Reset(time.Duration(max(at-n.now(), 0)))
 }
 
 // wake lets all who wait for s look again at an instant. A machine in another
@@ -77,7 +66,9 @@ func (s *socket) wake(m Mode, at instant) {
 		s.forward()
 		return
 	}
-	s.queues[m].wake(s.k.net, at)
+	for _, w := range s.queues[m].sleepers {
+		w.by(s.k.net, at)
+	}
 	s.wakes++
 	for _, w := range s.watchers {
 		w.wake(Read, at)
@@ -150,12 +141,8 @@ func (k *Kernel) SetDeadline(fd int, m Mode, in time.Duration) error {
 	}
 	d.deadline[m] = 0
 	if in != 0 && in < 1<<62 { // more than a century is never, and the sum would overflow
-		at := k.net.now() + instant(in)
-		if at < 1 {
-			at = 1
-		}
-		d.deadline[m] = at
-		d.wake(m, at)
+		d.deadline[m] = max(k.net.now()+instant(in), 1)
+		d.wake(m, d.deadline[m])
 	}
 	return nil
 }

@@ -93,9 +93,7 @@ func (n *Network) Deliver(from int, at time.Duration, b []byte) {
 	case p.stream != 0 && arrives < on: // it was retransmitted until now
 		arrives = reaches(arrives, on)
 	}
-	if arrives < now {
-		arrives = now
-	}
+	arrives = max(arrives, now)
 	for _, k := range n.machines {
 		switch r := k.remote; {
 		case r == nil || r.number != from:
