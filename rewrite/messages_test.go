@@ -20,6 +20,7 @@ var unreached = map[string]bool{
 	"no runtime sources given":                              true,
 	"%s: format %q, want %q (instrument again)":             true, // a campaign shows it
 	"go list -m: %w":                                        true,
+	"go list -m: no module has %s":                          true,
 	" is in no module":                                      true, // callers go on without it
 	"go env GOCACHE: %w":                                    true,
 	"cgo's translation of this file lost an annotation":     true,
