@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
@@ -61,6 +62,26 @@ func (i *Info) PackageDir(dir string) string {
 		return i.Dir
 	}
 	return filepath.Join(dir, i.Dir)
+}
+
+// Moved returns the description for another checkout, in which the package is in dir. The
+// files that it names keep their places relative to the package. i.Dir must be absolute.
+func (i Info) Moved(dir string) Info {
+	move := func(file string) string {
+		if file == "" || !filepath.IsAbs(file) {
+			return file
+		}
+		return absolute(dir, relative(i.Dir, file))
+	}
+	moved := i
+	moved.Dir, moved.Dictionary, moved.Annotations = dir, move(i.Dictionary), nil
+	for _, sidecar := range i.Annotations {
+		moved.Annotations = append(moved.Annotations, move(sidecar))
+	}
+	if revision.IsPatch(i.Changed) {
+		moved.Changed = move(i.Changed)
+	}
+	return moved
 }
 
 // ReadInfo reads campaign.json of the campaign in dir.

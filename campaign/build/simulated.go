@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -25,9 +26,8 @@ func (p *Package) context(ctx context.Context) context.Context {
 // findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
 // literal fail when the harness runs.
 func (p *Package) findPrograms(file *ast.File) {
-	for n := range ast.Preorder(file) {
-		call, ok := n.(*ast.CallExpr)
-		if !ok || len(call.Args) < 2 {
+	for call := range gocode.Nodes[*ast.CallExpr](file) {
+		if len(call.Args) < 2 {
 			continue
 		}
 		method, isMethod := call.Fun.(*ast.SelectorExpr)
@@ -43,8 +43,8 @@ func (p *Package) findPrograms(file *ast.File) {
 
 // setsOrders reports whether a harness assigns to a field called Orders.
 func setsOrders(file *ast.File) bool {
-	for n := range ast.Preorder(file) {
-		if s, ok := n.(*ast.AssignStmt); ok && slices.ContainsFunc(s.Lhs, isOrders) {
+	for s := range gocode.Nodes[*ast.AssignStmt](file) {
+		if slices.ContainsFunc(s.Lhs, isOrders) {
 			return true
 		}
 	}

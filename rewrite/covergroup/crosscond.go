@@ -208,9 +208,12 @@ func (c *crossing) against(e ast.Expr, i int, op token.Token, v constant.Value) 
 	}
 }
 
+// negations has the comparisons that decide reduces to their opposites.
+var negations = map[token.Token]token.Token{token.NEQ: token.EQL, token.GEQ: token.LSS, token.LEQ: token.GTR}
+
 // decide compares all values of a bin with v.
 func (p *point) decide(b *bin, op token.Token, v constant.Value) (holds, decided bool) {
-	if opposite, ok := map[token.Token]token.Token{token.NEQ: token.EQL, token.GEQ: token.LSS, token.LEQ: token.GTR}[op]; ok {
+	if opposite, ok := negations[op]; ok {
 		holds, decided = p.decide(b, opposite, v)
 		return !holds, decided
 	}
