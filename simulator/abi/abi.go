@@ -26,7 +26,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 6
+const Version = 7
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -243,7 +243,7 @@ type Head struct {
 	Plan    Plan
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
-	Desk    [1 << 16]uint64 // the control block of executor and harness
+	Desk    [1 << 18]uint64 // the control block of executor and harness
 
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit
