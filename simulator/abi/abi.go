@@ -349,8 +349,28 @@ type State struct {
 	PID     uint32
 	Ties    uint32
 	Turns   uint64 // of its process, until it last passed the turn
-	_       [16]byte
+	Timers  uint64 // the TimerClass of each timer, sleep and deadline of a server, as a bit
+	_       [8]byte
 }
+
+// TimerClasses is how many classes of duration there are: four for each doubling, from 4 s on.
+const TimerClasses = 64
+
+// TimerClass returns the class of a duration in nanoseconds, and reports whether it has one.
+func TimerClass(ns int64) (class int, ok bool) {
+	if ns < 4e9 {
+		return 0, false
+	}
+	seconds := ns / 1e9
+	for ; seconds >= 8; seconds >>= 1 {
+		class += 4
+	}
+	class += int(seconds) - 4
+	return class, class < TimerClasses
+}
+
+// TimerBound returns the least duration beyond those of a class, in nanoseconds.
+func TimerBound(class int) int64 { return int64(5+class%4) << uint(class/4) * 1e9 }
 
 // Mail is what has been sent to a machine and not taken yet.
 type Mail struct {

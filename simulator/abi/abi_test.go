@@ -55,3 +55,21 @@ func TestSharedFits(t *testing.T) {
 		t.Errorf("Shared has %d bytes, its file %d", size, SharedSize)
 	}
 }
+
+func TestTimerClasses(t *testing.T) {
+	least := int64(4e9)
+	if _, ok := TimerClass(least - 1); ok {
+		t.Errorf("%d ns have a class", least-1)
+	}
+	for want := range TimerClasses {
+		for _, ns := range []int64{least, TimerBound(want) - 1} {
+			if got, ok := TimerClass(ns); got != want || !ok {
+				t.Errorf("TimerClass(%d) = %d, %v, want %d", ns, got, ok, want)
+			}
+		}
+		least = TimerBound(want)
+	}
+	if _, ok := TimerClass(least); ok {
+		t.Errorf("%d ns have a class", least)
+	}
+}

@@ -87,6 +87,18 @@ func simTimers(local *timers) *timers {
 	return local
 }
 
+// simNoteTimer notes how long a server of a cluster is ready to wait. Machines that share
+// the process of the harness note it in the State of that.
+func simNoteTimer(when int64) {
+	c, gp := &simCluster, getg()
+	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || c.machine == 0 && gp.simGroup == nil {
+		return
+	}
+	if class, ok := simabi.TimerClass(when - simClock.now); ok {
+		c.shared.State[c.machine].Timers |= 1 << class
+	}
+}
+
 // simFireTimers runs the timers whose time has come, and calls those who were late.
 func simFireTimers(pp *p) {
 	simCallLate()
