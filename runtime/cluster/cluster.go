@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Cluster is what there is in a run: machines, clients and checks. Set its fields
@@ -57,7 +58,12 @@ type Cluster struct {
 	env      []variable
 	upgrades []variable
 	heard    map[string][]Message
+	moves    []*Move
 	running  *harness.Harness // in the process of machine 0
+
+	chosen    func() scenario.Choices // the settings of the run
+	described bool                    // the harness function has returned
+	mistake   error                   // its first
 }
 
 // A variable is a text that belongs to a machine, such as a variable of its environment.

@@ -15,7 +15,7 @@ func TestFaultsMeant(t *testing.T) {
 		{Kill | Wipe, Kill | Wipe},
 		{DefaultFaults&^Disk | Corrupt, Kill | Power | Pause | Cut | Slow | Stop | Join | Upgrade | Corrupt},
 	} {
-		cluster, err := newCluster(func(cluster *Cluster) {
+		cluster, err := described(func(cluster *Cluster) {
 			cluster.Faults = c.written
 			cluster.Machine("a", func() {})
 		})

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/executor"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Fuzz searches for schedules of faults with which a check does not hold. The function
@@ -18,18 +19,18 @@ import (
 // run, so it should do nothing else.
 func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	f.Helper()
-	c, err := newCluster(describe)
+	c, err := newCluster(describe, settingsOfRun)
 	if err != nil {
 		f.Fatalf("cluster.Fuzz: %v", err)
 	}
 	switch number, simulated := harness.Machine(); {
 	case !simulated:
-		c.search(f)
+		c.search(f, describe)
 	case harness.SimulatorVersion() != abi.Version:
 		f.Fatal(errVersion)
 	case c.OneProcess:
 		harness.Repeat(func() {
-			c, err := newCluster(describe)
+			c, err := newCluster(describe, settingsOfRun)
 			misused(err)
 			c.lead()
 		})
@@ -38,6 +39,14 @@ func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	default:
 		harness.Serve(&c.spec, number)
 	}
+}
+
+// settingsOfRun returns those of the run that this process is part of, if there is one.
+func settingsOfRun() scenario.Choices {
+	if _, simulated := harness.Machine(); !simulated || harness.SimulatorVersion() != abi.Version {
+		return nil
+	}
+	return harness.Chosen()
 }
 
 // errVersion is for a program that was built with the overlay of another release.
@@ -58,7 +67,7 @@ func init() {
 }
 
 // search lets an engine, or plain go test, make runs.
-func (c *Cluster) search(f *testing.F) {
+func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	f.Helper()
 	if os.Getenv(abi.EnvRun) != "" {
 		f.Fatal("cluster.Fuzz: the simulation has not begun")
@@ -73,7 +82,11 @@ func (c *Cluster) search(f *testing.F) {
 	}
 	var config wire.Config
 	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
-	e, err := executor.New(&c.spec, f.Name(), config)
+	variants, err := variantsOf(describe, c)
+	if err != nil {
+		f.Fatalf("cluster.Fuzz: %v", err)
+	}
+	e, err := executor.New(variants, f.Name(), config)
 	if err != nil {
 		f.Fatalf("cluster.Fuzz: %v", err)
 	}
@@ -82,7 +95,7 @@ func (c *Cluster) search(f *testing.F) {
 			f.Errorf("cluster.Fuzz: %v", err)
 		}
 	})
-	layout := c.spec.Schedules().Layout()
+	layout := e.Schedules().Layout()
 	if config.Mode == wire.Describe {
 		if layout.Note, err = e.Note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)

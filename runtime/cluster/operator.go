@@ -2,6 +2,8 @@ package cluster
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -40,11 +42,15 @@ func (c *Cluster) Crashed() (machines []string) { return c.harness("Crashed").Cr
 
 // Operation adds something that the step "do NAME on MACHINE" of a scenario does, such as to
 // ask a server for a snapshot. It runs on the machine of the clients, in a goroutine of its own.
+// No search calls it, since the checks may not survive that; see [Cluster.Move].
 func (c *Cluster) Operation(name string, do func(machine string)) {
 	if do == nil {
 		do = func(string) { orMisuse("Operation", nil)() }
 	}
-	c.spec.OperationNames, c.spec.Operations = append(c.spec.OperationNames, name), append(c.spec.Operations, do)
+	c.spec.Operations = append(c.spec.Operations, spec.Operation{
+		Operation: operation.Operation{Name: name},
+		Do:        func(machine string, _ scenario.Choices) error { do(machine); return nil },
+	})
 }
 
 // Carry is for transports in memory, which no fault of the network touches by itself. It waits

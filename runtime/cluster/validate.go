@@ -15,10 +15,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-func newCluster(describe func(c *Cluster)) (*Cluster, error) {
-	c := &Cluster{heard: make(map[string][]Message)}
+// newCluster calls the harness function, with the settings that chosen returns.
+func newCluster(describe func(c *Cluster), chosen func() scenario.Choices) (*Cluster, error) {
+	c := &Cluster{heard: make(map[string][]Message), chosen: chosen}
 	if known := os.Getenv(wire.EnvKnown); known != "" {
 		var err error
 		if c.spec.Known, err = regexp.Compile(known); err != nil {
@@ -26,6 +28,9 @@ func newCluster(describe func(c *Cluster)) (*Cluster, error) {
 		}
 	}
 	describe(c)
+	if c.described = true; c.mistake != nil {
+		return c, c.mistake
+	}
 	return c, c.complete()
 }
 
@@ -74,6 +79,9 @@ func (c *Cluster) complete() error {
 		if err := c.checkFile(p); err != nil {
 			return err
 		}
+	}
+	if err := c.addMoves(); err != nil {
+		return err
 	}
 	if err := c.checkPatterns(); err != nil {
 		return err

@@ -49,7 +49,7 @@ func TestBadProvisions(t *testing.T) {
 		`file "" for machine "a" is a directory`:             func(c *Cluster) { c.WriteFile("a", "", "") },
 		`the files for "conf" on machine "a": `:              func(c *Cluster) { c.CopyFS("a", "conf", os.DirFS("missing")) },
 	} {
-		_, err := newCluster(func(c *Cluster) {
+		_, err := described(func(c *Cluster) {
 			provide(c)
 			c.Machine("a", func() {})
 		})
@@ -65,7 +65,7 @@ func TestBadSigns(t *testing.T) {
 		`the text "up\n" of Ready or Forbid`:                       func(c *Cluster) { c.Ready("up\n") },
 		`the text "a" for machine "listening", which is not there`: func(c *Cluster) { c.Ready("a", "listening") },
 	} {
-		_, err := newCluster(func(c *Cluster) {
+		_, err := described(func(c *Cluster) {
 			declare(c)
 			c.Machine("a", func() {})
 		})
@@ -74,3 +74,6 @@ func TestBadSigns(t *testing.T) {
 		}
 	}
 }
+
+// described returns a cluster whose settings have their first values.
+func described(describe func(*Cluster)) (*Cluster, error) { return newCluster(describe, settingsOfRun) }

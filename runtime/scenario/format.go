@@ -121,7 +121,10 @@ func (a Action) String() string {
 	f := a.Verb.move()
 	words := []string{f.Verb}
 	if f.Name == fault.Operation {
-		words = append(words, quote(a.Name), "on")
+		if words = append(words, quote(a.Name)); len(a.Args) > 0 {
+			words = append(words, a.Args.String())
+		}
+		words = append(words, "on")
 	}
 	if !f.Bare {
 		words = append(words, a.Target.String())

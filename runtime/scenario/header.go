@@ -12,7 +12,7 @@ type setting struct {
 	key     string
 	example string
 	result  bool                           // it is written after the steps
-	field   func(s *Scenario) interface{}  // a *string, *[]string, *time.Duration, or a value
+	field   func(s *Scenario) interface{}  // a *string, *[]string, *time.Duration, *Choices, or a value
 	check   func(text string) (err string) // of each string; may be nil
 }
 
@@ -40,6 +40,7 @@ var settings = []setting{
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
 	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return (*watch)(&s.Watch) }},
+	{key: "set", example: "set compression = s2", field: func(s *Scenario) interface{} { return &s.Set }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
 	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},
@@ -47,8 +48,11 @@ var settings = []setting{
 
 // repeats reports whether a scenario may have several lines of the setting.
 func (k *setting) repeats() bool {
-	_, list := k.field(new(Scenario)).(*[]string)
-	return list
+	switch k.field(new(Scenario)).(type) {
+	case *[]string, *Choices:
+		return true
+	}
+	return false
 }
 
 func (k *setting) read(l *line, s *Scenario) {
@@ -59,6 +63,8 @@ func (k *setting) read(l *line, s *Scenario) {
 		*field = append(*field, k.text(l, s))
 	case *time.Duration:
 		*field = l.duration(k.example)
+	case *Choices:
+		l.choice(field, k.example)
 	case value:
 		field.read(l, k.example)
 	}
@@ -96,6 +102,10 @@ func (k *setting) lines(s *Scenario) (lines []string) {
 	case *time.Duration:
 		if *field != 0 {
 			return []string{formatDuration(*field)}
+		}
+	case *Choices:
+		for _, c := range *field {
+			lines = append(lines, c.format(" = "))
 		}
 	case value:
 		if text := field.String(); text != "" {

@@ -274,6 +274,9 @@ func (p *parser) action(a *Action) {
 	f := a.Verb.move()
 	if f.Name == fault.Operation {
 		a.Name = p.name("an operation", f.Example)
+		for p.atChoice() {
+			p.choice(&a.Args, f.Example)
+		}
 		p.expect("on", f.Example)
 	}
 	if !f.Bare {

@@ -33,6 +33,7 @@ type Scenario struct {
 	Watch    bool          // machines report all states, as in the search that wrote it, and not only those that it names
 
 	Build Build
+	Set   Choices // the settings of the harness; the others have their first value
 	Steps []Step
 
 	// What happened when it was recorded.
@@ -131,6 +132,7 @@ type Action struct {
 	Target Target
 	Other  Target        // the other end of a link
 	Name   string        // the version of Upgrade, the operation of Do, the file pattern of Corrupt
+	Args   Choices       // of Do
 	By     time.Duration // a delay, skew or deadline
 	Loss   int           // of Drop: packets of 256
 	For    time.Duration // how long it lasts, or Open or Ever
@@ -180,6 +182,9 @@ func (s Step) Positions() []Pos {
 	if t := s.When; t != nil {
 		all = append(all, t.Pos, t.On.Pos, t.On.State.Pos)
 	}
+	for _, a := range s.Args {
+		all = append(all, a.Pos)
+	}
 	return all
 }
 
@@ -197,7 +202,7 @@ func (p Pos) Errorf(format string, args ...interface{}) *Error {
 	return &Error{p, fmt.Sprintf(format, args...)}
 }
 
-// Clone returns a copy whose steps and triggers can be changed.
+// Clone returns a copy whose steps and triggers can be changed. It shares the [Choices].
 func (s *Scenario) Clone() *Scenario {
 	c := *s
 	c.Steps = append([]Step(nil), s.Steps...)

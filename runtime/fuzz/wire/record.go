@@ -44,8 +44,8 @@ type Mistake struct {
 	Line, Col int // in the text that was played
 	Text      string
 
-	// Step counts from 0, and is -1 outside the steps. Part is an index into its Positions.
-	// They locate the mistake in any text of the same scenario.
+	// Step counts from 0, and is -1 outside the steps. Part is an index into its Positions,
+	// or else 1 + an index into Set. They locate the mistake in any text of the same scenario.
 	Step, Part int
 }
 

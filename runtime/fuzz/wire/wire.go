@@ -29,6 +29,10 @@ const EnvConfig = "IJONGO_CONFIG"
 // known. They do not end the run of a simulated cluster.
 const EnvKnown = "IJONGO_KNOWN"
 
+// EnvSet names the environment variable with the settings of a cluster that no search is to
+// draw: a line NAME=VALUE for each.
+const EnvSet = "IJONGO_SET"
+
 // The file descriptors of a target process.
 const (
 	OutFD = 3 // target to campaign: Message lines

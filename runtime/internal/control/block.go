@@ -26,7 +26,8 @@ type Block struct {
 
 // A status says where a run is.
 type status struct {
-	Acted [scenario.MaxSteps]time.Duration // when each step has, or 0
+	Acted   [scenario.MaxSteps]time.Duration // when each step has, or 0
+	Results [scenario.MaxSteps]Result        // of those that call a move
 
 	Step      int         // whose cue is awaited, or has come; the script's length after the last
 	Triggered bool        // the cue was a trigger, and it has come

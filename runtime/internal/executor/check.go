@@ -39,7 +39,7 @@ func (c *checker) due(s *steeredCluster) bool {
 // compare replays the steered run that has just ended, from its text and without snapshots.
 func (c *checker) compare(s *steeredCluster, text []byte) error {
 	steered := fingerprint{s.head.Summary, groupOf(s.failure), s.output}
-	j, mistake := script.Prepare(s.Spec, text)
+	j, mistake := script.Prepare(s.Variants, text)
 	if mistake != nil {
 		return mistake
 	}

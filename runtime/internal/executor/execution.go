@@ -30,6 +30,7 @@ type execution struct {
 
 // begin starts a run. If prepare is not nil, it may add to the control block before.
 func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*execution, error) {
+	e.Spec = j.Cluster
 	ready := e.readyProcesses
 	if e.OneProcess {
 		ready = e.readyShared

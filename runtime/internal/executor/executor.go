@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"os"
@@ -20,7 +21,8 @@ import (
 
 // An Executor makes the runs of one cluster, one after the other. It is a [run.Executor].
 type Executor struct {
-	*spec.Spec
+	*spec.Spec // of the latest run
+
 	test    string
 	dir     control.Dir
 	steerer *steerer  // of a search by protocol states, or nil
@@ -46,7 +48,11 @@ type Executor struct {
 
 // New returns the executor of a cluster, which the fuzz test of that name describes in
 // each process of a run. A process has at most one.
-func New(c *spec.Spec, test string, config wire.Config) (e *Executor, err error) {
+func New(variants *spec.Variants, test string, config wire.Config) (e *Executor, err error) {
+	c, err := variants.With(variants.Fixed)
+	if err != nil {
+		return nil, err
+	}
 	removeStale()
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
@@ -113,8 +119,13 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 func (e *Executor) play() (o run.Outcome, err error) {
 	played := &wire.Played{Machines: e.Roster()[1:], Go: runtime.Version(), DefaultFaults: e.DefaultFaults}
 	o.Played = played
-	j, refused := script.Prepare(e.Spec, e.request.Input)
-	if refused != nil {
+	j, refused := script.Prepare(e.Variants, e.request.Input)
+	if j.Cluster != nil {
+		e.Spec, played.Machines, played.DefaultFaults = j.Cluster, j.Cluster.Roster()[1:], j.Cluster.DefaultFaults
+	}
+	if refused != nil && !j.Written { // the harness function does not work with these settings
+		return o, errors.New(refused.Msg)
+	} else if refused != nil {
 		played.Refused = timeline.Mistake(j.Scenario, refused)
 		return o, nil
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fork"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A cluster with OneProcess can make many runs in that process. They are alike only
@@ -56,7 +57,8 @@ func (e *Executor) Note() (string, error) {
 
 // pick decides whether runs share a process, by the schedule without faults, and says so.
 func (e *Executor) pick() (string, error) {
-	empty, _ := script.Prepare(e.Spec, nil) // it names nothing
+	empty, _ := script.Prepare(e.Variants, nil) // it names nothing
+	defer func(c *spec.Spec) { e.Spec = c }(e.Spec)
 	t, err := e.settle(empty, maxTurns)
 	f, _, err := e.verdict(t.ended, err)
 	if err != nil {

@@ -142,7 +142,7 @@ func (s *steerer) noteRecords() {
 // confirm repeats a steered run that has failed in a process with other runs before it.
 func (s *steerer) confirm(played []byte) (*run.Failure, error) {
 	c := s.cluster
-	j, mistake := script.Prepare(c.Spec, played)
+	j, mistake := script.Prepare(c.Variants, played)
 	if mistake != nil {
 		return nil, mistake
 	}

@@ -25,7 +25,8 @@ type steeredCluster struct {
 }
 
 func (c *steeredCluster) Applies(s *scenario.Scenario) bool {
-	return c.compiler.Rewrite(new(script.Script), s.Steps, 0) == nil
+	variant, mistake := script.Variant(c.Variants, s.Set)
+	return mistake == nil && c.compiler.Rewrite(variant, new(script.Script), s.Steps, 0) == nil
 }
 
 func (c *steeredCluster) Play(s *scenario.Scenario, w *steer.Wants) (steer.Stop, error) {
@@ -83,8 +84,8 @@ func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(
 	if s, err = c.asWritten(s); err != nil {
 		return err
 	}
-	compiled, mistake := script.Compile(c.Spec, s)
-	if mistake != nil {
+	j := &script.Job{Scenario: s}
+	if mistake := j.Compile(c.Variants); mistake != nil {
 		return mistake
 	}
 	if c.OneProcess && c.alone {
@@ -92,7 +93,7 @@ func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(
 			return err
 		}
 	}
-	c.steered, err = c.begin(&script.Job{Script: compiled, Scenario: s}, func(b *control.Block) {
+	c.steered, err = c.begin(j, func(b *control.Block) {
 		b.Monitor.Want(w)
 		b.Report(c.standIns.chosen)
 		open(b)
@@ -106,8 +107,11 @@ func (c *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
 	if err != nil {
 		return err
 	}
+	if c.Spec, err = c.Variants.With(s.Set); err != nil { // the run may be a branch
+		return err
+	}
 	b := c.steered.block
-	if mistake := c.compiler.Rewrite(&b.Script, s.Steps, b.Status.Step); mistake != nil {
+	if mistake := c.compiler.Rewrite(c.Spec, &b.Script, s.Steps, b.Status.Step); mistake != nil {
 		return mistake
 	}
 	b.Monitor.Want(w)

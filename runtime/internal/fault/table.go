@@ -151,6 +151,6 @@ var Moves = [...]Move{{
 	Syntax: Syntax{Verb: "heal", Bare: true, Example: "heal"},
 	Effect: "ends all faults but crashes",
 }, {
-	Syntax: Syntax{Verb: "do", Name: Operation, Example: "do snapshot on a"},
-	Effect: "calls the harness's `Operation` of that name",
+	Syntax: Syntax{Verb: "do", Name: Operation, Example: "do compact keep=3 on a"},
+	Effect: "calls the harness's `Move` or `Operation` of that name, with any arguments",
 }}

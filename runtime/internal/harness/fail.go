@@ -53,8 +53,12 @@ func (h *Harness) stuck() {
 	what := "a client or check"
 	if h.doing != "" {
 		what = "the check " + h.doing
+	} else if len(h.Setup) > 0 && !h.begun {
+		what = "the set-up"
+	} else if len(h.running) > 0 {
+		what = "the move " + h.running[0].Name
 	}
-	giveUp("%s has not returned for %v (give it a timeout)\n%s", what, checkTimeout, stacksIn((*Harness).await, (*Harness).check, (*Harness).work))
+	giveUp("%s has not returned for %v (give it a timeout)\n%s", what, checkTimeout, stacksIn((*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call))
 }
 
 // stacksIn returns those of the goroutines that are in one of some functions.

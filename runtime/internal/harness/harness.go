@@ -19,6 +19,7 @@ type Harness struct {
 	*spec.Spec
 	plan
 	states
+	moves
 	head     *abi.Head
 	block    *control.Block
 	script   *script.Script
@@ -39,6 +40,9 @@ type Harness struct {
 func (h *Harness) Run() {
 	h.bootAll()
 	go h.listen()
+	if len(h.Setup) > 0 {
+		go h.setUp()
+	}
 	for _, do := range h.Clients {
 		go h.work(do, h.script.Think)
 	}
@@ -74,6 +78,7 @@ func (h *Harness) recover() {
 	h.healed = true
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
 	h.checkReady()
+	h.awaitMoves()
 	for len(h.Clients) > 0 && !h.returned {
 		time.Sleep(time.Second) // until the harness is stuck
 	}
@@ -107,6 +112,9 @@ func (h *Harness) awaitChange(until time.Duration) {
 	}
 }
 
+// retryPause is the time between two attempts of a check, or of the set-up.
+const retryPause = 200 * time.Millisecond
+
 // await makes a check until it holds, or until the cluster had all the time that it has
 // to recover.
 func (h *Harness) await(c spec.Check) {
@@ -121,7 +129,7 @@ func (h *Harness) await(c spec.Check) {
 			h.fail(c.Name, err.Error())
 			return
 		}
-		time.Sleep(200 * time.Millisecond)
+		time.Sleep(retryPause)
 	}
 }
 
@@ -129,7 +137,7 @@ func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
 
 // work is a client.
 func (h *Harness) work(do func(), pause time.Duration) {
-	h.awaitReady()
+	h.awaitSetup()
 	for first := true; first || !h.healed; first = false {
 		do()
 		h.returned = true

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -20,7 +21,7 @@ func three() *spec.Spec {
 
 // planOf returns the faults that an input injects, but for the seeds.
 func planOf(c *spec.Spec, input []byte) *plan {
-	j, mistake := script.Prepare(c, input)
+	j, mistake := script.Prepare(only(c), input)
 	if mistake != nil {
 		panic(mistake)
 	}
@@ -73,8 +74,8 @@ func TestConvert(t *testing.T) {
 	c.Faults = fault.All
 	c.WithoutOne = []spec.Check{{Name: "two are enough"}}
 	schedules(c, func(input []byte, _ *plan) {
-		bytes, _ := script.Prepare(c, input)
-		text, mistake := script.Prepare(c, bytes.Scenario.Format())
+		bytes, _ := script.Prepare(only(c), input)
+		text, mistake := script.Prepare(only(c), bytes.Scenario.Format())
 		if mistake != nil {
 			t.Fatalf("%v in\n%s", mistake, bytes.Scenario.Format())
 		}
@@ -141,4 +142,9 @@ func TestBack(t *testing.T) {
 	if got := p.back(1, 8); got != 10 {
 		t.Errorf("crashed at 8, the machine is back at %d, want 10", got)
 	}
+}
+
+// only returns the variants of a cluster without settings.
+func only(c *spec.Spec) *spec.Variants {
+	return &spec.Variants{Describe: func(scenario.Choices) (*spec.Spec, error) { return c, nil }}
 }

@@ -196,12 +196,7 @@ var effects = map[scenario.Verb]effect{
 		h.noteHealedAtOnce(at)
 		h.shorten(at, healable)
 	},
-	scenario.Do: func(h *Harness, s *script.Step, at time.Duration, on spec.Set) {
-		for _, name := range h.names.Of(on) {
-			name := name
-			time.AfterFunc(at-Now(), func() { h.Operations[s.Amount](name) })
-		}
-	},
+	scenario.Do: (*Harness).do,
 }
 
 // healable reports whether heal ends a fault. Machines that are down stay so.

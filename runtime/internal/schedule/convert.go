@@ -31,7 +31,7 @@ type converter struct {
 
 // Scenario returns the scenario that the schedule stands for.
 func (s *Schedule) Scenario() *scenario.Scenario {
-	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + LeastTime, Machines: s.spec.Machines}
+	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + LeastTime, Machines: s.spec.Machines, Set: s.spec.Chosen()}
 	c := converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.losesOne(s.seed)}
 	// The last step is what another event would begin with: up to there the run is the same with one.
 	for _, e := range append(s.events, event{kind: &kinds[0], at: s.next}) {

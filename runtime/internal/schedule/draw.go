@@ -24,7 +24,7 @@ func (c *Spec) Start(r *mutate.RNG) *scenario.Scenario {
 	tempo := uint(r.Intn(tempos))
 	s := c.newSchedule(r.Next(), tempo, uint(r.Intn(thinkTimes)), r.Intn(earlyOneIn) == 0)
 	first := s.begin + time.Millisecond + fault.Times(0, longestGap<<tempo).Time(r)
-	return &scenario.Scenario{Machines: c.Machines, Seed: s.seed, Think: s.think, Steps: []scenario.Step{{At: first}}}
+	return &scenario.Scenario{Machines: c.Machines, Set: c.Chosen(), Seed: s.seed, Think: s.think, Steps: []scenario.Step{{At: first}}}
 }
 
 // Draw returns a step with a random fault for the run with a seed. The step only waits if the

@@ -5,6 +5,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -20,6 +21,9 @@ type Spec struct {
 	Startup    time.Duration
 	WithoutOne bool // it has such checks
 	Aimed      bool // the search is aimed at some code
+
+	Operations []*operation.Operation // that a search may call
+	Settings   []Setting
 }
 
 // Allows reports whether a search may make a move.

@@ -39,6 +39,7 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch},
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}
+	k.choices(&k.out.Chosen, s.Set, "settings")
 	k.steps(s.Steps, 0)
 	k.checkRoom(s.Steps)
 	return k.out, k.err
@@ -47,9 +48,9 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 // TimeoutOf returns how long a step of a scenario waits for its trigger.
 func TimeoutOf(s *scenario.Scenario) time.Duration { return or(s.Timeout, scenario.DefaultTimeout) }
 
-// Rewrite replaces the steps of a script, from one on.
-func (c *Compiler) Rewrite(out *Script, steps []scenario.Step, from int) *scenario.Error {
-	c.out, c.err = out, nil
+// Rewrite replaces the steps of a script for a variant of the cluster, from one on.
+func (c *Compiler) Rewrite(variant *spec.Spec, out *Script, steps []scenario.Step, from int) *scenario.Error {
+	c.Spec, c.names, c.out, c.err = variant, variant.Roster(), out, nil
 	c.steps(steps, from)
 	return c.err
 }
@@ -151,9 +152,7 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	case fault.Version:
 		c.version(a.Name, out.Target, at)
 	case fault.Operation:
-		if out.Amount = int64(spec.Index(c.OperationNames, a.Name)); out.Amount < 0 {
-			c.fail(at, "no operation %q (%s; Cluster.Operation adds one)", a.Name, Choices(a.Name, "the harness has", c.OperationNames))
-		}
+		c.call(out, a, at)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -16,13 +17,14 @@ import (
 // A Job is an input, ready to run.
 type Job struct {
 	*Script
+	Cluster  *spec.Spec // with the scenario's settings
 	Scenario *scenario.Scenario
 	Event    func(at time.Duration) int // the one that is current at some time
 	Written  bool                       // the input is the text of the scenario
 }
 
 // Prepare reads an input: a schedule, or the text of a scenario.
-func Prepare(c *spec.Spec, input []byte) (*Job, *scenario.Error) {
+func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 	j := &Job{Event: func(time.Duration) int { return 0 }, Written: scenario.Is(input)}
 	var mistake *scenario.Error
 	if j.Written {
@@ -31,12 +33,23 @@ func Prepare(c *spec.Spec, input []byte) (*Job, *scenario.Error) {
 			return j, mistake
 		}
 	} else {
+		c, err := v.Draw(schedule.SettingsOf(input))
+		if err != nil {
+			return j, scenario.Pos{}.Errorf("%v", err)
+		}
 		s := c.Schedules().Decode(input)
 		j.Scenario, j.Event = s.Scenario(), s.EventAt
 		j.Scenario.Date = os.Getenv(abi.EnvDate)
 	}
-	j.Script, mistake = Compile(c, j.Scenario)
-	return j, mistake
+	return j, j.Compile(v)
+}
+
+// Compile looks up the settings and names of the job's scenario.
+func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
+	if j.Cluster, mistake = Variant(v, j.Scenario.Set); mistake == nil {
+		j.Script, mistake = Compile(j.Cluster, j.Scenario)
+	}
+	return mistake
 }
 
 // PrefixKeys returns, for each step, a hash of all that a run depends on until its cue has come.

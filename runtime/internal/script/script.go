@@ -25,8 +25,9 @@ type Settings struct {
 	Seed                  uint64
 	Think, Until, Timeout time.Duration
 	Watch                 abi.Watch
-	Names                 bool // a step has a value that may be the name of an enum
-	Cut                   bool // the run ends when the pause does
+	Chosen                Packed // the settings of the harness
+	Names                 bool   // a step has a value that may be the name of an enum
+	Cut                   bool   // the run ends when the pause does
 }
 
 // A Step is a scenario.Step.
@@ -51,12 +52,13 @@ type Step struct {
 	Target, Other Target
 	Amount        int64 // nanoseconds, packets of 256, or the index of an operation
 	name          [MaxText]byte
+	Args          Packed
 	Lasts         time.Duration
 	Seed          uint64
 }
 
 // MaxText bounds the file pattern or version of a step.
-const MaxText = 128
+const MaxText = spec.MaxText
 
 // A cue is what a step waits for.
 type cue int

@@ -12,7 +12,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Spec is a cluster as its harness function has described it. Package cluster documents the
@@ -31,12 +33,15 @@ type Spec struct {
 
 	Clients                     []func()
 	Always, WithoutOne, Finally []Check
-	Operations                  []func(machine string)
-	OperationNames              []string
+	Setup                       []func() error
+	Operations                  []Operation
 	Files                       []File
 	Patterns                    []Pattern
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
+
+	Settings []schedule.Setting // in the order of their declaration
+	Variants *Variants          // of which this is one; nil in the simulator
 
 	// Hear receives what a machine says.
 	Hear func(topic, machine string, at time.Duration, text string)
@@ -48,6 +53,34 @@ type Machine struct {
 	abi.Program
 	Versions  []string // of a Program: its path, and those of Upgrade
 	Readiness []string // what it prints when it is ready
+}
+
+// An Operation is what a step can do.
+type Operation struct {
+	operation.Operation
+	Searched bool // it is a move, and not for scenarios only
+	Do       func(machine string, args scenario.Choices) error
+}
+
+// MaxText bounds the name of an operation, a file pattern or a version.
+const MaxText = 128
+
+// OperationIndex returns that of the first operation with a name, or -1.
+func (s *Spec) OperationIndex(name string) int {
+	for i := range s.Operations {
+		if s.Operations[i].Name == name {
+			return i
+		}
+	}
+	return -1
+}
+
+// OperationNames returns those of all operations.
+func (s *Spec) OperationNames() (names []string) {
+	for i := range s.Operations {
+		names = append(names, s.Operations[i].Name)
+	}
+	return names
 }
 
 // A Check returns an error if it does not hold.
@@ -101,10 +134,15 @@ func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.M
 func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
 		Machines: c.Roster()[1:], Faults: c.Faults, MostDown: c.MostDown, Startup: c.Startup,
-		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0,
+		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings,
 	}
 	for i := range c.Machines {
 		s.Versions[i] = c.Machines[i].VersionNames()
+	}
+	for i := range c.Operations {
+		if o := &c.Operations[i]; o.Searched {
+			s.Operations = append(s.Operations, &o.Operation)
+		}
 	}
 	return s
 }

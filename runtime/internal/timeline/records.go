@@ -183,6 +183,12 @@ func (t *transcript) MissedStep(values *control.ValueLog) *wire.Mistake {
 // Mistake returns an error in s with its step. s is nil if it could not be parsed.
 func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
 	m := &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg, Step: -1}
+	for i := 0; s != nil && i < len(s.Set); i++ {
+		if s.Set[i].Pos == e.Pos {
+			m.Part = 1 + i
+			return m
+		}
+	}
 	for i := 0; s != nil && i < len(s.Steps) && s.Steps[i].Pos.Line <= e.Line; i++ {
 		for part, pos := range s.Steps[i].Positions() {
 			if pos == e.Pos || part == 0 && pos.Line == e.Line {

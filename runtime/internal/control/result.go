@@ -1,0 +1,24 @@
+package control
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+)
+
+// A Result is what has come of the call of a step. It has no pointers.
+type Result struct {
+	operation.Status
+	message [script.MaxText - 1]byte
+}
+
+// Succeed notes that the call has returned nil.
+func (r *Result) Succeed() { *r = Result{Status: operation.Succeeded} }
+
+// Fail notes that it has returned an error.
+func (r *Result) Fail(message string) {
+	*r = Result{Status: operation.Failed}
+	copy(r.message[:], message)
+}
+
+// Message returns the beginning of the error's text.
+func (r *Result) Message() string { return script.TextOf(r.message[:]) }

@@ -1,0 +1,41 @@
+package schedule
+
+import (
+	"encoding/binary"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Setting is a choice that the harness function has asked for.
+type Setting struct {
+	Name   string
+	Values []string
+	Value  string // in this cluster
+	Manual bool   // only users choose it
+}
+
+// Chosen returns the settings that do not have their first value, as a scenario records them.
+func (c *Spec) Chosen() (all scenario.Choices) {
+	for _, s := range c.Settings {
+		if s.Value != s.Values[0] {
+			all = append(all, scenario.Choice{Name: s.Name, Value: s.Value})
+		}
+	}
+	return all
+}
+
+// SettingsOf returns the function that chooses the settings of an input, by its seed. Each is
+// independent of the others, so that a new setting changes no more than it has to. The seed 0,
+// which the empty input has, chooses the first values.
+func SettingsOf(input []byte) func(Setting) string {
+	var header [8]byte
+	copy(header[:], input)
+	seed := binary.LittleEndian.Uint64(header[:])
+	return func(s Setting) string {
+		if seed == 0 {
+			return s.Values[0]
+		}
+		return s.Values[ijon.HashString(seed, s.Name)>>32%uint64(len(s.Values))]
+	}
+}

@@ -1,0 +1,84 @@
+package spec
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Variants are the clusters that one harness function describes, with different settings.
+type Variants struct {
+	// Describe calls the function. Settings without a choice have their first value.
+	Describe func(scenario.Choices) (*Spec, error)
+	// Fixed are the settings that the user has given. No search draws those.
+	Fixed scenario.Choices
+
+	known map[string]*Spec // by the text of their choices
+}
+
+// maxVariants bounds those that are kept. The combinations of a few settings are many more.
+const maxVariants = 256
+
+// With returns the cluster that has some choices.
+func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
+	key := chosen.String()
+	if s := v.known[key]; s != nil {
+		return s, nil
+	}
+	s, err := v.Describe(chosen)
+	if err != nil && len(chosen) > 0 {
+		return nil, fmt.Errorf("with %s: %w", key, err)
+	} else if err != nil {
+		return nil, err
+	}
+	if v.known == nil || len(v.known) == maxVariants {
+		v.known = map[string]*Spec{}
+	}
+	s.Variants, v.known[key] = v, s
+	return s, nil
+}
+
+// Draw returns the cluster in which a function has chosen each setting that is not fixed. A
+// choice may make the harness declare further settings.
+func (v *Variants) Draw(choose func(schedule.Setting) string) (*Spec, error) {
+	var chosen scenario.Choices
+	s, err := v.With(nil)
+	for i := 0; err == nil && i < len(s.Settings); i++ {
+		setting := s.Settings[i]
+		value, fixed := v.Fixed.Lookup(setting.Name)
+		switch {
+		case fixed:
+		case setting.Manual:
+			value = setting.Value
+		default:
+			value = choose(setting)
+		}
+		if value != setting.Value {
+			chosen = append(chosen, scenario.Choice{Name: setting.Name, Value: value})
+			s, err = v.With(chosen)
+		}
+	}
+	return s, err
+}
+
+// Setting returns the one with a name, or nil.
+func (s *Spec) Setting(name string) *schedule.Setting {
+	for i := range s.Settings {
+		if s.Settings[i].Name == name {
+			return &s.Settings[i]
+		}
+	}
+	return nil
+}
+
+// ParseChoices reads lines of NAME=VALUE.
+func ParseChoices(text string) (all scenario.Choices) {
+	for _, line := range strings.Split(text, "\n") {
+		if i := strings.IndexByte(line, '='); i > 0 {
+			all = append(all, scenario.Choice{Name: line[:i], Value: line[i+1:]})
+		}
+	}
+	return all
+}
