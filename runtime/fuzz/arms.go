@@ -104,7 +104,9 @@ func (s *search) explore(c *candidate) {
 	case armArchive:
 		s.burst(c)
 	case armMax:
-		s.further(c)
+		if !s.repeat(c) {
+			s.further(c)
+		}
 	default:
 		s.mutant(c, s.pool.byArm[which].pick(s.rng))
 	}
@@ -245,10 +247,8 @@ func (s *search) further(c *candidate) {
 	}
 	start := s.maker.Prefix(best.from.Data, best.events)
 	s.goOn(c, start, best.from.base)
-	c.input = append(c.input[:0], start...)
-	repeats := s.rng.Intn(2) == 0 && s.repeat(c)
-	c.input = s.maker.Extend(c.input)
-	if !repeats && s.rng.Intn(how.long) == 0 {
+	c.input = s.maker.Extend(append(c.input[:0], start...))
+	if s.rng.Intn(how.long) == 0 {
 		c.input = s.maker.Grow(c.input, s.rng.Intn(s.sizes[s.rng.Intn(len(s.sizes))]))
 	}
 }

@@ -12,6 +12,9 @@ type candidate struct {
 	base  []byte // start of it, of which the state may be saved; nil if it is new from the beginning
 	start int    // if positive, only so many units from its start are worth keeping
 
+	repeats    *records // of the slot for which it has a repetition, or nil
+	repetition repetition
+
 	imported bool // it was read and not made
 	checked  bool // and a campaign has run it twice
 	hasty    bool // its run ends without the quiet phase

@@ -44,8 +44,8 @@
 //
 // The max arm mutates or extends the run with the best value of a slot (Aschermann,
 // Schumilo, Abbasi, Holz, "IJON", S&P 2020). With snapshots it takes many short steps,
-// each from where the last one ended; without, a few long ones. Half of its steps
-// first repeat the events that led to the record (repeat.go).
+// each from where the last one ended; without, a few long ones. For schedules, three
+// quarters of its cost go to repeating the events that raise a value (repeat.go).
 //
 // A search of schedules without an aim starts with the random arm only; see
 // opening.go.

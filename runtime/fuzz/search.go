@@ -33,6 +33,8 @@ type search struct {
 	holes   int     // bursts of a hundred that go towards a hole
 	general weights // of an aimed search: of what does not guide it
 
+	repeater *repeater // nil unless best values guide a search of schedules
+
 	total, checking float64 // cost of all runs after the opening, and of second ones
 	usual           usualWork
 	counts          func(*wire.Outcome) bool
@@ -98,6 +100,9 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	}
 	s.arms = newArms(guides, shares)
 	s.sizes, s.lengths = s.chooseLengths(layout)
+	if guides[channelMax] && layout.Record > 0 {
+		s.repeater = &repeater{of: make(map[uint64]*records), longest: s.sizes[len(s.sizes)-1]}
+	}
 	if s.counts, err = config.Which.Selects(); err != nil {
 		return nil, err
 	}
@@ -208,6 +213,9 @@ func (s *search) judge(c *candidate, cost float64) {
 		s.reportCovered(c.input)
 	}
 	all := s.look(c)
+	if s.repeater != nil {
+		s.repeater.see(c, &s.feedback)
+	}
 	if s.notes.aimed {
 		s.remember(c)
 		s.tune(c, cost, all)
@@ -397,6 +405,9 @@ func (s *search) charge(c *candidate, cost float64, found finds) {
 	}
 	any, worth := found.any(), s.weights.worth(found)
 	s.notes.charge(cost, any)
+	if s.repeater != nil && s.arms.which[s.arms.now] == armMax {
+		s.repeater.charge(c, cost)
+	}
 	if s.arms.charge(s.arms.now, cost, worth, any) {
 		s.weights.forget()
 	}
