@@ -13,8 +13,24 @@ import (
 // in the function for [Fuzz], if the defaults do not suit.
 type Cluster struct {
 	// Faults are the kinds of fault that may happen. The default is [DefaultFaults]: all but
-	// Clock, Wipe, Corrupt and Downgrade. A scenario may have any.
+	// Clock, Wipe, Corrupt and Downgrade. A scenario may have any. See also [Cluster.FaultsOn].
 	Faults Faults
+
+	// LongestOutage is how long the search may keep a machine down, paused or partitioned: at most
+	// an hour, and by default five minutes. Runs with an outage of many seconds get a tenth of the
+	// search. From a minute on, a machine may also stay down until the other faults are over. A
+	// negative value turns off both.
+	//
+	// An outage may outlast a lease, session or TTL that a harness relies on. So by default the search
+	// counts what clients and checks find after one of over ten seconds only if all of these hold:
+	//
+	//   - the outage was a partition between servers, and left the clients' links alone;
+	//   - the failure is one of Always, Finally or WithoutOne, and not of [Cluster.Violated];
+	//   - it does not come when the same time passes without the outage.
+	//
+	// Otherwise it only names the failure in its report. Failures of the servers themselves always
+	// count. Setting a limit says that the harness tolerates such outages: then all failures count.
+	LongestOutage time.Duration
 
 	// MostDown is how many machines may be down, paused or without a working disk at
 	// the same time. 0 is any number.
@@ -25,7 +41,7 @@ type Cluster struct {
 	Startup time.Duration
 
 	// Recovery is how long after the last fault the checks of Finally may take to hold.
-	// The default is 30 seconds.
+	// The default is 30 seconds. An outage adds three times its length, as retries have backed off.
 	Recovery time.Duration
 
 	// MayExit lets machines panic or exit by themselves. They are then started again
@@ -105,6 +121,7 @@ func (c *Cluster) Finally(name string, holds func() error) {
 // Violated ends the run: a client or a machine has noticed that something does not hold. The name
 // says what should, as that of a check does.
 func (c *Cluster) Violated(name, format string, args ...interface{}) {
+	c.running.NoteViolated(name)
 	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...))
 }
 

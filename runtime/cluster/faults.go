@@ -1,7 +1,12 @@
 package cluster
 
 import (
+	"fmt"
+	"sort"
+
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
 // Faults is a set of kinds of fault.
@@ -49,4 +54,44 @@ func (f Faults) meant() Faults {
 		return f &^ (everything &^ inComplement)
 	}
 	return f
+}
+
+// FaultsOn gives a machine its own kinds of fault, in place of [Cluster.Faults]. Here 0 is none:
+//
+//	c.FaultsOn("db", 0)                // a dependency that is not under test
+//	c.FaultsOn("harness", cluster.Cut) // the clients' links are never slow
+//
+// A link can fail if no end's own faults forbid that, and those of one end or of the cluster allow it.
+// The clients are on the machine "harness", of which only the links fail. A scenario may have any fault.
+func (c *Cluster) FaultsOn(machine string, faults Faults) {
+	if faults != 0 {
+		faults = faults.meant()
+	}
+	if c.spec.OwnFaults == nil {
+		c.spec.OwnFaults = map[string]fault.Class{}
+	}
+	c.spec.OwnFaults[machine] = fault.Class(faults)
+}
+
+// limitFaults checks the machines of FaultsOn, and sets the limit of outages.
+func (c *Cluster) limitFaults() error {
+	s := &c.spec
+	var unknown []string
+	for name := range s.OwnFaults {
+		if s.Roster().Number(name) < 0 {
+			unknown = append(unknown, name)
+		}
+	}
+	if sort.Strings(unknown); len(unknown) > 0 {
+		return fmt.Errorf("faults for machine %q, which is not there (%s)", unknown[0], script.Choices(unknown[0], "write one of", s.Roster()))
+	}
+	switch d := c.LongestOutage; {
+	case d > schedule.MaxOutage:
+		return fmt.Errorf("LongestOutage is %v (write at most %v)", d, schedule.MaxOutage)
+	case d == 0:
+		s.LongestOutage, s.DefaultOutage = schedule.DefaultOutage, true
+	case d > 0:
+		s.LongestOutage = d
+	}
+	return nil
 }

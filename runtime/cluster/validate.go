@@ -72,6 +72,9 @@ func (c *Cluster) complete() error {
 	if what := c.needsProcesses(); c.OneProcess && what != "" {
 		return fmt.Errorf("%s needs a process for each machine (leave out OneProcess)", what)
 	}
+	if err := c.limitFaults(); err != nil {
+		return err
+	}
 	if err := c.addVersions(); err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestIncomplete(t *testing.T) {
@@ -77,3 +78,18 @@ func TestBadSigns(t *testing.T) {
 
 // described returns a cluster whose settings have their first values.
 func described(describe func(*Cluster)) (*Cluster, error) { return newCluster(describe, settingsOfRun) }
+
+func TestBadLimits(t *testing.T) {
+	for want, limit := range map[string]func(c *Cluster){
+		`faults for machine "b", which is not there (write one of harness, a)`: func(c *Cluster) { c.FaultsOn("b", Kill) },
+		`LongestOutage is 2h0m0s (write at most 1h0m0s)`:                       func(c *Cluster) { c.LongestOutage = 2 * time.Hour },
+	} {
+		_, err := described(func(c *Cluster) {
+			limit(c)
+			c.Machine("a", func() {})
+		})
+		if err == nil || err.Error() != want {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}

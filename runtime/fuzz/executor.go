@@ -25,6 +25,7 @@ func HookExecutor(f *testing.F, e run.Executor) {
 // use makes an executor the function under test.
 func (r *runner) use(e run.Executor) {
 	r.steerer, r.call = e.Steerer(), func(_ *testing.T, input []byte) { r.execute(e, input) }
+	r.reviser, _ = e.(run.Reviser)
 }
 
 func (r *runner) execute(e run.Executor, input []byte) {
@@ -41,5 +42,12 @@ func (r *runner) execute(e run.Executor, input []byte) {
 	}
 	if o.Failure != nil {
 		ijon.ViolatedIn(o.Failure.Check, o.Failure.State)
+	}
+}
+
+// note counts what an executor says of a run.
+func (s *stats) note(o *run.Outcome) {
+	if s.steps, s.idle = s.steps+uint64(o.Steps), s.idle+uint64(o.Idle); s.excused == "" {
+		s.excused = o.Excused
 	}
 }

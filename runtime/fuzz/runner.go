@@ -45,6 +45,7 @@ type runner struct {
 
 	// Of a target that has an executor:
 	steerer run.Steerer // or nil
+	reviser run.Reviser // or nil
 	request run.Request // of the run in progress; the driver fills it in
 	outcome run.Outcome
 	aborted error // why that run could not be made

@@ -139,6 +139,9 @@ func (s *search) next() ([]byte, bool) {
 			s.notes.begin()
 			s.endOpening()
 			s.explore(c)
+			if s.run.reviser != nil {
+				c.input = s.run.reviser.Revise(c.input, len(c.base))
+			}
 		}
 	}
 	s.run.causes = s.notes.ancestry.causes
@@ -199,7 +202,7 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	case again:
 		s.charge(c, cost, c.finds())
 		s.keep(c)
-	case c.costly:
+	case c.costly || s.run.outcome.Outage:
 		s.charge(c, cost, finds{})
 	default:
 		s.judge(c, cost)
@@ -258,6 +261,7 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 	}
 	units -= c.resumed
 	s.stats.execs++
+	s.stats.note(&s.run.outcome)
 	s.stats.events += uint64(units)
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(c.input, s.stats.execs), Spent: s.stats.spent()})

@@ -24,6 +24,8 @@ type stats struct {
 	checked, equal  uint64
 	known           uint64 // runs whose failure does not count
 	costly          uint64
+	steps, idle     uint64
+	excused         string
 	every, until    int // runs between two looks at the clock, and until the next
 	looked          time.Time
 	reported, asked time.Time
@@ -142,6 +144,9 @@ func (s *search) report() *wire.Stats {
 		Forgotten: ijon.Run{}.Forgotten(nil),
 		Known:     s.stats.known,
 		Costly:    s.stats.costly,
+		Steps:     s.stats.steps,
+		IdleSteps: s.stats.idle,
+		Excused:   s.stats.excused,
 		Untested:  !s.skips.tested && s.stats.execs > 0,
 		Mutators:  s.maker.Mixture(),
 	}

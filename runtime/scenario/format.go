@@ -53,10 +53,14 @@ func (s Step) String() string {
 	case s.Relative:
 		cue = "after " + formatDuration(s.At)
 	}
-	if s.Delay != 0 {
-		return fmt.Sprintf("%s: after %s, %v", cue, formatDuration(s.Delay), s.Action)
+	action := s.Action.String()
+	if s.Outage {
+		action += ", outage"
 	}
-	return fmt.Sprintf("%s: %v", cue, s.Action)
+	if s.Delay != 0 {
+		return fmt.Sprintf("%s: after %s, %s", cue, formatDuration(s.Delay), action)
+	}
+	return cue + ": " + action
 }
 
 // String returns the trigger as it is written after "when".

@@ -133,7 +133,11 @@ func (p *parser) step() {
 	}
 	at := p.pos()
 	p.action(&s.Action)
-	if p.take(",") {
+	more := p.take(",")
+	if s.Outage = more && p.take("outage"); s.Outage {
+		more = p.take(",")
+	}
+	if more {
 		const example = "at 1s: kill a, seed 7"
 		p.expect("seed", example)
 		s.Seed = p.number(10, example)
@@ -155,6 +159,8 @@ func (p *parser) misfit(s *Step) string {
 		return "a window takes only " + windowActions() + " (write a trigger without from)"
 	case window && s.For == Ever:
 		return "a crash in a window cannot last for ever (write a duration)"
+	case s.Outage && (window || !m.Has(fault.Lasting) || s.For == Ever):
+		return "an outage is a crash, pause or partition that ends, without a window (write, for example: at 1s: kill a for 2m, outage)"
 	case m.Has(fault.OnGoroutine) && (s.When == nil || s.Target.Kind != It || s.Delay != 0):
 		return "only the goroutine of a trigger can be delayed, at once (write, for example: when elected: delay it by 20ms)"
 	case m.Has(fault.AtStart) && s.Target.Kind != Named:

@@ -88,7 +88,10 @@ type Step struct {
 	Delay time.Duration // from the trigger to the action
 
 	Action
-	Seed uint64 // mixed with that of the scenario, it seeds the cluster from here on
+	// Outage marks a fault that may last much longer than others. While no step acts, clients slow
+	// down. Timeouts of later steps begin at its end, and the recovery has three times its length more.
+	Outage bool
+	Seed   uint64 // mixed with that of the scenario, it seeds the cluster from here on
 }
 
 // A Trigger is the nth visit of a state after the step before.

@@ -101,6 +101,8 @@ func TestMistakes(t *testing.T) {
 		"when x on it: kill it":                  "2:11: it and its peers need an earlier trigger",
 		"when x, 0th time: kill it":              "2:9: want a count",
 		"when x: join it":                        "2:9: who joins has to be known",
+		"at 1s: skew a by 1s for 2m, outage":     "2:8: an outage is a crash, pause or partition that ends",
+		"at 1s: kill a for ever, outage":         "2:8: an outage is a crash, pause or partition that ends",
 		"when rare: kill it":                     "2:6: rare and aimed need a window",
 		"from 2s to 1s when rare on a: kill it":  "2:12: the window ends before it begins",
 		"from 1s to 2s when x on a: kill it":     "2:20: a window is for the first rare or aimed on one machine",
@@ -191,5 +193,13 @@ func TestVerbsHaveTheirRows(t *testing.T) {
 		} else if a := s.Steps[0].Action; a.Verb != Verb(v) || a.String() != strings.ReplaceAll(m.Example, `"`, "") {
 			t.Errorf("%s is read as %v", m.Example, a)
 		}
+	}
+}
+
+func TestOutage(t *testing.T) {
+	const text = "ijongo scenario 1\nseed 0\n\nat 1s: kill outage for 2m0s, outage, seed 7\nwhen outage: after 1ms, pause it, outage\nat 5s: kill outage\n"
+	s := mustParse(t, text)
+	if got := string(s.Format()); got != text || !s.Steps[0].Outage || !s.Steps[1].Outage || s.Steps[2].Outage {
+		t.Errorf("%+v, formatted as\n%s", s.Steps, got)
 	}
 }

@@ -137,6 +137,9 @@ type Stats struct {
 	Channels  []Channel
 	Known     uint64    `json:",omitempty"` // runs whose failure does not count
 	Costly    uint64    `json:",omitempty"` // runs that did many times the usual work
+	Steps     uint64    `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps uint64    `json:",omitempty"` // those that had no effect, but for windows
+	Excused   string    `json:",omitempty"` // the first failure that did not count because of an outage
 	Untested  bool      `json:",omitempty"` // every run was skipped
 	Held      int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs
 	Why       *Why      `json:",omitempty"` // every few seconds, and at the end

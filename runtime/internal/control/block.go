@@ -36,6 +36,13 @@ type status struct {
 
 	schedule.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
+
+	Idle int // steps that have had no effect
+
+	// Of a run with an outage:
+	Progress  uint32        // rises with the simulated time
+	FaultsEnd time.Duration // or 0, until the last step has acted
+	Accused   uint64        // the script.Key of the check that a client has reported as violated
 }
 
 // Times returns when the steps have acted, as far as the run has got.

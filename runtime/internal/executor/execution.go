@@ -22,6 +22,7 @@ type execution struct {
 	block    *control.Block
 	branch   *fork.Branch // nil if it has been played from the start
 	over     chan struct{}
+	progress uint32 // of the run, when the executor last looked
 
 	// Set when it is over.
 	ended *os.ProcessState // nil if the process goes on to make other runs
@@ -75,6 +76,7 @@ func (x *execution) wait() (paused bool, err error) {
 			return false, x.err
 		default:
 			sleepOn(&x.head.Pause, state)
+			x.noteProgress()
 		}
 	}
 }

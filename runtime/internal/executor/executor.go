@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
@@ -33,6 +34,11 @@ type Executor struct {
 
 	request  *run.Request // in progress
 	unstable string       // for its outcome
+
+	// What a search has learnt of the cluster:
+	outages schedule.Outages
+	windows windows
+	revised bool // the input of the next run
 
 	memLimit int64  // of each process; 0 is none
 	oomKills uint64 // of the host, before the first run
@@ -102,7 +108,9 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
-	o, err = play()
+	if o, err = play(); err == nil {
+		err = e.review(&o)
+	}
 	if o.Unstable = e.unstable; err == nil && (e.process == nil || !e.searches) {
 		err = e.clear()
 	}

@@ -31,9 +31,11 @@ func unmapHead(head *abi.Head) error {
 
 const futexWait, futexWake = 0, 1
 
-// sleepOn sleeps while a word of shared memory has a value. It may return early.
+// sleepOn sleeps while a word of shared memory has a value. It returns early, at least
+// ten times a second.
 func sleepOn(word *uint32, value uint32) {
-	syscall.Syscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), 0, 0, 0)
+	timeout := syscall.Timespec{Nsec: 100e6}
+	syscall.Syscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(word)), futexWait, uintptr(value), uintptr(unsafe.Pointer(&timeout)), 0, 0)
 }
 
 // wake wakes all processes that sleep on a word.

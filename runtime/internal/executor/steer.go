@@ -26,7 +26,7 @@ type steerer struct {
 
 func (e *Executor) newSteerer(config wire.Config) *steerer {
 	sc := steer.Config{
-		Topics: topics(config.Goal), Spec: e.Schedules(), Date: os.Getenv(abi.EnvDate),
+		Topics: topics(config.Goal), Spec: e.Schedules(), Date: os.Getenv(abi.EnvDate), Outages: &e.outages,
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
 		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,

@@ -132,6 +132,7 @@ func (c *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, er
 		Triggered: paused && now.Triggered, It: now.It - 1, State: now.State,
 		Full: x.head.Plan.Planned > abi.MaxFaults-spareFaults,
 	}
+	stop.Plain = c.windows.plain()
 	trigger := now.Trigger
 	if !paused && trigger == (abi.Trigger{}) { // a failure may come between a claim and its report
 		trigger = x.head.Plan.Trigger

@@ -97,6 +97,7 @@ const (
 	OnGoroutine                    // it acts at once on the goroutine of a trigger
 	Symmetric                      // it acts on both directions of a link
 	AtStart                        // it changes how the run begins
+	Lasting                        // it may be an outage
 )
 
 // Has reports whether t includes all of some traits.
@@ -107,8 +108,19 @@ type Event struct {
 	Position int // by which stored schedules select it: a new event takes the next one
 	Weight   int // its share of random events, before swarm testing varies it
 	Shape    Shape
+	Span     Span
 	Amount   Range // of a crash that comes Soon: the time from the rare operation to it
 }
+
+// A Span says how long an event lasts. Weights are compared among the events of one span.
+type Span int
+
+// The spans. A run has at most one event that is not brief.
+const (
+	Brief Span = iota // some seconds at most
+	Long              // up to the cluster's limit for outages
+	Rest              // until the other faults are over
+)
 
 // A Shape says where and when an event acts. It begins with one random machine.
 type Shape int
@@ -122,6 +134,7 @@ const (
 	ToOneOrAll              // likewise, or on all of its links
 	Isolate                 // on its links to the other servers and perhaps the clients; two in three block one direction only
 	Halves                  // on the links between two random groups of servers
+	ToClients               // on its link to the clients, or on theirs to it
 )
 
 // A Sweep says how the steered search tries a move at each protocol state.
@@ -129,6 +142,7 @@ type Sweep struct {
 	Weight  float64 // the heaviest moves are tried first, and most often
 	Amount  Range
 	Inbound bool   // it is also tried on the links towards the machine
+	Clients bool   // and on those to and from the clients, as every move is in a cluster of one
 	Skip    string // why it is never tried, for the manual
 }
 

@@ -39,19 +39,22 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "kill", Lasts: "for", Example: "kill a for 1s"},
 	Effect: "a crash; the machine is down for the duration",
-	Class:  Kill, Kind: abi.Kill, InWindow: abi.RareKill, Traits: Stops | Crashes | Permanent | OnProcess,
-	Events: []Event{{Position: 1, Weight: 3}, {Position: 2, Weight: 4, Shape: Soon, Amount: afterRare}},
-	Sweep:  Sweep{Weight: 4},
+	Class:  Kill, Kind: abi.Kill, InWindow: abi.RareKill, Traits: Stops | Crashes | Permanent | Lasting | OnProcess,
+	Events: []Event{
+		{Position: 1, Weight: 3}, {Position: 2, Weight: 4, Shape: Soon, Amount: afterRare},
+		{Position: 24, Weight: 2, Span: Long}, {Position: 28, Weight: 1, Span: Rest},
+	},
+	Sweep: Sweep{Weight: 4},
 }, {
 	Syntax: Syntax{Verb: "powercut", Lasts: "for", Example: "powercut a for 1s"},
 	Effect: "`kill`, and unsynced writes may be lost, also on a machine that is down",
-	Class:  Power, Kind: abi.PowerCut, InWindow: abi.RarePower, Traits: Stops | Crashes | Permanent | Seeded,
-	Events: []Event{{Position: 3, Weight: 3}, {Position: 4, Weight: 4, Shape: Soon, Amount: afterRare}},
+	Class:  Power, Kind: abi.PowerCut, InWindow: abi.RarePower, Traits: Stops | Crashes | Permanent | Lasting | Seeded,
+	Events: []Event{{Position: 3, Weight: 3}, {Position: 4, Weight: 4, Shape: Soon, Amount: afterRare}, {Position: 29, Weight: 1, Span: Rest}},
 	Sweep:  Sweep{Weight: 5},
 }, {
 	Syntax: Syntax{Verb: "stop", By: "within", Optional: true, Lasts: "for", Example: "stop a within 10s for 1s"},
 	Effect: "SIGTERM, and a kill at the deadline, 10s by default",
-	Class:  Stop, Kind: abi.Terminate, Deadline: 10 * time.Second, Traits: Stops | Crashes | Graceful | OnProcess,
+	Class:  Stop, Kind: abi.Terminate, Deadline: 10 * time.Second, Traits: Stops | Crashes | Graceful | Lasting | OnProcess,
 	Events: []Event{{Position: 17, Weight: 2, Amount: deadline}},
 	Sweep:  Sweep{Weight: 1.5, Amount: sweptLatency},
 }, {
@@ -84,8 +87,8 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "pause", Lasts: "for", Example: "pause a for 1s"},
 	Effect: "the process freezes",
-	Class:  Pause, Kind: abi.Pause, Traits: Stops | OnProcess,
-	Events: []Event{{Position: 5, Weight: 2}},
+	Class:  Pause, Kind: abi.Pause, Traits: Stops | Lasting | OnProcess,
+	Events: []Event{{Position: 5, Weight: 2}, {Position: 25, Weight: 1, Span: Long}},
 	Sweep:  Sweep{Weight: 2},
 }, {
 	Syntax: Syntax{Verb: "delay", By: "by", Example: "delay it by 20ms"},
@@ -96,27 +99,30 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "partition", Link: "from", Lasts: "for", Example: "partition a from b c for 1s"},
 	Effect: "packets are lost both ways",
-	Class:  Cut, Kind: abi.Cut, Traits: Symmetric,
-	Events: []Event{{Position: 7, Weight: 3, Shape: Isolate}, {Position: 9, Weight: 2, Shape: Halves}},
-	Sweep:  Sweep{Weight: 4},
+	Class:  Cut, Kind: abi.Cut, Traits: Symmetric | Lasting,
+	Events: []Event{
+		{Position: 7, Weight: 3, Shape: Isolate}, {Position: 9, Weight: 2, Shape: Halves},
+		{Position: 26, Weight: 3, Shape: Isolate, Span: Long}, {Position: 27, Weight: 3, Shape: Halves, Span: Long},
+	},
+	Sweep: Sweep{Weight: 4},
 }, {
 	Syntax: Syntax{Verb: "block", Link: "to", Lasts: "for", Example: "block a to b for 1s"},
 	Effect: "packets are lost one way",
-	Class:  Cut, Kind: abi.Cut,
+	Class:  Cut, Kind: abi.Cut, Traits: Lasting,
 	Events: []Event{{Position: 8, Weight: 3, Shape: ToOne}},
 	Sweep:  Sweep{Weight: 1, Inbound: true},
 }, {
 	Syntax: Syntax{Verb: "drop", Link: "to", By: "by", Unit: Share, Lasts: "for", Example: "drop a to peers by 25% for 1s"},
 	Effect: "some packets are lost",
 	Class:  Cut, Kind: abi.Lossy,
-	Events: []Event{{Position: 10, Weight: 1, Shape: ToServers, Amount: loss}},
-	Sweep:  Sweep{Weight: 0.5, Amount: sweptLoss},
+	Events: []Event{{Position: 10, Weight: 1, Shape: ToServers, Amount: loss}, {Position: 22, Weight: 1, Shape: ToClients, Amount: loss}},
+	Sweep:  Sweep{Weight: 0.5, Amount: sweptLoss, Clients: true},
 }, {
 	Syntax: Syntax{Verb: "slow", Link: "to", By: "by", Lasts: "for", Example: "slow a to peers by 50ms for 1s"},
 	Effect: "packets are delayed",
 	Class:  Slow, Kind: abi.Slow,
-	Events: []Event{{Position: 12, Weight: 2, Shape: ToServers, Amount: latency}},
-	Sweep:  Sweep{Weight: 0.5, Amount: sweptLatency},
+	Events: []Event{{Position: 12, Weight: 2, Shape: ToServers, Amount: latency}, {Position: 23, Weight: 1, Shape: ToClients, Amount: latency}},
+	Sweep:  Sweep{Weight: 0.5, Amount: sweptLatency, Clients: true},
 }, {
 	Syntax: Syntax{Verb: "reset", Link: "to", Example: "reset a to b"},
 	Effect: "connections are reset",

@@ -68,6 +68,8 @@ func TestRowsAreComplete(t *testing.T) {
 			check(!positions[e.Position], "the position is taken")
 			positions[e.Position] = true
 			check(e.Weight > 0, "an event has no weight")
+			check(e.Span == Brief || m.Has(Lasting) && e.Shape != Soon, "it cannot be an outage")
+			check(e.Span != Rest || m.Has(Permanent), "its machine cannot stay down")
 			check(e.Shape != Soon || m.InWindow != 0, "it cannot wait in a window")
 			check((e.Shape > Soon) == (m.Link != ""), "the shape does not fit the syntax")
 			check((e.Amount.Max > 0) == (m.By != "" || e.Shape == Soon), "an event's amount does not fit the syntax")

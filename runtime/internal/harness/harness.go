@@ -20,6 +20,7 @@ type Harness struct {
 	plan
 	states
 	moves
+	outages
 	head     *abi.Head
 	block    *control.Block
 	script   *script.Script
@@ -47,7 +48,8 @@ func (h *Harness) Run() {
 		go h.work(do, h.script.Think)
 	}
 	h.end = h.play()
-	time.AfterFunc(h.end-Now()+2*(*h.Recovery)+checkTimeout, h.stuck)
+	h.closeOutages(h.end)
+	time.AfterFunc(h.end-Now()+2*h.recovery()+checkTimeout, h.stuck)
 	sleepUntil(h.end - lead)
 	h.healAll()
 	sleepUntil(h.end)
@@ -125,11 +127,11 @@ func (h *Harness) await(c spec.Check) {
 		if err == nil {
 			return
 		}
-		if Now() >= h.end+*h.Recovery {
+		if Now() >= h.end+h.recovery() {
 			h.fail(c.Name, err.Error())
 			return
 		}
-		time.Sleep(retryPause)
+		time.Sleep(h.retryAfter())
 	}
 }
 
@@ -143,6 +145,7 @@ func (h *Harness) work(do func(), pause time.Duration) {
 		h.returned = true
 		h.check(h.Always)
 		time.Sleep(time.Duration(rand.Int63n(int64(2 * pause))))
+		h.backOff()
 	}
 }
 

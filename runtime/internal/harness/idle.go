@@ -98,6 +98,7 @@ func (h *Harness) noteIdle(why control.Idleness, which func(*script.Injection) b
 	for i := range h.faults {
 		if f, number := &h.faults[i], h.shared.Faults[i].Step; number > last && which(f) {
 			last = number
+			h.block.Status.Idle++
 			recordIdle(&h.script.Steps[number], why, h.names.List(f.From), "")
 		}
 	}

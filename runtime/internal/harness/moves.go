@@ -96,7 +96,7 @@ func (m *moves) finished(o *spec.Operation) {
 // could not tell what those have done.
 func (h *Harness) awaitMoves() {
 	for len(h.Setup) > 0 && !h.begun {
-		if h.setupErr != nil && Now() >= h.end+*h.Recovery {
+		if h.setupErr != nil && Now() >= h.end+h.recovery() {
 			h.fail(setupCheck, h.setupErr.Error())
 			os.Exit(0) // the failure is known, and no check can do without the set-up
 		}

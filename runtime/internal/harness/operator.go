@@ -42,7 +42,7 @@ func (h *Harness) Start(machine string) {
 		h.awaitChange(soonest())
 	}
 	if l.starting() {
-		for until := Now() + *h.Recovery; l.starting() && Now() < until; {
+		for until := Now() + h.recovery(); l.starting() && Now() < until; {
 			h.awaitChange(until)
 		}
 	}

@@ -37,9 +37,11 @@ func (h *Harness) play() (end time.Duration) {
 		}
 		last = later(at, soonest())
 		h.block.Status.Acted[i] = last
+		h.noteStep(s, last)
 		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: s.Seed})
 		why := h.idleness(s, last, from, to)
 		if h.act(s, last, from, to); why != control.Acts {
+			h.block.Status.Idle++
 			recordIdle(s, why, h.names.List(from), "")
 		}
 		if h.script.Watch.Census {
@@ -79,7 +81,7 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 	}
 	deadline := at - lead
 	if s.Cue == script.Triggered && !s.Open {
-		deadline = Now() + h.script.Timeout
+		deadline = h.stepDeadline()
 	}
 	came = h.awaitTrigger(s, deadline)
 	if !came && s.Cue == script.Triggered && !s.Open {
@@ -109,7 +111,10 @@ func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
 			status.Down |= 1 << uint(m-1)
 		}
-		status.Lost = status.Lost || h.held(m, at+lead) == script.Forever
+		if !h.lives[m].up || h.had(m, at, at+lead, fault.Crashes) {
+			status.Off |= 1 << uint(m-1)
+		}
+		status.Lost = status.Lost || h.held(m, at+lead) >= script.Open
 		status.Versions[m-1] = h.lives[m].version
 	}
 	if s.Pause {
@@ -126,7 +131,7 @@ func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
 	if s.Cue == script.RareWindow || s.Cue == script.AimedWindow {
 		return s.On.Machines, 0, true
 	}
-	for deadline := Now() + h.script.Timeout; ; h.awaitChange(deadline) {
+	for deadline := h.stepDeadline(); ; h.awaitChange(deadline) {
 		from = h.choose(s.Target, spec.Only(h.it), s.Seed)
 		to = h.choose(s.Other, from, s.Seed)
 		if (from != 0 || s.Target.Kind != scenario.Holder) && (to != 0 || s.Other.Kind != scenario.Holder) {

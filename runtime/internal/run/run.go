@@ -28,6 +28,12 @@ type Steerer interface {
 	Describe(*wire.Stats)
 }
 
+// A Reviser is an Executor that knows better than the engine which inputs are worth a run.
+type Reviser interface {
+	// Revise changes an input that the engine has made for the next run, beyond its first kept bytes.
+	Revise(input []byte, kept int) []byte
+}
+
 // A Request asks for one run.
 type Request struct {
 	wire.Request
@@ -45,6 +51,10 @@ type Outcome struct {
 	Played   *wire.Played
 	Timeline []wire.Record // if the request has Trace
 	Unstable string        // what differed when the executor repeated the run
+	Excused  string        // a failure that does not count, and why
+	Outage   bool          // the run had a long one, so the engine is not to build on its input
+
+	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 
 	// Of a steered run:
 	Input    []byte   // replays it

@@ -2,6 +2,7 @@ package schedule
 
 import (
 	"math"
+	"math/bits"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -25,18 +26,38 @@ type converter struct {
 	aimed    bool                       // windows wait for aimed code
 	begun    bool                       // there is a step before this one
 	lose     bool                       // the next machine that crashes stays down, for WithoutOne
+	outage   bool                       // the run has had its outage
+	plain    set                        // see State
 	up       [MaxMachines]time.Duration // when each machine works again
 	versions [MaxMachines]int           // that each runs
+}
+
+// newConverter returns one for the first event of the schedule.
+func (s *Schedule) newConverter() converter {
+	return converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.losesOne(s.seed)}
+}
+
+// converter returns one for the event that comes after those of the schedule.
+func (s *Schedule) converter() converter {
+	c := s.newConverter()
+	for _, e := range s.events {
+		c.step(e)
+	}
+	return c
 }
 
 // Scenario returns the scenario that the schedule stands for.
 func (s *Schedule) Scenario() *scenario.Scenario {
 	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + LeastTime, Machines: s.spec.Machines, Set: s.spec.Chosen()}
-	c := converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.losesOne(s.seed)}
+	c := s.newConverter()
 	// The last step is what another event would begin with: up to there the run is the same with one.
 	for _, e := range append(s.events, event{kind: &kinds[0], at: s.next}) {
-		out.Steps, c.begun = append(out.Steps, c.step(e)), true
-		if end := e.at + e.lasts; end > out.Until {
+		out.Steps = append(out.Steps, c.step(e))
+		end := e.at + e.lasts
+		if e.Span == fault.Long {
+			end += LeastTime // clients see what comes of its end
+		}
+		if end > out.Until {
 			out.Until = end
 		}
 	}
@@ -47,7 +68,9 @@ func (s *Schedule) Scenario() *scenario.Scenario {
 // step returns the step of an event. It only waits if the cluster's limits forbid the event.
 func (c *converter) step(e event) scenario.Step {
 	m, wait := e.move, scenario.Step{At: e.at, Seed: e.seed}
-	if e.verb == scenario.Wait || !c.Allows(m) || m.Has(fault.AtStart) && c.begun {
+	late := m.Has(fault.AtStart) && c.begun
+	c.begun = true
+	if e.verb == scenario.Wait || !c.Allows(m) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
 		return wait
 	}
 	s := wait
@@ -60,25 +83,46 @@ func (c *converter) step(e event) scenario.Step {
 	default:
 		s.By = time.Duration(e.amount)
 	}
-	if m.Link != "" && !c.link(&s.Action, e) || m.Has(fault.Stops) && !c.takeDown(&s, e) {
+	if m.Link != "" && !c.link(&s.Action, e) || !c.Restrict(&s.Action, e.machine) || m.Has(fault.Stops) && !c.takeDown(&s, e) {
 		return wait
 	}
+	s.Outage = s.Outage || e.Span == fault.Long
+	c.outage = c.outage || s.Outage
 	if e.Shape == fault.Soon {
 		c.window(&s, e)
 	}
 	return s
 }
 
+// acts reports whether the step of the next event has an effect.
+func (c *converter) acts(s *scenario.Step, e event) bool {
+	if s.Verb == scenario.Wait || e.Shape == fault.Soon && (e.lasts == 0 || c.isPlain(e.machine)) {
+		return false
+	}
+	return c.Acts(&s.Action, e.machine, c.downAt(e.at))
+}
+
+func (c *converter) isPlain(machine int) bool { return c.plain>>uint(machine)&1 != 0 && !c.aimed }
+
+// downAt returns the machines that do no work at some time.
+func (c *converter) downAt(at time.Duration) (down set) {
+	for m, until := range c.up {
+		if until > at {
+			down |= 1 << uint(m)
+		}
+	}
+	return down
+}
+
+// mayStop reports whether the event's machine works, and enough others do.
+func (c *converter) mayStop(e event) bool {
+	return c.up[e.machine] <= e.at && (c.MostDown == 0 || bits.OnesCount64(c.downAt(e.at)) < c.MostDown)
+}
+
 // takeDown notes that the event's machine does no work for a while, and what it runs then. It
 // reports false if the machine is down already, too many others are, or it has no other version.
 func (c *converter) takeDown(s *scenario.Step, e event) bool {
-	down := 0
-	for _, until := range c.up {
-		if until > e.at {
-			down++
-		}
-	}
-	if c.up[e.machine] > e.at || c.MostDown > 0 && down >= c.MostDown {
+	if !c.mayStop(e) {
 		return false
 	}
 	if e.move.Name == fault.Version {
@@ -93,59 +137,54 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 		exiting = e.move.Deadline
 	}
 	c.up[e.machine] = e.at + e.lasts + exiting
-	if c.lose && e.move.Has(fault.Permanent) && e.Shape != fault.Soon {
+	switch lost := c.downAt(never-1) != 0; {
+	case !e.move.Has(fault.Permanent) || e.Shape == fault.Soon || e.Span == fault.Long:
+	case c.lose:
 		c.lose, s.For, c.up[e.machine] = false, scenario.Ever, never
+	case e.Span == fault.Rest && c.mayStayDown() && !c.outage && !lost:
+		s.For, s.Outage, c.up[e.machine] = scenario.Open, true, never
 	}
 	return true
-}
-
-// clients stands for the machine of the harness among the indexes of Spec.Machines.
-const clients = -1
-
-// machines returns the target of all machines with some property.
-func (c *converter) machines(has func(m int) bool) scenario.Target {
-	t := scenario.Machines()
-	if has(clients) {
-		t.Names = append(t.Names, scenario.Clients)
-	}
-	for m, name := range c.Machines {
-		if has(m) {
-			t.Names = append(t.Names, name)
-		}
-	}
-	return t
 }
 
 // link gives an action on the event's machine the two ends of its shape. It reports whether
 // both have a machine.
 func (c *converter) link(a *scenario.Action, e event) bool {
-	var far func(m int) bool
+	own := set(1) << uint(e.machine)
+	near, far := own, set(0)
 	switch e.Shape {
 	case fault.ToServers:
-		far = func(m int) bool { return m != clients }
+		far = c.servers()
 	case fault.ToOne:
-		other := e.choice % len(c.Machines)
-		if other == e.machine {
-			other = clients
+		if far = 1 << uint(e.choice%len(c.Machines)); far == own {
+			far = clientsBit
 		}
-		far = func(m int) bool { return m == other }
 	case fault.ToOneOrAll:
-		other := clients + e.choice%(1+len(c.Machines))
-		far = func(m int) bool { return m != e.machine && (m == other || other == e.machine) }
+		if far = clientsBit; e.choice%(1+len(c.Machines)) > 0 {
+			far = 1 << uint(e.choice%(1+len(c.Machines))-1)
+		}
+		if far == own {
+			far = clientsBit | c.servers()&^own
+		}
 	case fault.Isolate:
-		withClients := e.choice/directions%2 == 1
-		far = func(m int) bool { return m != e.machine && (m != clients || withClients) }
+		if far = c.servers() &^ own; e.choice/directions%2 == 1 {
+			far |= clientsBit
+		}
+		if e.choice%directions != bothWays {
+			a.Verb = scenario.Block
+		}
+		if e.choice%directions == inbound {
+			near, far = far, near
+		}
 	case fault.Halves:
-		a.Target = c.machines(func(m int) bool { return m != clients && e.choice>>uint(m)&1 == 1 })
-		far = func(m int) bool { return m != clients && e.choice>>uint(m)&1 == 0 }
-	}
-	a.Other = c.machines(far)
-	if direction := e.choice % directions; e.Shape == fault.Isolate && direction != bothWays {
-		if a.Verb = scenario.Block; direction == inbound {
-			a.Target, a.Other = a.Other, a.Target
+		near, far = c.servers()&set(e.choice), c.servers()&^set(e.choice)
+	case fault.ToClients:
+		if far = clientsBit; e.choice%2 == inbound {
+			near, far = far, near
 		}
 	}
-	return len(a.Target.Names) > 0 && len(a.Other.Names) > 0
+	a.Target, a.Other = c.target(near), c.target(far)
+	return near != 0 && far != 0
 }
 
 // The directions in which a machine is isolated. The third is outbound.

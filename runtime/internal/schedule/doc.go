@@ -16,6 +16,10 @@
 //	  byte 4    how long it lasts
 //	  byte 5    seed of all that is random from then on
 //
+// The events for outages are never in an input as the engine makes it. [Spec.Revise] adds them,
+// within the share of the cost that [Outages] allows, and draws again what would have no effect.
+// Byte 4 of a long outage is on a scale of its own, and its gap begins when it is over.
+//
 // A prefix of the events makes a run that begins as the whole one does, up to the time of the
 // next event. Inputs are stored, so their meaning is fixed: testdata/schedules.golden.
 //

@@ -38,10 +38,12 @@ const (
 type Schedule struct {
 	spec   *Spec
 	seed   uint64
+	tempo  uint
 	think  time.Duration
 	begin  time.Duration // before it nothing fails
 	events []event
 	next   time.Duration // when another event would come
+	quiet  time.Duration // of that time, what a long outage has taken
 }
 
 // An event is a kind with its random choices.
@@ -56,7 +58,7 @@ type event struct {
 
 // newSchedule returns a schedule without events.
 func (c *Spec) newSchedule(seed uint64, tempo, think uint, early bool) *Schedule {
-	s := &Schedule{spec: c, seed: seed, think: leastThink << tempo << think}
+	s := &Schedule{spec: c, seed: seed, tempo: tempo, think: leastThink << tempo << think}
 	if !early {
 		s.begin = c.Startup
 	}
@@ -70,19 +72,68 @@ func (c *Spec) Decode(input []byte) *Schedule {
 	tempo := uint(data[8] % tempos)
 	s := c.newSchedule(binary.LittleEndian.Uint64(data[:]), tempo, uint(data[9]%thinkTimes), data[9]/thinkTimes%earlyOneIn == earlyOneIn-1)
 	s.events, s.next = make([]event, 0, n/recordBytes), s.begin+scale(data[10], longestGap<<tempo)
-	for from := headerBytes; from+recordBytes <= n && s.next-s.begin <= maxOperations*(leastThink<<tempo); from += recordBytes {
-		r := data[from : from+recordBytes]
-		e := event{
-			kind: &kinds[int(r[0])%len(kinds)], at: s.next, lasts: scale(r[4], longest<<tempo),
-			machine: int(r[1]) % len(c.Machines), choice: int(r[2]), seed: uint64(r[5]),
-		}
-		if e.amount = c.amount(e.kind, r[2]); e.Shape == fault.Halves {
-			e.choice = int(binary.LittleEndian.Uint16(r[1:]))
-		}
-		s.events = append(s.events, e)
-		s.next += scale(r[3], longestGap<<tempo)
+	for from := headerBytes; from+recordBytes <= n && s.hasRoom(); from += recordBytes {
+		s.add(*(*record)(data[from:]))
 	}
 	return s
+}
+
+// A record is the bytes of an event.
+type record [recordBytes]byte
+
+// The bytes of a record.
+const (
+	kindByte = iota
+	machineByte
+	choiceByte
+	gapByte
+	lastsByte
+	seedByte
+)
+
+func (r record) kind() *kind { return &kinds[int(r[kindByte])%len(kinds)] }
+
+// hasRoom reports whether another event is played.
+func (s *Schedule) hasRoom() bool {
+	return s.next-s.begin-s.quiet <= maxOperations*(leastThink<<s.tempo)
+}
+
+// decode returns the event of a record that comes next.
+func (s *Schedule) decode(r record) event {
+	machines := len(s.spec.Machines)
+	e := event{
+		kind: r.kind(), at: s.next, lasts: scale(r[lastsByte], longest<<s.tempo), amount: s.spec.amount(r.kind(), r[choiceByte]),
+		machine: int(r[machineByte]) % machines, choice: int(r[choiceByte]), seed: uint64(r[seedByte]),
+	}
+	switch e.Shape {
+	case fault.Halves:
+		e.choice = int(binary.LittleEndian.Uint16(r[machineByte:]))
+	case fault.ToClients:
+		e.choice = int(r[machineByte]) / machines
+	}
+	if e.Span == fault.Long { // the cluster first has time to get over the events before
+		if e.at, e.lasts = e.at+LeastTime, outageOf(r[lastsByte]); e.lasts > s.spec.LongestOutage {
+			e.lasts = s.spec.LongestOutage
+		}
+	}
+	return e
+}
+
+// add adds the event of a record, and returns it. The next one comes after a long outage, and not
+// during it. If the cluster's limits forbid the outage, it takes no time.
+func (s *Schedule) add(r record) event {
+	e := s.decode(r)
+	if e.Span == fault.Long {
+		if c := s.converter(); c.step(e).Outage {
+			s.quiet = e.at + e.lasts - s.next
+			s.next += s.quiet
+		} else {
+			e = event{kind: &kinds[0], at: s.next, seed: e.seed}
+		}
+	}
+	s.events = append(s.events, e)
+	s.next += scale(r[gapByte], longestGap<<s.tempo)
+	return e
 }
 
 // amount returns the one that a byte selects from the range of a kind.

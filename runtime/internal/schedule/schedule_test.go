@@ -15,7 +15,9 @@ func TestPositionWrapsAround(t *testing.T) {
 	for b := 0; b < 256; b++ {
 		input := noise(b, headerBytes+recordBytes)
 		input[headerBytes] = byte(b)
-		if got := shapes[2].spec(fault.All).Decode(input).events[0].Position; got != b%len(kinds) {
+		c := shapes[2].spec(fault.All)
+		c.LongestOutage, input[headerBytes+machineByte] = DefaultOutage, 1 // else an outage may only wait
+		if got := c.Decode(input).events[0].Position; got != b%len(kinds) {
 			t.Errorf("byte %d selects event %d of %d", b, got, len(kinds))
 		}
 	}

@@ -17,18 +17,21 @@ type Spec struct {
 	Machines   []string              // the servers
 	Versions   [MaxMachines][]string // that each can run, the oldest first
 	Faults     fault.Class
+	Own        map[string]fault.Class // in place of Faults, by the name of a machine
 	MostDown   int
 	Startup    time.Duration
 	WithoutOne bool // it has such checks
 	Aimed      bool // the search is aimed at some code
 
+	LongestOutage time.Duration // 0: there are none
+
 	Operations []*operation.Operation // that a search may call
 	Settings   []Setting
 }
 
-// Allows reports whether a search may make a move.
+// Allows reports whether a search may make a move, on some machine.
 func (c *Spec) Allows(m *fault.Move) bool {
-	allowed := c.Faults&m.Class != 0
+	allowed := c.anyFaults()&m.Class != 0
 	if m.Name != fault.Version {
 		return allowed
 	}
@@ -43,8 +46,8 @@ func (c *Spec) Allows(m *fault.Move) bool {
 // NextVersion returns the index of the version that a machine may change to, and reports whether
 // there is one. If it can go both ways, back decides.
 func (c *Spec) NextVersion(machine, current int, back bool) (int, bool) {
-	up := c.Faults&fault.Upgrade != 0 && current+1 < len(c.Versions[machine])
-	down := c.Faults&fault.Downgrade != 0 && current > 0
+	up := c.faultsOf(machine)&fault.Upgrade != 0 && current+1 < len(c.Versions[machine])
+	down := c.faultsOf(machine)&fault.Downgrade != 0 && current > 0
 	if down && (back || !up) {
 		return current - 1, true
 	}
@@ -92,7 +95,7 @@ func (c *Spec) Layout() ijon.Layout {
 	}
 	for i := range kinds {
 		k := kinds[i].describe()
-		if !c.Allows(kinds[i].move) {
+		if !c.Allows(kinds[i].move) || kinds[i].Span != fault.Brief { // Revise makes the outages
 			k.Weight = -1
 		} else if c.Aimed && kinds[i].Shape == fault.Soon {
 			k.Weight *= aimedBoost
@@ -113,6 +116,9 @@ func (k *kind) describe() ijon.Kind {
 		d.Fields = append(d.Fields, ijon.FieldNode)
 	case k.Shape == fault.Halves:
 		d.Name, d.Fields = d.Name+" halves", nil
+	case k.Shape == fault.ToClients:
+		d.Name += " clients"
 	}
+	d.Name += [...]string{fault.Brief: "", fault.Long: " long", fault.Rest: " rest"}[k.Span]
 	return d
 }

@@ -112,7 +112,7 @@ func (c *Compiler) fail(at scenario.Pos, format string, args ...interface{}) {
 }
 
 func (c *Compiler) step(out *Step, s *scenario.Step) {
-	out.At, out.Relative, out.Delay = s.At, s.Relative, s.Delay
+	out.At, out.Relative, out.Delay, out.Outage = s.At, s.Relative, s.Delay, s.Outage
 	if t := s.When; t != nil {
 		out.On, out.Nth, out.Closes = c.servers(t.On), t.Nth, t.Until
 		switch t.Kind {

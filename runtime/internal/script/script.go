@@ -54,6 +54,7 @@ type Step struct {
 	name          [MaxText]byte
 	Args          Packed
 	Lasts         time.Duration
+	Outage        bool
 	Seed          uint64
 }
 

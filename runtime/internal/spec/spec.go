@@ -22,7 +22,10 @@ import (
 type Spec struct {
 	Machines      []Machine // machine k is at k-1
 	Faults        fault.Class
-	DefaultFaults bool // the harness names none
+	DefaultFaults bool                   // the harness names none
+	OwnFaults     map[string]fault.Class // in place of Faults, by the name of a machine
+	LongestOutage time.Duration          // 0: there are none
+	DefaultOutage bool                   // the harness names no limit
 	MostDown      int
 	Startup       time.Duration
 	OneProcess    bool
@@ -127,13 +130,25 @@ func (s *Spec) Roster() Roster {
 	return r
 }
 
+// Declares reports whether the harness has added a check with some name.
+func (s *Spec) Declares(check string) bool {
+	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
+		for _, c := range list {
+			if c.Name == check {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // IsKnown reports whether a failure is known, and does not end the run.
 func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.MatchString(failure) }
 
 // Schedules returns what the searches have to know of the cluster.
 func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
-		Machines: c.Roster()[1:], Faults: c.Faults, MostDown: c.MostDown, Startup: c.Startup,
+		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings,
 	}
 	for i := range c.Machines {

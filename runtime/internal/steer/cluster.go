@@ -63,6 +63,7 @@ type Config struct {
 	Topics []Topic
 	Date   string // of its scenarios
 
+	Outages     *schedule.Outages // shared with the random runs
 	RNG         *mutate.RNG
 	Order       uint64 // seeds the order of the sweep; the same in all parts
 	Part, Parts int    // this search takes one in Parts of the tries of each state

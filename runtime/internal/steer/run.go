@@ -28,6 +28,7 @@ type run struct {
 
 	cost, replayed float64 // in all, and of replaying its prefix
 	found          bool
+	outage         outage
 }
 
 const (
@@ -79,7 +80,7 @@ func (r *run) execute() error {
 	r.longest = longestFaults[r.RNG.Intn(len(longestFaults))]
 	c, err := r.begin()
 	for stops := stopsPerInjection * r.left; err == nil && !r.at.Over; stops-- {
-		if r.done(c, stops) || r.spent() {
+		if r.done(c, stops) || r.spent() || r.overdue() {
 			return r.end(r.recovers)
 		}
 		next := seeking
@@ -89,7 +90,11 @@ func (r *run) execute() error {
 		} else {
 			r.injectTimed()
 		}
-		c, err = r.await(next, wait, c)
+		if r.prolong() {
+			c, err = nil, r.outlast()
+		} else {
+			c, err = r.await(next, wait, c)
+		}
 	}
 	return err
 }
@@ -109,7 +114,7 @@ func (r *run) rising(c *cell) bool {
 
 // spent reports whether the run has used up its room for faults or steps, or its cost.
 func (r *run) spent() bool {
-	return r.at.Full || len(r.s.Steps) >= scenario.MaxSteps-1 || r.cost-r.replayed > longRun*r.shares.meanCost()+leastRun
+	return r.at.Full || len(r.s.Steps) >= scenario.MaxSteps-1 || r.cost-r.replayed-r.outage.cost > longRun*r.shares.meanCost()+leastRun
 }
 
 func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
@@ -267,11 +272,16 @@ func (r *run) followUp() try {
 	return chosen.draw(r.RNG, r.longest)
 }
 
-// await adds an open step and plays until it. It returns the state that has claimed it, or nil.
-func (r *run) await(p phase, wait time.Duration, after *cell) (*cell, error) {
+// open adds a step whose action is open, and that comes after some time at the latest.
+func (r *run) open(wait time.Duration) {
 	r.last().Seed = uint64(r.RNG.Intn(1 << 16)) // short enough for a reader
 	r.s.Steps = append(r.s.Steps, scenario.Step{At: wait, Relative: true})
 	assert(len(r.s.Steps) <= scenario.MaxSteps, "a scenario with too many steps")
+}
+
+// await adds an open step and plays until it. It returns the state that has claimed it, or nil.
+func (r *run) await(p phase, wait time.Duration, after *cell) (*cell, error) {
+	r.open(wait)
 	r.want(p, after)
 	err := r.play()
 	if err != nil || !r.at.Claimed {
@@ -319,7 +329,7 @@ func (r *run) stopped(stop Stop) {
 		}
 		if c, fresh := r.locate(name, value, o.score); fresh {
 			r.credit(c)
-			if !r.Blind && o.step < maxSteps {
+			if r.keepsPrefixes() && o.step < maxSteps {
 				r.offer(c, r.newPrefix(r.s, o.step, c.trigger(), r.latest, stop.Cost))
 			}
 			r.retire(c.topic, o.score)
@@ -380,7 +390,7 @@ func (r *run) arrive() (*cell, error) {
 // needsPrefix reports whether a state takes the run so far as a prefix. A costly one is only for a
 // record, or a state that has no other.
 func (r *run) needsPrefix(c *cell) bool {
-	if r.Blind || c.room() < 0 {
+	if !r.keepsPrefixes() || c.room() < 0 {
 		return false
 	}
 	return c.topic.Ranked || len(c.prefixes) == 0 || r.at.Cost <= longPrefix*r.shares.meanCost()

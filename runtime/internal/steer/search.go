@@ -94,6 +94,7 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 		return nil, nil, err
 	}
 	s.shares.charge(due, r.arm, r.cost, r.found)
+	s.Outages.Ran(r.cost, r.outage.lasts)
 	// Large crosses always have another rare bin. That earns chains more only if it was asked for.
 	if r.arm == armChain && r.found && (r.raises != nil || s.Goal) {
 		s.shares.chainFound()

@@ -164,7 +164,7 @@ func TestInjectionsKeepToMostDown(t *testing.T) {
 	c.MostDown = 1
 	rows := rowsFor(three())
 	for i := range rows {
-		try := try{row: &rows[i]}
+		try := rows[i].draw(mutate.NewRNG(1, 0, 0), time.Second)
 		if want := !try.move.Has(fault.Stops) || try.target == scenario.Named && try.next == 1; try.fits(c, at) != want {
 			t.Errorf("with b down, %v fits: %v", try.action(c, at), !want)
 		}

@@ -30,6 +30,8 @@ const (
 	itWeight    = 4
 	otherWeight = 2   // of all other machines, one at a time
 	groupWeight = 0.4 // of its peers together, and of all machines
+
+	clientsShare = 0.5 // of the weight of the links to its peers, for each direction of that to the clients
 )
 
 // A row is what the sweep tries at each state: a move, a target and a delay.
@@ -37,6 +39,7 @@ type row struct {
 	verb    scenario.Verb
 	move    *fault.Move
 	inbound bool // on the links from the target's peers
+	clients bool // these are the clients, and not the other servers
 	target  scenario.TargetKind
 	next    int // of a Named target: so many machines after that of the trigger
 	delay   *delay
@@ -47,13 +50,12 @@ type row struct {
 func rowsFor(c *schedule.Spec) (rows []row) {
 	for v := range fault.Moves {
 		m := &fault.Moves[v]
-		if !c.Allows(m) || m.Sweep.Skip != "" || m.Link != "" && len(c.Machines) == 1 {
+		if !c.Allows(m) || m.Sweep.Skip != "" {
 			continue
 		}
 		for _, r := range targetsOf(m, len(c.Machines)) {
 			r.verb, r.move = scenario.Verb(v), m
-			rows = append(rows, r.delayed()...)
-			if r.inbound = m.Sweep.Inbound; r.inbound {
+			for _, r := range r.links(len(c.Machines)) {
 				rows = append(rows, r.delayed()...)
 			}
 		}
@@ -83,6 +85,24 @@ func targetsOf(m *fault.Move, machines int) []row {
 		all = append(all, row{target: scenario.All, weight: groupWeight})
 	}
 	return all
+}
+
+// links returns the row with each far end and direction that suits its move.
+func (r row) links(machines int) (rows []row) {
+	add := func(clients, inbound bool, share float64) {
+		link := r
+		link.clients, link.inbound, link.weight = clients, inbound, share*r.weight
+		rows = append(rows, link)
+	}
+	sweep, alone := r.move.Sweep, machines == 1 && r.move.Link != ""
+	if add(alone, false, 1); sweep.Inbound || alone && sweep.Clients {
+		add(alone, true, 1)
+	}
+	if sweep.Clients && !alone {
+		add(true, false, clientsShare)
+		add(true, true, clientsShare)
+	}
+	return rows
 }
 
 // delayed returns the row with each delay that suits its move.
@@ -200,8 +220,12 @@ func (t *try) version(c *schedule.Spec, at *Stop) string {
 	return ""
 }
 
-// fits reports whether the try keeps to the cluster's versions, and its limit of machines that are down.
+// fits reports whether the try has an effect, and keeps to the cluster's faults and versions, and its
+// limit of machines that are down.
 func (t *try) fits(c *schedule.Spec, at *Stop) bool {
+	if a := t.action(c, at); !c.Acts(&a, at.It, at.Off) {
+		return false
+	}
 	if t.move.Name == fault.Version && t.version(c, at) == "" {
 		return false
 	}
@@ -220,6 +244,10 @@ func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
 		a.Target.Names = []string{c.Machines[victim]}
 	}
 	switch {
+	case t.clients && t.inbound:
+		a.Target, a.Other = scenario.Machines(scenario.Clients), a.Target
+	case t.clients:
+		a.Other = scenario.Machines(scenario.Clients)
 	case t.inbound && t.target == scenario.It:
 		a.Target, a.Other = scenario.Target{Kind: scenario.Peers}, a.Target
 	case t.inbound:
@@ -235,5 +263,6 @@ func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
 	if t.move.Lasts == "" {
 		a.For = scenario.Open
 	}
+	c.Restrict(&a, at.It)
 	return a
 }

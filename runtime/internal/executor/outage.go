@@ -1,0 +1,119 @@
+package executor
+
+import (
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// tolerated is how long an outage may last before it excuses a failure. Ordinary faults in a row
+// keep a machine away for as long.
+const tolerated = 10 * time.Second
+
+// Revise makes the executor a [run.Reviser].
+func (e *Executor) Revise(input []byte, kept int) []byte {
+	c, err := e.Variants.Draw(schedule.SettingsOf(input))
+	if err != nil || scenario.Is(input) {
+		return input // its run reports the error
+	}
+	e.revised = true
+	return c.Schedules().Revise(input, kept, e.windows.plain(), &e.outages)
+}
+
+// noteProgress restarts the timeout of the run if an outage has got further.
+func (x *execution) noteProgress() {
+	if now := atomic.LoadUint32(&x.block.Status.Progress); now != x.progress {
+		x.progress = now
+		x.executor.request.Alive(nil)
+	}
+}
+
+// review learns from a run whose input the search has chosen, and withdraws a failure that its
+// outage excuses.
+func (e *Executor) review(o *run.Outcome) error {
+	input, revised := o.Input, e.revised
+	if e.revised = false; e.head == nil || !revised && !e.request.Steered {
+		return nil
+	}
+	status := &control.BlockOf(e.head).Status
+	o.Steps, o.Idle = status.Step, status.Idle
+	e.windows.learn(e.head)
+	for i := range e.head.State {
+		e.outages.Timers |= e.head.State[i].Timers
+	}
+	if !e.request.Steered { // the steered search does this itself: only it knows what a branch has cost
+		var long time.Duration
+		if s := outageOf(&control.BlockOf(e.head).Script); s != nil && s.Lasts > 0 {
+			long = s.Lasts
+		}
+		input, o.Outage = e.request.Input, long > 0
+		e.outages.Ran(costOf(e.head, false), long)
+	}
+	if o.Failure == nil || !e.DefaultOutage {
+		return nil
+	}
+	why, err := e.excuse(o.Failure, input)
+	if why != "" {
+		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed %s", o.Failure.Check, why)
+	}
+	return err
+}
+
+// outageOf returns the step of a script that is an outage, or nil. A search makes at most one.
+func outageOf(s *script.Script) *script.Step {
+	for i := range s.Steps[:s.Length] {
+		if s.Steps[i].Outage {
+			return &s.Steps[i]
+		}
+	}
+	return nil
+}
+
+// excuse says why a correct system may fail as the run has that has just ended, or returns "".
+// Cluster.LongestOutage documents the rule.
+func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) {
+	block := control.BlockOf(e.head)
+	step, status := outageOf(&block.Script), &block.Status
+	if step == nil || status.Acted[step.Number] == 0 {
+		return "", nil
+	}
+	began, ended := status.Acted[step.Number], time.Duration(e.head.Summary.Now)
+	for _, end := range []time.Duration{step.End(began), status.FaultsEnd} {
+		if end != 0 && end < ended {
+			ended = end
+		}
+	}
+	lasted := (ended - began).Round(time.Second)
+	switch byClient := f.Check == control.HarnessCheck || status.Accused == script.Key(f.Check); {
+	case lasted <= tolerated || !byClient && !e.Declares(f.Check):
+		return "", nil
+	case byClient || step.Other.Kind == scenario.None || (step.Target.Machines|step.Other.Machines)&spec.Clients != 0:
+		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil
+	}
+	if passes, err := e.passesWithout(step.Number, input); passes || err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("after an outage of %v, and so does a run that only waits as long", lasted), nil
+}
+
+// passesWithout repeats a run with a step that takes its time and injects nothing, and reports
+// whether that passes.
+func (e *Executor) passesWithout(step int, input []byte) (bool, error) {
+	j, mistake := script.Prepare(e.Variants, input)
+	if mistake != nil {
+		return false, mistake
+	}
+	j.Steps[step].Verb = scenario.Wait
+	f, _, err := e.once(j)
+	if err == nil {
+		e.outages.Charge(costOf(e.head, false))
+	}
+	return f == nil, err
+}

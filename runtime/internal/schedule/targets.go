@@ -1,0 +1,133 @@
+package schedule
+
+import (
+	"math/bits"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A set is some machines, with a bit for each index of Spec.Machines, and clientsBit.
+type set = uint64
+
+const clientsBit set = 1 << MaxMachines
+
+func (c *Spec) servers() set { return 1<<uint(len(c.Machines)) - 1 }
+
+// named returns the machines whose names have some property.
+func (c *Spec) named(has func(name string) bool) (s set) {
+	for m, name := range c.Machines {
+		if has(name) {
+			s |= 1 << uint(m)
+		}
+	}
+	if has(scenario.Clients) {
+		s |= clientsBit
+	}
+	return s
+}
+
+// target returns the one that names some machines.
+func (c *Spec) target(s set) scenario.Target {
+	t := scenario.Machines()
+	if s&clientsBit != 0 {
+		t.Names = append(t.Names, scenario.Clients)
+	}
+	for m, name := range c.Machines {
+		if s>>uint(m)&1 != 0 {
+			t.Names = append(t.Names, name)
+		}
+	}
+	return t
+}
+
+// ends returns the machines of an action that a search has drawn, and the far end of its link.
+// It is the index of the machine of the latest trigger.
+func (c *Spec) ends(a *scenario.Action, it int) (near, far set) {
+	resolve := func(t scenario.Target, peersOf set) set {
+		switch t.Kind {
+		case scenario.It:
+			return 1 << uint(it)
+		case scenario.Peers:
+			return c.servers() &^ peersOf
+		case scenario.All:
+			return c.servers()
+		}
+		return c.named(func(name string) bool {
+			for _, listed := range t.Names {
+				if listed == name {
+					return true
+				}
+			}
+			return false
+		})
+	}
+	near = resolve(a.Target, 1<<uint(it))
+	return near, resolve(a.Other, near)
+}
+
+// faultsOf returns those that a search may inject on a server.
+func (c *Spec) faultsOf(machine int) fault.Class {
+	if own, ok := c.Own[c.Machines[machine]]; ok {
+		return own
+	}
+	return c.Faults
+}
+
+// anyFaults returns those that some machine may have.
+func (c *Spec) anyFaults() fault.Class {
+	all := c.Faults
+	for _, own := range c.Own {
+		all |= own
+	}
+	return all
+}
+
+// Restrict leaves out of an action the machines that must not have it, and reports whether any
+// are left. A link can fail unless the own faults of an end forbid that, if those of the other
+// end or of the cluster allow it.
+func (c *Spec) Restrict(a *scenario.Action, it int) bool {
+	m := &fault.Moves[a.Verb]
+	if len(c.Own) == 0 || m.Bare || m.Name == fault.Operation {
+		return true
+	}
+	allow := c.named(func(name string) bool { return c.Own[name]&m.Class != 0 })
+	forbid := c.named(func(name string) bool { _, ok := c.Own[name]; return ok }) &^ allow
+	allNear, allFar := c.ends(a, it)
+	near, far := allNear&^forbid, allFar&^forbid
+	switch {
+	case c.Faults&m.Class != 0:
+	case m.Link == "" || near&allow != 0:
+		near &= allow
+	default:
+		far &= allow
+	}
+	if near != allNear {
+		a.Target = c.target(near)
+	}
+	if m.Link != "" && (near != allNear || far != allFar) { // peers are those of the near end
+		a.Other = c.target(far)
+	}
+	return near != 0 && (m.Link == "" || far != 0)
+}
+
+// Acts reports whether an action that a search has drawn will have an effect, while some machines
+// have no process. The harness decides that once the step is due (harness/idle.go).
+func (c *Spec) Acts(a *scenario.Action, it int, off uint64) bool {
+	m := &fault.Moves[a.Verb]
+	if m.Bare {
+		return true
+	}
+	near, far := c.ends(a, it)
+	switch {
+	case m.By != "" && !m.Optional && a.By == 0 && a.Loss == 0:
+		return false
+	case m.Link != "" && (far == 0 || bits.OnesCount64(near|far) < 2):
+		return false
+	case m.Kind != 0 && m.Lasts != "" && a.For == 0 && !m.Has(fault.Crashes):
+		return false
+	case m.Traits&(fault.OnProcess|fault.OnDisk|fault.OnGoroutine) != 0:
+		return near&^off != 0
+	}
+	return near != 0
+}
