@@ -43,6 +43,9 @@ type Progress struct {
 	Failures   int
 	Known      uint64         `json:",omitempty"` // runs whose failure does not count
 	Costly     uint64         `json:",omitempty"` // runs that did many times the usual work
+	Steps      uint64         `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps  uint64         `json:",omitempty"` // those that had no effect, but for windows
+	Excused    string         `json:",omitempty"` // the first failure that did not count because of an outage
 	Minimising int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	AFL        *Instances     `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering   *wire.Steering `json:",omitempty"` // of a simulated cluster

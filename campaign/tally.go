@@ -119,6 +119,7 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Best = t.addBest(t.past.Best, last.Best)
 	last.Skipped, last.Channels, last.Steering = nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
+	last.Steps, last.IdleSteps = 0, 0
 }
 
 // addCounts adds those counts of a process that its successor begins again at zero.
@@ -129,6 +130,9 @@ func addCounts(sum, s *wire.Stats) {
 	sum.Equal += s.Equal
 	sum.Known += s.Known
 	sum.Costly += s.Costly
+	sum.Steps += s.Steps
+	sum.IdleSteps += s.IdleSteps
+	sum.Excused = cmp.Or(sum.Excused, s.Excused)
 	sum.Channels = addChannels(sum.Channels, s.Channels)
 }
 
@@ -149,6 +153,7 @@ func (t *tally) progress() Progress {
 	}
 	addCounts(&sum, &t.past)
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
+	p.Steps, p.IdleSteps, p.Excused = sum.Steps, sum.IdleSteps, sum.Excused
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

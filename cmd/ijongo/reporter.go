@@ -312,6 +312,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 			o.target.Logf("%s: %s", d.what, strings.Join(list, ", "))
 		}
 	}
+	if p.Excused != "" {
+		o.target.Logf("not counted: %s (set Cluster.LongestOutage to the longest that the harness tolerates)", quote.Line(p.Excused))
+	}
 }
 
 // result prints what was found, for a person.
