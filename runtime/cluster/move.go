@@ -36,7 +36,7 @@ func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 // A Move is an operation of [Cluster.Move]. Its fields tell the search more about it.
 type Move struct {
 	// Needs names a kind of resource, such as "table". The search calls the move after one
-	// that Makes it.
+	// that Makes it, and a call waits for those that are still running.
 	Needs string
 	Makes []string
 

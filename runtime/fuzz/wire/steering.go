@@ -24,10 +24,27 @@ type Steering struct {
 	Topics []Topic `json:",omitempty"` // by name
 	Note   string  `json:",omitempty"` // why there are no snapshots, or why the latest was refused
 
+	Operations []Operation `json:",omitempty"` // that the search may call
+	Settings   []Setting   `json:",omitempty"` // that a steered run has had
+
 	Runs     uint64 // steered ones; the others are random
 	Compared uint64 // steered runs that were compared with their replay
 	Differed uint64 // those that were not equal to it
 	Differs  string `json:",omitempty"` // the scenario of the first one, with a comment on how
+}
+
+// An Operation is a move of a harness, and what has come of its calls.
+type Operation struct {
+	Name      string
+	Calls     uint64 // that have returned
+	Succeeded uint64
+	Error     string `json:",omitempty"` // the latest, if none has succeeded
+}
+
+// A Setting is a value of a harness's setting.
+type Setting struct {
+	Name, Value string
+	Runs        uint64 // that began a new cluster with it
 }
 
 // UnstableSteering is in Stats.Unstable if a steered run has differed from its replay.

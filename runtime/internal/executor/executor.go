@@ -6,6 +6,8 @@ import (
 	"hash/crc32"
 	"os"
 	"runtime"
+	"strconv"
+	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -18,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // An Executor makes the runs of one cluster, one after the other. It is a [run.Executor].
@@ -32,8 +35,9 @@ type Executor struct {
 	cache   *snapshotCache
 	dismiss func() // ends the janitor
 
-	request  *run.Request // in progress
-	unstable string       // for its outcome
+	request  *run.Request       // in progress
+	played   *scenario.Scenario // of the latest request that was not steered
+	unstable string             // for its outcome
 
 	// What a search has learnt of the cluster:
 	outages schedule.Outages
@@ -89,6 +93,22 @@ func (e *Executor) Close() error {
 	return also(also(e.clear(), e.cache.close()), removeAll(e.dir))
 }
 
+// Note returns the lines that a search begins with: how runs are made, and what it leaves out.
+func (e *Executor) Note() (string, error) {
+	var uncalled []string
+	for _, o := range e.Operations {
+		if !o.Searched {
+			uncalled = append(uncalled, strconv.Quote(o.Name))
+		}
+	}
+	note, err := e.processNote()
+	if len(uncalled) > 0 {
+		note += fmt.Sprintf("\nthe search never calls %s: an Operation is for scenarios only (if the checks hold whenever it is called, "+
+			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
+	}
+	return note, err
+}
+
 // CPU returns the time that living snapshots have used.
 func (e *Executor) CPU() time.Duration { return e.cache.cpu() }
 
@@ -137,7 +157,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		played.Refused = timeline.Mistake(j.Scenario, refused)
 		return o, nil
 	}
-	j.Watch.Census = e.request.Census
+	e.played, j.Watch.Census = j.Scenario, e.request.Census
 	var output []byte
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {
 		return o, err

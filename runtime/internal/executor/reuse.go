@@ -41,9 +41,9 @@ const (
 	measureEvery = 64      // runs
 )
 
-// Note says how runs are made. It does not wait long for that: if the trial hangs, so does the
+// processNote says how runs are made. It does not wait long for that: if the trial hangs, so does the
 // first run, and that is reported better.
-func (e *Executor) Note() (string, error) {
+func (e *Executor) processNote() (string, error) {
 	if !e.OneProcess {
 		return "each machine is a process of its own", nil
 	}

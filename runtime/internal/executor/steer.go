@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -30,6 +31,13 @@ func (e *Executor) newSteerer(config wire.Config) *steerer {
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
 		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
+	}
+	sc.Variant = func(choose func(schedule.Setting) string) (*schedule.Spec, error) {
+		c, err := e.Variants.Draw(choose)
+		if err != nil {
+			return nil, err
+		}
+		return c.Schedules(), nil
 	}
 	if sc.Parts < 1 {
 		sc.Parts = 1
@@ -95,6 +103,11 @@ func (s *steerer) play() (o run.Outcome, err error) {
 	}
 	if o, err = c.play(); err == nil && c.head != nil && !scenario.Is(c.request.Input) {
 		s.search.Ran(costOf(c.head, false))
+		if len(c.Operations) > 0 {
+			end := steer.Stop{Over: true, Failed: o.Failure != nil, Edges: ijon.Counters()}
+			noteCalls(&end, control.BlockOf(c.head))
+			s.search.Observe(c.played, &end)
+		}
 		for _, f := range c.standIns.learn(control.BlockOf(c.head).Entries.Counts[:]) {
 			s.standIn(f)
 		}

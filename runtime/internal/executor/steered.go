@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
@@ -133,6 +134,7 @@ func (c *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, er
 		Full: x.head.Plan.Planned > abi.MaxFaults-spareFaults,
 	}
 	stop.Plain = c.windows.plain()
+	noteCalls(&stop, x.block)
 	trigger := now.Trigger
 	if !paused && trigger == (abi.Trigger{}) { // a failure may come between a claim and its report
 		trigger = x.head.Plan.Trigger
@@ -153,7 +155,17 @@ func (c *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, er
 	if stop.Failed = c.failure != nil; stop.Failed && c.OneProcess {
 		return stop, nil // what counts is its run in a new process
 	}
+	stop.Edges = ijon.Counters()
 	return stop, c.takeOver(&script.Job{Script: &x.block.Script, Event: func(time.Duration) int { return 0 }})
+}
+
+// noteCalls adds to a stop what has come of the run's calls.
+func noteCalls(stop *steer.Stop, b *control.Block) {
+	results := b.Status.Results[:b.Script.Length]
+	for i := range results {
+		stop.Calls[i] = results[i].Status
+	}
+	stop.Error = func(step int) string { return results[step].Message() }
 }
 
 // bootCost is that of starting a process, in scheduling steps.

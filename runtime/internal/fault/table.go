@@ -159,4 +159,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "do", Name: Operation, Example: "do compact keep=3 on a"},
 	Effect: "calls the harness's `Move` or `Operation` of that name, with any arguments",
+	Class:  ^Class(0),
+	Events: []Event{{Position: 30, Weight: 16}},
+	Sweep:  Sweep{Weight: 8},
 }}

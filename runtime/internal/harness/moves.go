@@ -16,9 +16,16 @@ const setupCheck = "the set-up succeeds"
 
 // moves is where the set-up and the calls of operations are.
 type moves struct {
-	begun    bool  // the machines have been ready, and the set-up is done
-	setupErr error // of its latest attempt
-	running  []*spec.Operation
+	begun    bool    // the machines have been ready, and the set-up is done
+	setupErr error   // of its latest attempt
+	running  []*call // in the order of their steps
+}
+
+// A call is one of a move, on one machine.
+type call struct {
+	*spec.Operation
+	step    *script.Step
+	machine string
 }
 
 // Chosen returns the settings of the current run.
@@ -60,35 +67,54 @@ func (h *Harness) do(s *script.Step, at time.Duration, on spec.Set) {
 			time.AfterFunc(at-Now(), func() { o.Do(machine, nil) })
 			continue
 		}
-		h.running = append(h.running, o)
-		time.AfterFunc(at-Now(), func() { h.call(o, s, machine) })
+		c := &call{o, s, machine}
+		h.running = append(h.running, c)
+		time.AfterFunc(at-Now(), func() { h.call(c) })
 	}
 }
 
 // call makes the call of a move, and leaves its result for the search.
-func (h *Harness) call(o *spec.Operation, s *script.Step, machine string) {
-	h.awaitSetup()
-	err := o.Do(machine, s.Args.Unpack())
-	text := o.Name + " on " + machine + " returns"
-	if err != nil {
+func (h *Harness) call(c *call) {
+	for h.awaitSetup(); h.followsMaker(c); {
+		h.awaitChange(script.Forever)
+	}
+	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
+	if err := c.Do(c.machine, c.step.Args.Unpack()); err != nil {
 		message := err.Error()
-		h.block.Status.Results[s.Number].Fail(message)
+		result.Fail(message)
 		text += ": " + message
 	} else {
-		h.block.Status.Results[s.Number].Succeed()
+		result.Succeed()
 	}
 	record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
-	h.finished(o)
+	h.finished(c)
 	h.check(h.Always)
 }
 
-// finished notes that a call of a move has returned.
-func (m *moves) finished(o *spec.Operation) {
-	for i := range m.running {
-		if m.running[i] == o {
-			m.running = append(m.running[:i], m.running[i+1:]...)
-			return
+// followsMaker reports whether an earlier call is still making what one needs. That waits for it, so
+// that a scenario does not depend on how long it takes.
+func (m *moves) followsMaker(c *call) bool {
+	for _, earlier := range m.running {
+		if earlier == c {
+			break
 		}
+		if c.Needs != "" && earlier.Needs != c.Needs && spec.Index(earlier.Makes, c.Needs) >= 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// finished notes that a call has returned.
+func (h *Harness) finished(c *call) {
+	for i := range h.running {
+		if h.running[i] == c {
+			h.running = append(h.running[:i], h.running[i+1:]...)
+			break
+		}
+	}
+	if len(c.Makes) > 0 {
+		h.notify()
 	}
 }
 

@@ -30,6 +30,7 @@ type converter struct {
 	plain    set                        // see State
 	up       [MaxMachines]time.Duration // when each machine works again
 	versions [MaxMachines]int           // that each runs
+	calls    calls
 }
 
 // newConverter returns one for the first event of the schedule.
@@ -74,6 +75,11 @@ func (c *converter) step(e event) scenario.Step {
 		return wait
 	}
 	s := wait
+	if e.verb == scenario.Do {
+		s.Action = c.call(e)
+		return s
+	}
+	c.calls.last = c.Machines[e.machine]
 	s.Action = scenario.Action{Verb: e.verb, Target: scenario.Machines(c.Machines[e.machine]), For: e.lasts}
 	switch {
 	case e.crashesSoon():

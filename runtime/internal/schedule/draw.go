@@ -58,12 +58,12 @@ func (c *Spec) drawEvent(r *mutate.RNG, at time.Duration) event {
 	return e
 }
 
-// drawKind returns a kind of event with some span that the cluster allows, by weight, or nil.
+// drawKind returns a kind of fault with some span that the cluster allows, by weight, or nil.
 // To wait is brief, and always allowed.
 func (c *Spec) drawKind(r *mutate.RNG, span fault.Span) (chosen *kind) {
 	sum := 0
 	for i := range kinds {
-		if k := &kinds[i]; k.Span == span && c.Allows(k.move) {
+		if k := &kinds[i]; k.Span == span && c.Allows(k.move) && k.verb != scenario.Do {
 			if sum += k.Weight; r.Intn(sum) < k.Weight {
 				chosen = k
 			}

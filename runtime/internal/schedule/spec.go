@@ -26,11 +26,15 @@ type Spec struct {
 	LongestOutage time.Duration // 0: there are none
 
 	Operations []*operation.Operation // that a search may call
+	Clients    bool                   // the harness has some, beside those
 	Settings   []Setting
 }
 
 // Allows reports whether a search may make a move, on some machine.
 func (c *Spec) Allows(m *fault.Move) bool {
+	if m.Name == fault.Operation {
+		return len(c.Operations) > 0
+	}
 	allowed := c.anyFaults()&m.Class != 0
 	if m.Name != fault.Version {
 		return allowed
@@ -95,7 +99,7 @@ func (c *Spec) Layout() ijon.Layout {
 	}
 	for i := range kinds {
 		k := kinds[i].describe()
-		if !c.Allows(kinds[i].move) || kinds[i].Span != fault.Brief { // Revise makes the outages
+		if !c.generates(&kinds[i]) {
 			k.Weight = -1
 		} else if c.Aimed && kinds[i].Shape == fault.Soon {
 			k.Weight *= aimedBoost
@@ -121,4 +125,9 @@ func (k *kind) describe() ijon.Kind {
 	}
 	d.Name += [...]string{fault.Brief: "", fault.Long: " long", fault.Rest: " rest"}[k.Span]
 	return d
+}
+
+// generates reports whether the engine is to put a kind of event in its inputs. Revise makes the outages.
+func (c *Spec) generates(k *kind) bool {
+	return c.Allows(k.move) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
 }

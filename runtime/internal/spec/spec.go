@@ -149,7 +149,7 @@ func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.M
 func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, LongestOutage: c.LongestOutage,
-		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings,
+		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0,
 	}
 	for i := range c.Machines {
 		s.Versions[i] = c.Machines[i].VersionNames()

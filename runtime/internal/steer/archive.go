@@ -44,7 +44,7 @@ type cell struct {
 	visitors int // runs that have visited it
 	lastIn   int // the latest of those
 
-	tries      tries
+	tries      []*tries
 	injections int
 	effort     float64 // injections, and the cost of replaying its prefixes
 	sinceFind  int     // injections since one led to a new state

@@ -2,6 +2,7 @@ package steer
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -40,6 +41,10 @@ type Stop struct {
 	It        int  // the index of the machine of the latest trigger, or -1
 	Full      bool // the run has room for few more faults
 
+	Calls [scenario.MaxSteps]operation.Status // by step
+	Error func(step int) string               // the text of a call's; valid until the next call
+	Edges []byte                              // the counters of a run that is over, likewise
+
 	schedule.State
 }
 
@@ -59,7 +64,11 @@ type Topic struct {
 
 // Config describes a search.
 type Config struct {
-	*schedule.Spec
+	*schedule.Spec // with the settings of the current run
+
+	// Variant returns the cluster whose settings a function chooses. It is for one that has any.
+	Variant func(choose func(schedule.Setting) string) (*schedule.Spec, error)
+
 	Topics []Topic
 	Date   string // of its scenarios
 

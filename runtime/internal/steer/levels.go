@@ -92,7 +92,7 @@ func (l *levels) level(value string, s score) (c *cell, record bool) {
 	if len(l.cells) == maxLevels {
 		l.cells = append(l.cells[:0], l.cells[1:]...)
 	}
-	c = &cell{topic: l.topic, value: value, score: s, tries: tries{broad: true}}
+	c = &cell{topic: l.topic, value: value, score: s}
 	if l.cells = append(l.cells, c); !l.endless() {
 		l.sinceFind = 0
 	}

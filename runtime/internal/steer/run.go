@@ -11,6 +11,7 @@ import (
 // A run is one steered execution of the cluster.
 type run struct {
 	*Search
+	caller
 	arm      arm
 	start    *cell    // nil for a new cluster, and for a pending prefix of some levels
 	from     *prefix  // that it continues
@@ -68,19 +69,33 @@ var (
 // leastApart is the least time between two injections that do not overlap.
 const leastApart = 50 * time.Millisecond
 
+// leastCallAfter is the least time from a fault to a call.
+const leastCallAfter = 200 * time.Microsecond
+
 // A phase says what a run waits for.
 type phase int
 
 const (
 	settling phase = iota // after an injection: only what is new or rare
 	seeking               // also common states that have had few injections
+	calling               // nothing: the next step is a call
 )
 
 func (r *run) execute() error {
+	if err := r.configure(); err != nil {
+		return err
+	}
+	r.beginCalls()
 	r.longest = longestFaults[r.RNG.Intn(len(longestFaults))]
 	c, err := r.begin()
 	for stops := stopsPerInjection * r.left; err == nil && !r.at.Over; stops-- {
-		if r.done(c, stops) || r.spent() || r.overdue() {
+		if c == nil && !r.spent() && !r.overdue() && r.callsNow() {
+			next, wait := r.call()
+			c, err = r.await(next, wait, nil)
+			stops++ // calls are bounded by their cost
+			continue
+		}
+		if r.callsLeft() == 0 && r.done(c, stops) || r.spent() || r.overdue() {
 			return r.end(r.recovers)
 		}
 		next := seeking
@@ -89,6 +104,9 @@ func (r *run) execute() error {
 			next, wait = settling, r.inject(c)
 		} else {
 			r.injectTimed()
+		}
+		if r.callsLeft() > 0 || r.density > 0 && r.recovers && r.callsNow() { // while the fault lasts
+			wait = between(r.RNG, leastCallAfter, wait+leastCallAfter)
 		}
 		if r.prolong() {
 			c, err = nil, r.outlast()
@@ -114,7 +132,11 @@ func (r *run) rising(c *cell) bool {
 
 // spent reports whether the run has used up its room for faults or steps, or its cost.
 func (r *run) spent() bool {
-	return r.at.Full || len(r.s.Steps) >= scenario.MaxSteps-1 || r.cost-r.replayed-r.outage.cost > longRun*r.shares.meanCost()+leastRun
+	most := longRun*r.shares.meanCost() + leastRun
+	if r.arm == armCalls {
+		most *= longCalls
+	}
+	return r.at.Full || len(r.s.Steps) >= scenario.MaxSteps-1 || r.cost-r.replayed-r.outage.cost > most
 }
 
 func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
@@ -130,7 +152,7 @@ func (r *run) begin() (*cell, error) {
 		return nil, r.play()
 	}
 	r.want(settling, nil)
-	r.s = p.Clone()
+	r.s, r.first = p.Clone(), len(p.Steps)-1
 	exact, err := r.branch(p)
 	if err == nil && !exact {
 		err = r.replay(p)
@@ -191,7 +213,7 @@ func (r *run) replay(p *prefix) error {
 func (r *run) snapshot(p *prefix) error {
 	assert(len(p.Steps) == len(r.s.Steps) && !r.at.Over, "a snapshot away from the end of its prefix")
 	p.stop, p.cost = r.at, r.at.Cost
-	p.stop.Monitor = nil
+	p.stop.Monitor, p.stop.Error = nil, nil
 	kept, err := r.cluster.Snapshot(p.key)
 	if kept {
 		r.cost += snapshotCost
@@ -203,6 +225,9 @@ func (r *run) snapshot(p *prefix) error {
 // for what comes of it.
 func (r *run) inject(c *cell) time.Duration {
 	try := r.nextTry(c)
+	if try.verb == scenario.Do && try.call.Name == "" {
+		try.call = r.drawCall(r.Machines[try.victim(r.at.It, len(r.Machines))])
+	}
 	step := r.last()
 	step.Delay, step.Action = try.after, try.action(r.Spec, &r.at)
 	if c.injections == 0 {
@@ -226,12 +251,12 @@ func (r *run) inject(c *cell) time.Duration {
 // the records before comes first.
 func (r *run) nextTry(c *cell) try {
 	if l := c.topic.levels; l != nil && c.injections < len(l.hints) {
-		if hint := l.hints[len(l.hints)-1-c.injections]; hint.fits(r.Spec, &r.at) {
+		if hint := l.hints[len(l.hints)-1-c.injections]; r.repeats(&hint) {
 			return hint
 		}
 	}
 	for range r.rows {
-		i := c.tries.next(r.rows, r.Order^stateKey(Key(c.topic.Name), Key(c.value)), r.Part, r.Parts)
+		i := c.triesOf(r.rows).next(r.rows, r.Order^stateKey(Key(c.topic.Name), Key(c.value)), r.Part, r.Parts)
 		if try := r.rows[i].draw(r.RNG, r.longest); try.fits(r.Spec, &r.at) {
 			return try
 		}
@@ -239,11 +264,23 @@ func (r *run) nextTry(c *cell) try {
 	return r.rows[0].draw(r.RNG, r.longest) // to wait always fits
 }
 
+// repeats reports whether a try of another run, which may have had other settings, is allowed now.
+func (r *run) repeats(t *try) (ok bool) {
+	if ok = r.Allows(t.move) && t.fits(r.Spec, &r.at); ok && t.verb == scenario.Do {
+		_, ok = r.swarm.Repeat(t.call, false)
+	}
+	return ok
+}
+
 // injectTimed chooses the action of a timed step: a second fault around the machine of the last
 // injection, a random one, or none.
 func (r *run) injectTimed() {
 	const followUp, random, choices = 0, 1, 3
+	if r.arm == armCalls {
+		r.left--
+	}
 	switch n := r.RNG.Intn(choices); {
+	case r.injectAfterCall():
 	case n == followUp && r.tried != nil:
 		if try := r.followUp(); try.fits(r.Spec, &r.at) {
 			r.last().Action = try.action(r.Spec, &r.at)
@@ -258,13 +295,12 @@ func (r *run) injectTimed() {
 	r.tried = nil
 }
 
-// followUp draws a try by weight, of those that need no machine at a trigger.
+// followUp draws a try by weight, of the faults that need no machine at a trigger.
 func (r *run) followUp() try {
-	const grain = 1 << 20 // of a random fraction
 	chosen, sum := &r.rows[0], 0.0
 	for i := range r.rows {
-		if row := &r.rows[i]; row.delay.Max == 0 && !row.move.Has(fault.OnGoroutine) {
-			if sum += row.weight; float64(r.RNG.Intn(grain))/grain*sum < row.weight {
+		if row := &r.rows[i]; row.delay.Max == 0 && !row.move.Has(fault.OnGoroutine) && row.verb != scenario.Do {
+			if sum += row.weight; r.fraction()*sum < row.weight {
 				chosen = row
 			}
 		}
@@ -329,6 +365,7 @@ func (r *run) stopped(stop Stop) {
 		}
 		if c, fresh := r.locate(name, value, o.score); fresh {
 			r.credit(c)
+			r.noteFind(o.step)
 			if r.keepsPrefixes() && o.step < maxSteps {
 				r.offer(c, r.newPrefix(r.s, o.step, c.trigger(), r.latest, stop.Cost))
 			}
@@ -369,6 +406,7 @@ func (r *run) arrive() (*cell, error) {
 		return &cell{topic: r.named[name], value: value, injections: 1}, nil
 	}
 	if fresh {
+		r.noteFind(len(r.s.Steps) - 1)
 		if r.credit(c); c.topic.Ranked {
 			c.topic.levels.rose(r.tried)
 		}

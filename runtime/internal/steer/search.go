@@ -6,6 +6,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -18,6 +19,11 @@ type Search struct {
 	shares  shares
 	bursts  [numArms]burst
 	keys    int // of prefixes
+
+	tally     operation.Tally
+	sequences sequences
+	covered   []bool // the edges that a run has reached
+	yields    yields
 
 	finds  []Find
 	stored int
@@ -74,6 +80,8 @@ func New(cluster Cluster, c Config) *Search {
 	if s.shares = (shares{opening: openingRuns, split: splitOf(&c)}); c.AtOnce {
 		s.shares.opening = leastRuns
 	}
+	s.tally.Favor = func(name string) float64 { return s.yields.favor(feature{name: name}) }
+	s.shares.noteWorkload(c.Spec)
 	return s
 }
 
@@ -93,6 +101,15 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 	if err := r.execute(); err != nil {
 		return nil, nil, err
 	}
+	if r.swarm != nil && s.learn(r.s, &r.at, &r.caller) && r.arm == armCalls {
+		if r.found = true; r.varies != nil {
+			r.varies.finds++
+		}
+	}
+	if r.from == nil { // the others have inherited their features
+		s.yields.add(r.features(), r.reward())
+	}
+	s.shares.noteWorkload(s.Spec)
 	s.shares.charge(due, r.arm, r.cost, r.found)
 	s.Outages.Ran(r.cost, r.outage.lasts)
 	// Large crosses always have another rare bin. That earns chains more only if it was asked for.
@@ -126,6 +143,10 @@ func (b burst) after(r *run) burst {
 // plan chooses where the next run of an arm begins, and how long it is.
 func (s *Search) plan(due arm) *run {
 	r := &run{Search: s, arm: due}
+	if due == armCalls {
+		s.planCalls(r)
+		return r
+	}
 	if due == armChain && !s.planChain(r) {
 		r.arm = armSweep
 	}
@@ -252,9 +273,13 @@ func (s *Search) store(c *cell, p *prefix) {
 	s.finds = append(s.finds, Find{State: c.trigger().String(), Scenario: p.Scenario})
 }
 
-// Adopt takes a prefix from the corpus, without playing it. It reports false for a scenario that is
-// no prefix. One that no longer applies is ignored.
+// Adopt takes a prefix or a sequence from the corpus, without playing it. It reports false for a scenario that is
+// no prefix, nor a sequence. One that no longer applies is ignored.
 func (s *Search) Adopt(from *scenario.Scenario) bool {
+	if isSequence(from) { // its calls are checked where they are repeated
+		s.sequences.add(from)
+		return true
+	}
 	n := len(from.Steps) - 1
 	if !from.Watch || n < 0 || from.Steps[n].When == nil || from.Steps[n].Verb != scenario.Wait {
 		return false
@@ -282,14 +307,20 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 
 // canContinue reports whether a stored prefix is one of this cluster, and has room for more steps.
 func (s *Search) canContinue(p *scenario.Scenario) bool {
-	sameMachines := strings.Join(p.Machines, " ") == strings.Join(s.Machines, " ")
-	return len(p.Steps) < maxSteps && sameMachines && s.cluster.Applies(p)
+	if len(p.Steps) >= maxSteps || !s.cluster.Applies(p) {
+		return false
+	}
+	c, err := s.Spec, error(nil)
+	if len(c.Settings) > 0 {
+		c, err = s.Variant(recorded(p))
+	}
+	return err == nil && strings.Join(p.Machines, " ") == strings.Join(c.Machines, " ") && p.Set.String() == c.Chosen().String()
 }
 
 // Describe adds the state of the search to a report.
 func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	all := s.stats
-	all.Runs = uint64(s.runs)
+	all.Runs, all.Operations, all.Settings = uint64(s.runs), s.tally.Describe(), s.yields.describe()
 	for _, t := range s.topics {
 		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.injected, Strikes: t.injections, Led: t.led}
 		if t.Call { // only an injection shows that it has come

@@ -1,6 +1,11 @@
 package steer
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"math"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+)
 
 // An arm is a strategy for making runs.
 type arm int
@@ -10,10 +15,11 @@ const (
 	armSweep
 	armChain
 	armScatter
+	armCalls
 	numArms
 )
 
-var armNames = [numArms]string{"random", "sweep", "chains", "scatter"}
+var armNames = [numArms]string{"random", "sweep", "chains", "scatter", "operations"}
 
 const (
 	// Most bugs are shallow, and random runs are the cheapest at finding those. They are the first
@@ -25,6 +31,11 @@ const (
 
 	// leastRuns show what a run usually costs.
 	leastRuns = 3
+
+	// Runs of operations take their share from all other arms. It is the most while half of them find
+	// something, and greater if no client gives the faults anything to break.
+	leastCalls, mostCalls, callsAlone = 0.2, 0.5, 0.25
+	recentRuns                        = 32
 
 	trustRuns = 6 // for the cost of so many runs chains need not find anything
 
@@ -63,6 +74,9 @@ type shares struct {
 	runs, finds  [numArms]uint64
 	cost, owed   [numArms]float64
 	chainsAtFind float64 // the cost of chains when they last got further
+
+	workload, alone bool    // the harness has operations for the search, and no clients
+	fruitless       float64 // the share of recent runs of operations that have found nothing
 }
 
 // meanCost returns the mean cost of a random run.
@@ -82,6 +96,30 @@ func (s *shares) now() (share [numArms]float64) {
 	share[armChain] = steered * chains
 	share[armScatter] = steered * s.scatter
 	share[armSweep] = steered * (1 - chains - s.scatter)
+	if calls := s.callsShare(); calls > 0 && steered > 0 {
+		for a := range share {
+			share[a] *= 1 - calls
+		}
+		share[armCalls] = calls
+	}
+	return share
+}
+
+// noteWorkload gives runs of operations a share, if the cluster has any with some settings.
+func (s *shares) noteWorkload(c *schedule.Spec) {
+	if c.HasWorkload() && !s.workload {
+		s.workload, s.alone = true, !c.Clients
+	}
+}
+
+func (s *shares) callsShare() float64 {
+	if !s.workload {
+		return 0
+	}
+	share := leastCalls + (mostCalls-leastCalls)*math.Min(1, 2*(1-s.fruitless))
+	if s.alone {
+		share += callsAlone
+	}
 	return share
 }
 
@@ -106,6 +144,11 @@ func (s *shares) charge(due, a arm, cost float64, found bool) {
 	if found {
 		s.finds[a]++
 	}
+	if a == armCalls {
+		if s.fruitless -= s.fruitless / recentRuns; !found {
+			s.fruitless += 1.0 / recentRuns
+		}
+	}
 }
 
 // chainFound notes that a chain has just got further.
@@ -113,7 +156,9 @@ func (s *shares) chainFound() { s.chainsAtFind = s.cost[armChain] }
 
 func (s *shares) describe() (arms []wire.Arm) {
 	for a, share := range s.now() {
-		arms = append(arms, wire.Arm{Name: armNames[a], Share: share, Execs: s.runs[a], Finds: s.finds[a]})
+		if arm(a) != armCalls || s.workload {
+			arms = append(arms, wire.Arm{Name: armNames[a], Share: share, Execs: s.runs[a], Finds: s.finds[a]})
+		}
 	}
 	return arms
 }

@@ -7,6 +7,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -34,6 +35,9 @@ const (
 	clientsShare = 0.5 // of the weight of the links to its peers, for each direction of that to the clients
 )
 
+// backgroundWeight is that of calls, if clients make the same all the time.
+const backgroundWeight = 0.25
+
 // A row is what the sweep tries at each state: a move, a target and a delay.
 type row struct {
 	verb    scenario.Verb
@@ -54,7 +58,9 @@ func rowsFor(c *schedule.Spec) (rows []row) {
 			continue
 		}
 		for _, r := range targetsOf(m, len(c.Machines)) {
-			r.verb, r.move = scenario.Verb(v), m
+			if r.verb, r.move = scenario.Verb(v), m; r.verb == scenario.Do && !c.HasWorkload() {
+				r.weight *= backgroundWeight
+			}
 			for _, r := range r.links(len(c.Machines)) {
 				rows = append(rows, r.delayed()...)
 			}
@@ -78,7 +84,7 @@ func targetsOf(m *fault.Move, machines int) []row {
 	for next := 1; next < machines; next++ {
 		all = append(all, row{target: scenario.Named, next: next, weight: otherWeight / float64(machines-1)})
 	}
-	if machines > 2 && m.Link == "" && m.Name != fault.Version { // each machine has its own versions
+	if machines > 2 && m.Link == "" && m.Name != fault.Version && m.Name != fault.Operation { // a version or a call is for one machine
 		all = append(all, row{target: scenario.Peers, weight: groupWeight})
 	}
 	if machines > 1 && abrupt(m) {
@@ -129,6 +135,17 @@ type tries struct {
 	broad bool
 }
 
+// triesOf returns how far the sweep of a state has got with some rows. Settings may change those.
+func (c *cell) triesOf(rows []row) *tries {
+	for _, t := range c.tries {
+		if len(t.count) == len(rows) {
+			return t
+		}
+	}
+	c.tries = append(c.tries, &tries{broad: c.topic.Ranked})
+	return c.tries[len(c.tries)-1]
+}
+
 // next returns the index of the row that is tried least for its weight.
 func (t *tries) next(rows []row, key uint64, part, parts int) (mine int) {
 	due := func(i int) float64 {
@@ -168,6 +185,7 @@ type try struct {
 	after, lasts time.Duration
 	amount       int64
 	back         bool // to the version before, if there is a choice
+	call         operation.Call
 }
 
 // between returns a time whose logarithm is uniform.
@@ -256,6 +274,8 @@ func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
 		a.Other.Kind = scenario.Peers
 	case t.move.Name == fault.Version:
 		a.Name = t.version(c, at)
+	case t.move.Name == fault.Operation:
+		a.Name, a.Args = t.call.Name, t.call.Args
 	}
 	if t.move.Unit == fault.Share {
 		a.By, a.Loss = 0, int(t.amount)

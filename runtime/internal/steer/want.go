@@ -9,7 +9,9 @@ import (
 // machines can still be reporting it.
 func (r *run) want(p phase, after *cell) {
 	w := &r.wants
-	r.wantNothing()
+	if r.wantNothing(); p == calling {
+		return
+	}
 	w.novel = r.raises == nil && !r.scatters()
 	for _, topic := range r.topics {
 		switch l := topic.levels; {

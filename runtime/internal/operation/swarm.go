@@ -1,0 +1,321 @@
+package operation
+
+import (
+	"math"
+	"strconv"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Swarm draws the calls of one run.
+type Swarm struct {
+	rng   *mutate.RNG
+	tally *Tally
+	all   []*Operation
+	menu  []*Operation // those that it calls, but for what they need
+
+	salt     uint64 // selects its optional arguments and its names
+	optional uint64 // one in so many of those arguments
+}
+
+const (
+	repeatOneIn  = 5 // calls is of the operation before
+	freshOneIn   = 4 // calls is derived from no earlier one
+	exampleOneIn = 3 // calls begins with the arguments of one in the tally
+	exactOneIn   = 2 // derived calls changes no argument
+
+	// makerBoost is the weight, for the menu, of an operation that makes a resource. Others
+	// find its objects by name, which no field says.
+	makerBoost = 3
+
+	// relatedBoost is the weight of an operation that has the same arguments as the call before,
+	// or takes what that has made.
+	relatedBoost = 4
+)
+
+// optionalOneIn has the shares of optional arguments that a swarm draws from. Many of them in one
+// call are seldom valid.
+var optionalOneIn = []uint64{2, 4, 8, 16}
+
+// NewSwarm returns a swarm of some of the operations, of which there is one at least.
+func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
+	w := &Swarm{rng: r, tally: t, all: all, salt: r.Next(), optional: optionalOneIn[r.Intn(len(optionalOneIn))]}
+	// The logarithm of the size is uniform. One operation alone is too few of a large API.
+	least := math.Cbrt(float64(len(all)))
+	size := int(least * math.Pow(float64(len(all)+1)/least, w.fraction()))
+	for len(w.menu) < size && len(w.menu) < len(all) {
+		w.menu = append(w.menu, w.pick(all, func(o *Operation) float64 {
+			switch {
+			case w.has(o):
+				return 0
+			case len(o.Makes) > 0:
+				return makerBoost
+			}
+			return 1
+		}))
+	}
+	return w
+}
+
+// Menu returns the operations that the swarm prefers.
+func (w *Swarm) Menu() []*Operation { return w.menu }
+
+func (w *Swarm) has(o *Operation) bool {
+	for _, own := range w.menu {
+		if own == o {
+			return true
+		}
+	}
+	return false
+}
+
+func (w *Swarm) named(name string) *Operation {
+	for _, o := range w.all {
+		if o.Name == name {
+			return o
+		}
+	}
+	return nil
+}
+
+// fraction returns a number from 0 to 1, without 1.
+func (w *Swarm) fraction() float64 { return float64(w.rng.Next()>>11) / (1 << 53) }
+
+// pick returns an operation by its weight times a factor, or nil if all of those are 0.
+func (w *Swarm) pick(from []*Operation, factor func(*Operation) float64) (chosen *Operation) {
+	sum := 0.0
+	for _, o := range from {
+		if weight := factor(o); weight > 0 {
+			weight *= w.tally.weight(o)
+			if sum += weight; w.fraction()*sum < weight {
+				chosen = o
+			}
+		}
+	}
+	return chosen
+}
+
+// Next returns the call that follows some others, on a machine. Aim is the machine of the last
+// move, which an argument may name.
+func (w *Swarm) Next(before []Call, machine, aim string) Call {
+	from := w.model(before)
+	var o *Operation
+	if n := len(before); n > 0 && w.rng.Intn(repeatOneIn) == 0 {
+		from, o = &before[n-1], w.named(before[n-1].Name)
+	}
+	if o == nil {
+		o = w.pick(w.menu, func(o *Operation) float64 { return 1 + (relatedBoost-1)*w.related(o, from) })
+	}
+	o = w.feasible(o, before)
+	args := w.tally.example(o, w.rng)
+	if args == nil || w.rng.Intn(exampleOneIn) > 0 {
+		args = w.fresh(o)
+	}
+	if from != nil {
+		if args = w.derive(o, args, from, aim); w.rng.Intn(exactOneIn) > 0 {
+			args = w.vary(o, args)
+		}
+	}
+	return Call{Name: o.Name, Machine: machine, Args: o.written(args)}
+}
+
+// Repeat returns a call of another run for this one, with one other argument if it is to vary. It
+// reports false if this cluster has no such call.
+func (w *Swarm) Repeat(c Call, vary bool) (Call, bool) {
+	o := w.named(c.Name)
+	if o == nil || !o.accepts(c.Args) {
+		return c, false
+	}
+	if vary {
+		c.Args = o.written(w.vary(o, c.Args))
+	}
+	return c, true
+}
+
+// accepts reports whether some arguments are among those that a search draws.
+func (o *Operation) accepts(args scenario.Choices) bool {
+	for _, given := range args {
+		if a := o.Arg(given.Name); a == nil || !a.Has(given.Value) {
+			return false
+		}
+	}
+	return true
+}
+
+// model returns the call that the next one is derived from, or nil: the latest that has not failed,
+// or any other of those.
+func (w *Swarm) model(before []Call) (from *Call) {
+	if w.rng.Intn(freshOneIn) == 0 {
+		return nil
+	}
+	latest, n := w.rng.Intn(2) == 0, 0
+	for i := range before {
+		if c := &before[i]; c.Status != Failed {
+			if n++; latest || w.rng.Intn(n) == 0 {
+				from = c
+			}
+		}
+	}
+	return from
+}
+
+// related returns how much an operation has to do with a call, from 0 to 1.
+func (w *Swarm) related(o *Operation, from *Call) float64 {
+	if from == nil {
+		return 0
+	}
+	if maker := w.named(from.Name); maker != nil && contains(maker.Makes, o.Needs) {
+		return 1
+	}
+	shared := 0
+	for _, given := range from.Args {
+		if o.Arg(given.Name) != nil {
+			shared++
+		}
+	}
+	return float64(shared) / math.Max(1, float64(len(from.Args)))
+}
+
+// feasible returns an operation, or else one that comes closer to making what that needs.
+func (w *Swarm) feasible(o *Operation, before []Call) *Operation {
+	for range w.all { // resources may need each other
+		if o.Needs == "" || w.made(o.Needs, before) {
+			break
+		}
+		needs := o.Needs
+		maker := w.pick(w.all, func(m *Operation) float64 {
+			if m.Needs == needs || !contains(m.Makes, needs) {
+				return 0
+			}
+			return w.tally.chance(m) / w.tally.weight(m)
+		})
+		if maker == nil {
+			break
+		}
+		o = maker
+	}
+	return o
+}
+
+// made reports whether one of some calls has made a resource, or may be about to.
+func (w *Swarm) made(resource string, calls []Call) bool {
+	for i := range calls {
+		if c := &calls[i]; c.Status != Failed {
+			if o := w.named(c.Name); o != nil && contains(o.Makes, resource) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// uses reports whether the run gives values to an optional argument. It does so for all
+// operations that have one of that name.
+func (w *Swarm) uses(a *Arg) bool { return ijon.HashString(w.salt, a.Name)>>32%w.optional == 0 }
+
+// fresh draws the arguments of a call.
+func (w *Swarm) fresh(o *Operation) (args scenario.Choices) {
+	for i := range o.Args {
+		if a := &o.Args[i]; !a.Optional || w.uses(a) && w.fraction() < w.tally.harmless(o, a)/2 {
+			args = append(args, scenario.Choice{Name: a.Name, Value: w.value(a)})
+		}
+	}
+	return args
+}
+
+// value draws one for an argument. Of names the run may keep to one or two, the same for all
+// arguments that have these.
+func (w *Swarm) value(a *Arg) string {
+	n := len(a.Values)
+	h := ijon.HashString(^w.salt, a.Values[0]) >> 32
+	if few := 1 + int(h%3); few < 3 && few < n && isName(a.Values[0]) {
+		return a.Values[(int(h/3%uint64(n))+w.rng.Intn(few))%n]
+	}
+	return a.Values[w.rng.Intn(n)]
+}
+
+// isName reports whether a value may name an object, unlike a number or a duration.
+func isName(value string) bool {
+	if _, err := strconv.ParseBool(value); err == nil || value == "" {
+		return false
+	}
+	return value[0] != '-' && (value[0] < '0' || value[0] > '9')
+}
+
+// derive aims some arguments at the objects of an earlier call. An argument that both have keeps
+// its value, and the others take the names that are left, or that of a machine.
+func (w *Swarm) derive(o *Operation, args scenario.Choices, from *Call, machine string) (derived scenario.Choices) {
+	var names []string
+	for _, given := range from.Args {
+		if a := o.Arg(given.Name); a != nil && a.Has(given.Value) {
+			derived = append(derived, given)
+		} else if isName(given.Value) {
+			names = append(names, given.Value)
+		}
+	}
+	for _, own := range args {
+		if _, taken := derived.Lookup(own.Name); taken || o.Name == from.Name {
+			continue
+		}
+		a, n := o.Arg(own.Name), 0
+		for _, name := range append(names, machine) {
+			if a.Has(name) {
+				if n++; w.rng.Intn(n) == 0 {
+					own.Value = name
+				}
+			}
+		}
+		derived = append(derived, own)
+	}
+	return derived
+}
+
+// vary changes one argument. It may also add or remove an optional one.
+func (w *Swarm) vary(o *Operation, args scenario.Choices) scenario.Choices {
+	var chosen *Arg
+	n := 0
+	for i := range o.Args {
+		a := &o.Args[i]
+		if _, given := args.Lookup(a.Name); a.Optional && (given || w.uses(a)) || !a.Optional && len(a.Values) > 1 {
+			if n++; w.rng.Intn(n) == 0 {
+				chosen = a
+			}
+		}
+	}
+	if chosen == nil {
+		return args
+	}
+	old, given := args.Lookup(chosen.Name)
+	value := chosen.Values[w.rng.Intn(len(chosen.Values))]
+	for given && value == old && !chosen.Optional && chosen.varies() {
+		value = chosen.Values[w.rng.Intn(len(chosen.Values))]
+	}
+	if args = args.Without(chosen.Name); given && value == old && chosen.Optional {
+		return args
+	}
+	return append(args, scenario.Choice{Name: chosen.Name, Value: value})
+}
+
+// varies reports whether an argument has two different values.
+func (a *Arg) varies() bool {
+	for _, value := range a.Values {
+		if value != a.Values[0] {
+			return true
+		}
+	}
+	return false
+}
+
+// written returns some arguments in the order of their declaration, as far as a step has room.
+func (o *Operation) written(args scenario.Choices) (sorted scenario.Choices) {
+	for i := range o.Args {
+		if value, ok := args.Lookup(o.Args[i].Name); ok {
+			if more := append(sorted, scenario.Choice{Name: o.Args[i].Name, Value: value}); Size(more) <= MaxArgs {
+				sorted = more
+			}
+		}
+	}
+	return sorted
+}

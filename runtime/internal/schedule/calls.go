@@ -1,0 +1,43 @@
+package schedule
+
+import (
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// HasWorkload reports whether the cluster has operations that only a search calls.
+func (c *Spec) HasWorkload() bool {
+	for _, o := range c.Operations {
+		if !o.Background {
+			return true
+		}
+	}
+	return false
+}
+
+// calls makes those of a schedule. Each follows from the seed and the events up to its own, and
+// nothing is learnt: an input has to mean the same in every search.
+type calls struct {
+	rng    *mutate.RNG
+	swarm  *operation.Swarm
+	before []operation.Call
+	last   string // the machine of the latest move
+}
+
+// call returns the action of an event that calls an operation.
+func (c *converter) call(e event) scenario.Action {
+	k := &c.calls
+	if k.swarm == nil {
+		k.rng = mutate.NewRNG(c.seed, 0, 0)
+		k.swarm = operation.NewSwarm(c.Operations, k.rng, new(operation.Tally))
+	}
+	*k.rng = *mutate.NewRNG(c.seed, e.choice, int(e.seed))
+	machine := c.Machines[e.machine]
+	if k.last != "" && e.choice%2 == 0 {
+		machine = k.last
+	}
+	call := k.swarm.Next(k.before, machine, k.last)
+	k.before, k.last = append(k.before, call), machine
+	return call.Action()
+}

@@ -1,0 +1,238 @@
+package steer
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A caller is the part of a run that calls operations. Without any it has no swarm.
+type caller struct {
+	swarm   *operation.Swarm
+	density int         // of densityScale timed steps, how many are calls
+	pace    fault.Range // from a call to the next step
+
+	// Of a run of operations:
+	varies  *sequence
+	planned []scenario.Step // what is left of that
+	due     int             // further calls
+
+	first    int          // the step from which on the calls are the run's own, and not its prefix's
+	fruitful map[int]bool // the steps after whose call something new has come
+}
+
+const densityScale = 16
+
+// The densities that a run of faults draws from, by what else makes the servers work.
+var (
+	amongClients   = []int{0, 4, 8, 13}
+	onlyBackground = []int{0, 0, 0, 4}
+	withoutClients = []int{8, 13, 14, 15}
+)
+
+// paces has the times between calls that a run draws from: calls that overlap, that follow each
+// other, and that leave time for an election.
+var paces = []fault.Range{
+	fault.Times(200*time.Microsecond, 10*time.Millisecond),
+	fault.Times(2*time.Millisecond, 50*time.Millisecond),
+	fault.Times(2*time.Millisecond, 50*time.Millisecond),
+	fault.Times(5*time.Millisecond, 500*time.Millisecond),
+}
+
+// afterPause follows one call in pauseOneIn, for what servers do later by a timer.
+var afterPause = fault.Times(200*time.Millisecond, 3*time.Second)
+
+// The numbers of calls and of injections that a run of operations draws from. Many have no fault.
+var (
+	callCounts     = []int{6, 16, 32, 64}
+	callInjections = []int{0, 0, 0, 1, 1, 2, 4, 8}
+)
+
+const (
+	pauseOneIn = 32
+	aimOneIn   = 2 // calls, and faults after a call, is on the machine of the last move
+	editOneIn  = 6 // planned calls is left out, varied, or follows a new one
+
+	// A run of operations may cost longCalls times what a run of faults may.
+	longCalls = 2
+)
+
+// planCalls plans a run of operations: new calls, mostly after a variation of an earlier sequence.
+func (s *Search) planCalls(r *run) {
+	r.due, r.left, r.recovers = oneOf(s.RNG, callCounts), oneOf(s.RNG, callInjections), true
+	if r.varies = s.sequences.pick(s.RNG); r.varies != nil {
+		r.planned = r.varies.Steps
+	}
+}
+
+// beginCalls chooses how the run calls the operations of its cluster.
+func (r *run) beginCalls() {
+	if len(r.Operations) == 0 {
+		r.planned, r.due = nil, 0
+		return
+	}
+	for _, o := range r.Operations {
+		r.tally.Declare(o.Name)
+	}
+	r.swarm, r.pace = operation.NewSwarm(r.Operations, r.RNG, &r.tally), paces[r.RNG.Intn(len(paces))]
+	switch {
+	case r.arm == armCalls:
+	case !r.HasWorkload():
+		r.density = oneOf(r.RNG, onlyBackground)
+	case r.Clients:
+		r.density = oneOf(r.RNG, amongClients)
+	default:
+		r.density = oneOf(r.RNG, withoutClients)
+	}
+}
+
+// callsLeft returns how many more a run of operations makes.
+func (c *caller) callsLeft() int { return len(c.planned) + c.due }
+
+// callsNow reports whether the timed step at which the run stands is a call. A run of operations
+// spreads its injections evenly among them.
+func (r *run) callsNow() bool {
+	if n := r.callsLeft(); n > 0 {
+		return r.left <= 0 || r.RNG.Intn(2*n+r.left) >= r.left
+	}
+	return r.density > 0 && r.RNG.Intn(densityScale) < r.density
+}
+
+// call makes a call the action of a timed step. It returns what to wait for next, and how long.
+func (r *run) call() (phase, time.Duration) {
+	c, wait, planned := r.plannedCall()
+	if !planned {
+		c, wait = r.drawCall(r.callee()), r.pace.Time(r.RNG)
+		if r.due > 0 {
+			r.due--
+		}
+	}
+	if r.last().Action, r.tried = c.Action(), nil; r.RNG.Intn(pauseOneIn) == 0 {
+		wait = afterPause.Time(r.RNG)
+	}
+	switch {
+	case r.left <= 0:
+		return calling, wait
+	case r.arm == armCalls && r.RNG.Intn(r.callsLeft()/2+r.left) >= r.left:
+		return calling, wait
+	case r.arm != armCalls && r.callsNow():
+		return calling, wait
+	}
+	return seeking, wait
+}
+
+// plannedCall takes the next call of the sequence that the run varies, and the time after it. It
+// reports false if a new one comes first.
+func (r *run) plannedCall() (c operation.Call, wait time.Duration, ok bool) {
+	const insert, skip, vary, edits = 0, 1, 2, 3
+	for len(r.planned) > 0 && !ok {
+		edit := r.RNG.Intn(edits * editOneIn)
+		if edit == insert {
+			break
+		}
+		c, ok = r.swarm.Repeat(callOf(&r.planned[0]), edit == vary)
+		ok = ok && edit != skip && r.indexOf(c.Machine) >= 0
+		if r.planned, wait = r.planned[1:], r.pace.Time(r.RNG); len(r.planned) > 0 {
+			wait = r.planned[0].At
+		}
+	}
+	return c, wait, ok
+}
+
+// drawCall draws the next call of the run.
+func (r *run) drawCall(machine string) operation.Call {
+	var before []operation.Call
+	for i := range r.s.Steps[:len(r.s.Steps)-1] {
+		if step := &r.s.Steps[i]; step.Verb == scenario.Do {
+			c := callOf(step)
+			c.Status = r.at.Calls[i]
+			before = append(before, c)
+		}
+	}
+	return r.swarm.Next(before, machine, r.lastMachine())
+}
+
+// callOf returns the call of a step. It has no machine if the step names none.
+func callOf(s *scenario.Step) operation.Call {
+	c := operation.Call{Name: s.Name, Args: s.Args}
+	if len(s.Target.Names) > 0 {
+		c.Machine = s.Target.Names[0]
+	}
+	return c
+}
+
+// callee returns the machine of a timed call: that of the last move, or any. A call to one that is down
+// shows little, so that has to be drawn twice.
+func (r *run) callee() string {
+	m := r.indexOf(r.lastMachine())
+	if m < 0 || r.RNG.Intn(aimOneIn) > 0 {
+		m = r.RNG.Intn(len(r.Machines))
+	}
+	if r.at.Down>>uint(m)&1 != 0 {
+		m = r.RNG.Intn(len(r.Machines))
+	}
+	return r.Machines[m]
+}
+
+// lastMachine returns the server of the latest move, or "".
+func (r *run) lastMachine() string {
+	for i := len(r.s.Steps) - 2; i >= 0; i-- {
+		switch s := &r.s.Steps[i]; {
+		case len(s.Target.Names) == 1 && s.Target.Names[0] != scenario.Clients:
+			return s.Target.Names[0]
+		case s.When.Window():
+			return s.When.On.Names[0]
+		case s.When != nil && r.at.It >= 0:
+			return r.Machines[r.at.It]
+		}
+	}
+	return ""
+}
+
+func (r *run) indexOf(machine string) int {
+	for i, name := range r.Machines {
+		if name == machine {
+			return i
+		}
+	}
+	return -1
+}
+
+// injectAfterCall makes a fault of the machine that was just called the action of a timed step. It
+// reports false if there is no such call, or the fault is to be any.
+func (r *run) injectAfterCall() bool {
+	n := len(r.s.Steps)
+	if n < 2 || r.s.Steps[n-2].Verb != scenario.Do || r.RNG.Intn(aimOneIn) > 0 {
+		return false
+	}
+	at, try := r.at, r.followUp()
+	if at.It = r.indexOf(r.lastMachine()); at.It < 0 || !try.fits(r.Spec, &at) {
+		return false
+	}
+	a := try.action(r.Spec, &at)
+	for _, t := range []*scenario.Target{&a.Target, &a.Other} {
+		switch {
+		case t.Kind == scenario.It:
+			*t = scenario.Machines(r.Machines[at.It])
+		case t.Kind == scenario.Peers && t == &a.Target: // as the far end it needs no trigger
+			*t = scenario.Machines(append(r.Machines[:at.It:at.It], r.Machines[at.It+1:]...)...)
+		}
+	}
+	r.last().Action = a
+	return true
+}
+
+// noteFind credits the latest call with something new that has come while a step waited.
+func (r *run) noteFind(step int) {
+	for i := step - 1; i >= r.first && r.swarm != nil; i-- {
+		if i < len(r.s.Steps) && r.s.Steps[i].Verb == scenario.Do {
+			if r.fruitful == nil {
+				r.fruitful = map[int]bool{}
+			}
+			r.fruitful[i] = true
+			return
+		}
+	}
+}
