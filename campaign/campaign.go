@@ -86,8 +86,8 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.checkGoal(d); err != nil {
 		return nil, err
 	}
-	if d.Note != "" {
-		c.Logf("%s", d.Note)
+	for line := range strings.Lines(d.Note) {
+		c.Logf("%s", strings.TrimSuffix(line, "\n"))
 	}
 	c.chooseSteering(d)
 	if err := c.Folder.describe(); err != nil {

@@ -54,6 +54,7 @@ type Setting struct {
 	Passes  string   `json:",omitempty"` // -known
 	Date    string   `json:",omitempty"` // -date: when the clock of a simulated cluster starts
 	Env     []string `json:",omitempty"` // KEY=VALUE, of the variables that its harness reads
+	Set     []string `json:",omitempty"` // -set: NAME=VALUE, of the settings that no run draws
 }
 
 // PackageDir returns the directory of the package, for a campaign in dir.

@@ -75,7 +75,7 @@ func (p Progress) brief() *Progress {
 	p.Mutators = nil
 	if p.Steering != nil {
 		totals := *p.Steering
-		totals.Topics, p.Steering = nil, &totals
+		totals.Topics, totals.Operations, totals.Settings, p.Steering = nil, nil, nil, &totals
 	}
 	p.Finds = p.Finds[max(0, len(p.Finds)-briefFinds):]
 	return &p

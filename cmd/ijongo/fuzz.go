@@ -147,6 +147,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 		info.Date = text
 		return err
 	})
+	setFlag(fs, &info.Set)
 	fs.BoolVar(&c.AtOnce, "guided", false, "use guidance from the first run; for a cluster, mutate schedules by coverage instead of sweeping states")
 	fs.DurationVar(&c.Timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	f.SnapshotMemory = wire.DefaultSnapshotMemory

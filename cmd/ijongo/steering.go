@@ -39,13 +39,11 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 		{"records", n.records},
 		{"until has been true", n.retired},
 	} {
-		if more := len(l.names) - shownTopics; more > 0 {
-			l.names = append(l.names[:shownTopics], fmt.Sprintf("and %d more", more))
-		}
 		if len(l.names) > 0 {
-			lines = append(lines, l.lead+": "+strings.Join(l.names, ", "))
+			lines = append(lines, l.lead+": "+strings.Join(fewOf(l.names), ", "))
 		}
 	}
+	lines = append(lines, moveLines(s)...)
 	switch {
 	case s.Note != "" && s.Branches > 0:
 		lines = append(lines, "a snapshot was refused or lost, so its prefix is replayed: "+s.Note)
@@ -57,6 +55,14 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 			s.Differed, plural.Of(s.Compared, "steered run")))
 	}
 	return lines
+}
+
+// fewOf returns the first entries of a list, and how many more it has.
+func fewOf(list []string) []string {
+	if more := len(list) - shownTopics; more > 0 {
+		return append(list[:shownTopics:shownTopics], fmt.Sprintf("and %d more", more))
+	}
+	return list
 }
 
 // injections sums up the sweep of states.

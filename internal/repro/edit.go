@@ -17,7 +17,9 @@ type witness struct {
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
-	s.Run = o.Played.Hash
+	if s.Run = o.Played.Hash; len(s.Machines) > 0 { // a setting may have changed them
+		s.Machines = o.Played.Machines
+	}
 	return witness{s, o.Played.Acted, time.Duration(o.Played.Digest.Length), o.Text}
 }
 

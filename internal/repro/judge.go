@@ -106,6 +106,9 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 		case o.Fault != wire.OK:
 		case o.Played.Refused != nil:
 			v.Why = o.Played.Refused.Text // it may be outside the steps
+			if m := o.Played.Refused; m.Step < 0 && m.Part > 0 {
+				v.Pos = s.Set[m.Part-1].Pos
+			}
 			blame(o.Played.Refused)
 			return v, nil
 		case o.Played.Missed != nil:

@@ -20,8 +20,8 @@ const (
 	firstSpareSeed = 1 << 16 // beyond those of a verdict or a rate
 )
 
-// shrinkSteps returns a scenario that fails as s does with its seed, has no step that it does not
-// need, and waits for states instead of instants. When ctx ends, it returns its error and the
+// shrinkSteps returns a scenario that fails as s does with its seed, has no step, argument or
+// setting that it does not need, and waits for states instead of instants. When ctx ends, it returns its error and the
 // best so far.
 //
 // A long scenario is first reduced to the steps without which it does not fail at all. After that
@@ -43,6 +43,8 @@ func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(
 	if !reduced {
 		k.dropEach()
 	}
+	k.dropSettings()
+	k.dropArguments()
 	k.trigger()
 	k.simplify(s)
 	if !k.begin(k.best.Scenario) { // a branch has differed from its replay

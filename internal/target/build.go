@@ -111,6 +111,7 @@ func (t *Target) options() build.Options {
 // Process returns how a binary of the target is run.
 func (t *Target) Process(b *build.Binary) campaign.Target {
 	env := t.env.With(t.harnessVariables()...).With(wire.EnvKnown+"="+t.Info.Passes, abi.EnvDate+"="+cmp.Or(t.Info.Date, abi.FixedDate))
+	env = env.With(wire.EnvSet + "=" + strings.Join(t.Info.Set, "\n"))
 	return campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
 }
 

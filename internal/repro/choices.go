@@ -1,0 +1,73 @@
+package repro
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// choiceRuns bounds the runs that look for the arguments that a failure does not need.
+const choiceRuns = 80
+
+// dropSettings returns each setting to its first value, if the failure is as frequent then.
+func (k *shrinker) dropSettings() {
+	for _, setting := range slices.Backward(k.best.Set) { // later ones may depend on earlier ones
+		c := k.best.Clone()
+		c.Set = c.Set.Without(setting.Name)
+		k.left += trialSeeds
+		k.try(c)
+	}
+}
+
+// dropArguments leaves out those that the failure does not need, so that they have their first
+// value or none. One run decides about each candidate, and the result has to fail with as many seeds.
+func (k *shrinker) dropArguments() {
+	before, runs := k.best, choiceRuns
+	for _, gone := range argumentGroups(before.Scenario) {
+		if c := withoutArguments(k.best.Scenario, gone); c != nil && runs > 0 {
+			runs--
+			k.once(c, k.cut)
+		}
+	}
+	if fewer := k.best.Scenario; fewer != before.Scenario {
+		k.best, k.left = before, k.left+trialSeeds
+		k.try(fewer)
+	}
+}
+
+// An argumentGroup selects some arguments of a scenario's steps.
+type argumentGroup func(step int, a scenario.Choice) bool
+
+// argumentGroups returns what is worth leaving out together, the most first. Calls that name one
+// object meet only if all of them change.
+func argumentGroups(s *scenario.Scenario) []argumentGroup {
+	groups := []argumentGroup{func(int, scenario.Choice) bool { return true }}
+	var byValue, byStep, single []argumentGroup
+	uses := map[string]int{}
+	for i, step := range s.Steps {
+		if len(step.Args) > 1 {
+			byStep = append(byStep, func(step int, _ scenario.Choice) bool { return step == i })
+		}
+		for _, arg := range step.Args {
+			if uses[arg.Value]++; uses[arg.Value] == 2 {
+				byValue = append(byValue, func(_ int, a scenario.Choice) bool { return a.Value == arg.Value })
+			}
+			single = append(single, func(step int, a scenario.Choice) bool { return step == i && a.Name == arg.Name })
+		}
+	}
+	return slices.Concat(groups, byValue, byStep, single)
+}
+
+// withoutArguments returns s without some arguments, or nil if it has none of them.
+func withoutArguments(s *scenario.Scenario, gone argumentGroup) *scenario.Scenario {
+	c, changed := s.Clone(), false
+	for i := range c.Steps {
+		args := c.Steps[i].Args
+		c.Steps[i].Args = slices.DeleteFunc(slices.Clone(args), func(a scenario.Choice) bool { return gone(i, a) })
+		changed = changed || len(c.Steps[i].Args) < len(args)
+	}
+	if !changed {
+		return nil
+	}
+	return c
+}
