@@ -125,7 +125,9 @@ func (r *run) configure() (err error) {
 // features returns those that the run has had.
 func (r *run) features() (all []feature) {
 	for _, s := range r.Settings {
-		all = append(all, feature{s.Name, s.Value, true})
+		if !s.Manual {
+			all = append(all, feature{s.Name, s.Value, true})
+		}
 	}
 	called := map[string]bool{}
 	for _, step := range r.s.Steps {
