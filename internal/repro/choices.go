@@ -2,12 +2,44 @@ package repro
 
 import (
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // choiceRuns bounds the runs that look for the arguments that a failure does not need.
 const choiceRuns = 80
+
+// callGaps are the times between calls that dropFaults tries, after their own.
+var callGaps = []time.Duration{time.Millisecond, 100 * time.Millisecond}
+
+// dropFaults tries the calls of a scenario alone. A fault may only have kept the clients from coming
+// between two, or have let one finish. That none is needed is worth half of the failure's rate.
+func (k *shrinker) dropFaults() {
+	w, first, last := k.best, k.first(), k.last()
+	calls := w.remove(keepTimes, func(i int) bool { return first <= i && i < last && w.Steps[i].Verb != scenario.Do })
+	if calls == nil || !slices.ContainsFunc(calls.Steps, isCall) {
+		return
+	}
+	k.left += (1 + len(callGaps)) * trialSeeds
+	least := (k.score + 1) / 2
+	for i := 0; !k.tryFor(calls, max(least, 1)) && i < len(callGaps); i++ {
+		calls = withGaps(calls, callGaps[i])
+	}
+}
+
+func isCall(s scenario.Step) bool { return s.Verb == scenario.Do }
+
+// withGaps returns s with some time between each two calls, unless the second waits for a state.
+func withGaps(s *scenario.Scenario, gap time.Duration) *scenario.Scenario {
+	c := s.Clone()
+	for i := 1; i < len(c.Steps); i++ {
+		if step := &c.Steps[i]; isCall(*step) && isCall(c.Steps[i-1]) && step.When == nil {
+			step.At, step.Relative = gap, true
+		}
+	}
+	return c
+}
 
 // dropSettings returns each setting to its first value, if the failure is as frequent then.
 func (k *shrinker) dropSettings() {

@@ -43,6 +43,7 @@ func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(
 	if !reduced {
 		k.dropEach()
 	}
+	k.dropFaults()
 	k.dropSettings()
 	k.dropArguments()
 	k.trigger()
