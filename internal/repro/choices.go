@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -46,9 +47,46 @@ func (k *shrinker) dropSettings() {
 	for _, setting := range slices.Backward(k.best.Set) { // later ones may depend on earlier ones
 		c := k.best.Clone()
 		c.Set = c.Set.Without(setting.Name)
+		if o, ok := k.branch(c, wire.Shortcut{Cut: k.cut}); ok && o.Played.Refused != nil {
+			c = onMachines(c, o.Played.Machines)
+		}
 		k.left += trialSeeds
 		k.try(c)
 	}
+}
+
+// onMachines returns s for a cluster with fewer machines. Those that are gone take the names that
+// no step uses, and then any.
+func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
+	c, free := s.Clone(), slices.Clone(machines)
+	var targets []*scenario.Target
+	for i := range c.Steps {
+		step := &c.Steps[i]
+		if targets = append(targets, &step.Target, &step.Other); step.When != nil {
+			targets = append(targets, &step.When.On)
+		}
+	}
+	for _, t := range targets {
+		free = slices.DeleteFunc(free, func(name string) bool { return slices.Contains(t.Names, name) })
+	}
+	free = append(free, machines...)
+	renamed := map[string]string{scenario.Clients: scenario.Clients}
+	for _, name := range machines {
+		renamed[name] = name
+	}
+	for _, t := range targets {
+		var names []string
+		for _, name := range t.Names {
+			if renamed[name] == "" {
+				renamed[name], free = free[0], append(free[1:], free[0])
+			}
+			if !slices.Contains(names, renamed[name]) {
+				names = append(names, renamed[name])
+			}
+		}
+		t.Names = names
+	}
+	return c
 }
 
 // dropArguments leaves out those that the failure does not need, so that they have their first
