@@ -29,6 +29,8 @@ type status struct {
 	Acted   [scenario.MaxSteps]time.Duration // when each step has, or 0
 	Results [scenario.MaxSteps]Result        // of those that call a move
 
+	SetUp time.Duration // when the functions of Setup were done, or 0
+
 	Step      int         // whose cue is awaited, or has come; the script's length after the last
 	Triggered bool        // the cue was a trigger, and it has come
 	It        int         // the machine of the latest trigger

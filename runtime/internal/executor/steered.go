@@ -165,6 +165,7 @@ func noteCalls(stop *steer.Stop, b *control.Block) {
 	for i := range results {
 		stop.Calls[i] = results[i].Status
 	}
+	stop.SetUp = b.Status.SetUp
 	stop.Error = func(step int) string { return results[step].Message() }
 }
 

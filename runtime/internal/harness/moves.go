@@ -43,7 +43,7 @@ func (h *Harness) setUp() {
 			time.Sleep(retryPause)
 		}
 	}
-	h.begun = true
+	h.begun, h.block.Status.SetUp = true, Now()
 	h.notify()
 }
 

@@ -88,6 +88,24 @@ func (r *run) beginCalls() {
 	}
 }
 
+// noteSetUp takes the time at which a run was set up. Faults delay that, so a later time counts little.
+func (s *Search) noteSetUp(at time.Duration) {
+	const drift = 16
+	if at != 0 && (s.setUp == 0 || at < s.setUp+s.setUp/drift) {
+		s.setUp = at
+	} else if at != 0 {
+		s.setUp += s.setUp / drift
+	}
+}
+
+// afterSetUp moves the first step of a run of operations behind the set-up. Calls that wait for that
+// would all be made at once.
+func (r *run) afterSetUp(first *scenario.Step) {
+	if r.arm == armCalls && first.At < r.setUp {
+		first.At = (r.setUp + first.At%time.Second).Round(time.Millisecond)
+	}
+}
+
 // callsLeft returns how many more a run of operations makes.
 func (c *caller) callsLeft() int { return len(c.planned) + c.due }
 

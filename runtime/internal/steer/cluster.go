@@ -1,6 +1,8 @@
 package steer
 
 import (
+	"time"
+
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -41,6 +43,7 @@ type Stop struct {
 	It        int  // the index of the machine of the latest trigger, or -1
 	Full      bool // the run has room for few more faults
 
+	SetUp time.Duration                       // when the set-up was done, or 0
 	Calls [scenario.MaxSteps]operation.Status // by step
 	Error func(step int) string               // the text of a call's; valid until the next call
 	Edges []byte                              // the counters of a run that is over, likewise

@@ -148,6 +148,7 @@ func (r *run) begin() (*cell, error) {
 	if p == nil {
 		r.s = r.Start(r.RNG)
 		r.s.Date, r.s.Watch = r.Date, true
+		r.afterSetUp(r.last())
 		r.wantNothing()
 		return nil, r.play()
 	}

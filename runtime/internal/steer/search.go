@@ -2,6 +2,7 @@ package steer
 
 import (
 	"strings"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -24,6 +25,7 @@ type Search struct {
 	sequences sequences
 	covered   []bool // the edges that a run has reached
 	yields    yields
+	setUp     time.Duration // about when the set-up is done in a run without faults
 
 	finds  []Find
 	stored int

@@ -87,6 +87,7 @@ func (s *Search) Observe(played *scenario.Scenario, end *Stop) {
 // learn adds the calls of a run that is over to the tally, and keeps them if they have brought
 // something new. It reports whether they have. With a goal, only its states count for that.
 func (s *Search) learn(played *scenario.Scenario, end *Stop, by *caller) bool {
+	s.noteSetUp(end.SetUp)
 	newCode := s.cover(end.Edges) && !s.Goal
 	news, last := map[int]bool{}, -1
 	for i := by.first; i < len(played.Steps); i++ {
