@@ -80,6 +80,7 @@ const (
 	Downgrade
 
 	All Class = 1<<iota - 1
+	Any       = ^Class(0) // of a move that is no fault
 )
 
 // Traits say what a move means for the harness and the searches.

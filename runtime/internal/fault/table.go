@@ -33,7 +33,7 @@ var (
 var Moves = [...]Move{{
 	Syntax: Syntax{Verb: "wait", Bare: true, Example: "wait"},
 	Effect: "nothing",
-	Class:  ^Class(0),
+	Class:  Any,
 	Events: []Event{{Position: 0, Weight: 1}},
 	Sweep:  Sweep{Weight: 2},
 }, {
@@ -159,7 +159,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "do", Name: Operation, Example: "do compact keep=3 on a"},
 	Effect: "calls the harness's `Move` or `Operation` of that name, with any arguments",
-	Class:  ^Class(0),
+	Class:  Any,
 	Events: []Event{{Position: 30, Weight: 16}},
 	Sweep:  Sweep{Weight: 8},
 }}

@@ -35,8 +35,10 @@ func abiKinds(t *testing.T) (names []string) {
 
 func TestEveryKindAndClassHasARow(t *testing.T) {
 	kinds, classes := map[abi.FaultKind]bool{abi.Reseed: true}, Class(0) // each step reseeds
-	for _, m := range Moves[1:] {                                        // to wait is in every class
-		kinds[m.Kind], kinds[m.InWindow], classes = true, true, classes|m.Class
+	for _, m := range Moves {
+		if kinds[m.Kind], kinds[m.InWindow] = true, true; m.Class != Any {
+			classes |= m.Class
+		}
 	}
 	for i, name := range abiKinds(t) {
 		if !kinds[abi.FaultKind(1+i)] {

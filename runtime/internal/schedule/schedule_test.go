@@ -106,7 +106,7 @@ func TestDraw(t *testing.T) {
 		}
 	}
 	for v, m := range fault.Moves {
-		if want := len(m.Events) > 0 && !m.Has(fault.AtStart); drawn[scenario.Verb(v)] != want {
+		if want := len(m.Events) > 0 && !m.Has(fault.AtStart) && m.Name != fault.Operation; drawn[scenario.Verb(v)] != want {
 			t.Errorf("%s is drawn: %v", m.Verb, !want)
 		}
 	}

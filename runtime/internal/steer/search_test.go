@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -175,9 +176,11 @@ func TestInjectionsKeepToMostDown(t *testing.T) {
 func TestSweepHasEveryMove(t *testing.T) {
 	c, at, rng := three(), new(Stop), mutate.NewRNG(1, 0, 0)
 	c.Faults, c.Versions[0] = fault.All, []string{"v1", "v2"}
+	c.Operations = []*operation.Operation{{Name: "compact", Weight: 1}}
 	swept, rows := map[scenario.Verb]bool{}, rowsFor(c)
 	for i := range rows {
 		if try := rows[i].draw(rng, time.Second); try.fits(c, at) {
+			try.call.Name = "compact"
 			text := "ijongo scenario 1\nwhen elected: " + try.action(c, at).String()
 			if _, err := scenario.Parse([]byte(text)); err != nil {
 				t.Errorf("%v in\n%s", err, text)
