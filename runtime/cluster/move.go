@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"sort"
 	"strconv"
 	"time"
 
@@ -46,6 +47,10 @@ type Move struct {
 	// Background says that clients do the same all the time. The search then calls it only
 	// among its faults, and makes no runs for its sake.
 	Background bool
+
+	// Numbered is for moves that a library adds, which cannot know the harness's names. If another
+	// operation has its name, the move appends the first free number from 2 on: write2.
+	Numbered bool
 
 	name string
 	do   func(Call) error
@@ -171,11 +176,13 @@ func (c *Cluster) addMoves() error {
 			made[resource] = true
 		}
 	}
+	sort.SliceStable(c.moves, func(i, j int) bool { return !c.moves[i].Numbered && c.moves[j].Numbered })
 	for _, m := range c.moves {
+		for n, stem := 2, m.name; m.Numbered && taken[m.name]; n++ {
+			m.name = stem + strconv.Itoa(n)
+		}
 		err := m.check()
 		switch {
-		case taken[m.name] && m.Background:
-			continue // a workload's, which yields to the harness's own
 		case taken[m.name]:
 			err = errors.New("the name is taken (give each operation its own)")
 		case !made[m.Needs]:

@@ -1,6 +1,10 @@
 package workload
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
 
 // A Bank transfers money between accounts, and reads all balances at once. Their total
 // must never change, and each must follow from the transfers: those acknowledged before the
@@ -38,9 +42,10 @@ func (s Bank) Attach(c Cluster) {
 	d.require(s.Transfer != nil && s.Read != nil, "a function is missing (set Transfer and Read)")
 	d.require(s.Accounts >= 2 && s.Balance >= 0, "no transfer is possible (write at least 2 Accounts, and a Balance of at least 0)")
 	b := &bank{Bank: s, driver: d, opened: s.Open == nil}
-	d.clients(d.Writers, b.whenOpen(b.transfer))
-	d.clients(d.Readers, b.whenOpen(b.audit))
-	d.finallyWrites(b.whenOpen(b.transfer))
+	write, read := b.whenOpen(b.anyTransfer), b.whenOpen(b.audit)
+	d.writers(write).offer(b.transferring())
+	d.readers(read).offer(d.stepOf("read", read))
+	d.finallyWrites(write)
 	d.finally(checkBalance, func() error { return d.everywhere(b.settle) })
 	d.conclude()
 }
@@ -72,9 +77,28 @@ func (b *bank) whenOpen(do action) action {
 	}
 }
 
-func (b *bank) transfer(machine string) *op {
-	t := transfer{from: intn(b.Accounts), amount: 1 + intn(5)}
+const maxAmount = 5
+
+// transferring is the step "transfer". If it names one account twice, the next one is credited.
+func (b *bank) transferring() step {
+	last := b.Accounts - 1
+	args := []cluster.Arg{cluster.Between("from", 0, last), cluster.Between("to", 0, last), cluster.Between("amount", 1, maxAmount)}
+	return step{name: "transfer", args: args, do: func(call cluster.Call, _ *client) error {
+		t := transfer{from: call.Int("from"), to: call.Int("to"), amount: call.Int("amount")}
+		if t.to == t.from {
+			t.to = (t.to + 1) % b.Accounts
+		}
+		return b.at(call.Machine, b.whenOpen(func(machine string) *op { return b.transfer(machine, t) })).err
+	}}
+}
+
+func (b *bank) anyTransfer(machine string) *op {
+	t := transfer{from: intn(b.Accounts), amount: 1 + intn(maxAmount)}
 	t.to = (t.from + 1 + intn(b.Accounts-1)) % b.Accounts
+	return b.transfer(machine, t)
+}
+
+func (b *bank) transfer(machine string, t transfer) *op {
 	t.op = b.begin(machine, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
 	b.transfers = append(b.transfers, t)
 	b.perform(t.op, func() (string, error) { return "", b.Transfer(machine, t.from, t.to, t.amount) })

@@ -25,7 +25,7 @@ func (s Convergence) Attach(c Cluster) {
 	d.require(s.Read != nil, "a function is missing (set Read)")
 	if s.Write != nil {
 		write := newLedger(d).writer("write", s.Write)
-		d.clients(d.Writers, write)
+		d.writers(write).offer(d.stepOf("write", write))
 		d.finallyWrites(write)
 	}
 	d.finally(checkConverged, func() error { return s.compare(d) })

@@ -20,11 +20,12 @@ func (s Counter) Attach(c Cluster) {
 	d := newDriver(c, "Counter", s.Options)
 	d.require(s.Increment != nil && s.Read != nil, "a function is missing (set Increment and Read)")
 	n := &counter{Counter: s, driver: d}
-	d.clients(d.Writers, n.increment)
-	d.clients(d.Readers, func(machine string) *op {
+	read := func(machine string) *op {
 		o, _ := n.read(machine)
 		return o
-	})
+	}
+	d.writers(n.increment).offer(d.stepOf("increment", n.increment))
+	d.readers(read).offer(d.stepOf("read", read))
 	d.finallyWrites(n.increment)
 	d.finally(checkDurable, func() error { return d.everywhere(n.read) })
 	d.conclude()

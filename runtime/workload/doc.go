@@ -16,6 +16,30 @@
 //	#4 add v2 at a: ok (1.204s to 1.207s)
 //	#9 read at c: 1 value (1.311s to 1.312s)
 //
+// # Steps
+//
+// Each operation is also a move (see cluster.Cluster.Move), which the search times at states and
+// scenarios can name, as in "do write key=key1 on a". It enters the same history.
+//
+//	Register     write key=key0, swap key=key0, read key=key0
+//	Set          add, remove value=newest (or oldest), read
+//	List         append, read
+//	Counter      increment, read
+//	Bank         transfer from=0 to=1 amount=1, read
+//	Queue        enqueue, dequeue
+//	Lock         acquire, release
+//	Convergence  write
+//
+// The arguments shown are the defaults. A name that the harness or an earlier workload has taken
+// gets a number: write2. With [Options.NoReaders] there is no read or dequeue.
+//
+// A step borrows one of the workload's writers or readers, and returns an error if none is free
+// within a second. It acts at its machine only, even if that rejects it; a machine outside
+// [Options.Machines] stands for any of those. With [Options.OnlySteps] the clients do nothing else.
+//
+// Clients, steps and final checks all wait for cluster.Cluster.Setup, which is the place to
+// connect or to create a table.
+//
 // # Errors
 //
 // An operation that returns an error, or exceeds [Options.Timeout], is indeterminate: it

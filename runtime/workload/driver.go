@@ -13,7 +13,7 @@ var (
 	sleep     = time.Sleep
 )
 
-// A driver is what all workloads share: it runs the clients and records their operations.
+// A driver is what all workloads share: it records the operations of their clients.
 type driver struct {
 	Options
 	cluster Cluster
@@ -34,6 +34,8 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
 		"an option is negative (write 0 for the default)")
 	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
+	_, hasSteps := c.(mover)
+	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
 	return d
 }
 
@@ -85,22 +87,6 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 	}
 	printLine(o)
 	return o.ok()
-}
-
-// clients adds n clients.
-func (d *driver) clients(n int, do action) {
-	for i := 0; i < n; i++ {
-		d.client(func() { d.anywhere(do) })
-	}
-}
-
-func (d *driver) client(do func()) {
-	d.cluster.Client(func() {
-		d.busy++
-		do()
-		d.busy--
-		sleep(d.Pause)
-	})
 }
 
 // anywhere acts at a random machine, and then at the next while they reject it.

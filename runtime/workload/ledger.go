@@ -109,16 +109,16 @@ type collection struct {
 	inspect  func(read *op, entries []*entry) // further checks, or nil
 }
 
-// attach adds the clients and checks. The writers repeat change; write is the final one.
-func (c *collection) attach(change, write action) {
-	c.clients(c.Writers, change)
-	c.clients(c.Readers, func(machine string) *op {
+// attach adds the readers and the checks, which make a final write.
+func (c *collection) attach(write action) {
+	read := func(machine string) *op {
 		o, values := c.fetch(machine)
 		if o.ok() && c.afford(len(values)+len(c.entries)) {
 			c.check(o, values)
 		}
 		return o
-	})
+	}
+	c.readers(read).offer(c.stepOf("read", read))
 	c.finallyWrites(write)
 	c.finally(checkDurable, func() error { return c.everywhere(c.complete) })
 	c.conclude()

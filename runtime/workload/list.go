@@ -26,7 +26,8 @@ func (s List) Attach(c Cluster) {
 		l.violated(checkRealTime, reordered(read, entries))
 	}
 	write := l.writer("append", s.Append)
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, inspect: inspect}).attach(write, write)
+	l.writers(write).offer(l.stepOf("append", write))
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, inspect: inspect}).attach(write)
 }
 
 // An order is the longest list that was read.

@@ -3,6 +3,8 @@ package workload
 import (
 	"fmt"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
 // A Lock acquires and releases one fenced lock. No two owners may hold it at once, and
@@ -30,9 +32,18 @@ func (s Lock) Attach(c Cluster) {
 	d.require(s.Acquire != nil && s.Release != nil, "a function is missing (set Acquire and Release)")
 	d.require(s.Lease >= 0, "Lease is negative (write 0 for a lock that never expires)")
 	l := &lock{Lock: s, driver: d, tokens: map[int64]*op{}}
-	for i := 0; i < d.Writers; i++ {
-		d.client(l.contender())
-	}
+	const claimed = "a claim of a workload's lock"
+	contenders := d.newTeam("writer", d.Writers, l.contend)
+	contenders.offer(step{
+		name: "acquire", makes: claimed,
+		suits: func(c *client) bool { return c.claim == nil },
+		do:    func(call cluster.Call, c *client) error { return d.at(call.Machine, l.taker(c)).err },
+	})
+	contenders.offer(step{
+		name: "release", needs: claimed,
+		suits: func(c *client) bool { return c.claim != nil },
+		do:    func(call cluster.Call, c *client) error { return d.at(call.Machine, l.giver(c)).err },
+	})
 	d.finally(checkWrites, l.available)
 	d.conclude()
 }
@@ -54,21 +65,35 @@ type claim struct {
 	released bool
 }
 
-// contender returns a client. It holds the lock from one of its turns to the next.
-func (l *lock) contender() func() {
-	var c *claim
-	return func() {
-		if c == nil {
-			l.anywhere(func(machine string) *op {
-				c = l.acquire(machine)
-				return c.op
-			})
-			if c.rejected() {
-				c = nil
-			}
-		} else if l.anywhere(l.releaser(c)).ok() || !l.leased(c) {
-			c = nil
+// contend is the turn of a client. It holds the lock from one of its turns to the next.
+func (l *lock) contend(c *client) {
+	if c.claim == nil {
+		l.anywhere(l.taker(c))
+	} else {
+		l.anywhere(l.giver(c))
+	}
+}
+
+// taker returns the action by which a client gets a claim, unless it is rejected.
+func (l *lock) taker(c *client) action {
+	return func(machine string) *op {
+		claim := l.acquire(machine)
+		if !claim.rejected() {
+			c.claim = claim
 		}
+		return claim.op
+	}
+}
+
+// giver returns the action by which a client releases its claim. It keeps one that may still hold.
+func (l *lock) giver(c *client) action {
+	claim := c.claim
+	return func(machine string) *op {
+		o := l.releaser(claim)(machine)
+		if o.ok() || !l.leased(claim) {
+			c.claim = nil
+		}
+		return o
 	}
 }
 

@@ -34,11 +34,12 @@ func (s Queue) Attach(c Cluster) {
 	l.require(s.Enqueue != nil && s.Dequeue != nil, "a function is missing (set Enqueue and Dequeue)")
 	q := &queue{Queue: s, ledger: l, running: map[*op]bool{}}
 	enqueue := l.writer("enqueue", s.Enqueue)
-	l.clients(l.Writers, enqueue)
-	l.clients(l.Readers, func(machine string) *op {
+	dequeue := func(machine string) *op {
 		o, _ := q.dequeue(machine)
 		return o
-	})
+	}
+	l.writers(enqueue).offer(l.stepOf("enqueue", enqueue))
+	l.readers(dequeue).offer(l.stepOf("dequeue", dequeue))
 	l.finallyWrites(func(machine string) *op {
 		o := enqueue(machine)
 		if !o.ok() { // a bounded queue may be full

@@ -1,6 +1,11 @@
 package workload
 
-import "fmt"
+import (
+	"errors"
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
 
 // A Register reads and writes a few keys, and checks that the history of each is
 // linearizable: that every operation appears to take effect at one instant between its
@@ -42,12 +47,16 @@ func (s Register) Attach(c Cluster) {
 	d.require(s.Read != nil && s.Write != nil, "a function is missing (set Read and Write)")
 	d.require(s.Check != nil, "Check is missing (go get github.com/ijongo/ijongo/linearizable, and set it to linearizable.Check)")
 	d.require(s.Keys >= 0, "Keys is negative (write 0 for the default)")
-	r := &register{Register: s, driver: d}
+	r := &register{Register: s, driver: d, byName: map[string]*key{}}
 	for i := 0; i < or(s.Keys, 3); i++ {
-		r.keys = append(r.keys, &key{name: fmt.Sprint("key", i)})
+		k := &key{name: fmt.Sprint("key", i)}
+		r.keys, r.names, r.byName[k.name] = append(r.keys, k), append(r.names, k.name), k
 	}
-	d.clients(d.Writers, r.change)
-	d.clients(d.Readers, func(machine string) *op { return r.read(machine, r.anyKey()) })
+	writers := d.writers(r.change)
+	if writers.offer(r.onKey("write", r.writeStep)); s.CompareAndSwap != nil {
+		writers.offer(r.onKey("swap", r.swapStep))
+	}
+	d.readers(func(machine string) *op { return r.read(machine, r.anyKey()) }).offer(r.onKey("read", r.readStep))
 	d.finally(checkDurable, r.readAll) // before the last write, which would hide a loss
 	d.finallyWrites(func(machine string) *op { return r.write(machine, r.anyKey()) })
 	d.finally(checkLinear, r.check)
@@ -57,7 +66,9 @@ func (s Register) Attach(c Cluster) {
 type register struct {
 	Register
 	*driver
-	keys []*key
+	keys   []*key
+	names  []string
+	byName map[string]*key
 }
 
 type key struct {
@@ -67,6 +78,29 @@ type key struct {
 }
 
 func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
+
+// onKey returns the step of an operation on one key.
+func (r *register) onKey(name string, do func(machine string, k *key) error) step {
+	return step{name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, do: func(call cluster.Call, _ *client) error {
+		return do(call.Machine, r.byName[call.Text("key")])
+	}}
+}
+
+func (r *register) readStep(machine string, k *key) error {
+	return r.at(machine, func(machine string) *op { return r.read(machine, k) }).err
+}
+
+func (r *register) writeStep(machine string, k *key) error {
+	return r.at(machine, func(machine string) *op { return r.write(machine, k) }).err
+}
+
+func (r *register) swapStep(machine string, k *key) error {
+	old := k.latest
+	if old == "" {
+		return errors.New("no value of the key is known")
+	}
+	return r.at(machine, func(machine string) *op { return r.swap(machine, k, old) }).err
+}
 
 func (r *register) read(machine string, k *key) *op {
 	var value string
@@ -85,7 +119,11 @@ func (r *register) change(machine string) *op {
 	if r.CompareAndSwap == nil || k.latest == "" || intn(2) == 0 {
 		return r.write(machine, k)
 	}
-	a := &access{reads: true, old: k.latest, value: r.newValue()}
+	return r.swap(machine, k, k.latest)
+}
+
+func (r *register) swap(machine string, k *key, old string) *op {
+	a := &access{reads: true, old: old, value: r.newValue()}
 	a.op = r.begin(machine, fmt.Sprintf("swap %s from %s to %s", k.name, clip(a.old), a.value))
 	return r.store(k, a, func() error {
 		swapped, err := r.CompareAndSwap(machine, k.name, a.old, a.value)

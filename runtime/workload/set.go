@@ -1,5 +1,11 @@
 package workload
 
+import (
+	"errors"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
 // A Set adds unique values to one set, and reads it. A read must have every value that
 // was acknowledged or read before it began, each once, and none that was not added. It is
 // the simplest test for lost writes.
@@ -29,7 +35,33 @@ func (s Set) Attach(c Cluster) {
 		}
 		return add(machine)
 	}
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(change, add)
+	writers, adding := l.writers(change), l.stepOf("add", add)
+	adding.makes = addedValue
+	if writers.offer(adding); s.Remove != nil {
+		writers.offer(s.removal(l))
+	}
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(add)
+}
+
+const addedValue = "a value of a workload's set"
+
+// removal is the step "remove". It names its value by age, as the numbers of values change
+// when a scenario shrinks.
+func (s Set) removal(l *ledger) step {
+	do := func(call cluster.Call, _ *client) error {
+		var chosen *entry
+		newest := call.Text("value") == "newest"
+		for _, e := range l.acked {
+			if e.removed == nil && (chosen == nil || newest) {
+				chosen = e
+			}
+		}
+		if chosen == nil {
+			return errors.New("no acknowledged value is left")
+		}
+		return l.at(call.Machine, func(machine string) *op { return s.remove(l, machine, chosen) }).err
+	}
+	return step{name: "remove", args: []cluster.Arg{cluster.OneOf("value", "newest", "oldest")}, needs: addedValue, do: do}
 }
 
 func (s Set) remove(l *ledger, machine string, e *entry) *op {

@@ -27,6 +27,11 @@ type Options struct {
 	// NoReaders leaves out the readers, so that nothing is read until the faults are over.
 	NoReaders bool
 
+	// OnlySteps lets the clients do nothing but the steps of the scenario, until the final checks.
+	// A failure then shrinks to the operations that matter. Runs have far fewer operations, which
+	// suits bugs that need a certain order, and not those that need load.
+	OnlySteps bool
+
 	// Pause is added to the short pause that a cluster makes between a client's operations.
 	Pause time.Duration
 

@@ -236,6 +236,7 @@ func TestMistakes(t *testing.T) {
 		"workload.Set: a function is missing (set Add and Read)": Set{},
 		"workload.List: an option is negative":                   List{Options: Options{Writers: -1}},
 		"workload.Set: both Readers and NoReaders are set":       Set{Options: Options{Readers: 1, NoReaders: true}},
+		"workload.Set: OnlySteps is set, but the cluster has no": Set{Options: Options{OnlySteps: true}},
 		"workload.Register: Check is missing (go get ":           Register{Read: read, Write: write},
 	} {
 		func() {

@@ -1,0 +1,72 @@
+package workload
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
+// A mover is a [Cluster] that has steps.
+type mover interface {
+	Move(name string, do func(cluster.Call) error, args ...cluster.Arg) *cluster.Move
+}
+
+// patience is how long a step waits for a client. It is short, so that no backlog of steps
+// reaches into the final checks.
+const patience = time.Second
+
+// A step is an operation that scenarios and the search call.
+type step struct {
+	name         string
+	args         []cluster.Arg
+	needs, makes string             // kinds of resource
+	suits        func(*client) bool // nil if all clients do
+	do           func(cluster.Call, *client) error
+}
+
+// offer adds a step that the team's clients carry out.
+func (t *team) offer(s step) {
+	c, ok := t.cluster.(mover)
+	if !ok || len(t.clients) == 0 {
+		return
+	}
+	if s.suits == nil {
+		s.suits = func(*client) bool { return true }
+	}
+	m := c.Move(s.name, func(call cluster.Call) error { return t.call(&s, call) }, s.args...)
+	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
+	if s.makes != "" {
+		m.Makes = []string{s.makes}
+	}
+}
+
+func (t *team) call(s *step, call cluster.Call) error {
+	c := t.borrow(s.suits, patience)
+	if c == nil {
+		return fmt.Errorf("no %s is free to %s within %v", t.role, s.name, patience)
+	}
+	err := s.do(call, c)
+	if t.Pause > 0 {
+		time.AfterFunc(t.Pause, func() { t.release(c) })
+	} else {
+		t.release(c)
+	}
+	return err
+}
+
+// stepOf returns the step of an action without arguments.
+func (d *driver) stepOf(name string, do action) step {
+	return step{name: name, do: func(call cluster.Call, _ *client) error { return d.at(call.Machine, do).err }}
+}
+
+// at acts at the machine that a step names. If that does not serve the workload, it picks one
+// as a client does.
+func (d *driver) at(machine string, do action) *op {
+	for _, own := range d.machines() {
+		if own == machine {
+			return do(machine)
+		}
+	}
+	return d.anywhere(do)
+}

@@ -1,0 +1,100 @@
+package workload
+
+import "time"
+
+// A team is the writers or the readers of a workload. A step borrows one of its clients, so
+// that no more operations are concurrent than the options say.
+type team struct {
+	*driver
+	role    string
+	clients []*client
+	waiting []*waiter // in the order of their arrival
+}
+
+// A client makes one operation at a time, in a turn of its own or for a step.
+type client struct {
+	taken bool   // it is in an operation, or in the pause after one
+	claim *claim // of a lock, which it has yet to release
+}
+
+type waiter struct {
+	suits func(*client) bool
+	gets  chan *client
+}
+
+// writers adds the clients that repeat an action, at any machine.
+func (d *driver) writers(do action) *team {
+	return d.newTeam("writer", d.Writers, func(*client) { d.anywhere(do) })
+}
+
+func (d *driver) readers(do action) *team {
+	return d.newTeam("reader", d.Readers, func(*client) { d.anywhere(do) })
+}
+
+func (d *driver) newTeam(role string, n int, turn func(*client)) *team {
+	t := &team{driver: d, role: role}
+	for i := 0; i < n; i++ {
+		c := new(client)
+		if t.clients = append(t.clients, c); !d.OnlySteps {
+			d.cluster.Client(func() { t.play(c, turn) })
+		}
+	}
+	return t
+}
+
+// play is one turn of a client. If a step has borrowed the client, that counts as its turn: the
+// faults may be over by the time it returns.
+func (t *team) play(c *client, turn func(*client)) {
+	defer t.release(c)
+	if c.taken {
+		<-t.enqueue(func(other *client) bool { return other == c }).gets
+		return
+	}
+	c.taken = true
+	t.busy++
+	turn(c)
+	t.busy--
+	sleep(t.Pause)
+}
+
+// borrow takes a client that suits as soon as one is free, or returns nil after some time.
+func (t *team) borrow(suits func(*client) bool, within time.Duration) *client {
+	for _, c := range t.clients {
+		if !c.taken && suits(c) {
+			c.taken = true
+			return c
+		}
+	}
+	w := t.enqueue(suits)
+	timer := time.AfterFunc(within, func() { t.serve(w, nil) })
+	defer timer.Stop()
+	return <-w.gets
+}
+
+func (t *team) enqueue(suits func(*client) bool) *waiter {
+	w := &waiter{suits, make(chan *client, 1)}
+	t.waiting = append(t.waiting, w)
+	return w
+}
+
+// release passes a client to the first waiter that it suits, or leaves it free.
+func (t *team) release(c *client) {
+	for _, w := range t.waiting {
+		if w.suits(c) {
+			t.serve(w, c)
+			return
+		}
+	}
+	c.taken = false
+}
+
+// serve ends the wait of w, unless it has ended.
+func (t *team) serve(w *waiter, c *client) {
+	for i := range t.waiting {
+		if t.waiting[i] == w {
+			t.waiting = append(t.waiting[:i], t.waiting[i+1:]...)
+			w.gets <- c
+			return
+		}
+	}
+}
