@@ -62,6 +62,12 @@
 // of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).
 // All have one clock and one scheduler.
 //
+// # The race detector
+//
+// A build with -race reports the races that it would on Linux with one processor. The detector
+// sees neither the accesses nor the locks of the simulation, and nothing of the harness of a
+// cluster (_std/runtime/sim_race.go).
+//
 // # Environment
 //
 //	IJONGO_SEED=N      a decimal number below 2^64

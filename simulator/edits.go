@@ -5,7 +5,7 @@ const sixArguments = "(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, er
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
-	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimHidden uint8 // from the race detector, if not 0\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
@@ -231,6 +231,17 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "a short fork does without sysmon"},
 	{file: "testing/testing.go", in: "func MainStart(", after: "\tInit()\n", add: "\tsimBegin()\n",
 		why: "seeds fork after the initialisation, before TestMain"},
+
+	// The race detector.
+	{file: "runtime/race_amd64.s", after: "TEXT\tracecalladdr<>(SB), NOSPLIT, $0-0\n", add: "\tCMPB\tg_simHidden(R14), $0\n\tJNE\tret\n",
+		why: "what the simulation reads and writes is no race"},
+	{file: "runtime/race_arm64.s", after: "TEXT\tracecalladdr<>(SB), NOSPLIT, $0-0\n\tload_g\n", add: "\tMOVBU\tg_simHidden(g), R10\n\tCBNZ\tR10, ret\n",
+		why: "the same"},
+	{file: "runtime/proc.go", in: "func newproc1(", after: "\t\tnewg.raceignore = 0\n", add: "\t\tsimHideNew(newg, callergp.simHidden != 0)\n",
+		why: "nor is what its goroutines do"},
+	{file: "runtime/time.go", in: "type timer struct {", before: "\tsimGroup *simGroup\n", add: "\tsimHidden uint8\n", why: "and its timers"},
+	{file: "runtime/time.go", in: "func (t *timer) modify(", after: "\tt.period = period\n", add: "\tt.simHidden = getg().simHidden\n", why: "the same"},
+	{file: "runtime/time.go", in: "func (t *timer) unlockAndRun(", after: "\tf := t.f\n", add: "\tgetg().simHidden = t.simHidden\n", why: "the same"},
 
 	// Pools.
 	{file: "sync/pool.go", in: "func (p *Pool) Get(", replace: "\tx := l.private\n\tl.private = nil\n", with: "\tvar x any\n\tif !simMigrated() {\n\t\tx, l.private = l.private, nil\n\t}\n",

@@ -26,7 +26,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 7
+const Version = 8
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -53,6 +53,10 @@ const (
 	OpAside          // calls the *func() a in no simulated time, and without an effect on what is drawn
 	OpAwait          // the harness blocks until OpCue, or until a nanoseconds after the run began
 	OpCue            // ends that wait, if there is one
+
+	OpHide      // hides the goroutine from the race detector if a is 1, and takes that back if it is 0
+	OpDiskCalls // a *func(call int, stack uint64) follows each of DiskCalls on a server; see StackDepth
+	OpCallSite  // completes the *CallSite a
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -155,6 +159,20 @@ type Visit struct {
 // shorten a file, and the fsync of a directory or after a pause.
 var RareCalls = [...]string{"fsync", "rename", "truncate", "unlink"}
 
+// DiskCalls are the kinds of system call that change or sync a disk, rare or not.
+var DiskCalls = [...]string{"fsync", "rename", "truncate", "unlink", "create", "write"}
+
+// StackDepth is how many frames the hash of a stack covers. The hash 0 is unknown.
+const StackDepth = 64
+
+// A CallSite is where a function calls another.
+type CallSite struct {
+	PC, Callee uintptr // two frames, as runtime.Callers returns them
+
+	Line    int // counted from the first of the function
+	Nth, Of int // among its lines that call Callee by name, from 1; both are 0 for an indirect call
+}
+
 // A Resume lets a machine go on at an instant, and the goroutine of the Visit Delay later.
 type Resume struct{ At, Delay int64 }
 
@@ -195,6 +213,7 @@ const (
 	RecordOverflow // the machine has reached OutputLimit
 	RecordCrash    // like the report of a panic, which has no Record
 	RecordIdle     // Step has no effect on the machines in the name; Count says why
+	RecordRace     // the race detector has printed the reports before it, which have no Record
 )
 
 // A Program is what a machine runs.

@@ -81,7 +81,11 @@ func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
 func (k *Kernel) callLocked(call handler, a Args) (int, error) {
 	k.files.Lock()
 	n, err := call(k, a)
+	did := k.files.disk.takeUntold()
 	k.files.Unlock()
+	if did != "" && k.Did != nil {
+		k.Did(did)
+	}
 	if d := k.files.disk; d != nil && d.rare {
 		if d.rare = false; k.Rare != nil {
 			k.Rare()
@@ -145,9 +149,13 @@ func callName(trap uintptr) string {
 
 // sleep lets others run for d. The files are locked, except meanwhile.
 func (f *files) sleep(d time.Duration) {
+	did := f.disk.takeUntold() // or it would count as that of another goroutine
 	f.Unlock()
 	time.Sleep(d)
 	f.Lock()
+	if did != "" {
+		f.disk.untold = did
+	}
 }
 
 func (n *Network) spend(d time.Duration) {

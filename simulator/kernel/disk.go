@@ -23,6 +23,7 @@ type disk struct {
 	rare    bool     // an operation was one after which faults do more harm than after others
 
 	latest, latestRare Operation
+	untold             string // the Call of latest, until Kernel.Did has heard of it
 
 	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
 	idle  bool   // a sync does nothing

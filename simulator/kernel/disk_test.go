@@ -301,6 +301,8 @@ func TestRareOperations(t *testing.T) {
 		k, dir := boot(t, t.TempDir()), t.TempDir()
 		rare := 0
 		k.Rare = func() { rare++ }
+		var did []string
+		k.Did = func(call string) { did = append(did, call) }
 		fd := put(t, k, dir+"/a", "text")
 		for _, test := range []struct {
 			name string
@@ -322,6 +324,7 @@ func TestRareOperations(t *testing.T) {
 			must[int](t)(call(k, uintptr(test.args[0].(int)), test.args[1:]...))
 			check(t, test.name, rare > before, test.rare)
 		}
+		check(t, "all operations", strings.Join(did, " "), "create write write fsync fsync truncate rename unlink")
 	})
 }
 

@@ -28,9 +28,17 @@ func (c *change) operation() Operation {
 
 // did remembers the latest operation, and whether faults do more harm after it than after others.
 func (d *disk) did(op Operation, rare bool) {
-	if d.latest = op; rare {
+	if d.latest, d.untold = op, op.Call; rare {
 		d.rare, d.latestRare = true, op
 	}
+}
+
+// takeUntold returns the call of the latest operation, once. The disk may be nil.
+func (d *disk) takeUntold() (call string) {
+	if d != nil {
+		call, d.untold = d.untold, ""
+	}
+	return call
 }
 
 // LatestRare returns the operation for which [Kernel.Rare] was called last.

@@ -147,6 +147,9 @@ type Kernel struct {
 	// Rare is called after an operation of the disk that is rare, such as a rename. It may be nil.
 	Rare func()
 
+	// Did is called after a system call with the Call of its last [Operation], if it had one. It may be nil.
+	Did func(call string)
+
 	// Report is told by PowerCut which operation was the "last", and which are "lost" or "torn". It may be nil.
 	Report func(fate string, op Operation)
 

@@ -95,7 +95,7 @@ func simEnds(code int, cause string) {
 		return
 	}
 	sim.on = false
-	panics := cause == "panic"
+	panics, machine := cause == "panic", simCluster.on
 	cause = simCause(cause)
 	simReportEnd(cause, code)
 	if !panics { // it has yet to print its stack, and others may end the run
@@ -103,6 +103,9 @@ func simEnds(code int, cause string) {
 	}
 	if cause == "leaks" {
 		exit(int32(code)) // it would have ended as if nothing were wrong
+	}
+	if raceenabled && machine && !panics {
+		exit(int32(code)) // the race detector would sleep, and print while other machines run
 	}
 }
 

@@ -13,9 +13,6 @@ import (
 func simAlarm(at int64, f func()) (cancel func() bool) {
 	t := new(timer)
 	t.init(simRing, f)
-	if raceenabled {
-		racerelease(unsafe.Pointer(t))
-	}
 	streams := simStreams
 	t.reset(simClock.begin+at, 0)
 	simStreams = streams
@@ -38,6 +35,7 @@ func simGoKeeper(f func()) {
 	systemstack(func() {
 		newg := newproc1(*(**funcval)(unsafe.Pointer(&f)), gp, pc, false, waitReasonZero)
 		newg.simKeeps = true
+		simHideNew(newg, true)
 		runqput(gp.m.p.ptr(), newg, true)
 	})
 }

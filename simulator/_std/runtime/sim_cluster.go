@@ -72,6 +72,7 @@ func simJoinCluster() {
 	if k == 0 {
 		s.Alive, s.Turn = true, 1
 		s.Next = simClock.now
+		simHide() // clients and checks share variables without locks
 	} else {
 		simClock.now = s.Next
 		atomic.Store(&s.Started, 1)
@@ -184,6 +185,7 @@ func simLeaveCluster(code int, cause string) {
 	if !c.on {
 		return
 	}
+	simRecordRaces()
 	s := &c.shared.State[c.machine]
 	s.Hash = s.Hash*0x100000001b3 ^ sim.hash
 	c.shared.Summary.Turns += simTurn.n

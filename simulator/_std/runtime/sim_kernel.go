@@ -38,10 +38,12 @@ const simOnStack = 1 << 61 // no address and hardly a number
 
 // simOutOfBubble takes the calling goroutine out of its bubble of testing/synctest
 // while it is in the kernel, which has the clock of the simulation. For the bubble
-// it runs all the time, as one does that waits for a real socket.
+// it runs all the time, as one does that waits for a real socket. The race detector
+// does not see it either.
 //
 //go:linkname simOutOfBubble
 func simOutOfBubble() unsafe.Pointer {
+	simHide()
 	gp := getg()
 	b := gp.bubble
 	gp.bubble = nil
@@ -51,7 +53,10 @@ func simOutOfBubble() unsafe.Pointer {
 // simIntoBubble puts it back.
 //
 //go:linkname simIntoBubble
-func simIntoBubble(b unsafe.Pointer) { getg().bubble = (*synctestBubble)(b) }
+func simIntoBubble(b unsafe.Pointer) {
+	getg().bubble = (*synctestBubble)(b)
+	simShow()
+}
 
 // simSpend makes simulated time pass for who runs.
 //

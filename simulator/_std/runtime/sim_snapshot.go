@@ -51,6 +51,7 @@ const (
 func simBecomeSnapshot() {
 	s := &simCluster.shared.Snapshot
 	self := &s.Processes[simCluster.machine]
+	simHideSystem()
 	if !simFreeze() {
 		simAbandon(s, _EBUSY)
 	}
@@ -73,6 +74,7 @@ func simBecomeSnapshot() {
 			simArrive(s) // for the fork
 		} else if pid == 0 {
 			simBecomeBranch(s)
+			simShowSystem()
 			return
 		} else {
 			self.Branch = uint32(pid)

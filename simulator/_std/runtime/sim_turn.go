@@ -43,6 +43,7 @@ func simPick(pp *p) *g {
 		t.again = false
 		return t.holder.ptr()
 	}
+	simRecordRaces()
 	if gp, busy := simCollect(); busy {
 		return gp
 	}

@@ -53,6 +53,7 @@ func result(err error) int {
 //go:linkname runtime_pollOpen internal/poll.simPollOpen
 func runtime_pollOpen(fd uintptr) (uintptr, int) {
 	if k := kernel.Machine(); k != nil {
+		defer kernel.Leave(kernel.Enter())
 		fd = uintptr(k.Resolve(int(fd)))
 	}
 	if simulated(fd) {
@@ -83,8 +84,10 @@ func runtime_pollWait(ctx uintptr, mode int) int {
 		defer kernel.Leave(kernel.Enter())
 		return result(kernel.Machine().Wait(int(ctx), modeOf(mode)))
 	}
-	if kernel.Machine() != nil {
-		kernel.Machine().Waits()
+	if k := kernel.Machine(); k != nil {
+		bubble := kernel.Enter()
+		k.Waits()
+		kernel.Leave(bubble)
 	}
 	return realPollWait(ctx, mode)
 }

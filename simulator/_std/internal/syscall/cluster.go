@@ -59,6 +59,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	if number > 0 {
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }
+		m.k.Did = func(call string) { m.did = call }
 		m.k.Report = m.reportDisk
 		m.root()
 	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
@@ -166,6 +167,19 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	case abi.OpAside:
 		simAside(*(*func())(pointer(a.B)))
+		return 0, nil
+	case abi.OpHide:
+		if a.B == 1 {
+			simHide()
+		} else {
+			simShow()
+		}
+		return 0, nil
+	case abi.OpDiskCalls:
+		onDiskCall = *(*func(int, uint64))(pointer(a.B))
+		return 0, nil
+	case abi.OpCallSite:
+		simDescribeCall((*abi.CallSite)(pointer(a.B)))
 		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil

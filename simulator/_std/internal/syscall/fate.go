@@ -16,7 +16,8 @@ type suffering struct {
 	stops    []*stop             // visits at which it waits for the harness
 	standing bool
 	skew     uint64
-	wasRare  bool // the system call in progress
+	wasRare  bool   // the system call in progress
+	did      string // the Operation of that on the disk, if any
 }
 
 const forever = time.Duration(1<<63 - 1)
@@ -209,6 +210,7 @@ func (m *member) die(cause string, how func()) {
 
 // exit is called when the program ends by itself. With machine 0 the run ends.
 func (m *member) exit() {
+	simHide()
 	if m.plan == nil || m.ending {
 		return
 	}

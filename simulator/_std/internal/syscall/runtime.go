@@ -33,6 +33,12 @@ func simKeeps()
 //go:linkname simAside runtime.simAside
 func simAside(f func())
 
+//go:linkname simHide runtime.simHide
+func simHide()
+
+//go:linkname simShow runtime.simShow
+func simShow()
+
 //go:linkname simStands runtime.simStands
 func simStands(still int)
 

@@ -23,7 +23,8 @@ func simLeak(what string)
 func simLocate(p uintptr) uintptr
 
 // Enter is called before a goroutine uses Machine, and Leave after it with what
-// Enter has returned: a goroutine in a bubble of testing/synctest has another clock.
+// Enter has returned: a goroutine in a bubble of testing/synctest has another clock,
+// and the race detector does not see the kernel.
 //
 //go:linkname Enter runtime.simOutOfBubble
 func Enter() unsafe.Pointer
@@ -109,8 +110,12 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 		return ^uintptr(0), syscall.ENOSYS, true
 	}
 	r, err, done := m.k.Call(a)
-	if m.wasRare {
-		m.wasRare = false
+	did, rare := m.did, m.wasRare // other goroutines may run during either report
+	m.did, m.wasRare = "", false
+	if did != "" {
+		m.diskCall(did)
+	}
+	if rare {
 		m.rareCall(trap)
 	}
 	return r, err, done

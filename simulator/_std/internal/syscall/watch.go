@@ -19,8 +19,10 @@ func (m *member) frameOutput() {
 	o := &outputs(m.plan)[m.number]
 	o.Printed, m.k.files.printed.out = 0, o
 	simSetOutput(o, func(text string) {
+		simHide()
 		// The instant is that of Network.now, which the runtime cannot call while it holds a lock.
 		m.k.print(text, instant(simNow()+1)) // println has no way to fail
+		simShow()
 	})
 }
 
