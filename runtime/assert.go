@@ -16,6 +16,9 @@ type Details = map[string]interface{}
 // one that fails, and their tests provoke some. So it fails the run only under an engine, and
 // not if it is about an error that a simulator has injected.
 func Assert(id ID, ok bool, details Details) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if ok {
 		Always(id, true)
 	} else {
@@ -25,6 +28,9 @@ func Assert(id ID, ok bool, details Details) {
 
 // AssertNear is [Assert] for a condition that is at some distance from being false.
 func AssertNear(id ID, distance uint64, details Details) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if distance != 0 {
 		AlwaysNear(id, distance)
 	} else {
@@ -34,6 +40,9 @@ func AssertNear(id ID, distance uint64, details Details) {
 
 // AssertUnreachable is like [Assert] for [Unreachable].
 func AssertUnreachable(id ID, details Details) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	visit(id)
 	assertionFailed(id, propertyBin[id], details)
 }

@@ -39,6 +39,9 @@ type Frame struct{ run, base, depth uint32 }
 
 // CtxEnter opens the frame of a function that has contexts.
 func CtxEnter() Frame {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if !on {
 		return Frame{}
 	}
@@ -51,6 +54,9 @@ func CtxEnter() Frame {
 
 // CtxExit, deferred, closes the frame.
 func CtxExit(f Frame) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if !on {
 		return
 	}
@@ -85,6 +91,9 @@ func Ctx(level int, hash uint64) {
 
 // CtxLeave ends the contexts of the frame above a level.
 func CtxLeave(level int) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if !on {
 		return
 	}

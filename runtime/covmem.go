@@ -5,6 +5,8 @@ package ijon
 
 import "unsafe"
 
+const raceEnabled = false
+
 // Counts is the memory of the edge counters. With the race detector it is a
 // pointer, which is indexed in the same way.
 type Counts = [CovBase + MaxCounters + CovBase]Counter

@@ -5,6 +5,8 @@ package ijon
 
 import "unsafe"
 
+const raceEnabled = true
+
 // Counts is where the edge counters are. Increments are not atomic, and the
 // race detector would report them: it watches the memory of variables and of
 // Go's heap, and no other.

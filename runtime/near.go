@@ -43,6 +43,9 @@ func AlwaysNear(id ID, distance uint64) {
 
 // SometimesNear is [Sometimes] for a condition that is at some distance from being true.
 func SometimesNear(id ID, distance uint64) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	Sometimes(id, distance == 0)
 	if on {
 		near(id, distance)

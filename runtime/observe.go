@@ -174,6 +174,9 @@ func Until(id ID, by uint64, ok bool) {
 
 // Cover hits a named coverage bin.
 func Cover(id ID) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if counting {
 		happened(id)
 	}
@@ -181,6 +184,9 @@ func Cover(id ID) {
 
 // Sometimes reports a condition that must be true at least once in a campaign.
 func Sometimes(id ID, ok bool) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	if counting {
 		evaluated(id, ok)
 	}

@@ -2,7 +2,12 @@ package ijon
 
 // Place reports a visit of a failpoint. A place has no bins and gives no feedback: only an
 // [Observer] hears of it, and may inject a fault there.
-func Place(id ID) { visit(id) }
+func Place(id ID) {
+	if raceEnabled {
+		defer Hide()()
+	}
+	visit(id)
+}
 
 // annotated reports whether the rewriter has injected more than places.
 func (in *Injected) annotated() bool {

@@ -157,6 +157,9 @@ func Logf(format string, args ...interface{}) {
 }
 
 func tracef(format string, args ...interface{}) {
+	if raceEnabled {
+		defer Hide()()
+	}
 	aside(func() { trace(fmt.Sprintf(format, args...)) })
 }
 

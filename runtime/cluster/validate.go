@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -119,6 +120,8 @@ func (c *Cluster) needsProcesses() string {
 		return "Setenv"
 	case c.Orders:
 		return "Orders"
+	case ijon.Run{}.Race():
+		return "-race"
 	}
 	return ""
 }

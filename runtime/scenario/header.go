@@ -27,6 +27,7 @@ var settings = []setting{
 	{key: "machines", example: "machines a b c", field: func(s *Scenario) interface{} { return (*names)(&s.Machines) }},
 	{key: "with", example: "with example.com/kv@v1.2.3", field: func(s *Scenario) interface{} { return &s.Build.With }},
 	{key: "tags", example: "tags purego", field: func(s *Scenario) interface{} { return &s.Build.Tags }},
+	{key: "race", example: "race on", field: func(s *Scenario) interface{} { return toggle{&s.Build.Race, "race", "on"} }},
 	{key: "instrument", example: "instrument example.com/kv/...", field: func(s *Scenario) interface{} { return &s.Build.Instrument }},
 	{key: "skip", example: "skip *.pb.go", field: func(s *Scenario) interface{} { return &s.Build.Skip }},
 	{key: "annotations", example: "annotations kv.ijon", field: func(s *Scenario) interface{} { return &s.Build.Annotations }},
@@ -39,7 +40,7 @@ var settings = []setting{
 	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
-	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return (*watch)(&s.Watch) }},
+	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return toggle{&s.Watch, "watch", "all"} }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) interface{} { return &s.Set }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
@@ -200,17 +201,21 @@ func (r recorded) String() string {
 	return fmt.Sprintf("%016x %s %s", r.s.Run, quote(r.s.Go), quote(r.s.Tool))
 }
 
-type watch bool
+// A toggle is a setting that has one word, or no line.
+type toggle struct {
+	on        *bool
+	key, word string
+}
 
-func (w *watch) read(l *line, example string) {
-	if *w = watch(l.take("all")); !*w {
-		l.fail(l.pos(), "watch takes one word (write: %s)", example)
+func (t toggle) read(l *line, example string) {
+	if *t.on = l.take(t.word); !*t.on {
+		l.fail(l.pos(), "%s takes one word (write: %s)", t.key, example)
 	}
 }
 
-func (w *watch) String() string {
-	if *w {
-		return "all"
+func (t toggle) String() string {
+	if *t.on {
+		return t.word
 	}
 	return ""
 }

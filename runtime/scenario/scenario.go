@@ -71,6 +71,7 @@ type Build struct {
 	Annotations []string // sidecars, relative to the package
 	Skip        []string
 	Tags        string
+	Race        bool
 	Known       string
 	Env         []string // KEY=VALUE
 }

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"strings"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -43,7 +44,9 @@ func command(test string, env ...string) (*exec.Cmd, error) {
 			cmd.Env = append(cmd.Env, v)
 		}
 	}
-	cmd.Env = append(cmd.Env, env...)
+	if cmd.Env = append(cmd.Env, env...); (ijon.Run{}).Race() {
+		cmd.Env = append(cmd.Env, raceOptions())
+	}
 	cmd.SysProcAttr = attributes()
 	return cmd, nil
 }

@@ -37,6 +37,9 @@ func (e *Executor) trace(j *script.Job, f *run.Failure, output []byte) ([]wire.R
 	if err != nil {
 		return nil, err
 	}
+	if f != nil && f.Check == raceCheck {
+		t.packets = upTo(time.Duration(e.head.Summary.Now), t.packets)
+	}
 	records := timeline.InOrder(append(t.records, t.packets...))
 	if os.Getenv(wire.EnvWholeTimeline) == "" {
 		records = timeline.Shorten(records)

@@ -28,7 +28,13 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 			return nil, nil, err
 		}
 	}
-	if failure, err = e.judge(ended, output); failure != nil {
+	if (ijon.Run{}).Race() {
+		failure, output = e.firstRace(output)
+	}
+	if failure == nil {
+		failure, err = e.judge(ended, output)
+	}
+	if failure != nil {
 		err = e.dir.Full()
 	}
 	return failure, output, err

@@ -63,6 +63,26 @@ func aside(f func()) {
 	}
 }
 
+// hide hides the goroutine from the race detector, until it calls show.
+func hide() (show func()) {
+	syscall.Syscall(abi.Trap, abi.OpHide, 1, 0) // outside of a run there is no harm
+	return func() { syscall.Syscall(abi.Trap, abi.OpHide, 0, 0) }
+}
+
+// onDiskCalls makes the servers of this process call f after each of abi.DiskCalls. It may be nil.
+func onDiskCalls(f func(call int, stack uint64)) error {
+	diskCallHook = f
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpDiskCalls, uintptr(unsafe.Pointer(&diskCallHook)), 0)
+	return os.NewSyscallError("disk calls", orNil(err))
+}
+
+var diskCallHook func(int, uint64)
+
+// locate completes a call site.
+func locate(site *abi.CallSite) {
+	syscall.Syscall(abi.Trap, abi.OpCallSite, uintptr(unsafe.Pointer(site)), 0) // it cannot fail
+}
+
 // SimulatorVersion returns the simulator's abi.Version.
 func SimulatorVersion() int {
 	n, _, err := syscall.Syscall(abi.Trap, abi.OpVersion, 0, 0)

@@ -36,6 +36,9 @@ func observe(oneProcess bool) *reporter {
 		}
 	})
 	ijon.OnAgree(agree)
+	if (ijon.Run{}).Race() {
+		ijon.Run{}.OnHide(hide)
+	}
 	if plan.Watch.Annotations {
 		ijon.Trace(traceLine)
 	}

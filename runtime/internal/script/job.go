@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -46,6 +47,9 @@ func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 
 // Compile looks up the settings and names of the job's scenario.
 func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
+	if j.Scenario.Build.Race && !(ijon.Run{}).Race() {
+		return scenario.Pos{Line: 1, Col: 1}.Errorf("it needs the race detector (build with -race)")
+	}
 	if j.Cluster, mistake = Variant(v, j.Scenario.Set); mistake == nil {
 		j.Script, mistake = Compile(j.Cluster, j.Scenario)
 	}
