@@ -41,6 +41,7 @@ type Info struct {
 	Skip        []string      `json:",omitempty"` // -skip
 	Dictionary  string        `json:",omitempty"` // -dict, absolute
 	Tags        string        `json:",omitempty"` // -tags
+	Race        bool          `json:",omitempty"` // -race
 	With        []string      `json:",omitempty"` // -with
 	Timeout     time.Duration // of one run, in nanoseconds
 	MemLimit    int64         `json:",omitempty"` // of a process, in bytes

@@ -51,7 +51,7 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
 	b := i.buildFlags(pkgDir)
-	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With}
+	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	if revision.IsPatch(i.Changed) {
 		s.Build.Changed = relative(pkgDir, i.Changed)
 	}
@@ -74,7 +74,7 @@ func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	if revision.IsPatch(b.Changed) {
 		i.Changed = absolute(pkgDir, b.Changed)
 	}
-	i.UseBuildFlags(&BuildFlags{b.Annotations, b.Instrument, b.Skip, b.Tags, b.With}, pkgDir)
+	i.UseBuildFlags(&BuildFlags{b.Annotations, b.Instrument, b.Skip, b.Tags, b.With, b.Race}, pkgDir)
 }
 
 // BuildFlags are the fields of [Info] that decide what is built. A failure keeps them, as the next
@@ -85,10 +85,11 @@ type BuildFlags struct {
 	Skip        []string `json:",omitempty"`
 	Tags        string   `json:",omitempty"`
 	With        []string `json:",omitempty"`
+	Race        bool     `json:",omitempty"`
 }
 
 func (i *Info) buildFlags(pkgDir string) *BuildFlags {
-	b := &BuildFlags{nil, i.Instrument, i.Skip, i.Tags, i.With}
+	b := &BuildFlags{nil, i.Instrument, i.Skip, i.Tags, i.With, i.Race}
 	for _, sidecar := range i.Annotations {
 		b.Annotations = append(b.Annotations, relative(pkgDir, sidecar))
 	}
@@ -97,7 +98,7 @@ func (i *Info) buildFlags(pkgDir string) *BuildFlags {
 
 // UseBuildFlags replaces those of i. Its package is in pkgDir.
 func (i *Info) UseBuildFlags(b *BuildFlags, pkgDir string) {
-	i.With, i.Instrument, i.Skip, i.Tags, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, nil
+	i.With, i.Instrument, i.Skip, i.Tags, i.Race, i.Annotations = slices.Clone(b.With), b.Instrument, b.Skip, b.Tags, b.Race, nil
 	for _, sidecar := range b.Annotations {
 		i.Annotations = append(i.Annotations, absolute(pkgDir, sidecar))
 	}

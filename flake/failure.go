@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
 // An Outcome is how a run ended.
@@ -148,12 +150,11 @@ func lineWith(log string, begins ...string) string {
 	return ""
 }
 
-// race is what the race detector has found first.
+// race is what the race detector has found first, in a log that has a report.
 func (b *Binary) race(log string) Failure {
-	_, report, _ := strings.Cut(log, "WARNING: DATA RACE\n")
-	report, _, _ = strings.Cut(report, "==================")
+	races, _ := crash.Races(log)
 	var sides []Frame
-	for part := range strings.SplitSeq(report, "\n\n") {
+	for part := range strings.SplitSeq(races[0].Text, "\n\n") {
 		if f := b.own(frames(part)); f.Pos != "" && len(sides) < 2 {
 			sides = append(sides, f)
 		}

@@ -70,6 +70,8 @@ type Config struct {
 
 	// Race is copied to the manifest. Every copy hides its counters from the race detector.
 	Race bool
+	// Hide keeps the race detector of a simulated cluster from seeing annotations.
+	Hide bool
 
 	Logf func(format string, args ...any) // progress; may be nil
 }

@@ -90,6 +90,7 @@ func (prog *program) loadTyped(ctx context.Context, paths []string, tests bool) 
 			continue
 		}
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
+		p.Hide = prog.cfg.Hide
 		if err := prog.openFiles(p); err != nil {
 			return err
 		}

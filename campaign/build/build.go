@@ -125,6 +125,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Target:     ijon.Files,
 		Aims:       o.Aims,
 		Atomics:    p.orders,
+		Hide:       p.Simulated && goenv.From(ctx).Race(),
 	}
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)

@@ -55,17 +55,16 @@ func TestScan(t *testing.T) {
 }
 
 func TestFindTargets(t *testing.T) {
-	for _, c := range []struct{ source, goflags, want string }{
-		{fuzzA, "-race", ""},
-		{simulated + fuzzA, "-trimpath", ""},
-		{simulated + fuzzA, "-trimpath -race", "leave out -race"},
-		{"", "", "func(t *testing.T, schedule []byte)"},
-		{`import "pgregory.net/rapid"`, "", "rapid.MakeFuzz"},
-		{"func {", "", "m_test.go:2:6"},
+	for _, c := range []struct{ source, want string }{
+		{fuzzA, ""},
+		{simulated + fuzzA, ""},
+		{"", "func(t *testing.T, schedule []byte)"},
+		{`import "pgregory.net/rapid"`, "rapid.MakeFuzz"},
+		{"func {", "m_test.go:2:6"},
 	} {
-		err := packageWith(t, c.source).findTargets(goenv.Env{"GOFLAGS=" + c.goflags})
+		err := packageWith(t, c.source).findTargets()
 		if got := result("", err); !strings.Contains(got, c.want) || c.want == "" && err != nil {
-			t.Errorf("%q with GOFLAGS=%s: error %q, want %q", c.source, c.goflags, got, c.want)
+			t.Errorf("%q: error %q, want %q", c.source, got, c.want)
 		}
 	}
 }

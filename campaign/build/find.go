@@ -2,7 +2,6 @@ package build
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/build"
@@ -16,7 +15,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -55,7 +53,7 @@ func Find(ctx context.Context, arg string) (*Package, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p, p.findTargets(goenv.From(ctx))
+	return p, p.findTargets()
 }
 
 // where returns the folder in which to run the go command, and the pattern there.
@@ -116,8 +114,8 @@ func (p *Package) Scan() error {
 	return nil
 }
 
-// findTargets scans a package that must have a fuzz function, and that can be built in env.
-func (p *Package) findTargets(env goenv.Env) error {
+// findTargets scans a package that must have a fuzz function.
+func (p *Package) findTargets() error {
 	if err := p.Scan(); err != nil {
 		return err
 	}
@@ -127,9 +125,6 @@ func (p *Package) findTargets(env goenv.Env) error {
 			body = "rapid.MakeFuzz(what rapid.Check gets)"
 		}
 		return fmt.Errorf("%s: no fuzz function in its _test.go files (write func FuzzName(f *testing.F) { f.Fuzz(%s) })", p.ImportPath, body)
-	}
-	if p.Simulated && slices.Contains(strings.Fields(env.Get("GOFLAGS")), "-race") {
-		return errors.New("GOFLAGS=-race: clients of a cluster share variables without a lock, which the race detector reports (leave out -race)")
 	}
 	return nil
 }

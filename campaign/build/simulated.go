@@ -15,7 +15,7 @@ import (
 )
 
 // context returns the context for go commands about the package. They build a simulated one
-// without C, unless the user has set CGO_ENABLED.
+// without C, unless the user has set CGO_ENABLED or the race detector needs it.
 func (p *Package) context(ctx context.Context) context.Context {
 	if !p.Simulated {
 		return ctx

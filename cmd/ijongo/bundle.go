@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -45,7 +46,7 @@ func parseBundle(c *target.Contents, args []string) (out string, err error) {
 	fs.StringVar(&out, "o", "bundle", "write the bundle to `DIR`, in place of one that is there")
 	fs.Var((*list)(&c.Files), "file", "also include `PATH`, a file or directory of the module that is read at run time; may be repeated (testdata is always included)")
 	fs.BoolVar(&c.Tests, "tests", false, "bundle the tests, for ijongo test -seeds, instead of the fuzz functions")
-	fs.BoolVar(&c.Race, "race", false, "with -tests, build with the race detector")
+	fs.BoolVar(&c.Race, "race", false, "build tests, or the servers of clusters, with the race detector")
 	fs.StringVar(&c.Baseline, "baseline", "", "with -tests, findings listed in `FILE` are only notes (default "+baselineName+" in the module's root, if it exists)")
 	fs.StringVar(&c.Spec.Info.Changed, "changed", "", "aim at what has changed since `REVISION`, as ijongo fuzz and ijongo test do")
 	aimFlag(fs, (*list)(&c.Spec.Info.Aims))
@@ -57,11 +58,11 @@ func parseBundle(c *target.Contents, args []string) (out string, err error) {
 		if c.Tests && slices.Contains([]string{"run", "annotations", "dict", "instrument", "skip", "aim"}, given.Name) {
 			err = fmt.Errorf("ijongo bundle: -%s is for fuzz functions (leave it out; tests are selected when the bundle runs)", given.Name)
 		}
-		if !c.Tests && (given.Name == "race" || given.Name == "baseline") {
-			err = fmt.Errorf("ijongo bundle: -%s is for tests (add -tests)", given.Name)
+		if !c.Tests && given.Name == "baseline" {
+			err = errors.New("ijongo bundle: -baseline is for tests (add -tests)")
 		}
 	})
-	c.Patterns = fs.Args()
+	c.Patterns, c.Spec.Info.Race = fs.Args(), c.Race
 	if bad := takePackage(&c.Spec, c.Patterns[:min(len(c.Patterns), 1)]); bad != nil {
 		return "", fmt.Errorf("ijongo bundle: %w", bad)
 	}

@@ -142,6 +142,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.StringVar(&c.Goal, "goal", "", "let only annotations with goal `TAG` guide")
 	fs.StringVar(&info.Changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
 	aimFlag(fs, (*list)(&info.Aims))
+	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector")
 	fs.Func("date", "start the clock of a simulated cluster at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) error {
 		_, err := simulator.ParseDate(text)
 		info.Date = text

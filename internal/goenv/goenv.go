@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -42,10 +43,29 @@ func (e Env) WithTags(tags string) Env {
 	return e.With("GOFLAGS=" + strings.TrimSpace(e.Get("GOFLAGS")+" -tags="+tags))
 }
 
+// WithRace returns e with the race detector.
+func (e Env) WithRace() Env {
+	if e.Race() {
+		return e
+	}
+	return e.With("GOFLAGS=" + strings.TrimSpace(e.Get("GOFLAGS")+" -race"))
+}
+
+// Race reports whether GOFLAGS turns the race detector on.
+func (e Env) Race() (on bool) {
+	for flag := range strings.FieldsSeq(e.Get("GOFLAGS")) {
+		if name, value, valued := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
+			on, _ = strconv.ParseBool(value) // the go command reports another value
+			on = on || !valued
+		}
+	}
+	return on
+}
+
 // WithoutCgo returns e for code that is simulated, which C cannot be. It leaves a choice of the
-// user's as it is.
+// user's as it is, and cgo to the race detector.
 func (e Env) WithoutCgo() Env {
-	if e.Get("CGO_ENABLED") != "" {
+	if e.Get("CGO_ENABLED") != "" || e.Race() {
 		return e
 	}
 	return e.With("CGO_ENABLED=0")

@@ -112,6 +112,9 @@ func (t *Target) options() build.Options {
 func (t *Target) Process(b *build.Binary) campaign.Target {
 	env := t.env.With(t.harnessVariables()...).With(wire.EnvKnown+"="+t.Info.Passes, abi.EnvDate+"="+cmp.Or(t.Info.Date, abi.FixedDate))
 	env = env.With(wire.EnvSet + "=" + strings.Join(t.Info.Set, "\n"))
+	if t.Info.Race { // the detector would sleep for a second at each exit
+		env = env.With("GORACE=atexit_sleep_ms=0 " + env.Get("GORACE"))
+	}
 	return campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
 }
 

@@ -18,6 +18,7 @@ type setting struct {
 var settings = []setting{
 	{"-with", func(i *campaign.Info) any { return &i.With }, true},
 	{"-tags", func(i *campaign.Info) any { return &i.Tags }, true},
+	{"-race", func(i *campaign.Info) any { return &i.Race }, true},
 	{"-annotations", func(i *campaign.Info) any { return &i.Annotations }, false},
 	{"-instrument", func(i *campaign.Info) any { return &i.Instrument }, false},
 	{"-skip", func(i *campaign.Info) any { return &i.Skip }, false},
@@ -33,11 +34,16 @@ func (s setting) of(t *Target) (want, have reflect.Value) {
 }
 
 func (s setting) describe(v reflect.Value) string {
-	if v.Len() == 0 {
+	switch {
+	case unset(v):
 		return "without " + s.flag
+	case v.Kind() == reflect.Bool:
+		return "with " + s.flag
 	}
 	return fmt.Sprint("with ", s.flag, " ", v)
 }
+
+func unset(v reflect.Value) bool { return v.IsZero() || v.Kind() == reflect.Slice && v.Len() == 0 }
 
 // adoptSettings gives a new campaign those settings of the bundle that no flag has set.
 func (t *Target) adoptSettings() {
@@ -45,7 +51,7 @@ func (t *Target) adoptSettings() {
 		return
 	}
 	for _, s := range settings {
-		if want, have := s.of(t); want.Len() == 0 {
+		if want, have := s.of(t); unset(want) {
 			want.Set(have)
 		}
 	}
@@ -55,7 +61,7 @@ func (t *Target) adoptSettings() {
 func (t *Target) bundledBinary() (*build.Binary, error) {
 	for _, s := range settings {
 		switch want, have := s.of(t); {
-		case want.Len() == 0 && (have.Len() == 0 || !s.code && t.Scenario != nil): // a scenario asks for all that it needs
+		case unset(want) && (unset(have) || !s.code && t.Scenario != nil): // a scenario asks for all that it needs
 		case !reflect.DeepEqual(want.Interface(), have.Interface()):
 			return nil, fmt.Errorf("%s needs a build %s, but the bundle was made %s (make another bundle, or use a checkout)", t.Name, s.describe(want), s.describe(have))
 		}

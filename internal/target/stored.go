@@ -116,14 +116,14 @@ func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
 
 // UseSettings gives t those of the search that has recorded a failure.
 func (t *Target) UseSettings(ctx context.Context, f *campaign.Failure) error {
-	tags, versions := t.Info.Tags, t.Info.With
+	tags, race, versions := t.Info.Tags, t.Info.Race, t.Info.With
 	if t.Info.Setting = f.Setting; f.Build != nil {
 		t.Info.UseBuildFlags(f.Build, t.Package.Dir)
 	}
 	if err := checkStored(f.Dir, &t.Info); err != nil {
 		return err
 	}
-	if t.Info.Tags == tags && slices.Equal(t.Info.With, versions) {
+	if t.Info.Tags == tags && t.Info.Race == race && slices.Equal(t.Info.With, versions) {
 		return nil // resolving versions again would take several go commands
 	}
 	return t.setEnv(ctx)

@@ -114,7 +114,13 @@ func (t *Target) setEnv(ctx context.Context) error {
 		return nil
 	}
 	env := goenv.From(ctx).WithTags(t.Info.Tags)
-	if t.Package.Simulated {
+	switch {
+	case !t.Package.Simulated && t.Info.Race:
+		return fmt.Errorf("-race is for clusters, and %s has none (for other fuzz functions write GOFLAGS=-race)", t.Package.ImportPath)
+	case !t.Package.Simulated:
+	case t.Info.Race || env.Race():
+		env, t.Info.Race = env.WithRace(), true // so that failures record it
+	default:
 		env = env.WithoutCgo()
 	}
 	ctx, err := withVersions(env.Context(ctx), t.Package.Dir, t.Info.With)

@@ -16,5 +16,6 @@
 //	if r != nil { if (r.up) { ijongo_maxu(7, 0, ijongo_u64(r.log.last)) } } else { ijongo_skip(7) }
 //
 // What is not seen: an expression that reads a variable which another goroutine
-// writes is a data race that the program did not have.
+// writes is a data race that the program did not have. In a simulated cluster the
+// race detector does not see it ([Package.Hide]).
 package expr

@@ -197,10 +197,13 @@ func (g *Guard) Around(p *Package, what string, id int, exit bool, stmt string) 
 	default:
 		stmt = under(stmt)
 	}
+	if p.Hide {
+		stmt = "defer " + p.Use("hide") + "()(); " + stmt
+	}
 	switch {
 	case exit:
 		return "defer func() { " + stmt + " }()"
-	case g.Wild:
+	case g.Wild || p.Hide:
 		return "func() { " + stmt + " }()"
 	}
 	return stmt

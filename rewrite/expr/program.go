@@ -27,6 +27,7 @@ type Package struct {
 	*packages.Package
 	glue.Names
 	Folder string
+	Hide   bool       // its annotations are hidden from the race detector
 	refs   references // nil until asked for
 }
 
