@@ -74,10 +74,15 @@ func (f *simFile) flush() {
 // function writes a name as tracebacks have it: with [...] for type arguments, which may
 // contain spaces and semicolons.
 func (f *simFile) function(name string) {
-	before, dots, after := funcNamePiecesForPrint(name)
+	before, rest, generic := simCut(name, '[')
+	if f.string(before); !generic {
+		return
+	}
+	f.string("[...]")
+	for more := true; more; {
+		before, rest, more = simCut(rest, ']')
+	}
 	f.string(before)
-	f.string(dots)
-	f.string(after)
 }
 
 func (f *simFile) frame(name, file string, line int) {
