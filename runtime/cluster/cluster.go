@@ -21,15 +21,15 @@ type Cluster struct {
 	// search. From a minute on, a machine may also stay down until the other faults are over. A
 	// negative value turns off both.
 	//
-	// An outage may outlast a lease, session or TTL that a harness relies on. So by default the search
-	// counts what clients and checks find after one of over ten seconds only if all of these hold:
+	// An outage may outlast a lease, session or TTL that a harness relies on. So by default a failure
+	// that clients or checks find after one of over ten seconds does not count if
 	//
-	//   - the outage was a partition between servers, and left the clients' links alone;
-	//   - the failure is one of Always, Finally or WithoutOne, and not of [Cluster.Violated];
-	//   - it does not come when the same time passes without the outage.
+	//   - a client reports it, as with [Cluster.Violated];
+	//   - the outage has kept clients from a server, as all do but a partition between servers;
+	//   - or a run also fails in which the same time passes without the outage.
 	//
-	// Otherwise it only names the failure in its report. Failures of the servers themselves always
-	// count. Setting a limit says that the harness tolerates such outages: then all failures count.
+	// The search only names the first such failure. Those of the servers themselves, such as a panic,
+	// always count. Setting a limit says that the harness tolerates outages: then all failures count.
 	LongestOutage time.Duration
 
 	// MostDown is how many machines may be down, paused or without a working disk at

@@ -94,13 +94,18 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	switch byClient := f.Check == control.HarnessCheck || status.Accused == script.Key(f.Check); {
 	case lasted <= tolerated || !byClient && !e.Declares(f.Check):
 		return "", nil
-	case byClient || step.Other.Kind == scenario.None || (step.Target.Machines|step.Other.Machines)&spec.Clients != 0:
+	case (byClient || cutsOffClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
 		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil
 	}
 	if passes, err := e.passesWithout(step.Number, input); passes || err != nil {
 		return "", err
 	}
 	return fmt.Sprintf("after an outage of %v, and so does a run that only waits as long", lasted), nil
+}
+
+// cutsOffClients reports whether an outage keeps the clients from some server.
+func cutsOffClients(s *script.Step) bool {
+	return s.Other.Kind == scenario.None || (s.Target.Machines|s.Other.Machines)&spec.Clients != 0
 }
 
 // passesWithout repeats a run with a step that takes its time and injects nothing, and reports

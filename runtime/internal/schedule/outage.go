@@ -20,6 +20,9 @@ const (
 	// outageShare is the part of a search's cost that runs with a long outage have at most.
 	outageShare = 0.1
 
+	// timerWeight is the cost that a class with a timer gets, where another gets 1.
+	timerWeight = 2
+
 	// shortestOutage is twice as long as other faults get.
 	shortestOutage = 8 * time.Second
 
@@ -32,7 +35,7 @@ const (
 //
 // An outage outlasts a class of durations (abi.TimerClass): one in which a server has set a
 // timer, or one of a series that doubles up to the limit, as a server may also just compare
-// times. Each class gets the same cost. So where idle time is cheap all come about equally
+// times. The classes share the cost. So where idle time is cheap all come about equally
 // often, and where servers are always busy the long ones are rare. Ordinary runs pay for an
 // outage before it is made.
 //
@@ -63,7 +66,7 @@ func (o *Outages) Draw(r *mutate.RNG, limit time.Duration) time.Duration {
 
 func bound(class int) time.Duration { return time.Duration(abi.TimerBound(class)) }
 
-// next returns the class that will have cost least after its next outage, if a limit leaves any.
+// next returns the class that will have cost least for its weight after its next outage, if a limit leaves any.
 func (o *Outages) next(limit time.Duration) (next int, ok bool) {
 	if o == nil {
 		return 0, false
@@ -76,7 +79,13 @@ func (o *Outages) next(limit time.Duration) (next int, ok bool) {
 	for class := 0; class < classes; class++ {
 		const perDoubling = 4
 		inSeries := (classes-1-class)%perDoubling == 0 && bound(class) >= shortestOutage
-		if after := o.spent[class] + o.price(class); after < least && (inSeries || o.Timers>>uint(class)&1 != 0) {
+		after := o.spent[class] + o.price(class)
+		if o.Timers>>uint(class)&1 != 0 {
+			after /= timerWeight
+		} else if !inSeries {
+			continue
+		}
+		if after < least {
 			next, least, ok = class, after, true
 		}
 	}

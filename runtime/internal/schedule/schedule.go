@@ -111,6 +111,9 @@ func (s *Schedule) decode(r record) event {
 	case fault.ToClients:
 		e.choice = int(r[machineByte]) / machines
 	}
+	if e.Span == fault.Long && e.Shape == fault.Isolate { // so that it outlasts the timers of both sides
+		e.choice += bothWays - e.choice%directions
+	}
 	if e.Span == fault.Long { // the cluster first has time to get over the events before
 		if e.at, e.lasts = e.at+LeastTime, outageOf(r[lastsByte]); e.lasts > s.spec.LongestOutage {
 			e.lasts = s.spec.LongestOutage

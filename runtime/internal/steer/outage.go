@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // An outage is the one fault of a run that the search has made last longer. No prefix goes
@@ -16,8 +17,10 @@ type outage struct {
 }
 
 const (
-	// A long outage that is due takes one in prolongOneIn of the faults that can be one.
+	// A long outage that is due takes one in prolongOneIn of the faults that can be one. A link
+	// that fails one way outlasts the timers of one side only, so that is rarer.
 	prolongOneIn = 3
+	oneWayOneIn  = 12
 
 	// After one crash in stayDownOneIn the machine stays down.
 	stayDownOneIn = 16
@@ -37,7 +40,11 @@ func (r *run) prolong() bool {
 		r.outage = outage{begun: s.Outage, at: r.at.Now}
 		return false
 	}
-	if r.from == nil && r.at.Now < r.Startup+warmUp || r.RNG.Intn(prolongOneIn) > 0 {
+	oneIn := prolongOneIn
+	if s.Verb == scenario.Block {
+		oneIn = oneWayOneIn
+	}
+	if r.from == nil && r.at.Now < r.Startup+warmUp || r.RNG.Intn(oneIn) > 0 {
 		return false
 	}
 	if lasts := r.Outages.Draw(r.RNG, r.LongestOutage); lasts > 0 {
