@@ -91,7 +91,7 @@ func simTimers(local *timers) *timers {
 // the process of the harness note it in the State of that.
 func simNoteTimer(when int64) {
 	c, gp := &simCluster, getg()
-	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || c.machine == 0 && gp.simGroup == nil {
+	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || c.machine == 0 && !gp.simOwn().server {
 		return
 	}
 	if class, ok := simabi.TimerClass(when - simClock.now); ok {

@@ -19,6 +19,8 @@ type simGroup struct {
 	skew  int64 // by how much its clock on the wall is off
 	procs int   // what it has set GOMAXPROCS to, or 0
 	ended bool
+
+	server bool // another group has started it, which is the harness
 }
 
 // simProcess stands for the group of goroutines that have none.
@@ -43,7 +45,7 @@ func simCurrent() *simGroup {
 //
 //go:linkname simNewGroup
 func simNewGroup(machine unsafe.Pointer, exit func(cause string, code int)) unsafe.Pointer {
-	group := &simGroup{machine: machine, exit: exit}
+	group := &simGroup{machine: machine, exit: exit, server: getg().simGroup != nil}
 	getg().simGroup = group
 	return unsafe.Pointer(group)
 }
