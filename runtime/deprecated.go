@@ -86,3 +86,21 @@ func CtxAmbiguous() bool { return Run{}.CtxAmbiguous() }
 //
 // Deprecated: Use [Run.Forgotten].
 func Crowded(buf []int) []int { return Run{}.Forgotten(buf) }
+
+// MaxFunctions is the size of [Entries].
+//
+// Deprecated: Use [MaxSites].
+const MaxFunctions = 1 << 14
+
+// Entries are about the entries of functions, which are sites.
+//
+// Deprecated: Use [SiteCounters].
+type Entries struct {
+	Counts [MaxFunctions]uint8
+	Heard  [MaxFunctions]bool
+}
+
+// Enter reports the entry of one of [Functions].
+//
+// Deprecated: Use [Reach].
+func Enter(function int) { Reach(function) }

@@ -16,7 +16,14 @@ type Injected struct {
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
 	Dictionary  []string     // the constants that the code compares with
-	Functions   []string     // those that call Enter, each after FuncPrefix
+
+	Sites    string   // from EncodeSites
+	NumSites int      // in that
+	StandIns int      // so many of them are entries that stand in for annotations
+	Harness  []string // the packages of the harness's own code
+
+	// Deprecated: The entries of functions are among Sites.
+	Functions []string
 }
 
 // injected is empty here. An instrumented copy has a package that defines this

@@ -22,6 +22,7 @@ type Visit struct {
 type Observer struct {
 	Visit  func(Visit)
 	Sample func(Sample) // of groups that cross two instances; see [Meetings]
+	Site   func(int)    // of those that are heard; see [SiteCounters]
 
 	// Values makes the values of set, inc and state known as text, which is slow.
 	Values bool

@@ -8,7 +8,10 @@ type World struct {
 	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
 	Aside    func(func())           // calls a function in no simulated time, with no effect on what is drawn
-	Entries  *Entries
+	Sites    *SiteCounters
+
+	// Deprecated: Set Sites.
+	Entries *Entries
 }
 
 // world is nil outside of a simulator.
@@ -16,8 +19,8 @@ var world *World
 
 // Simulate says that this process is part of a simulated run. Call it between runs.
 func (Run) Simulate(w *World) {
-	if world, entries = w, nil; w != nil {
-		entries = w.Entries
+	if world, siteCounters = w, nil; w != nil {
+		siteCounters = w.Sites
 	}
 }
 

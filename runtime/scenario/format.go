@@ -95,7 +95,7 @@ func (s State) String() string {
 	case s.Kind == Syscall:
 		return "syscall " + quote(s.Name)
 	case s.Kind == Func && s.Value != "":
-		return "func " + quote(s.Name) + " after " + quote(s.Value)
+		return "func " + quote(s.Name) + " after " + quoteStatement(s.Value)
 	case s.Kind == Func:
 		return "func " + quote(s.Name)
 	case s.Value != "":

@@ -56,7 +56,7 @@ type Record struct {
 	Machine string `json:",omitempty"`
 	To      string `json:",omitempty"` // of a Packet
 	Step    int    `json:",omitempty"` // from 0, of the kinds that belong to a step
-	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; or the machine that a Lifecycle or Said record is about
+	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; the machine that a Lifecycle or Said record is about; or file:line of a trigger
 	Text    string `json:",omitempty"`
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
 }

@@ -19,7 +19,7 @@ import (
 type Block struct {
 	Status  status
 	Monitor steer.Monitor
-	Entries ijon.Entries
+	Sites   ijon.SiteCounters
 	Values  ValueLog
 	Script  script.Script
 }
@@ -35,6 +35,9 @@ type status struct {
 	Triggered bool        // the cue was a trigger, and it has come
 	It        int         // the machine of the latest trigger
 	Trigger   abi.Trigger // which that was
+	Clients   bool        // it was on their machine
+	Waits     bool        // its goroutine waits for the action
+	OnClients bool        // they have visited the state of the awaited trigger, which is not for them
 
 	schedule.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
@@ -73,25 +76,26 @@ func (b *Block) Load(s *script.Script) {
 	b.Monitor.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])
-	b.forgetEntries()
-	b.Report(nil)
+	b.forgetSites()
 }
 
-// Report makes the machines report the functions that the script waits for, and some others.
-func (b *Block) Report(functions []int) {
-	for _, f := range functions {
-		b.Entries.Heard[f] = true
-	}
-	for i := range b.Script.Steps[:b.Script.Length] {
-		if f := b.Script.Steps[i].Function; f > 0 {
-			b.Entries.Heard[f-1] = true
-		}
-	}
+// Want prepares the block for the time until the next pause of a steered run. The harness adds the
+// sites of its triggers to those that are heard.
+func (b *Block) Want(w *steer.Wants) {
+	b.Monitor.Want(w)
+	b.forgetSites()
+	w.Hear(b.Sites.Heard[:])
 }
 
-// forgetEntries clears what an earlier run has left.
-func (b *Block) forgetEntries() {
-	for f := range ijon.Functions() {
-		b.Entries.Counts[f], b.Entries.Heard[f] = 0, false
+// SiteCounts returns how often each site has been visited, since Load or Want.
+func (b *Block) SiteCounts() []uint8 { return b.Sites.Counts[:ijon.NumSites()] }
+
+func (b *Block) forgetSites() {
+	counts, heard := b.SiteCounts(), b.Sites.Heard[:ijon.NumSites()]
+	for i := range counts {
+		counts[i] = 0
+	}
+	for i := range heard {
+		heard[i] = false
 	}
 }

@@ -21,4 +21,6 @@ const (
 	NoFile
 	NoFault
 	NotDown
+	OnClients
+	OwnCode
 )

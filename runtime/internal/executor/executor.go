@@ -170,7 +170,9 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
 		t := timeline.Read(output, e.Roster(), j.Scenario)
-		played.Missed = t.MissedStep(&block.Values)
+		if played.Missed = t.MissedStep(&block.Values); played.Missed != nil && block.Status.OnClients {
+			played.Missed.Text += " (the clients visit it: write on " + spec.HarnessName + ")"
+		}
 		if played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil); j.Watch.Census {
 			played.Records, played.Scenario = timeline.InOrder(timeline.OfCensus(t.Records)), string(j.Scenario.Format())
 		}

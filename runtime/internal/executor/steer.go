@@ -28,6 +28,7 @@ type steerer struct {
 func (e *Executor) newSteerer(config wire.Config) *steerer {
 	sc := steer.Config{
 		Topics: topics(config.Goal), Spec: e.Schedules(), Date: os.Getenv(abi.EnvDate), Outages: &e.outages,
+		Sites: ijon.Sites(), StandIns: len(ijon.Functions()),
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
 		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
@@ -45,7 +46,7 @@ func (e *Executor) newSteerer(config wire.Config) *steerer {
 	if config.Shards > 1 { // their seeds differ
 		sc.Order, sc.Part, sc.Parts = 0, sc.Part*config.Shards+config.Shard, sc.Parts*config.Shards
 	}
-	c := &steeredCluster{Executor: e, compiler: script.NewCompiler(e.Spec), standIns: newStandIns(len(ijon.Functions()))}
+	c := &steeredCluster{Executor: e, compiler: script.NewCompiler(e.Spec)}
 	return &steerer{search: steer.New(c, sc), cluster: c, best: map[ijon.ID]uint64{}, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}
 }
 
@@ -65,13 +66,14 @@ func topics(goal string) (all []steer.Topic) {
 	for _, a := range ijon.Annotations() {
 		most[a.StateName()], falls[a.StateName()] = a.Cap, falling[a.Verb]
 	}
+	suggested := len(ijon.Functions()) > 0
 	for _, d := range script.DeclaredStates() {
 		if goal != "" && d.Goal != goal || d.Observe {
 			continue
 		}
 		t := steer.Topic{
 			Name: d.Name, Weight: 1, Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Valued: d.AnyValue || len(d.Bins) > 0,
-			Changes: d.Holds && len(d.Bins) > 0, Spans: d.Group != 0,
+			Changes: d.Holds && len(d.Bins) > 0, Spans: d.Group != 0, Written: !suggested,
 		}
 		if d.Near { // every property has one, whether or not it was meant to steer
 			t.Weight = 0.25
@@ -108,17 +110,38 @@ func (s *steerer) play() (o run.Outcome, err error) {
 			noteCalls(&end, control.BlockOf(c.head))
 			s.search.Observe(c.played, &end)
 		}
-		for _, f := range c.standIns.learn(control.BlockOf(c.head).Entries.Counts[:]) {
-			s.standIn(f)
+		counts := control.BlockOf(c.head).SiteCounts()
+		if len(c.request.Input) == 0 {
+			s.search.NoteBaseline(counts)
 		}
+		s.search.NoteSites(counts)
 	}
 	return o, err
+}
+
+// playBaseline makes the run without faults, which only one worker gets from the engine. That one
+// also reports its failure.
+func (s *steerer) playBaseline() error {
+	c := s.cluster
+	j, mistake := script.Prepare(c.Variants, nil)
+	if mistake != nil {
+		return mistake
+	}
+	if _, _, err := c.once(j); err != nil {
+		return err
+	}
+	s.search.NoteBaseline(control.BlockOf(c.head).SiteCounts())
+	return nil
 }
 
 // steer makes a run of the search's own.
 func (s *steerer) steer() (o run.Outcome, err error) {
 	c := s.cluster
-	c.failure = nil
+	if c.failure = nil; s.search.NeedsBaseline() {
+		if err := s.playBaseline(); err != nil {
+			return o, err
+		}
+	}
 	played, finds, err := s.search.Run()
 	if err != nil {
 		return o, err
@@ -176,17 +199,12 @@ func (s *steerer) Adopt(input []byte) bool {
 	if err != nil {
 		return false // its run says what is wrong with it
 	}
-	for _, state := range prefix.States() { // what another search has chosen
-		if f := script.FunctionOf(state); f >= 0 && s.cluster.standIns.choose(f) {
-			s.standIn(f)
+	if n := len(prefix.Steps); n > 0 && prefix.Steps[n-1].When != nil { // what another search has chosen
+		if sites := script.SitesOf(prefix.Steps[n-1].When.State); sites.To > 0 {
+			s.search.AdoptSite(sites.From)
 		}
 	}
 	return s.search.Adopt(prefix)
-}
-
-// standIn makes the entry of a function a state of the search.
-func (s *steerer) standIn(function int) {
-	s.search.Learn([]steer.Topic{{Name: ijon.Functions()[function], Weight: 1, Func: true}})
 }
 
 func (s *steerer) Describe(r *wire.Stats) {

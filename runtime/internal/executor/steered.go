@@ -18,7 +18,6 @@ type steeredCluster struct {
 	*Executor
 	steered  *execution // nil between two runs
 	compiler *script.Compiler
-	standIns *standIns
 	failure  *run.Failure // of the last run
 	output   []byte       // of the last run
 	cut      bool         // it has ended without the recovery
@@ -95,8 +94,7 @@ func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(
 		}
 	}
 	c.steered, err = c.begin(j, func(b *control.Block) {
-		b.Monitor.Want(w)
-		b.Report(c.standIns.chosen)
+		b.Want(w)
 		open(b)
 	})
 	return err
@@ -115,8 +113,7 @@ func (c *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
 	if mistake := c.compiler.Rewrite(c.Spec, &b.Script, s.Steps, b.Status.Step); mistake != nil {
 		return mistake
 	}
-	b.Monitor.Want(w)
-	b.Report(c.standIns.chosen)
+	b.Want(w)
 	b.Status.Trigger = abi.Trigger{}
 	return nil
 }
@@ -129,8 +126,8 @@ func (c *steeredCluster) stop(s *scenario.Scenario, paused bool) (steer.Stop, er
 	x, last := c.steered, len(s.Steps)-1
 	now := &x.block.Status
 	stop := steer.Stop{
-		Over: !paused, Cost: costOf(x.head, paused), Monitor: &x.block.Monitor,
-		Triggered: paused && now.Triggered, It: now.It - 1, State: now.State,
+		Over: !paused, Cost: costOf(x.head, paused), Monitor: &x.block.Monitor, Sites: x.block.SiteCounts(),
+		Triggered: paused && now.Triggered, It: now.It - 1, Clients: now.Clients, Waits: now.Waits, State: now.State,
 		Full: x.head.Plan.Planned > abi.MaxFaults-spareFaults,
 	}
 	stop.Plain = c.windows.plain()

@@ -27,6 +27,10 @@ func (h *Harness) idleness(s *script.Step, at time.Duration, from, to spec.Set) 
 		return h.idleHeal(at)
 	case s.Other.Kind != scenario.None && !linked(from, to):
 		return control.NoLink
+	case from != failing(s, from):
+		return control.OnClients
+	case from == spec.Clients && move.Has(fault.OnGoroutine) && h.waiter == nil:
+		return control.OwnCode
 	case from == 0:
 		return control.NoMachine
 	case s.Lasts == 0 && move.Kind != 0 && move.Lasts != "" && !move.Has(fault.Crashes):

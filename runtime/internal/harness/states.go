@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -19,13 +20,21 @@ import (
 type states struct {
 	holdings []holding // the latest last
 	meetings ijon.Meetings
-	records  map[[2]uint64]uint64 // the best rank of the run, by name and instance
+	records  map[recordKey]uint64 // the best rank of the run
 
 	waiting *script.Step
-	came    bool // its trigger
-	visits  int  // of its trigger
-	it      int  // the machine of the latest trigger
-	stopped int  // the machine that waits for the action of a step, or 0
+	came    bool   // its trigger
+	visits  int    // of its trigger
+	it      int    // the machine of the latest trigger
+	site    int    // 1 + the number of the site that it was at, or 0
+	stopped int    // the machine that waits for the action of a step, or 0
+	waiter  waiter // or the goroutine of a client library
+}
+
+// A recordKey is an instance of an annotation. The clients have records of their own.
+type recordKey struct {
+	name, by uint64
+	clients  bool
 }
 
 // A holding is the value that an instance on a machine has.
@@ -43,6 +52,10 @@ const claimMargin = 5 * abi.MinLatency * time.Nanosecond
 // reports whether that came.
 func (h *Harness) awaitTrigger(s *script.Step, deadline time.Duration) bool {
 	h.waiting, h.came, h.visits = s, false, 0
+	h.block.Status.OnClients = false
+	for site := s.Sites.From; site < s.Sites.To; site++ {
+		h.block.Sites.Heard[site] = true
+	}
 	t := &h.shared.Trigger
 	*t = s.Trigger
 	t.Machines = uint64(h.counting(s, h.names.Servers()))
@@ -67,53 +80,71 @@ func (h *Harness) counting(s *script.Step, holders spec.Set) spec.Set {
 	return h.choose(s.On, spec.Only(h.it), s.Seed)
 }
 
+// counts reports whether a visit on a machine counts for the waiting step. If the clients have
+// claimed that, it does not say so yet.
+func (h *Harness) counts(s *script.Step, holders spec.Set, m int) bool {
+	if claimed := spec.Set(h.shared.Trigger.Machines); m == 0 || claimed == spec.Clients {
+		return claimed.Has(m)
+	}
+	return h.counting(s, holders).Has(m)
+}
+
 // resume lets the machine go on that stands at a trigger, if there is one.
 func (h *Harness) resume(at, delay time.Duration) {
 	if h.stopped != 0 {
 		must(answer(h.stopped, abi.Resume{At: int64(at), Delay: int64(delay)}))
 		h.stopped = 0
 	}
+	if h.waiter != nil {
+		h.waiter <- abi.Resume{At: int64(at), Delay: int64(delay)}
+		h.waiter = nil
+	}
 }
 
 // visited takes a report of a machine.
 func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
-	if v.Changed && v.Group == 0 {
+	if v.Changed && v.Group == 0 && m > 0 {
 		h.hold(holding{m, v.Name, v.By, v.Value, v.named})
 	}
-	s, best := h.waiting, h.improves(v)
+	s, best := h.waiting, h.improves(m, v)
 	t := &h.shared.Trigger
 	fires := s != nil && v.Group == 0 && v.matches(t) && (best || t.Value != 0)
 	if v.Group != 0 {
 		fires = h.met(m, at, ijon.Sample{Group: v.Group, By: v.By, Bins: v.bins})
 	}
-	if !v.Stops {
+	if !v.Stops && !v.asks {
 		return
 	}
+	waiter := h.reporter.waiterOf(v)
 	if fires {
 		holders, _ := h.holders(s.On.Name, s.On.Value)
-		if fires = h.counting(s, holders).Has(m); fires {
+		if fires = h.counts(s, holders, m); fires {
 			h.visits++
 		}
 	}
 	if fires && h.visits >= s.Nth {
 		h.block.Status.Trigger = *t
 		h.disarm()
-		h.it, h.stopped, h.came = m, m, true
+		h.it, h.site, h.stopped, h.waiter, h.came = m, v.site, m, waiter, true
 		giveCue()
 		return
 	}
-	must(answer(m, abi.Resume{At: int64(soonest())}))
+	if waiter != nil {
+		waiter <- abi.Resume{}
+	} else if m > 0 {
+		must(answer(m, abi.Resume{At: int64(soonest())}))
+	}
 }
 
 // improves notes a record of one process, and reports whether it is one of the whole run.
 // A visit that is no record passes.
-func (s *states) improves(v *visitReport) bool {
-	key := [2]uint64{v.Name, v.By}
+func (s *states) improves(m int, v *visitReport) bool {
+	key := recordKey{v.Name, v.By, m == 0}
 	if v.rank == 0 || v.rank <= s.records[key] {
 		return v.rank == 0
 	}
 	if s.records == nil {
-		s.records = map[[2]uint64]uint64{}
+		s.records = map[recordKey]uint64{}
 	}
 	s.records[key] = v.rank
 	return true
@@ -141,7 +172,7 @@ func (h *Harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
 		visit := abi.Visit{Name: script.Key(v.Name), Value: script.Key(v.Value)}
-		h.block.Monitor.See(&visit, &v, h.block.Status.Step)
+		h.block.Monitor.See(&visit, &v, steer.Moment{Step: h.block.Status.Step})
 		fires = fires || s != nil && matches(&s.Trigger, &visit)
 	}
 	if never != nil {

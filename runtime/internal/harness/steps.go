@@ -40,7 +40,7 @@ func (h *Harness) play() (end time.Duration) {
 		h.noteStep(s, last)
 		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: s.Seed})
 		why := h.idleness(s, last, from, to)
-		if h.act(s, last, from, to); why != control.Acts {
+		if h.act(s, last, failing(s, from), to); why != control.Acts {
 			h.block.Status.Idle++
 			recordIdle(s, why, h.names.List(from), "")
 		}
@@ -92,7 +92,7 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 	if !came {
 		return at, true
 	}
-	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.Number)}, "", h.names[h.it])
+	record(abi.Record{Kind: abi.RecordTriggered, Step: int32(s.Number), Count: uint32(h.site)}, "", h.names[h.it])
 	if at = soonest(); s.Delay == 0 {
 		return at, true // with the machine still at the trigger
 	}
@@ -107,6 +107,9 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 	status := &h.block.Status
 	status.State, status.Triggered, status.It = schedule.State{Now: due}, triggered, h.it
+	if status.Waits = h.stopped != 0 || h.waiter != nil; triggered {
+		status.Clients = h.it == 0
+	}
 	for m, at := 1, Now(); m < len(h.names); m++ {
 		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
 			status.Down |= 1 << uint(m-1)
@@ -143,6 +146,15 @@ func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
 			return 0, 0, false
 		}
 	}
+}
+
+// failing returns the machines that a step's action applies to. Of the clients' machine, which may
+// be "it", only the links fail, and the goroutines of libraries are delayed.
+func failing(s *script.Step, from spec.Set) spec.Set {
+	if s.Other.Kind != scenario.None || s.Move().Has(fault.OnGoroutine) {
+		return from
+	}
+	return from &^ spec.Clients
 }
 
 // choose returns the machines of a target. Peers are those of the given machines.

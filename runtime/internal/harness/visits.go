@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // A reporter tells the harness of the visits that it has asked for. It runs in the process
@@ -16,6 +17,7 @@ type reporter struct {
 	plan     *abi.Plan
 	block    *control.Block
 	machines [1 + spec.MaxMachines]visitLog
+	waiters  []waiter // on the clients' machine, in the order of their reports
 }
 
 // A visitLog is what the process of one machine has visited.
@@ -34,7 +36,7 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
 	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names}
 	if plan.Watch.Visits || plan.Watch.Census {
-		o.Visit = r.visit
+		o.Visit, o.Site = r.visit, r.site
 	}
 	if !oneProcess {
 		o.Sample = r.sample
@@ -44,12 +46,11 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	return r
 }
 
-// log returns the calling machine and its log, or 0 for the harness. It does not allocate: a
-// steered run reports the entries of more functions than its replay, and must have the same heap.
+// log returns the calling machine and its log, or -1 for a goroutine of none.
 func (r *reporter) log() (int, *visitLog) {
 	m, _ := Machine()
-	if m <= 0 {
-		return 0, nil
+	if m < 0 {
+		return -1, nil
 	}
 	return m, &r.machines[m]
 }
@@ -68,15 +69,15 @@ func (l *visitLog) change(name, by, value uint64) bool {
 func (r *reporter) visit(seen ijon.Visit) {
 	t, v := &r.plan.Trigger, abi.Visit{Name: script.Key(seen.Name), Value: script.Key(seen.Value), By: seen.By}
 	m, l := r.log()
-	if m == 0 {
+	if m < 0 {
 		return
 	}
 	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
-	if r.plan.Watch.Census {
+	if r.plan.Watch.Census && m > 0 {
 		l.count(&v, seen)
 	}
-	if r.block.Monitor.See(&v, &seen, r.block.Status.Step) && t.Open != 0 && int64(Now()) < t.Open {
-		r.block.Monitor.Claim(t, &v, &seen)
+	if at := r.moment(m); r.block.Monitor.See(&v, &seen, at) && r.open() {
+		r.block.Monitor.Claim(t, &v, &seen, at)
 	}
 	s := visitReport{Visit: v, rank: seen.Rank, named: v.Value}
 	if r.block.Script.Names && (v.Name == t.Name || r.tracked(v.Name)) {
@@ -85,8 +86,43 @@ func (r *reporter) visit(seen ijon.Visit) {
 		}
 		r.block.Values.Add(v.Name, seen.Value)
 	}
-	if s.Stops = spec.Set(t.Machines).Has(m) && s.matches(t); s.Stops || v.Changed && r.tracked(v.Name) {
+	r.tell(m, s)
+}
+
+// site is visit for a site. Unless that is the trigger it does not allocate: a steered run hears of
+// more sites than its replay, and must have the same heap.
+func (r *reporter) site(site int) {
+	m, _ := r.log()
+	if m < 0 {
+		return
+	}
+	t, at := &r.plan.Trigger, r.moment(m)
+	r.block.Monitor.SeeSite(t, r.open(), site, at, inLibrary)
+	if t.Name != 0 && (t.Name == steer.SiteKey(site) || r.block.Script.Steps[at.Step].Sites.Has(site)) {
+		r.tell(m, visitReport{Visit: abi.Visit{Name: t.Name}, site: 1 + site})
+	}
+}
+
+func (r *reporter) moment(m int) steer.Moment {
+	return steer.Moment{Step: r.block.Status.Step, Clients: m == 0}
+}
+
+// open reports whether a wanted visit may claim the step.
+func (r *reporter) open() bool { return r.plan.Trigger.Open != 0 && int64(Now()) < r.plan.Trigger.Open }
+
+// tell reports a visit, if it is one of the trigger or changes a state that the harness tracks.
+func (r *reporter) tell(m int, s visitReport) {
+	t := &r.plan.Trigger
+	matches := s.matches(t)
+	switch s.asks = matches && spec.Set(t.Machines).Has(m); {
+	case s.asks && m == 0:
+		r.ask(s)
+	case s.asks || s.Changed && r.tracked(s.Name):
+		s.Stops = s.asks
 		s.report()
+	}
+	if matches && m == 0 && !s.asks {
+		r.block.Status.OnClients = true
 	}
 }
 
@@ -123,7 +159,7 @@ func (r *reporter) sample(s ijon.Sample) {
 		hash = hash*0x100000001b3 ^ uint64(bin)
 	}
 	m, l := r.log()
-	if m == 0 || !l.change(s.Group, s.By, hash) {
+	if m <= 0 || !l.change(s.Group, s.By, hash) {
 		return
 	}
 	t := &r.plan.Trigger
@@ -136,6 +172,9 @@ type visitReport struct {
 	abi.Visit
 	rank  uint64 // of a record
 	named uint64 // the value with the names of its enums
+	site  int    // 1 + its number, or 0
+	asks  bool   // it is one of the trigger; on the clients' machine it does not stop
+	waits bool   // there, its goroutine waits for the answer
 	bins  []int  // of a sample
 }
 

@@ -18,9 +18,9 @@ import (
 func worldOf(plan *abi.Plan) *ijon.World {
 	d := control.BlockOf(control.HeadOf(plan))
 	return &ijon.World{
-		Entries: &d.Entries,
-		Aside:   aside,
-		Seed:    func() uint64 { return d.Script.Seed },
+		Sites: &d.Sites,
+		Aside: aside,
+		Seed:  func() uint64 { return d.Script.Seed },
 		Instant: func() uint64 {
 			m, _ := Machine()
 			return uint64(Now())*(1+spec.MaxMachines) + uint64(m)

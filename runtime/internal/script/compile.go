@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -114,7 +114,9 @@ func (c *Compiler) fail(at scenario.Pos, format string, args ...interface{}) {
 func (c *Compiler) step(out *Step, s *scenario.Step) {
 	out.At, out.Relative, out.Delay, out.Outage = s.At, s.Relative, s.Delay, s.Outage
 	if t := s.When; t != nil {
-		out.On, out.Nth, out.Closes = c.servers(t.On), t.Nth, t.Until
+		if out.On, out.Nth, out.Closes = c.target(t.On), t.Nth, t.Until; t.Window() || t.Kind == scenario.Syscall {
+			out.On = c.servers(t.On)
+		}
 		switch t.Kind {
 		case scenario.Rare:
 			out.Cue = RareWindow
@@ -124,7 +126,7 @@ func (c *Compiler) step(out *Step, s *scenario.Step) {
 			}
 		default:
 			out.Cue, out.Trigger = Triggered, c.state(t.State, t.Becomes)
-			out.Trigger.Becomes, out.Function = t.Becomes, 1+FunctionOf(t.State)
+			out.Trigger.Becomes, out.Sites = t.Becomes, SitesOf(t.State)
 		}
 	}
 	c.action(out, &s.Action, s.Pos)
@@ -216,13 +218,14 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 		return abi.Trigger{Call: uint32(1 + n)}
 	}
 	c.out.Watch.Visits = true
-	if f := FunctionOf(s); f >= 0 && !held {
-		return abi.Trigger{Name: Key(ijon.Functions()[f])}
+	if sites := SitesOf(s); sites.To > 0 && !held {
+		return abi.Trigger{Name: steer.SiteKey(sites.From)}
+	}
+	if s.Kind == scenario.Func {
+		c.fail(s.Pos, "this build has no site for %v (ijongo replay adds one, in a checkout of the source)", s)
+		return abi.Trigger{}
 	}
 	name, value := s.Name, s.Value
-	if s.Kind == scenario.Func {
-		name, value = s.Place(), ""
-	}
 	if c.declared == nil {
 		c.declared = DeclaredStates()
 	}

@@ -4,8 +4,6 @@ import (
 	"sort"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A declaredState is an annotation or item that a scenario can name.
@@ -92,16 +90,4 @@ func namesOf(states []declaredState) (names []string) {
 	}
 	sort.Strings(names)
 	return names
-}
-
-// FunctionOf returns the index of the function whose entry a state is, or -1. A census names
-// it as a visit does.
-func FunctionOf(s scenario.State) int {
-	switch {
-	case s.Value != "":
-		return -1
-	case s.Kind == scenario.Func:
-		return spec.Index(ijon.Functions(), ijon.FuncPrefix+s.Name)
-	}
-	return spec.Index(ijon.Functions(), s.Name)
 }

@@ -40,13 +40,13 @@ type Step struct {
 	Pause bool // the run waits for the executor when the cue has come
 	Open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Monitor
 
-	Cue      cue
-	Trigger  abi.Trigger
-	Function int // 1 + the index of the one whose entry the trigger is, or 0
-	On       Target
-	Nth      int
-	Closes   time.Duration // the window
-	Delay    time.Duration
+	Cue     cue
+	Trigger abi.Trigger
+	Sites   SiteRange // that the trigger stands for
+	On      Target
+	Nth     int
+	Closes  time.Duration // the window
+	Delay   time.Duration
 
 	Verb          scenario.Verb
 	Target, Other Target

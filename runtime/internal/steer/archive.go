@@ -3,9 +3,7 @@ package steer
 import (
 	"math"
 	"strconv"
-	"strings"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -18,13 +16,16 @@ type archive struct {
 	wants  Wants
 	runs   int // steered ones
 
+	written, unwritten class
+
 	retired int // instances in wants
 }
 
 type topic struct {
 	Topic
 	slot       int
-	values     map[string]*cell
+	class      *class
+	values     map[valueOn]*cell
 	levels     *levels // if it is ranked
 	states     int
 	injected   int
@@ -32,12 +33,18 @@ type topic struct {
 	led        uint64 // new states after its injections
 }
 
+// A valueOn is a value of a topic on the servers, or on the clients' machine.
+type valueOn struct {
+	value   string
+	clients bool
+}
+
 // A cell is a state, and what has been tried there.
 type cell struct {
 	topic *topic
 	value string
 	slot  int // in Wants.states; for a call its index in abi.RareCalls
-	score     // of a record
+	score
 
 	prefixes []*prefix
 	stored   int // prefixes that the corpus has got
@@ -76,7 +83,7 @@ const (
 
 func newArchive(topics []Topic) *archive {
 	a := &archive{named: map[string]*topic{}}
-	a.wants.On = true
+	a.wants.On, a.written.scale, a.unwritten.scale = true, 1, 1
 	a.Learn(topics)
 	return a
 }
@@ -85,7 +92,7 @@ func newArchive(topics []Topic) *archive {
 func (a *archive) Learn(topics []Topic) {
 	for _, t := range topics {
 		if a.named[t.title()] == nil && len(a.topics) < topicSlots/2 {
-			a.addTopic(&topic{Topic: t, values: map[string]*cell{}})
+			a.addTopic(&topic{Topic: t, values: map[valueOn]*cell{}})
 		}
 	}
 }
@@ -99,8 +106,8 @@ func (t *Topic) title() string {
 
 func (a *archive) addTopic(t *topic) {
 	a.topics, a.named[t.title()] = append(a.topics, t), t
-	if t.Call {
-		a.cell(t, "")
+	if t.class = a.classOf(t); t.Call {
+		a.cell(t, "", false)
 		return
 	}
 	t.slot = a.wants.topic(Key(t.Name))
@@ -115,27 +122,28 @@ func callName(name string) string { return "syscall " + name }
 
 // cell returns the cell of a value that is no record, and whether it is new. It is nil if
 // there is no room.
-func (a *archive) cell(t *topic, value string) (c *cell, fresh bool) {
+func (a *archive) cell(t *topic, value string, clients bool) (c *cell, fresh bool) {
 	assert(!t.Ranked, "a record outside its levels")
-	if c := t.values[value]; c != nil {
+	if c := t.values[valueOn{value, clients}]; c != nil {
 		return c, false
 	}
 	if topicFull := t.Most > 0 && t.states >= t.Most; topicFull || len(a.cells) >= stateSlots/2 {
 		a.wants.topics[t.slot].grows = false
 		return nil, false
 	}
-	c = &cell{topic: t, value: value, visitors: 1, lastIn: a.runs}
+	c = &cell{topic: t, value: value, score: score{clients: clients}, visitors: 1, lastIn: a.runs}
 	if t.Call {
 		for abi.RareCalls[c.slot] != t.Name {
 			c.slot++
 		}
 	} else {
-		key := stateKey(Key(t.Name), Key(value))
+		key := stateKey(Key(t.Name), clientsKey(Key(value), clients))
 		c.slot = a.wants.state(key)
 		a.wants.states[c.slot].key = key
 	}
-	t.values[value], a.cells = c, append(a.cells, c)
+	t.values[valueOn{value, clients}], a.cells, t.class.cells = c, append(a.cells, c), append(t.class.cells, c)
 	t.states++
+	a.rebalance()
 	return c, true
 }
 
@@ -146,11 +154,13 @@ func (a *archive) locate(name, value string, record score) (c *cell, fresh bool)
 	case t == nil, t.Ranked && !a.wants.guides(t.slot, record.by):
 		return nil, false
 	case t.Ranked:
-		c, fresh = t.levels.level(value, record)
+		if c, fresh = t.levels.level(value, record); fresh {
+			a.rebalance()
+		}
 		a.wants.topics[t.slot].best = t.levels.top().rank
 		return c, fresh
 	default:
-		return a.cell(t, value)
+		return a.cell(t, value, record.clients)
 	}
 }
 
@@ -174,21 +184,23 @@ func (a *archive) visit(c *cell) {
 func (a *archive) rare(c *cell) bool { return !c.topic.Call && c.visitors*rareOneIn <= a.runs }
 
 // weight is a state's claim to effort. A cross of a hundred bins gets ten times that of a cover.
-func (c *cell) weight() float64 { return c.topic.Weight / math.Sqrt(float64(c.topic.states)) }
+func (c *cell) weight() float64 {
+	return c.topic.class.scale * c.topic.Weight / math.Sqrt(float64(c.topic.states))
+}
 
 // load orders the states of the sweep: the least goes first. One that brings nothing loses weight.
 func (c *cell) load() float64 {
 	return (c.effort + 1) * (1 + float64(c.sinceFind)/halvingInjections) / c.weight()
 }
 
-func (c *cell) trigger() *scenario.Trigger { return c.topic.trigger(c.value) }
+func (c *cell) trigger() *scenario.Trigger { return onClients(c.topic.trigger(c.value), c.clients) }
 
 func (t *topic) trigger(value string) *scenario.Trigger {
 	if t.Call {
 		return &scenario.Trigger{State: scenario.State{Kind: scenario.Syscall, Name: t.Name}, Nth: 1}
 	}
-	if t.Func {
-		return &scenario.Trigger{State: scenario.State{Kind: scenario.Func, Name: strings.TrimPrefix(t.Name, ijon.FuncPrefix)}, Nth: 1}
+	if t.Site != nil {
+		return siteTrigger(*t.Site)
 	}
 	return &scenario.Trigger{State: scenario.State{Name: t.Name, Value: value}, Becomes: t.Changes, Nth: 1}
 }

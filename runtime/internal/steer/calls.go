@@ -112,6 +112,9 @@ func (c *caller) callsLeft() int { return len(c.planned) + c.due }
 // callsNow reports whether the timed step at which the run stands is a call. A run of operations
 // spreads its injections evenly among them.
 func (r *run) callsNow() bool {
+	if r.awaitsRival() {
+		return false
+	}
 	if n := r.callsLeft(); n > 0 {
 		return r.left <= 0 || r.RNG.Intn(2*n+r.left) >= r.left
 	}

@@ -3,6 +3,7 @@ package steer
 import (
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -35,12 +36,15 @@ type Stop struct {
 	Over, Failed bool
 	Cost         float64  // from the start of the run, in scheduling steps
 	Monitor      *Monitor // valid until the next call
+	Sites        []uint8  // likewise: how often each has been visited since the last stop
 
 	Claimed bool   // a wanted state has claimed the last step; its trigger may not have come before a failure
 	Call    string // the rare system call that has, if it was one
 
 	Triggered bool // the cue was a trigger
 	It        int  // the index of the machine of the latest trigger, or -1
+	Clients   bool // it was on the clients' machine; the search then sets It to a server
+	Waits     bool // the goroutine of the trigger waits for the action, and can be delayed
 	Full      bool // the run has room for few more faults
 
 	SetUp time.Duration                       // when the set-up was done, or 0
@@ -57,12 +61,14 @@ type Topic struct {
 	Weight  float64
 	Most    int  // values; later ones are ignored
 	Call    bool // a rare system call
-	Func    bool // the entry of a function; its name begins with ijon.FuncPrefix
+	Written bool // by the user; see classes.go
 	Ranked  bool // its values are records
 	Falls   bool // a smaller one is better
 	Valued  bool // each visit has a value
 	Changes bool // its state is that the value changes
 	Spans   bool // it crosses instances on two machines
+
+	Site *ijon.Site // if it is one; its name is then that of siteName
 }
 
 // Config describes a search.
@@ -74,6 +80,9 @@ type Config struct {
 
 	Topics []Topic
 	Date   string // of its scenarios
+
+	Sites    []ijon.Site
+	StandIns int // so many of them are entries that stand in for annotations
 
 	Outages     *schedule.Outages // shared with the random runs
 	RNG         *mutate.RNG

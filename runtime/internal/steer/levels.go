@@ -96,7 +96,7 @@ func (l *levels) level(value string, s score) (c *cell, record bool) {
 	if l.cells = append(l.cells, c); !l.endless() {
 		l.sinceFind = 0
 	}
-	l.topic.values[value] = nil // it is known, for Adopt
+	l.topic.values[valueOn{value: value}] = nil // it is known, for Adopt
 	l.topic.states++
 	if s.rank > l.rank {
 		l.best, l.rank = value, s.rank
@@ -120,7 +120,7 @@ func (l *levels) better(a, b string) bool {
 // adopt adds a prefix from the corpus, if it promises a record. The best one may no longer lead
 // there, so some others are kept.
 func (l *levels) adopt(p *prefix) {
-	if _, known := l.topic.values[p.value()]; known || p.value() == "" || l.better(l.top().value, p.value()) {
+	if _, known := l.topic.values[valueOn{value: p.value()}]; known || p.value() == "" || l.better(l.top().value, p.value()) {
 		return
 	}
 	l.pending, l.sinceFind = append(l.pending, p), 0
@@ -146,7 +146,7 @@ func (s *Search) Note(v ijon.Visit) {
 	if l := t.levels; v.Rank >= l.rank {
 		l.best, l.rank = v.Value, v.Rank
 	}
-	s.retire(t, scoreOf(&v))
+	s.retire(t, scoreOf(&v, false))
 }
 
 // retire stops the records of an instance from guiding, if its until has been true. Those of

@@ -105,9 +105,9 @@ func (m *model) await(s *scenario.Step, open bool) bool {
 	for ; ticks > 0; ticks-- {
 		seen := m.next()
 		v := abi.Visit{Name: Key(seen.Name), Value: Key(seen.Value)}
-		wanted := w.monitor.See(&v, &seen, w.paused)
+		wanted := w.monitor.See(&v, &seen, Moment{Step: w.paused})
 		if s.When == nil && open && wanted {
-			w.monitor.Claim(new(abi.Trigger), &v, &seen)
+			w.monitor.Claim(new(abi.Trigger), &v, &seen, Moment{})
 		} else if s.When == nil || s.When.Name != seen.Name || s.When.Value != seen.Value {
 			continue
 		}

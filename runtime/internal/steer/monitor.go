@@ -19,6 +19,7 @@ type Monitor struct {
 
 	reached     [topicSlots]score // the best of the run
 	claimed     observation
+	passed      [maxWantedSites]bool // the harness's own code has visited that wanted site
 	numObserved int
 	observed    [maxObserved]observation // new states, claimed or not
 }
@@ -33,6 +34,10 @@ type Wants struct {
 	states [stateSlots]stateSlot
 
 	retired [retiredSlots]uint64 // the instances whose records no longer count
+
+	sites              [maxWantedSites]int32 // that are wanted, though they are no states
+	heard              [maxChosen]int32      // those that are states
+	numSites, numHeard int
 }
 
 const (
@@ -41,6 +46,7 @@ const (
 	stateSlots   = 1 << 12
 	retiredSlots = 1 << 10
 
+	maxChosen   = 256
 	maxObserved = 32  // between two pauses; the others are still new when they come again
 	maxText     = 160 // of a name or value
 )
@@ -71,13 +77,14 @@ type stateSlot struct {
 	wanted, seen bool
 }
 
-// A score is the rank of a record, and the instance that has set it.
+// A score is where a visit was and, of a record, its rank and the instance that has set it.
 type score struct {
 	rank, by uint64
 	last     bool // the condition of until has been true
+	clients  bool // on their machine
 }
 
-func scoreOf(v *ijon.Visit) score { return score{v.Rank, v.By, v.Retired} }
+func scoreOf(v *ijon.Visit, clients bool) score { return score{v.Rank, v.By, v.Retired, clients} }
 
 // An observation is a visit as text.
 type observation struct {
@@ -147,10 +154,16 @@ func (l *Monitor) Reset() {
 }
 
 // Want prepares the monitor for the time until the next pause.
-func (l *Monitor) Want(w *Wants) { l.Wants, l.numObserved = *w, 0 }
+func (l *Monitor) Want(w *Wants) { l.Wants, l.numObserved, l.passed = *w, 0, [maxWantedSites]bool{} }
 
-// See notes a visit while the harness waits for a step, and reports whether it is wanted.
-func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
+// A Moment says where a visit is.
+type Moment struct {
+	Step    int  // whose cue the harness waits for
+	Clients bool // on their machine
+}
+
+// See notes a visit, and reports whether it is wanted.
+func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, at Moment) bool {
 	if !l.On || len(seen.Name) > maxText || len(seen.Value) > maxText {
 		return false
 	}
@@ -163,24 +176,24 @@ func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, step int) bool {
 		if seen.Rank <= l.reached[i].rank || !l.guides(i, seen.By) {
 			return false
 		}
-		if l.reached[i] = scoreOf(seen); seen.Rank > t.best {
-			l.observe(v.Name, seen, step)
+		if l.reached[i] = scoreOf(seen, at.Clients); seen.Rank > t.best {
+			l.observe(v.Name, seen, at)
 		}
 		return seen.Rank >= t.threshold
 	}
-	key := stateKey(v.Name, v.Value)
+	key := stateKey(v.Name, clientsKey(v.Value, at.Clients))
 	if s := &l.states[l.state(key)]; s.key != 0 {
 		s.seen = true
 		return s.wanted && !t.spans
 	}
 	if t.grows {
-		l.observe(key, seen, step)
+		l.observe(key, seen, at)
 	}
 	return t.grows && l.novel && !t.spans
 }
 
 // observe notes the first visit of a new state, or the last record of a topic.
-func (l *Monitor) observe(key uint64, seen *ijon.Visit, step int) {
+func (l *Monitor) observe(key uint64, seen *ijon.Visit, at Moment) {
 	i := 0
 	for i < l.numObserved && l.observed[i].key != key {
 		i++
@@ -193,11 +206,11 @@ func (l *Monitor) observe(key uint64, seen *ijon.Visit, step int) {
 	case seen.Rank == 0:
 		return
 	}
-	l.observed[i].set(key, seen, step)
+	l.observed[i].set(key, seen, at)
 }
 
-func (o *observation) set(key uint64, seen *ijon.Visit, step int) {
-	o.key, o.score, o.step = key, scoreOf(seen), step
+func (o *observation) set(key uint64, seen *ijon.Visit, at Moment) {
+	o.key, o.score, o.step = key, scoreOf(seen, at.Clients), at.Step
 	o.nameSize, o.valueSize = copy(o.name[:], seen.Name), copy(o.value[:], seen.Value)
 }
 
@@ -206,7 +219,10 @@ func (o *observation) text() (name, value string) {
 }
 
 // Claim makes a wanted visit the trigger of the open step.
-func (l *Monitor) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.Visit) {
+func (l *Monitor) Claim(t *abi.Trigger, v *abi.Visit, seen *ijon.Visit, at Moment) {
 	*t = abi.Trigger{Machines: t.Machines, Name: v.Name, Value: v.Value, Becomes: l.topics[l.topic(v.Name)].changes}
-	l.claimed.set(v.Name, seen, 0)
+	if at.Clients {
+		t.Machines = 1 // machine 0
+	}
+	l.claimed.set(v.Name, seen, at)
 }

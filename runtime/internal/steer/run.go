@@ -30,6 +30,8 @@ type run struct {
 	cost, replayed float64 // in all, and of replaying its prefix
 	found          bool
 	outage         outage
+
+	preempting
 }
 
 const (
@@ -214,7 +216,7 @@ func (r *run) replay(p *prefix) error {
 func (r *run) snapshot(p *prefix) error {
 	assert(len(p.Steps) == len(r.s.Steps) && !r.at.Over, "a snapshot away from the end of its prefix")
 	p.stop, p.cost = r.at, r.at.Cost
-	p.stop.Monitor, p.stop.Error = nil, nil
+	p.stop.Monitor, p.stop.Error, p.stop.Sites = nil, nil, nil
 	kept, err := r.cluster.Snapshot(p.key)
 	if kept {
 		r.cost += snapshotCost
@@ -251,6 +253,9 @@ func (r *run) inject(c *cell) time.Duration {
 // nextTry returns the next try of a state that is allowed now. At a new record, what has led to
 // the records before comes first.
 func (r *run) nextTry(c *cell) try {
+	if c.topic == &r.sites.tried {
+		return r.preempt(c)
+	}
 	if l := c.topic.levels; l != nil && c.injections < len(l.hints) {
 		if hint := l.hints[len(l.hints)-1-c.injections]; r.repeats(&hint) {
 			return hint
@@ -277,6 +282,9 @@ func (r *run) repeats(t *try) (ok bool) {
 // injection, a random one, or none.
 func (r *run) injectTimed() {
 	const followUp, random, choices = 0, 1, 3
+	if r.injectAfterDelay() {
+		return
+	}
 	if r.arm == armCalls {
 		r.left--
 	}
@@ -349,6 +357,8 @@ func (r *run) end(recover bool) error {
 
 func (r *run) stopped(stop Stop) {
 	r.cost += math.Max(0, stop.Cost-r.at.Cost)
+	r.aimAtServer(&stop)
+	r.noteSites(&stop)
 	r.at = stop
 	if stop.Failed && r.from != nil {
 		r.from.tries += failedTries
@@ -361,7 +371,7 @@ func (r *run) stopped(stop Stop) {
 	for i := range l.observed[:l.numObserved] {
 		o := &l.observed[i]
 		name, value := o.text()
-		if stop.claimedBy(name, value) {
+		if stop.claimedBy(name, value) && stop.Monitor.claimed.clients == o.clients {
 			continue // arrive has a better prefix
 		}
 		if c, fresh := r.locate(name, value, o.score); fresh {
@@ -398,9 +408,12 @@ func (r *run) arrive() (*cell, error) {
 	o := &r.at.Monitor.claimed
 	name, value := o.text()
 	if r.at.Call != "" {
-		name, value = callName(r.at.Call), ""
+		name, value, o.clients = callName(r.at.Call), "", false
 	}
-	*r.last() = scenario.Step{When: r.named[name].trigger(value)}
+	if site, ok := siteOf(name); ok && (r.preempts || r.named[name] == nil) {
+		return r.arriveAtSite(site), nil
+	}
+	*r.last() = scenario.Step{When: onClients(r.named[name].trigger(value), o.clients)}
 	c, fresh := r.locate(name, value, o.score)
 	defer r.retire(r.named[name], o.score) // when the corpus has the prefix
 	if c == nil {                          // it is a place all the same

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -17,6 +16,7 @@ type Search struct {
 	*archive
 	cluster Cluster
 	rows    []row
+	sites   *siteTable
 	shares  shares
 	bursts  [numArms]burst
 	keys    int // of prefixes
@@ -78,7 +78,7 @@ func oneOf(r *mutate.RNG, list []int) int { return list[r.Intn(len(list))] }
 
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) *Search {
-	s := &Search{Config: c, archive: newArchive(c.Topics), cluster: cluster, rows: rowsFor(c.Spec)}
+	s := &Search{Config: c, archive: newArchive(c.Topics), cluster: cluster, rows: rowsFor(c.Spec), sites: newSiteTable(&c)}
 	if s.shares = (shares{opening: openingRuns, split: splitOf(&c)}); c.AtOnce {
 		s.shares.opening = leastRuns
 	}
@@ -114,6 +114,9 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 	s.shares.noteWorkload(s.Spec)
 	s.shares.charge(due, r.arm, r.cost, r.found)
 	s.Outages.Ran(r.cost, r.outage.lasts)
+	if s.chooseSites(); r.preempts && r.arm == armScatter {
+		s.sites.cost += r.cost
+	}
 	// Large crosses always have another rare bin. That earns chains more only if it was asked for.
 	if r.arm == armChain && r.found && (r.raises != nil || s.Goal) {
 		s.shares.chainFound()
@@ -147,6 +150,7 @@ func (s *Search) plan(due arm) *run {
 	r := &run{Search: s, arm: due}
 	if due == armCalls {
 		s.planCalls(r)
+		s.planPreempting(r)
 		return r
 	}
 	if due == armChain && !s.planChain(r) {
@@ -161,6 +165,9 @@ func (s *Search) plan(due arm) *run {
 	}
 	if r.start != nil {
 		r.left = oneOf(s.RNG, sweepInjections)
+	}
+	if r.arm == armScatter {
+		s.planPreempting(r)
 	}
 	return r
 }
@@ -244,8 +251,9 @@ func (s *Search) nextChain() (l *levels, c *cell) {
 			l = t.levels
 		}
 	}
+	overspent := s.overspent()
 	for _, rare := range s.cells {
-		if s.rare(rare) && rare.nextPrefix() != nil && first(rare.turn(rare.weight())) {
+		if s.rare(rare) && (rare.topic.Written || !overspent) && rare.nextPrefix() != nil && first(rare.turn(rare.weight())) {
 			l, c = nil, rare
 		}
 	}
@@ -292,16 +300,20 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 	case scenario.Syscall:
 		t = s.named[callName(when.Name)]
 	case scenario.Func:
-		t = s.named[ijon.FuncPrefix+when.Name]
+		t = s.topicAt(when.State)
 	}
 	if t == nil || s.Blind || !s.canContinue(from) {
 		return true
 	}
-	p := s.newPrefix(from, n, t.trigger(when.Value), nil, 0)
+	value := when.Value
+	if t.Site != nil {
+		value = ""
+	}
+	p := s.newPrefix(from, n, onClients(t.trigger(value), isOnClients(when)), nil, 0)
 	p.unplayed, p.stored = true, true
 	if t.Ranked {
 		t.levels.adopt(p)
-	} else if c, _ := s.cell(t, when.Value); c != nil && s.offer(c, p) {
+	} else if c, _ := s.cell(t, value, isOnClients(when)); c != nil && s.offer(c, p) {
 		c.stored++
 	}
 	return true
@@ -323,8 +335,14 @@ func (s *Search) canContinue(p *scenario.Scenario) bool {
 func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	all := s.stats
 	all.Runs, all.Operations, all.Settings = uint64(s.runs), s.tally.Describe(), s.yields.describe()
+	s.sites.describe(&all)
 	for _, t := range s.topics {
 		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.injected, Strikes: t.injections, Led: t.led}
+		if t.Site != nil {
+			if topic.Name = t.trigger("").String(); t.states == 0 && mayBeSymptom(t.Site.Kind) { // nobody has asked for it
+				continue
+			}
+		}
 		if t.Call { // only an injection shows that it has come
 			topic.States = t.injected
 		}

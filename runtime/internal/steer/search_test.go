@@ -228,10 +228,10 @@ func TestTheMonitorDoesNotAllocate(t *testing.T) {
 	if n := testing.AllocsPerRun(10, func() {
 		record.Rank++
 		record.By++
-		l.See(ranked, record, 0)
-		l.See(known, seen, 0)
-		l.See(novel, seen, 0)
-		l.Claim(trigger, novel, seen)
+		l.See(ranked, record, Moment{})
+		l.See(known, seen, Moment{})
+		l.See(novel, seen, Moment{})
+		l.Claim(trigger, novel, seen, Moment{})
 	}); n != 0 || l.numObserved != 2 {
 		t.Errorf("%v allocations, %d observations", n, l.numObserved)
 	}
@@ -242,6 +242,6 @@ func BenchmarkSee(b *testing.B) {
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		v.Name = Key(seen.Name)
-		l.See(v, seen, 0)
+		l.See(v, seen, Moment{})
 	}
 }

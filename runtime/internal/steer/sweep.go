@@ -45,7 +45,8 @@ type row struct {
 	inbound bool // on the links from the target's peers
 	clients bool // these are the clients, and not the other servers
 	target  scenario.TargetKind
-	next    int // of a Named target: so many machines after that of the trigger
+	next    int  // of a Named target: so many machines after that of the trigger
+	atSite  bool // a delay that every machine may have; see sites.go
 	delay   *delay
 	weight  float64
 }
@@ -247,6 +248,9 @@ func (t *try) fits(c *schedule.Spec, at *Stop) bool {
 	if t.move.Name == fault.Version && t.version(c, at) == "" {
 		return false
 	}
+	if t.move.Has(fault.OnGoroutine) && at.Clients {
+		return at.Waits
+	}
 	return !t.move.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(at.Down|t.victims(at.It, len(c.Machines))) <= c.MostDown
 }
 
@@ -283,6 +287,13 @@ func (t *try) action(c *schedule.Spec, at *Stop) scenario.Action {
 	if t.move.Lasts == "" {
 		a.For = scenario.Open
 	}
-	c.Restrict(&a, at.It)
+	if !t.atSite {
+		c.Restrict(&a, at.It)
+	}
+	if at.Clients && !t.move.Has(fault.OnGoroutine) {
+		if a.Target = byName(a.Target, c.Machines, at.It); a.Other.Kind == scenario.It {
+			a.Other = byName(a.Other, c.Machines, at.It)
+		}
+	}
 	return a
 }

@@ -9,7 +9,7 @@ import (
 // machines can still be reporting it.
 func (r *run) want(p phase, after *cell) {
 	w := &r.wants
-	if r.wantNothing(); p == calling {
+	if r.wantNothing(); r.wantInterleavings() || p == calling {
 		return
 	}
 	w.novel = r.raises == nil && !r.scatters()
@@ -40,7 +40,7 @@ func (r *run) scatters() bool { return r.arm == armScatter }
 
 func (r *run) wantNothing() {
 	w := &r.wants
-	w.novel, w.Calls = false, 0
+	w.novel, w.Calls, w.numSites = false, 0, 0
 	for _, c := range r.cells {
 		if !c.topic.Call {
 			w.states[c.slot].wanted = false
@@ -75,20 +75,21 @@ func (r *run) likely(c *cell) bool {
 func (r *run) wanted(p phase) (list []*cell) {
 	switch {
 	case r.scatters() && p == seeking:
-		for n := 1 + len(r.cells)/seekOneIn; n > 0 && len(r.cells) > 0; n-- {
-			list = append(list, r.cells[r.RNG.Intn(len(r.cells))])
+		cells := r.scattered()
+		for n := 1 + len(cells)/seekOneIn; n > 0 && len(cells) > 0; n-- {
+			list = append(list, cells[r.RNG.Intn(len(cells))])
 		}
 		return list
 	case r.scatters() || r.left <= 0:
 		return nil
 	}
-	all := r.byLoad()
+	all, overspent := r.byLoad(), r.overspent()
 	// The limit is set by states that are likely to come.
 	limit, setters := math.Inf(1), 1+len(all)/seekOneIn
 	for i, c := range all {
 		switch {
 		case r.rare(c.cell):
-			if 2*i <= len(all) {
+			if 2*i <= len(all) && (c.topic.Written || !overspent) {
 				list = append(list, c.cell)
 			}
 		case p == seeking && c.load <= limit:

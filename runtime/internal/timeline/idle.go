@@ -23,6 +23,8 @@ var idleTexts = [...]string{
 	control.NoFile:     "no file on MACHINES has data",
 	control.NoFault:    "there is no fault to heal",
 	control.NotDown:    "nothing keeps MACHINES down",
+	control.OnClients:  "it is harness, of which only the links can fail (write peer, or the name of a server)",
+	control.OwnCode:    "the goroutine runs code of the harness, which is never delayed (name a statement in a goroutine that a library has started)",
 }
 
 // idleText puts a record of recordIdle into words.

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unsafe"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -111,6 +112,10 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		trigger := *t.scenario.Steps[r.Step].When
 		trigger.On = scenario.Machines(text)
 		r.Kind, r.Text = wire.Injected, "when "+trigger.String()
+		if f.Count > 0 {
+			r.Name = ijon.Sites()[f.Count-1].Pos
+			r.Text += " (" + r.Name + ")"
+		}
 	case abi.RecordMissed, abi.RecordVacant:
 		t.missed = f
 		r.Kind, r.Text = wire.Injected, t.MissedStep(new(control.ValueLog)).Text

@@ -1,0 +1,53 @@
+package ijon
+
+import (
+	"reflect"
+	"testing"
+)
+
+// withSites simulates a program whose second site is heard.
+func withSites(t testing.TB, hear func(site int)) *SiteCounters {
+	l := new(SiteCounters)
+	l.Heard[1] = true
+	Run{}.Simulate(&World{Sites: l})
+	Run{}.Observe(Observer{Site: hear})
+	t.Cleanup(func() { Run{}.Simulate(nil); Run{}.Observe(Observer{}) })
+	return l
+}
+
+func TestReach(t *testing.T) {
+	Reach(0) // outside of a simulator
+	var heard []int
+	l := withSites(t, func(site int) { heard = append(heard, site) })
+	for i := 0; i < 300; i++ {
+		Reach(0)
+	}
+	Reach(1)
+	if !reflect.DeepEqual(heard, []int{1}) || l.Counts[0] != 255 || l.Counts[1] != 1 {
+		t.Errorf("heard %v, counts %v", heard, l.Counts[:2])
+	}
+}
+
+func TestEncodeSites(t *testing.T) {
+	sites := []Site{
+		{SiteStatement, "m.f", "", "a:b/f.go:3"},
+		{SiteGap, "m.f", "mu.Unlock() // 2nd", "a:b/f.go:7"},
+		{SiteLog, "m.g", "log.Print(\"a\tb\")", "a:b/f.go:12"},
+		{SiteError, "m.g", "if err != nil {", "g.go:1"},
+	}
+	text := EncodeSites(sites)
+	if got := DecodeSites(text); !reflect.DeepEqual(got, sites) {
+		t.Errorf("got %v", got)
+	}
+	if got := DecodeSites(text[:len(text)-1]); !reflect.DeepEqual(got, sites[:3]) {
+		t.Errorf("of a truncated text: got %v", got)
+	}
+}
+
+func BenchmarkReach(b *testing.B) {
+	withSites(b, func(int) {})
+	b.ReportAllocs()
+	for i := 0; i < b.N; i++ {
+		Reach(0)
+	}
+}
