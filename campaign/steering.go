@@ -36,7 +36,9 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 		return &all
 	}
 	all.States, all.Struck, all.Note = max(s.States, sum.States), max(s.Struck, sum.Struck), cmp.Or(s.Note, sum.Note)
+	all.Sites, all.Preempted = max(s.Sites, sum.Sites), max(s.Preempted, sum.Preempted)
 	all.Strikes += sum.Strikes
+	all.Preemptions += sum.Preemptions
 	all.Branches += sum.Branches
 	all.Replays += sum.Replays
 	all.Adopted += sum.Adopted

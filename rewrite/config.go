@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Config says what to instrument and where the copy goes.
@@ -54,6 +55,15 @@ type Config struct {
 	// Atomics tells a simulation of each use of an atomic variable. The copy then builds
 	// only with the overlay of package goroot.
 	Atomics bool
+
+	// Sites gives a cluster the places at which its goroutines can be delayed; see package site. It
+	// takes Hook. They are in all instrumented packages and the test files of Patterns, in the module
+	// of each Program, and in the packages with a go statement that the harness imports.
+	Sites bool
+
+	// Places are states of kind Func that get sites in any case. One that the program does not have
+	// is a *scenario.Error.
+	Places []scenario.State
 
 	Dictionaries []string // files with words for the dictionary, in AFL's format
 

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // complete puts what was edited and added into the copy, once.
@@ -31,10 +32,13 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if err := prog.copy.Require(runtime, prog.injectedFile(data), prog.cfg.Share); err != nil {
 		return nil, err
 	}
-	for _, q := range slices.Concat(prog.pkgs, prog.tests) {
+	for _, q := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
 		prog.putPackage(q)
 	}
 	prog.copy.Put(module.Manifest, data)
+	if len(prog.sites) > 0 {
+		prog.copy.Put(sitesFile, []byte(ijon.EncodeSites(prog.sites)))
+	}
 	prog.completed = true
 	return prog.copy, nil
 }

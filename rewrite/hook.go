@@ -13,7 +13,7 @@ import (
 // planHooks turns every f.Fuzz of a *testing.F into a call of the engine. A program that is
 // a machine of a cluster tells its harness what it has touched.
 func (prog *program) planHooks() {
-	for _, p := range slices.Concat(prog.pkgs, prog.tests) {
+	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
 		if p.Name == "main" && p.ForTest == "" {
 			p.texts[p.added("program.go")] = "import _ \"" + module.Runtime + "/cluster\"\n"
 		}

@@ -24,6 +24,8 @@ var unreached = map[string]bool{
 	" is in no module":                                      true, // callers go on without it
 	"go env GOCACHE: %w":                                    true,
 	"cgo's translation of this file lost an annotation":     true,
+	"too many sites: statements from here on have none":     true,
+	"leave out packages with -skip":                         true,
 	"more than %d annotations":                              true,
 	"%d edges to count, more than %d (name fewer packages)": true,
 	"the type has %d constants, more than %d":               true, // as many would not fit on a page

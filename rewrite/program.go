@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // program is what was loaded, and what is planned for it.
@@ -27,16 +28,21 @@ type program struct {
 	cfg      *Config
 	pkgs     []*pkg // by import path
 	tests    []*pkg // test packages to hook, or whose tests report
+	sited    []*pkg // that get sites and nothing else
 	declares bool   // a package of it imports one of ijongo
 	sidecars []*sidecar
 	versions map[string]string // of the imported modules, by path
 	linked   map[string]bool   // with Config.Harness, the packages in its binaries
+	serving  map[string]bool   // the packages in the modules of Programs
+	harness  []string          // its own packages, as a stack trace names them
 
 	counters    []*cover.Edge
 	changed     map[function]bool
 	annotations *annotations
 	adopted     []*Directive // what the code says to other tools
-	functions   []string     // whose entries stand in for annotations, as the runtime has them
+	sites       []ijon.Site
+	entries     int  // the first sites, which may stand in for annotations
+	standsIn    bool // they do
 	watches     []*watch
 	groups      *covergroup.Set
 	words       dictionary.Dictionary
@@ -67,6 +73,7 @@ type file struct {
 	edit.Buffer
 	pkg      *pkg
 	name     string // absolute
+	shown    string // as in the manifest, once a site has needed that
 	ast      *ast.File
 	tok      *token.File
 	cgo      *ast.File           // what cgo made of it, which is the typed syntax; nil without cgo
@@ -118,6 +125,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		cfg:         c,
 		src:         map[string][]byte{},
 		versions:    map[string]string{},
+		serving:     map[string]bool{},
 		changed:     map[function]bool{},
 		annotations: newAnnotations(),
 		groups:      covergroup.NewSet(),

@@ -129,6 +129,9 @@ func (prog *program) plan(ctx context.Context) error {
 	if prog.cfg.Tests {
 		prog.planTests()
 	}
+	if err := prog.planSites(); err != nil {
+		return err
+	}
 	if err := prog.planWords(); err != nil {
 		return err
 	}
@@ -184,8 +187,12 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	if err := prog.loadTyped(ctx, sel.others, false); err != nil {
 		return nil, err
 	}
+	if err := prog.loadSited(ctx, sel.sited); err != nil {
+		return nil, err
+	}
 	byPath := func(a, b *pkg) int { return strings.Compare(a.ID, b.ID) }
 	slices.SortFunc(prog.pkgs, byPath)
 	slices.SortFunc(prog.tests, byPath)
+	slices.SortFunc(prog.sited, byPath)
 	return prog, prog.markSkipped()
 }

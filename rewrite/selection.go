@@ -20,6 +20,7 @@ import (
 type selection struct {
 	roots  []string // matched by a pattern, and loaded with their tests
 	others []string
+	sited  []string // that get only sites
 }
 
 func (sel *selection) has(path string) bool {
@@ -79,6 +80,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 		}
 	}
 	slices.Sort(sel.others)
+	sel.sited = prog.selectSited(sel, roots, programs)
 	return sel, nil
 }
 

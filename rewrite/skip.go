@@ -81,8 +81,8 @@ func (p *pkg) named(o *annot.Omission) (files []*file, fn *ast.FuncDecl) {
 
 // skippable are the packages with files that could be left out.
 func (prog *program) skippable() []*pkg {
-	if prog.cfg.TestFiles {
-		return slices.Concat(prog.pkgs, prog.tests)
+	if prog.cfg.TestFiles || prog.cfg.Sites {
+		return slices.Concat(prog.pkgs, prog.sited, prog.tests)
 	}
 	return prog.pkgs
 }

@@ -6,14 +6,12 @@ import (
 	"go/ast"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/rewrite/site"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // StandIns are what steers the search of a cluster whose program has no annotations.
@@ -26,7 +24,7 @@ type StandIns struct {
 // which p is of no use. Suggest returns the text of a sidecar for each suggestion; those that
 // cannot be used are dropped.
 func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
-	written := func(a Annotation) bool { return a.Verb != ijon.VerbCover || !a.Observe } // not for a scenario's func
+	written := func(a Annotation) bool { return a.Verb != ijon.VerbCover || !a.Observe }
 	if p.Err() != nil || len(p.Groups) > 0 || slices.ContainsFunc(p.Annotations, written) {
 		return p, nil
 	}
@@ -37,7 +35,8 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 		}
 	}
 	with := p
-	if suggestions := suggest(linked); len(suggestions)+len(p.Annotations) > 0 {
+	if suggestions := suggest(linked); len(suggestions) > 0 || !p.prog.cfg.Sites {
+		p.prog.cfg.Sites = true
 		var err error
 		if with, err = planSuggested(ctx, p.prog.cfg, suggestions); err != nil {
 			return nil, err
@@ -53,7 +52,6 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 	if err != nil {
 		return nil, err
 	}
-	prog.dropEntryRequests()
 	name := func(i int) string { return filepath.Join(prog.Main.Dir, fmt.Sprintf("suggestion %d", 1+i)) }
 	for i, text := range suggestions {
 		if s, errs := annot.ParseSidecar(name(i), []byte(text)); len(errs) == 0 {
@@ -78,11 +76,8 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 
 // standingIn completes the plan of a program that has only suggestions.
 func (prog *program) standingIn() *Plan {
-	in := new(StandIns)
-	for _, e := range prog.entries() {
-		e.f.Insert(e.f.tok.Offset(e.fn.Body.Lbrace)+1, fmt.Sprintf("%s(%d); ", e.f.pkg.Use("enter"), in.Functions))
-		prog.functions, in.Functions = append(prog.functions, ijon.FuncPrefix+e.name()), in.Functions+1
-	}
+	in := &StandIns{Functions: prog.entries}
+	prog.standsIn = true
 	for _, a := range prog.annotations.list {
 		if !a.Observe {
 			a.From, in.Suggested = ijon.FromSuggest, append(in.Suggested, a.Name)
@@ -101,56 +96,9 @@ func (prog *program) standingIn() *Plan {
 	return &Plan{m, prog.faults, prog}
 }
 
-// An entry is that of a function which may stand in.
-type entry struct {
-	f  *file
-	fn *ast.FuncDecl
-}
-
-func (e entry) name() string { return qualified(e.f.pkg.PkgPath, annot.FuncName(e.fn)) }
-
-func (prog *program) entries() (list []entry) {
-	for _, f := range filesOf(prog.pkgs) {
-		if f.skipped != "" || ast.IsGenerated(f.ast) || !prog.links(f.pkg.PkgPath) {
-			continue
-		}
-		for _, fn := range gocode.Funcs(f.ast) {
-			if isSubstantial(fn) && !f.excluded(fn.Body.Lbrace) {
-				list = append(list, entry{f, fn})
-			}
-		}
-	}
-	return list[:min(len(list), ijon.MaxFunctions)]
-}
-
-// leastStatements leaves out accessors, which say nothing and have to stay inlinable.
-const leastStatements = 3
-
-// isSubstantial reports whether the entry of a function may be a step of a protocol.
-func isSubstantial(fn *ast.FuncDecl) bool {
-	isPragma := func(c *ast.Comment) bool { return strings.HasPrefix(c.Text, "//go:nosplit") }
-	if slices.Contains([]string{"_", "init", "String", "Error"}, fn.Name.Name) || fn.Doc != nil && slices.ContainsFunc(fn.Doc.List, isPragma) {
-		return false
-	}
-	statements := 0
-	for n := range ast.Preorder(fn.Body) {
-		if statements += len(annot.Statements(n)); statements >= leastStatements {
-			return true
-		}
-	}
-	return false
-}
-
-// dropEntryRequests removes the annotations that a scenario asks for at functions which report
-// their entries anyway. So its replay has the same program as the search that wrote it.
-func (prog *program) dropEntryRequests() {
-	requests := map[string]bool{}
-	for _, e := range prog.entries() {
-		requests[scenario.State{Name: e.name()}.Place()] = true
-	}
-	for _, s := range prog.sidecars {
-		for _, p := range s.Packages {
-			p.Anchors = slices.DeleteFunc(p.Anchors, func(a *annot.Anchor) bool { return requests[a.Directive.Name] })
-		}
-	}
+// mayStandIn reports whether the entry of a function may be a step of a protocol.
+func (prog *program) mayStandIn(p *pkg, d ast.Decl) bool {
+	fn, ok := d.(*ast.FuncDecl)
+	isLibrary := slices.Contains(prog.sited, p) && !prog.serving[p.PkgPath]
+	return ok && p.ForTest == "" && !isLibrary && fn.Name.Name != "String" && fn.Name.Name != "Error" && site.Substantial(fn.Body)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Options are the settings of a build.
@@ -30,6 +31,8 @@ type Options struct {
 
 	More     []string // sidecar files beside Annotations
 	Packages []string // that they annotate
+
+	Places []scenario.State // of kind Func, for which a cluster needs sites
 }
 
 // NoCounters instead of packages makes the annotations the only feedback.
@@ -39,6 +42,11 @@ const NoCounters = "none"
 type Binary struct {
 	Path     string
 	Manifest *rewrite.Manifest
+}
+
+// HasSites reports whether the binary can wait for all of some states of kind Func.
+func (b *Binary) HasSites(states []scenario.State) (bool, error) {
+	return rewrite.HasSites(filepath.Join(filepath.Dir(b.Path), copyDir), states)
 }
 
 // The files of the build folder.
@@ -126,7 +134,9 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Aims:       o.Aims,
 		Atomics:    p.orders,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
+		Places:     o.Places,
 	}
+	c.Sites = p.Simulated && !c.NoCounters
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)
 	}

@@ -22,6 +22,9 @@ import (
 func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %q %q\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target)
+	for _, s := range o.Places {
+		fmt.Fprintln(h, s)
+	}
 	env, err := module.Go(ctx, p.Dir, "env", "GOVERSION", "GOFLAGS", "GOOS", "GOARCH", "CGO_ENABLED", "GOEXPERIMENT", "GOWORK")
 	if err != nil {
 		return "", err

@@ -44,6 +44,9 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 		}
 	}
 	lines = append(lines, moveLines(s)...)
+	if s.Preemptions > 0 {
+		lines = append(lines, fmt.Sprintf("%s at %d of %s that runs have visited", plural.Of(s.Preemptions, "preemption"), s.Preempted, plural.Of(s.Sites, "site")))
+	}
 	switch {
 	case s.Note != "" && s.Branches > 0:
 		lines = append(lines, "a snapshot was refused or lost, so its prefix is replayed: "+s.Note)

@@ -83,20 +83,22 @@ func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
 	case t.Scenario == nil:
 		return build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
 	}
-	places, err := t.Scenario.annotate(&o, t.Dir)
+	places, err := t.Scenario.places()
 	if err != nil {
 		return nil, err
 	}
-	if len(o.More) == 0 { // the binary of the campaign may do
-		if b, err := t.current(ctx, strings.Replace(t.Dir, scenarioSuffix, "", 1)); b != nil || err != nil {
+	b, err := t.current(ctx, strings.Replace(t.Dir, scenarioSuffix, "", 1)) // the binary of the campaign may do
+	if err != nil {
+		return nil, err
+	}
+	if b != nil {
+		if has, err := b.HasSites(places); has || err != nil {
 			return b, err
 		}
 	}
-	b, err := build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
-	if err != nil {
-		return nil, t.Scenario.blame(places, err)
-	}
-	return b, nil
+	o.Places = places
+	b, err = build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
+	return b, t.Scenario.blame(err)
 }
 
 func (t *Target) options() build.Options {

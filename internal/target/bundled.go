@@ -66,14 +66,5 @@ func (t *Target) bundledBinary() (*build.Binary, error) {
 			return nil, fmt.Errorf("%s needs a build %s, but the bundle was made %s (make another bundle, or use a checkout)", t.Name, s.describe(want), s.describe(have))
 		}
 	}
-	b, err := t.bundled.Binary()
-	if err != nil || t.Scenario == nil {
-		return b, err
-	}
-	for _, place := range t.Scenario.places() {
-		if b.Manifest.StandIns == nil || place.Value != "" { // with stand-ins, functions report their entries
-			return nil, t.Scenario.Errorf(place.Pos, "waiting for a place in a function takes a build, which a bundle cannot do (replay it in a checkout)")
-		}
-	}
-	return b, nil
+	return t.bundled.Binary()
 }

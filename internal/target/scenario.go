@@ -3,10 +3,8 @@ package target
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"go/token"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,12 +13,9 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/untrusted"
-	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/spell"
@@ -128,63 +123,24 @@ func (f *Scenario) checkFiles(info *campaign.Info, pkgDir string) error {
 	return errors.Join(errs...)
 }
 
-// places returns the functions that the scenario waits for, each once.
-func (f *Scenario) places() (list []scenario.State) {
+// places returns the places in functions that the scenario waits for.
+func (f *Scenario) places() (list []scenario.State, err error) {
 	for _, s := range f.States() {
-		if s.Kind == scenario.Func && !slices.ContainsFunc(list, func(o scenario.State) bool { return o.Place() == s.Place() }) {
-			list = append(list, s)
+		if s.Kind != scenario.Func {
+			continue
 		}
+		if _, _, ok := annot.SplitFunc(s.Name); !ok || strings.ContainsAny(s.Name, " \n\x00") || strings.ContainsAny(s.Value, "\n\x00") {
+			return nil, f.Errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
+		}
+		list = append(list, s)
 	}
-	return list
+	return list, nil
 }
 
-// A placeFile is a sidecar with an annotation for each place that a scenario waits for.
-type placeFile struct {
-	path   string
-	origin map[int]scenario.Pos // in the scenario, of each line
-}
-
-// annotate writes the sidecar of the places into dir, if there are any, and adds it to o.
-func (f *Scenario) annotate(o *build.Options, dir string) (p placeFile, err error) {
-	p.origin = make(map[int]scenario.Pos)
-	lines := []string{"ijon 1"}
-	for _, s := range f.places() {
-		path, function, ok := annot.SplitFunc(s.Name)
-		if !ok || !token.IsIdentifier(s.Place()) || strings.ContainsAny(s.Value, "`\n") { // all of it becomes text of a sidecar
-			return p, f.Errorf(s.Pos, "%v is no place in a function (write IMPORTPATH.F or IMPORTPATH.(*T).M, and a statement of one line)", s)
-		}
-		where := "at " + function + " entry"
-		if s.Value != "" {
-			where = "after `" + s.Value + "` in " + function
-		}
-		for _, line := range []string{"package " + path, where + " : cover " + s.Place() + " ; observe"} {
-			lines = append(lines, line)
-			p.origin[len(lines)] = s.Pos
-		}
-		o.Packages = append(o.Packages, path)
-	}
-	if len(p.origin) == 0 {
-		return p, nil
-	}
-	text := []byte(strings.Join(lines, "\n") + "\n")
-	p.path = filepath.Join(dir, fmt.Sprintf("scenario-places-%.4x.ijon", sha256.Sum256(text)))
-	o.More = append(o.More, p.path)
-	if _, err := os.Stat(p.path); err == nil { // a new time would mean a new build
-		return p, nil
-	}
-	if err := results.Make(dir); err != nil {
-		return p, err
-	}
-	return p, wholefile.Write(p.path, text, 0o644)
-}
-
-// blame moves an error in the sidecar of the places to the scenario.
-func (f *Scenario) blame(p placeFile, err error) error {
-	list, _ := errors.AsType[annot.Errors](err)
-	for _, e := range list {
-		if p.path != "" && e.Pos.Filename == p.path && !e.Warning {
-			return f.Errorf(p.origin[e.Pos.Line], "%s: %s", Inapplicable, e.Text())
-		}
+// blame moves an error about one of the places to the scenario.
+func (f *Scenario) blame(err error) error {
+	if e, ok := errors.AsType[*scenario.Error](err); ok {
+		return f.Errorf(e.Pos, "%s: %s", Inapplicable, e.Msg)
 	}
 	return err
 }

@@ -1,0 +1,149 @@
+package site
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"regexp"
+	"strings"
+
+	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/gocode"
+)
+
+// An effect is what a statement does, outside of its blocks, that other goroutines can see. One that
+// has several has the last.
+type effect int
+
+const (
+	none    effect = iota
+	touches        // memory that may be shared, or calls a function that may
+	isAtomic
+	signals // or waits: on a channel, or in package sync
+	locks
+	unlocks
+	logs
+)
+
+// lockMethods go by their names, so that a type which wraps a mutex counts too.
+var lockMethods = map[string]effect{"Lock": locks, "RLock": locks, "Unlock": unlocks, "RUnlock": unlocks}
+
+// logName matches the functions of log, slog, zap, logrus, zerolog and their like, but those that do not return.
+var logName = regexp.MustCompile(`^(?i:print|log|trace|debug|info|notice|warn|warning|error|msg)(f|ln|w|S|Context|Attrs)?$|[a-z](Log|Debug|Info|Notice|Warn|Error)f$`)
+
+// pure are packages whose functions touch only what they are given.
+const pure = " bytes cmp encoding/binary encoding/hex errors fmt maps math math/bits path path/filepath slices sort strconv strings unicode unicode/utf8 "
+
+// calledName returns the name of the function that a statement only calls, and how many arguments it gets.
+func calledName(n ast.Node) (name string, args int) {
+	s, _ := n.(*ast.ExprStmt)
+	if s == nil {
+		return "", 0
+	}
+	call, _ := s.X.(*ast.CallExpr)
+	if call == nil {
+		return "", 0
+	}
+	switch fun := call.Fun.(type) {
+	case *ast.SelectorExpr:
+		name = fun.Sel.Name
+	case *ast.Ident:
+		name = fun.Name
+	}
+	return name, len(call.Args)
+}
+
+// hasLock reports whether a statement takes a lock, outside of its function literals.
+func hasLock(s ast.Stmt) (found bool) {
+	ast.Inspect(s, func(n ast.Node) bool {
+		name, args := calledName(n)
+		found = found || args == 0 && lockMethods[name] == locks
+		_, isExpr := n.(ast.Expr)
+		return !found && !isExpr
+	})
+	return found
+}
+
+func (w *walker) effectOf(s ast.Stmt) (e effect) {
+	switch name, args := calledName(s); {
+	case args == 0 && lockMethods[name] != none:
+		return lockMethods[name]
+	case args > 0 && logName.MatchString(name):
+		return logs
+	}
+	if _, later := s.(*ast.DeferStmt); later {
+		return none
+	}
+	shallow(s, func(n ast.Node) { e = max(e, w.effectOfPart(n)) })
+	return e
+}
+
+func (w *walker) effectOfPart(n ast.Node) effect {
+	switch n := n.(type) {
+	case *ast.SendStmt, *ast.SelectStmt, *ast.GoStmt:
+		return signals
+	case *ast.RangeStmt:
+		return effectIf(is[*types.Chan](w.Info.TypeOf(n.X)), signals)
+	case *ast.UnaryExpr:
+		return effectIf(n.Op == token.ARROW, signals)
+	case *ast.CallExpr:
+		return w.effectOfCall(n)
+	case *ast.SelectorExpr:
+		s := w.Info.Selections[n]
+		return effectIf(s != nil && s.Kind() == types.FieldVal && s.Indirect(), touches)
+	case *ast.StarExpr:
+		return effectIf(w.Info.Types[n].IsValue(), touches)
+	case *ast.IndexExpr:
+		return effectIf(is[*types.Map](w.Info.TypeOf(n.X)), touches)
+	case *ast.Ident: // of the package, or of a function around this one
+		v, ok := w.Info.Uses[n].(*types.Var)
+		return effectIf(ok && !v.IsField() && (v.Pos() < w.fn.Pos() || w.fn.End() <= v.Pos()), touches)
+	}
+	return none
+}
+
+func effectIf(so bool, e effect) effect {
+	if so {
+		return e
+	}
+	return none
+}
+
+func is[T types.Type](t types.Type) bool { return t != nil && gocode.Is[T](t) }
+
+func (w *walker) effectOfCall(call *ast.CallExpr) effect {
+	switch callee := typeutil.Callee(w.Info, call).(type) {
+	case *types.Builtin:
+		return effectIf(callee.Name() == "close", signals)
+	case *types.Func:
+		switch pkg := callee.Pkg(); {
+		case pkg == nil, strings.Contains(pure, " "+pkg.Path()+" "): // without a package it is error.Error
+			return none
+		case pkg.Path() == "sync/atomic":
+			return isAtomic
+		case pkg.Path() == "sync":
+			return signals
+		}
+	}
+	return effectIf(!w.Info.Types[call.Fun].IsType(), touches)
+}
+
+var errorType = types.Universe.Lookup("error").Type().Underlying().(*types.Interface)
+
+// testsError reports whether a condition compares an error with nil by op. For != it may also ask
+// package errors about one, or have that as a part.
+func (w *walker) testsError(cond ast.Expr, op token.Token) bool {
+	switch x := ast.Unparen(cond).(type) {
+	case *ast.CallExpr:
+		fn := typeutil.StaticCallee(w.Info, x)
+		return op == token.NEQ && fn != nil && fn.Pkg() != nil && fn.Pkg().Path() == "errors"
+	case *ast.BinaryExpr:
+		if x.Op == token.LAND || x.Op == token.LOR {
+			return op == token.NEQ && (w.testsError(x.X, op) || w.testsError(x.Y, op))
+		}
+		t := w.Info.TypeOf(x.X)
+		return x.Op == op && w.Info.Types[x.Y].IsNil() && t != nil && types.Implements(t, errorType)
+	}
+	return false
+}

@@ -1,0 +1,106 @@
+package rewrite
+
+import (
+	"context"
+	"go/parser"
+	"go/token"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// selectSited returns the packages that get sites and nothing else: those in the module of each
+// Program, those that the harness imports and that start goroutines, and those of Config.Places.
+func (prog *program) selectSited(sel *selection, roots, programs []*packages.Package) (sited []string) {
+	add := func(p *packages.Package) {
+		if mayInstrument(p) == nil && !isTestOnly(p) && !sel.has(p.PkgPath) && !slices.Contains(sited, p.PkgPath) {
+			sited = append(sited, p.PkgPath)
+		}
+	}
+	for p := range packages.Postorder(roots) {
+		if isHarness(p) {
+			prog.harness = append(prog.harness, strings.TrimSuffix(qualified(p.PkgPath, ""), "."))
+			for _, library := range prog.libraries(p) {
+				add(library)
+			}
+		}
+		if prog.hasPlace(p) {
+			add(p)
+		}
+	}
+	for _, main := range programs {
+		for p := range packages.Postorder([]*packages.Package{main}) {
+			serves := prog.cfg.Sites && p.Module != nil && p.Module.Path == main.Module.Path
+			if prog.serving[p.PkgPath] = prog.serving[p.PkgPath] || serves; serves || prog.hasPlace(p) {
+				add(p)
+				add(main) // it reports to the harness
+			}
+		}
+	}
+	slices.Sort(prog.harness)
+	prog.harness = slices.Compact(prog.harness)
+	slices.Sort(sited)
+	return sited
+}
+
+// loadSited loads those packages, apart from the instrumented ones.
+func (prog *program) loadSited(ctx context.Context, paths []string) error {
+	n := len(prog.pkgs)
+	err := prog.loadTyped(ctx, paths, false)
+	prog.sited = slices.Clone(prog.pkgs[n:])
+	prog.pkgs, prog.Packages = prog.pkgs[:n], prog.Packages[:n]
+	return err
+}
+
+// isHarness reports whether a package may have code that describes a cluster, or its clients.
+func isHarness(p *packages.Package) bool {
+	return mayInstrument(p) == nil && (p.Imports[module.Runtime+"/cluster"] != nil || p.Imports[module.Runtime+"/workload"] != nil)
+}
+
+func (prog *program) hasPlace(p *packages.Package) bool {
+	for _, s := range prog.cfg.Places {
+		if path, _, _ := annot.SplitFunc(s.Name); path == p.PkgPath {
+			return true
+		}
+	}
+	return false
+}
+
+// libraries returns the packages with a go statement that a harness imports. Of a package under
+// test only the test files count: the others may be a server, with many imports.
+func (prog *program) libraries(harness *packages.Package) (list []*packages.Package) {
+	if !prog.cfg.Sites {
+		return nil
+	}
+	seen := map[*packages.Package]bool{nil: true}
+	for _, name := range harness.GoFiles {
+		if harness.ForTest != "" && !strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly)
+		if err != nil {
+			continue // loading it reports the error
+		}
+		for _, spec := range f.Imports {
+			path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+			if p := harness.Imports[path]; !seen[p] && mayInstrument(p) == nil && slices.ContainsFunc(p.GoFiles, startsGoroutines) {
+				seen[p], list = true, append(list, p)
+			}
+		}
+	}
+	return list
+}
+
+var goStatement = regexp.MustCompile(`(?m)^\t+(go \w|[\w.]+\.Go\(func\()`)
+
+func startsGoroutines(name string) bool {
+	src, err := os.ReadFile(name)
+	return err == nil && goStatement.Match(src) // compiling it reports the error
+}

@@ -1,0 +1,250 @@
+package rewrite
+
+import (
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/edge"
+	"github.com/ijongo/ijongo/rewrite/site"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/spell"
+)
+
+// sitesFile has the sites of a copy. They are not in the manifest, whose hash says whether stored
+// coverage is of the same program.
+const sitesFile = "ijongo-sites"
+
+// HasSites reports whether the copy in dir has sites for all of some states, as [Config.Places] takes them.
+func HasSites(dir string, states []scenario.State) (bool, error) {
+	text, err := os.ReadFile(filepath.Join(dir, sitesFile))
+	if err != nil && !os.IsNotExist(err) {
+		return false, err
+	}
+	sites := ijon.DecodeSites(string(text))
+	return !slices.ContainsFunc(states, func(s scenario.State) bool { return !hasSite(sites, s) }), nil
+}
+
+func hasSite(sites []ijon.Site, s scenario.State) bool {
+	return slices.ContainsFunc(sites, func(site ijon.Site) bool {
+		if site.Func != s.Name {
+			return false
+		}
+		text, _ := scenario.SplitStatement(site.After)
+		return site.After == s.Value || text == s.Value
+	})
+}
+
+// A spot is a place in a file.
+type spot struct {
+	site.Place
+	f *file
+}
+
+// twins are the places of a function that have the same text. All or none of them are sites, so
+// that the text stands for all.
+type twins struct {
+	function string
+	spots    []spot
+	standsIn bool
+}
+
+// rank orders twins: the entries that may stand in for annotations are numbered first, and plain
+// statements are left out first if there are too many.
+func (t twins) rank() int {
+	switch {
+	case t.standsIn:
+		return 0
+	case slices.ContainsFunc(t.spots, func(s spot) bool { return s.Kind != ijon.SiteStatement }):
+		return 1
+	}
+	return 2
+}
+
+// planSites plans the sites of a cluster. It comes after all else that is inserted, which it so follows.
+func (prog *program) planSites() error {
+	var all []twins
+	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
+		if prog.cfg.Sites && prog.links(p.PkgPath) {
+			all = append(all, prog.defaultSites(p)...)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b twins) int { return cmp.Compare(a.rank(), b.rank()) })
+	for _, t := range all {
+		if len(prog.sites)+len(t.spots) > ijon.MaxSites-spareSites {
+			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
+			prog.faults = append(prog.faults, &annot.Error{Pos: at, Msg: "too many sites: statements from here on have none", Hint: "leave out packages with -skip", Warning: true})
+			break
+		}
+		for i, s := range t.spots {
+			if len(t.spots) > 1 {
+				s.Text = scenario.NthStatement(s.Text, 1+i)
+			}
+			prog.addSite(t.function, s)
+		}
+		if t.standsIn {
+			prog.entries++
+		}
+	}
+	// A text alone comes before the same with an ordinal, which would pass for it.
+	for _, s := range slices.SortedStableFunc(slices.Values(prog.cfg.Places), func(a, b scenario.State) int { return cmp.Compare(len(a.Value), len(b.Value)) }) {
+		if err := prog.planPlace(s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// spareSites are left for what a scenario asks for.
+const spareSites = 4096
+
+func (prog *program) addSite(function string, s spot) {
+	call, at := s.f.pkg.Use("site")+"("+strconv.Itoa(len(prog.sites))+"); ", s.f.tok.Offset(s.At)
+	switch {
+	case s.Stmt != nil:
+		s.f.Insert(at, "; "+call)
+	case s.f.Src[at] <= ' ':
+		s.f.Insert(at, call)
+	default: // what has been inserted there may belong to the first statement
+		s.f.InsertFirst(at, call)
+	}
+	if s.f.shown == "" {
+		s.f.shown = prog.Show(s.f.name)
+	}
+	pos := s.f.shown + ":" + strconv.Itoa(s.f.tok.PositionFor(s.Pos, false).Line)
+	prog.sites = append(prog.sites, ijon.Site{Kind: s.Kind, Func: function, After: s.Text, Pos: pos})
+}
+
+// notInCluster matches the functions of test files that no cluster runs.
+var notInCluster = regexp.MustCompile(`^(Test|Benchmark|Example)`)
+
+// defaultSites returns those of a package.
+func (prog *program) defaultSites(p *pkg) (all []twins) {
+	index := map[[2]string]int{}
+	for _, f := range p.files {
+		if f.skipped != "" || ast.IsGenerated(f.ast) {
+			continue
+		}
+		for _, d := range edge.Declarations(f.ast) {
+			name := declName(d)
+			if name == "_" || p.ForTest != "" && notInCluster.MatchString(name) {
+				continue
+			}
+			for _, s := range f.spots(d) {
+				key := [2]string{name, s.Text}
+				if f.excluded(s.Pos) || name == "init" && s.Text == "" {
+					continue
+				}
+				if _, known := index[key]; !known {
+					index[key] = len(all)
+					all = append(all, twins{function: qualified(p.PkgPath, name), standsIn: s.Text == "" && prog.mayStandIn(p, d)})
+				}
+				all[index[key]].spots = append(all[index[key]].spots, s)
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(t twins) bool { return !slices.ContainsFunc(t.spots, func(s spot) bool { return s.Default }) })
+}
+
+// declName is the function that a stack trace has for a declaration, or for the literals in it.
+func declName(d ast.Decl) string {
+	if fn, ok := d.(*ast.FuncDecl); ok {
+		return annot.FuncName(fn)
+	}
+	return "init"
+}
+
+func (f *file) spots(d ast.Decl) (list []spot) {
+	source := site.File{Src: f.Src, Tok: f.tok, AST: f.ast, Info: f.pkg.TypesInfo}
+	for _, p := range source.Places(d) {
+		list = append(list, spot{p, f})
+	}
+	return list
+}
+
+// planPlace adds the sites that a scenario waits for, under the name that it has for them, unless
+// the program has them by that name.
+func (prog *program) planPlace(s scenario.State) error {
+	if hasSite(prog.sites, s) {
+		return nil
+	}
+	path, function, _ := annot.SplitFunc(s.Name)
+	var spots []spot
+	var p *pkg
+	for _, q := range slices.Concat(prog.tests, prog.pkgs, prog.sited) {
+		if q.PkgPath == path {
+			p, spots = q, append(spots, q.spotsOf(function)...)
+		}
+	}
+	switch {
+	case p == nil:
+		return s.Pos.Errorf("%s", prog.notImported(token.Position{}, "package "+path).Text())
+	case len(spots) == 0:
+		return s.Pos.Errorf("%s", p.stale(token.Position{}, function).Text())
+	}
+	text, n := scenario.SplitStatement(s.Value)
+	spots, others := prog.matching(spots, text)
+	if len(spots) < max(n, 1) {
+		return s.Pos.Errorf("%s has no statement %s%s", function, s.Value, others)
+	}
+	if n > 0 {
+		spots = spots[n-1 : n]
+	}
+	for _, spot := range spots[:min(len(spots), ijon.MaxSites-len(prog.sites))] {
+		spot.Text, spot.Kind = s.Value, ijon.SiteStatement
+		prog.addSite(s.Name, spot)
+	}
+	return nil
+}
+
+func (p *pkg) spotsOf(function string) (list []spot) {
+	for _, f := range p.files {
+		for _, d := range edge.Declarations(f.ast) {
+			if declName(d) == function {
+				list = append(list, f.spots(d)...)
+			}
+		}
+	}
+	return list
+}
+
+// matching returns the spots that have a text, or whose statements gofmt writes as it does that
+// text. The hint is for when they are too few.
+func (prog *program) matching(spots []spot, text string) (found []spot, hint string) {
+	want := gofmt(text)
+	var texts []string
+	for _, s := range spots {
+		same := s.Text == text
+		if !same && s.Stmt != nil && want != "" {
+			have, err := formatted(prog.Fset, s.Stmt)
+			same = err == nil && have == want
+		}
+		if texts = append(texts, s.Text); same {
+			found = append(found, s)
+		}
+	}
+	if len(found) > 0 {
+		return found, fmt.Sprintf(" (it has %d with that text)", len(found))
+	}
+	return nil, " (" + spell.Hint(text, texts) + "write it as in the source; control has to get past it)"
+}
+
+// gofmt returns the text of one statement as gofmt writes it, or "".
+func gofmt(statement string) string {
+	fset := token.NewFileSet()
+	f, err := parser.ParseFile(fset, "", "package p; func _() {"+statement+"\n}", parser.SkipObjectResolution)
+	if err != nil || len(f.Decls) != 1 || len(f.Decls[0].(*ast.FuncDecl).Body.List) != 1 {
+		return ""
+	}
+	text, _ := formatted(token.NewFileSet(), f.Decls[0].(*ast.FuncDecl).Body.List[0]) // without one nothing matches
+	return text
+}
