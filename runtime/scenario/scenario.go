@@ -236,8 +236,9 @@ func (s *Scenario) States() (all []State) {
 	return all
 }
 
-// Place returns the name of the cover annotation that stands for a state of kind Func.
-// The command adds that annotation to the build.
+// Place returns an identifier for a state of kind Func.
+//
+// Deprecated: Such a state is a site of the build, and needs no annotation of this name.
 func (s State) Place() string {
 	h := fnv.New32a()
 	io.WriteString(h, s.Name+"\x00"+s.Value)

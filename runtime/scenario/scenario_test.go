@@ -19,7 +19,7 @@ func fixture(t *testing.T) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return text
+	return []byte(strings.Replace(string(text), `"l.n += 1"`, "`l.n += 1`", 1)) // as Format writes a statement
 }
 
 func mustParse(t *testing.T, text string) *Scenario {
