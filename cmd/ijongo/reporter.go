@@ -209,9 +209,9 @@ func (o *reporter) show(f *campaign.Failure) {
 	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
 		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
 		reseeds := 0
-		for _, step := range s.Steps {
+		for i, step := range s.Steps {
 			if step.Verb != scenario.Wait || step.When != nil || step.Relative {
-				fmt.Fprintf(o.stdout, "        %v\n", step)
+				fmt.Fprintf(o.stdout, "        %v%s\n", step, position(f, i))
 			} else {
 				reseeds++
 			}
@@ -261,6 +261,16 @@ func optionalFaults(f *campaign.Failure) (kinds []string) {
 		}
 	}
 	return kinds
+}
+
+// position returns a comment with the file and line at which the trigger of a step has come, or "".
+func position(f *campaign.Failure, step int) string {
+	for _, r := range f.Records {
+		if r.Kind == wire.Injected && r.Step == step && r.Name != "" {
+			return "  # " + quote.Line(r.Name)
+		}
+	}
+	return ""
 }
 
 // chain returns the states that led to a failure, with repetitions counted.
