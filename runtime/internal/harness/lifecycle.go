@@ -22,6 +22,7 @@ type life struct {
 	version int
 	program abi.Program    // on the heap: the simulator keeps its address
 	pending []func() error // before it does
+	leaves  bool           // it may have been removed from its cluster
 
 	provided int      // how many of the cluster's files it has had
 	awaited  []string // what it has yet to print to be ready
@@ -121,7 +122,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		h.recordOf(m, " is down: "+cause)
 	default:
 		h.recordOf(m, " has ended: "+cause)
-		if !*h.MayExit && !h.had(m, l.began, at, fault.OnDisk) {
+		if !*h.MayExit && !(l.leaves && how == "exit") && !h.had(m, l.began, at, fault.OnDisk) {
 			var last logline.Message
 			if how == "exit" { // a panic speaks for itself
 				last = h.lastMessage(m)
@@ -136,6 +137,9 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	h.notify()
 	go h.restart(m)
 }
+
+// MayLeave lets a machine exit, and not get ready, from now on.
+func (h *Harness) MayLeave(m int) { h.lives[m].leaves = true }
 
 // whyExit says what has probably happened when a server ends as if all were well.
 func whyExit(cause string) string {

@@ -83,6 +83,7 @@ func (h *Harness) unready() error {
 	for _, m := range (h.names.Servers() &^ h.lost()).Numbers() {
 		l, name := &h.lives[m], h.names[m]
 		switch {
+		case l.leaves:
 		case l.starting():
 			return fmt.Errorf("%s has not printed %q%s", name, l.awaited[0], h.lastMessage(m).Quote(name))
 		case !l.up && len(h.Machines[m-1].Readiness) > 0:

@@ -1,0 +1,228 @@
+package calls
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
+// A call is one execution of a move. It lasts as long as its streams and callbacks do.
+type call struct {
+	*session
+	arguments
+	machine    string
+	connection *connection
+	label      string // for the handles that it makes
+	ctx        context.Context
+	cancel     func()
+
+	state   sync.Mutex
+	err     error // the first
+	streams int
+	settled chan struct{} // has a value once a stream has delivered or ended
+}
+
+// arguments are those of a call, by their index in the move.
+type arguments struct {
+	texts  []string
+	given  []bool
+	forced bool // the next optional input is there, whatever is given
+}
+
+func argumentsOf(args []cluster.Arg, lookup func(name string) (string, bool)) arguments {
+	a := arguments{texts: make([]string, len(args)), given: make([]bool, len(args))}
+	for i := range args {
+		if a.texts[i], a.given[i] = lookup(args[i].Name); !a.given[i] {
+			a.texts[i] = args[i].Values[0]
+		}
+	}
+	return a
+}
+
+// gives reports whether the call has one of some arguments.
+func (a *arguments) gives(s span) bool {
+	if a.forced {
+		a.forced = false
+		return true
+	}
+	for _, given := range a.given[s.from:s.to] {
+		if given {
+			return true
+		}
+	}
+	return false
+}
+
+// selector returns the argument with some index, which selects a handle.
+func (a *arguments) selector(i int) string {
+	if !a.given[i] {
+		return latest
+	}
+	return a.texts[i]
+}
+
+// do makes the call of a move at a machine.
+func (s *session) do(m *move, machine string, lookup func(name string) (string, bool)) error {
+	c := &call{session: s, arguments: argumentsOf(m.args, lookup), machine: machine, settled: make(chan struct{}, 1)}
+	receiver, err := c.receiverOf(m)
+	if err != nil {
+		return err
+	}
+	c.connection, c.label = receiver.connection, receiver.label
+	if m.label >= 0 {
+		c.label = c.texts[m.label]
+	}
+	s.allowLeaving(m)
+	err = c.run(m, receiver.value)
+	s.noteReshaping(m, err)
+	switch ends := m.last().ends(); {
+	case m.kind != nil && (ends || isClosed(err)):
+		s.dropHandles(func(h *handle) bool { return h == receiver })
+	case ends:
+		s.retire(c.connection)
+		s.dropHandles(func(h *handle) bool { return h.connection == c.connection })
+	case m.kind == nil && (s.failsOften(c.connection, err) || isClosed(err) || errors.Is(err, errSilent)):
+		s.retire(c.connection) // a call that does not return may hold a lock
+	}
+	return err
+}
+
+// receiverOf returns the handle or the client whose method a move calls.
+func (c *call) receiverOf(m *move) (*handle, error) {
+	if m.kind != nil {
+		return c.awaitHandle(m.kind, c.selector(m.receiver), c.machine)
+	}
+	conn, err := c.connectionTo(c.machine)
+	return &handle{value: conn.client, connection: conn}, err
+}
+
+// The lengths of what a call does, in timeouts.
+const (
+	abandonAfter = 2
+	streamsLast  = 10
+)
+
+// run calls the methods of a move, and waits a little for the first value of its streams.
+func (c *call) run(m *move, receiver reflect.Value) error {
+	deadline, patience := c.timeout, abandonAfter*c.timeout
+	if m.lasting {
+		deadline *= streamsLast
+	}
+	if m.deadline >= 0 && c.given[m.deadline] {
+		deadline, _ = time.ParseDuration(c.texts[m.deadline]) // the argument has a check
+		patience = deadline + c.timeout
+	}
+	c.ctx, c.cancel = context.WithTimeout(context.Background(), deadline) // a handle may keep it until then
+	if err := within(patience, func() error { return c.invoke(m, receiver) }); err != nil {
+		c.cancel()
+		return err
+	}
+	if streams, _ := c.progress(); streams > 0 {
+		timer := time.NewTimer(c.timeout / 4)
+		defer timer.Stop()
+		select {
+		case <-c.settled:
+		case <-timer.C:
+		}
+	}
+	_, err := c.progress()
+	return err
+}
+
+func (c *call) invoke(m *move, receiver reflect.Value) error {
+	for _, i := range m.fields {
+		if receiver = reflect.Indirect(receiver).Field(i); isNil(receiver) {
+			return errors.New("the field of the client is nil")
+		}
+	}
+	var results []reflect.Value
+	for _, l := range m.chain {
+		if l.span.to > 0 && !c.gives(l.span) {
+			continue
+		}
+		if results != nil {
+			receiver = results[0]
+		}
+		args := l.inputs(c)
+		if _, err := c.progress(); err != nil {
+			return err
+		}
+		results = l.call(receiver.MethodByName(l.name), args)
+	}
+	if err := errorIn(results); err != nil {
+		return err
+	}
+	m.result.take(c, reflect.ValueOf(results))
+	return nil
+}
+
+// fail notes an error of the call's arguments or streams, if there is one.
+func (c *call) fail(err error) {
+	c.state.Lock()
+	defer c.state.Unlock()
+	if c.err == nil {
+		c.err = err
+	}
+}
+
+// progress returns the number of the call's streams, and its first error.
+func (c *call) progress() (streams int, err error) {
+	c.state.Lock()
+	defer c.state.Unlock()
+	return c.streams, c.err
+}
+
+// background reads a stream, beyond the return of the call.
+func (c *call) background(read func() error) {
+	c.state.Lock()
+	c.streams++
+	c.state.Unlock()
+	go func() {
+		c.fail(protect(read))
+		c.settle()
+	}()
+}
+
+func (c *call) settle() {
+	select {
+	case c.settled <- struct{}{}:
+	default:
+	}
+}
+
+func (c *call) keepHandle(k *kind, v reflect.Value) {
+	c.addHandle(k, &handle{value: v, label: c.label, connection: c.connection})
+}
+
+var (
+	errPanic  = errors.New("the client panics")
+	errSilent = errors.New("the call does not return")
+)
+
+// protect returns a panic of f as an error: the client is not under test.
+func protect(f func() error) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("%w: %v", errPanic, r)
+		}
+	}()
+	return f()
+}
+
+// within calls f, and abandons it after some time.
+func within(d time.Duration, f func() error) error {
+	done, timer := make(chan error, 1), time.NewTimer(d)
+	defer timer.Stop()
+	go func() { done <- protect(f) }()
+	select {
+	case err := <-done:
+		return err
+	case <-timer.C:
+		return errSilent
+	}
+}

@@ -1,0 +1,154 @@
+package calls
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/locks"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// A Client is the workload of all methods of a client. Only Connect is required.
+//
+// A pattern is the end of a name, such as "Purge" or "Stream.Purge" for a method, "subject" or
+// "Publish.subject" for a parameter, and "Replicas" or "StreamConfig.Replicas" for a field. In it,
+// * stands for any letters. A string may have several patterns, with spaces between them. It is an
+// error if one matches nothing.
+type Client struct {
+	// Connect is a func(machine string) (T, error), where T is the type of the client: an
+	// interface, a type with methods, or a struct of several clients. It is called before the
+	// first call at a machine, and again when that connection seems broken.
+	Connect interface{}
+
+	// Skip has patterns for the methods, parameters, fields and options to leave out.
+	Skip []string
+
+	// Values gives the parameters and fields of some patterns other values to draw. They are
+	// written as in a scenario, or for a struct or a map as JSON. The longest pattern counts.
+	Values map[string][]string
+
+	// Require has patterns for the fields that every call sets, beside names and values.
+	Require []string
+
+	// Funcs are functions that make arguments, beside the options and constructors that the build
+	// finds. Each returns one value, or a value and an error. Its key is its name, which those of its
+	// parameters may follow: "VersionIs key version".
+	Funcs map[string]interface{}
+
+	// Timeout is the deadline of a call's context. The default is 1 second. A call that has not
+	// returned after twice as long is abandoned. Streams and watches last ten times as long.
+	Timeout time.Duration
+
+	// Probe is a pattern for the method that each server has to answer in the end. The default is
+	// one whose name says that it only reads, such as Ping or Status.
+	Probe string
+}
+
+// Attach adds a move for each method, and the final checks. Add the machines first.
+func (w Client) Attach(c *cluster.Cluster) {
+	if machine, _ := harness.Machine(); machine > 0 {
+		locks.Serve()
+		return // a server makes no calls
+	}
+	inside, refuse := spec.Access(c)
+	cat, err := newCatalog(w, c.Machines())
+	if err != nil {
+		_, file, line, _ := runtime.Caller(1)
+		refuse(fmt.Errorf("%s:%d: calls.Client: %v", filepath.Base(file), line, err))
+		return
+	}
+	s := newSession(cat)
+	s.mayLeave = c.MayLeave
+	for _, m := range cat.moves {
+		m := m
+		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
+		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
+	}
+	watchLocks(inside)
+	c.Finally(deadlockCheck, func() error { s.checkLocks(inside); return nil })
+	c.Finally(answersCheck, s.everyServerAnswers)
+}
+
+// config is a Client that has been checked.
+type config struct {
+	connect                      reflect.Value
+	timeout                      time.Duration
+	machines                     []string
+	skip, values, require, probe patterns
+	symbols
+}
+
+func newConfig(w Client, machines []string) (*config, error) {
+	c := &config{connect: reflect.ValueOf(w.Connect), timeout: w.Timeout, machines: machines}
+	c.methods, c.consts = map[string][]string{}, map[reflect.Type][]Symbol{}
+	if !isMaker(w.Connect) || c.connect.Type().NumIn() != 1 || c.connect.Type().In(0) != stringType {
+		return nil, fmt.Errorf("the type of Connect is %T (write a func(machine string) (T, error), where T is the client's type)", w.Connect)
+	}
+	if len(machines) == 0 {
+		return nil, errors.New("no machine (add the machines before Attach)")
+	}
+	if c.timeout < 0 {
+		return nil, errors.New("the Timeout is negative (write 0 for the default)")
+	}
+	if c.timeout == 0 {
+		c.timeout = time.Second
+	}
+	for _, name := range sortedKeys(w.Funcs) {
+		if f := w.Funcs[name]; !isMaker(f) || strings.TrimSpace(name) == "" {
+			return nil, fmt.Errorf("the type of Funcs[%q] is %T (write a name, and a function that returns a value and perhaps an error)", name, f)
+		}
+		c.addFunc(Symbol{name, w.Funcs[name]}, true)
+	}
+	for _, source := range sources {
+		c.add(source())
+	}
+	return c, c.addPatterns(w)
+}
+
+func (c *config) addPatterns(w Client) (err error) {
+	c.skip.field, c.values.field, c.require.field, c.probe.field = "Skip", "Values", "Require", "Probe"
+	add := func(to *patterns, values []string, lines ...string) {
+		for i := 0; i < len(lines) && err == nil; i++ {
+			err = to.add(lines[i], values)
+		}
+	}
+	for _, line := range sortedKeys(w.Values) {
+		if len(w.Values[line]) == 0 {
+			return fmt.Errorf("the Values of %q are none (give one at least, or add it to Skip)", line)
+		}
+		add(&c.values, w.Values[line], line)
+	}
+	add(&c.skip, nil, w.Skip...)
+	add(&c.require, nil, w.Require...)
+	if w.Probe != "" {
+		add(&c.probe, nil, w.Probe)
+	}
+	return err
+}
+
+// isMaker reports whether f is a function that returns a value, and perhaps an error.
+func isMaker(f interface{}) bool {
+	v := reflect.ValueOf(f)
+	if v.Kind() != reflect.Func || v.IsNil() {
+		return false
+	}
+	t := v.Type()
+	return (t.NumOut() == 1 || t.NumOut() == 2 && t.Out(1) == errorType) && t.Out(0) != errorType
+}
+
+// sortedKeys returns those of a map from strings.
+func sortedKeys(m interface{}) (keys []string) {
+	for _, key := range reflect.ValueOf(m).MapKeys() {
+		keys = append(keys, key.String())
+	}
+	sort.Strings(keys)
+	return keys
+}

@@ -1,0 +1,76 @@
+// Package calls makes a workload of any client. Every exported method becomes a move
+// ([cluster.Cluster.Move]), whose arguments the search draws:
+//
+//	calls.Client{
+//		Connect: func(machine string) (*kv.Client, error) { return kv.Dial(machine + ":7000") },
+//		Skip:    []string{"Import*", "TableConfig.Region"},
+//		Values:  map[string][]string{"filter": {"n0", "n*"}},
+//	}.Attach(c)
+//
+// Each call is a step of the scenario, and shrinks like a fault:
+//
+//	after 5ms: do CreateTable config.Name=n0 config.Replicas=3 on a
+//	after 1ms: do Table.Put key=n1 value=v0 WithLease=@LeaseID on b
+//
+// # Methods
+//
+// The moves are the methods of the client, of its exported fields ("KV.Put"), and of the handles
+// that calls return ("Table.Put"). A handle is a value of a type in the client's project with a method
+// that takes a context or may fail. It may come in a result, through a channel or an iterator, or to a
+// callback. A step uses the latest handle that was made at its machine, or else at any. Its first
+// argument may select another: table=n0 is the latest for that name, and there are previous and
+// first. So a step keeps its meaning when others are removed.
+//
+// A builder is one step: "do Txn.Commit If.Version=n0 Then.OpPut.key=n1". Channels, iterators, readers
+// and the streams of gRPC are read until they end. A stream that can send is a handle ("WatchStream.Send").
+//
+// # Arguments
+//
+// A struct is an argument for each exported field. Fields for names, keys, values and replicas are
+// required; the others are optional, and each run uses a few. So are variadic options, by the
+// name of their function. A pointer, an element of a slice, an option or a oneof is there if a step
+// has one of its arguments. The search draws a few values for each type and name, and a scenario may
+// have any:
+//
+//	strings, bytes, readers   n0, "some text", x*5000 (a repetition)
+//	integers, floats, bools   as in Go
+//	enums                     the name of a constant, or its value
+//	durations, times          1.5s; +1s or -1s from now, or as in RFC 3339
+//	slices of these           "n0,n1", as in CSV
+//	maps                      m.key=n0 m.value=v0
+//	slices of structs         list.Name=n0 list.2.Name=n1
+//	contexts                  ctx=20ms, the deadline
+//	identifiers               @LeaseID, the latest that a call has returned; @LeaseID~1, the one
+//	                          before; @revision-1, one less; zero if there is none
+//
+// Identifiers are the results whose names or types end in ID or Token, and counters such as revision,
+// sequence, index and offset. Callbacks return zero values.
+//
+// Reflection has no names of parameters, and knows no constants or functions. So ijongo adds them to
+// the build, if it sees the type of the function that is assigned to [Client.Connect]. Otherwise
+// parameters are arg1, arg2 and so on, enums are numbers, and options are those of [Client.Funcs].
+//
+// # Failures
+//
+// An error of a call is feedback, and so is a panic of the client or a call that does not return. After
+// Close, and when a connection seems broken, the next call connects again.
+//
+// A run fails if a server panics, exits or violates an assertion, and by two final checks:
+//
+//   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex during all of
+//     [cluster.Cluster.Recovery]. The failure has the stacks of those that do.
+//   - "every server answers": [Client.Probe] returns on a new connection. Any error counts as an answer,
+//     unless it speaks of a timeout or of a connection that is refused or closed.
+//
+// After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks
+// only print "not decided". After a removal it may exit too. -known turns a check off.
+//
+// # Limitations
+//
+// Nothing checks the answers: add a [github.com/ijongo/ijongo/runtime/workload] on names that the calls
+// do not draw. Calls overlap, so the client should be safe for that. A panic in one of its own goroutines
+// ends the run. Names are read as English. A type in itself, and what lies more than five structs
+// deep, stays zero. Deadlocks are not looked for with OneProcess, or in programs that are not instrumented.
+//
+// The package is compiled into targets: Go 1.17 syntax, and std only.
+package calls

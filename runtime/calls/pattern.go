@@ -1,0 +1,90 @@
+package calls
+
+import (
+	"fmt"
+	"path"
+	"sort"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/spell"
+)
+
+// A pattern selects methods, parameters or fields by the end of their names.
+type pattern struct {
+	text     string
+	elements []string
+	values   []string // of Client.Values
+	matched  bool
+}
+
+// patterns are those of one field of a Client, the most specific first.
+type patterns struct {
+	field string
+	list  []*pattern
+}
+
+// add adds the patterns in a line.
+func (ps *patterns) add(line string, values []string) error {
+	if strings.TrimSpace(line) == "" {
+		return fmt.Errorf("%s has an empty pattern (name a method, a parameter or a field)", ps.field)
+	}
+	for _, text := range strings.Fields(line) {
+		p := &pattern{text: text, elements: strings.Split(text, "."), values: values}
+		for _, e := range p.elements {
+			if _, err := path.Match(e, ""); err != nil || e == "" {
+				return fmt.Errorf("%s: malformed pattern %q (write names with dots between them, and * for any letters)", ps.field, text)
+			}
+		}
+		ps.list = append(ps.list, p)
+	}
+	sort.SliceStable(ps.list, func(i, j int) bool { return ps.list[i].specificity() > ps.list[j].specificity() })
+	return nil
+}
+
+func (p *pattern) specificity() int { return len(p.text) - 2*strings.Count(p.text, "*") }
+
+// match returns the first pattern that matches one of the names of something, or nil.
+func (ps *patterns) match(names ...string) (first *pattern) {
+	for _, p := range ps.list {
+		for _, name := range names {
+			if p.matches(name) {
+				if p.matched = true; first == nil {
+					first = p
+				}
+			}
+		}
+	}
+	return first
+}
+
+func (p *pattern) matches(name string) bool {
+	for i := len(p.elements) - 1; i >= 0; i-- {
+		dot := strings.LastIndexByte(name, '.')
+		if ok, _ := path.Match(p.elements[i], name[dot+1:]); !ok || name == "" { // add has checked it
+			return false
+		}
+		if dot < 0 {
+			dot = 0
+		}
+		name = name[:dot]
+	}
+	return true
+}
+
+// unmatched returns an error for a pattern that has matched none of some names.
+func (ps *patterns) unmatched(names func() []string) error {
+	for _, p := range ps.list {
+		if p.matched {
+			continue
+		}
+		var ends []string
+		for _, name := range names() {
+			if elements := strings.Split(name, "."); len(elements) >= len(p.elements) {
+				ends = append(ends, strings.Join(elements[len(elements)-len(p.elements):], "."))
+			}
+		}
+		return fmt.Errorf("%s: %q matches nothing (%sname a method, a parameter or a field that is not skipped otherwise)",
+			ps.field, p.text, spell.Hint(p.text, ends))
+	}
+	return nil
+}

@@ -1,0 +1,226 @@
+package calls
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
+// A session is what the calls of one run have made. The client's own goroutines come here too,
+// through callbacks.
+type session struct {
+	*catalog
+	mayLeave func(machine string)
+
+	mu          sync.Mutex
+	connections map[string]*connection // by machine
+	handles     map[*kind][]*handle    // the latest last
+	identifiers map[*pool][]string     // likewise
+	changed     chan struct{}          // closed when there is a new handle
+	reshaped    string                 // a call that may have changed the members of the cluster
+}
+
+// A connection is a client for one machine.
+type connection struct {
+	machine string
+	client  reflect.Value
+	err     error
+	ready   chan struct{} // closed when there is one of these
+	errors  int           // of its latest calls, in a row
+}
+
+// A handle is a value with methods that a call has returned.
+type handle struct {
+	value      reflect.Value
+	label      string // the name of what it stands for
+	connection *connection
+}
+
+// Bounds of what a session keeps.
+const (
+	maxHandles     = 32 // of a kind
+	maxIdentifiers = 16 // in a pool
+	maxErrors      = 8  // in a row, until a connection is replaced
+)
+
+func newSession(c *catalog) *session {
+	return &session{catalog: c, connections: map[string]*connection{}, handles: map[*kind][]*handle{},
+		identifiers: map[*pool][]string{}, changed: make(chan struct{})}
+}
+
+// connection returns the one for a machine, which it makes if there is none.
+func (s *session) connectionTo(machine string) (*connection, error) {
+	s.mu.Lock()
+	conn := s.connections[machine]
+	dials := conn == nil
+	if dials {
+		conn = &connection{machine: machine, ready: make(chan struct{})}
+		s.connections[machine] = conn
+	}
+	s.mu.Unlock()
+	if dials {
+		if conn.client, conn.err = s.dial(machine); conn.err != nil {
+			s.retire(conn)
+		}
+		close(conn.ready)
+	}
+	<-conn.ready
+	return conn, conn.err
+}
+
+// dialTimeouts is how many timeouts Connect may take: it may make several requests.
+const dialTimeouts = 5
+
+func (s *session) dial(machine string) (reflect.Value, error) {
+	clients := make(chan reflect.Value, 1)
+	err := within(dialTimeouts*s.timeout, func() error {
+		results := s.connect.Call([]reflect.Value{reflect.ValueOf(machine)})
+		if err := errorIn(results); err != nil {
+			return err
+		}
+		if isNil(results[0]) {
+			return errors.New("no client, and no error")
+		}
+		clients <- results[0]
+		return nil
+	})
+	if err != nil {
+		return reflect.Value{}, fmt.Errorf("Connect: %w", err)
+	}
+	return <-clients, nil
+}
+
+// retire makes the next call at a connection's machine connect again. The connection stays open
+// for its handles, and for the calls that are running.
+func (s *session) retire(conn *connection) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.connections[conn.machine] == conn {
+		delete(s.connections, conn.machine)
+	}
+}
+
+// failsOften counts the result of a call, and reports whether its connection should be replaced.
+func (s *session) failsOften(conn *connection, err error) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if conn.errors++; err == nil {
+		conn.errors = 0
+	}
+	return conn.errors >= maxErrors
+}
+
+// The values of a handle's argument, beside the labels.
+const (
+	latest   = "latest"
+	previous = "previous"
+	first    = "first"
+)
+
+// arg returns the argument that selects a handle of a kind.
+func (k *kind) arg(name string) cluster.Arg {
+	values := union(k.labels, previous, first)
+	return cluster.Arg{Name: name, Values: values, Optional: true, Check: func(string) error { return nil }}
+}
+
+// awaitHandle returns the handle that an argument selects. It waits for the call that makes it, so
+// that a scenario does not depend on how long that takes.
+func (s *session) awaitHandle(k *kind, selector, machine string) (*handle, error) {
+	timer := time.NewTimer(s.timeout)
+	defer timer.Stop()
+	for {
+		s.mu.Lock()
+		h, changed := pick(s.handles[k], selector, machine), s.changed
+		s.mu.Unlock()
+		if h != nil {
+			return h, nil
+		}
+		select {
+		case <-changed:
+		case <-timer.C:
+			return &handle{}, fmt.Errorf("no call has returned such a %s", k.name)
+		}
+	}
+}
+
+// pick selects among the handles that were made at a machine, or else among all.
+func pick(all []*handle, selector, machine string) *handle {
+	var labelled, near []*handle
+	for _, h := range all {
+		if selector == latest || selector == previous || selector == first || selector == h.label {
+			if labelled = append(labelled, h); h.connection.machine == machine {
+				near = append(near, h)
+			}
+		}
+	}
+	if len(near) == 0 {
+		near = labelled
+	}
+	switch n := len(near); {
+	case n == 0:
+		return nil
+	case selector == first || n == 1:
+		return near[0]
+	case selector == previous:
+		return near[n-2]
+	default:
+		return near[n-1]
+	}
+}
+
+func (s *session) addHandle(k *kind, h *handle) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	all := append(s.handles[k], h)
+	if len(all) > maxHandles {
+		all = append(all[:1], all[2:]...) // the first has a name
+	}
+	s.handles[k] = all
+	close(s.changed)
+	s.changed = make(chan struct{})
+}
+
+// dropHandles forgets those that are of no more use.
+func (s *session) dropHandles(ended func(*handle) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, k := range s.kinds {
+		var rest []*handle
+		for _, h := range s.handles[k] {
+			if !ended(h) {
+				rest = append(rest, h)
+			}
+		}
+		s.handles[k] = rest
+	}
+}
+
+// keepIdentifier adds one to its pool. An ID keeps its place when a call lists it again.
+func (s *session) keepIdentifier(p *pool, text string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	all := s.identifiers[p]
+	for i, known := range all {
+		if known == text && !p.counter {
+			return
+		}
+		if known == text {
+			all = append(all[:i], all[i+1:]...)
+			break
+		}
+	}
+	if all = append(all, text); len(all) > maxIdentifiers {
+		all = all[1:]
+	}
+	s.identifiers[p] = all
+}
+
+func (s *session) resolve(r reference) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return r.resolve(s.identifiers[r.pool])
+}
