@@ -125,6 +125,9 @@ func (prog *program) plan(ctx context.Context) error {
 	}
 	if prog.cfg.Hook {
 		prog.planHooks()
+		if err := prog.planClients(ctx); err != nil {
+			return err
+		}
 	}
 	if prog.cfg.Tests {
 		prog.planTests()
