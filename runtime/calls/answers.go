@@ -37,11 +37,12 @@ func (c *catalog) findProbe() (best *move) {
 }
 
 // everyServerAnswers is the final check. An error is an answer too: the calls may have made
-// the probe's object vanish, or turned on authentication.
+// the probe's object vanish, or turned on authentication. But a Connect that never works is a
+// mistake in the harness.
 func (s *session) everyServerAnswers() error {
 	for _, machine := range s.machines {
 		err := s.ask(machine)
-		if !isSilence(err) {
+		if err == nil || !isSilence(err) && s.hasConnected() {
 			continue
 		}
 		if s.reshaped == "" {
@@ -52,6 +53,18 @@ func (s *session) everyServerAnswers() error {
 	return nil
 }
 
+func (s *session) noteConnected() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.connected = true
+}
+
+func (s *session) hasConnected() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.connected
+}
+
 // ask probes a machine, on a connection that no call has changed.
 func (s *session) ask(machine string) error {
 	fresh := newSession(s.catalog)
@@ -60,6 +73,7 @@ func (s *session) ask(machine string) error {
 	if err != nil {
 		return err
 	}
+	s.noteConnected()
 	if closer, ok := conn.client.Interface().(io.Closer); ok {
 		defer within(s.timeout, closer.Close) // its error says nothing of the server
 	}

@@ -21,8 +21,10 @@ const (
 	leastPatience = 10 * time.Second
 )
 
-// watchLocks makes the machines that run other programs answer checkLocks.
+// watchLocks makes the machines that run other programs answer checkLocks, and keeps the answers out
+// of timelines.
 func watchLocks(cluster *spec.Spec) {
+	cluster.Protocols = append(cluster.Protocols, spec.Protocol{Port: locks.Port, Name: func(s spec.Segment) (string, int) { return "", len(s.Data) }})
 	for i := range cluster.Machines {
 		if m := &cluster.Machines[i]; m.File != "" {
 			m.Env = append(m.Env, locks.Env+"=1")

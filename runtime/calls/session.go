@@ -21,6 +21,7 @@ type session struct {
 	handles     map[*kind][]*handle    // the latest last
 	identifiers map[*pool][]string     // likewise
 	changed     chan struct{}          // closed when there is a new handle
+	connected   bool                   // Connect has succeeded
 	reshaped    string                 // a call that may have changed the members of the cluster
 }
 
@@ -65,6 +66,8 @@ func (s *session) connectionTo(machine string) (*connection, error) {
 	if dials {
 		if conn.client, conn.err = s.dial(machine); conn.err != nil {
 			s.retire(conn)
+		} else {
+			s.noteConnected()
 		}
 		close(conn.ready)
 	}
