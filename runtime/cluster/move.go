@@ -89,10 +89,15 @@ func Between(name string, least, most int) Arg {
 		return a
 	}
 	span := uint64(most) - uint64(least)
-	for d, next := uint64(0), uint64(1); d < span && d < next; d, next = next, next+1 {
+	for d := uint64(0); d < span; {
 		a.Values = append(a.Values, strconv.Itoa(least+int(d)))
-		if span > dense && next > 4 {
-			next = 2 * d
+		switch {
+		case span <= dense || d < 4:
+			d++
+		case d > span/2:
+			d = span
+		default:
+			d *= 2
 		}
 	}
 	a.Values = append(a.Values, strconv.Itoa(most))

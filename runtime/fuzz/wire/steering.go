@@ -5,10 +5,11 @@ type SteerMode string
 
 // The modes. The zero value is SteerOff.
 const (
-	SteerOn    SteerMode = "on"    // faults are injected at them, and the search goes on from the rare ones
-	SteerBlind SteerMode = "blind" // faults are injected at them, chosen at random; for measurements
-	SteerCheck SteerMode = "check" // as SteerOn, and each steered run is compared with its replay; for tests
-	SteerOff   SteerMode = "off"   // nothing
+	SteerOn     SteerMode = "on"     // faults are injected at them, and the search goes on from the rare ones
+	SteerBlind  SteerMode = "blind"  // faults are injected at them, chosen at random; for measurements
+	SteerFaults SteerMode = "faults" // as SteerOn, without operations, settings and interleavings; for measurements
+	SteerCheck  SteerMode = "check"  // as SteerOn, and each steered run is compared with its replay; for tests
+	SteerOff    SteerMode = "off"    // nothing
 )
 
 // Steering is how far the sweep of states has got.

@@ -25,6 +25,7 @@ const (
 	freshOneIn   = 4 // calls is derived from no earlier one
 	exampleOneIn = 3 // calls begins with the arguments of one in the tally
 	exactOneIn   = 2 // derived calls changes no argument
+	newNameOneIn = 4 // names is drawn regardless of earlier calls, or is varied
 
 	// makerBoost is the weight, for the menu, of an operation that makes a resource. Others
 	// find its objects by name, which no field says.
@@ -113,7 +114,7 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 	if args == nil || w.rng.Intn(exampleOneIn) > 0 {
 		args = w.fresh(o)
 	}
-	if from != nil {
+	if args = w.meet(o, args, before); from != nil {
 		if args = w.derive(o, args, from, aim); w.rng.Intn(exactOneIn) > 0 {
 			args = w.vary(o, args)
 		}
@@ -244,6 +245,26 @@ func isName(value string) bool {
 	return value[0] != '-' && (value[0] < '0' || value[0] > '9')
 }
 
+// meet returns some arguments, most of whose names are now those of calls that have not failed.
+func (w *Swarm) meet(o *Operation, args scenario.Choices, before []Call) (met scenario.Choices) {
+	for _, own := range args {
+		a, n := o.Arg(own.Name), 0
+		if isName(own.Value) && w.rng.Intn(newNameOneIn) > 0 {
+			for i := range before {
+				for _, earlier := range before[i].Args {
+					if before[i].Status != Failed && a.Has(earlier.Value) {
+						if n++; w.rng.Intn(n) == 0 {
+							own.Value = earlier.Value
+						}
+					}
+				}
+			}
+		}
+		met = append(met, own)
+	}
+	return met
+}
+
 // derive aims some arguments at the objects of an earlier call. An argument that both have keeps
 // its value, and the others take the names that are left, or that of a machine.
 func (w *Swarm) derive(o *Operation, args scenario.Choices, from *Call, machine string) (derived scenario.Choices) {
@@ -272,13 +293,14 @@ func (w *Swarm) derive(o *Operation, args scenario.Choices, from *Call, machine 
 	return derived
 }
 
-// vary changes one argument. It may also add or remove an optional one.
+// vary changes one argument, seldom the name of an object. It may also add or remove an optional one.
 func (w *Swarm) vary(o *Operation, args scenario.Choices) scenario.Choices {
 	var chosen *Arg
 	n := 0
 	for i := range o.Args {
 		a := &o.Args[i]
-		if _, given := args.Lookup(a.Name); a.Optional && (given || w.uses(a)) || !a.Optional && len(a.Values) > 1 {
+		_, given := args.Lookup(a.Name)
+		if a.Optional && (given || w.uses(a)) || !a.Optional && a.varies() && (!isName(a.Values[0]) || w.rng.Intn(newNameOneIn) == 0) {
 			if n++; w.rng.Intn(n) == 0 {
 				chosen = a
 			}
@@ -289,7 +311,7 @@ func (w *Swarm) vary(o *Operation, args scenario.Choices) scenario.Choices {
 	}
 	old, given := args.Lookup(chosen.Name)
 	value := chosen.Values[w.rng.Intn(len(chosen.Values))]
-	for given && value == old && !chosen.Optional && chosen.varies() {
+	for given && value == old && !chosen.Optional {
 		value = chosen.Values[w.rng.Intn(len(chosen.Values))]
 	}
 	if args = args.Without(chosen.Name); given && value == old && chosen.Optional {

@@ -1,0 +1,115 @@
+package steer
+
+import (
+	"fmt"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A service is a model with operations, all of which succeed. With the setting engine = e3, a call
+// of op7 visits "compacts". Each further call of op1, op2 and so on, in that order, takes a new edge.
+type service struct {
+	model
+	deepest int
+}
+
+func (m *service) Play(s *scenario.Scenario, w *Wants) (Stop, error) {
+	stop, err := m.model.Play(s, w)
+	return m.answer(s, stop), err
+}
+
+func (m *service) End(s *scenario.Scenario, w *Wants, recover bool) (Stop, error) {
+	stop, err := m.model.End(s, w, recover)
+	return m.answer(s, stop), err
+}
+
+func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
+	engine, _ := s.Set.Lookup("engine")
+	depth := 0
+	stop.Edges, stop.Error = make([]byte, operations), func(int) string { return "" }
+	for i, step := range s.Steps {
+		if step.Verb != scenario.Do {
+			continue
+		}
+		if stop.Calls[i] = operation.Succeeded; step.Name == fmt.Sprint("op", depth+1) {
+			depth++
+			stop.Edges[depth] = 1
+		}
+		if step.Name == "op7" && engine == "e3" && stop.Over {
+			stop.Monitor.See(&abi.Visit{Name: Key("compacts")}, &ijon.Visit{Name: "compacts"}, len(s.Steps)-1)
+		}
+	}
+	if depth > m.deepest {
+		m.deepest = depth
+	}
+	return stop
+}
+
+const operations = 40
+
+func serviceSpec(choose func(schedule.Setting) string) (*schedule.Spec, error) {
+	c, engine := three(), schedule.Setting{Name: "engine", Values: []string{"e0", "e1", "e2", "e3", "e4"}}
+	engine.Value = choose(engine)
+	c.Settings = []schedule.Setting{engine}
+	for i := 0; i < operations; i++ {
+		c.Operations = append(c.Operations, &operation.Operation{Name: fmt.Sprint("op", i), Weight: 1})
+	}
+	return c, nil
+}
+
+func searchService(t *testing.T, c Config, runs int) (*Search, *service, []Find) {
+	m := &service{model: *newLock(1000, false)}
+	c.Spec, _ = serviceSpec(func(s schedule.Setting) string { return s.Values[0] })
+	c.Variant, c.RNG, c.Parts = serviceSpec, mutate.NewRNG(1, 0, 0), 1
+	s := New(m, c)
+	_, finds := drive(t, s, &m.model, runs)
+	return s, m, finds
+}
+
+func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
+	_, kept, finds := searchService(t, Config{}, 600)
+	_, fresh, _ := searchService(t, Config{Blind: true}, 600)
+	if kept.deepest < fresh.deepest+3 {
+		t.Errorf("%d calls in order with sequences, and %d without", kept.deepest, fresh.deepest)
+	}
+	next, _, _ := searchService(t, Config{}, 0)
+	for _, f := range finds {
+		stored, err := scenario.Parse(f.Scenario.Format())
+		if err != nil || !next.Adopt(stored) {
+			t.Fatalf("%v, or not adopted:\n%s", err, f.Scenario.Format())
+		}
+	}
+	if len(finds) == 0 || len(next.sequences.all) != len(finds) {
+		t.Errorf("%d of %d sequences are adopted", len(next.sequences.all), len(finds))
+	}
+}
+
+func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
+	shares := func(c Config) (setting, calls float64) {
+		s, _, _ := searchService(t, c, 1500)
+		report, runs, all := s.Describe(new(wire.Stats)), 0.0, 0.0
+		for _, value := range report.Settings {
+			if runs += float64(value.Runs); value.Value == "e3" {
+				setting = float64(value.Runs)
+			}
+		}
+		for _, o := range report.Operations {
+			if all += float64(o.Calls); o.Name == "op7" {
+				calls = float64(o.Calls)
+			}
+		}
+		return setting / runs, calls / all
+	}
+	setting, calls := shares(Config{})
+	goalSetting, goalCalls := shares(Config{Goal: true, Topics: []Topic{{Name: "compacts", Weight: 1}}})
+	if goalSetting < 2*setting || goalCalls < 2*calls {
+		t.Errorf("the setting has %.2f of the runs and the operation %.3f of the calls; with the goal %.2f and %.3f", setting, calls, goalSetting, goalCalls)
+	}
+}
