@@ -25,7 +25,7 @@
 //	go run ./bench traffic      the requests and bytes of a shard, in simulated fleets of up to 256
 //	go run ./bench systems      how soon random and guided search find bugs of released versions of servers
 //	go run ./bench long         what a random and a guided campaign find in a server within an hour
-//	go run ./bench steer FIGURE the search that states steer against random search, on whole servers: toy, bugs, depth or goals
+//	go run ./bench steer FIGURE the search that states steer against random search, on whole servers: see README.md
 //	go run ./bench stages FILE  the chance of a search to time each step of a failing scenario
 //
 // Rates are compared only within one run, in which they are measured in turn.

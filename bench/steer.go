@@ -7,6 +7,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -66,7 +67,7 @@ func steered(ctx context.Context, args []string) error {
 
 func parseSteering(args []string) (*steering, error) {
 	if len(args) == 0 || steer.Figures[args[0]].Sets == nil {
-		return nil, errors.New("steer needs a figure (write toy, bugs, depth or goals, and then flags)")
+		return nil, fmt.Errorf("steer needs a figure (write one of %s, and then flags)", strings.Join(slices.Sorted(maps.Keys(steer.Figures)), ", "))
 	}
 	s := &steering{Figure: steer.Figures[args[0]]}
 	flags := flag.NewFlagSet("steer "+args[0], flag.ContinueOnError)

@@ -22,10 +22,13 @@ type Figure struct {
 
 // Figures are the measurements by name.
 var Figures = map[string]Figure{
-	"toy":   {[]string{Toy}, []string{Random, Blind, Default}, 3 * time.Minute, (*report).toy},
-	"bugs":  {[]string{Tuning, HeldOut, Shallow, Further, Fixed}, []string{Random, Blind, Default}, 5 * time.Minute, (*report).bugs},
-	"depth": {[]string{Depth}, []string{Random, Default}, 5 * time.Minute, (*report).depth},
-	"goals": {[]string{Goals}, []string{Default, goalArm + "election", goalArm + "recovery", goalArm + "membership"}, 5 * time.Minute, (*report).goals},
+	"toy":    {[]string{Toy}, []string{Random, Blind, Default}, 3 * time.Minute, (*report).toy},
+	"bugs":   {[]string{Tuning, HeldOut, Shallow, Further, Fixed}, []string{Random, Blind, Default}, 5 * time.Minute, (*report).bugs},
+	"depth":  {[]string{Depth}, []string{Random, Default}, 5 * time.Minute, (*report).depth},
+	"goals":  {[]string{Goals}, []string{Default, goalArm + "election", goalArm + "recovery", goalArm + "membership"}, 5 * time.Minute, (*report).goals},
+	"bins":   {[]string{Goals}, []string{Random, Default}, 5 * time.Minute, (*report).bins},
+	"api":    {[]string{API}, []string{Random, Default}, 5 * time.Minute, (*report).bugs},
+	"recent": {[]string{Recent}, []string{Faults, Default}, 15 * time.Minute, (*report).bugs},
 }
 
 // A report is Markdown about records.
@@ -118,6 +121,8 @@ var groups = []struct {
 	{"hard, held-out half", []string{HeldOut}},
 	{"shallow", []string{Shallow}},
 	{"further", []string{Further}},
+	{"of the client API", []string{API}},
+	{"recent", []string{Recent}},
 }
 
 func (r *report) bugs() {
@@ -206,11 +211,25 @@ func (r *report) goals() {
 		goal := strings.TrimPrefix(arm, goalArm)
 		r.speedupRow(goal, arm, rareContests(r.of(subject, r.arms[0]), r.of(subject, arm), goal))
 	}
+	r.defineRare()
+}
+
+// bins compares the arms by the rare bins of all goals.
+func (r *report) bins() {
+	r.speedups("rare bins")
+	subject := r.subjects[0].Name
+	for _, arm := range r.arms[1:] {
+		r.speedupRow("all", arm, rareContests(r.of(subject, r.arms[0]), r.of(subject, arm), ""))
+	}
+	r.defineRare()
+}
+
+func (r *report) defineRare() {
 	fmt.Fprintf(r, "\nA bin is rare if the other half of the seeds of %s needs over %d s in the median. That takes two seeds.\n", r.arms[0], rareAfter)
 }
 
-// rareContests compares each half of the seeds by the bins of a goal that are rare in the base's
-// other half. Otherwise the base's bad luck would select the bins, and count as the arm's merit.
+// rareContests compares each half of the seeds by the bins of a goal, or of any, that are rare in the
+// base's other half. Otherwise the base's bad luck would select the bins, and count as the arm's merit.
 func rareContests(base, arm Records, goal string) (list []contest) {
 	hit := map[string]float64{}
 	for _, r := range slices.Concat(base, arm) {
@@ -220,7 +239,7 @@ func rareContests(base, arm Records, goal string) (list []contest) {
 		half := func(r *Record) bool { return r.Seed%2 == parity }
 		other := base.filter(func(r *Record) bool { return !half(r) })
 		rare := slices.DeleteFunc(slices.Sorted(maps.Keys(hit)), func(bin string) bool {
-			return !strings.HasPrefix(bin, goal+":") || len(other) == 0 || stat.Median(other.costs(bin)).Value <= rareAfter
+			return goal != "" && !strings.HasPrefix(bin, goal+":") || len(other) == 0 || stat.Median(other.costs(bin)).Value <= rareAfter
 		})
 		list = append(list, newContest(base.filter(half), arm.filter(half), rare))
 	}

@@ -24,6 +24,7 @@ import (
 const (
 	Random  = string(wire.SteerOff)
 	Blind   = string(wire.SteerBlind)
+	Faults  = string(wire.SteerFaults)
 	Default = string(wire.SteerOn)
 	goalArm = "goal-"
 )

@@ -42,6 +42,8 @@ const (
 	Shallow = "shallow"
 	Further = "further" // hard bugs that take a campaign each, and count in no mean of the others
 	Fixed   = "fixed"   // the releases that fix hard bugs: a find there is another bug with the same symptom
+	API     = "api"     // failures that calls of a whole client API show
+	Recent  = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
 	Depth   = "depth"
 	Goals   = "goals"
 )
@@ -67,12 +69,17 @@ func oldEtcd(version, set string) Subject {
 	}}
 }
 
-// nats is a release of nats-server, searched for the bug of v2.11.8.
-func nats(version, set string) Subject {
-	b := Build{
+// natsAt is the example of nats-server, with one of its releases.
+func natsAt(version string) Build {
+	return Build{
 		Name: "nats-" + version, Dir: "examples/nats", Sidecars: []string{"nats.ijon"},
 		With: []string{"github.com/nats-io/nats-server/v2@" + version},
 	}
+}
+
+// nats is a release of nats-server, searched for the bug of v2.11.8.
+func nats(version, set string) Subject {
+	b := natsAt(version)
 	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
 		{Name: "nats-server 7297", Failure: "agree sender"},
 	}}
@@ -127,6 +134,11 @@ var Subjects = []Subject{
 
 	oldEtcd("v3.5.3", Fixed),
 	nats("v2.11.10", Fixed),
+
+	{Name: "nats-api", Set: API, Build: natsAt("v2.12.7"), Test: "FuzzAPI", Known: "agree", Bugs: []Bug{
+		{Name: "nats-server, a consumer's update during a shutdown", Failure: `(?s)nil pointer dereference.*jsClusteredConsumerRequest`},
+		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
+	}},
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},

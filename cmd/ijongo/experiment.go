@@ -22,7 +22,7 @@ func newExperiments(s *search.Search) experiments {
 	x.StringVar(&s.Feedback, "feedback", strings.Join(search.Channels, ","), "let `LIST` guide the search: "+strings.Join(search.Channels, ", ")+" and "+search.AllPairs+", or none for random search")
 	x.IntVar(&s.Config.Length, "length", 0, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
 	x.BoolVar(&s.Snapshots, "snapshots", true, "replay each prefix instead of restoring its snapshot")
-	x.StringVar((*string)(&s.Config.Steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback) or check (compare each run with its replay)")
+	x.StringVar((*string)(&s.Config.Steer), "steer", string(wire.SteerOn), "search a cluster in this `MODE`: on, off (random), blind (triggers without feedback), faults (no other moves) or check (compare each run with its replay)")
 	return experiments{x}
 }
 

@@ -36,8 +36,8 @@ func (s *Search) Check() error {
 		return fmt.Errorf("-x length=%d (at least 1)", c.Length)
 	case c.Time < 0 || c.Timeout < 0:
 		return errors.New("-time and -timeout must not be negative")
-	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerCheck}, c.Steer):
-		return fmt.Errorf("-x steer: no mode %q (write on, off, blind or check)", c.Steer)
+	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerFaults, wire.SteerCheck}, c.Steer):
+		return fmt.Errorf("-x steer: no mode %q (write on, off, blind, faults or check)", c.Steer)
 	}
 	if err := campaign.CheckName(s.Spec.Campaign); err != nil {
 		return fmt.Errorf("-name: %w", err)
