@@ -95,7 +95,7 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 			f.Errorf("cluster.Fuzz: %v", err)
 		}
 	})
-	layout := e.Schedules().Layout()
+	layout := e.Layout()
 	if config.Mode == wire.Describe {
 		if layout.Note, err = e.Note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)

@@ -27,13 +27,14 @@ import (
 type Executor struct {
 	*spec.Spec // of the latest run
 
-	test    string
-	dir     control.Dir
-	steerer *steerer  // of a search by protocol states, or nil
-	head    *abi.Head // of the run in the directory, if there is one
-	active  *execution
-	cache   *snapshotCache
-	dismiss func() // ends the janitor
+	test       string
+	dir        control.Dir
+	steerer    *steerer  // of a search by protocol states, or nil
+	head       *abi.Head // of the run in the directory, if there is one
+	active     *execution
+	cache      *snapshotCache
+	onlyFaults bool   // the search chooses no other moves
+	dismiss    func() // ends the janitor
 
 	request  *run.Request       // in progress
 	played   *scenario.Scenario // of the latest request that was not steered
@@ -67,7 +68,8 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
 		memLimit: config.MemLimit, oomKills: crash.OOMKills(),
-		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
+		onlyFaults: config.Steer == wire.SteerFaults,
+		searches:   config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.Machines {
@@ -107,6 +109,18 @@ func (e *Executor) Note() (string, error) {
 			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
 	}
 	return note, err
+}
+
+// Layout returns how an engine is to see the inputs.
+func (e *Executor) Layout() ijon.Layout { return e.searched(e.Spec).Layout() }
+
+// searched returns what a search may choose from in a cluster.
+func (e *Executor) searched(c *spec.Spec) *schedule.Spec {
+	s := c.Schedules()
+	if e.onlyFaults {
+		s.Operations = nil
+	}
+	return s
 }
 
 // CPU returns the time that living snapshots have used.

@@ -19,6 +19,9 @@ const tolerated = 10 * time.Second
 
 // Revise makes the executor a [run.Reviser].
 func (e *Executor) Revise(input []byte, kept int) []byte {
+	if e.onlyFaults && kept == 0 {
+		schedule.KeepFirstValues(input)
+	}
 	c, err := e.Variants.Draw(schedule.SettingsOf(input))
 	if err != nil || scenario.Is(input) {
 		return input // its run reports the error

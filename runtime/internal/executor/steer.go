@@ -27,18 +27,13 @@ type steerer struct {
 
 func (e *Executor) newSteerer(config wire.Config) *steerer {
 	sc := steer.Config{
-		Topics: topics(config.Goal), Spec: e.Schedules(), Date: os.Getenv(abi.EnvDate), Outages: &e.outages,
-		Sites: ijon.Sites(), StandIns: len(ijon.Functions()),
+		Topics: topics(config.Goal), Spec: e.searched(e.Spec), Date: os.Getenv(abi.EnvDate), Outages: &e.outages,
+		Variant: e.variant,
+		Sites:   ijon.Sites(), StandIns: len(ijon.Functions()),
 		RNG:   mutate.NewRNG(^config.Seed, config.Worker, config.Restarts),
 		Order: config.Seed, Part: config.Worker, Parts: config.Workers,
-		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, AtOnce: config.AtOnce || config.Restarts > 0,
-	}
-	sc.Variant = func(choose func(schedule.Setting) string) (*schedule.Spec, error) {
-		c, err := e.Variants.Draw(choose)
-		if err != nil {
-			return nil, err
-		}
-		return c.Schedules(), nil
+		Goal: config.Goal != "", Blind: config.Steer == wire.SteerBlind, OnlyFaults: e.onlyFaults,
+		AtOnce: config.AtOnce || config.Restarts > 0,
 	}
 	if sc.Parts < 1 {
 		sc.Parts = 1
@@ -48,6 +43,18 @@ func (e *Executor) newSteerer(config wire.Config) *steerer {
 	}
 	c := &steeredCluster{Executor: e, compiler: script.NewCompiler(e.Spec)}
 	return &steerer{search: steer.New(c, sc), cluster: c, best: map[ijon.ID]uint64{}, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}
+}
+
+// variant returns the cluster whose settings the search chooses.
+func (e *Executor) variant(choose func(schedule.Setting) string) (*schedule.Spec, error) {
+	if e.onlyFaults {
+		choose = schedule.SettingsOf(nil)
+	}
+	c, err := e.Variants.Draw(choose)
+	if err != nil {
+		return nil, err
+	}
+	return e.searched(c), nil
 }
 
 // maxValues is how many values of a set steer, unless it says otherwise.

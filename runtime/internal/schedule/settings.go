@@ -25,15 +25,25 @@ func (c *Spec) Chosen() (all scenario.Choices) {
 	return all
 }
 
+// plainByte is the highest of the seed.
+const plainByte = 7
+
+// KeepFirstValues changes the seed of an input, so that each setting has its first value.
+func KeepFirstValues(input []byte) {
+	if len(input) > plainByte {
+		input[plainByte] = 0
+	}
+}
+
 // SettingsOf returns the function that chooses the settings of an input, by its seed. Each is
-// independent of the others, so that a new setting changes no more than it has to. The seed 0,
-// which the empty input has, chooses the first values.
+// independent of the others, so that a new setting changes no more than it has to. A seed whose
+// highest byte is 0, as that of the empty input, chooses the first values.
 func SettingsOf(input []byte) func(Setting) string {
 	var header [8]byte
 	copy(header[:], input)
 	seed := binary.LittleEndian.Uint64(header[:])
 	return func(s Setting) string {
-		if seed == 0 {
+		if header[plainByte] == 0 {
 			return s.Values[0]
 		}
 		return s.Values[ijon.HashString(seed, s.Name)>>32%uint64(len(s.Values))]

@@ -19,8 +19,9 @@ type caller struct {
 	planned []scenario.Step // what is left of that
 	due     int             // further calls
 
-	first    int          // the step from which on the calls are the run's own, and not its prefix's
-	fruitful map[int]bool // the steps after whose call something new has come
+	first     int          // the step from which on the calls are the run's own, and not its prefix's
+	fruitful  map[int]bool // the steps after whose call something new has come
+	inherited map[int]bool // those that repeat such a call of the sequence
 }
 
 const densityScale = 16
@@ -53,7 +54,9 @@ var (
 const (
 	pauseOneIn = 32
 	aimOneIn   = 2 // calls, and faults after a call, is on the machine of the last move
-	editOneIn  = 6 // planned calls is left out, varied, or follows a new one
+
+	// About meanEdits calls of a sequence are left out, varied, or follow a new one.
+	meanEdits = 2
 
 	// A run of operations may cost longCalls times what a run of faults may.
 	longCalls = 2
@@ -76,6 +79,7 @@ func (r *run) beginCalls() {
 	for _, o := range r.Operations {
 		r.tally.Declare(o.Name)
 	}
+	r.fruitful, r.inherited = map[int]bool{}, map[int]bool{}
 	r.swarm, r.pace = operation.NewSwarm(r.Operations, r.RNG, &r.tally), paces[r.RNG.Intn(len(paces))]
 	switch {
 	case r.arm == armCalls:
@@ -149,12 +153,13 @@ func (r *run) call() (phase, time.Duration) {
 func (r *run) plannedCall() (c operation.Call, wait time.Duration, ok bool) {
 	const insert, skip, vary, edits = 0, 1, 2, 3
 	for len(r.planned) > 0 && !ok {
-		edit := r.RNG.Intn(edits * editOneIn)
+		edit := r.RNG.Intn(edits * (1 + len(r.varies.Steps)/meanEdits))
 		if edit == insert {
 			break
 		}
 		c, ok = r.swarm.Repeat(callOf(&r.planned[0]), edit == vary)
 		ok = ok && edit != skip && r.indexOf(c.Machine) >= 0
+		r.inherited[len(r.s.Steps)-1] = ok && r.varies.fruitful[len(r.varies.Steps)-len(r.planned)]
 		if r.planned, wait = r.planned[1:], r.pace.Time(r.RNG); len(r.planned) > 0 {
 			wait = r.planned[0].At
 		}
@@ -249,9 +254,6 @@ func (r *run) injectAfterCall() bool {
 func (r *run) noteFind(step int) {
 	for i := step - 1; i >= r.first && r.swarm != nil; i-- {
 		if i < len(r.s.Steps) && r.s.Steps[i].Verb == scenario.Do {
-			if r.fruitful == nil {
-				r.fruitful = map[int]bool{}
-			}
 			r.fruitful[i] = true
 			return
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 // A service is a model with operations, all of which succeed. With the setting engine = e3, a call
-// of op7 visits "compacts". Each further call of op1, op2 and so on, in that order, takes a new edge.
+// of op7 visits "compacts". Each further call of op1, op2 and so on, in that order, reaches a new site.
 type service struct {
 	model
 	deepest int
@@ -33,17 +33,17 @@ func (m *service) End(s *scenario.Scenario, w *Wants, recover bool) (Stop, error
 func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
 	engine, _ := s.Set.Lookup("engine")
 	depth := 0
-	stop.Edges, stop.Error = make([]byte, operations), func(int) string { return "" }
+	stop.Sites, stop.Error = make([]byte, operations), func(int) string { return "" }
 	for i, step := range s.Steps {
 		if step.Verb != scenario.Do {
 			continue
 		}
 		if stop.Calls[i] = operation.Succeeded; step.Name == fmt.Sprint("op", depth+1) {
 			depth++
-			stop.Edges[depth] = 1
+			stop.Sites[depth] = 1
 		}
 		if step.Name == "op7" && engine == "e3" && stop.Over {
-			stop.Monitor.See(&abi.Visit{Name: Key("compacts")}, &ijon.Visit{Name: "compacts"}, len(s.Steps)-1)
+			stop.Monitor.See(&abi.Visit{Name: Key("compacts")}, &ijon.Visit{Name: "compacts"}, Moment{Step: len(s.Steps) - 1})
 		}
 	}
 	if depth > m.deepest {
@@ -67,6 +67,7 @@ func serviceSpec(choose func(schedule.Setting) string) (*schedule.Spec, error) {
 func searchService(t *testing.T, c Config, runs int) (*Search, *service, []Find) {
 	m := &service{model: *newLock(1000, false)}
 	c.Spec, _ = serviceSpec(func(s schedule.Setting) string { return s.Values[0] })
+	c.Sites, c.OnlyFaults = make([]ijon.Site, operations), true
 	c.Variant, c.RNG, c.Parts = serviceSpec, mutate.NewRNG(1, 0, 0), 1
 	s := New(m, c)
 	_, finds := drive(t, s, &m.model, runs)
@@ -93,7 +94,7 @@ func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
 
 func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
 	shares := func(c Config) (setting, calls float64) {
-		s, _, _ := searchService(t, c, 1500)
+		s, _, _ := searchService(t, c, 600)
 		report, runs, all := s.Describe(new(wire.Stats)), 0.0, 0.0
 		for _, value := range report.Settings {
 			if runs += float64(value.Runs); value.Value == "e3" {

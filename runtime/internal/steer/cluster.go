@@ -89,9 +89,10 @@ type Config struct {
 	Order       uint64 // seeds the order of the sweep; the same in all parts
 	Part, Parts int    // this search takes one in Parts of the tries of each state
 
-	Blind  bool // all runs scatter, and no prefix is kept
-	Goal   bool // the topics are those of a goal
-	AtOnce bool // few random runs come first
+	Blind      bool // all runs scatter, and no prefix is kept
+	OnlyFaults bool // no run preempts
+	Goal       bool // the topics are those of a goal
+	AtOnce     bool // few random runs come first
 }
 
 // assert panics unless an invariant of the search holds.

@@ -91,32 +91,35 @@ func (r *run) execute() error {
 	r.longest = longestFaults[r.RNG.Intn(len(longestFaults))]
 	c, err := r.begin()
 	for stops := stopsPerInjection * r.left; err == nil && !r.at.Over; stops-- {
-		if c == nil && !r.spent() && !r.overdue() && r.callsNow() {
+		switch over := r.spent() || r.overdue(); {
+		case !over && c == nil && r.callsNow():
 			next, wait := r.call()
 			c, err = r.await(next, wait, nil)
 			stops++ // calls are bounded by their cost
-			continue
-		}
-		if r.callsLeft() == 0 && r.done(c, stops) || r.spent() || r.overdue() {
+		case over || r.callsLeft() == 0 && r.done(c, stops):
 			return r.end(r.recovers)
-		}
-		next := seeking
-		wait := afterTimed.Time(r.RNG)
-		if c != nil {
-			next, wait = settling, r.inject(c)
-		} else {
-			r.injectTimed()
-		}
-		if r.callsLeft() > 0 || r.density > 0 && r.recovers && r.callsNow() { // while the fault lasts
-			wait = between(r.RNG, leastCallAfter, wait+leastCallAfter)
-		}
-		if r.prolong() {
-			c, err = nil, r.outlast()
-		} else {
-			c, err = r.await(next, wait, c)
+		default:
+			c, err = r.disturb(c)
 		}
 	}
 	return err
+}
+
+// disturb injects a fault at a state, or at a time if that is nil, and plays until the next step.
+func (r *run) disturb(c *cell) (*cell, error) {
+	next, wait := seeking, afterTimed.Time(r.RNG)
+	if c != nil {
+		next, wait = settling, r.inject(c)
+	} else {
+		r.injectTimed()
+	}
+	if r.callsLeft() > 0 || r.density > 0 && r.recovers && r.callsNow() { // while the fault lasts
+		wait = between(r.RNG, leastCallAfter, wait+leastCallAfter)
+	}
+	if r.prolong() {
+		return nil, r.outlast()
+	}
+	return r.await(next, wait, c)
 }
 
 // done reports whether the run has nothing left to do at a state, or at a time if that is nil.

@@ -103,15 +103,7 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 	if err := r.execute(); err != nil {
 		return nil, nil, err
 	}
-	if r.swarm != nil && s.learn(r.s, &r.at, &r.caller) && r.arm == armCalls {
-		if r.found = true; r.varies != nil {
-			r.varies.finds++
-		}
-	}
-	if r.from == nil { // the others have inherited their features
-		s.yields.add(r.features(), r.reward())
-	}
-	s.shares.noteWorkload(s.Spec)
+	s.learnFeatures(r)
 	s.shares.charge(due, r.arm, r.cost, r.found)
 	s.Outages.Ran(r.cost, r.outage.lasts)
 	if s.chooseSites(); r.preempts && r.arm == armScatter {
@@ -287,7 +279,7 @@ func (s *Search) store(c *cell, p *prefix) {
 // no prefix, nor a sequence. One that no longer applies is ignored.
 func (s *Search) Adopt(from *scenario.Scenario) bool {
 	if isSequence(from) { // its calls are checked where they are repeated
-		s.sequences.add(from)
+		s.sequences.adopt(from)
 		return true
 	}
 	n := len(from.Steps) - 1

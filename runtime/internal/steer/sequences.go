@@ -12,6 +12,7 @@ import (
 // Each of its steps is a call on one machine, some time after the one before.
 type sequence struct {
 	*scenario.Scenario
+	fruitful     []bool // the calls that have brought something new, in it or in a sequence that it varies
 	tries, finds int
 }
 
@@ -26,8 +27,9 @@ const (
 	maxSequenceCalls  = 40
 	maxStoredSequence = 1024
 
-	// longestGap between two calls of a sequence. A longer one has had faults in it.
+	// longestGap between two calls of a sequence. A longer one has had faults in it, and becomes a usual one.
 	longestGap = time.Second
+	usualGap   = 100 * time.Millisecond
 
 	newSequenceOneIn = 3 // runs of operations varies none
 	rivals           = 3 // of which the most promising is varied
@@ -54,8 +56,7 @@ func (s *sequences) pick(r *mutate.RNG) (best *sequence) {
 }
 
 // add keeps a sequence, if need be in place of the least promising.
-func (s *sequences) add(calls *scenario.Scenario) {
-	q := &sequence{Scenario: calls}
+func (s *sequences) add(q *sequence) {
 	if len(s.all) < maxSequences {
 		s.all = append(s.all, q)
 		return
@@ -67,6 +68,15 @@ func (s *sequences) add(calls *scenario.Scenario) {
 		}
 	}
 	s.all[worst] = q
+}
+
+// adopt adds a sequence from the corpus. Which of its calls matter is not known, so all do.
+func (s *sequences) adopt(calls *scenario.Scenario) {
+	q := &sequence{Scenario: calls, fruitful: make([]bool, len(calls.Steps))}
+	for i := range q.fruitful {
+		q.fruitful[i] = true
+	}
+	s.add(q)
 }
 
 // isSequence reports whether an entry of the corpus is one.
@@ -89,28 +99,42 @@ func (s *Search) Observe(played *scenario.Scenario, end *Stop) {
 func (s *Search) learn(played *scenario.Scenario, end *Stop, by *caller) bool {
 	s.noteSetUp(end.SetUp)
 	newCode := s.cover(end.Edges) && !s.Goal
-	news, last := map[int]bool{}, -1
-	for i := by.first; i < len(played.Steps); i++ {
-		c := callOf(&played.Steps[i])
+	var calls []playedCall
+	last, gap := -1, time.Duration(0)
+	for i := range played.Steps {
+		step := &played.Steps[i]
+		if gap += step.At; !step.Relative {
+			gap = longestGap
+		}
+		c := playedCall{Call: callOf(step), gap: gap, fruitful: by.fruitful[i]}
 		if c.Status = end.Calls[i]; c.Status == operation.Running {
 			continue
 		}
-		if s.tally.Add(c, end.Error(i), by.fruitful[i]) && !s.Goal || by.fruitful[i] {
-			news[i], last = true, i
-		} else if newCode && c.Status == operation.Succeeded {
-			last = i
+		if i >= by.first && s.tally.Add(c.Call, end.Error(i), c.fruitful) && !s.Goal {
+			c.fruitful = true
 		}
+		if c.fruitful || newCode && i >= by.first && c.Status == operation.Succeeded {
+			last = len(calls)
+		}
+		c.fruitful = c.fruitful || by.inherited[i] && c.Status == operation.Succeeded
+		calls, gap = append(calls, c), 0
 	}
 	if last < 0 || end.Failed || s.Blind {
 		return last >= 0
 	}
-	if q := sequenceOf(played, last, end, news); len(q.Steps) > 0 {
-		if s.sequences.add(q); s.sequences.stored < maxStoredSequence && by.swarm != nil {
-			s.sequences.stored++
-			s.finds = append(s.finds, Find{State: sequenceState, Scenario: q})
-		}
+	q := sequenceOf(played, s.trim(calls[:last+1]))
+	if s.sequences.add(q); s.sequences.stored < maxStoredSequence && by.swarm != nil {
+		s.sequences.stored++
+		s.finds = append(s.finds, Find{State: sequenceState, Scenario: q.Scenario})
 	}
 	return true
+}
+
+// A playedCall is one of a run that is over.
+type playedCall struct {
+	operation.Call
+	gap      time.Duration // since the one before
+	fruitful bool
 }
 
 // cover notes the edges of a run, and reports whether one is new.
@@ -126,33 +150,60 @@ func (s *Search) cover(edges []byte) (news bool) {
 	return news
 }
 
-// sequenceOf returns the calls of a run, up to a step, that have succeeded or brought something new. Of
-// too many it keeps the first, which make what the others need, and the last.
-func sequenceOf(played *scenario.Scenario, last int, end *Stop, news map[int]bool) *scenario.Scenario {
-	q := &scenario.Scenario{Machines: played.Machines, Set: played.Set, Watch: true}
-	gap := time.Duration(0)
-	for i := range played.Steps[:last+1] {
-		step := &played.Steps[i]
-		if step.Relative {
-			gap += step.At
+// trim returns the calls that a sequence keeps. To find out which are needed would take many runs. So it
+// keeps the last, those that have brought something new, those that first made a resource, and half of
+// the others that have succeeded. What is not needed is gone after some generations.
+func (s *Search) trim(calls []playedCall) (kept []playedCall) {
+	made, spare := map[string]bool{}, maxSequenceCalls
+	needed := make([]bool, len(calls))
+	for i, c := range calls {
+		needed[i] = c.fruitful || i == len(calls)-1
+		for _, resource := range s.makes(c.Name) {
+			if c.Status == operation.Succeeded && !made[resource] {
+				made[resource], needed[i] = true, true
+			}
 		}
-		c := callOf(step)
-		if step.Verb != scenario.Do || end.Calls[i] != operation.Succeeded && !news[i] {
+		if needed[i] {
+			spare--
+		}
+	}
+	for i, c := range calls {
+		switch {
+		case !needed[i] && (c.Status != operation.Succeeded || spare <= 0 || s.RNG.Intn(2) == 0):
+			continue
+		case !needed[i]:
+			spare--
+		case spare < 0 && i < len(calls)-1 && len(s.makes(c.Name)) == 0 && s.RNG.Intn(2) == 0:
+			spare++
 			continue
 		}
-		if c.Machine == "" {
+		kept = append(kept, c)
+	}
+	return kept
+}
+
+// makes returns the resources of an operation.
+func (s *Search) makes(name string) []string {
+	for _, o := range s.Operations {
+		if o.Name == name {
+			return o.Makes
+		}
+	}
+	return nil
+}
+
+// sequenceOf returns the sequence of some calls of a run.
+func sequenceOf(played *scenario.Scenario, calls []playedCall) *sequence {
+	q := &sequence{Scenario: &scenario.Scenario{Machines: played.Machines, Set: played.Set, Watch: true}}
+	for i, c := range calls {
+		if c.Machine == "" { // it was that of a trigger
 			c.Machine = played.Machines[0]
 		}
-		if gap > longestGap || !step.Relative {
-			gap = longestGap / 8
+		if c.gap >= longestGap {
+			c.gap = usualGap
 		}
-		q.Steps, gap = append(q.Steps, scenario.Step{At: gap, Relative: true, Action: c.Action()}), 0
-	}
-	if n := len(q.Steps); n > maxSequenceCalls {
-		q.Steps = append(q.Steps[:maxSequenceCalls/2], q.Steps[n-maxSequenceCalls/2:]...)
-	}
-	for i := range q.Steps {
-		q.Steps[i].Seed = scenario.DefaultSeed(i)
+		q.Steps = append(q.Steps, scenario.Step{At: c.gap, Relative: true, Action: c.Action(), Seed: scenario.DefaultSeed(i)})
+		q.fruitful = append(q.fruitful, c.fruitful)
 	}
 	return q
 }

@@ -199,7 +199,7 @@ type preempting struct {
 // planPreempting decides whether a run from a new cluster preempts. A goal has its own states.
 func (s *Search) planPreempting(r *run) {
 	switch {
-	case len(s.sites.sites) == 0 || s.Goal:
+	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults:
 	case r.arm == armCalls:
 		r.preempts = s.RNG.Intn(preemptingOneIn) == 0
 	case s.sites.cost < preemptingShare*s.shares.cost[armScatter]:

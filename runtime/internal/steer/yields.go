@@ -122,6 +122,19 @@ func (r *run) configure() (err error) {
 	return err
 }
 
+// learnFeatures takes what a run that is over shows of its operations and settings.
+func (s *Search) learnFeatures(r *run) {
+	if r.swarm != nil && s.learn(r.s, &r.at, &r.caller) && r.arm == armCalls {
+		if r.found = true; r.varies != nil {
+			r.varies.finds++
+		}
+	}
+	if r.from == nil { // the others have inherited their features
+		s.yields.add(r.features(), r.reward())
+	}
+	s.shares.noteWorkload(s.Spec)
+}
+
 // features returns those that the run has had.
 func (r *run) features() (all []feature) {
 	for _, s := range r.Settings {
