@@ -64,11 +64,11 @@ func (w witness) remove(p pace, gone func(i int) bool) *scenario.Scenario {
 	c.Steps = c.Steps[:0]
 	var gap, saved time.Duration // since the last step that stays, and in all
 	for i, step := range w.Clone().Steps {
-		if i == 0 && !triggered(step) && len(w.Steps) > 1 && gone(0) && gone(1) { // the machines still need time to start
+		if i == 0 && !triggered(step) && !isLong(step) && len(w.Steps) > 1 && gone(0) && gone(1) { // the machines still need time to start
 			c.Steps = append(c.Steps, scenario.Step{At: step.At, Seed: step.Seed})
 			continue
 		}
-		if gone(i) {
+		if gone(i) && !isLong(step) {
 			gap += w.span(i, i+1)
 			continue
 		}
@@ -132,7 +132,7 @@ func without(s *scenario.Scenario, i int) *scenario.Scenario {
 			c.Steps[j].Seed = scenario.DefaultSeed(j)
 		}
 	}
-	if !valid(c) {
+	if isLong(gone) || !valid(c) {
 		return s
 	}
 	return c

@@ -33,12 +33,14 @@ func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(
 		return witness{Scenario: s}, k.err
 	}
 	k.bound()
+	k.shortenOutages(func(c *scenario.Scenario) bool { return k.once(c, k.cut) })
 	reduced := k.last()-k.first() > fewSteps
 	if reduced {
 		k.reduce()
 	}
 	k.seeds = append([]uint64{s.Seed}, otherSeeds(s.Seed, 1, trialSeeds-1)...)
 	k.try(k.best.Scenario)
+	k.shortenOutages(k.try)
 	k.dropIdle()
 	if !reduced {
 		k.dropEach()
