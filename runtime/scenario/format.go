@@ -92,6 +92,8 @@ func (s State) String() string {
 		return "rare"
 	case s.Kind == Aimed:
 		return "aimed"
+	case s.Kind == Syscall && s.Value != "":
+		return "syscall " + quote(s.Name) + " in " + formatCallers(s.Value)
 	case s.Kind == Syscall:
 		return "syscall " + quote(s.Name)
 	case s.Kind == Func && s.Value != "":

@@ -251,7 +251,9 @@ func (p *parser) state(example string) State {
 			s.Value = p.text("a statement", example)
 		}
 	case Syscall:
-		s.Name = p.name("a system call", "when syscall rename: kill it")
+		if s.Name = p.name("a system call", "when syscall rename: kill it"); p.take("in") {
+			s.Value = p.callers()
+		}
 	}
 	return s
 }

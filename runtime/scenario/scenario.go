@@ -115,7 +115,7 @@ type State struct {
 	Pos   Pos
 	Kind  StateKind
 	Name  string
-	Value string // "" is any; for a Func the statement after which it is visited, "" is its entry
+	Value string // "" is any; for a Func the statement after which it is visited, "" is its entry; for a Syscall its callers
 }
 
 // A StateKind says what a state's name refers to.
@@ -125,7 +125,7 @@ type StateKind int
 const (
 	Annotation StateKind = iota // an annotation, or a point, cross, transition or sequence
 	Func                        // a function, as IMPORTPATH.F or IMPORTPATH.(*T).M
-	Syscall                     // a rare system call, such as rename
+	Syscall                     // a system call, such as rename: a rare one, or any with certain callers
 	Rare                        // any rare system call, or annotation not visited for a second
 	Aimed                       // some of the places that the search is aimed at, by the seed
 )

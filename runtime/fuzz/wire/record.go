@@ -83,7 +83,7 @@ const (
 const (
 	Visited RecordKind = "visited" // Machine visits the state Name with the value Text
 	Changed RecordKind = "changed" // the same, and the instance had another value before
-	Called  RecordKind = "called"  // Machine makes the rare system call Name
+	Called  RecordKind = "called"  // Machine makes the system call Name: a rare one, or one with the callers Text
 	Capped  RecordKind = "capped"  // further visits of this state and value are not recorded
 	Acted   RecordKind = "acted"   // Step takes its action, or opens its window
 	Struck  RecordKind = "struck"  // the window of Step injects its fault, at Machine's latest visit or call

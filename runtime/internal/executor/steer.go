@@ -100,7 +100,7 @@ func topics(goal string) (all []steer.Topic) {
 	for i, name := range abi.RareCalls {
 		calls[i] = steer.Topic{Name: name, Weight: 1, Call: true}
 	}
-	return append(calls, all...)
+	return append(append(calls, all...), steer.CallersTopics()...)
 }
 
 // play makes the run of a request. The search learns from the engine's runs too.

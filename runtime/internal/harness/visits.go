@@ -17,7 +17,8 @@ type reporter struct {
 	plan     *abi.Plan
 	block    *control.Block
 	machines [1 + spec.MaxMachines]visitLog
-	waiters  []waiter // on the clients' machine, in the order of their reports
+	stacks   map[uint64]string // the callers of disk calls, by the hash of their stack
+	waiters  []waiter          // on the clients' machine, in the order of their reports
 }
 
 // A visitLog is what the process of one machine has visited.
@@ -41,6 +42,11 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	if !oneProcess {
 		o.Sample = r.sample
 	}
+	var diskCall func(int, uint64)
+	if r.block.Script.Callers || plan.Watch.Census {
+		diskCall = r.diskCall
+	}
+	must(onDiskCalls(diskCall))
 	ijon.Run{}.Observe(o)
 	ijon.Run{}.Simulate(worldOf(plan))
 	return r
@@ -84,7 +90,7 @@ func (r *reporter) visit(seen ijon.Visit) {
 		if seen.Named != "" {
 			s.named, seen.Value = script.Key(seen.Named), seen.Named
 		}
-		r.block.Values.Add(v.Name, seen.Value)
+		r.block.Values.Add(v.Name, seen.Value, r.block.Status.Step)
 	}
 	r.tell(m, s)
 }
@@ -92,6 +98,9 @@ func (r *reporter) visit(seen ijon.Visit) {
 // site is visit for a site. Unless that is the trigger it does not allocate: a steered run hears of
 // more sites than its replay, and must have the same heap.
 func (r *reporter) site(site int) {
+	if (ijon.Run{}).Race() {
+		defer hide()()
+	}
 	m, _ := r.log()
 	if m < 0 {
 		return

@@ -7,11 +7,11 @@ import (
 )
 
 // Choices says what could be written instead of a wrong name: the nearest one, and the list.
-func Choices(wrong, lead string, all []string) string { return hint(wrong, all) + Listed(lead, all) }
+func Choices(wrong, lead string, all []string) string { return Hint(wrong, all) + Listed(lead, all) }
 
-// hint asks whether a name was meant that is spelled almost like the wrong one, or else contains
+// Hint asks whether a name was meant that is spelled almost like the wrong one, or else contains
 // it, as StateLeader does Leader. Of two letters or less, any name is near any other.
-func hint(wrong string, all []string) string {
+func Hint(wrong string, all []string) string {
 	if len(wrong) <= 2 {
 		return ""
 	}

@@ -36,7 +36,7 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 	k := NewCompiler(c)
 	k.out = new(Script)
 	k.out.Settings = Settings{
-		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch},
+		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch,
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}
 	k.choices(&k.out.Chosen, s.Set, "settings")
@@ -127,6 +127,9 @@ func (c *Compiler) step(out *Step, s *scenario.Step) {
 		default:
 			out.Cue, out.Trigger = Triggered, c.state(t.State, t.Becomes)
 			out.Trigger.Becomes, out.Sites = t.Becomes, SitesOf(t.State)
+			if t.Kind == scenario.Syscall {
+				out.Callers.Set(t.Value)
+			}
 		}
 	}
 	c.action(out, &s.Action, s.Pos)
@@ -211,11 +214,7 @@ func (c *Compiler) track(name uint64, at scenario.Pos) {
 // state looks up a state. If it is held, it has to be one that lasts.
 func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 	if s.Kind == scenario.Syscall {
-		n := spec.Index(abi.RareCalls[:], s.Name)
-		if n < 0 {
-			c.fail(s.Pos, "no rare system call %q (%s)", s.Name, Choices(s.Name, "write one of", abi.RareCalls[:]))
-		}
-		return abi.Trigger{Call: uint32(1 + n)}
+		return c.systemCall(s)
 	}
 	c.out.Watch.Visits = true
 	if sites := SitesOf(s); sites.To > 0 && !held {
@@ -232,7 +231,7 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 	all := c.declared
 	found := lookUp(all, name)
 	if len(found) == 0 {
-		c.fail(s.Pos, "no annotation for %v (%s%s)", s, hint(name, spellings(all)), Listed("the program has", namesOf(all)))
+		c.fail(s.Pos, "no annotation for %v (%s%s)", s, Hint(name, spellings(all)), Listed("the program has", namesOf(all)))
 		return abi.Trigger{}
 	}
 	if titles := namesOf(found); len(titles) > 1 {

@@ -27,6 +27,7 @@ type Settings struct {
 	Watch                 abi.Watch
 	Chosen                Packed // the settings of the harness
 	Names                 bool   // a step has a value that may be the name of an enum
+	Callers               bool   // machines report the callers of their disk calls
 	Cut                   bool   // the run ends when the pause does
 }
 
@@ -42,7 +43,8 @@ type Step struct {
 
 	Cue     cue
 	Trigger abi.Trigger
-	Sites   SiteRange // that the trigger stands for
+	Sites   SiteRange  // that the trigger stands for
+	Callers steer.Text // that it names of a system call
 	On      Target
 	Nth     int
 	Closes  time.Duration // the window

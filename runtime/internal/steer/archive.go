@@ -196,6 +196,9 @@ func (c *cell) load() float64 {
 func (c *cell) trigger() *scenario.Trigger { return onClients(c.topic.trigger(c.value), c.clients) }
 
 func (t *topic) trigger(value string) *scenario.Trigger {
+	if t.Callers != "" {
+		return &scenario.Trigger{State: scenario.State{Kind: scenario.Syscall, Name: t.Callers, Value: value}, Nth: 1}
+	}
 	if t.Call {
 		return &scenario.Trigger{State: scenario.State{Kind: scenario.Syscall, Name: t.Name}, Nth: 1}
 	}

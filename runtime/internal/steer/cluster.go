@@ -68,6 +68,8 @@ type Topic struct {
 	Changes bool // its state is that the value changes
 	Spans   bool // it crosses instances on two machines
 
+	Callers string // the system call whose callers are its values, or ""
+
 	Site *ijon.Site // if it is one; its name is then that of siteName
 }
 

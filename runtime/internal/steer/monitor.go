@@ -47,8 +47,7 @@ const (
 	retiredSlots = 1 << 10
 
 	maxChosen   = 256
-	maxObserved = 32  // between two pauses; the others are still new when they come again
-	maxText     = 160 // of a name or value
+	maxObserved = 32 // between two pauses; the others are still new when they come again
 )
 
 // A topicSlot is a topic, by the Key of its name.
@@ -89,10 +88,9 @@ func scoreOf(v *ijon.Visit, clients bool) score { return score{v.Rank, v.By, v.R
 // An observation is a visit as text.
 type observation struct {
 	score
-	key                 uint64
-	step                int // whose cue the harness was waiting for
-	nameSize, valueSize int
-	name, value         [maxText]byte
+	key         uint64
+	step        int // whose cue the harness was waiting for
+	name, value Text
 }
 
 // Key returns what stands for the name or value of a state. That of "" is 0, which is any.
@@ -164,7 +162,7 @@ type Moment struct {
 
 // See notes a visit, and reports whether it is wanted.
 func (l *Monitor) See(v *abi.Visit, seen *ijon.Visit, at Moment) bool {
-	if !l.On || len(seen.Name) > maxText || len(seen.Value) > maxText {
+	if !l.On || len(seen.Name) > MaxText || len(seen.Value) > MaxText {
 		return false
 	}
 	i := l.topic(v.Name)
@@ -211,11 +209,12 @@ func (l *Monitor) observe(key uint64, seen *ijon.Visit, at Moment) {
 
 func (o *observation) set(key uint64, seen *ijon.Visit, at Moment) {
 	o.key, o.score, o.step = key, scoreOf(seen, at.Clients), at.Step
-	o.nameSize, o.valueSize = copy(o.name[:], seen.Name), copy(o.value[:], seen.Value)
+	o.name.Set(seen.Name)
+	o.value.Set(seen.Value)
 }
 
 func (o *observation) text() (name, value string) {
-	return string(o.name[:o.nameSize]), string(o.value[:o.valueSize])
+	return o.name.String(), o.value.String()
 }
 
 // Claim makes a wanted visit the trigger of the open step.

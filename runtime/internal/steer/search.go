@@ -290,7 +290,9 @@ func (s *Search) Adopt(from *scenario.Scenario) bool {
 	t := s.named[when.Name]
 	switch when.Kind {
 	case scenario.Syscall:
-		t = s.named[callName(when.Name)]
+		if t = s.named[callName(when.Name)]; when.Value != "" {
+			t = s.named[CallersName(when.Name)]
+		}
 	case scenario.Func:
 		t = s.topicAt(when.State)
 	}
@@ -334,6 +336,9 @@ func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 			if topic.Name = t.trigger("").String(); t.states == 0 && mayBeSymptom(t.Site.Kind) { // nobody has asked for it
 				continue
 			}
+		}
+		if t.Callers != "" && t.states == 0 { // the program need not make every call
+			continue
 		}
 		if t.Call { // only an injection shows that it has come
 			topic.States = t.injected

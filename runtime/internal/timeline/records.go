@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -119,6 +120,12 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordMissed, abi.RecordVacant:
 		t.missed = f
 		r.Kind, r.Text = wire.Injected, t.MissedStep(new(control.ValueLog)).Text
+	case abi.RecordVisited, abi.RecordCapped:
+		if call := steer.CallOf(name); call != "" {
+			if r.Name = call; f.Kind == abi.RecordVisited {
+				r.Kind = wire.Called
+			}
+		}
 	case abi.RecordStruck:
 		t.injected[r.Step] = true
 	case abi.RecordIdle:
