@@ -49,6 +49,7 @@ func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(
 	k.dropSettings()
 	k.dropArguments()
 	k.trigger()
+	k.preferSyncs()
 	k.simplify(s)
 	if !k.begin(k.best.Scenario) { // a branch has differed from its replay
 		k.begin(s.Clone())
@@ -271,7 +272,7 @@ func remote(s *scenario.Scenario) (n int) {
 // simplify takes out what makes no difference: the horizon and the other waits, the seeds of
 // steps, and settings. It tries all at once, and else one after the other.
 func (k *shrinker) simplify(original *scenario.Scenario) {
-	changes := []func(*scenario.Scenario) *scenario.Scenario{withoutWaits, withDefaultSeeds, withDefaults}
+	changes := []func(*scenario.Scenario) *scenario.Scenario{withoutWaits, withDefaultSeeds, withDefaults, k.withFewerCallers()}
 	if k.cut {
 		changes = slices.Insert(changes, 0, func(c *scenario.Scenario) *scenario.Scenario { return without(c, len(c.Steps)-1) })
 	}
@@ -319,12 +320,14 @@ func withDefaults(c *scenario.Scenario) *scenario.Scenario {
 }
 
 // visits returns what the best scenario's failing run visits, or nil.
-func (k *shrinker) visits() *visitLog {
+func (k *shrinker) visits() *visitLog { return k.visitsOf(k.best.Scenario) }
+
+func (k *shrinker) visitsOf(s *scenario.Scenario) *visitLog {
 	if k.err != nil {
 		return nil
 	}
 	var o wire.Outcome
-	if o, k.err = k.runner.Census(k.ctx, k.best.Format()); k.err != nil || o.Played == nil {
+	if o, k.err = k.runner.Census(k.ctx, s.Format()); k.err != nil || o.Played == nil {
 		return nil
 	}
 	return newVisitLog(o.Played)

@@ -24,11 +24,13 @@ type visitLog struct {
 
 // A place is a state on a machine.
 type place struct {
-	call                 bool
+	rare                 bool // a system call without its callers
 	machine, name, value string
 }
 
-func placeOf(r wire.Record) place { return place{r.Kind == wire.Called, r.Machine, r.Name, r.Text} }
+func placeOf(r wire.Record) place {
+	return place{r.Kind == wire.Called && r.Text == "", r.Machine, r.Name, r.Text}
+}
 
 func newVisitLog(p *wire.Played) *visitLog {
 	l := &visitLog{machines: p.Machines, capped: map[place]time.Duration{}, acted: map[int]time.Duration{}, injected: map[int][]int{}}
@@ -109,8 +111,12 @@ func (l *visitLog) anchors(s *scenario.Scenario, i int) []int {
 	var visits []int
 	for p, v := range latest {
 		visits, cost[v] = append(visits, v), float64(at-l.visits[v].At+10*time.Millisecond)*float64(counts[p])
-		if p.call || !l.onlyHits(s.Steps[i], p.machine) {
+		call := l.visits[v].Kind == wire.Called
+		if call || !l.onlyHits(s.Steps[i], p.machine) {
 			cost[v] *= 4
+		}
+		if call && p.name == "write" { // most have an fsync
+			cost[v] *= 2
 		}
 	}
 	slices.SortFunc(visits, func(a, b int) int { return cmp.Or(cmp.Compare(cost[a], cost[b]), b-a) })
@@ -174,6 +180,7 @@ func (l *visitLog) triggerFor(visit int, since time.Duration, anywhere bool) *sc
 	}
 	for _, o := range l.visits[:visit+1] {
 		same := o.Name == r.Name && o.Text == r.Text && (o.Kind == wire.Called) == (r.Kind == wire.Called)
+		same = same || r.Kind == wire.Called && r.Text != "" && matchesCall(r.Name, r.Text, o)
 		if same && o.At > since && (anywhere || o.Machine == r.Machine) && (!t.Becomes || o.Kind == wire.Changed) {
 			t.Nth++
 		}
