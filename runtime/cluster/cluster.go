@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -159,6 +160,7 @@ func (c *Cluster) hear(topic, machine string, at time.Duration, text string) {
 // Say tells the checks what only this machine knows, such as that it leads in some
 // term. No fault keeps them from hearing it. Outside of a run it does nothing.
 func Say(topic string, values ...interface{}) {
+	defer ijon.Hide()() // the pool of package fmt would order the server's goroutines
 	text := fmt.Sprintln(values...)
 	harness.Say(topic, text[:len(text)-1])
 }

@@ -41,6 +41,16 @@
 // writes its scenario while the run goes on. Each step reseeds the cluster, and no machine knows of
 // a fault before its time. So a change late in an input leaves the run before it as it was.
 //
+// # Data races
+//
+// With ijongo fuzz -race, a run fails for the first data race on a server that is not known. Its
+// key names the functions of the two accesses, outside the standard library. The detector sees
+// nothing of the clients' process, client libraries included, nor of the simulator and of
+// annotations. Calls of package ijon that a server makes by hand are no races either, but may
+// order its accesses and so hide one. As on Linux, so may a write to any descriptor that a read of
+// any follows, and a timer that fires before another. The build needs cgo, so packages that have C
+// for an option use it.
+//
 // # What is sound and what is not
 //
 // What package simulator says of a simulated process goes for each machine. The

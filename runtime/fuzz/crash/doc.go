@@ -1,6 +1,8 @@
 // Package crash reads the report with which a Go process ends, and tells whose fault that is.
 // It is for ijongo itself: the engine, package cluster and the command.
 //
+// It also reads the reports of the race detector ([Races]).
+//
 // A bug of ijongo and a lack of the host's memory, space, processes or descriptors are an
 // [Error]. They say nothing about the code under test, so they end a command with exit code 2
 // and are never recorded as failures. In doubt a fault belongs to the code under test.
