@@ -19,9 +19,7 @@ func FuzzAPI(f *testing.F) {
 		c.Faults = cluster.Kill | cluster.Stop | cluster.Pause | cluster.Cut | cluster.Slow
 		c.Startup = 1200 * time.Millisecond
 		c.Recovery = 2 * time.Minute
-		for _, name := range []string{"a", "b", "c"} {
-			c.Machine(name, func() { serve(name, clustered) })
-		}
+		addServers(c, clustered, "a", "b", "c")
 		callEverything(c)
 	})
 }

@@ -21,14 +21,9 @@ func FuzzCatalog(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		unreliable(c)
 		s := newStream(c, nats.StreamConfig{}, "a", "b", "c")
-		for _, name := range s.servers {
-			c.Machine(name, func() { serve(name, clustered+"\nhttp: 8222") })
-		}
+		addServers(c, clustered+"\nhttp: 8222", s.servers...)
 		workload.Set{
 			Add: func(_, name string) error {
-				if err := s.ready(); err != nil {
-					return err
-				}
 				_, err := s.js.AddStream(&nats.StreamConfig{Name: name, Replicas: len(s.servers)})
 				return err
 			},

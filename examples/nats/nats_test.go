@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/nats-io/nats-server/v2/server"
@@ -25,13 +26,21 @@ cluster: {
 	routes: [ "nats://a:6222", "nats://b:6222", "nats://c:6222" ]
 }`
 
-// serve is main of a machine: nats-server with this configuration, and more.
-func serve(name, more string) {
-	sync := "always"
+// addServers adds machines that run nats-server with this configuration, and more.
+func addServers(c *cluster.Cluster, more string, names ...string) {
+	intervals := []string{"always", "2m"} // with the second, NATS' default, a power failure may lose messages
 	if os.Getenv("NATS") == "nosync" {
-		sync = "2m" // the default
+		slices.Reverse(intervals)
 	}
-	if err := os.WriteFile("nats.conf", fmt.Appendf(nil, config+more, name, sync), 0o600); err != nil {
+	sync := c.Option("sync", intervals...)
+	for _, name := range names {
+		c.Machine(name, func() { serve(fmt.Appendf(nil, config+more, name, sync)) })
+	}
+}
+
+// serve is main of a machine.
+func serve(configuration []byte) {
+	if err := os.WriteFile("nats.conf", configuration, 0o600); err != nil {
 		log.Fatal(err)
 	}
 	options, err := server.ProcessConfigFile("nats.conf")
@@ -57,8 +66,6 @@ func FuzzStream(f *testing.F) {
 
 // use adds servers that keep a stream, clients that change it, and what has to hold.
 func use(c *cluster.Cluster, more string, s *stream) {
-	for _, name := range s.servers {
-		c.Machine(name, func() { serve(name, more) })
-	}
+	addServers(c, more, s.servers...)
 	s.exercise()
 }

@@ -15,27 +15,19 @@ import (
 func FuzzQueue(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		c.Faults = cluster.Kill | cluster.Power
-		c.Machine("a", func() { serve("a", "") })
+		addServers(c, "", "a")
 		s := newStream(c, nats.StreamConfig{Retention: nats.WorkQueuePolicy, MaxBytes: 100_000, Discard: nats.DiscardNew}, "a")
 		workload.Queue{Enqueue: s.offer, Dequeue: s.work, Options: workload.Options{Writers: 1, Readers: 1}}.Attach(c)
 	})
 }
 
-func (s *stream) offer(_, job string) error {
-	if err := s.ready(); err != nil {
-		return workload.Rejected(err)
-	}
-	return s.publish(job)
-}
+func (s *stream) offer(_, job string) error { return s.publish(job) }
 
 // workers are a consumer that gets a job again if nobody has said for a second that it is done.
 var workers = nats.ConsumerConfig{Durable: "workers", AckPolicy: nats.AckExplicitPolicy, AckWait: time.Second}
 
 // work fetches a job and acknowledges it.
 func (s *stream) work(string) (job string, err error) {
-	if err := s.ready(); err != nil {
-		return "", err
-	}
 	if _, err := s.js.AddConsumer("orders", &workers); err != nil {
 		return "", err
 	}

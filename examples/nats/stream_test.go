@@ -26,6 +26,7 @@ func (s *stream) exercise() {
 	for range 3 {
 		s.Client(s.change)
 	}
+	s.addMoves()
 	s.Finally("the stream is there", func() error {
 		_, err := s.info()
 		return err
@@ -36,6 +37,25 @@ func (s *stream) exercise() {
 	s.Finally("all servers have the same messages", s.led(s.same))
 }
 
+// addMoves lets the search time at states what the clients do at random. The client library picks the server.
+func (s *stream) addMoves() {
+	add := func(name string, do func() error) {
+		s.Move(name, func(cluster.Call) error { return do() }).Background = true
+	}
+	add("publish", s.publishNext)
+	add("deleteNewest", func() error { return s.delete(s.last) })
+	add("purgeEvicted", func() error {
+		info, err := s.info()
+		if err != nil {
+			return err
+		}
+		return s.purge(max(1, info.State.FirstSeq)) // 0 would be all messages
+	})
+	if len(s.servers) > 1 {
+		add("stepDown", s.changeLeader)
+	}
+}
+
 // A stream is what clients know of it.
 type stream struct {
 	*cluster.Cluster
@@ -43,7 +63,6 @@ type stream struct {
 	servers   []string
 	conn      *nats.Conn
 	js        nats.JetStreamContext
-	made      bool // it exists
 	published int
 	last      uint64            // the highest sequence number that was acknowledged
 	acked     map[uint64]string // what was acknowledged, by sequence number
@@ -54,11 +73,13 @@ type stream struct {
 
 func newStream(c *cluster.Cluster, config nats.StreamConfig, servers ...string) *stream {
 	config.Name, config.Subjects, config.Replicas = "orders", []string{"orders"}, len(servers)
-	return &stream{Cluster: c, config: config, servers: servers, acked: map[uint64]string{}, deleting: map[uint64]bool{}, gone: map[uint64]bool{}}
+	s := &stream{Cluster: c, config: config, servers: servers, acked: map[uint64]string{}, deleting: map[uint64]bool{}, gone: map[uint64]bool{}}
+	c.Setup(s.create)
+	return s
 }
 
-// ready connects and makes the stream, which takes some time after the servers have begun.
-func (s *stream) ready() (err error) {
+// create connects and makes the stream, which takes some time after the servers have begun.
+func (s *stream) create() (err error) {
 	if s.conn == nil {
 		s.conn, err = nats.Connect(strings.Join(s.servers, ":4222,")+":4222", nats.MaxReconnects(-1), nats.ReconnectWait(50*time.Millisecond), nats.Timeout(time.Second))
 		if err != nil {
@@ -68,34 +89,39 @@ func (s *stream) ready() (err error) {
 			return err
 		}
 	}
-	if !s.made {
-		_, err = s.js.AddStream(&s.config)
-		s.made = err == nil || errors.Is(err, nats.ErrStreamNameAlreadyInUse)
+	if _, err = s.js.AddStream(&s.config); errors.Is(err, nats.ErrStreamNameAlreadyInUse) {
+		return nil
 	}
 	return err
 }
 
 // change does something at random. Without an answer it may have happened or not.
 func (s *stream) change() {
-	if s.ready() != nil {
-		return
-	}
 	switch n := rand.IntN(40); {
 	case n == 0:
 		s.purge(1 + rand.Uint64N(s.last+1))
 	case n == 1:
-		_, err := s.conn.Request(stepDown, nil, time.Second)
-		fmt.Println("another server is to lead:", err)
+		s.changeLeader()
 	case n < 10 && s.last > 0:
 		s.delete(1 + rand.Uint64N(s.last))
 	default:
-		s.published++
-		s.publish(fmt.Sprint("order ", s.published))
+		s.publishNext()
 	}
 }
 
 // stepDown makes another server the leader of the stream.
 const stepDown = "$JS.API.STREAM.LEADER.STEPDOWN.orders"
+
+func (s *stream) changeLeader() error {
+	_, err := s.conn.Request(stepDown, nil, time.Second)
+	fmt.Println("another server is to lead:", err)
+	return err
+}
+
+func (s *stream) publishNext() error {
+	s.published++
+	return s.publish(fmt.Sprint("order ", s.published))
+}
 
 func (s *stream) publish(text string) error {
 	before := s.last
@@ -119,29 +145,33 @@ func (s *stream) publish(text string) error {
 	return nil
 }
 
-func (s *stream) delete(n uint64) {
+func (s *stream) delete(n uint64) error {
 	s.deleting[n] = true
 	remove := s.js.DeleteMsg
 	if rand.IntN(2) == 0 {
 		remove = s.js.SecureDeleteMsg // which writes over the message
 	}
-	if remove("orders", n) == nil {
+	err := remove("orders", n)
+	if err == nil {
 		fmt.Printf("message %d is deleted\n", n)
 		s.gone[n] = true
 	}
+	return err
 }
 
 // purge deletes all messages before one.
-func (s *stream) purge(before uint64) {
+func (s *stream) purge(before uint64) error {
 	for n := uint64(1); n < before; n++ {
 		s.deleting[n] = true
 	}
-	if s.js.PurgeStream("orders", &nats.StreamPurgeRequest{Sequence: before}) == nil {
+	err := s.js.PurgeStream("orders", &nats.StreamPurgeRequest{Sequence: before})
+	if err == nil {
 		fmt.Printf("messages before %d are deleted\n", before)
 		for n := uint64(1); n < before; n++ {
 			s.gone[n] = true
 		}
 	}
+	return err
 }
 
 // led returns a check that holds when another one has, with each server as the leader.
@@ -175,9 +205,6 @@ func (s *stream) led(holds func(*nats.StreamInfo) error) func() error {
 }
 
 func (s *stream) info() (*nats.StreamInfo, error) {
-	if err := s.ready(); err != nil {
-		return nil, err
-	}
 	return s.js.StreamInfo("orders", &nats.StreamInfoRequest{DeletedDetails: true})
 }
 
