@@ -1,5 +1,7 @@
 package steer
 
+import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+
 // A Subject is a harness with its settings. Paths are relative to the root of the repository.
 type Subject struct {
 	Name  string
@@ -57,13 +59,16 @@ var (
 	etcdGoals = Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: []string{"goals.ijon"}}
 )
 
+// lightLoad fixes the load with which the subjects of FuzzEtcd were chosen.
+var lightLoad = []string{wire.EnvSet + "=load=light"}
+
 // oldEtcd is a release of etcd 3.5, searched for the bugs of v3.5.1.
 func oldEtcd(version, set string) Subject {
 	b := Build{
 		Name: "etcd-" + version, Dir: "examples/etcd/v3.5", Sidecars: []string{"etcd-v3.5.ijon"},
 		With: []string{"go.etcd.io/etcd/server/v3@" + version, "go.etcd.io/etcd/client/v3@" + version},
 	}
-	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Known: "watch|revoked|back", Bugs: []Bug{
+	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Env: lightLoad, Known: "watch|revoked|back", Bugs: []Bug{
 		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
 		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)", Ambiguous: true},
 	}}
@@ -120,7 +125,7 @@ var Subjects = []Subject{
 	{Name: "raft-snapshots", Set: Shallow, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV="}, Bugs: []Bug{
 		{Name: "hashicorp/raft 697", Failure: "restored again and again"},
 	}},
-	{Name: "etcd-lease", Set: Shallow, Build: etcd, Test: "FuzzEtcd", Bugs: []Bug{
+	{Name: "etcd-lease", Set: Shallow, Build: etcd, Test: "FuzzEtcd", Env: lightLoad, Bugs: []Bug{
 		{Name: "etcd, renewed lease", Failure: "a lease that was revoked is gone"},
 	}},
 	{Name: "etcd-first-start", Set: Shallow, Build: etcd, Test: "FuzzAlone", Bugs: []Bug{
@@ -140,6 +145,6 @@ var Subjects = []Subject{
 		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
 	}},
 
-	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Known: "revoked"},
+	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Env: lightLoad, Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
 }

@@ -2,12 +2,12 @@ package etcd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"math/rand/v2"
 	"os"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -28,23 +28,36 @@ var fast = append(short, "heartbeat-interval: 20", "election-timeout: 200")
 const often = "snapshot-count: 15"
 
 // FuzzEtcd searches for faults with which three members break a promise.
-func FuzzEtcd(f *testing.F) { cluster.Fuzz(f, func(c *cluster.Cluster) { describe(c, 2, often) }) }
+func FuzzEtcd(f *testing.F) { fuzz(f, nil) }
 
-// describe adds the members, their clients, and what has to hold in the end.
-func describe(c *cluster.Cluster, clients int, settings ...string) *store {
+// describe adds the members, their clients, and what has to hold in the end. The README explains
+// the settings.
+func describe(c *cluster.Cluster, p preset, settings ...string) {
+	clients, snapshots := 2, often
+	if p.get(c.Choose, "load", "light", "crowd") == "crowd" {
+		clients, snapshots = 10, "snapshot-count: 2"
+	}
+	settings = append(settings, snapshots)
+	if p.get(c.Option, "fsync", "on", "off") == "off" {
+		settings = append(settings, "unsafe-no-fsync: true")
+	}
+	if p.get(c.Option, "disks", "ext4", "btrfs") == "btrfs" {
+		c.Disks = cluster.Btrfs
+	}
 	c.Startup = 2300 * time.Millisecond // each asks two others, which do not answer yet, for a second
 	c.Recovery = time.Minute            // after 30 s a member notices that another has lost its power while it got a snapshot
 	for _, name := range members {
 		c.Machine(name, func() { serve(name, members, append(settings, fast...)...) })
 	}
-	s := &store{Cluster: c, History: history.New(1, c.Violated), compacted: 2, keeps: rand.IntN(4) == 0, leases: map[string]time.Time{}}
-	s.etcd = sync.OnceValue(func() *clientv3.Client { return connect(members...) })
+	s := &store{Cluster: c, History: history.New(1, c.Violated), compacted: 2, leases: map[string]time.Time{}}
+	s.keeps, s.past = p.get(c.Choose, "compaction", "on", "off") == "off", readsThePast(c)
+	c.Setup(func() error { s.etcd = connect(members...); return nil })
 	for range clients {
 		c.Client(s.operate)
 	}
 	c.Client(func() {
 		for { // this watch learns the history, also when all faults are over
-			s.watch(s.etcd(), s.Complete()+1, time.Hour)
+			s.watch(s.etcd, s.Complete()+1, time.Hour)
 			time.Sleep(50 * time.Millisecond)
 		}
 	})
@@ -57,13 +70,32 @@ func describe(c *cluster.Cluster, clients int, settings ...string) *store {
 		}
 		s.watch(member, from, 200*time.Millisecond)
 	})
-	c.Operation("burst", func(member string) { s.load(member, 20, 0) })
-	c.Operation("trickle", func(member string) { s.load(member, 10, 100*time.Millisecond) })
+	s.addMoves()
 	c.Finally("the members agree", s.agree)
 	c.Finally("keys end with their leases", s.noLeases)
 	c.Finally("the history explains every answer", s.Explain)
-	return s
 }
+
+// addMoves adds the operations that the search times at states.
+func (s *store) addMoves() {
+	s.Move("burst", func(call cluster.Call) error { return s.load(call.Machine, 20, 0) })
+	s.Move("trickle", func(call cluster.Call) error { return s.load(call.Machine, 10, 100*time.Millisecond) })
+	usual := func(name string, do func(ctx context.Context, member string) error) {
+		s.Move(name, func(call cluster.Call) error {
+			ctx, cancel := context.WithTimeout(context.Background(), patience)
+			defer cancel()
+			return do(ctx, call.Machine)
+		}).Background = true
+	}
+	usual("transfer", s.transfer)
+	usual("defragment", s.defragment)
+	if !s.keeps {
+		usual("compact", func(ctx context.Context, _ string) error { return s.compact(ctx) })
+	}
+}
+
+// patience is how long a client waits for an operation.
+const patience = 500 * time.Millisecond
 
 // serve is main of a machine: etcd as its command runs it.
 func serve(name string, members []string, settings ...string) {
@@ -104,9 +136,10 @@ func connect(members ...string) *clientv3.Client {
 type store struct {
 	*cluster.Cluster
 	*history.History
-	etcd      func() *clientv3.Client
+	etcd      *clientv3.Client
 	compacted int64                // changes before this revision may be gone
 	keeps     bool                 // nothing is compacted, so that a watch can see everything twice
+	past      bool                 // transactions read old values
 	values    int                  // how many were used; each write has its own
 	leases    map[string]time.Time // until when a key has to be there
 	rest      time.Time            // until then no client begins anything
@@ -136,7 +169,7 @@ func (s *store) watch(etcd *clientv3.Client, from int64, lasts time.Duration) {
 // operate does something at random. Without an answer it may have happened, or may still happen.
 func (s *store) operate() {
 	time.Sleep(time.Until(s.rest))
-	ctx, cancel := context.WithTimeout(context.Background(), 500*time.Millisecond)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	s.values++
 	key, value := fmt.Sprint("key", rand.IntN(5)), fmt.Sprint(s.values)
@@ -154,11 +187,8 @@ func (s *store) operate() {
 	case n < 36:
 		s.compact(ctx)
 	case n < 37:
-		if r, err := s.etcd().MemberList(ctx); err == nil {
-			to := r.Members[rand.IntN(len(r.Members))]
-			_, err := s.etcd().MoveLeader(ctx, to.ID) // refused by all but the leader
-			fmt.Println("let", to.Name, "lead:", err)
-		}
+		all := s.Machines()
+		s.transfer(ctx, all[rand.IntN(len(all))])
 	case n < 39: // a deletion is the last change, and for a while there is no other
 		s.rest = time.Now().Add(100 * time.Millisecond)
 		s.delete(ctx, key)
@@ -166,24 +196,46 @@ func (s *store) operate() {
 		s.compact(ctx)
 		fallthrough
 	default:
-		member := members[rand.IntN(len(members))]
-		fmt.Println("defragment", member)
-		s.etcd().Defragment(ctx, member+":2379")
+		s.defragment(ctx, members[rand.IntN(len(members))])
 	}
+}
+
+// transfer asks any member to let one lead. All but the leader refuse.
+func (s *store) transfer(ctx context.Context, to string) error {
+	r, err := s.etcd.MemberList(ctx)
+	if err != nil {
+		return err
+	}
+	for _, m := range r.Members {
+		if m.Name == to {
+			_, err := s.etcd.MoveLeader(ctx, m.ID)
+			fmt.Println("let", to, "lead:", err)
+			return err
+		}
+	}
+	return errors.New("no such member")
+}
+
+func (s *store) defragment(ctx context.Context, member string) error {
+	fmt.Println("defragment", member)
+	_, err := s.etcd.Defragment(ctx, member+":2379")
+	return err
 }
 
 func (s *store) put(ctx context.Context, key, value string, options ...clientv3.OpOption) {
 	op := s.Begin()
-	if r, err := s.etcd().Put(ctx, key, value, options...); err == nil {
+	if r, err := s.etcd.Put(ctx, key, value, options...); err == nil {
 		op.Wrote(r.Header.Revision, key, value)
 	}
 }
 
 // load sends n writes to one member, a gap apart, without waiting for responses in between.
-func (s *store) load(member string, n int, gap time.Duration) {
+// It returns an error if none succeeds.
+func (s *store) load(member string, n int, gap time.Duration) error {
+	result := errors.New("no write is acknowledged")
 	etcd := connect(member)
 	defer etcd.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(n)*gap+500*time.Millisecond)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(n)*gap+patience)
 	defer cancel()
 	for range n {
 		time.Sleep(gap)
@@ -192,15 +244,17 @@ func (s *store) load(member string, n int, gap time.Duration) {
 		go func() {
 			if r, err := etcd.Put(ctx, "load", value); err == nil {
 				op.Wrote(r.Header.Revision, "load", value)
+				result = nil
 			}
 		}()
 	}
 	<-ctx.Done()
+	return result
 }
 
 func (s *store) delete(ctx context.Context, key string) {
 	op := s.Begin()
-	if r, err := s.etcd().Delete(ctx, key); err == nil && r.Deleted > 0 {
+	if r, err := s.etcd.Delete(ctx, key); err == nil && r.Deleted > 0 {
 		op.Wrote(r.Header.Revision, key, "")
 	} else if err == nil {
 		op.Read(r.Header.Revision, key, "")
@@ -209,7 +263,7 @@ func (s *store) delete(ctx context.Context, key string) {
 
 func (s *store) get(ctx context.Context, key string) (value string) {
 	op := s.Begin()
-	if r, err := s.etcd().Get(ctx, key); err == nil {
+	if r, err := s.etcd.Get(ctx, key); err == nil {
 		value = valueOf(r)
 		op.Read(r.Header.Revision, key, value)
 	}
@@ -231,17 +285,17 @@ func (s *store) swap(ctx context.Context, key, value string) {
 	}
 	op, past := s.Begin(), max(1, s.Complete()-rand.Int64N(5))
 	do := []clientv3.Op{clientv3.OpPut(key, value), clientv3.OpPut("swapped", value)}
-	if readsThePast {
+	if s.past {
 		do = append(do, clientv3.OpGet(key, clientv3.WithRev(past)))
 	}
-	r, err := s.etcd().Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(do...).Commit()
+	r, err := s.etcd.Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(do...).Commit()
 	if err != nil || !r.Succeeded {
 		return
 	}
 	s.Was(r.Header.Revision-1, key, old)
 	op.Wrote(r.Header.Revision, key, value)
 	op.Wrote(r.Header.Revision, "swapped", value)
-	if readsThePast {
+	if s.past {
 		s.Was(past, key, valueOf((*clientv3.GetResponse)(r.Responses[2].GetResponseRange())))
 	}
 }
@@ -249,7 +303,7 @@ func (s *store) swap(ctx context.Context, key, value string) {
 // lease makes a key that goes after two seconds, or when its lease is revoked.
 func (s *store) lease(ctx context.Context, key, value string) {
 	s.leases[key] = time.Now().Add(2 * time.Second)
-	lease, err := s.etcd().Grant(ctx, 2)
+	lease, err := s.etcd.Grant(ctx, 2)
 	if err != nil {
 		return
 	}
@@ -258,33 +312,36 @@ func (s *store) lease(ctx context.Context, key, value string) {
 		return
 	}
 	delete(s.leases, key)
-	go s.etcd().KeepAliveOnce(ctx, lease.ID) // another client still wants it
-	if _, err := s.etcd().Revoke(ctx, lease.ID); err == nil {
+	go s.etcd.KeepAliveOnce(ctx, lease.ID) // another client still wants it
+	if _, err := s.etcd.Revoke(ctx, lease.ID); err == nil {
 		fmt.Println("the lease of", key, "is revoked")
-		if _, err := s.etcd().KeepAliveOnce(ctx, lease.ID); err == nil {
+		if _, err := s.etcd.KeepAliveOnce(ctx, lease.ID); err == nil {
 			s.Violated("a lease that was revoked is gone", "it is renewed")
 		}
 	}
 }
 
 // compact removes old changes, but none that watches have not seen.
-func (s *store) compact(ctx context.Context) {
-	if revision := s.Complete() - rand.Int64N(5)/2; !s.keeps && revision > s.compacted {
-		s.compacted = revision
-		fmt.Println("compact up to revision", revision)
-		s.etcd().Compact(ctx, revision)
+func (s *store) compact(ctx context.Context) error {
+	revision := s.Complete() - rand.Int64N(5)/2
+	if s.keeps || revision <= s.compacted {
+		return errors.New("nothing to compact")
 	}
+	s.compacted = revision
+	fmt.Println("compact up to revision", revision)
+	_, err := s.etcd.Compact(ctx, revision)
+	return err
 }
 
 // agree compares the data of all voters, at a new revision: of a compacted one they keep an old hash.
 func (s *store) agree() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
-	now, err := s.etcd().Put(ctx, "last", "")
+	now, err := s.etcd.Put(ctx, "last", "")
 	if err != nil {
 		return err
 	}
-	all, err := s.etcd().MemberList(ctx)
+	all, err := s.etcd.MemberList(ctx)
 	if err != nil {
 		return err
 	}
@@ -293,7 +350,7 @@ func (s *store) agree() error {
 		if m.IsLearner {
 			continue // it answers no questions
 		}
-		h, err := s.etcd().HashKV(ctx, m.Name+":2379", now.Header.Revision)
+		h, err := s.etcd.HashKV(ctx, m.Name+":2379", now.Header.Revision)
 		if err != nil {
 			return fmt.Errorf("%s at revision %d: %w", m.Name, now.Header.Revision, err)
 		}
@@ -309,7 +366,7 @@ func (s *store) agree() error {
 func (s *store) noLeases() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
-	left, err := s.etcd().Get(ctx, "leased/", clientv3.WithPrefix())
+	left, err := s.etcd.Get(ctx, "leased/", clientv3.WithPrefix())
 	if err == nil && len(left.Kvs) > 0 {
 		err = fmt.Errorf("%s is still there", left.Kvs[0].Key)
 	}

@@ -19,7 +19,7 @@ import (
 // renewed in the slow way, with which those stay gone that were revoked.
 func FuzzMembers(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
-		describe(c, 2, often, slowLeases, "strict-reconfig-check: false") // it would refuse everything for five seconds
+		describe(c, preset{"load": "light"}, slowLeases, "strict-reconfig-check: false") // it would refuse everything for five seconds
 		c.Machine(guest, visit)
 		c.Finally("a server can join", func() error {
 			if len(c.Heard("joined")) == 0 {

@@ -2,7 +2,6 @@ package etcd
 
 import (
 	"context"
-	"sync"
 	"testing"
 	"time"
 
@@ -27,18 +26,19 @@ func write(f *testing.F, startup time.Duration, servers ...string) {
 			c.Machine(name, func() { serve(name, servers) })
 		}
 
-		etcd := sync.OnceValue(func() *clientv3.Client { return connect(servers...) })
+		var etcd *clientv3.Client
+		c.Setup(func() error { etcd = connect(servers...); return nil })
 		workload.Set{
 			Add: func(_, value string) error {
 				ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 				defer cancel()
-				_, err := etcd().Put(ctx, value, "")
+				_, err := etcd.Put(ctx, value, "")
 				return err
 			},
 			Read: func(string) (keys []string, err error) {
 				ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 				defer cancel()
-				r, err := etcd().Get(ctx, "", clientv3.WithPrefix())
+				r, err := etcd.Get(ctx, "", clientv3.WithPrefix())
 				if err != nil {
 					return nil, err
 				}

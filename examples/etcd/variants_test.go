@@ -6,26 +6,24 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// FuzzCrowd is FuzzEtcd with many clients, while members make a snapshot after every third entry.
-func FuzzCrowd(f *testing.F) { cluster.Fuzz(f, crowd) }
+// FuzzCrowd is FuzzEtcd with -set load=crowd. Scenarios name it, and the functions below.
+func FuzzCrowd(f *testing.F) { fuzz(f, preset{"load": "crowd"}) }
 
-func crowd(c *cluster.Cluster) { describe(c, 10, "snapshot-count: 2") }
+func FuzzBtrfs(f *testing.F) { fuzz(f, preset{"load": "crowd", "disks": "btrfs"}) }
 
-// FuzzBtrfs is FuzzCrowd on disks on which a name lasts only when its own file or directory was synced.
-func FuzzBtrfs(f *testing.F) {
-	cluster.Fuzz(f, func(c *cluster.Cluster) {
-		crowd(c)
-		c.Disks = cluster.Btrfs
-	})
-}
+func FuzzUncompacted(f *testing.F) { fuzz(f, preset{"load": "light", "compaction": "off"}) }
 
-// FuzzUncompacted is FuzzEtcd without compactions. It tells their bugs from others that look the same.
-func FuzzUncompacted(f *testing.F) {
-	cluster.Fuzz(f, func(c *cluster.Cluster) { describe(c, 2, often).keeps = true })
-}
+func FuzzUnsafe(f *testing.F) { fuzz(f, preset{"load": "light", "fsync": "off"}) }
 
-// FuzzUnsafe is FuzzEtcd with a setting of etcd that leaves out every fsync. A power cut
-// then loses what was acknowledged.
-func FuzzUnsafe(f *testing.F) {
-	cluster.Fuzz(f, func(c *cluster.Cluster) { describe(c, 2, often, "unsafe-no-fsync: true") })
+// A preset has the settings that a fuzz function fixes.
+type preset map[string]string
+
+func fuzz(f *testing.F, p preset) { cluster.Fuzz(f, func(c *cluster.Cluster) { describe(c, p) }) }
+
+// get returns the value of a setting, which it declares unless it is fixed.
+func (p preset) get(declare func(string, ...string) string, name string, values ...string) string {
+	if value, ok := p[name]; ok {
+		return value
+	}
+	return declare(name, values...)
 }
