@@ -8,8 +8,10 @@
 //	POST /leader/b     makes server b the leader
 //	POST /voters/b     lets server b vote
 //	DELETE /voters/b   and not any more; it is still sent all that is written
+//	POST /snapshot     makes this server take a snapshot
 //
-// The leader answers all but the third; other servers say 421, Misdirected Request.
+// Any server answers the third and the last. To the others all but the leader say 421,
+// Misdirected Request.
 package kv
 
 import (
@@ -86,6 +88,7 @@ func (s *Server) Serve(address string) error {
 	change("DELETE /voters/{id}", func(id raft.ServerID, _ raft.ServerAddress) raft.Future {
 		return r.DemoteVoter(id, 0, timeout)
 	})
+	mux.HandleFunc("POST /snapshot", func(w http.ResponseWriter, q *http.Request) { answer(w, "", r.Snapshot().Error()) })
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, q *http.Request) { answer(w, data.String(), nil) })
 	return http.ListenAndServe(address, mux)
 }

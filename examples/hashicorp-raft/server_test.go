@@ -7,7 +7,6 @@ import (
 	"log"
 	"math/rand/v2"
 	"net/http"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -20,33 +19,26 @@ import (
 	"github.com/ijongo/ijongo/runtime/workload"
 )
 
-// option reports whether KV has a word that changes the servers, to see what the checks are
-// worth. "nosync" and "localreads" do what is known to be wrong. "nosnapshots" leaves out
-// what is known of hashicorp/raft. "operator" adds a client that moves the lead, and votes. "wal"
-// keeps the logs in raft-wal. "disk" lets disks fail.
-func option(word string) bool { return strings.Contains(os.Getenv("KV"), word) }
-
 var names = []string{"a", "b", "c"}
 
 // FuzzServers searches for what is wrong with three servers.
 func FuzzServers(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
+		s := choose(c)
 		c.Faults = cluster.Kill | cluster.Power | cluster.Pause | cluster.Cut | cluster.Slow
-		if option("disk") {
+		if s.failingDisks {
 			c.Faults |= cluster.Disk
 		}
 		c.Startup = 300 * time.Millisecond
 		c.Recovery = time.Second // the checks at the end wait, too
 		for _, name := range names {
-			c.Machine(name, func() { serve(name) })
+			c.Machine(name, func() { serve(name, s) })
 		}
 		var w work
 		for n := range 8 {
 			c.Client(w.writer(n))
 		}
-		for _, o := range orders {
-			c.Operation(o.name, func(name string) { o.give(name) })
-		}
+		w.administer(c, s)
 
 		c.Always("no snapshot is restored again and again", func() error { return again(c.Heard("restored")) })
 		there := soon(func() error {
@@ -60,10 +52,13 @@ func FuzzServers(f *testing.F) {
 			}
 			return why
 		})
-		if option("operator") {
-			c.Client(operate)
-		} else { // who may have taken the vote of one of them
-			c.WithoutOne("two servers have what was written", there)
+		if !s.operator {
+			c.WithoutOne("two servers have what was written", func() error {
+				if w.demoted { // the two may be no majority of the voters
+					return nil
+				}
+				return there()
+			})
 		}
 		c.Finally("what was written is there", there)
 		c.Finally("all servers catch up", soon(func() error {
@@ -83,21 +78,21 @@ func FuzzServers(f *testing.F) {
 
 // serve is main of a machine. Short timeouts and small snapshots make much happen in a
 // short run.
-func serve(name string) {
+func serve(name string, with settings) {
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(name)
 	config.HeartbeatTimeout, config.ElectionTimeout = 200*time.Millisecond, 200*time.Millisecond
 	config.LeaderLeaseTimeout = 100 * time.Millisecond
 	config.ShutdownOnRemove = false // a leader that may not vote any more is still one of them
-	if !option("nosnapshots") {
+	if !with.noSnapshots {
 		config.SnapshotInterval, config.SnapshotThreshold, config.TrailingLogs = 200*time.Millisecond, 8, 4
 	}
 	s := kv.Server{
 		Config: config, Address: name + ":7000", Folder: ".",
 		Restored: func(sum uint64) { cluster.Say("restored", sum) },
-		NoSync:   option("nosync"), LocalReads: option("localreads"),
+		NoSync:   with.noSync, LocalReads: with.localReads,
 	}
-	if option("wal") {
+	if with.wal {
 		s.Segment = 4 << 10
 	}
 	for _, name := range names {
@@ -109,6 +104,7 @@ func serve(name string) {
 // work is what clients have done.
 type work struct {
 	written []string // keys that were written once: they are there forever, also if a request is delayed or comes twice
+	demoted bool     // a server may have lost its vote
 }
 
 // writer returns a client that writes. It stays with a server as long as that answers.
@@ -135,16 +131,47 @@ var orders = []order{
 	{"promote", "POST", "voters/"},
 }
 
-// give sends the order to each server in turn, and reports whether one has carried it out.
-func (o order) give(about string) bool {
+// administer adds the operations of an administrator, and a client that gives random orders.
+func (w *work) administer(c *cluster.Cluster, s settings) {
+	add := func(name string, do func(machine string) error) {
+		if s.searchedOrders {
+			c.Move(name, func(call cluster.Call) error { return do(call.Machine) })
+		} else {
+			c.Operation(name, func(machine string) { do(machine) })
+		}
+	}
+	for _, o := range orders {
+		add(o.name, func(about string) error {
+			w.demoted = w.demoted || o.name == "demote"
+			return o.give(about)
+		})
+	}
+	if !s.noSnapshots {
+		add("snapshot", func(machine string) error {
+			_, err := do("POST", machine, "snapshot", "")
+			return err
+		})
+	}
+	if s.operator {
+		c.Client(operate)
+	}
+}
+
+// give sends the order to each server in turn, until one has carried it out. It returns the
+// error of the last that may lead.
+func (o order) give(about string) error {
+	refusal := errNotLeader
 	for _, leader := range names {
 		_, err := do(o.method, leader, o.path+about, "")
 		fmt.Println(o.name, about, "at", leader, "gives", err)
 		if err == nil {
-			return true
+			return nil
+		}
+		if err != errNotLeader {
+			refusal = err
 		}
 	}
-	return false
+	return refusal
 }
 
 // operate gives a random order now and then, with up to three attempts.
@@ -152,7 +179,7 @@ func operate() {
 	time.Sleep(time.Duration(rand.IntN(int(time.Second))))
 	name, o := names[rand.IntN(len(names))], orders[rand.IntN(len(orders))]
 	for range 3 {
-		if o.give(name) {
+		if o.give(name) == nil {
 			return
 		}
 		time.Sleep(200 * time.Millisecond)

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// TestTransferNeverEnds shows in plain Go what FuzzServers finds with KV=nosnapshots,operator. A leader is
+// TestTransferNeverEnds shows in plain Go what FuzzServers finds with snapshots=off. A leader is
 // told twice to let b lead, which does not answer. Then it loses the lead, and gets it back, and
 // takes no writes any more: it believes that it is still handing over. If this fails, raft was fixed.
 func TestTransferNeverEnds(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// TestVoterIsNotAsked shows in plain Go what FuzzServers finds with KV=nosnapshots,operator. The
+// TestVoterIsNotAsked shows in plain Go what FuzzServers finds with snapshots=off. The
 // only voter adds another one that does not exist. The new configuration has two voters, so it
 // should not be committed by one of them. If this fails, raft was fixed.
 func TestVoterIsNotAsked(t *testing.T) {

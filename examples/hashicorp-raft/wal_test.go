@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft-wal/metadb"
 )
 
-// TestFullFile shows in plain Go what FuzzServers finds with KV=wal,nosnapshots. When a file is full,
+// TestFullFile shows in plain Go what FuzzServers finds with log=wal and snapshots=off. When a file is full,
 // raft-wal ends it, and then writes into its list of files that there is a next one. If the process
 // ends between the two, here by Close, the log takes no entry any more. If this fails, raft-wal was
 // fixed.

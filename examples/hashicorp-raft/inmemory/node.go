@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -42,11 +41,11 @@ func connect(c *cluster.Cluster, names ...string) (nodes []*node) {
 	return nodes
 }
 
-func (n *node) main(nodes []*node) {
+func (n *node) main(nodes []*node, snapshots bool) {
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(n.name)
 	config.Logger = hclog.New(&hclog.LoggerOptions{Level: hclog.Info, DisableTime: true})
-	if os.Getenv("KV") != "nosnapshots" { // leaves out what is known of hashicorp/raft
+	if snapshots {
 		config.SnapshotInterval, config.SnapshotThreshold, config.TrailingLogs = time.Second, 8, 4
 	}
 	var all raft.Configuration
