@@ -23,7 +23,7 @@
 // only main of a runs then, as main does in a program: it has package variables of
 // its own, and a panic or os.Exit ends this machine alone. A machine can also run a program
 // of its own, with flags ([Cluster.Program]). Clients and checks run in
-// one more process, on a machine that no fault touches. They may share variables. One
+// one more process, on a machine of which only the links fail. They may share variables. One
 // of them runs at a time, until it waits for something, so they need no locks.
 //
 // With [Cluster.OneProcess] all of that is in one process, which makes run after run.

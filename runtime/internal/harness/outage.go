@@ -6,9 +6,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
-// An outage is a step's fault that may last much longer than the rest of the run. All that waits
-// for the cluster makes allowance for it, and clients do little meanwhile. In a run without one,
-// nothing in this file looks at the clock or allocates.
+// outages are the faults of steps that may last much longer than the rest of the run. All that waits
+// for the cluster makes allowance for them, and clients do little meanwhile. A run without one
+// has to be the same as if there were no such thing, so it makes no further call for them.
 type outages struct {
 	acted   time.Duration   // when the latest step has
 	over    time.Duration   // when those with a duration are

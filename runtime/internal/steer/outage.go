@@ -22,8 +22,8 @@ const (
 	prolongOneIn = 3
 	oneWayOneIn  = 12
 
-	// After one crash in stayDownOneIn the machine stays down.
-	stayDownOneIn = 16
+	// After one crash in stayDownOneIn the machine stays down. A run has up to ten or so.
+	stayDownOneIn = 32
 
 	// warmUp is how long a new cluster has worked before a long outage, at least.
 	warmUp = time.Second
