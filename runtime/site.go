@@ -128,8 +128,15 @@ func Reach(site int) {
 	}
 	reserveStack(site)
 	if l.Heard[site] {
-		observer.Site(site)
+		hear(site)
 	}
+}
+
+func hear(site int) {
+	if raceEnabled {
+		defer Hide()()
+	}
+	observer.Site(site)
 }
 
 // reserveStack grows the stack as much as an observer may, by the size of its frame. So a run has

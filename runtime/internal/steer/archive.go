@@ -17,6 +17,7 @@ type archive struct {
 	runs   int // steered ones
 
 	written, unwritten class
+	reserved           uint64 // steps that have wanted only written states
 
 	retired int // instances in wants
 }

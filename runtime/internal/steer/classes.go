@@ -42,7 +42,7 @@ func (a *archive) rebalance() {
 }
 
 // overspent reports whether the unwritten states have had more than their share of the injections.
-// Then it does not count for one of them that it is rare: many are.
+// Weights alone do not prevent that: of many states, one comes sooner than any of a few.
 func (a *archive) overspent() bool {
 	var written, unwritten uint64
 	for _, t := range a.topics {
@@ -52,19 +52,19 @@ func (a *archive) overspent() bool {
 			unwritten += t.injections
 		}
 	}
-	return a.unwritten.scale < 1 && float64(unwritten) > unwrittenRatio*float64(written)
+	if least := a.reserved / 3; written < least { // they do not come, and must not starve the others
+		written = least
+	}
+	return a.unwritten.scale < 1 && len(a.written.cells) > 0 && float64(unwritten) > unwrittenRatio*float64(written)
 }
 
-// scattered returns the states from which a run that scatters draws for its next step. While the
-// unwritten ones are few, those are all.
-func (r *run) scattered() []*cell {
-	const grain = 1 << 10
-	written, unwritten := r.written.cells, r.unwritten.cells
-	switch {
-	case len(written) == 0 || float64(len(unwritten)) <= unwrittenRatio*float64(len(written)):
+// candidates returns the states that a run may want at its next step.
+func (r *run) candidates(p phase) []*cell {
+	if !r.overspent() {
 		return r.cells
-	case float64(r.RNG.Intn(grain))/grain*(1+unwrittenRatio) < 1:
-		return written
 	}
-	return unwritten
+	if p == seeking {
+		r.reserved++
+	}
+	return r.written.cells
 }

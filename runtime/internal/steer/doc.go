@@ -4,11 +4,16 @@
 //
 // # States and prefixes
 //
-// A state is a value of a topic: of an annotation, a covergroup's item or a rare system call.
+// A state is a value of a topic: of an annotation, a covergroup's item, a system call or a site.
 // For each the archive keeps up to three prefixes, scenarios that end with "when STATE". Each is
 // another context, and one may already be bound to fail; a prefix that has had its tries yields to
 // a newer one. A snapshot at the end of a prefix only saves replaying it. Without one the prefix is
 // played from the nearest snapshot before it, or from the start, and the search is otherwise the same.
+//
+// Some states nobody has written (standins.go): up to 64 log calls and error paths that a run without
+// faults does not reach, and in a program without annotations the entries of up to 100 functions.
+// Together with the system calls they weigh at most two thirds of what the user's do (classes.go).
+// A state on the clients' machine is one of its own, and its faults are aimed at a server (clients.go).
 //
 // # Runs
 //
@@ -34,6 +39,12 @@
 // the recovery. They wait for nothing rare and replay no prefix, so they inject more often
 // for the cost. They are for bugs that need one fault in a narrow window of a common state,
 // which the sweep, being fair to all states, is slow to repeat.
+//
+// Some scatter runs, and some runs of operations, preempt (sites.go): at each step they want a few
+// sites, which are too many to be states, and delay the goroutine that comes to one. Sites are drawn
+// by kind, above all those between an unlock and a lock, then the least tried and the rarest first,
+// and after an action mostly from those that it has reached before. While the goroutine is delayed,
+// a call, a SIGTERM or a fault may follow. Without the class Pause a delay is at most 1 ms.
 //
 // Random schedules, which the engine makes, have the first runs and then at least a quarter of
 // the cost (shares.go). Cost is counted in scheduling steps, never in time, so one worker with a

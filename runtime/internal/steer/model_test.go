@@ -17,6 +17,9 @@ type model struct {
 	snapshots map[string]*world // nil: it cannot fork
 	until     int               // the step from which its until is true, or 0
 
+	crowd int // so many further states, "crowd 0" and so on, take most of the ticks of "often"
+	sites int // so many sites are visited in turn, one in each tick
+
 	now    *world
 	opened bool
 	work   float64
@@ -25,6 +28,7 @@ type model struct {
 // A world is the state of a run.
 type world struct {
 	monitor Monitor
+	counts  [modelSites]uint8
 	paused  int // at this step
 	tick    int
 	step    int    // of the lock
@@ -61,6 +65,8 @@ func (m *model) Play(s *scenario.Scenario, wants *Wants) (Stop, error) {
 	}
 	w, stop := m.now, Stop{}
 	w.monitor.Want(wants)
+	w.counts = [modelSites]uint8{}
+	stop.Sites = w.counts[:m.sites]
 	for last := len(s.Steps) - 1; w.paused < last; {
 		if w.paused >= 0 {
 			m.act(&s.Steps[w.paused])
@@ -104,6 +110,9 @@ func (m *model) await(s *scenario.Step, open bool) bool {
 	}
 	for ; ticks > 0; ticks-- {
 		seen := m.next()
+		if m.sites > 0 && m.reach(w.tick%m.sites, s.When == nil && open) {
+			return true
+		}
 		v := abi.Visit{Name: Key(seen.Name), Value: Key(seen.Value)}
 		wanted := w.monitor.See(&v, &seen, Moment{Step: w.paused})
 		if s.When == nil && open && wanted {
@@ -129,5 +138,18 @@ func (m *model) next() ijon.Visit {
 	case w.tick%100 == 0:
 		return ijon.Visit{Name: "seldom"}
 	}
+	if m.crowd > 0 && w.tick%8 != 0 {
+		return ijon.Visit{Name: "crowd " + strconv.Itoa(w.tick%m.crowd)}
+	}
 	return ijon.Visit{Name: "often"}
+}
+
+const modelSites = 200
+
+// reach visits a site, and reports whether that has claimed the step.
+func (m *model) reach(site int, open bool) bool {
+	var t abi.Trigger
+	m.now.counts[site]++
+	m.now.monitor.SeeSite(&t, open, site, Moment{Step: m.now.paused}, nil)
+	return t.Name != 0
 }

@@ -225,16 +225,29 @@ func (r *run) wantSites() {
 			}
 		}
 	}
-	for w.numSites = 0; w.numSites < maxWantedSites && w.numSites*siteRivals < len(from); w.numSites++ {
+	last := r.lastSite()
+	for draws := 0; draws < maxWantedSites && draws*siteRivals < len(from); draws++ {
 		best := from[r.RNG.Intn(len(from))]
 		for n := 1; n < siteRivals; n++ {
 			if rival := from[r.RNG.Intn(len(from))]; t.sites[rival].load() < t.sites[best].load() {
 				best = rival
 			}
 		}
-		t.sites[best].asked++
-		w.sites[w.numSites] = best
+		if s := &t.sites[best]; s.Func != last.Name || s.After != last.Value {
+			s.asked++
+			w.sites[w.numSites] = best
+			w.numSites++
+		}
 	}
+}
+
+// lastSite returns the trigger of the step before the open one, if that is a site. It may not claim
+// this one: other goroutines can still be reporting it.
+func (r *run) lastSite() scenario.State {
+	if n := len(r.s.Steps); n >= 2 && r.s.Steps[n-2].When != nil && r.s.Steps[n-2].When.Kind == scenario.Func {
+		return r.s.Steps[n-2].When.State
+	}
+	return scenario.State{}
 }
 
 // wantInterleavings is want for a run that preempts, and may change when the open step is due. It
@@ -267,7 +280,7 @@ func (r *run) wantInterleavings() bool {
 		step.At += aftermath.Time(r.RNG) // for the call to get there
 		r.wantSites()
 	default:
-		return false
+		return r.lastSite().Name != ""
 	}
 	return true
 }

@@ -75,7 +75,7 @@ func (r *run) likely(c *cell) bool {
 func (r *run) wanted(p phase) (list []*cell) {
 	switch {
 	case r.scatters() && p == seeking:
-		cells := r.scattered()
+		cells := r.candidates(p)
 		for n := 1 + len(cells)/seekOneIn; n > 0 && len(cells) > 0; n-- {
 			list = append(list, cells[r.RNG.Intn(len(cells))])
 		}
@@ -83,13 +83,13 @@ func (r *run) wanted(p phase) (list []*cell) {
 	case r.scatters() || r.left <= 0:
 		return nil
 	}
-	all, overspent := r.byLoad(), r.overspent()
+	all := byLoad(r.candidates(p))
 	// The limit is set by states that are likely to come.
 	limit, setters := math.Inf(1), 1+len(all)/seekOneIn
 	for i, c := range all {
 		switch {
 		case r.rare(c.cell):
-			if 2*i <= len(all) && (c.topic.Written || !overspent) {
+			if 2*i <= len(all) {
 				list = append(list, c.cell)
 			}
 		case p == seeking && c.load <= limit:
@@ -109,10 +109,10 @@ type loaded struct {
 	load float64
 }
 
-// byLoad returns the states, those with the least effort first.
-func (a *archive) byLoad() []loaded {
-	all := make([]loaded, len(a.cells))
-	for i, c := range a.cells {
+// byLoad returns some states, those with the least effort first.
+func byLoad(cells []*cell) []loaded {
+	all := make([]loaded, len(cells))
+	for i, c := range cells {
 		all[i] = loaded{c, c.load()}
 	}
 	sort.SliceStable(all, func(i, j int) bool { return all[i].load < all[j].load })
