@@ -7,6 +7,7 @@
 // say of one kind of edit is in the package that makes it:
 //
 //	edge         which edges of the control flow need a counter
+//	site         where a goroutine of a cluster can be delayed
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
 //	antithesis   what the calls of the Antithesis SDK become

@@ -89,7 +89,7 @@ func (r *result) check(t *testing.T) {
 	r.copy = filepath.Join(t.TempDir(), "copy")
 	start := time.Now()
 	p, err := NewPlan(context.Background(), Config{
-		Dir: r.dir, Patterns: []string{r.in}, Out: r.copy, Generated: true, Trimpath: true, Target: ijon.Files,
+		Dir: r.dir, Patterns: []string{r.in}, Out: r.copy, Generated: true, Sites: true, Trimpath: true, Target: ijon.Files,
 	})
 	if err == nil {
 		if err = p.Err(); err == nil {

@@ -270,9 +270,9 @@ func remote(s *scenario.Scenario) (n int) {
 }
 
 // simplify takes out what makes no difference: the horizon and the other waits, the seeds of
-// steps, and settings. It tries all at once, and else one after the other.
+// steps, settings, and the ordinals of statements. It tries all at once, and else one after the other.
 func (k *shrinker) simplify(original *scenario.Scenario) {
-	changes := []func(*scenario.Scenario) *scenario.Scenario{withoutWaits, withDefaultSeeds, withDefaults, k.withFewerCallers()}
+	changes := []func(*scenario.Scenario) *scenario.Scenario{withoutWaits, withDefaultSeeds, withDefaults, k.withFewerCallers(), withoutOrdinals}
 	if k.cut {
 		changes = slices.Insert(changes, 0, func(c *scenario.Scenario) *scenario.Scenario { return without(c, len(c.Steps)-1) })
 	}
@@ -310,6 +310,16 @@ func withoutWaits(c *scenario.Scenario) *scenario.Scenario {
 func withDefaultSeeds(c *scenario.Scenario) *scenario.Scenario {
 	for i := range c.Steps {
 		c.Steps[i].Seed = scenario.DefaultSeed(i)
+	}
+	return c
+}
+
+// withoutOrdinals lets each trigger stand for all statements with its text. That outlasts more edits.
+func withoutOrdinals(c *scenario.Scenario) *scenario.Scenario {
+	for _, step := range c.Steps {
+		if step.When != nil && step.When.Kind == scenario.Func {
+			step.When.Value, _ = scenario.SplitStatement(step.When.Value)
+		}
 	}
 	return c
 }

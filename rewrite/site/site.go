@@ -134,7 +134,9 @@ func (w *walker) after(s ast.Stmt, rest []ast.Stmt, lockFollows bool) {
 	switch s.(type) {
 	case *ast.EmptyStmt:
 		return
-	case *ast.SelectStmt, *ast.RangeStmt: // their clauses and bodies have the sites of the channels
+	case *ast.SelectStmt: // its clauses have the sites
+		e = none
+	case *ast.RangeStmt: // of a channel, its body has
 		e = min(e, touches)
 	}
 	p := Place{At: s.End(), Pos: s.Pos(), Text: w.text(s, s.Pos(), s.End()), Stmt: s}
