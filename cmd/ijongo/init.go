@@ -9,6 +9,7 @@ import (
 	"io"
 	"path/filepath"
 	"runtime/debug"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -19,6 +20,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	fs := flag.NewFlagSet("init", flag.ContinueOnError)
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
 	ready := fs.String("ready", "", "a machine is ready once it logs a line with `TEXT`")
+	client := fs.String("client", "", "as the workload, call every method of the client in `PACKAGE`")
 	const usual = 3
 	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
 	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
@@ -29,8 +31,8 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
 	switch {
-	case *again && (fs.NArg() > 0 || *ready != "" || *machines != usual):
-		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -machines and -ready; -o names its directory)")
+	case *again && (fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual):
+		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -client, -machines and -ready; -o names its directory)")
 	case *again:
 		return m.report(ctx, cmp.Or(*dir, "."), *run, nil)
 	case *run != "":
@@ -40,10 +42,10 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	case *dir == "" && scaffold.IsHarness("."):
 		return fmt.Errorf("ijongo init: this directory has a harness already (edit %s and run %s, or name a new directory with -o)",
 			scaffold.HarnessFile, measureCommand("."))
-	case fs.NArg() == 0:
+	case fs.NArg() == 0 && *client == "":
 		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0)")
 	}
-	mod, err := writeHarness(ctx, scaffold.Config{Dir: *dir, Machines: *machines, Args: fs.Args()[1:], Ready: *ready}, fs.Arg(0), stderr)
+	mod, err := writeHarness(ctx, scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}, *client, fs.Args(), stderr)
 	if err != nil {
 		return fmt.Errorf("ijongo init: %w", err)
 	}
@@ -51,9 +53,20 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		fmt.Fprintf(stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
-	_, err = fmt.Fprintf(stdout, "\nFill in the workload in %s, then:\n\n    %s\n    %s\n",
-		near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir)))
+	_, err = fmt.Fprintf(stdout, "\n%s:\n\n    %s\n    %s\n", nextStep(mod), measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir)))
 	return err
+}
+
+// nextStep says what is left to do in a new harness.
+func nextStep(m *scaffold.Module) string {
+	file := near(filepath.Join(m.Dir, scaffold.HarnessFile))
+	switch {
+	case m.Client == nil:
+		return "Fill in the workload in " + file + ", then"
+	case len(m.Client.Gaps) > 0:
+		return fmt.Sprintf("Fill in %s in %s, and uncomment work.Attach(c). Then", strings.Join(m.Client.Gaps, " and "), file)
+	}
+	return fmt.Sprintf("The workload in %s connects with %s, and calls every method. Next", file, m.Client.Constructor)
 }
 
 func measureCommand(dir string) string {
@@ -66,8 +79,9 @@ func measureCommand(dir string) string {
 // suggestions is how many annotations a new harness gets.
 const suggestions = 10
 
-// writeHarness completes c and writes the module with its sidecar.
-func writeHarness(ctx context.Context, c scaffold.Config, program string, stderr io.Writer) (m *scaffold.Module, err error) {
+// writeHarness completes c from the client, if there is one, and from the server's command line. It
+// writes the module with its sidecar.
+func writeHarness(ctx context.Context, c scaffold.Config, client string, command []string, stderr io.Writer) (m *scaffold.Module, err error) {
 	if c.Dir == "" {
 		c.Dir = "harness"
 		if vacant, _ := scaffold.Vacant("."); vacant { // Write reports what is unreadable
@@ -82,9 +96,22 @@ func writeHarness(ctx context.Context, c scaffold.Config, program string, stderr
 			c.Runtime = library
 		}
 	}
-	if c.Server, err = scaffold.FindServer(ctx, program); err != nil {
+	if client != "" {
+		if c.Client, err = scaffold.FindClient(ctx, client); err != nil {
+			return nil, err
+		}
+	}
+	if len(command) == 0 {
+		program, err := c.Client.OnlyServer()
+		if err != nil {
+			return nil, err
+		}
+		command = []string{program}
+	}
+	if c.Server, err = scaffold.FindServer(ctx, command[0]); err != nil {
 		return nil, err
 	}
+	c.Args = command[1:]
 	fmt.Fprintf(stderr, "ijongo: writing a harness for %s\n", c.Server.Path)
 	if m, err = scaffold.Write(ctx, c); err != nil {
 		return nil, err

@@ -6,5 +6,9 @@
 // lines of that file are repeated, and the other modules of the server's workspace are
 // replaced by their directories. Replace lines of a go.work are not repeated.
 //
+// With a [Client], the workload calls all its methods. Its constructor is the function that gives
+// the most methods, and of those the one that needs nothing but an address. What cannot be found,
+// such as the port, is marked TODO, and the workload is then not attached.
+//
 // Nothing that exists is overwritten: the directory must be new, or have only hidden files.
 package scaffold

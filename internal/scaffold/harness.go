@@ -35,6 +35,9 @@ func names(n int) string {
 func (c *Config) harness(times []string) (string, error) {
 	var b strings.Builder
 	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Times": times}
+	if c.Client != nil {
+		data["Client"], data["Imports"], data["Connect"] = c.Client, c.Client.imports, c.Client.connect
+	}
 	if err := harnessTemplate.Execute(&b, data); err != nil {
 		return "", err
 	}

@@ -20,6 +20,7 @@ type Config struct {
 	Dir      string // absolute
 	Machines int    // at most [MaxMachines]
 	Server   *Server
+	Client   *Client  // or nil
 	Args     []string // of the server, with [Placeholder]
 	Ready    string   // for Cluster.Ready, or ""
 	Runtime  string   // the version of the runtime to require; "" if this command has no released one
@@ -93,6 +94,14 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	}
 	if err := requireRuntime(ctx, m.Dir, m.Runtime); err != nil {
 		return err
+	}
+	if m.Client != nil {
+		if err := m.Client.require(ctx, m.Dir, m.Server); err != nil {
+			return err
+		}
+		if err := m.Client.inspect(ctx, m.Dir, m.Args); err != nil {
+			return err
+		}
 	}
 	if m.source, err = m.harness(unmeasured); err != nil {
 		return err
