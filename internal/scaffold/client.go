@@ -50,21 +50,23 @@ func (c *Client) OnlyServer() (dir string, err error) {
 }
 
 // require makes the go.mod in dir provide the client.
-func (c *Client) require(ctx context.Context, dir string, server *Server) error {
+func (c *Client) require(ctx context.Context, dir string) error {
 	for _, m := range c.local {
 		if _, err := module.Go(ctx, dir, "mod", "edit", "-replace="+m.Path+"="+module.Relative(dir, m.Dir)); err != nil {
 			return err
 		}
 	}
-	query := c.Path
-	if len(c.local) == 0 && c.query != "latest" { // else the version that the server has, if any
-		query += "@" + c.query
+	// Without a version of its own it gets the one that the server requires, if there is one.
+	steps := [][]string{{"mod", "tidy", "-e"}, {"list", "-mod=mod", "-deps", c.Path}}
+	if len(c.local) == 0 && c.query != "latest" {
+		steps = slices.Insert(steps, 1, []string{"get", c.Path + "@" + c.query})
 	}
-	if m, err := module.Providing(ctx, dir, c.Path); err == nil && query == c.Path && len(server.local) == 0 {
-		query += "@" + m.Version
+	for _, args := range steps {
+		if _, err := module.Go(ctx, dir, args...); err != nil {
+			return err
+		}
 	}
-	_, err := module.Go(ctx, dir, "get", query)
-	return err
+	return nil
 }
 
 // inspect finds out how to connect to a server with some arguments.

@@ -92,16 +92,16 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := m.Server.require(ctx, m.Dir); err != nil {
 		return err
 	}
-	if err := requireRuntime(ctx, m.Dir, m.Runtime); err != nil {
-		return err
-	}
 	if m.Client != nil {
-		if err := m.Client.require(ctx, m.Dir, m.Server); err != nil {
+		if err := m.Client.require(ctx, m.Dir); err != nil {
 			return err
 		}
 		if err := m.Client.inspect(ctx, m.Dir, m.Args); err != nil {
 			return err
 		}
+	}
+	if err := requireRuntime(ctx, m.Dir, m.Runtime); err != nil {
+		return err
 	}
 	if m.source, err = m.harness(unmeasured); err != nil {
 		return err
