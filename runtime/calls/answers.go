@@ -110,12 +110,12 @@ func (s *session) noteReshaping(m *move, err error) {
 
 // Clients wrap errors in many ways, and often keep only their text.
 var (
-	closedWords = []string{"closed", "closing", "draining", "shut down", "broken pipe", "connection reset", "eof"}
+	closedWords = []string{"closed", "closing", "draining", "shut down", "broken pipe", "connection reset", ": eof", "unexpected eof"}
 	silentWords = []string{"timeout", "timed out", "deadline", "connection refused", "unreachable", "no route", "no servers"}
 )
 
 // isClosed reports whether an error says that a connection or a handle has ended.
-func isClosed(err error) bool { return mentions(err, closedWords) }
+func isClosed(err error) bool { return errors.Is(err, io.EOF) || mentions(err, closedWords) }
 
 // isSilence reports whether an error says that no answer has come.
 func isSilence(err error) bool {
@@ -126,7 +126,7 @@ func mentions(err error, words []string) bool {
 	if err == nil {
 		return false
 	}
-	text := strings.ToLower(err.Error())
+	text := ": " + strings.ToLower(err.Error())
 	for _, w := range words {
 		if strings.Contains(text, w) {
 			return true

@@ -239,7 +239,7 @@ func TestConnections(t *testing.T) {
 	f.play(
 		"Admin.Status", "Connect: connection refused",
 		"Admin.Panic", "connect a; the client panics: odd",
-		"Admin.Fail message=absent", "absent",
+		"Admin.Fail message=store_EOF", "store_EOF",
 		"Lease.Close", "",
 		"Admin.Fail message=EOF", "connect a; EOF",
 		"Admin.Status", "connect a",
