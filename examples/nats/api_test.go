@@ -29,10 +29,10 @@ func callEverything(c *cluster.Cluster) {
 	subjects := []string{"s0.a", "s0.b", "s1.a"}
 	calls.Client{
 		Connect: connect,
-		Skip:    []string{"Conn", "*File", "Placement External Domain Template Description Metadata", "WithSchedule*"},
-		Require: []string{"StreamConfig.Subjects"},
+		Skip:    []string{"Conn *File WithSchedule*", "Placement External Domain Template Description Metadata ConsumerConfig.Name"},
+		Require: []string{"StreamConfig.Subjects ConsumerConfig.Durable *PushConsumer.cfg.DeliverSubject"},
 		Values: map[string][]string{
-			"StreamConfig.Subjects":              {"s0.*", "s1.*"},
+			"StreamConfig.Subjects":              {"s0.*", "s1.*", ""}, // a mirror has none
 			"subject Subject FilterSubject*":     subjects,
 			"DeliverSubject":                     {"inbox"},
 			"Source":                             {"s0.*", "s1.*"},
