@@ -40,7 +40,8 @@ func (c *catalog) findProbe() (best *move) {
 // the probe's object vanish, or turned on authentication. But a Connect that never works is a
 // mistake in the harness.
 func (s *session) everyServerAnswers() error {
-	for _, machine := range s.machines {
+	for ; s.asked < len(s.machines); s.asked++ {
+		machine := s.machines[s.asked]
 		err := s.ask(machine)
 		if err == nil || !isSilence(err) && s.hasConnected() {
 			continue

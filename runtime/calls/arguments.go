@@ -79,8 +79,8 @@ func (s *signature) addChain() {
 		l.inputs = s.parameters(l.function, l.params, place{path: l.name, optional: true})
 		l.span.to = s.atLeastOne(l.span.from, l.name)
 	}
-	if hasContext {
-		s.deadline = s.scalar(durationType, place{path: "ctx", name: "ctx", optional: true}, []string{"20ms", "10s"})
+	if p := (place{path: "ctx", name: "ctx", optional: true}); hasContext && !s.skips(p) {
+		s.deadline = s.scalar(durationType, p, s.givenValues(durationType, p, deadlines))
 	}
 }
 
@@ -112,7 +112,7 @@ func (s *signature) parameters(f function, names []string, at place) func(*call)
 			p.path = at.path
 		}
 		switch {
-		case s.skips(p):
+		case t != contextType && s.skips(p):
 		case f.variadic && i == len(f.in)-1 && !isScalar(t.Elem()):
 			inputs[i] = s.options(t, p, at.path)
 		case f.variadic && i == len(f.in)-1:

@@ -295,12 +295,14 @@ func TestWithoutSource(t *testing.T) {
 
 func TestPatterns(t *testing.T) {
 	f := newFixture(t, Client{
-		Skip:    []string{"Admin *Queue", "Lease.*", "Put.WithPrefix", "Config.S* Labels Any Checksum Ratio", "Txn.Else"},
+		Skip:    []string{"Admin *Queue ctx", "Lease", "Put.WithPrefix", "Config.S* Labels Any Checksum Ratio", "Txn.Else"},
 		Require: []string{"MaxAge"},
 		Values:  map[string][]string{"Name key": {"x"}, "Config.Name": {"y"}, "Mirror": {`{"Name":"m"}`}},
 	}, storeSource)
 	f.wantMoves("Close Compact Configure Put Txn.Commit KV.Close")
-	f.wantArgs("Put", "key value WithLease?")
+	if f.wantArgs("Put", "key value WithLease?"); f.move("Put").deadline >= 0 {
+		t.Error("Put has an argument for its deadline")
+	}
 	f.wantArgs("Configure", "cfg.Name cfg.Replicas cfg.Codec? cfg.MaxAge cfg.Tags? cfg.Mirror?")
 	f.wantArgs("Txn.Commit", "If? Then.OpPut.key? Then.OpPut.value? Then.OpPut.opts? Then.OpGet?")
 	f.play("Put", "connect a; put x v0", `Configure cfg.Mirror={"Sync":true}`, "y 2 1s &{ true}")

@@ -180,6 +180,9 @@ func (c *catalog) addParts(parts []part) {
 			} else if len(list) == 1 && p.name == "" {
 				from = list[0]
 			}
+			if from.embedded && c.skips(join(nameOf(c.client), from.name)) {
+				continue
+			}
 			l := c.linkOf(f, p.t, from.t)
 			c.addMethod(&move{name: join(p.name, f.name), fields: p.fields}, l, join(nameOf(c.client), from.name, f.name), join(nameOf(from.t), f.name))
 		}

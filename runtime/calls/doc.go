@@ -21,6 +21,8 @@
 // argument may select another: table=n0 is the latest for that name, and there are previous and
 // first. So a step keeps its meaning when others are removed.
 //
+// A move of your own can need a kind of handle, such as "Table".
+//
 // A builder is one step: "do Txn.Commit If.Version=n0 Then.OpPut.key=n1". Channels, iterators, readers
 // and the streams of gRPC are read until they end. A stream that can send is a handle ("WatchStream.Send").
 //

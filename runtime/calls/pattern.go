@@ -14,6 +14,7 @@ type pattern struct {
 	text     string
 	elements []string
 	values   []string // of Client.Values
+	literal  bool     // it has no wildcard
 	matched  bool
 }
 
@@ -29,7 +30,7 @@ func (ps *patterns) add(line string, values []string) error {
 		return fmt.Errorf("%s has an empty pattern (name a method, a parameter or a field)", ps.field)
 	}
 	for _, text := range strings.Fields(line) {
-		p := &pattern{text: text, elements: strings.Split(text, "."), values: values}
+		p := &pattern{text: text, elements: strings.Split(text, "."), values: values, literal: !strings.ContainsAny(text, `*?[\`)}
 		for _, e := range p.elements {
 			if _, err := path.Match(e, ""); err != nil || e == "" {
 				return fmt.Errorf("%s: malformed pattern %q (write names with dots between them, and * for any letters)", ps.field, text)
@@ -60,7 +61,7 @@ func (ps *patterns) match(names ...string) (first *pattern) {
 func (p *pattern) matches(name string) bool {
 	for i := len(p.elements) - 1; i >= 0; i-- {
 		dot := strings.LastIndexByte(name, '.')
-		if ok, _ := path.Match(p.elements[i], name[dot+1:]); !ok || name == "" { // add has checked it
+		if name == "" || !p.matchesElement(i, name[dot+1:]) {
 			return false
 		}
 		if dot < 0 {
@@ -69,6 +70,14 @@ func (p *pattern) matches(name string) bool {
 		name = name[:dot]
 	}
 	return true
+}
+
+func (p *pattern) matchesElement(i int, element string) bool {
+	if p.literal {
+		return p.elements[i] == element
+	}
+	ok, _ := path.Match(p.elements[i], element) // add has checked it
+	return ok
 }
 
 // unmatched returns an error for a pattern that has matched none of some names.

@@ -28,16 +28,15 @@ var (
 	fractions = []string{"1", "0.5", "0"}
 	booleans  = []string{"false", "true"}
 	durations = []string{"1s", "200ms", "5s", "0s"}
+	deadlines = []string{"20ms", "10s"}
 	times     = []string{"+1s", "-1s", "+10s"}
 )
 
 // leaf returns the input for a place that is one argument, or nil.
 func (s *signature) leaf(t reflect.Type, p place) input {
-	var values []string
-	switch given := s.matching(&s.values, p); {
-	case given != nil:
-		values = given.values
-		s.checkValues(t, p, given)
+	values := s.givenValues(t, p, nil)
+	switch {
+	case values != nil:
 	case isScalar(t) || isReaderParameter(t):
 		values = s.valuesFor(t, p)
 	case (t.Kind() == reflect.Slice || t.Kind() == reflect.Array) && isScalar(t.Elem()):
@@ -74,12 +73,18 @@ func (c *catalog) checkText(t reflect.Type, text string) error {
 	return err
 }
 
-func (s *signature) checkValues(t reflect.Type, p place, given *pattern) {
+// givenValues returns those that the harness has for a place, or else some others.
+func (s *signature) givenValues(t reflect.Type, p place, others []string) []string {
+	given := s.matching(&s.values, p)
+	if given == nil {
+		return others
+	}
 	for _, text := range given.values {
 		if err := s.checkText(t, text); err != nil && s.err == nil {
 			s.err = fmt.Errorf("the value %q of %q does not fit %s.%s: %v (change it, or write a longer pattern)", text, given.text, s.move.name, p.path, err)
 		}
 	}
+	return given.values
 }
 
 // isReaderParameter reports whether t is an interface that a reader of bytes has.

@@ -15,6 +15,7 @@ import (
 type session struct {
 	*catalog
 	mayLeave func(machine string)
+	asked    int // machines that have passed the final check
 
 	mu          sync.Mutex
 	connections map[string]*connection // by machine

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -172,6 +173,9 @@ func (c *Cluster) Setup(do func() error) {
 
 // addMoves checks the moves, and adds them to the operations.
 func (c *Cluster) addMoves() error {
+	if machine, _ := harness.Machine(); machine > 0 {
+		return nil // a server calls none, and package calls has left out its own
+	}
 	made, taken := map[string]bool{"": true}, map[string]bool{}
 	for _, o := range c.spec.Operations {
 		taken[o.Name] = true
