@@ -1,6 +1,6 @@
 // Package harness is the part of a cluster that runs in the simulator. Machine 0 ([Harness]) plays
 // the script, starts the other machines, runs the clients and makes the checks. Every process
-// reports its protocol states to it (visits.go), and leaves its feedback when it ends (observe.go).
+// reports its protocol states to it (visits.go, callers.go), and leaves its feedback when it ends (observe.go).
 // So does machine 0 itself, where only the goroutines of libraries can be delayed (clients.go).
 //
 // A steered run has to equal its replay. So the harness makes the same calls and allocations for

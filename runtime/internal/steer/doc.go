@@ -5,6 +5,7 @@
 // # States and prefixes
 //
 // A state is a value of a topic: of an annotation, a covergroup's item, a system call or a site.
+// The values of a call that changes or syncs a disk are its callers (callers.go).
 // For each the archive keeps up to three prefixes, scenarios that end with "when STATE". Each is
 // another context, and one may already be bound to fail; a prefix that has had its tries yields to
 // a newer one. A snapshot at the end of a prefix only saves replaying it. Without one the prefix is
