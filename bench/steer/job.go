@@ -231,7 +231,7 @@ const lastLines = 100
 // doubt says why a replay does not show the bug, or is empty if it does.
 func (b *Bug) doubt(o *wire.Outcome) string {
 	has := func(lines []string, pattern string) bool {
-		return slices.ContainsFunc(lines, regexp.MustCompile(pattern).MatchString)
+		return regexp.MustCompile(pattern).MatchString(strings.Join(lines, "\n"))
 	}
 	switch {
 	case !b.matches(o):

@@ -29,7 +29,7 @@ const FrozenDir = "bench/steer/frozen"
 type Bug struct {
 	Name     string
 	Failure  string // the text of the failure
-	Evidence string `json:",omitempty"` // a line of its timeline, where the text could have another cause
+	Evidence string `json:",omitempty"` // a line of its timeline, or with (?s) several, where the text could have another cause
 	Absent   string `json:",omitempty"` // no line at the end of its timeline, likewise
 
 	// The fixed release fails in the same way, so a find need not be this bug. It counts in no mean.
@@ -144,6 +144,8 @@ var Subjects = []Subject{
 		{Name: "nats-server, a consumer's update during a shutdown", Failure: `(?s)nil pointer dereference.*jsClusteredConsumerRequest`},
 		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
 	}},
+
+	recentNATS,
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Env: lightLoad, Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
