@@ -1,18 +1,21 @@
 package control
 
 import (
+	"time"
+
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
 // A Result is what has come of the call of a step. It has no pointers.
 type Result struct {
+	Took time.Duration // if it has succeeded
 	operation.Status
 	message [script.MaxText - 1]byte
 }
 
 // Succeed notes that the call has returned nil.
-func (r *Result) Succeed() { *r = Result{Status: operation.Succeeded} }
+func (r *Result) Succeed(took time.Duration) { *r = Result{Took: took, Status: operation.Succeeded} }
 
 // Fail notes that it has returned an error.
 func (r *Result) Fail(message string) {

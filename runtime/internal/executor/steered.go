@@ -163,7 +163,7 @@ func noteCalls(stop *steer.Stop, b *control.Block) {
 		stop.Calls[i] = results[i].Status
 	}
 	stop.SetUp = b.Status.SetUp
-	stop.Error = func(step int) string { return results[step].Message() }
+	stop.Result = func(step int) (time.Duration, string) { return results[step].Took, results[step].Message() }
 }
 
 // bootCost is that of starting a process, in scheduling steps.

@@ -79,12 +79,13 @@ func (h *Harness) call(c *call) {
 		h.awaitChange(script.Forever)
 	}
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
+	began := Now()
 	if err := c.Do(c.machine, c.step.Args.Unpack()); err != nil {
 		message := err.Error()
 		result.Fail(message)
 		text += ": " + message
 	} else {
-		result.Succeed()
+		result.Succeed(Now() - began)
 	}
 	record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
 	h.finished(c)

@@ -1,6 +1,10 @@
 package operation
 
-import "github.com/ijongo/ijongo/runtime/scenario"
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
 
 // An Operation is what the step do calls. Package cluster documents the fields, as those of a Move.
 type Operation struct {
@@ -31,6 +35,16 @@ func Size(all scenario.Choices) (n int) {
 	return n
 }
 
+// named returns the operation with a name, or nil.
+func named(all []*Operation, name string) *Operation {
+	for _, o := range all {
+		if o.Name == name {
+			return o
+		}
+	}
+	return nil
+}
+
 // Arg returns the argument with a name, or nil.
 func (o *Operation) Arg(name string) *Arg {
 	for i := range o.Args {
@@ -59,6 +73,8 @@ type Call struct {
 	Machine string
 	Args    scenario.Choices
 	Status
+	Took  time.Duration // if it has succeeded
+	Error string        // if it has failed
 }
 
 // A Status says how far a call has got.

@@ -15,17 +15,22 @@ type Swarm struct {
 	tally *Tally
 	all   []*Operation
 	menu  []*Operation // those that it calls, but for what they need
+	queue []Call       // what is left of an example
 
 	salt     uint64 // selects its optional arguments and its names
 	optional uint64 // one in so many of those arguments
 }
 
 const (
-	repeatOneIn  = 5 // calls is of the operation before
-	freshOneIn   = 4 // calls is derived from no earlier one
-	exampleOneIn = 3 // calls begins with the arguments of one in the tally
-	exactOneIn   = 2 // derived calls changes no argument
-	newNameOneIn = 4 // names is drawn regardless of earlier calls, or is varied
+	repeatOneIn       = 5 // calls is of the operation before
+	freshOneIn        = 4 // calls is derived from no earlier one
+	exactOneIn        = 2 // derived calls changes no argument
+	exactExampleOneIn = 4 // examples is repeated as it is
+	ownOneIn          = 2 // variations is of an argument that the call has
+	newNameOneIn      = 4 // names is drawn regardless of earlier calls, or is varied
+
+	// A call varies an example as often as its operation fails, but within these bounds.
+	leastExamples, mostExamples = 0.2, 0.6
 
 	// makerBoost is the weight, for the menu, of an operation that makes a resource. Others
 	// find its objects by name, which no field says.
@@ -39,6 +44,9 @@ const (
 // optionalOneIn has the shares of optional arguments that a swarm draws from. Many of them in one
 // call are seldom valid.
 var optionalOneIn = []uint64{2, 4, 8, 16}
+
+// optionalCounts has the mean numbers of optional arguments that a new call draws from.
+var optionalCounts = []float64{0, 0.5, 1, 1, 2, 4}
 
 // NewSwarm returns a swarm of some of the operations, of which there is one at least.
 func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
@@ -72,14 +80,7 @@ func (w *Swarm) has(o *Operation) bool {
 	return false
 }
 
-func (w *Swarm) named(name string) *Operation {
-	for _, o := range w.all {
-		if o.Name == name {
-			return o
-		}
-	}
-	return nil
-}
+func (w *Swarm) named(name string) *Operation { return named(w.all, name) }
 
 // fraction returns a number from 0 to 1, without 1.
 func (w *Swarm) fraction() float64 { return float64(w.rng.Next()>>11) / (1 << 53) }
@@ -101,6 +102,12 @@ func (w *Swarm) pick(from []*Operation, factor func(*Operation) float64) (chosen
 // Next returns the call that follows some others, on a machine. Aim is the machine of the last
 // move, which an argument may name.
 func (w *Swarm) Next(before []Call, machine, aim string) Call {
+	if len(w.queue) > 0 {
+		if c := w.dequeue(machine); w.feasible(w.named(c.Name), before).Name == c.Name {
+			return c
+		}
+		w.queue = nil // what it needs has failed
+	}
 	from := w.model(before)
 	var o *Operation
 	if n := len(before); n > 0 && w.rng.Intn(repeatOneIn) == 0 {
@@ -108,18 +115,63 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 	}
 	if o == nil {
 		o = w.pick(w.menu, func(o *Operation) float64 { return 1 + (relatedBoost-1)*w.related(o, from) })
+		if w.related(o, from) < 1 && w.enqueue(o, before) {
+			return w.dequeue(machine)
+		}
 	}
-	o = w.feasible(o, before)
-	args := w.tally.example(o, w.rng)
-	if args == nil || w.rng.Intn(exampleOneIn) > 0 {
-		args = w.fresh(o)
+	if maker := w.feasible(o, before); maker != o {
+		if o = maker; w.enqueue(o, before) {
+			return w.dequeue(machine)
+		}
 	}
-	if args = w.meet(o, args, before); from != nil {
+	args := w.meet(o, w.fresh(o), before)
+	if from != nil {
 		if args = w.derive(o, args, from, aim); w.rng.Intn(exactOneIn) > 0 {
 			args = w.vary(o, args)
 		}
 	}
 	return Call{Name: o.Name, Machine: machine, Args: o.written(args)}
+}
+
+// enqueue may plan a variation of an example for an operation, after those of its calls that the run
+// has not made yet. It reports whether it has.
+func (w *Swarm) enqueue(o *Operation, before []Call) bool {
+	e := w.tally.example(o, w.rng)
+	if e == nil || w.fraction() > math.Max(leastExamples, math.Min(mostExamples, 1-w.tally.chance(o))) {
+		return false
+	}
+	var queue []Call
+	for i, c := range e {
+		last := i == len(e)-1
+		c, ok := w.Repeat(c, last && w.rng.Intn(exactExampleOneIn) > 0)
+		if !ok {
+			return false
+		}
+		if needs := w.named(c.Name).Needs; needs != "" && !w.made(needs, before) && !w.made(needs, queue) {
+			return false
+		}
+		if last || !hasMade(before, c) {
+			queue = append(queue, c)
+		}
+	}
+	w.queue = queue
+	return true
+}
+
+func (w *Swarm) dequeue(machine string) Call {
+	c := w.queue[0]
+	w.queue = w.queue[1:]
+	return Call{Name: c.Name, Machine: machine, Args: c.Args}
+}
+
+// hasMade reports whether one of some calls is the same as another, and has not failed.
+func hasMade(calls []Call, c Call) bool {
+	for i := range calls {
+		if own := &calls[i]; own.Name == c.Name && own.Status != Failed && own.Args.String() == c.Args.String() {
+			return true
+		}
+	}
+	return false
 }
 
 // Repeat returns a call of another run for this one, with one other argument if it is to vary. It
@@ -218,8 +270,15 @@ func (w *Swarm) uses(a *Arg) bool { return ijon.HashString(w.salt, a.Name)>>32%w
 
 // fresh draws the arguments of a call.
 func (w *Swarm) fresh(o *Operation) (args scenario.Choices) {
+	used := 0.0
 	for i := range o.Args {
-		if a := &o.Args[i]; !a.Optional || w.uses(a) && w.fraction() < w.tally.harmless(o, a)/2 {
+		if a := &o.Args[i]; a.Optional && w.uses(a) {
+			used++
+		}
+	}
+	share := optionalCounts[w.rng.Intn(len(optionalCounts))] / (used + 1)
+	for i := range o.Args {
+		if a := &o.Args[i]; !a.Optional || w.uses(a) && w.fraction() < share*w.tally.harmless(o, a) {
 			args = append(args, scenario.Choice{Name: a.Name, Value: w.value(a)})
 		}
 	}
@@ -293,41 +352,48 @@ func (w *Swarm) derive(o *Operation, args scenario.Choices, from *Call, machine 
 	return derived
 }
 
-// vary changes one argument, seldom the name of an object. It may also add or remove an optional one.
+// vary changes one argument, or removes an optional one. That is one that the call has, as an update
+// would, or any: then it prefers the run's optional arguments, and values that have not worked yet. It
+// seldom changes the name of an object.
 func (w *Swarm) vary(o *Operation, args scenario.Choices) scenario.Choices {
+	const unused, removal = 0.25, 0.1 // weights
+	own := w.rng.Intn(ownOneIn) == 0
 	var chosen *Arg
-	n := 0
+	value, sum := -1, 0.0
+	offer := func(a *Arg, v int, weight float64) {
+		if sum += weight; w.fraction()*sum < weight {
+			chosen, value = a, v
+		}
+	}
 	for i := range o.Args {
-		a := &o.Args[i]
-		_, given := args.Lookup(a.Name)
-		if a.Optional && (given || w.uses(a)) || !a.Optional && a.varies() && (!isName(a.Values[0]) || w.rng.Intn(newNameOneIn) == 0) {
-			if n++; w.rng.Intn(n) == 0 {
-				chosen = a
-			}
+		a, weight := &o.Args[i], 1.0
+		old, given := args.Lookup(a.Name)
+		switch {
+		case own && !given, !a.Optional && isName(a.Values[0]) && w.rng.Intn(newNameOneIn) > 0:
+			continue
+		case a.Optional && given:
+			offer(a, -1, removal)
+		case a.Optional && !w.uses(a):
+			weight = unused
+		}
+		v := w.rng.Intn(len(a.Values))
+		if given && a.Values[v] == old {
+			v = (v + 1) % len(a.Values)
+		}
+		if !own {
+			weight *= w.tally.untried(o, a, a.Values[v])
+		}
+		if !given || a.Values[v] != old {
+			offer(a, v, weight)
 		}
 	}
 	if chosen == nil {
 		return args
 	}
-	old, given := args.Lookup(chosen.Name)
-	value := chosen.Values[w.rng.Intn(len(chosen.Values))]
-	for given && value == old && !chosen.Optional {
-		value = chosen.Values[w.rng.Intn(len(chosen.Values))]
-	}
-	if args = args.Without(chosen.Name); given && value == old && chosen.Optional {
+	if args = args.Without(chosen.Name); value < 0 {
 		return args
 	}
-	return append(args, scenario.Choice{Name: chosen.Name, Value: value})
-}
-
-// varies reports whether an argument has two different values.
-func (a *Arg) varies() bool {
-	for _, value := range a.Values {
-		if value != a.Values[0] {
-			return true
-		}
-	}
-	return false
+	return append(args, scenario.Choice{Name: chosen.Name, Value: chosen.Values[value]})
 }
 
 // written returns some arguments in the order of their declaration, as far as a step has room.

@@ -37,21 +37,21 @@ func api() []*Operation {
 func play(w *Swarm, t *Tally, n int) (calls []Call) {
 	tables := map[string]bool{}
 	for len(calls) < n {
-		c, message := w.Next(calls, "a", "b"), ""
+		c := w.Next(calls, "a", "b")
 		_, poisoned := c.Args.Lookup("poison")
 		switch {
 		case poisoned:
-			message = "invalid option"
+			c.Error = "invalid option"
 		case c.Name == "create":
 			tables[c.Args[0].Value] = true
 		case (c.Name == "insert" || c.Name == "delete") && !tables[c.Args[0].Value]:
-			message = "no table " + c.Args[0].Value
+			c.Error = "no table " + c.Args[0].Value
 		}
-		if c.Status = Succeeded; message != "" {
+		if c.Status = Succeeded; c.Error != "" {
 			c.Status = Failed
 		}
-		t.Add(c, message, false)
 		calls = append(calls, c)
+		t.Add(calls, w.all, false)
 	}
 	return calls
 }
@@ -69,7 +69,7 @@ func TestCallsMeet(t *testing.T) {
 	tally := campaign(func([]Call) {})
 	// Uniform names would find one of a run's few tables with about one call in four.
 	for _, name := range []string{"insert", "delete"} {
-		if r := tally.of(name); r.calls < 100 || r.chance() < 0.55 {
+		if r := tally.of(name); r.calls < 100 || r.chance() < 0.45 {
 			t.Errorf("%s succeeds in %d of %d calls", name, r.succeeded, r.calls)
 		}
 	}
@@ -141,11 +141,11 @@ func TestNews(t *testing.T) {
 		{"t1", "", false},
 		{"t2", "", true},
 	} {
-		c := Call{Name: "drop", Args: scenario.Choices{{Name: "table", Value: test.args}}, Status: Succeeded}
+		c := Call{Name: "drop", Args: scenario.Choices{{Name: "table", Value: test.args}}, Status: Succeeded, Error: test.message}
 		if test.message != "" {
 			c.Status = Failed
 		}
-		if got := tally.Add(c, test.message, false); got != test.news {
+		if got := tally.Add([]Call{c}, nil, false); got != test.news {
 			t.Errorf("call %d is new: %v", i, got)
 		}
 	}

@@ -16,12 +16,18 @@ type caller struct {
 
 	// Of a run of operations:
 	varies  *sequence
-	planned []scenario.Step // what is left of that
-	due     int             // further calls
+	planned []playedCall // what is left of that
+	due     int          // further calls
 
-	first     int          // the step from which on the calls are the run's own, and not its prefix's
-	fruitful  map[int]bool // the steps after whose call something new has come
-	inherited map[int]bool // those that repeat such a call of the sequence
+	first int                          // the step from which on the calls are the run's own, and not its prefix's
+	notes *[scenario.MaxSteps]callNote // by step
+}
+
+// A callNote is what a run has noticed of a call.
+type callNote struct {
+	fruitful  bool    // something new has come after it
+	inherited bool    // it repeats such a call of a sequence
+	windows   []int32 // that it has reached
 }
 
 const densityScale = 16
@@ -33,13 +39,12 @@ var (
 	withoutClients = []int{8, 13, 14, 15}
 )
 
-// paces has the times between calls that a run draws from: calls that overlap, that follow each
-// other, and that leave time for an election.
+// paces has the times between calls that a run draws from.
 var paces = []fault.Range{
-	fault.Times(200*time.Microsecond, 10*time.Millisecond),
-	fault.Times(2*time.Millisecond, 50*time.Millisecond),
-	fault.Times(2*time.Millisecond, 50*time.Millisecond),
-	fault.Times(5*time.Millisecond, 500*time.Millisecond),
+	fault.Times(200*time.Microsecond, 5*time.Millisecond),
+	fault.Times(200*time.Microsecond, 5*time.Millisecond),
+	fault.Times(time.Millisecond, 50*time.Millisecond),
+	fault.Times(5*time.Millisecond, 300*time.Millisecond),
 }
 
 // afterPause follows one call in pauseOneIn, for what servers do later by a timer.
@@ -53,7 +58,11 @@ var (
 
 const (
 	pauseOneIn = 32
-	aimOneIn   = 2 // calls, and faults after a call, is on the machine of the last move
+
+	// One call in so many is not waited for, and fewer of a sequence.
+	overlapOneIn, plannedOverlapOneIn = 4, 16
+
+	aimOneIn = 2 // calls, and faults after a call, is on the machine of the last move
 
 	// About meanEdits calls of a sequence are left out, varied, or follow a new one.
 	meanEdits = 2
@@ -65,8 +74,14 @@ const (
 // planCalls plans a run of operations: new calls, mostly after a variation of an earlier sequence.
 func (s *Search) planCalls(r *run) {
 	r.due, r.left, r.recovers = oneOf(s.RNG, callCounts), oneOf(s.RNG, callInjections), true
+	s.planSequence(r)
+}
+
+// planSequence lets most runs on a new cluster begin with a sequence. A run of faults needs that too: among
+// them few calls succeed, and they would have no objects to break.
+func (s *Search) planSequence(r *run) {
 	if r.varies = s.sequences.pick(s.RNG); r.varies != nil {
-		r.planned = r.varies.Steps
+		r.planned = r.varies.calls
 	}
 }
 
@@ -79,7 +94,7 @@ func (r *run) beginCalls() {
 	for _, o := range r.Operations {
 		r.tally.Declare(o.Name)
 	}
-	r.fruitful, r.inherited = map[int]bool{}, map[int]bool{}
+	r.notes = new([scenario.MaxSteps]callNote)
 	r.swarm, r.pace = operation.NewSwarm(r.Operations, r.RNG, &r.tally), paces[r.RNG.Intn(len(paces))]
 	switch {
 	case r.arm == armCalls:
@@ -102,69 +117,89 @@ func (s *Search) noteSetUp(at time.Duration) {
 	}
 }
 
-// afterSetUp moves the first step of a run of operations behind the set-up. Calls that wait for that
-// would all be made at once.
+// afterSetUp moves the first step of a run that begins with calls behind the set-up. Calls that wait
+// for that would all be made at once.
 func (r *run) afterSetUp(first *scenario.Step) {
-	if r.arm == armCalls && first.At < r.setUp {
-		first.At = (r.setUp + first.At%time.Second).Round(time.Millisecond)
+	ready := r.setUp
+	if r.Startup > ready {
+		ready = r.Startup
+	}
+	if r.callsLeft() > 0 && first.At < ready {
+		first.At = (ready + first.At%time.Second).Round(time.Millisecond)
 	}
 }
 
 // callsLeft returns how many more a run of operations makes.
 func (c *caller) callsLeft() int { return len(c.planned) + c.due }
 
-// callsNow reports whether the timed step at which the run stands is a call. A run of operations
-// spreads its injections evenly among them.
+// callsNow reports whether the timed step at which the run stands is a call.
 func (r *run) callsNow() bool {
 	if r.awaitsRival() {
 		return false
 	}
-	if n := r.callsLeft(); n > 0 {
-		return r.left <= 0 || r.RNG.Intn(2*n+r.left) >= r.left
+	if r.callsLeft() > 0 {
+		return !r.injectsAmongCalls(2)
 	}
 	return r.density > 0 && r.RNG.Intn(densityScale) < r.density
 }
 
+// injectsAmongCalls reports whether an injection comes before the next of the calls that are left. A run
+// of operations spreads its injections among them, with fewer in its sequence. The others begin after it.
+func (r *run) injectsAmongCalls(oneIn int) bool {
+	if r.arm != armCalls || r.left <= 0 {
+		return false
+	}
+	if len(r.planned) > 0 {
+		oneIn *= 4
+	}
+	return r.RNG.Intn(oneIn*r.callsLeft()+r.left) < r.left
+}
+
 // call makes a call the action of a timed step. It returns what to wait for next, and how long.
 func (r *run) call() (phase, time.Duration) {
-	c, wait, planned := r.plannedCall()
+	c, planned := r.plannedCall()
 	if !planned {
-		c, wait = r.drawCall(r.callee()), r.pace.Time(r.RNG)
-		if r.due > 0 {
+		if c = r.drawCall(r.callee()); r.due > 0 && len(r.planned) == 0 {
 			r.due--
 		}
 	}
-	if r.last().Action, r.tried = c.Action(), nil; r.RNG.Intn(pauseOneIn) == 0 {
-		wait = afterPause.Time(r.RNG)
+	r.last().Action, r.tried = c.Action(), nil
+	wait := r.waitAfter(c, planned)
+	if r.callsLeft() > 0 && r.injectsAmongCalls(1) || r.callsLeft() == 0 && r.left > 0 && !r.callsNow() {
+		return seeking, wait
 	}
-	switch {
-	case r.left <= 0:
-		return calling, wait
-	case r.arm == armCalls && r.RNG.Intn(r.callsLeft()/2+r.left) >= r.left:
-		return calling, wait
-	case r.arm != armCalls && r.callsNow():
-		return calling, wait
-	}
-	return seeking, wait
+	return calling, wait
 }
 
-// plannedCall takes the next call of the sequence that the run varies, and the time after it. It
-// reports false if a new one comes first.
-func (r *run) plannedCall() (c operation.Call, wait time.Duration, ok bool) {
-	const insert, skip, vary, edits = 0, 1, 2, 3
+// waitAfter returns the time from a call to the next step. Most calls have the time to return, so
+// that the search knows what they have made. The others overlap.
+func (r *run) waitAfter(c operation.Call, planned bool) time.Duration {
+	wait := r.pace.Time(r.RNG)
+	switch {
+	case !r.sweeps && r.RNG.Intn(pauseOneIn) == 0:
+		return afterPause.Time(r.RNG)
+	case r.sweeps || planned && r.RNG.Intn(plannedOverlapOneIn) > 0 || r.RNG.Intn(overlapOneIn) > 0:
+		return wait + r.tally.Latency(c.Name)
+	}
+	return wait
+}
+
+// plannedCall takes the next call of the sequence that the run varies. It reports false if a new
+// one comes first. A run that sweeps a window changes nothing.
+func (r *run) plannedCall() (c operation.Call, ok bool) {
+	const insert, skip, vary, none = 0, 1, 2, 3
 	for len(r.planned) > 0 && !ok {
-		edit := r.RNG.Intn(edits * (1 + len(r.varies.Steps)/meanEdits))
-		if edit == insert {
+		edit, next := r.RNG.Intn(none*(1+len(r.varies.calls)/meanEdits)), &r.planned[0]
+		if r.sweeps {
+			edit = none
+		} else if edit == insert {
 			break
 		}
-		c, ok = r.swarm.Repeat(callOf(&r.planned[0]), edit == vary)
+		c, ok = r.swarm.Repeat(next.Call, edit == vary)
 		ok = ok && edit != skip && r.indexOf(c.Machine) >= 0
-		r.inherited[len(r.s.Steps)-1] = ok && r.varies.fruitful[len(r.varies.Steps)-len(r.planned)]
-		if r.planned, wait = r.planned[1:], r.pace.Time(r.RNG); len(r.planned) > 0 {
-			wait = r.planned[0].At
-		}
+		r.planned, r.notes[len(r.s.Steps)-1].inherited = r.planned[1:], ok && next.fruitful
 	}
-	return c, wait, ok
+	return c, ok
 }
 
 // drawCall draws the next call of the run.
@@ -254,7 +289,7 @@ func (r *run) injectAfterCall() bool {
 func (r *run) noteFind(step int) {
 	for i := step - 1; i >= r.first && r.swarm != nil; i-- {
 		if i < len(r.s.Steps) && r.s.Steps[i].Verb == scenario.Do {
-			r.fruitful[i] = true
+			r.notes[i].fruitful = true
 			return
 		}
 	}

@@ -3,6 +3,7 @@ package steer
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -33,7 +34,7 @@ func (m *service) End(s *scenario.Scenario, w *Wants, recover bool) (Stop, error
 func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
 	engine, _ := s.Set.Lookup("engine")
 	depth := 0
-	stop.Sites, stop.Error = make([]byte, operations), func(int) string { return "" }
+	stop.Sites, stop.Result = make([]byte, operations), func(int) (time.Duration, string) { return tick, "" }
 	for i, step := range s.Steps {
 		if step.Verb != scenario.Do {
 			continue

@@ -47,10 +47,10 @@ type Stop struct {
 	Waits     bool // the goroutine of the trigger waits for the action, and can be delayed
 	Full      bool // the run has room for few more faults
 
-	SetUp time.Duration                       // when the set-up was done, or 0
-	Calls [scenario.MaxSteps]operation.Status // by step
-	Error func(step int) string               // the text of a call's; valid until the next call
-	Edges []byte                              // the counters of a run that is over, likewise
+	SetUp  time.Duration                                       // when the set-up was done, or 0
+	Calls  [scenario.MaxSteps]operation.Status                 // by step
+	Result func(step int) (took time.Duration, message string) // of a call that has returned; valid until the next call
+	Edges  []byte                                              // the counters of a run that is over, likewise
 
 	schedule.State
 }

@@ -32,6 +32,7 @@ type run struct {
 	outage         outage
 
 	preempting
+	sweeping
 }
 
 const (
@@ -219,7 +220,7 @@ func (r *run) replay(p *prefix) error {
 func (r *run) snapshot(p *prefix) error {
 	assert(len(p.Steps) == len(r.s.Steps) && !r.at.Over, "a snapshot away from the end of its prefix")
 	p.stop, p.cost = r.at, r.at.Cost
-	p.stop.Monitor, p.stop.Error, p.stop.Sites = nil, nil, nil
+	p.stop.Monitor, p.stop.Result, p.stop.Sites = nil, nil, nil
 	kept, err := r.cluster.Snapshot(p.key)
 	if kept {
 		r.cost += snapshotCost

@@ -157,6 +157,8 @@ func (s *Search) plan(due arm) *run {
 	}
 	if r.start != nil {
 		r.left = oneOf(s.RNG, sweepInjections)
+	} else {
+		s.planSequence(r)
 	}
 	if r.arm == armScatter {
 		s.planPreempting(r)
@@ -320,7 +322,7 @@ func (s *Search) canContinue(p *scenario.Scenario) bool {
 	}
 	c, err := s.Spec, error(nil)
 	if len(c.Settings) > 0 {
-		c, err = s.Variant(recorded(p))
+		c, err = s.Variant(recorded(p.Set))
 	}
 	return err == nil && strings.Join(p.Machines, " ") == strings.Join(c.Machines, " ") && p.Set.String() == c.Chosen().String()
 }

@@ -9,10 +9,9 @@ import (
 )
 
 // A sequence is the calls of a run that has reached new code, errors or states, without its faults.
-// Each of its steps is a call on one machine, some time after the one before.
 type sequence struct {
-	*scenario.Scenario
-	fruitful     []bool // the calls that have brought something new, in it or in a sequence that it varies
+	set          scenario.Choices
+	calls        []playedCall
 	tries, finds int
 }
 
@@ -26,10 +25,6 @@ const (
 	maxSequences      = 256
 	maxSequenceCalls  = 40
 	maxStoredSequence = 1024
-
-	// longestGap between two calls of a sequence. A longer one has had faults in it, and becomes a usual one.
-	longestGap = time.Second
-	usualGap   = 100 * time.Millisecond
 
 	newSequenceOneIn = 3 // runs of operations varies none
 	rivals           = 3 // of which the most promising is varied
@@ -71,12 +66,22 @@ func (s *sequences) add(q *sequence) {
 }
 
 // adopt adds a sequence from the corpus. Which of its calls matter is not known, so all do.
-func (s *sequences) adopt(calls *scenario.Scenario) {
-	q := &sequence{Scenario: calls, fruitful: make([]bool, len(calls.Steps))}
-	for i := range q.fruitful {
-		q.fruitful[i] = true
+func (s *sequences) adopt(stored *scenario.Scenario) {
+	q := &sequence{set: stored.Set}
+	for i := range stored.Steps {
+		q.calls = append(q.calls, playedCall{Call: callOf(&stored.Steps[i]), callNote: callNote{fruitful: true}})
 	}
 	s.add(q)
+}
+
+// scenario returns a sequence as the corpus has it. Its times are drawn whenever it is repeated.
+func (q *sequence) scenario() *scenario.Scenario {
+	const gap = 100 * time.Millisecond
+	s := &scenario.Scenario{Set: q.set, Watch: true}
+	for i, c := range q.calls {
+		s.Steps = append(s.Steps, scenario.Step{At: gap, Relative: true, Action: c.Action(), Seed: scenario.DefaultSeed(i)})
+	}
+	return s
 }
 
 // isSequence reports whether an entry of the corpus is one.
@@ -91,7 +96,7 @@ func isSequence(s *scenario.Scenario) bool {
 
 // Observe learns from the calls of a run that the engine has made, and from its coverage.
 func (s *Search) Observe(played *scenario.Scenario, end *Stop) {
-	s.learn(played, end, &caller{})
+	s.learn(played, end, &caller{notes: new([scenario.MaxSteps]callNote)})
 }
 
 // learn adds the calls of a run that is over to the tally, and keeps them if they have brought
@@ -100,41 +105,46 @@ func (s *Search) learn(played *scenario.Scenario, end *Stop, by *caller) bool {
 	s.noteSetUp(end.SetUp)
 	newCode := s.cover(end.Edges) && !s.Goal
 	var calls []playedCall
-	last, gap := -1, time.Duration(0)
+	var history []operation.Call
+	last := -1
 	for i := range played.Steps {
-		step := &played.Steps[i]
-		if gap += step.At; !step.Relative {
-			gap = longestGap
-		}
-		c := playedCall{Call: callOf(step), gap: gap, fruitful: by.fruitful[i]}
+		c := playedCall{callOf(&played.Steps[i]), by.notes[i]}
 		if c.Status = end.Calls[i]; c.Status == operation.Running {
 			continue
 		}
-		if i >= by.first && s.tally.Add(c.Call, end.Error(i), c.fruitful) && !s.Goal {
-			c.fruitful = true
+		if c.Machine == "" { // it was that of a trigger
+			c.Machine = played.Machines[0]
 		}
-		if c.fruitful || newCode && i >= by.first && c.Status == operation.Succeeded {
-			last = len(calls)
+		c.Took, c.Error = end.Result(i)
+		if history = append(history, c.Call); i >= by.first {
+			c.fruitful = s.tally.Add(history, s.Operations, c.fruitful) && !s.Goal || c.fruitful
+			if c.fruitful || newCode && c.Status == operation.Succeeded {
+				last = len(calls)
+			}
 		}
-		c.fruitful = c.fruitful || by.inherited[i] && c.Status == operation.Succeeded
-		calls, gap = append(calls, c), 0
+		c.fruitful = c.fruitful || c.inherited && c.Status == operation.Succeeded
+		calls = append(calls, c)
 	}
-	if last < 0 || end.Failed || s.Blind {
-		return last >= 0
+	if last >= 0 && !end.Failed && !s.Blind {
+		s.keep(&sequence{set: played.Set, calls: s.trim(calls[:last+1])}, by.swarm != nil)
 	}
-	q := sequenceOf(played, s.trim(calls[:last+1]))
-	if s.sequences.add(q); s.sequences.stored < maxStoredSequence && by.swarm != nil {
+	return last >= 0
+}
+
+// keep adds a sequence to those that runs vary, and perhaps to the corpus.
+func (s *Search) keep(q *sequence, store bool) {
+	s.sequences.add(q)
+	s.sites.register(q)
+	if store && s.sequences.stored < maxStoredSequence {
 		s.sequences.stored++
-		s.finds = append(s.finds, Find{State: sequenceState, Scenario: q.Scenario})
+		s.finds = append(s.finds, Find{State: sequenceState, Scenario: q.scenario()})
 	}
-	return true
 }
 
 // A playedCall is one of a run that is over.
 type playedCall struct {
 	operation.Call
-	gap      time.Duration // since the one before
-	fruitful bool
+	callNote
 }
 
 // cover notes the edges of a run, and reports whether one is new.
@@ -190,20 +200,4 @@ func (s *Search) makes(name string) []string {
 		}
 	}
 	return nil
-}
-
-// sequenceOf returns the sequence of some calls of a run.
-func sequenceOf(played *scenario.Scenario, calls []playedCall) *sequence {
-	q := &sequence{Scenario: &scenario.Scenario{Machines: played.Machines, Set: played.Set, Watch: true}}
-	for i, c := range calls {
-		if c.Machine == "" { // it was that of a trigger
-			c.Machine = played.Machines[0]
-		}
-		if c.gap >= longestGap {
-			c.gap = usualGap
-		}
-		q.Steps = append(q.Steps, scenario.Step{At: c.gap, Relative: true, Action: c.Action(), Seed: scenario.DefaultSeed(i)})
-		q.fruitful = append(q.fruitful, c.fruitful)
-	}
-	return q
 }

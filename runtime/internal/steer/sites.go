@@ -18,6 +18,7 @@ type siteTable struct {
 	sites   []siteRecord
 	visited [numPools][]int32
 	reached map[cause]*reach
+	windows []int32 // that a sequence leads to
 
 	choosers    []chooser
 	standIns    int  // as in Config
@@ -38,6 +39,12 @@ type siteRecord struct {
 	intervals int // with a visit
 	asked     int // steps that have wanted it
 	cell      *cell
+
+	// Of a window:
+	via      *sequence // that leads to it
+	viaCalls int       // before the one that does
+	needsAll bool      // of those, and not only the ones that have made its objects
+	misses   int       // runs in a row in which it has not come
 
 	history uint64 // a hash of its counts in each interval
 	usual   bool   // a run without faults visits it
@@ -77,9 +84,14 @@ type reach struct {
 
 const (
 	// The runs that preempt have preemptingShare of the cost of those that scatter, which is a sixth
-	// of the steered cost. One run of operations in preemptingOneIn preempts too.
+	// of the steered cost. One run of operations in sweepingOneIn sweeps a window, and one of the
+	// others in preemptingOneIn preempts.
 	preemptingShare = 0.4
-	preemptingOneIn = 3
+	sweepingOneIn   = 2
+	preemptingOneIn = 4
+
+	// harnessActs is about how long after a trigger the next step can act.
+	harnessActs = 250 * time.Microsecond
 
 	// preemptions is the budget of such a run: its cost usually ends it first.
 	preemptions = 48
@@ -185,6 +197,9 @@ func (r *run) noteSites(stop *Stop) {
 	if r.pausedAt = len(r.s.Steps); r.sites.note(stop.Sites, after) > 0 && after.verb == scenario.Do && !r.Goal {
 		r.noteFind(r.pausedAt - 1)
 	}
+	if after.verb == scenario.Do && len(stop.Sites) > 0 && r.faultless() {
+		r.notes[r.pausedAt-2].windows = r.sites.windowsOf(stop.Sites)
+	}
 }
 
 // preempting is where a run is in the search of interleavings.
@@ -201,7 +216,7 @@ func (s *Search) planPreempting(r *run) {
 	switch {
 	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults:
 	case r.arm == armCalls:
-		r.preempts = s.RNG.Intn(preemptingOneIn) == 0
+		r.preempts = s.RNG.Intn(sweepingOneIn) == 0 && s.planWindow(r) || s.RNG.Intn(preemptingOneIn) == 0
 	case s.sites.cost < preemptingShare*s.shares.cost[armScatter]:
 		r.preempts, r.left = true, preemptions
 	}
@@ -256,17 +271,19 @@ func (r *run) lastSite() scenario.State {
 // Every other delay is followed by a step within it, for a rival or a second delay. Then the run
 // rests until the goroutine has gone on. A run of operations wants sites only after its calls.
 func (r *run) wantInterleavings() bool {
-	const soon = 250 * time.Microsecond // the harness needs that to act
-	if !r.preempts {
-		return false
+	if r.sweeps {
+		r.wantWindow()
+	}
+	if r.sweeps || !r.preempts || r.arm != armCalls && len(r.planned) > 0 {
+		return r.sweeps
 	}
 	step := r.last()
 	if r.holds() {
 		r.held = r.tried.lasts
 	}
 	switch r.rests = false; {
-	case r.holds() && r.held > 2*soon && r.RNG.Intn(2) == 0:
-		step.At = between(r.RNG, soon, r.held/2)
+	case r.holds() && r.held > 2*harnessActs && r.RNG.Intn(2) == 0:
+		step.At = between(r.RNG, harnessActs, r.held/2)
 		if r.held -= step.At; r.RNG.Intn(4) == 0 {
 			r.wantSites()
 		}
@@ -310,6 +327,9 @@ func (r *run) preempt(c *cell) try {
 	if r.arm == armCalls {
 		r.left++ // its budget is for faults
 	}
+	if r.sweeps {
+		return r.sweepWindow(c)
+	}
 	if c.injections > 0 && r.RNG.Intn(4) == 0 {
 		if t, ok := r.rival(); ok {
 			return t
@@ -321,6 +341,10 @@ func (r *run) preempt(c *cell) try {
 			length = longDelay
 		}
 	}
+	return r.delayFor(length)
+}
+
+func (r *run) delayFor(length fault.Range) try {
 	lasts := length.Time(r.RNG)
 	return try{row: &r.sites.delay, lasts: lasts, amount: int64(lasts)}
 }
@@ -338,10 +362,12 @@ func (r *run) mayPause() bool {
 // SIGTERM or an operation. Or it is any fault. It reports false if that is not allowed now.
 func (r *run) rival() (try, bool) {
 	t := r.followUp()
-	if r.RNG.Intn(4) > 0 {
+	if r.sweeps || r.RNG.Intn(4) > 0 {
 		verb, n := []scenario.Verb{scenario.Stop, scenario.Do, scenario.Do}[r.RNG.Intn(3)], 0
 		if r.swarm == nil {
 			verb = scenario.Stop
+		} else if r.sweeps {
+			verb = r.rivalVerb
 		}
 		for i := range r.rows {
 			if row := &r.rows[i]; row.verb == verb && row.target == scenario.It && row.delay.Max == 0 {
@@ -350,6 +376,9 @@ func (r *run) rival() (try, bool) {
 				}
 			}
 		}
+	}
+	if r.sweeps && t.move.Has(fault.Graceful) { // the process has to outlive the delay
+		t.amount = int64(r.held + time.Second)
 	}
 	if t.verb == scenario.Do {
 		t.call = r.drawCall(r.Machines[r.at.It])

@@ -91,10 +91,10 @@ func (s *Search) fraction() float64 {
 	return float64(s.RNG.Intn(grain)) / grain
 }
 
-// recorded returns the function that chooses the settings of a scenario.
-func recorded(s *scenario.Scenario) func(schedule.Setting) string {
+// recorded returns the function that chooses the settings that a scenario has.
+func recorded(set scenario.Choices) func(schedule.Setting) string {
 	return func(setting schedule.Setting) string {
-		if value, ok := s.Set.Lookup(setting.Name); ok {
+		if value, ok := set.Lookup(setting.Name); ok {
 			return value
 		}
 		return setting.Values[0]
@@ -111,9 +111,9 @@ func (r *run) configure() (err error) {
 	}
 	choose := r.drawSetting
 	if r.from != nil {
-		choose = recorded(r.from.Scenario)
-	} else if r.varies != nil && r.RNG.Intn(redrawOneIn) > 0 {
-		choose = recorded(r.varies.Scenario)
+		choose = recorded(r.from.Set)
+	} else if r.sweeps || r.varies != nil && r.RNG.Intn(redrawOneIn) > 0 {
+		choose = recorded(r.varies.set)
 	}
 	variant, err := r.Variant(choose)
 	if err == nil {
