@@ -6,9 +6,9 @@ const streamReplicas = "the replicas of a stream agree"
 // recentNATS has the bugs that the scenarios in examples/nats/found show in FuzzEverything. The
 // evidence of each is what it needs, in order. Another bug may need the same, so read the finds.
 var recentNATS = Subject{
-	Name: "nats-recent", Set: Recent, Build: natsAt("v2.14.2"), Test: "FuzzEverything",
-	// The frozen agreements do not hold for logs in memory, and deleted messages return in every release.
-	Known: "agree (leader|sender|committed)|and is back", Apart: streamReplicas,
+	Name: "nats-recent", Set: Recent, Build: natsAt("v2.14.2", "nats-states.ijon"), Test: "FuzzEverything",
+	// Deleted messages return in every release.
+	Known: "and is back", Apart: streamReplicas,
 	Bugs: []Bug{
 		{
 			Name: "nats-server 8369", Failure: streamReplicas,

@@ -75,16 +75,16 @@ func oldEtcd(version, set string) Subject {
 }
 
 // natsAt is the example of nats-server, with one of its releases.
-func natsAt(version string) Build {
+func natsAt(version, sidecar string) Build {
 	return Build{
-		Name: "nats-" + version, Dir: "examples/nats", Sidecars: []string{"nats.ijon"},
+		Name: "nats-" + version, Dir: "examples/nats", Sidecars: []string{sidecar},
 		With: []string{"github.com/nats-io/nats-server/v2@" + version},
 	}
 }
 
 // nats is a release of nats-server, searched for the bug of v2.11.8.
 func nats(version, set string) Subject {
-	b := natsAt(version)
+	b := natsAt(version, "nats.ijon")
 	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
 		{Name: "nats-server 7297", Failure: "agree sender"},
 	}}
@@ -140,7 +140,7 @@ var Subjects = []Subject{
 	oldEtcd("v3.5.3", Fixed),
 	nats("v2.11.10", Fixed),
 
-	{Name: "nats-api", Set: API, Build: natsAt("v2.12.7"), Test: "FuzzAPI", Known: "agree", Bugs: []Bug{
+	{Name: "nats-api", Set: API, Build: natsAt("v2.12.7", "nats-states.ijon"), Test: "FuzzAPI", Bugs: []Bug{
 		{Name: "nats-server, a consumer's update during a shutdown", Failure: `(?s)nil pointer dereference.*jsClusteredConsumerRequest`},
 		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
 	}},
