@@ -27,7 +27,7 @@ type caller struct {
 type callNote struct {
 	fruitful  bool    // something new has come after it
 	inherited bool    // it repeats such a call of a sequence
-	windows   []int32 // that it has reached
+	gaps      []int32 // that it has reached
 }
 
 const densityScale = 16
@@ -185,7 +185,7 @@ func (r *run) waitAfter(c operation.Call, planned bool) time.Duration {
 }
 
 // plannedCall takes the next call of the sequence that the run varies. It reports false if a new
-// one comes first. A run that sweeps a window changes nothing.
+// one comes first. A run that sweeps a gap changes nothing.
 func (r *run) plannedCall() (c operation.Call, ok bool) {
 	const insert, skip, vary, none = 0, 1, 2, 3
 	for len(r.planned) > 0 && !ok {

@@ -15,10 +15,10 @@ import (
 
 // A siteTable is what the search knows of the sites.
 type siteTable struct {
-	sites   []siteRecord
-	visited [numPools][]int32
-	reached map[cause]*reach
-	windows []int32 // that a sequence leads to
+	sites     []siteRecord
+	visited   [numPools][]int32
+	reached   map[cause]*reach
+	sweepable []int32 // the gaps that a sequence leads to
 
 	choosers    []chooser
 	standIns    int  // as in Config
@@ -40,7 +40,7 @@ type siteRecord struct {
 	asked     int // steps that have wanted it
 	cell      *cell
 
-	// Of a window:
+	// Of a gap:
 	via      *sequence // that leads to it
 	viaCalls int       // before the one that does
 	needsAll bool      // of those, and not only the ones that have made its objects
@@ -84,7 +84,7 @@ type reach struct {
 
 const (
 	// The runs that preempt have preemptingShare of the cost of those that scatter, which is a sixth
-	// of the steered cost. One run of operations in sweepingOneIn sweeps a window, and one of the
+	// of the steered cost. One run of operations in sweepingOneIn sweeps a gap, and one of the
 	// others in preemptingOneIn preempts.
 	preemptingShare = 0.4
 	sweepingOneIn   = 2
@@ -198,7 +198,7 @@ func (r *run) noteSites(stop *Stop) {
 		r.noteFind(r.pausedAt - 1)
 	}
 	if after.verb == scenario.Do && len(stop.Sites) > 0 && r.faultless() {
-		r.notes[r.pausedAt-2].windows = r.sites.windowsOf(stop.Sites)
+		r.notes[r.pausedAt-2].gaps = r.sites.gapsOf(stop.Sites)
 	}
 }
 
@@ -216,7 +216,7 @@ func (s *Search) planPreempting(r *run) {
 	switch {
 	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults:
 	case r.arm == armCalls:
-		r.preempts = s.RNG.Intn(sweepingOneIn) == 0 && s.planWindow(r) || s.RNG.Intn(preemptingOneIn) == 0
+		r.preempts = s.RNG.Intn(sweepingOneIn) == 0 && s.planGap(r) || s.RNG.Intn(preemptingOneIn) == 0
 	case s.sites.cost < preemptingShare*s.shares.cost[armScatter]:
 		r.preempts, r.left = true, preemptions
 	}
@@ -272,7 +272,7 @@ func (r *run) lastSite() scenario.State {
 // rests until the goroutine has gone on. A run of operations wants sites only after its calls.
 func (r *run) wantInterleavings() bool {
 	if r.sweeps {
-		r.wantWindow()
+		r.wantGap()
 	}
 	if r.sweeps || !r.preempts || r.arm != armCalls && len(r.planned) > 0 {
 		return r.sweeps
@@ -328,7 +328,7 @@ func (r *run) preempt(c *cell) try {
 		r.left++ // its budget is for faults
 	}
 	if r.sweeps {
-		return r.sweepWindow(c)
+		return r.sweepGap(c)
 	}
 	if c.injections > 0 && r.RNG.Intn(4) == 0 {
 		if t, ok := r.rival(); ok {
