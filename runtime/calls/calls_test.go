@@ -317,6 +317,7 @@ func TestMistakes(t *testing.T) {
 		`Values: "valeu" matches nothing (did you mean value? `:                  {Values: map[string][]string{"valeu": {"k"}}},
 		`Require: "Purge" matches nothing`:                                       {Require: []string{"Purge"}},
 		`Probe: "Ping" matches nothing`:                                          {Probe: "Ping"},
+		`Probe: "value" matches nothing (name a`:                                 {Probe: "value"},
 		`Skip: malformed pattern "a..b"`:                                         {Skip: []string{"a..b"}},
 		"Skip has an empty pattern":                                              {Skip: []string{" "}},
 		`the Values of "key" are none`:                                           {Values: map[string][]string{"key": nil}},

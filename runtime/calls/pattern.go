@@ -88,7 +88,8 @@ func (ps *patterns) unmatched(names func() []string) error {
 		}
 		var ends []string
 		for _, name := range names() {
-			if elements := strings.Split(name, "."); len(elements) >= len(p.elements) {
+			// The pattern may be a name that it does not apply to, which is no hint.
+			if elements := strings.Split(name, "."); len(elements) >= len(p.elements) && !p.matches(name) {
 				ends = append(ends, strings.Join(elements[len(elements)-len(p.elements):], "."))
 			}
 		}
