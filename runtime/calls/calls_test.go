@@ -237,7 +237,7 @@ func TestConnections(t *testing.T) {
 	f := newFixture(t, Client{}, storeSource)
 	f.refusals = 1
 	f.play(
-		"Admin.Status", "Connect: connection refused",
+		"Admin.Status", "connecting: connection refused",
 		"Admin.Panic", "connect a; the client panics: odd",
 		"Admin.Fail message=store_EOF", "store_EOF",
 		"Lease.Close", "",
@@ -276,7 +276,7 @@ func TestEveryServerAnswers(t *testing.T) {
 		t.Errorf("after a removal: %v, and %v may leave", err, f.left)
 	}
 	f = newFixture(t, Client{Connect: func(string) (KV, error) { return nil, errors.New("no certificate") }})
-	if err := f.everyServerAnswers(); fmt.Sprint(err) != "a: Connect: no certificate" {
+	if err := f.everyServerAnswers(); fmt.Sprint(err) != "a: connecting: no certificate" {
 		t.Errorf("a client that never connects: %v", err)
 	}
 }

@@ -63,6 +63,7 @@ type link struct {
 
 func (m *move) last() *link { return m.chain[len(m.chain)-1] }
 
+// newCatalog returns a catalog also with the error for a pattern or a value.
 func newCatalog(w Client, machines []string) (*catalog, error) {
 	cfg, err := newConfig(w, machines)
 	if err != nil {
@@ -107,7 +108,9 @@ func (c *catalog) check() error {
 	}
 	c.prober = c.findProbe()
 	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe} {
-		if err := ps.unmatched(names); err != nil {
+		if err := ps.unmatched(names); err != nil && len(c.methods) == 0 {
+			return fmt.Errorf("%w; parameters and options have names only if the build sees the type of Connect", err)
+		} else if err != nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/executor"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -60,7 +61,8 @@ func (w Client) Attach(c *cluster.Cluster) {
 	}
 	inside, refuse := spec.Access(c)
 	cat, err := newCatalog(w, c.Machines())
-	if err != nil {
+	// Plain go test skips the harness. Its build has no names of parameters for patterns to match.
+	if err != nil && (cat == nil || len(sources) > 0 || executor.Simulates()) {
 		_, file, line, _ := runtime.Caller(1)
 		refuse(fmt.Errorf("%s:%d: calls.Client: %v", filepath.Base(file), line, err))
 		return

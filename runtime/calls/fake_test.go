@@ -144,7 +144,7 @@ type Config struct {
 	Parent   *Config
 	Checksum [2]byte
 	Any      interface{}
-	hidden   bool
+	_        bool
 }
 
 type Origin struct {
@@ -247,7 +247,7 @@ type Watch_WatchClient interface {
 }
 
 type WatchRequest struct {
-	state            int
+	_                int
 	Union            isWatchRequest_Union `protobuf_oneof:"union"`
 	XXX_unrecognized []byte
 }

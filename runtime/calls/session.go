@@ -93,7 +93,7 @@ func (s *session) dial(machine string) (reflect.Value, error) {
 		return nil
 	})
 	if err != nil {
-		return reflect.Value{}, fmt.Errorf("Connect: %w", err)
+		return reflect.Value{}, fmt.Errorf("connecting: %w", err)
 	}
 	return <-clients, nil
 }
