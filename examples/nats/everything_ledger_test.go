@@ -218,7 +218,7 @@ func (l *ledger) work(careless bool) error {
 		if e == nil {
 			l.Violated("the worker gets what was published", "it got %.40q", m.Data())
 		}
-		if e.done && l.safe() {
+		if e.done && l.safe() && (l.restarts() == 0 || l.replicated()) {
 			l.Violated("no message is delivered after its acknowledgement was confirmed", "%s is", e.id)
 		}
 		e.delivered, fetched = true, append(fetched, m)
@@ -245,6 +245,11 @@ func (l *ledger) safe() bool {
 	return !slices.ContainsFunc(l.catalog.of(asset{ledgerName, workerName}), func(w *assetWrite) bool {
 		return w.value == noConfig || l.removals > 0 && (w.replicas == 1 || w.replicas == 2)
 	})
+}
+
+// replicated reports whether the worker has always had a log. Without one its state is written late.
+func (l *ledger) replicated() bool {
+	return !slices.ContainsFunc(l.catalog.of(asset{ledgerName, workerName}), func(w *assetWrite) bool { return w.replicas == 1 })
 }
 
 func (l *ledger) addChecks() {
