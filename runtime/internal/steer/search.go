@@ -335,7 +335,7 @@ func (s *Search) Describe(r *wire.Stats) *wire.Steering {
 	for _, t := range s.topics {
 		topic := wire.Topic{Name: t.title(), States: t.states, Struck: t.injected, Strikes: t.injections, Led: t.led}
 		if t.Site != nil {
-			if topic.Name = t.trigger("").String(); t.states == 0 && mayBeSymptom(t.Site.Kind) { // nobody has asked for it
+			if topic.Name = t.trigger("").String(); t.injections == 0 && mayBeSymptom(t.Site.Kind) { // nobody has asked for it
 				continue
 			}
 		}

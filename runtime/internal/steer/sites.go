@@ -94,7 +94,7 @@ const (
 	harnessActs = 250 * time.Microsecond
 
 	// preemptions is the budget of such a run: its cost usually ends it first.
-	preemptions = 48
+	preemptions = 96
 
 	// A step wants up to maxWantedSites, each the least loaded of siteRivals.
 	maxWantedSites = 12
@@ -116,6 +116,9 @@ var (
 
 	// aftermath is how long after a delay the next one is sought.
 	aftermath = fault.Times(time.Millisecond, 50*time.Millisecond)
+
+	// forSites is how long a step waits for them. Most come with each request, or not without a fault.
+	forSites = fault.Times(10*time.Millisecond, 300*time.Millisecond)
 )
 
 func newSiteTable(c *Config) *siteTable {
@@ -205,6 +208,7 @@ func (r *run) noteSites(stop *Stop) {
 // preempting is where a run is in the search of interleavings.
 type preempting struct {
 	preempts bool          // its steps want sites
+	dense    bool          // it seeks the next site while goroutines are still delayed, and so tries more for its cost
 	held     time.Duration // how much longer than until the open step a goroutine is delayed
 	rests    bool          // the open step only waits for the end of that
 
@@ -218,7 +222,7 @@ func (s *Search) planPreempting(r *run) {
 	case r.arm == armCalls:
 		r.preempts = s.RNG.Intn(sweepingOneIn) == 0 && s.planGap(r) || s.RNG.Intn(preemptingOneIn) == 0
 	case s.sites.cost < preemptingShare*s.shares.cost[armScatter]:
-		r.preempts, r.left = true, preemptions
+		r.preempts, r.dense, r.left = true, s.RNG.Intn(2) == 0, preemptions
 	}
 }
 
@@ -269,7 +273,8 @@ func (r *run) lastSite() scenario.State {
 // reports false if states are to be wanted instead.
 //
 // Every other delay is followed by a step within it, for a rival or a second delay. Then the run
-// rests until the goroutine has gone on. A run of operations wants sites only after its calls.
+// rests until the goroutine has gone on, unless it is dense.
+// A run of operations wants sites only after its calls.
 func (r *run) wantInterleavings() bool {
 	if r.sweeps {
 		r.wantGap()
@@ -287,10 +292,14 @@ func (r *run) wantInterleavings() bool {
 		if r.held -= step.At; r.RNG.Intn(4) == 0 {
 			r.wantSites()
 		}
-	case r.held > 0:
+	case r.held > 0 && !r.dense:
 		step.At, r.held, r.rests = r.held+aftermath.Time(r.RNG), 0, true
 	case r.arm != armCalls:
+		if r.held > 0 {
+			r.held, r.tried = 0, nil // no rival follows
+		}
 		if r.left > 0 {
+			step.At = forSites.Time(r.RNG)
 			r.wantSites()
 		}
 	case r.lastCause().verb == scenario.Do && r.RNG.Intn(2) == 0:
