@@ -82,7 +82,7 @@ func (h *assetHistory) note(subject string, payload []byte) *assetWrite {
 		w.replicas, w.volatile = stream.Replicas, stream.Storage == jetstream.MemoryStorage
 		w.transient = stream.ConsumerLimits.InactiveThreshold != 0 // for its consumers
 		return w
-	case verb == "CONSUMER.CREATE" && json.Unmarshal(payload, &consumer) == nil:
+	case verb == "CONSUMER.CREATE" && t[3] != "" && json.Unmarshal(payload, &consumer) == nil: // or the server names it
 		c := consumer.Config
 		w := h.add(asset{t[2], t[3]}, summarizeConsumer(c))
 		w.replicas, w.volatile, w.transient = c.Replicas, c.MemoryStorage, c.Durable == "" || c.InactiveThreshold != 0
