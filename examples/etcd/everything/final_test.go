@@ -39,10 +39,11 @@ func (s *system) survivors() []string {
 
 func (s *system) majorityServes() error { return s.eachServes(s.survivors()) }
 
-// canAddLearner checks that a reconfiguration is refused only if it would lose the quorum.
+// canAddLearner checks that a reconfiguration is refused only if it would lose the quorum. etcd
+// counts a learner like a voter that has not started, so a cluster of three needs all its members.
 func (s *system) canAddLearner() error {
 	up := s.survivors()
-	if len(up) == 0 || s.spare() == "" || s.learner() != "" {
+	if len(up) <= (len(s.voters())+1)/2 || s.spare() == "" || s.learner() != "" {
 		return nil
 	}
 	return s.carryOut("add-learner", func() error { return s.add(up[0], true) })
