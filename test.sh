@@ -111,7 +111,7 @@ stage_tests() {
 # Each scenario of a real bug must fail as its line "expect" says. FOUND is a regular
 # expression that selects among their paths: FOUND='serf|lease' ./test.sh found
 stage_found() {
-	scenarios=$(printf '%s\n' examples/*/found/*.scenario | grep -E -e "${FOUND:-}") || {
+	scenarios=$(printf '%s\n' examples/*/found/*.scenario examples/*/*/found/*.scenario | grep -E -e "${FOUND:-}") || {
 		echo "test.sh: FOUND=$FOUND matches no file of examples/*/found" >&2
 		exit 2
 	}

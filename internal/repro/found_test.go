@@ -16,7 +16,11 @@ func TestFoundScenarios(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no scenarios in examples/*/found (error: %v)", err)
 	}
-	for _, file := range files {
+	nested, err := filepath.Glob("../../examples/*/*/found/*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range append(files, nested...) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
