@@ -146,6 +146,7 @@ var Subjects = []Subject{
 	}},
 
 	recentNATS,
+	recentEtcd,
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Env: lightLoad, Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
