@@ -17,8 +17,9 @@ type Swarm struct {
 	menu  []*Operation // those that it calls, but for what they need
 	queue []Call       // what is left of an example
 
-	salt     uint64 // selects its optional arguments and its names
-	optional uint64 // one in so many of those arguments
+	salt     uint64  // selects its optional arguments and its names
+	optional uint64  // one in so many of those arguments
+	load     float64 // the share of its calls that repeat one which has succeeded
 }
 
 const (
@@ -26,6 +27,8 @@ const (
 	freshOneIn        = 4 // calls is derived from no earlier one
 	exactOneIn        = 2 // derived calls changes no argument
 	exactExampleOneIn = 4 // examples is repeated as it is
+	variedOneIn       = 4 // calls of the load has one other argument
+	favoriteBoost     = 4 // of half of the operations, in the load
 	ownOneIn          = 2 // variations is of an argument that the call has
 	newNameOneIn      = 4 // names is drawn regardless of earlier calls, or is varied
 
@@ -48,9 +51,14 @@ var optionalOneIn = []uint64{2, 4, 8, 16}
 // optionalCounts has the mean numbers of optional arguments that a new call draws from.
 var optionalCounts = []float64{0, 0.5, 1, 1, 2, 4}
 
+// loads has the shares of repeated calls that a swarm draws from. Replicas diverge only if the same
+// objects are written and changed again and again, while faults come and go.
+var loads = []float64{0, 0, 0.5, 0.75, 0.9}
+
 // NewSwarm returns a swarm of some of the operations, of which there is one at least.
 func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
 	w := &Swarm{rng: r, tally: t, all: all, salt: r.Next(), optional: optionalOneIn[r.Intn(len(optionalOneIn))]}
+	w.load = loads[r.Intn(len(loads))]
 	// The logarithm of the size is uniform. One operation alone is too few of a large API.
 	least := math.Cbrt(float64(len(all)))
 	size := int(least * math.Pow(float64(len(all)+1)/least, w.fraction()))
@@ -108,6 +116,10 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 		}
 		w.queue = nil // what it needs has failed
 	}
+	if c, ok := w.again(before); ok {
+		c.Machine = machine
+		return c
+	}
 	from := w.model(before)
 	var o *Operation
 	if n := len(before); n > 0 && w.rng.Intn(repeatOneIn) == 0 {
@@ -131,6 +143,46 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 		}
 	}
 	return Call{Name: o.Name, Machine: machine, Args: o.written(args)}
+}
+
+// again may return a call that has succeeded in this run, mostly as it was. One that has failed since
+// is less likely.
+func (w *Swarm) again(before []Call) (c Call, ok bool) {
+	if w.load == 0 || w.fraction() >= w.load {
+		return c, false
+	}
+	distinct := map[string]*repeated{}
+	var all []*repeated
+	for i := range before {
+		key := before[i].Name + " " + before[i].Args.String()
+		switch r := distinct[key]; {
+		case r != nil:
+			if before[i].Status != Running {
+				r.add(before[i].Status)
+			}
+		case before[i].Status == Succeeded:
+			distinct[key] = &repeated{Call: &before[i]}
+			all = append(all, distinct[key])
+		}
+	}
+	sum := 0.0
+	for _, r := range all {
+		// The run has its favorites, whichever calls it has made.
+		weight := r.chance() * float64(1+ijon.HashString(w.salt, r.Name)>>32%2*favoriteBoost)
+		if sum += weight; w.fraction()*sum < weight {
+			c, ok = Call{Name: r.Name, Args: r.Args}, true
+		}
+	}
+	if ok {
+		return w.Repeat(c, w.rng.Intn(variedOneIn) == 0)
+	}
+	return c, false
+}
+
+// A repeated is a call, and what has come of its repetitions.
+type repeated struct {
+	*Call
+	count
 }
 
 // enqueue may plan a variation of an example for an operation, after those of its calls that the run

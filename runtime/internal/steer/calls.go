@@ -52,8 +52,8 @@ var afterPause = fault.Times(200*time.Millisecond, 3*time.Second)
 
 // The numbers of calls and of injections that a run of operations draws from. Many have no fault.
 var (
-	callCounts     = []int{6, 16, 32, 64}
-	callInjections = []int{0, 0, 0, 1, 1, 2, 4, 8}
+	callCounts     = []int{6, 16, 32, 64, 128}
+	callInjections = []int{0, 0, 0, 1, 2, 4, 8, 16}
 )
 
 const (
