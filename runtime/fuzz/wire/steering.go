@@ -18,16 +18,16 @@ type Steering struct {
 	Struck  int    // those at which a fault was injected
 	Strikes uint64 // such faults
 
-	Sites       int    `json:",omitempty"` // statements that runs have visited, and at which a goroutine can be delayed
-	Preempted   int    `json:",omitempty"` // those that were tried
-	Preemptions uint64 `json:",omitempty"` // such tries
-
 	Branches uint64 // runs that went on from a snapshot
 	Replays  uint64 // runs that played the way to their state again, in whole or in part
 	Adopted  uint64 // scenarios of other workers, shards or campaigns that it has gone on from
 
 	Topics []Topic `json:",omitempty"` // by name
 	Note   string  `json:",omitempty"` // why there are no snapshots, or why the latest was refused
+
+	Sites       int    `json:",omitempty"` // statements that runs have visited, and at which a goroutine can be delayed
+	Preempted   int    `json:",omitempty"` // those that were tried
+	Preemptions uint64 `json:",omitempty"` // such tries
 
 	Operations []Operation `json:",omitempty"` // that the search may call
 	Settings   []Setting   `json:",omitempty"` // that a steered run has had
