@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -186,7 +187,7 @@ func (s *system) at(machine string, do func(context.Context, *clientv3.Client) e
 	return nil
 }
 
-// setUp waits for every member, and turns on authentication.
+// setUp waits for the members that run, learns the IDs of all, and turns on authentication.
 func (s *system) setUp() error {
 	if s.auth != "off" {
 		if err := s.at(s.anyVoter(), enableAuth); err != nil {
@@ -194,8 +195,22 @@ func (s *system) setUp() error {
 		}
 	}
 	for _, machine := range s.voters() {
+		if slices.Contains(s.Crashed(), machine) { // perhaps until the end
+			continue
+		}
 		if err := s.at(machine, s.learnID(machine)); err != nil {
 			return err
+		}
+	}
+	list, err := s.listAt(s.anyVoter())
+	if err != nil {
+		return err
+	}
+	for _, listed := range list {
+		for _, m := range s.members {
+			if m.url == listed.PeerURLs[0] {
+				m.id = listed.ID
+			}
 		}
 	}
 	go s.record(s.model)
