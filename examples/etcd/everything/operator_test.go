@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -182,8 +183,10 @@ func (s *system) carryOut(name string, procedure func() error) error {
 	}
 }
 
-// refusals are the errors that say that a reconfiguration has not happened.
-var refusals = []error{rpctypes.ErrUnhealthy, rpctypes.ErrMemberNotEnoughStarted, rpctypes.ErrMemberLearnerNotReady}
+// isRefusal reports whether an error says that a reconfiguration has not happened.
+func isRefusal(err error) bool {
+	return is(err, rpctypes.ErrUnhealthy, rpctypes.ErrMemberNotEnoughStarted, rpctypes.ErrMemberLearnerNotReady)
+}
 
 // reconfigure sends a request to a machine, and then to any voter, until it has had its effect. It gives
 // up only if all were refused. Where the response is lost, done looks for the effect in a member's list.
@@ -196,7 +199,7 @@ func (s *system) reconfigure(machine string, request func(context.Context, *clie
 		if s.stuck = err; err == nil {
 			return nil
 		}
-		if !slices.ContainsFunc(refusals, func(refusal error) bool { return errors.Is(err, refusal) }) {
+		if !isRefusal(err) {
 			uncertain = true
 		}
 		if !uncertain && time.Now().After(end) {
@@ -250,6 +253,14 @@ func (s *system) add(via string, learner bool) error {
 		return errors.New("there is no spare, or a learner already")
 	}
 	m := &member{url: peerURL(machine, 0), learner: learner}
+	start := sync.OnceFunc(func() {
+		s.members[machine] = m
+		s.configure(machine, "existing")
+		s.MayLeave(machine) // it exits if its peers do not answer, or do not know of it yet
+		s.restart(machine)
+	})
+	// A sole voter that has added another and restarts answers no client until that one runs.
+	needed := len(s.voters()) == 1 && !learner
 	err := s.reconfigure(via, func(ctx context.Context, c *clientv3.Client) error {
 		add := c.MemberAdd
 		if learner {
@@ -258,11 +269,13 @@ func (s *system) add(via string, learner bool) error {
 		r, err := add(ctx, []string{m.url})
 		if err == nil {
 			m.id = r.Member.ID
+		} else if needed && !isRefusal(err) {
+			start()
 		}
 		return err
 	}, func(list []*pb.Member) bool {
 		for _, listed := range list {
-			if listed.Name == "" && listed.PeerURLs[0] == m.url { // it has no name until it starts
+			if (listed.Name == "" || needed) && listed.PeerURLs[0] == m.url { // it has no name until it starts
 				m.id = listed.ID
 			}
 		}
@@ -272,10 +285,7 @@ func (s *system) add(via string, learner bool) error {
 		return err
 	}
 	fmt.Printf("%s is added as %x, learner: %t\n", machine, m.id, learner)
-	s.members[machine] = m
-	s.configure(machine, "existing")
-	s.MayLeave(machine) // it exits if its peers do not answer, or do not know of it yet
-	s.restart(machine)
+	start()
 	s.await(func() error {
 		list, err := s.listAt(s.anyVoter())
 		if err == nil && find(list, m.id).GetName() == "" {
