@@ -10,12 +10,13 @@ var recentEtcd = Subject{
 		Name: "etcd-v3.6.1", Dir: "examples/etcd/everything", Sidecars: []string{"etcd-v3.6.ijon", "etcd-raft.ijon"},
 		With: []string{"go.etcd.io/etcd/server/v3@v3.6.1", "go.etcd.io/etcd/client/v3@v3.6.1", "go.etcd.io/etcd/api/v3@v3.6.1"},
 	},
-	// The release has holes in its authorization, and any release raises alarms. Failures are reported
-	// each time, since members that diverge for 21432 can fail most of them.
-	Known: "roles permit|reported as corrupt", Apart: "violated: ",
+	// v3.6.1 has holes in its authorization, and v3.7.5 fails the other two checks as well.
+	Known: "roles permit|reported as corrupt|a progress notification",
+	// Members that diverge for 21432 fail most checks, so no failure may hide the next of its key.
+	Apart: "violated: ",
 	Bugs: []Bug{
 		{
-			Name: "etcd 20286", Failure: "watch events are ordered and unique",
+			Name: "etcd 20286", Failure: "watch events are ordered and unique: the watch of a stream",
 			Evidence: `apply\.snapshot: true`,
 		},
 		{
