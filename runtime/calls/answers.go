@@ -113,6 +113,9 @@ func (s *session) noteReshaping(m *move, err error) {
 var (
 	closedWords = []string{"closed", "closing", "draining", "shut down", "broken pipe", "connection reset", ": eof", "unexpected eof"}
 	silentWords = []string{"timeout", "timed out", "deadline", "connection refused", "unreachable", "no route", "no servers"}
+
+	// A client that connects lazily reports a wrong address only in its calls.
+	addressWords = []string{"dial ", "no such host", "missing port", "unknown port", "too many colons", "protocol scheme", "name resolver"}
 )
 
 // isClosed reports whether an error says that a connection or a handle has ended.
@@ -120,7 +123,7 @@ func isClosed(err error) bool { return errors.Is(err, io.EOF) || mentions(err, c
 
 // isSilence reports whether an error says that no answer has come.
 func isSilence(err error) bool {
-	return errors.Is(err, errSilent) || errors.Is(err, context.DeadlineExceeded) || isClosed(err) || mentions(err, silentWords)
+	return errors.Is(err, errSilent) || errors.Is(err, context.DeadlineExceeded) || isClosed(err) || mentions(err, silentWords) || mentions(err, addressWords)
 }
 
 func mentions(err error, words []string) bool {

@@ -266,6 +266,11 @@ func TestEveryServerAnswers(t *testing.T) {
 	if err := probe("permission denied").everyServerAnswers(); err != nil {
 		t.Errorf("an error is no answer: %v", err)
 	}
+	for _, wrong := range []string{"dial tcp: address a: missing port in address", "lookup a.local: no such host"} {
+		if probe(wrong).everyServerAnswers() == nil {
+			t.Errorf("%q counts as an answer", wrong)
+		}
+	}
 	f := probe("request timed out")
 	if err := f.everyServerAnswers(); fmt.Sprint(err) != "a: Admin.Fail: request timed out" {
 		t.Errorf("a silent server: %v", err)

@@ -62,7 +62,7 @@
 //   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex during all of
 //     [cluster.Cluster.Recovery]. The failure has the stacks of those that do.
 //   - "every server answers": [Client.Probe] returns on a new connection. Any error counts as an answer,
-//     unless it speaks of a timeout or of a connection that is refused or closed.
+//     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed.
 //
 // After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks
 // only print "not decided". After a removal it may exit too. -known turns a check off.

@@ -98,7 +98,7 @@ func Variant(v *spec.Variants, chosen scenario.Choices) (*spec.Spec, *scenario.E
 			for i := range s.Settings {
 				names[i] = s.Settings[i].Name
 			}
-			return nil, c.Pos.Errorf("no setting %q (%s; Cluster.Choose adds one)", c.Name, Choices(c.Name, "the harness has", names))
+			return nil, c.Pos.Errorf("no setting %q (%s; if it depends on one of those, set that too)", c.Name, Choices(c.Name, "the harness has", names))
 		case setting.Value != c.Value:
 			return nil, c.Pos.Errorf("%s has no value %q (%s)", c.Name, c.Value, Choices(c.Value, "it has", setting.Values))
 		}

@@ -15,7 +15,7 @@ import (
 )
 
 // A service is a model with operations, all of which succeed. With the setting engine = e3, a call
-// of op7 visits "compacts". Each further call of op1, op2 and so on, in that order, reaches a new site.
+// of op37 visits "compacts". Each further call of op1, op2 and so on, in that order, reaches a new site.
 type service struct {
 	model
 	deepest int
@@ -43,7 +43,7 @@ func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
 			depth++
 			stop.Sites[depth] = 1
 		}
-		if step.Name == "op7" && engine == "e3" && stop.Over {
+		if step.Name == "op37" && engine == "e3" && stop.Over {
 			stop.Monitor.See(&abi.Visit{Name: Key("compacts")}, &ijon.Visit{Name: "compacts"}, Moment{Step: len(s.Steps) - 1})
 		}
 	}
@@ -103,7 +103,7 @@ func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
 			}
 		}
 		for _, o := range report.Operations {
-			if all += float64(o.Calls); o.Name == "op7" {
+			if all += float64(o.Calls); o.Name == "op37" {
 				calls = float64(o.Calls)
 			}
 		}

@@ -17,8 +17,8 @@ type sequence struct {
 
 // sequences are those that runs of operations vary.
 type sequences struct {
-	all    []*sequence
-	stored int // in the corpus
+	all    []*sequence // the latest last
+	stored int         // in the corpus
 }
 
 const (
@@ -27,6 +27,7 @@ const (
 	maxStoredSequence = 1024
 
 	newSequenceOneIn = 3 // runs of operations varies none
+	latestSequences  = 4 // get half of the variations: they have come furthest
 	rivals           = 3 // of which the most promising is varied
 
 	// sequenceState is what the corpus says that a sequence is for.
@@ -41,8 +42,12 @@ func (s *sequences) pick(r *mutate.RNG) (best *sequence) {
 	if len(s.all) == 0 || r.Intn(newSequenceOneIn) == 0 {
 		return nil
 	}
+	from := s.all
+	if n := len(from); n > latestSequences && r.Intn(2) == 0 {
+		from = from[n-latestSequences:]
+	}
 	for i := 0; i < rivals; i++ {
-		if q := s.all[r.Intn(len(s.all))]; best == nil || q.price() < best.price() {
+		if q := from[r.Intn(len(from))]; best == nil || q.price() < best.price() {
 			best = q
 		}
 	}
@@ -62,7 +67,7 @@ func (s *sequences) add(q *sequence) {
 			worst = i
 		}
 	}
-	s.all[worst] = q
+	s.all = append(append(s.all[:worst], s.all[worst+1:]...), q)
 }
 
 // adopt adds a sequence from the corpus. Which of its calls matter is not known, so all do.
