@@ -208,6 +208,9 @@ func (o *reporter) show(f *campaign.Failure) {
 	}
 	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
 		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
+		for i := range s.Set {
+			fmt.Fprintf(o.stdout, "        set %v\n", s.Set[i:i+1])
+		}
 		reseeds := 0
 		for i, step := range s.Steps {
 			if step.Verb != scenario.Wait || step.When != nil || step.Relative {
