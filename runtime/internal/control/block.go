@@ -59,7 +59,7 @@ func (s *status) Times() (all []time.Duration) {
 }
 
 // A Block has to fit.
-var _ [unsafe.Sizeof(abi.Head{}.Desk) - unsafe.Sizeof(Block{})]byte
+var _ [unsafe.Sizeof(abi.Head{}.Desk) + unsafe.Sizeof(abi.Head{}.DeskEnd) - unsafe.Sizeof(Block{})]byte
 
 // BlockOf returns the control block in the shared memory of a run.
 func BlockOf(head *abi.Head) *Block { return (*Block)(unsafe.Pointer(&head.Desk)) }
