@@ -262,7 +262,8 @@ type Head struct {
 	Plan    Plan
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
-	Desk    [1 << 18]uint64 // the control block of executor and harness
+	Desk    [1 << 16]uint64 // the control block of executor and harness
+	DeskEnd [3 << 16]uint64 // the rest of it
 
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit
