@@ -29,6 +29,16 @@ func (k *shrinker) dropFaults() {
 	}
 }
 
+// closeGaps makes the calls follow each other at once, if the failure is more frequent then. Nothing can
+// come between them, so it no longer rests on the seeds of waits.
+func (k *shrinker) closeGaps() {
+	const atOnce = 250 * time.Microsecond
+	if c := withGaps(k.best.Scenario, atOnce); common(c, k.best.Scenario) < len(c.Steps) {
+		k.left += trialSeeds
+		k.tryFor(c, k.score+1)
+	}
+}
+
 func isCall(s scenario.Step) bool { return s.Verb == scenario.Do }
 
 // withGaps returns s with some time between each two calls, unless the second waits for a state.

@@ -46,6 +46,7 @@ func shrinkSteps(ctx context.Context, r Runner, s *scenario.Scenario, same func(
 		k.dropEach()
 	}
 	k.dropFaults()
+	k.closeGaps()
 	k.dropSettings()
 	k.dropArguments()
 	k.trigger()
