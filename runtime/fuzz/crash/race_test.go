@@ -9,7 +9,7 @@ import (
 func raceReport(first, previous string) string {
 	stack := func(functions string) (text string) {
 		for _, f := range strings.Fields(functions) {
-			text += "  " + f + "()\n      /home/me/m.go:12 +0x1d\n"
+			text += "  " + f + "()\n      /src/m.go:12 +0x1d\n"
 		}
 		return text
 	}
@@ -45,7 +45,7 @@ func TestRaceKeys(t *testing.T) {
 
 func TestRaceBrief(t *testing.T) {
 	races, _ := Races(raceReport("m.f "+module+"/internal/harness.Serve m.FuzzX", "m.g"))
-	const at = "()\n      /home/me/m.go:12"
+	const at = "()\n      /src/m.go:12"
 	want := "Read by goroutine 1:\n  m.f" + at + "\n\nPrevious write by main goroutine:\n  m.g" + at +
 		"\n\nGoroutine 1 (running) created at:\n  main.main" + at
 	if got := races[0].Brief(); got != want {

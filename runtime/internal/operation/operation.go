@@ -35,8 +35,8 @@ func Size(all scenario.Choices) (n int) {
 	return n
 }
 
-// named returns the operation with a name, or nil.
-func named(all []*Operation, name string) *Operation {
+// Named returns the operation with a name, or nil.
+func Named(all []*Operation, name string) *Operation {
 	for _, o := range all {
 		if o.Name == name {
 			return o

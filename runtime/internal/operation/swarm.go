@@ -76,9 +76,6 @@ func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
 	return w
 }
 
-// Menu returns the operations that the swarm prefers.
-func (w *Swarm) Menu() []*Operation { return w.menu }
-
 func (w *Swarm) has(o *Operation) bool {
 	for _, own := range w.menu {
 		if own == o {
@@ -88,7 +85,7 @@ func (w *Swarm) has(o *Operation) bool {
 	return false
 }
 
-func (w *Swarm) named(name string) *Operation { return named(w.all, name) }
+func (w *Swarm) named(name string) *Operation { return Named(w.all, name) }
 
 // fraction returns a number from 0 to 1, without 1.
 func (w *Swarm) fraction() float64 { return float64(w.rng.Next()>>11) / (1 << 53) }

@@ -93,7 +93,7 @@ func (t *Tally) Add(run []Call, all []*Operation, reachedNew bool) (news bool) {
 	}
 	if c.Status == Succeeded {
 		r.noteLatency(c.Took)
-		t.noteMade(named(all, c.Name))
+		t.noteMade(Named(all, c.Name))
 	} else {
 		class := strings.Map(withoutDigits, c.Error)
 		if r.lastError = c.Error; !r.errors[class] && len(r.errors) < maxErrors {
@@ -168,11 +168,11 @@ func Slice(run []Call, all []*Operation) []Call {
 		}
 		needs[o.Needs] = true
 	}
-	if o := named(all, e[0].Name); o != nil {
+	if o := Named(all, e[0].Name); o != nil {
 		depend(e[0], o)
 	}
 	for i := len(run) - 2; i >= 0 && len(e) <= maxMakers; i-- {
-		c, o := run[i], named(all, run[i].Name)
+		c, o := run[i], Named(all, run[i].Name)
 		if o == nil || c.Status != Succeeded || taken[c.Name] {
 			continue
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// systemCall looks up a rare system call, or one with its callers. Only a run can tell whether
+// systemCall looks up a rare system call, or one with its callers. Only a run shows whether
 // there are such callers: each machine may have another program.
 func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
 	rare, name := spec.Index(abi.RareCalls[:], s.Name), steer.CallersName(s.Name)

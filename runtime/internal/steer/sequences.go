@@ -199,10 +199,8 @@ func (s *Search) trim(calls []playedCall) (kept []playedCall) {
 
 // makes returns the resources of an operation.
 func (s *Search) makes(name string) []string {
-	for _, o := range s.Operations {
-		if o.Name == name {
-			return o.Makes
-		}
+	if o := operation.Named(s.Operations, name); o != nil {
+		return o.Makes
 	}
 	return nil
 }
