@@ -18,7 +18,7 @@ var callGaps = []time.Duration{time.Millisecond, 100 * time.Millisecond}
 // between two, or have let one finish. That none is needed is worth half of the failure's rate.
 func (k *shrinker) dropFaults() {
 	w, first, last := k.best, k.first(), k.last()
-	calls := w.remove(keepTimes, func(i int) bool { return first <= i && i < last && w.Steps[i].Verb != scenario.Do })
+	calls := w.remove(keepTimes, func(i int) bool { return first <= i && i < last && !isCall(w.Steps[i]) })
 	if calls == nil || !slices.ContainsFunc(calls.Steps, isCall) {
 		return
 	}
