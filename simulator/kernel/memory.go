@@ -16,7 +16,10 @@ type Args struct{ Trap, A, B, C, D, E, F uintptr }
 var Locate = func(p uintptr) uintptr { return p }
 
 // pointer is the memory of the program at an argument. From here on the
-// garbage collector and the stack know of it.
+// garbage collector and the stack know of it. Inlined, the result would be spilled
+// as an integer, which is stale once the stack has moved.
+//
+//go:noinline
 func pointer(p uintptr) unsafe.Pointer {
 	p = Locate(p)
 	return *(*unsafe.Pointer)(unsafe.Pointer(&p))

@@ -192,6 +192,27 @@ func TestDeepDirectory(t *testing.T) {
 	equal(t, "found", must(os.Getwd()) == want, true)
 }
 
+// A result reaches a buffer on the stack, wherever in the call the stack grows.
+func TestGrowingStack(t *testing.T) {
+	t.Chdir(t.TempDir())
+	want := must(syscall.Getwd())
+	for depth := range 5000 {
+		got := make(chan string)
+		go func() { got <- getwdBelow(depth % 500) }()
+		if dir := <-got; dir != want {
+			t.Fatalf("below %d frames: got %q, want %q", depth%500, dir, want)
+		}
+	}
+}
+
+func getwdBelow(frames int) string {
+	if frames > 0 {
+		return getwdBelow(frames - 1)
+	}
+	dir, _ := syscall.Getwd() // empty if it fails
+	return dir
+}
+
 // Goroutines on both sides of a pseudoterminal block in turn.
 func TestPseudoterminal(t *testing.T) {
 	unrepeatable(t)
