@@ -1,7 +1,6 @@
 package executor
 
 import (
-	"fmt"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -18,6 +17,7 @@ type steeredCluster struct {
 	*Executor
 	steered  *execution // nil between two runs
 	compiler *script.Compiler
+	written  written
 	failure  *run.Failure // of the last run
 	output   []byte       // of the last run
 	cut      bool         // it has ended without the recovery
@@ -67,21 +67,18 @@ func (c *steeredCluster) End(s *scenario.Scenario, w *steer.Wants, recover bool)
 	return c.stop(s, false)
 }
 
-// asWritten makes the text of a scenario the input of the current run, and returns it as a replay
-// reads it. A run that is played from that cannot depend on a field that the text leaves out.
-func (c *steeredCluster) asWritten(s *scenario.Scenario) (*scenario.Scenario, error) {
-	text := s.Format()
-	c.request.Alive(text)
-	parsed, err := scenario.Parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("the search has written an invalid scenario: %w\n%s", err, text)
-	}
-	return parsed, nil
+// asWritten makes the text of a scenario the input of the current run, and returns it with the steps
+// from one on as a replay reads them.
+func (c *steeredCluster) asWritten(s *scenario.Scenario, from int) (*scenario.Scenario, error) {
+	s, err := c.written.update(s, from)
+	c.request.Alive(c.written.text)
+	return s, err
 }
 
 // launch begins a run.
 func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(*control.Block)) (err error) {
-	if s, err = c.asWritten(s); err != nil {
+	c.written = written{}
+	if s, err = c.asWritten(s, 0); err != nil {
 		return err
 	}
 	j := &script.Job{Scenario: s}
@@ -102,14 +99,14 @@ func (c *steeredCluster) launch(s *scenario.Scenario, w *steer.Wants, open func(
 
 // rewrite replaces the script of the paused run, from the step at which it is.
 func (c *steeredCluster) rewrite(s *scenario.Scenario, w *steer.Wants) error {
-	s, err := c.asWritten(s)
+	b := c.steered.block
+	s, err := c.asWritten(s, b.Status.Step)
 	if err != nil {
 		return err
 	}
 	if c.Spec, err = c.Variants.With(s.Set); err != nil { // the run may be a branch
 		return err
 	}
-	b := c.steered.block
 	if mistake := c.compiler.Rewrite(c.Spec, &b.Script, s.Steps, b.Status.Step); mistake != nil {
 		return mistake
 	}
@@ -184,7 +181,7 @@ func (c *steeredCluster) Branch(key string) (bool, error) {
 	if c.cache.get(key) == nil {
 		return false, nil
 	}
-	c.steered = c.branchOf(key)
+	c.steered, c.written = c.branchOf(key), written{}
 	return c.steered != nil, nil
 }
 
