@@ -32,6 +32,9 @@ func (r *RNG) Intn(n int) int {
 	return int(hi)
 }
 
+// Float64 draws from 0 to 1, without 1.
+func (r *RNG) Float64() float64 { return float64(r.Next()>>11) / (1 << 53) }
+
 // Fill overwrites p.
 func (r *RNG) Fill(p []byte) {
 	for ; len(p) >= 8; p = p[8:] {

@@ -61,7 +61,7 @@ func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
 	w.load = loads[r.Intn(len(loads))]
 	// The logarithm of the size is uniform. One operation alone is too few of a large API.
 	least := math.Cbrt(float64(len(all)))
-	size := int(least * math.Pow(float64(len(all)+1)/least, w.fraction()))
+	size := int(least * math.Pow(float64(len(all)+1)/least, w.rng.Float64()))
 	for len(w.menu) < size && len(w.menu) < len(all) {
 		w.menu = append(w.menu, w.pick(all, func(o *Operation) float64 {
 			switch {
@@ -87,16 +87,13 @@ func (w *Swarm) has(o *Operation) bool {
 
 func (w *Swarm) named(name string) *Operation { return Named(w.all, name) }
 
-// fraction returns a number from 0 to 1, without 1.
-func (w *Swarm) fraction() float64 { return float64(w.rng.Next()>>11) / (1 << 53) }
-
 // pick returns an operation by its weight times a factor, or nil if all of those are 0.
 func (w *Swarm) pick(from []*Operation, factor func(*Operation) float64) (chosen *Operation) {
 	sum := 0.0
 	for _, o := range from {
 		if weight := factor(o); weight > 0 {
 			weight *= w.tally.weight(o)
-			if sum += weight; w.fraction()*sum < weight {
+			if sum += weight; w.rng.Float64()*sum < weight {
 				chosen = o
 			}
 		}
@@ -145,7 +142,7 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 // again may return a call that has succeeded in this run, mostly as it was. One that has failed since
 // is less likely.
 func (w *Swarm) again(before []Call) (c Call, ok bool) {
-	if w.load == 0 || w.fraction() >= w.load {
+	if w.load == 0 || w.rng.Float64() >= w.load {
 		return c, false
 	}
 	distinct := map[string]*repeated{}
@@ -166,7 +163,7 @@ func (w *Swarm) again(before []Call) (c Call, ok bool) {
 	for _, r := range all {
 		// The run has its favorites, whichever calls it has made.
 		weight := r.chance() * float64(1+ijon.HashString(w.salt, r.Name)>>32%2*favoriteBoost)
-		if sum += weight; w.fraction()*sum < weight {
+		if sum += weight; w.rng.Float64()*sum < weight {
 			c, ok = Call{Name: r.Name, Args: r.Args}, true
 		}
 	}
@@ -186,7 +183,7 @@ type repeated struct {
 // has not made yet. It reports whether it has.
 func (w *Swarm) enqueue(o *Operation, before []Call) bool {
 	e := w.tally.example(o, w.rng)
-	if e == nil || w.fraction() > math.Max(leastExamples, math.Min(mostExamples, 1-w.tally.chance(o))) {
+	if e == nil || w.rng.Float64() > math.Max(leastExamples, math.Min(mostExamples, 1-w.tally.chance(o))) {
 		return false
 	}
 	var queue []Call
@@ -327,7 +324,7 @@ func (w *Swarm) fresh(o *Operation) (args scenario.Choices) {
 	}
 	share := optionalCounts[w.rng.Intn(len(optionalCounts))] / (used + 1)
 	for i := range o.Args {
-		if a := &o.Args[i]; !a.Optional || w.uses(a) && w.fraction() < share*w.tally.harmless(o, a) {
+		if a := &o.Args[i]; !a.Optional || w.uses(a) && w.rng.Float64() < share*w.tally.harmless(o, a) {
 			args = append(args, scenario.Choice{Name: a.Name, Value: w.value(a)})
 		}
 	}
@@ -410,7 +407,7 @@ func (w *Swarm) vary(o *Operation, args scenario.Choices) scenario.Choices {
 	var chosen *Arg
 	value, sum := -1, 0.0
 	offer := func(a *Arg, v int, weight float64) {
-		if sum += weight; w.fraction()*sum < weight {
+		if sum += weight; w.rng.Float64()*sum < weight {
 			chosen, value = a, v
 		}
 	}

@@ -14,19 +14,20 @@ type caller struct {
 	density int         // of densityScale timed steps, how many are calls
 	pace    fault.Range // from a call to the next step
 
-	// Of a run of operations:
+	// Of the current round:
 	varies  *sequence
 	planned []playedCall // what is left of that
 	due     int          // further calls
 
-	first int                          // the step from which on the calls are the run's own, and not its prefix's
-	notes *[scenario.MaxSteps]callNote // by step
+	rounds []round                      // the first begins after the run's prefix
+	notes  *[scenario.MaxSteps]callNote // by step
 }
 
 // A callNote is what a run has noticed of a call.
 type callNote struct {
 	fruitful  bool    // something new has come after it
 	inherited bool    // it repeats such a call of a sequence
+	late      bool    // it had not returned by the next step
 	gaps      []int32 // that it has reached
 }
 
@@ -34,8 +35,9 @@ const densityScale = 16
 
 // The densities that a run of faults draws from, by what else makes the servers work.
 var (
-	amongClients   = []int{0, 4, 8, 13}
 	onlyBackground = []int{0, 0, 0, 4}
+	fewOperations  = []int{0, 0, 3, 8}
+	wideAPI        = []int{0, 4, 8, 13}
 	withoutClients = []int{8, 13, 14, 15}
 )
 
@@ -50,12 +52,6 @@ var paces = []fault.Range{
 // afterPause follows one call in pauseOneIn, for what servers do later by a timer.
 var afterPause = fault.Times(200*time.Millisecond, 3*time.Second)
 
-// The numbers of calls and of injections that a run of operations draws from. Many have no fault.
-var (
-	callCounts     = []int{6, 16, 32, 64, 128}
-	callInjections = []int{0, 0, 0, 1, 2, 4, 8, 16}
-)
-
 const (
 	pauseOneIn = 32
 
@@ -68,19 +64,16 @@ const (
 	meanEdits = 2
 
 	// A run of operations may cost longCalls times what a run of faults may.
-	longCalls = 2
+	longCalls = 3
+
+	// While a cluster recovers from its faults, each call without an answer doubles the wait for the next.
+	leastBackOff, mostBackOff = 100 * time.Millisecond, 3200 * time.Millisecond
 )
 
-// planCalls plans a run of operations: new calls, mostly after a variation of an earlier sequence.
-func (s *Search) planCalls(r *run) {
-	r.due, r.left, r.recovers = oneOf(s.RNG, callCounts), oneOf(s.RNG, callInjections), true
-	s.planSequence(r)
-}
-
-// planSequence lets most runs on a new cluster begin with a sequence. A run of faults needs that too: among
-// them few calls succeed, and they would have no objects to break.
+// planSequence lets most rounds begin with a sequence. A run of faults may need that too: among them
+// few calls succeed, and they would have no objects to break.
 func (s *Search) planSequence(r *run) {
-	if r.varies = s.sequences.pick(s.RNG); r.varies != nil {
+	if r.varies, r.planned = s.sequences.pick(s.RNG), nil; r.varies != nil {
 		r.planned = r.varies.calls
 	}
 }
@@ -89,21 +82,19 @@ func (s *Search) planSequence(r *run) {
 func (r *run) beginCalls() {
 	if len(r.Operations) == 0 {
 		r.planned, r.due = nil, 0
+		r.beginFaults()
 		return
 	}
 	for _, o := range r.Operations {
 		r.tally.Declare(o.Name)
 	}
+	first := 0
+	if r.from != nil {
+		first = len(r.from.Steps) - 1
+	}
 	r.notes = new([scenario.MaxSteps]callNote)
-	r.swarm, r.pace = operation.NewSwarm(r.Operations, r.RNG, &r.tally), paces[r.RNG.Intn(len(paces))]
-	switch {
-	case r.arm == armCalls:
-	case !r.HasWorkload():
-		r.density = oneOf(r.RNG, onlyBackground)
-	case r.Clients:
-		r.density = oneOf(r.RNG, amongClients)
-	default:
-		r.density = oneOf(r.RNG, withoutClients)
+	if r.beginRound(first); r.arm != armCalls {
+		r.density = oneOf(r.RNG, workloadOf(r.Spec).densities)
 	}
 }
 
@@ -176,21 +167,40 @@ func (r *run) call() (phase, time.Duration) {
 func (r *run) waitAfter(c operation.Call, planned bool) time.Duration {
 	wait := r.pace.Time(r.RNG)
 	switch {
-	case !r.sweeps && r.RNG.Intn(pauseOneIn) == 0:
+	case !r.repeating && r.RNG.Intn(pauseOneIn) == 0:
 		return afterPause.Time(r.RNG)
-	case r.sweeps || planned && r.RNG.Intn(plannedOverlapOneIn) > 0 || r.RNG.Intn(overlapOneIn) > 0:
-		return wait + r.tally.Latency(c.Name)
+	case r.repeating || planned && r.RNG.Intn(plannedOverlapOneIn) > 0 || r.RNG.Intn(overlapOneIn) > 0:
+		return wait + r.tally.Latency(c.Name) + r.backOff()
+	}
+	return wait
+}
+
+// backOff returns a further wait after a call, if no fault is in force and the latest calls have no
+// answer. The cluster may be electing a leader, and a round would spend all its calls on timeouts.
+func (r *run) backOff() (wait time.Duration) {
+	if r.at.Now < r.faultsEnd || r.faultsEnd == 0 {
+		return 0
+	}
+	unanswered := 0
+	for i := len(r.s.Steps) - 2; i >= 0 && r.at.Calls[i] != operation.Succeeded && wait < mostBackOff; i-- {
+		if r.s.Steps[i].Verb == scenario.Do && r.notes[i].late {
+			if unanswered++; unanswered >= 2 {
+				wait = leastBackOff << uint(unanswered-2)
+			}
+		} else if r.s.Steps[i].Verb == scenario.Do {
+			break
+		}
 	}
 	return wait
 }
 
 // plannedCall takes the next call of the sequence that the run varies. It reports false if a new
-// one comes first. A run that sweeps a gap changes nothing.
+// one comes first. A round that repeats the sequence of a gap changes nothing.
 func (r *run) plannedCall() (c operation.Call, ok bool) {
 	const insert, skip, vary, none = 0, 1, 2, 3
 	for len(r.planned) > 0 && !ok {
 		edit, next := r.RNG.Intn(none*(1+len(r.varies.calls)/meanEdits)), &r.planned[0]
-		if r.sweeps {
+		if r.repeating {
 			edit = none
 		} else if edit == insert {
 			break
@@ -287,7 +297,7 @@ func (r *run) injectAfterCall() bool {
 
 // noteFind credits the latest call with something new that has come while a step waited.
 func (r *run) noteFind(step int) {
-	for i := step - 1; i >= r.first && r.swarm != nil; i-- {
+	for i := step - 1; r.swarm != nil && i >= r.rounds[0].first; i-- {
 		if i < len(r.s.Steps) && r.s.Steps[i].Verb == scenario.Do {
 			r.notes[i].fruitful = true
 			return

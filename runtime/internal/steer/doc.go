@@ -41,17 +41,20 @@
 // for the cost. They are for bugs that need one fault in a narrow window of a common state,
 // which the sweep, being fair to all states, is slow to repeat.
 //
-// Runs of operations (calls.go) make the calls that a swarm draws (package operation), with few faults
-// or none. The calls of a run that reaches new code, errors or states become a sequence (sequences.go),
-// which later runs vary, or begin with. The other arms call too: at states, and between their faults.
+// Runs of operations (calls.go) are rounds (rounds.go), each of the calls that a swarm draws (package
+// operation) with few faults or none. The calls of a round that reaches new code, errors or states become a
+// sequence (sequences.go), which later rounds vary. The other arms call too: at states, and between their faults.
 // Each new cluster has its own settings, and those and the operations that did well are preferred (yields.go).
 //
-// Some scatter runs, and some runs of operations, preempt (sites.go): at each step they want a few
+// Half of the scatter runs and of the rounds keep to some kinds of fault, and in half of the runs a
+// partition also resets its connections (faults.go).
+//
+// Some scatter runs, and some rounds, preempt (sites.go): at each step they want a few
 // sites, which are too many to be states, and delay the goroutine that comes to one. Sites are drawn
 // by kind, above all those between an unlock and a lock, then the least tried and the rarest first,
 // and after an action mostly from those that it has reached before. While the goroutine is delayed,
-// a call, a SIGTERM or a fault may follow. Without the class Pause a delay is at most 1 ms. The
-// sites between an unlock and a lock that a call reaches are also swept one by one (gaps.go).
+// a call, a SIGTERM or a fault may follow. Without the class Pause a delay is at most 1 ms. Other
+// rounds sweep the sites between an unlock and a lock, one by one (gaps.go).
 //
 // Random schedules, which the engine makes, have the first runs and then a quarter of the cost
 // that operations leave (shares.go). Cost is counted in scheduling steps, never in time, so one worker with a

@@ -10,8 +10,9 @@ import (
 
 // A handler that releases a lock and takes it again has a gap (ijon.SiteGap), in which another request or a
 // shutdown can change what it has read. Most such sites come only after the right calls, so a random
-// run seldom has both. This file sweeps them: it repeats the sequence that has reached a gap,
-// delays the goroutine there, and tries each kind of rival.
+// run seldom has both. A round that sweeps them wants all gaps with few tries after each call, delays
+// the goroutine that comes to one, and tries each kind of rival in turn. Its calls are new, or repeat the
+// sequence that has reached a gap before.
 
 const (
 	// maxGaps of a call are kept, the rarest.
@@ -23,6 +24,8 @@ const (
 	// A run sweeps gaps while they have had fewer than gapTries.
 	gapTries = 8
 
+	repeatingOneIn = 2 // rounds that sweep repeats a sequence
+
 	// callsAfterGap may show what has come of it.
 	callsAfterGap = 3
 )
@@ -30,12 +33,21 @@ const (
 // rivalVerbs are tried in turn at a gap. To wait leaves it to the clients and to the server's own goroutines.
 var rivalVerbs = []scenario.Verb{scenario.Stop, scenario.Do, scenario.Do, scenario.Wait}
 
-// sweeping is where a run is in the sweep of a gap.
+// gapLevels has the most tries of the gaps that a round with new calls wants, and gapDelays how many
+// it delays at.
+var (
+	gapLevels = []int{0, 0, 0, 1, 1, 2, 3, gapTries - 1}
+	gapDelays = []int{1, 2, 4}
+)
+
+// sweeping is where a round is in the sweep of gaps.
 type sweeping struct {
-	sweeps, swept bool    // it has one, and has waited for it
-	gap           int32   // the site
-	others        []int32 // of the same call
-	rivalVerb     scenario.Verb
+	sweeps    bool
+	repeating bool  // the sequence of one gap, unchanged
+	gap       int32 // that one
+	level     int   // it wants those with at most so many tries
+	delays    int   // that it has left
+	rivalVerb scenario.Verb
 }
 
 // gapsOf returns the uncommon gaps among the sites of an interval.
@@ -50,17 +62,6 @@ func (t *siteTable) gapsOf(counts []uint8) (found []int32) {
 		found = found[:maxGaps]
 	}
 	return found
-}
-
-// faultless reports whether the run has had no fault so far. A sequence has none, so it would not
-// lead to a gap that needs one.
-func (r *run) faultless() bool {
-	for i := range r.s.Steps {
-		if v := r.s.Steps[i].Verb; v != scenario.Do && v != scenario.Wait && v != scenario.Delay {
-			return false
-		}
-	}
-	return true
 }
 
 // register makes a sequence the one that leads to its gaps, unless another does that well.
@@ -79,16 +80,26 @@ func (t *siteTable) register(q *sequence) {
 }
 
 // tries returns how much a gap has had. One that does not come again is given up.
-func (s *siteRecord) tries() int {
+func (s *siteRecord) tries() int { return s.misses + s.injections() }
+
+func (s *siteRecord) injections() int {
 	if s.cell == nil {
-		return s.misses
+		return 0
 	}
-	return s.misses + s.cell.injections
+	return s.cell.injections
 }
 
-// planGap makes a run of operations repeat the sequence of a gap that has had few tries. It
-// reports false if there is none.
-func (s *Search) planGap(r *run) bool {
+// planSweep makes a round sweep gaps, which are its only injections.
+func (s *Search) planSweep(r *run) {
+	r.sweeps, r.left = true, 0
+	if s.RNG.Intn(repeatingOneIn) > 0 || !s.planRepeating(r) {
+		r.level, r.delays = oneOf(s.RNG, gapLevels), oneOf(s.RNG, gapDelays)
+	}
+}
+
+// planRepeating makes a round repeat the sequence of a gap that has had few tries. It reports false
+// if there is none.
+func (s *Search) planRepeating(r *run) bool {
 	t, best := s.sites, int32(-1)
 	for n := 0; n < gapRivals && len(t.sweepable) > 0; n++ {
 		if rival := t.sweepable[s.RNG.Intn(len(t.sweepable))]; best < 0 || t.sites[rival].before(&t.sites[best]) {
@@ -99,9 +110,9 @@ func (s *Search) planGap(r *run) bool {
 		return false
 	}
 	w := &t.sites[best]
+	r.repeating, r.gap, r.level, r.delays = true, best, w.injections(), 1
+	r.varies, r.planned, r.due = w.via, w.via.calls[:w.viaCalls+1], callsAfterGap
 	w.misses++ // until it comes
-	r.sweeps, r.gap, r.others = true, best, w.via.calls[w.viaCalls].gaps
-	r.varies, r.planned, r.due, r.left = w.via, w.via.calls[:w.viaCalls+1], callsAfterGap, 0
 	if w.needsAll = w.needsAll || w.misses > 1; !w.needsAll {
 		r.planned = s.slice(r.planned)
 	}
@@ -128,39 +139,39 @@ func (s *siteRecord) before(other *siteRecord) bool {
 	return s.intervals < other.intervals
 }
 
-// wantGap is want for a run that sweeps a gap. Its last planned call leads there, and a rival
-// follows the delay at once.
-func (r *run) wantGap() {
+// wantGaps is want for a round that sweeps. A rival follows a delay at once.
+func (r *run) wantGaps() {
 	step := r.last()
 	switch {
 	case r.holds():
 		r.held, step.At = r.tried.lasts, between(r.RNG, harnessActs, 4*harnessActs)
 	case r.held > 0:
 		step.At, r.held = r.held+aftermath.Time(r.RNG), 0
-	case len(r.planned) == 0 && !r.swept:
-		r.swept, step.At = true, step.At+aftermath.Time(r.RNG)
-		r.wantGapsOfCall()
+	case r.delays > 0 && r.lastCause().verb == scenario.Do && !(r.repeating && len(r.planned) > 0):
+		step.At += aftermath.Time(r.RNG) // for the call to get there
+		r.wantLeastTriedGaps()
 	}
 }
 
-// wantGapsOfCall wants the run's gap, and the others of its call that have had fewer tries
-// than that has now. A gap may have come by chance, and then the run is not in vain.
-func (r *run) wantGapsOfCall() {
-	w, own := &r.wants, &r.sites.sites[r.gap]
-	w.sites[0], w.numSites = r.gap, 1
-	for _, site := range r.others {
-		if site != r.gap && r.sites.sites[site].tries() < own.tries() && w.numSites < maxWantedSites {
+// wantLeastTriedGaps wants those up to the round's level, also if no run has visited them. A common
+// gap would come before all others, so it gets one try.
+func (r *run) wantLeastTriedGaps() {
+	t, w := r.sites, &r.wants
+	for i, first := 0, r.RNG.Intn(len(t.gaps)); i < len(t.gaps) && w.numSites < len(w.sites); i++ {
+		site := t.gaps[(first+i)%len(t.gaps)]
+		if s := &t.sites[site]; s.injections() == 0 || s.injections() <= r.level && t.uncommon(s) {
 			w.sites[w.numSites] = site
 			w.numSites++
 		}
 	}
 }
 
-// sweepGap returns the delay at the run's gap, and chooses the rival whose turn it is.
+// sweepGap returns the delay at a gap, and chooses the rival whose turn it is.
 func (r *run) sweepGap(c *cell) try {
-	if w := &r.sites.sites[r.gap]; w.cell == c {
+	r.delays--
+	if w := &r.sites.sites[r.gap]; r.repeating && w.cell == c {
 		w.misses = 0
-	} else { // another has come first
+	} else if r.repeating && w.misses > 0 { // another has come first
 		w.misses--
 	}
 	r.rivalVerb = rivalVerbs[c.injections%len(rivalVerbs)]

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -19,7 +20,7 @@ type run struct {
 	account  *account // that pays for it
 	left     int      // injections
 	recovers bool
-	longest  time.Duration // of its faults
+	length   float64 // what its rounds may cost, as in runLengths
 
 	s        *scenario.Scenario // so far; the action of the last step is open
 	at       Stop
@@ -28,9 +29,11 @@ type run struct {
 	tried    *try    // there
 
 	cost, replayed float64 // in all, and of replaying its prefix
+	booted         float64 // the cost until its first step
 	found          bool
 	outage         outage
 
+	faulting
 	preempting
 	sweeping
 }
@@ -89,19 +92,34 @@ func (r *run) execute() error {
 		return err
 	}
 	r.beginCalls()
-	r.longest = longestFaults[r.RNG.Intn(len(longestFaults))]
 	c, err := r.begin()
+	r.booted = r.cost
 	for stops := stopsPerInjection * r.left; err == nil && !r.at.Over; stops-- {
 		switch over := r.spent() || r.overdue(); {
+		case !over && c == nil && r.resetsNow():
+			c, err = r.await(seeking, r.afterFault(afterTimed.Time(r.RNG)), nil)
 		case !over && c == nil && r.callsNow():
 			next, wait := r.call()
 			c, err = r.await(next, wait, nil)
 			stops++ // calls are bounded by their cost
-		case over || r.callsLeft() == 0 && r.done(c, stops):
-			return r.end(r.recovers)
-		default:
+		case !over && (r.callsLeft() > 0 || !r.done(c, stops)):
 			c, err = r.disturb(c)
+		case !over && r.wantsRound():
+			c, err = nil, r.nextRound()
+			stops = stopsPerInjection * r.left
+		default:
+			return r.finish()
 		}
+	}
+	return err
+}
+
+// finish ends a run that has made all its steps.
+func (r *run) finish() error {
+	before := r.cost
+	err := r.end(r.recovers)
+	if r.arm == armCalls && !r.at.Failed && !r.outage.begun {
+		r.noteOverhead(r.booted + r.cost - before)
 	}
 	return err
 }
@@ -114,17 +132,26 @@ func (r *run) disturb(c *cell) (*cell, error) {
 	} else {
 		r.injectTimed()
 	}
-	if r.callsLeft() > 0 || r.density > 0 && r.recovers && r.callsNow() { // while the fault lasts
-		wait = between(r.RNG, leastCallAfter, wait+leastCallAfter)
-	}
-	if r.prolong() {
+	if wait = r.afterFault(wait); r.prolong() {
 		return nil, r.outlast()
 	}
+	r.noteFault()
 	return r.await(next, wait, c)
+}
+
+// afterFault shortens the wait after a fault if a call follows, which is to come while the fault lasts.
+func (r *run) afterFault(wait time.Duration) time.Duration {
+	if r.callsLeft() > 0 || r.density > 0 && r.recovers && r.callsNow() {
+		return between(r.RNG, leastCallAfter, wait+leastCallAfter)
+	}
+	return wait
 }
 
 // done reports whether the run has nothing left to do at a state, or at a time if that is nil.
 func (r *run) done(c *cell, stopsLeft int) bool {
+	if r.awaitsRival() && r.sweeps {
+		return false
+	}
 	if c == nil && r.left <= 0 {
 		return true
 	}
@@ -159,7 +186,7 @@ func (r *run) begin() (*cell, error) {
 		return nil, r.play()
 	}
 	r.want(settling, nil)
-	r.s, r.first = p.Clone(), len(p.Steps)-1
+	r.s = p.Clone()
 	exact, err := r.branch(p)
 	if err == nil && !exact {
 		err = r.replay(p)
@@ -265,6 +292,11 @@ func (r *run) nextTry(c *cell) try {
 			return hint
 		}
 	}
+	for n := 0; n < maxRedraws && r.omitted != 0; n++ { // the sweep must not count what a swarm skips
+		if try := r.drawTry(func(*row) bool { return true }); try.fits(r.Spec, &r.at) {
+			return try
+		}
+	}
 	for range r.rows {
 		i := c.triesOf(r.rows).next(r.rows, r.Order^stateKey(Key(c.topic.Name), Key(c.value)), r.Part, r.Parts)
 		if try := r.rows[i].draw(r.RNG, r.longest); try.fits(r.Spec, &r.at) {
@@ -280,45 +312,6 @@ func (r *run) repeats(t *try) (ok bool) {
 		_, ok = r.swarm.Repeat(t.call, false)
 	}
 	return ok
-}
-
-// injectTimed chooses the action of a timed step: a second fault around the machine of the last
-// injection, a random one, or none.
-func (r *run) injectTimed() {
-	const followUp, random, choices = 0, 1, 3
-	if r.injectAfterDelay() {
-		return
-	}
-	if r.arm == armCalls {
-		r.left--
-	}
-	switch n := r.RNG.Intn(choices); {
-	case r.injectAfterCall():
-	case n == followUp && r.tried != nil:
-		if try := r.followUp(); try.fits(r.Spec, &r.at) {
-			r.last().Action = try.action(r.Spec, &r.at)
-		}
-	case n <= random || r.tried == nil:
-		step := r.Draw(r.RNG, r.s.Seed, r.at.State)
-		if step.When == nil {
-			step.At, step.Relative = r.last().At, r.last().Relative
-		}
-		*r.last() = step
-	}
-	r.tried = nil
-}
-
-// followUp draws a try by weight, of the faults that need no machine at a trigger.
-func (r *run) followUp() try {
-	chosen, sum := &r.rows[0], 0.0
-	for i := range r.rows {
-		if row := &r.rows[i]; row.delay.Max == 0 && !row.move.Has(fault.OnGoroutine) && row.verb != scenario.Do {
-			if sum += row.weight; r.fraction()*sum < row.weight {
-				chosen = row
-			}
-		}
-	}
-	return chosen.draw(r.RNG, r.longest)
 }
 
 // open adds a step whose action is open, and that comes after some time at the latest.
@@ -364,6 +357,9 @@ func (r *run) stopped(stop Stop) {
 	r.aimAtServer(&stop)
 	r.noteSites(&stop)
 	r.at = stop
+	if n := len(r.s.Steps) - 2; n >= 0 && r.swarm != nil {
+		r.notes[n].late = stop.Calls[n] == operation.Running
+	}
 	if stop.Failed && r.from != nil {
 		r.from.tries += failedTries
 	}

@@ -26,6 +26,7 @@ type Search struct {
 	covered   []bool // the edges that a run has reached
 	yields    yields
 	setUp     time.Duration // about when the set-up is done in a run without faults
+	overhead  float64       // the usual cost of a boot and a recovery
 
 	finds  []Find
 	stored int
@@ -142,7 +143,6 @@ func (s *Search) plan(due arm) *run {
 	r := &run{Search: s, arm: due}
 	if due == armCalls {
 		s.planCalls(r)
-		s.planPreempting(r)
 		return r
 	}
 	if due == armChain && !s.planChain(r) {
@@ -157,7 +157,7 @@ func (s *Search) plan(due arm) *run {
 	}
 	if r.start != nil {
 		r.left = oneOf(s.RNG, sweepInjections)
-	} else {
+	} else if workloadOf(s.Spec).makesObjects {
 		s.planSequence(r)
 	}
 	if r.arm == armScatter {

@@ -25,8 +25,9 @@ const (
 	maxSequences      = 256
 	maxSequenceCalls  = 40
 	maxStoredSequence = 1024
+	maxMakers         = 8 // of earlier rounds, in a sequence
 
-	newSequenceOneIn = 3 // runs of operations varies none
+	newSequenceOneIn = 3 // rounds varies none
 	latestSequences  = 4 // get half of the variations: they have come furthest
 	rivals           = 3 // of which the most promising is varied
 
@@ -101,39 +102,69 @@ func isSequence(s *scenario.Scenario) bool {
 
 // Observe learns from the calls of a run that the engine has made, and from its coverage.
 func (s *Search) Observe(played *scenario.Scenario, end *Stop) {
-	s.learn(played, end, &caller{notes: new([scenario.MaxSteps]callNote)})
+	s.learn(played, end, &caller{rounds: make([]round, 1), notes: new([scenario.MaxSteps]callNote)})
 }
 
-// learn adds the calls of a run that is over to the tally, and keeps them if they have brought
-// something new. It reports whether they have. With a goal, only its states count for that.
-func (s *Search) learn(played *scenario.Scenario, end *Stop, by *caller) bool {
+// learn adds the calls of a run that is over to the tally, and keeps those of each round that has
+// brought something new. It reports whether one has. With a goal, only its states count for that.
+func (s *Search) learn(played *scenario.Scenario, end *Stop, by *caller) (found bool) {
 	s.noteSetUp(end.SetUp)
 	newCode := s.cover(end.Edges) && !s.Goal
 	var calls []playedCall
 	var history []operation.Call
-	last := -1
-	for i := range played.Steps {
-		c := playedCall{callOf(&played.Steps[i]), by.notes[i]}
-		if c.Status = end.Calls[i]; c.Status == operation.Running {
-			continue
+	step := 0
+	for n, round := range by.rounds {
+		until, last := len(played.Steps), -1
+		if n+1 < len(by.rounds) {
+			until = by.rounds[n+1].first
 		}
-		if c.Machine == "" { // it was that of a trigger
-			c.Machine = played.Machines[0]
-		}
-		c.Took, c.Error = end.Result(i)
-		if history = append(history, c.Call); i >= by.first {
-			c.fruitful = s.tally.Add(history, s.Operations, c.fruitful) && !s.Goal || c.fruitful
-			if c.fruitful || newCode && c.Status == operation.Succeeded {
-				last = len(calls)
+		for ; step < until; step++ {
+			c, ok := playedCallAt(played, step, end, by)
+			if !ok {
+				continue
 			}
+			if history = append(history, c.Call); step >= round.first {
+				c.fruitful = s.tally.Add(history, s.Operations, c.fruitful) && !s.Goal || c.fruitful
+				if c.fruitful || newCode && c.Status == operation.Succeeded && until == len(played.Steps) {
+					last = len(calls)
+				}
+			}
+			c.fruitful = c.fruitful || c.inherited && c.Status == operation.Succeeded
+			calls = append(calls, c)
 		}
-		c.fruitful = c.fruitful || c.inherited && c.Status == operation.Succeeded
-		calls = append(calls, c)
+		if last >= 0 && round.varies != nil {
+			round.varies.finds++
+		}
+		if last >= 0 && !(end.Failed && until == len(played.Steps)) && !s.Blind {
+			s.keep(&sequence{set: played.Set, calls: s.trim(calls[:last+1])}, by.swarm != nil)
+		}
+		found, calls = found || last >= 0, s.makers(calls)
 	}
-	if last >= 0 && !end.Failed && !s.Blind {
-		s.keep(&sequence{set: played.Set, calls: s.trim(calls[:last+1])}, by.swarm != nil)
+	return found
+}
+
+// playedCallAt returns the call of a step, and reports whether it has one that has returned.
+func playedCallAt(played *scenario.Scenario, step int, end *Stop, by *caller) (playedCall, bool) {
+	c := playedCall{callOf(&played.Steps[step]), by.notes[step]}
+	if c.Status = end.Calls[step]; c.Status == operation.Running {
+		return c, false
 	}
-	return last >= 0
+	if c.Machine == "" { // it was that of a trigger
+		c.Machine = played.Machines[0]
+	}
+	c.Took, c.Error = end.Result(step)
+	return c, true
+}
+
+// makers returns the first distinct calls that have made a resource. Later rounds may depend on them.
+func (s *Search) makers(calls []playedCall) (makers []playedCall) {
+	seen := map[string]bool{}
+	for _, c := range calls {
+		if key := c.Name + " " + c.Args.String(); c.Status == operation.Succeeded && len(s.makes(c.Name)) > 0 && !seen[key] && len(makers) < maxMakers {
+			makers, seen[key] = append(makers, playedCall{Call: c.Call}), true
+		}
+	}
+	return makers
 }
 
 // keep adds a sequence to those that runs vary, and perhaps to the corpus.

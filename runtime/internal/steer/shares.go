@@ -32,11 +32,6 @@ const (
 	// leastRuns show what a run usually costs.
 	leastRuns = 3
 
-	// Runs of operations take their share from all other arms. It is the most while half of them find
-	// something, and greater if no client gives the faults anything to break.
-	leastCalls, mostCalls, callsAlone = 0.2, 0.5, 0.25
-	recentRuns                        = 32
-
 	trustRuns = 6 // for the cost of so many runs chains need not find anything
 
 	// branchCost is that of forking a cluster, in scheduling steps.
@@ -65,6 +60,28 @@ func splitOf(c *Config) split {
 	return usualSplit
 }
 
+// A workload says how much of a cluster's work is up to the search.
+type workload struct {
+	share        float64 // of the runs of operations; they take it from all other arms
+	densities    []int   // of calls in the other runs
+	makesObjects bool    // those begin with a sequence
+}
+
+// wideOperations are so many that most of the servers' code waits for the right calls.
+const wideOperations = 16
+
+func workloadOf(c *schedule.Spec) workload {
+	switch {
+	case !c.HasWorkload():
+		return workload{0, onlyBackground, false}
+	case !c.Clients:
+		return workload{0.7, withoutClients, true}
+	case len(c.Operations) >= wideOperations:
+		return workload{0.6, wideAPI, true}
+	}
+	return workload{0.2, fewOperations, false}
+}
+
 // shares divides the cost of a search among its arms. It is deterministic: next is the arm that
 // lacks most of its share.
 type shares struct {
@@ -75,8 +92,7 @@ type shares struct {
 	cost, owed   [numArms]float64
 	chainsAtFind float64 // the cost of chains when they last got further
 
-	workload, alone bool    // the harness has operations for the search, and no clients
-	fruitless       float64 // the share of recent runs of operations that have found nothing
+	calls float64 // the share of runs of operations
 }
 
 // meanCost returns the mean cost of a random run.
@@ -96,7 +112,7 @@ func (s *shares) now() (share [numArms]float64) {
 	share[armChain] = steered * chains
 	share[armScatter] = steered * s.scatter
 	share[armSweep] = steered * (1 - chains - s.scatter)
-	if calls := s.callsShare(); calls > 0 && steered > 0 {
+	if calls := s.calls; calls > 0 && steered > 0 {
 		for a := range share {
 			share[a] *= 1 - calls
 		}
@@ -106,22 +122,7 @@ func (s *shares) now() (share [numArms]float64) {
 }
 
 // noteWorkload gives runs of operations a share, if the cluster has any with some settings.
-func (s *shares) noteWorkload(c *schedule.Spec) {
-	if c.HasWorkload() && !s.workload {
-		s.workload, s.alone = true, !c.Clients
-	}
-}
-
-func (s *shares) callsShare() float64 {
-	if !s.workload {
-		return 0
-	}
-	share := leastCalls + (mostCalls-leastCalls)*math.Min(1, 2*(1-s.fruitless))
-	if s.alone {
-		share += callsAlone
-	}
-	return share
-}
+func (s *shares) noteWorkload(c *schedule.Spec) { s.calls = math.Max(s.calls, workloadOf(c).share) }
 
 func (s *shares) next() arm {
 	best := armRandom
@@ -144,11 +145,6 @@ func (s *shares) charge(due, a arm, cost float64, found bool) {
 	if found {
 		s.finds[a]++
 	}
-	if a == armCalls {
-		if s.fruitless -= s.fruitless / recentRuns; !found {
-			s.fruitless += 1.0 / recentRuns
-		}
-	}
 }
 
 // chainFound notes that a chain has just got further.
@@ -156,7 +152,7 @@ func (s *shares) chainFound() { s.chainsAtFind = s.cost[armChain] }
 
 func (s *shares) describe() (arms []wire.Arm) {
 	for a, share := range s.now() {
-		if arm(a) != armCalls || s.workload {
+		if arm(a) != armCalls || s.calls > 0 {
 			arms = append(arms, wire.Arm{Name: armNames[a], Share: share, Execs: s.runs[a], Finds: s.finds[a]})
 		}
 	}

@@ -18,7 +18,8 @@ type siteTable struct {
 	sites     []siteRecord
 	visited   [numPools][]int32
 	reached   map[cause]*reach
-	sweepable []int32 // the gaps that a sequence leads to
+	gaps      []int32 // visited or not
+	sweepable []int32 // those that a sequence leads to
 
 	choosers    []chooser
 	standIns    int  // as in Config
@@ -84,10 +85,10 @@ type reach struct {
 
 const (
 	// The runs that preempt have preemptingShare of the cost of those that scatter, which is a sixth
-	// of the steered cost. One run of operations in sweepingOneIn sweeps a gap, and one of the
-	// others in preemptingOneIn preempts.
+	// of the steered cost. One round in sweepingOneIn sweeps gaps, and one of the others in
+	// preemptingOneIn preempts.
 	preemptingShare = 0.4
-	sweepingOneIn   = 2
+	sweepingOneIn   = 3
 	preemptingOneIn = 4
 
 	// harnessActs is about how long after a trigger the next step can act.
@@ -96,8 +97,9 @@ const (
 	// preemptions is the budget of such a run: its cost usually ends it first.
 	preemptions = 96
 
-	// A step wants up to maxWantedSites, each the least loaded of siteRivals.
-	maxWantedSites = 12
+	// A step wants up to drawnSites, each the least loaded of siteRivals. A sweep of gaps wants more.
+	drawnSites     = 12
+	maxWantedSites = 2048
 	siteRivals     = 6
 
 	// A site that does not come when it is wanted is charged one try for asksPerTry steps.
@@ -125,7 +127,9 @@ func newSiteTable(c *Config) *siteTable {
 	t := &siteTable{sites: make([]siteRecord, len(c.Sites)), reached: map[cause]*reach{}, choosers: newChoosers(), standIns: c.StandIns, symptoms: !c.Goal}
 	t.delay = row{verb: scenario.Delay, move: &fault.Moves[scenario.Delay], target: scenario.It, atSite: true, delay: &delays[0]}
 	for i, s := range c.Sites {
-		t.sites[i].Site = s
+		if t.sites[i].Site = s; s.Kind == ijon.SiteGap {
+			t.gaps = append(t.gaps, int32(i))
+		}
 	}
 	return t
 }
@@ -175,10 +179,7 @@ func (r *reach) add(site int32, p pool) {
 // load orders the sites of a pool: the least tried goes first, and of those the one with the
 // fewest visits. Frequent ones get their tries anyway, as they come before the others.
 func (s *siteRecord) load() float64 {
-	tries := 1 + float64(s.asked)/asksPerTry
-	if s.cell != nil {
-		tries += float64(s.cell.injections)
-	}
+	tries := float64(1+s.injections()) + float64(s.asked)/asksPerTry
 	return tries * math.Log2(8+float64(s.visits))
 }
 
@@ -200,7 +201,7 @@ func (r *run) noteSites(stop *Stop) {
 	if r.pausedAt = len(r.s.Steps); r.sites.note(stop.Sites, after) > 0 && after.verb == scenario.Do && !r.Goal {
 		r.noteFind(r.pausedAt - 1)
 	}
-	if after.verb == scenario.Do && len(stop.Sites) > 0 && r.faultless() {
+	if after.verb == scenario.Do && len(stop.Sites) > 0 && r.swarm != nil && r.faultless() {
 		r.notes[r.pausedAt-2].gaps = r.sites.gapsOf(stop.Sites)
 	}
 }
@@ -215,12 +216,15 @@ type preempting struct {
 	pausedAt int // the steps that it had at the last pause
 }
 
-// planPreempting decides whether a run from a new cluster preempts. A goal has its own states.
+// planPreempting decides whether a round, or a run that scatters, preempts. A goal has its own states.
 func (s *Search) planPreempting(r *run) {
 	switch {
 	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults:
+	case r.arm == armCalls && len(s.sites.gaps) > 0 && s.RNG.Intn(sweepingOneIn) == 0:
+		r.preempts = true
+		s.planSweep(r)
 	case r.arm == armCalls:
-		r.preempts = s.RNG.Intn(sweepingOneIn) == 0 && s.planGap(r) || s.RNG.Intn(preemptingOneIn) == 0
+		r.preempts = s.RNG.Intn(preemptingOneIn) == 0
 	case s.sites.cost < preemptingShare*s.shares.cost[armScatter]:
 		r.preempts, r.dense, r.left = true, s.RNG.Intn(2) == 0, preemptions
 	}
@@ -245,7 +249,7 @@ func (r *run) wantSites() {
 		}
 	}
 	last := r.lastSite()
-	for draws := 0; draws < maxWantedSites && draws*siteRivals < len(from); draws++ {
+	for draws := 0; draws < drawnSites && draws*siteRivals < len(from); draws++ {
 		best := from[r.RNG.Intn(len(from))]
 		for n := 1; n < siteRivals; n++ {
 			if rival := from[r.RNG.Intn(len(from))]; t.sites[rival].load() < t.sites[best].load() {
@@ -277,7 +281,7 @@ func (r *run) lastSite() scenario.State {
 // A run of operations wants sites only after its calls.
 func (r *run) wantInterleavings() bool {
 	if r.sweeps {
-		r.wantGap()
+		r.wantGaps()
 	}
 	if r.sweeps || !r.preempts || r.arm != armCalls && len(r.planned) > 0 {
 		return r.sweeps

@@ -78,17 +78,11 @@ func (s *Search) drawSetting(setting schedule.Setting) (chosen string) {
 	sum := 0.0
 	for _, value := range setting.Values {
 		weight := s.yields.favor(feature{setting.Name, value, true})
-		if sum += weight; s.fraction()*sum < weight {
+		if sum += weight; s.RNG.Float64()*sum < weight {
 			chosen = value
 		}
 	}
 	return chosen
-}
-
-// fraction returns a random number from 0 to 1, without 1.
-func (s *Search) fraction() float64 {
-	const grain = 1 << 20
-	return float64(s.RNG.Intn(grain)) / grain
 }
 
 // recorded returns the function that chooses the settings that a scenario has.
@@ -112,7 +106,7 @@ func (r *run) configure() (err error) {
 	choose := r.drawSetting
 	if r.from != nil {
 		choose = recorded(r.from.Set)
-	} else if r.sweeps || r.varies != nil && r.RNG.Intn(redrawOneIn) > 0 {
+	} else if r.repeating || r.varies != nil && r.RNG.Intn(redrawOneIn) > 0 {
 		choose = recorded(r.varies.set)
 	}
 	variant, err := r.Variant(choose)
@@ -125,9 +119,7 @@ func (r *run) configure() (err error) {
 // learnFeatures takes what a run that is over shows of its operations and settings.
 func (s *Search) learnFeatures(r *run) {
 	if r.swarm != nil && s.learn(r.s, &r.at, &r.caller) && r.arm == armCalls {
-		if r.found = true; r.varies != nil {
-			r.varies.finds++
-		}
+		r.found = true
 	}
 	if r.from == nil { // the others have inherited their features
 		s.yields.add(r.features(), r.reward())
