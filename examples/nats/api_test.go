@@ -30,7 +30,7 @@ func callEverything(c *cluster.Cluster) {
 	calls.Client{
 		Connect: connect,
 		Skip:    []string{"Conn *File WithSchedule*", "Placement External Domain Template Description Metadata ConsumerConfig.Name"},
-		Require: []string{"StreamConfig.Subjects ConsumerConfig.Durable *PushConsumer.cfg.DeliverSubject"},
+		Require: []string{"Replicas StreamConfig.Subjects ConsumerConfig.Durable *PushConsumer.cfg.DeliverSubject"},
 		Values: map[string][]string{
 			"StreamConfig.Subjects":              {"s0.*", "s1.*", ""}, // a mirror has none
 			"subject Subject FilterSubject*":     subjects,
@@ -39,6 +39,7 @@ func callEverything(c *cluster.Cluster) {
 			"SubjectTransformConfig.Destination": {"s0.{{wildcard(1)}}", "s1.a"},
 			"RePublish.Destination":              {"copy.{{wildcard(1)}}"},
 			"ConsumerConfig.SampleFrequency":     {"100%"},
+			"Replicas":                           {"3", "1"},
 			"ConsumerConfig.Replicas":            {"0", "1", "3"}, // 0 is those of the stream
 		},
 	}.Attach(c)
