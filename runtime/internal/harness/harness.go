@@ -80,6 +80,9 @@ func (h *Harness) recover() {
 	h.healed = true
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
 	h.checkReady()
+	if lost := h.lost(); lost != 0 && !h.setsUpInTime() { // the set-up may need every machine
+		h.bringBack(lost)
+	}
 	h.awaitMoves()
 	for len(h.Clients) > 0 && !h.returned {
 		time.Sleep(time.Second) // until the harness is stuck
@@ -88,14 +91,19 @@ func (h *Harness) recover() {
 		for _, check := range h.WithoutOne {
 			h.await(check)
 		}
-		h.release(lost, Now())
-		h.end = Now()
-		h.checkReady()
+		h.bringBack(lost)
 	}
 	for _, check := range h.Finally {
 		h.await(check)
 	}
 	h.check(h.Always)
+}
+
+// bringBack starts the machines that were down for ever, and begins the recovery again.
+func (h *Harness) bringBack(lost spec.Set) {
+	h.release(lost, Now())
+	h.end = Now()
+	h.checkReady()
 }
 
 // notify wakes all who are in awaitChange.

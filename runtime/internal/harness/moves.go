@@ -119,15 +119,23 @@ func (h *Harness) finished(c *call) {
 	}
 }
 
+// setsUpInTime waits for the set-up, and reports whether it is done by the end of the recovery.
+func (h *Harness) setsUpInTime() bool {
+	for len(h.Setup) > 0 && !h.begun {
+		if h.setupErr != nil && Now() >= h.end+h.recovery() {
+			return false
+		}
+		time.Sleep(retryPause)
+	}
+	return true
+}
+
 // awaitMoves waits for the set-up, and for the moves that are still running. The final checks
 // could not tell what those have done.
 func (h *Harness) awaitMoves() {
-	for len(h.Setup) > 0 && !h.begun {
-		if h.setupErr != nil && Now() >= h.end+h.recovery() {
-			h.fail(setupCheck, h.setupErr.Error())
-			os.Exit(0) // the failure is known, and no check can do without the set-up
-		}
-		time.Sleep(retryPause)
+	if !h.setsUpInTime() {
+		h.fail(setupCheck, h.setupErr.Error())
+		os.Exit(0) // the failure is known, and no check can do without the set-up
 	}
 	for len(h.running) > 0 {
 		time.Sleep(retryPause) // until the harness is stuck
