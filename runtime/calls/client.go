@@ -76,7 +76,15 @@ func (w Client) Attach(c *cluster.Cluster) {
 	}
 	watchLocks(inside)
 	c.Finally(deadlockCheck, func() error { s.checkLocks(inside); return nil })
-	c.Finally(answersCheck, s.everyServerAnswers)
+	silent := false
+	c.Finally(answersCheck, func() error {
+		err := s.everyServerAnswers()
+		if err != nil && !silent { // the probe may be the first to wait for a lock that was never released
+			silent = true
+			s.checkLocks(inside)
+		}
+		return err
+	})
 }
 
 // config is a Client that has been checked.
