@@ -1,6 +1,7 @@
 package steer
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -79,10 +80,14 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 	}
 	runner := campaign.NewRunner(c.Target, timeout)
 	defer runner.Fresh()
-	w := newWatcher(j, d, func(b *Bug, input []byte) (wire.Outcome, error) {
-		o, err := runner.Run(ctx, input, true)
-		if err != nil {
-			return o, err
+	var last []byte // several bugs may fail the same check
+	var o wire.Outcome
+	w := newWatcher(j, d, func(b *Bug, input []byte) (_ wire.Outcome, err error) {
+		if last == nil || !bytes.Equal(input, last) {
+			if o, err = runner.Run(ctx, input, true); err != nil {
+				return o, err
+			}
+			last = input
 		}
 		return o, j.save(b, input, &o)
 	})
@@ -237,7 +242,7 @@ func (b *Bug) doubt(o *wire.Outcome) string {
 	case !b.matches(o):
 		return "did not replay"
 	case b.Evidence != "" && !has(o.Timeline, b.Evidence):
-		return fmt.Sprintf("lacked %q", b.Evidence)
+		return "lacked its evidence"
 	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):
 		return fmt.Sprintf("ended with %q", b.Absent)
 	}
