@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -70,6 +71,9 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 	}
 }
 
+// refusal matches what package cluster says of a wrong -set.
+var refusal = regexp.MustCompile(`cluster\.Fuzz: (-set: .*)`)
+
 // undescribed returns the reason why a target ended without a description.
 func undescribed(t Target, p *process) error {
 	printed := p.output.String()
@@ -83,6 +87,8 @@ func undescribed(t Target, p *process) error {
 		return &TargetError{What: fmt.Sprintf("the target has no fuzz function %s", t.Name)}
 	case crash.Report(printed) != "":
 		return &TargetError{"the target panicked " + before, printed}
+	case refusal.MatchString(printed):
+		return &TargetError{What: t.Name + " refuses " + refusal.FindStringSubmatch(printed)[1]}
 	case !p.cmd.ProcessState.Success():
 		return &TargetError{fmt.Sprintf("the target ended %s (%v)", before, p.cmd.ProcessState), printed}
 	default:

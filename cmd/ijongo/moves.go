@@ -40,6 +40,21 @@ func moveLines(s *wire.Steering) (lines []string) {
 	return lines
 }
 
+// enoughCalls cannot all have met a fault.
+const enoughCalls = 200
+
+// allCallsFail reports whether a search has made many calls, none of which has succeeded.
+func allCallsFail(s *wire.Steering) bool {
+	if s == nil {
+		return false
+	}
+	var calls, succeeded uint64
+	for _, o := range s.Operations {
+		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
+	}
+	return calls >= enoughCalls && succeeded == 0
+}
+
 // settingCounts returns a text for each setting, with the runs of its values.
 func settingCounts(all []wire.Setting) (texts []string) {
 	var names []string

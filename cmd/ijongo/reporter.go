@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -345,7 +346,9 @@ func (o *reporter) result(r *campaign.Result) error {
 		}
 	}
 	for _, line := range steeringLines(r.Steering, selfCommand("suggest", o.target.Package.ImportPath)) {
-		o.target.Logf("%s", line)
+		if line != unsteered || len(r.Found) == 0 {
+			o.target.Logf("%s", line)
+		}
 	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
@@ -390,6 +393,8 @@ func (o *reporter) end(r *campaign.Result) error {
 		return errFound
 	case r.Interrupted:
 		o.target.Logf("interrupted; the corpus is saved, and the same command continues")
+	case allCallsFail(r.Steering):
+		return errors.New("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
 	case !o.inTurn:
 		o.target.Logf("no failures")
 	}

@@ -14,6 +14,8 @@ import (
 // shownTopics is how many names a line of the report on states has. -json has all.
 const shownTopics = 12
 
+const unsteered = "no run was steered: a search begins with random ones (give it more -execs or -time)"
+
 // steeringLines says at which states a search has injected faults, at which not, and how deep each max
 // got. Suggest is the command that proposes annotations for the package.
 func steeringLines(s *wire.Steering, suggest string) (lines []string) {
@@ -23,7 +25,7 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	n := nameTopics(s.Topics)
 	switch runs := plural.Of(s.Runs, "steered run"); {
 	case s.Runs == 0:
-		lines, n.waiting, n.unseen = []string{"no run was steered: a search begins with random ones (give it more -execs or -time)"}, nil, nil
+		lines, n.waiting, n.unseen = []string{unsteered}, nil, nil
 	case s.States == 0 && len(n.retired) == 0:
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
 	case s.Strikes == 0:
