@@ -45,6 +45,11 @@ func Named(all []*Operation, name string) *Operation {
 	return nil
 }
 
+// touches reports whether the operation needs or makes a resource, which is not "".
+func (o *Operation) touches(resource string) bool {
+	return resource != "" && (o.Needs == resource || contains(o.Makes, resource))
+}
+
 // Arg returns the argument with a name, or nil.
 func (o *Operation) Arg(name string) *Arg {
 	for i := range o.Args {

@@ -39,6 +39,15 @@ const (
 	// find its objects by name, which no field says.
 	makerBoost = 3
 
+	// One swarm in focusOneIn has mostly operations on one kind of resource, by this weight.
+	focusOneIn, focusBoost = 2, 16
+
+	// offMenuWeight is that, in the load, of a call that another swarm has made.
+	offMenuWeight = 0.25
+
+	// strangerWeight is that of a rival which has nothing in common with the call before.
+	strangerWeight = 0.05
+
 	// relatedBoost is the weight of an operation that has the same arguments as the call before,
 	// or takes what that has made.
 	relatedBoost = 4
@@ -62,11 +71,17 @@ func NewSwarm(all []*Operation, r *mutate.RNG, t *Tally) *Swarm {
 	// The logarithm of the size is uniform. One operation alone is too few of a large API.
 	least := math.Cbrt(float64(len(all)))
 	size := int(least * math.Pow(float64(len(all)+1)/least, w.rng.Float64()))
+	focus := ""
+	if r.Intn(focusOneIn) == 0 {
+		focus = all[r.Intn(len(all))].Needs
+	}
 	for len(w.menu) < size && len(w.menu) < len(all) {
 		w.menu = append(w.menu, w.pick(all, func(o *Operation) float64 {
 			switch {
 			case w.has(o):
 				return 0
+			case o.touches(focus):
+				return focusBoost
 			case len(o.Makes) > 0:
 				return makerBoost
 			}
@@ -130,6 +145,25 @@ func (w *Swarm) Next(before []Call, machine, aim string) Call {
 			return w.dequeue(machine)
 		}
 	}
+	return w.callOf(o, before, from, machine, aim)
+}
+
+// Rival returns a call that is to overlap the last of some others: of any operation, and mostly on the
+// same objects.
+func (w *Swarm) Rival(before []Call, machine string) Call {
+	from := &before[len(before)-1]
+	delayed := w.named(from.Name)
+	o := w.pick(w.all, func(o *Operation) float64 {
+		if delayed != nil && o.touches(delayed.Needs) {
+			return 1
+		}
+		return strangerWeight + w.related(o, from)
+	})
+	return w.callOf(w.feasible(o, before), before, from, machine, machine)
+}
+
+// callOf draws the arguments of a call, which are mostly those of an earlier one unless that is nil.
+func (w *Swarm) callOf(o *Operation, before []Call, from *Call, machine, aim string) Call {
 	args := w.meet(o, w.fresh(o), before)
 	if from != nil {
 		if args = w.derive(o, args, from, aim); w.rng.Intn(exactOneIn) > 0 {
@@ -163,6 +197,9 @@ func (w *Swarm) again(before []Call) (c Call, ok bool) {
 	for _, r := range all {
 		// The run has its favorites, whichever calls it has made.
 		weight := r.chance() * float64(1+ijon.HashString(w.salt, r.Name)>>32%2*favoriteBoost)
+		if !w.has(w.named(r.Name)) {
+			weight *= offMenuWeight
+		}
 		if sum += weight; w.rng.Float64()*sum < weight {
 			c, ok = Call{Name: r.Name, Args: r.Args}, true
 		}

@@ -174,3 +174,22 @@ func BenchmarkNext(b *testing.B) {
 		w.Next(before, "a", "b")
 	}
 }
+
+// Of the 34 operations two make or need a table.
+func TestARivalMeetsTheDelayedCall(t *testing.T) {
+	const draws = 1000
+	before := []Call{
+		{Name: "create", Args: scenario.Choices{{Name: "table", Value: "t5"}}, Status: Succeeded},
+		{Name: "insert", Args: scenario.Choices{{Name: "into", Value: "t5"}}},
+	}
+	meets := 0
+	for seed := uint64(0); seed < draws; seed++ {
+		c := NewSwarm(api(), mutate.NewRNG(seed, 0, 0), new(Tally)).Rival(before, "a")
+		if len(c.Args) > 0 && c.Args[0].Value == "t5" {
+			meets++
+		}
+	}
+	if meets < draws/2 {
+		t.Errorf("%d of %d rivals have the table of the delayed call", meets, draws)
+	}
+}

@@ -214,15 +214,27 @@ func (r *run) plannedCall() (c operation.Call, ok bool) {
 
 // drawCall draws the next call of the run.
 func (r *run) drawCall(machine string) operation.Call {
-	var before []operation.Call
+	return r.swarm.Next(r.callsSoFar(), machine, r.lastMachine())
+}
+
+// drawRival draws a call that comes while a goroutine is delayed. That may be serving the latest one.
+func (r *run) drawRival(machine string) operation.Call {
+	before := r.callsSoFar()
+	if n := len(before); n == 0 || !r.sweeps && before[n-1].Status != operation.Running {
+		return r.drawCall(machine)
+	}
+	return r.swarm.Rival(before, machine)
+}
+
+func (r *run) callsSoFar() (all []operation.Call) {
 	for i := range r.s.Steps[:len(r.s.Steps)-1] {
 		if step := &r.s.Steps[i]; step.Verb == scenario.Do {
 			c := callOf(step)
 			c.Status = r.at.Calls[i]
-			before = append(before, c)
+			all = append(all, c)
 		}
 	}
-	return r.swarm.Next(before, machine, r.lastMachine())
+	return all
 }
 
 // callOf returns the call of a step. It has no machine if the step names none.

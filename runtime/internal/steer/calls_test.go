@@ -111,7 +111,7 @@ func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
 	}
 	setting, calls := shares(Config{})
 	goalSetting, goalCalls := shares(Config{Goal: true, Topics: []Topic{{Name: "compacts", Weight: 1}}})
-	if goalSetting < 2*setting || goalCalls < 2*calls {
+	if goalSetting < 1.5*setting || goalSetting < 0.6 || goalCalls < 2*calls {
 		t.Errorf("the setting has %.2f of the runs and the operation %.3f of the calls; with the goal %.2f and %.3f", setting, calls, goalSetting, goalCalls)
 	}
 }

@@ -2,6 +2,7 @@ package steer
 
 import (
 	"sort"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -21,24 +22,24 @@ const (
 	// gapRivals is how many gaps are compared to find one that has had few tries.
 	gapRivals = 16
 
-	// A run sweeps gaps while they have had fewer than gapTries.
-	gapTries = 8
+	// The sequence of a gap is given up when it has failed to lead there so often in a row.
+	maxMisses = 8
 
 	repeatingOneIn = 2 // rounds that sweep repeats a sequence
+	untriedOneIn   = 3 // of the others wants only the gaps without a try
 
 	// callsAfterGap may show what has come of it.
 	callsAfterGap = 3
 )
 
 // rivalVerbs are tried in turn at a gap. To wait leaves it to the clients and to the server's own goroutines.
-var rivalVerbs = []scenario.Verb{scenario.Stop, scenario.Do, scenario.Do, scenario.Wait}
+var rivalVerbs = []scenario.Verb{scenario.Stop, scenario.Do, scenario.Do, scenario.Wait, scenario.Do}
 
-// gapLevels has the most tries of the gaps that a round with new calls wants, and gapDelays how many
-// it delays at.
-var (
-	gapLevels = []int{0, 0, 0, 1, 1, 2, 3, gapTries - 1}
-	gapDelays = []int{1, 2, 4}
-)
+// gapDelays has the numbers of delays that a round with new calls draws from.
+var gapDelays = []int{1, 2, 4}
+
+// timerDelay is for a gap without a rival: a lease may end meanwhile.
+var timerDelay = fault.Times(50*time.Millisecond, 4*time.Second)
 
 // sweeping is where a round is in the sweep of gaps.
 type sweeping struct {
@@ -79,7 +80,7 @@ func (t *siteTable) register(q *sequence) {
 	}
 }
 
-// tries returns how much a gap has had. One that does not come again is given up.
+// tries returns how much a gap has had, also in vain.
 func (s *siteRecord) tries() int { return s.misses + s.injections() }
 
 func (s *siteRecord) injections() int {
@@ -92,8 +93,12 @@ func (s *siteRecord) injections() int {
 // planSweep makes a round sweep gaps, which are its only injections.
 func (s *Search) planSweep(r *run) {
 	r.sweeps, r.left = true, 0
-	if s.RNG.Intn(repeatingOneIn) > 0 || !s.planRepeating(r) {
-		r.level, r.delays = oneOf(s.RNG, gapLevels), oneOf(s.RNG, gapDelays)
+	if s.RNG.Intn(repeatingOneIn) == 0 && s.planRepeating(r) {
+		return
+	}
+	r.delays = oneOf(s.RNG, gapDelays)
+	if visited := s.sites.visited[gaps]; len(visited) > 0 && s.RNG.Intn(untriedOneIn) > 0 {
+		r.level = s.sites.sites[visited[s.RNG.Intn(len(visited))]].injections()
 	}
 }
 
@@ -102,11 +107,12 @@ func (s *Search) planSweep(r *run) {
 func (s *Search) planRepeating(r *run) bool {
 	t, best := s.sites, int32(-1)
 	for n := 0; n < gapRivals && len(t.sweepable) > 0; n++ {
-		if rival := t.sweepable[s.RNG.Intn(len(t.sweepable))]; best < 0 || t.sites[rival].before(&t.sites[best]) {
+		rival := t.sweepable[s.RNG.Intn(len(t.sweepable))]
+		if w := &t.sites[rival]; w.misses < maxMisses && (best < 0 || w.before(&t.sites[best])) {
 			best = rival
 		}
 	}
-	if best < 0 || t.sites[best].tries() >= gapTries {
+	if best < 0 {
 		return false
 	}
 	w := &t.sites[best]
@@ -178,8 +184,11 @@ func (r *run) sweepGap(c *cell) try {
 	if r.rivalVerb == scenario.Stop && !r.Allows(&fault.Moves[scenario.Stop]) {
 		r.rivalVerb = scenario.Do
 	}
-	if !r.mayPause() {
+	switch {
+	case !r.mayPause():
 		return r.delayFor(preemption)
+	case r.rivalVerb == scenario.Wait:
+		return r.delayFor(timerDelay)
 	}
 	return r.delayFor(longDelay)
 }

@@ -394,7 +394,7 @@ func (r *run) rival() (try, bool) {
 		t.amount = int64(r.held + time.Second)
 	}
 	if t.verb == scenario.Do {
-		t.call = r.drawCall(r.Machines[r.at.It])
+		t.call = r.drawRival(r.Machines[r.at.It])
 	}
 	return t, t.fits(r.Spec, &r.at)
 }
