@@ -81,14 +81,7 @@ func (t *siteTable) register(q *sequence) {
 }
 
 // tries returns how much a gap has had, also in vain.
-func (s *siteRecord) tries() int { return s.misses + s.injections() }
-
-func (s *siteRecord) injections() int {
-	if s.cell == nil {
-		return 0
-	}
-	return s.cell.injections
-}
+func (s *siteRecord) tries() int { return s.misses + s.swept }
 
 // planSweep makes a round sweep gaps, which are its only injections.
 func (s *Search) planSweep(r *run) {
@@ -98,7 +91,7 @@ func (s *Search) planSweep(r *run) {
 	}
 	r.delays = oneOf(s.RNG, gapDelays)
 	if visited := s.sites.visited[gaps]; len(visited) > 0 && s.RNG.Intn(untriedOneIn) > 0 {
-		r.level = s.sites.sites[visited[s.RNG.Intn(len(visited))]].injections()
+		r.level = s.sites.sites[visited[s.RNG.Intn(len(visited))]].swept
 	}
 }
 
@@ -116,7 +109,7 @@ func (s *Search) planRepeating(r *run) bool {
 		return false
 	}
 	w := &t.sites[best]
-	r.repeating, r.gap, r.level, r.delays = true, best, w.injections(), 1
+	r.repeating, r.gap, r.level, r.delays = true, best, w.swept, 1
 	r.varies, r.planned, r.due = w.via, w.via.calls[:w.viaCalls+1], callsAfterGap
 	w.misses++ // until it comes
 	if w.needsAll = w.needsAll || w.misses > 1; !w.needsAll {
@@ -165,7 +158,7 @@ func (r *run) wantLeastTriedGaps() {
 	t, w := r.sites, &r.wants
 	for i, first := 0, r.RNG.Intn(len(t.gaps)); i < len(t.gaps) && w.numSites < len(w.sites); i++ {
 		site := t.gaps[(first+i)%len(t.gaps)]
-		if s := &t.sites[site]; s.injections() == 0 || s.injections() <= r.level && t.uncommon(s) {
+		if s := &t.sites[site]; s.swept == 0 || s.swept <= r.level && t.uncommon(s) {
 			w.sites[w.numSites] = site
 			w.numSites++
 		}
@@ -174,13 +167,16 @@ func (r *run) wantLeastTriedGaps() {
 
 // sweepGap returns the delay at a gap, and chooses the rival whose turn it is.
 func (r *run) sweepGap(c *cell) try {
+	site, _ := siteOf(c.value) // arriveAtSite has named it
+	w := &r.sites.sites[site]
+	r.rivalVerb = rivalVerbs[w.swept%len(rivalVerbs)]
+	w.swept++
 	r.delays--
-	if w := &r.sites.sites[r.gap]; r.repeating && w.cell == c {
-		w.misses = 0
-	} else if r.repeating && w.misses > 0 { // another has come first
-		w.misses--
+	if own := &r.sites.sites[r.gap]; r.repeating && own == w {
+		own.misses = 0
+	} else if r.repeating && own.misses > 0 { // another has come first
+		own.misses--
 	}
-	r.rivalVerb = rivalVerbs[c.injections%len(rivalVerbs)]
 	if r.rivalVerb == scenario.Stop && !r.Allows(&fault.Moves[scenario.Stop]) {
 		r.rivalVerb = scenario.Do
 	}

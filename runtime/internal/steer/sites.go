@@ -42,6 +42,7 @@ type siteRecord struct {
 	cell      *cell
 
 	// Of a gap:
+	swept    int       // its tries in the sweep
 	via      *sequence // that leads to it
 	viaCalls int       // before the one that does
 	needsAll bool      // of those, and not only the ones that have made its objects
@@ -179,7 +180,10 @@ func (r *reach) add(site int32, p pool) {
 // load orders the sites of a pool: the least tried goes first, and of those the one with the
 // fewest visits. Frequent ones get their tries anyway, as they come before the others.
 func (s *siteRecord) load() float64 {
-	tries := float64(1+s.injections()) + float64(s.asked)/asksPerTry
+	tries := 1 + float64(s.asked)/asksPerTry
+	if s.cell != nil {
+		tries += float64(s.cell.injections)
+	}
 	return tries * math.Log2(8+float64(s.visits))
 }
 
