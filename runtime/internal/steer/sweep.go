@@ -62,7 +62,7 @@ func rowsFor(c *schedule.Spec) (rows []row) {
 			if r.verb, r.move = scenario.Verb(v), m; r.verb == scenario.Do && !c.HasWorkload() {
 				r.weight *= backgroundWeight
 			}
-			for _, r := range r.links(len(c.Machines)) {
+			for _, r := range r.links(len(c.Machines), c.Clients || len(c.Operations) > 0) {
 				rows = append(rows, r.delayed()...)
 			}
 		}
@@ -95,7 +95,7 @@ func targetsOf(m *fault.Move, machines int) []row {
 }
 
 // links returns the row with each far end and direction that suits its move.
-func (r row) links(machines int) (rows []row) {
+func (r row) links(machines int, hasClients bool) (rows []row) {
 	add := func(clients, inbound bool, share float64) {
 		link := r
 		link.clients, link.inbound, link.weight = clients, inbound, share*r.weight
@@ -105,7 +105,7 @@ func (r row) links(machines int) (rows []row) {
 	if add(alone, false, 1); sweep.Inbound || alone && sweep.Clients {
 		add(alone, true, 1)
 	}
-	if sweep.Clients && !alone {
+	if sweep.Clients && hasClients && !alone {
 		add(true, false, clientsShare)
 		add(true, true, clientsShare)
 	}
