@@ -15,7 +15,11 @@ func init() {
 
 // simSignal reports whether the program wants to know of sig, and then tells it.
 func simSignal(sig syscall.Signal) bool {
-	handlers.Lock()
+	// The caller must not block: a goroutine in Notify may stand still until the caller lets it go on.
+	if !handlers.TryLock() {
+		go process(sig)
+		return true
+	}
 	wanted := handlers.ref[sig] > 0
 	handlers.Unlock()
 	if wanted {
