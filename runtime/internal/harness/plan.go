@@ -50,6 +50,17 @@ func (p *plan) had(machine int, since, until time.Duration, traits fault.Traits)
 	return false
 }
 
+// crashes reports whether a fault ends the process of a machine at once, between two instants. A process
+// outlives a SIGTERM, and may outlive a window.
+func (p *plan) crashes(machine int, since, until time.Duration) bool {
+	for _, f := range p.faults {
+		if f.From.Has(machine) && since < f.At && f.At <= until && f.HoldsDown() && !f.CrashesLater() {
+			return true
+		}
+	}
+	return false
+}
+
 // on returns the faults that keep a machine from working between two instants.
 func (p *plan) on(machine int, since, until time.Duration) (list []script.Injection) {
 	for _, f := range p.faults {

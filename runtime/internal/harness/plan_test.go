@@ -45,6 +45,26 @@ func schedules(c *spec.Spec, f func(input []byte, p *plan)) {
 // steps is the text of a scenario.
 func steps(lines string) []byte { return []byte("ijongo scenario 1\n" + lines) }
 
+// The search injects no fault of a process on a machine that is about to have none.
+func TestCrashes(t *testing.T) {
+	const a, ms = 1, time.Millisecond
+	for _, test := range []struct {
+		step       string
+		began, now time.Duration
+		want       bool
+	}{
+		{"at 10ms: kill a for 5ms", 0, 10 * ms, true},
+		{"at 10ms: kill a for 5ms", 15 * ms, 16 * ms, false},
+		{"at 10ms: stop a within 1s for 5ms", 0, 11 * ms, false},
+		{"at 10ms: stop a within 1s for 5ms", 16 * ms, 20 * ms, false},
+		{"from 10ms to 1s when rare on a: kill it", 0, 20 * ms, false},
+	} {
+		if got := planOf(three(), steps(test.step)).crashes(a, test.began, test.now); got != test.want {
+			t.Errorf("%+v: got %v", test, got)
+		}
+	}
+}
+
 func TestPlan(t *testing.T) {
 	const a, b, c, ms = 1 << 1, 1 << 2, 1 << 3, time.Millisecond
 	for line, want := range map[string][]script.Injection{

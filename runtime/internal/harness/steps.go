@@ -114,7 +114,7 @@ func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
 			status.Down |= 1 << uint(m-1)
 		}
-		if !h.lives[m].up || h.had(m, at, at+lead, fault.Crashes) {
+		if !h.lives[m].up || h.crashes(m, h.lives[m].began, at+lead) {
 			status.Off |= 1 << uint(m-1)
 		}
 		status.Lost = status.Lost || h.held(m, at+lead) >= script.Open
