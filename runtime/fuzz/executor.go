@@ -50,4 +50,7 @@ func (s *stats) note(o *run.Outcome) {
 	if s.steps, s.idle = s.steps+uint64(o.Steps), s.idle+uint64(o.Idle); s.excused == "" {
 		s.excused = o.Excused
 	}
+	if s.leftOut == "" {
+		s.leftOut = o.LeftOut
+	}
 }

@@ -140,6 +140,7 @@ type Stats struct {
 	Steps     uint64    `json:",omitempty"` // of a cluster's scenarios that the search has drawn
 	IdleSteps uint64    `json:",omitempty"` // those that had no effect, but for windows
 	Excused   string    `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut   string    `json:",omitempty"` // why the first stored scenario that was not run was not
 	Untested  bool      `json:",omitempty"` // every run was skipped
 	Held      int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs
 	Why       *Why      `json:",omitempty"` // every few seconds, and at the end

@@ -33,6 +33,7 @@ type Executor struct {
 	head       *abi.Head // of the run in the directory, if there is one
 	active     *execution
 	cache      *snapshotCache
+	inSearch   bool   // and not a replay
 	onlyFaults bool   // the search chooses no other moves
 	dismiss    func() // ends the janitor
 
@@ -68,8 +69,8 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
 		memLimit: config.MemLimit, oomKills: crash.OOMKills(),
-		onlyFaults: config.Steer == wire.SteerFaults,
-		searches:   config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
+		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
+		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.Machines {
@@ -168,8 +169,11 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	if refused != nil && !j.Written { // the harness function does not work with these settings
 		return o, errors.New(refused.Msg)
 	} else if refused != nil {
-		played.Refused = timeline.Mistake(j.Scenario, refused)
+		played.Refused, o.LeftOut = timeline.Mistake(j.Scenario, refused), "no longer applies: "+refused.Msg
 		return o, nil
+	}
+	if o.LeftOut, err = e.foreign(j); o.LeftOut != "" || err != nil {
+		return o, err
 	}
 	e.played, j.Watch.Census = j.Scenario, e.request.Census
 	var output []byte
@@ -196,6 +200,24 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		played.Records = o.Timeline
 	}
 	return o, err
+}
+
+// foreign says why a search does not run a stored scenario, or returns "". Its settings may contradict
+// -set, or be those of an option that is not meant to pass.
+func (e *Executor) foreign(j *script.Job) (why string, err error) {
+	if !j.Written || !e.inSearch {
+		return "", nil
+	}
+	nearest, err := e.Variants.Draw(schedule.SettingsIn(j.Scenario.Set))
+	if err != nil {
+		return "", err
+	}
+	for _, s := range j.Cluster.Settings {
+		if own := nearest.Setting(s.Name); own != nil && own.Value != s.Value {
+			return fmt.Sprintf("has %s=%s, and this search %[1]s=%[3]s", s.Name, s.Value, own.Value), nil
+		}
+	}
+	return "", nil
 }
 
 // takeOver makes the feedback of the run that has just ended that of this process.

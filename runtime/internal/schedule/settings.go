@@ -25,6 +25,16 @@ func (c *Spec) Chosen() (all scenario.Choices) {
 	return all
 }
 
+// SettingsIn returns the function that chooses the settings that a scenario has.
+func SettingsIn(set scenario.Choices) func(Setting) string {
+	return func(s Setting) string {
+		if value, ok := set.Lookup(s.Name); ok {
+			return value
+		}
+		return s.Values[0]
+	}
+}
+
 // plainByte is the highest of the seed.
 const plainByte = 7
 

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -322,7 +323,7 @@ func (s *Search) canContinue(p *scenario.Scenario) bool {
 	}
 	c, err := s.Spec, error(nil)
 	if len(c.Settings) > 0 {
-		c, err = s.Variant(recorded(p.Set))
+		c, err = s.Variant(schedule.SettingsIn(p.Set))
 	}
 	return err == nil && strings.Join(p.Machines, " ") == strings.Join(c.Machines, " ") && p.Set.String() == c.Chosen().String()
 }

@@ -85,16 +85,6 @@ func (s *Search) drawSetting(setting schedule.Setting) (chosen string) {
 	return chosen
 }
 
-// recorded returns the function that chooses the settings that a scenario has.
-func recorded(set scenario.Choices) func(schedule.Setting) string {
-	return func(setting schedule.Setting) string {
-		if value, ok := set.Lookup(setting.Name); ok {
-			return value
-		}
-		return setting.Values[0]
-	}
-}
-
 // redrawOneIn variations of a sequence has other settings than that.
 const redrawOneIn = 4
 
@@ -105,9 +95,9 @@ func (r *run) configure() (err error) {
 	}
 	choose := r.drawSetting
 	if r.from != nil {
-		choose = recorded(r.from.Set)
+		choose = schedule.SettingsIn(r.from.Set)
 	} else if r.repeating || r.varies != nil && r.RNG.Intn(redrawOneIn) > 0 {
-		choose = recorded(r.varies.set)
+		choose = schedule.SettingsIn(r.varies.set)
 	}
 	variant, err := r.Variant(choose)
 	if err == nil {
