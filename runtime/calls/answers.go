@@ -5,35 +5,45 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sort"
 	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 const answersCheck = "every server answers"
 
-// findProbe returns the move that the harness names, or else the client's plainest method that
-// only reads, or nil.
-func (c *catalog) findProbe() (best *move) {
+// findProbes returns the move that the harness names, or else the client's methods that only read,
+// the plainest first.
+func (c *catalog) findProbes() (probes []*move) {
 	rank := func(m *move) (n int) {
-		for _, a := range m.args {
-			if !a.Optional {
-				n += len(probing)
-			}
+		if n = m.required(); !m.last().mayFail() { // it may return at once, with a future
+			n += maxArgs
 		}
-		return n + probing.index(probing.find(m.words))
+		return n*len(probing) + probing.index(probing.find(m.words))
 	}
 	for _, m := range c.moves {
-		if m.kind != nil {
-			continue
-		}
-		if c.probe.match(m.name) != nil {
-			return m
-		}
-		reads := probing.in(m.words) && !m.changes()
-		if reads && m.last().mayFail() && !m.lasting && (best == nil || rank(m) < rank(best)) {
-			best = m
+		switch {
+		case m.kind != nil:
+		case c.probe.match(m.name) != nil:
+			return []*move{m}
+		case probing.in(m.words) && !m.changes() && !m.lasting:
+			probes = append(probes, m)
 		}
 	}
-	return best
+	sort.SliceStable(probes, func(i, j int) bool { return rank(probes[i]) < rank(probes[j]) })
+	return probes
+}
+
+// required returns how many arguments every call of a move has.
+func (m *move) required() (n int) {
+	for _, a := range m.args {
+		if !a.Optional {
+			n++
+		}
+	}
+	return n
 }
 
 // everyServerAnswers is the final check. An error is an answer too: the calls may have made
@@ -43,7 +53,11 @@ func (s *session) everyServerAnswers() error {
 	for ; s.asked < len(s.machines); s.asked++ {
 		machine := s.machines[s.asked]
 		err := s.ask(machine)
-		if err == nil || !isSilence(err) && s.hasConnected() {
+		if errors.Is(err, errLocal) && len(s.probe.list) == 0 {
+			fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", answersCheck, machine)
+			continue
+		}
+		if err == nil || !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected() {
 			continue
 		}
 		if s.reshaped == "" {
@@ -78,13 +92,34 @@ func (s *session) ask(machine string) error {
 	if closer, ok := conn.client.Interface().(io.Closer); ok {
 		defer within(s.timeout, closer.Close) // its error says nothing of the server
 	}
-	if s.prober == nil {
-		return nil
+	err = errLocal
+	for i := 0; i < len(s.probes) && errors.Is(err, errLocal); i++ {
+		if err = fresh.probeWith(s.probes[i], machine); err != nil {
+			err = fmt.Errorf("%s: %w", s.probes[i].name, err)
+		}
 	}
-	if err := fresh.do(s.prober, machine, func(string) (string, bool) { return "", false }); err != nil {
-		return fmt.Errorf("%s: %w", s.prober.name, err)
+	return err
+}
+
+var errLocal = errors.New("it returns without an answer of the server (name another method as the Probe)")
+
+// roundTrip is the least time in which a server can answer.
+const roundTrip = 2 * abi.MinLatency * time.Nanosecond
+
+// probeWith calls a method, and waits for the future that it returns, if it does.
+func (s *session) probeWith(probe *move, machine string) error {
+	none := func(string) (string, bool) { return "", false }
+	began := time.Now()
+	err := s.do(probe, machine, none)
+	for _, m := range s.moves {
+		if err == nil && time.Since(began) < roundTrip && m.kind != nil && contains(probe.makes, m.kind.name) && awaiting.in(m.words) && m.required() == 0 {
+			err = s.do(m, machine, none)
+		}
 	}
-	return nil
+	if time.Since(began) < roundTrip && (err == nil || !isSilence(err)) {
+		return errLocal
+	}
+	return err
 }
 
 // removes reports whether the name of a move says that it takes a server out of the cluster.

@@ -141,8 +141,8 @@ func TestMoves(t *testing.T) {
 			t.Errorf("%s draws %s, want %s", name, got, want)
 		}
 	}
-	if f.prober.name != "Admin.Status" {
-		t.Errorf("the probe is %s", f.prober.name)
+	if f.probes[0].name != "Admin.Status" {
+		t.Errorf("the probe is %s", f.probes[0].name)
 	}
 	if getter, write := f.move("queue.Name").weight, f.move("Put").weight; getter*10 > write {
 		t.Errorf("a getter has the weight %v, and a write %v", getter, write)

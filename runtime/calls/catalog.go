@@ -15,7 +15,7 @@ type catalog struct {
 	client  reflect.Type
 	owners  []string // of the packages whose types may be handles
 	moves   []*move
-	prober  *move // that servers answer in the end, or nil
+	probes  []*move // of which servers answer the first that asks them, in the end
 	kinds   []*kind
 	pools   []*pool
 	outputs map[reflect.Type]*output
@@ -106,7 +106,7 @@ func (c *catalog) check() error {
 		}
 		return all
 	}
-	c.prober = c.findProbe()
+	c.probes = c.findProbes()
 	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe} {
 		if err := ps.unmatched(names); err != nil && len(c.methods) == 0 {
 			return fmt.Errorf("%w; parameters and options have names only if the build sees the type of Connect", err)

@@ -49,7 +49,7 @@ type Client struct {
 	Timeout time.Duration
 
 	// Probe is a pattern for the method that each server has to answer in the end. The default is
-	// one whose name says that it only reads, such as Ping or Status.
+	// the plainest that waits for the server and whose name says that it only reads, such as Ping or Status.
 	Probe string
 }
 
@@ -73,6 +73,10 @@ func (w Client) Attach(c *cluster.Cluster) {
 		m := m
 		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
 		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
+		inside.Hints = union(inside.Hints, m.needs)
+	}
+	for _, text := range recoveredPanics {
+		inside.Patterns = append(inside.Patterns, spec.Pattern{Text: text, Forbidden: true, Recovered: true})
 	}
 	watchLocks(inside)
 	c.Finally(deadlockCheck, func() error { s.checkLocks(inside); return nil })
@@ -85,6 +89,12 @@ func (w Client) Attach(c *cluster.Cluster) {
 		}
 		return err
 	})
+}
+
+// recoveredPanics are what a server logs that has recovered from a bug, as net/http does for its handlers.
+var recoveredPanics = []string{
+	": panic serving ", "assignment to entry in nil map", "interface conversion: ", "runtime error: invalid memory address",
+	"runtime error: index out of range", "runtime error: slice bounds", "runtime error: integer divide", "runtime error: makeslice",
 }
 
 // config is a Client that has been checked.

@@ -57,12 +57,15 @@
 // An error of a call is feedback, and so is a panic of the client or a call that does not return. After
 // Close, and when a connection seems broken, the next call connects again.
 //
-// A run fails if a server panics, exits or violates an assertion, and by two final checks:
+// A run fails if a server panics, exits or violates an assertion. So it does if a server logs a panic that
+// it has recovered from: a handler's in net/http, or an error of Go's runtime such as a nil dereference.
+// There are two final checks:
 //
 //   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex during all of
 //     [cluster.Cluster.Recovery]. The failure has the stacks of those that do.
 //   - "every server answers": [Client.Probe] returns on a new connection. Any error counts as an answer,
-//     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed.
+//     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed. If no call of
+//     Connect has succeeded in the run, its error fails the check.
 //
 // After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks
 // only print "not decided". After a removal it may exit too. -known turns a check off.
@@ -70,9 +73,10 @@
 // # Limitations
 //
 // Nothing checks the answers: add a [github.com/ijongo/ijongo/runtime/workload] on names that the calls
-// do not draw. Calls overlap, so the client should be safe for that. A panic in one of its own goroutines
-// ends the run. Names are read as English. A type in itself, and what lies more than five structs
-// deep, stays zero. Deadlocks are not looked for with OneProcess, or in programs that are not instrumented.
+// do not draw. The calls at a machine share one client and overlap, so it should be safe for that. A panic
+// in one of its own goroutines ends the run. Names are read as English. A type in itself, and what lies
+// more than five structs deep, stays zero. Deadlocks are not looked for with OneProcess, or in programs
+// that are not instrumented.
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package calls

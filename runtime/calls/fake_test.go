@@ -118,7 +118,7 @@ type admin struct{ *journal }
 
 func (a *admin) Status(context.Context) error       { return nil }
 func (a *admin) DeleteStatus() error                { return nil }
-func (a *admin) Fail(message string) error          { return errors.New(message) }
+func (a *admin) Fail(message string) error          { time.Sleep(roundTrip); return errors.New(message) }
 func (a *admin) Panic() error                       { panic("odd") }
 func (a *admin) Hang() error                        { select {} }
 func (a *admin) MemberRemove(context.Context) error { return nil }

@@ -14,7 +14,8 @@ var (
 	writing   = vocabulary{"put", "publish", "write", "append", "insert", "send", "produce", "commit", "update"}
 	changing  = vocabulary{"delete", "remove", "purge", "clear", "reset", "set"}
 	reading   = vocabulary{"get", "list", "read", "range", "info", "status", "stats", "names", "lookup", "exists", "describe"}
-	probing   = vocabulary{"ping", "health", "check", "info", "status", "version", "stats", "list", "get", "read", "range"} // best first
+	probing   = vocabulary{"ping", "noop", "health", "check", "info", "status", "version", "stats", "list", "get", "read", "range"} // best first
+	awaiting  = vocabulary{"wait", "await", "result"}
 	ending    = vocabulary{"close", "drain", "stop", "disconnect", "shutdown", "quit", "cancel", "unsubscribe", "closesend"}
 	local     = vocabulary{"err", "error", "marshal", "unmarshal", "validate", "encode", "decode", "scan", "xxx"}
 	members   = vocabulary{"member", "peer", "voter", "nonvoter", "learner", "node", "server", "broker"}

@@ -37,8 +37,8 @@ func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 
 // A Move is an operation of [Cluster.Move]. Its fields tell the search more about it.
 type Move struct {
-	// Needs names a kind of resource, such as "table". The search calls the move after one
-	// that Makes it, and a call waits for those that are still running.
+	// Needs names a kind of resource, such as "table". The move's function is called only
+	// after one that Makes it has returned nil in the same run. It waits for those that are still running.
 	Needs string
 	Makes []string
 

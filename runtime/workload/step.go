@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A mover is a [Cluster] that has steps.
@@ -38,6 +39,10 @@ func (t *team) offer(s step) {
 	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
 	if s.makes != "" {
 		m.Makes = []string{s.makes}
+	}
+	if c, ok := t.cluster.(*cluster.Cluster); ok && s.needs != "" { // the clients make it too
+		inside, _ := spec.Access(c)
+		inside.Hints = append(inside.Hints, s.needs)
 	}
 }
 

@@ -13,12 +13,13 @@ import (
 const (
 	readyCheck     = "every machine gets ready"
 	forbiddenCheck = "no machine prints a forbidden line"
+	recoveredCheck = "no machine recovers from a panic"
 )
 
 // sawLine takes a line that has a pattern.
 func (h *Harness) sawLine(m int, line string) {
 	name, l := h.names[m], &h.lives[m]
-	h.checkLine(name, line)
+	h.checkLine(name, line, false)
 	var awaited []string
 	for _, text := range l.awaited {
 		if !strings.Contains(line, text) {
@@ -32,13 +33,18 @@ func (h *Harness) sawLine(m int, line string) {
 	l.awaited = awaited
 }
 
-// checkLine fails the run if a machine must not print a line.
-func (h *Harness) checkLine(machine, line string) {
+// checkLine fails the run if a machine must not print a line, which may be of the report of its crash.
+func (h *Harness) checkLine(machine, line string, crashed bool) {
 	for _, s := range h.Patterns {
-		if s.Forbidden && s.AppliesTo(machine) && strings.Contains(line, s.Text) {
-			Fail(h.Spec, forbiddenCheck, logline.Key(line, h.names), machine+": "+logline.Plain(line))
-			return
+		if !s.Forbidden || crashed && s.Recovered || !s.AppliesTo(machine) || !strings.Contains(line, s.Text) {
+			continue
 		}
+		check := forbiddenCheck
+		if s.Recovered {
+			check = recoveredCheck
+		}
+		Fail(h.Spec, check, logline.Key(line, h.names), machine+": "+logline.Plain(line))
+		return
 	}
 }
 
@@ -50,7 +56,7 @@ func (h *Harness) checkCrash(m int) {
 	}
 	if report := logline.Panic(tailOf(outputOf(h.shared, m))); report != "" {
 		for _, line := range strings.Split(report, "\n") {
-			h.checkLine(h.names[m], line)
+			h.checkLine(h.names[m], line, true)
 		}
 	}
 }

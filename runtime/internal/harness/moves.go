@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"fmt"
 	"os"
 	"time"
 
@@ -16,9 +17,10 @@ const setupCheck = "the set-up succeeds"
 
 // moves is where the set-up and the calls of operations are.
 type moves struct {
-	begun    bool    // the machines have been ready, and the set-up is done
-	setupErr error   // of its latest attempt
-	running  []*call // in the order of their steps
+	begun    bool     // the machines have been ready, and the set-up is done
+	setupErr error    // of its latest attempt
+	running  []*call  // in the order of their steps
+	made     []string // the resources of the calls that have succeeded
 }
 
 // A call is one of a move, on one machine.
@@ -80,7 +82,7 @@ func (h *Harness) call(c *call) {
 	}
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
 	began := Now()
-	if err := c.Do(c.machine, c.step.Args.Unpack()); err != nil {
+	if err := h.attempt(c); err != nil {
 		message := err.Error()
 		result.Fail(message)
 		text += ": " + message
@@ -90,6 +92,21 @@ func (h *Harness) call(c *call) {
 	record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
 	h.finished(c)
 	h.check(h.Always)
+}
+
+// attempt calls the function of a move, unless nothing has made what it needs. Neither a variation
+// nor shrinking can know which earlier calls will succeed.
+func (h *Harness) attempt(c *call) error {
+	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
+		return fmt.Errorf("not called, as no move has made its %s", c.Needs)
+	}
+	err := c.Do(c.machine, c.step.Args.Unpack())
+	for _, resource := range c.Makes {
+		if err == nil && spec.Index(h.made, resource) < 0 {
+			h.made = append(h.made, resource)
+		}
+	}
+	return err
 }
 
 // followsMaker reports whether an earlier call is still making what one needs. That waits for it, so

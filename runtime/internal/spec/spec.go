@@ -40,6 +40,7 @@ type Spec struct {
 	Operations                  []Operation
 	Files                       []File
 	Patterns                    []Pattern
+	Hints                       []string // resources that may exist though no move has made them
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 
@@ -105,6 +106,7 @@ type Pattern struct {
 	Text      string
 	Machines  []string // none is all
 	Forbidden bool     // or else the machine is ready
+	Recovered bool     // it is that of a panic, and forbidden only if the process goes on
 }
 
 // A Protocol names the messages to and from a port.
