@@ -46,6 +46,7 @@ type Progress struct {
 	Steps      uint64         `json:",omitempty"` // of a cluster's scenarios that the search has drawn
 	IdleSteps  uint64         `json:",omitempty"` // those that had no effect, but for windows
 	Excused    string         `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut    string         `json:",omitempty"` // why the first stored scenario that was not run was not
 	Minimising int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	AFL        *Instances     `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering   *wire.Steering `json:",omitempty"` // of a simulated cluster

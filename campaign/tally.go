@@ -132,7 +132,7 @@ func addCounts(sum, s *wire.Stats) {
 	sum.Costly += s.Costly
 	sum.Steps += s.Steps
 	sum.IdleSteps += s.IdleSteps
-	sum.Excused = cmp.Or(sum.Excused, s.Excused)
+	sum.Excused, sum.LeftOut = cmp.Or(sum.Excused, s.Excused), cmp.Or(sum.LeftOut, s.LeftOut)
 	sum.Channels = addChannels(sum.Channels, s.Channels)
 }
 
@@ -153,7 +153,7 @@ func (t *tally) progress() Progress {
 	}
 	addCounts(&sum, &t.past)
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
-	p.Steps, p.IdleSteps, p.Excused = sum.Steps, sum.IdleSteps, sum.Excused
+	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

@@ -143,7 +143,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	}
 	then := ""
 	if f.Shrinks() {
-		then = fmt.Sprintf("; shrinking %d %s", f.Size, f.Unit())
+		then = "; shrinking " + plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))
 	}
 	o.target.Logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 }
@@ -325,6 +325,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 		if len(list) > 0 {
 			o.target.Logf("%s: %s", d.what, strings.Join(list, ", "))
 		}
+	}
+	if p.LeftOut != "" {
+		o.target.Logf("not run: a stored scenario %s", quote.Line(p.LeftOut))
 	}
 	if p.Excused != "" {
 		o.target.Logf("not counted: %s (set Cluster.LongestOutage to the longest that the harness tolerates)", quote.Line(p.Excused))
