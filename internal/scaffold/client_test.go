@@ -58,6 +58,7 @@ func TestConnect(t *testing.T) {
 		{src: `import "x.io/bus"; func New(c *bus.Conn, options ...int) (*Client, error)`, port: "1", want: "conn, err := bus.Connect(address)"},
 		{src: `import "google.golang.org/grpc"; func NewAClient(grpc.ClientConnInterface) *Client; func NewBClient(grpc.ClientConnInterface) *Client`,
 			port: "1", want: "B: kv.NewBClient(conn),"},
+		{src: "type Options struct{ Debug bool }; func Dial(addr string, options *Options) (*Client, error)", port: "1", want: "kv.Dial(address, &kv.Options{})"},
 		{src: "func Open(addrs ...string) *Client", want: `machine + ":TODO"`, gap: "the port of the server"},
 		{src: "func Open(host, password string) *Client", port: "1", want: `kv.Open(address, "")`, gap: "the argument password of kv.Open"},
 		{src: "func New() *Client", want: "kv.New(), nil", gap: "how kv.New gets the address of the machine"},

@@ -159,6 +159,7 @@ func (c *connector) call(f *types.Func, mayDial bool) string {
 
 var (
 	addressName = regexp.MustCompile(`(?i)(addr|address|addresse|endpoint|url|uri|target|host|hostport|server|broker|seed)s?$`)
+	optionsName = regexp.MustCompile(`(?i)opt(ion)?s$`)
 	urlName     = regexp.MustCompile(`(?i)ur[li]s?$`)
 )
 
@@ -173,6 +174,8 @@ func (c *connector) argument(f *types.Func, name string, t types.Type, alone boo
 		return "new(" + c.use("net/http", "http") + ".Client)"
 	case is(t, "string") && name == "network":
 		return `"tcp"`
+	case c.addressed && len(fieldsOf(t)) > 0 && optionsName.MatchString(name):
+		return c.literal(t, "")
 	case c.addressed:
 		return ""
 	case (is(t, "string") || is(t, "[]string")) && (alone || addressName.MatchString(name)):
@@ -188,10 +191,15 @@ func (c *connector) argument(f *types.Func, name string, t types.Type, alone boo
 	}
 	for _, field := range fieldsOf(t) {
 		if addressName.MatchString(field.Name()) && (is(field.Type(), "string") || is(field.Type(), "[]string")) {
-			return strings.Replace(c.spell(t), "*", "&", 1) + "{" + field.Name() + ": " + c.argument(f, field.Name(), field.Type(), false) + "}"
+			return c.literal(t, field.Name()+": "+c.argument(f, field.Name(), field.Type(), false))
 		}
 	}
 	return ""
+}
+
+// literal returns one of a struct, or its address.
+func (c *connector) literal(t types.Type, fields string) string {
+	return strings.Replace(c.spell(t), "*", "&", 1) + "{" + fields + "}"
 }
 
 // speaksHTTP reports whether a package seems to be a client of HTTP.
