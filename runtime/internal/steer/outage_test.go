@@ -89,8 +89,12 @@ func TestSweptTargets(t *testing.T) {
 			lack: []string{"slow it/peers", "reset harness/it"},
 		},
 		"three": {
-			spec: schedule.Spec{Machines: three().Machines, Faults: all},
+			spec: schedule.Spec{Machines: three().Machines, Faults: all, Clients: true},
 			has:  []string{"slow it/peers", "slow it/harness", "drop harness/it", "slow harness/b"},
+		},
+		"no clients": {
+			spec: schedule.Spec{Machines: three().Machines, Faults: all},
+			lack: []string{"slow it/harness", "drop harness/it"},
 		},
 		"b is down": {
 			spec: schedule.Spec{Machines: three().Machines, Faults: all}, state: schedule.State{Down: 2, Off: 2},
@@ -98,7 +102,7 @@ func TestSweptTargets(t *testing.T) {
 			lack: []string{"kill b/", "reset b/peers", "slowdisk b/"},
 		},
 		"c has no faults": {
-			spec: schedule.Spec{Machines: three().Machines, Faults: all, Own: map[string]fault.Class{"c": 0}},
+			spec: schedule.Spec{Machines: three().Machines, Faults: all, Clients: true, Own: map[string]fault.Class{"c": 0}},
 			has:  []string{"kill it/", "kill a b/", "partition it/b", "block b/a"},
 			lack: []string{"kill c/", "kill all/", "kill peers/", "partition it/peers", "slow c/harness"},
 		},
