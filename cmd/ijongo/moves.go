@@ -14,10 +14,9 @@ import (
 
 // moveLines says which operations a search has called in vain, and which settings it has drawn.
 func moveLines(s *wire.Steering) (lines []string) {
-	var calls, succeeded uint64
+	calls, succeeded := countCalls(s)
 	var failing, uncalled []string
 	for _, o := range s.Operations {
-		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
 		if name := quote.Line(o.Name); o.Calls == 0 {
 			uncalled = append(uncalled, name)
 		} else if o.Succeeded == 0 {
@@ -40,6 +39,14 @@ func moveLines(s *wire.Steering) (lines []string) {
 	return lines
 }
 
+// countCalls returns the calls of all operations, and how many of them have succeeded.
+func countCalls(s *wire.Steering) (calls, succeeded uint64) {
+	for _, o := range s.Operations {
+		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
+	}
+	return calls, succeeded
+}
+
 // enoughCalls cannot all have met a fault.
 const enoughCalls = 200
 
@@ -48,10 +55,7 @@ func allCallsFail(s *wire.Steering) bool {
 	if s == nil {
 		return false
 	}
-	var calls, succeeded uint64
-	for _, o := range s.Operations {
-		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
-	}
+	calls, succeeded := countCalls(s)
 	return calls >= enoughCalls && succeeded == 0
 }
 
