@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/explain"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/story"
@@ -62,7 +63,7 @@ func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) erro
 	if len(f.Timeline) > 0 {
 		fmt.Fprintf(b, "\n<details><summary>What happens, in %s</summary>\n\n", f.Length())
 		var drawn strings.Builder
-		if err := story.Of(f.Records, f.Timeline).Brief(firstRows, lastRows).Write(&drawn, func(int) string { return "" }); err != nil {
+		if err := story.Of(f.Records, f.Timeline).Brief(explain.FirstRows, explain.LastRows).Write(&drawn, func(int) string { return "" }); err != nil {
 			return err
 		}
 		fmt.Fprintf(b, "%s\n\n</details>\n", quote.Fence("text", drawn.String()))

@@ -12,7 +12,7 @@ import (
 var layers = [][]string{
 	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // commands, and earlier import paths
 	{"internal/fleet"},
-	{"internal/search", "internal/seeds", "internal/repro/stored", "internal/scaffold", "internal/clean"}, // what commands do
+	{"internal/search", "internal/seeds", "internal/repro/stored", "internal/explain", "internal/scaffold", "internal/clean"}, // what commands do
 	{"internal/target"},
 	{"campaign"},
 	{"internal/repro", "flake", "internal/baseline", "suggest", "cover/gotest", "internal/source", "internal/untrusted"},

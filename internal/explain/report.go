@@ -1,0 +1,81 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Report is one failing run, and what other runs say of it.
+type Report struct {
+	Test      string // the fuzz function
+	Key, Text string // of the failure
+
+	Scenario *scenario.Scenario // with the seed of the failing run; nil for a byte input
+	Summary  []string           // sentences on what the failure needs
+	Shared   []trait.Shared     // what failing runs have and the nearest passing ones lack, in order of time
+
+	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
+	// a scenario differ in the seeds of its later steps. An input without events has none.
+	Chances []int
+	Runs    int
+
+	Events int // of a schedule, or steps of a scenario
+	Spare  int // events of a schedule that can be left out; -1 if that is not known
+
+	Records  []wire.Record // of a cluster's run
+	Timeline []string
+}
+
+// Options bound the work of [Of].
+type Options struct {
+	Runs int // for each rate; 0 is [repro.Others]
+}
+
+// ErrPasses is the error of [Of] for an input that does not fail.
+var ErrPasses = errors.New("the input does not fail")
+
+// Of explains the failure of an input. A scenario gets a seed with which it fails.
+func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
+	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1}
+	if in.IsScenario() {
+		if _, err := in.Reseed(ctx); err != nil {
+			return nil, err
+		}
+		r.Scenario = in.Scenario.Scenario
+	}
+	o, err := in.Trace(ctx, in.Data)
+	if err != nil {
+		return nil, err
+	}
+	if o.Fault == wire.OK {
+		return nil, ErrPasses
+	}
+	r.Key, r.Text, r.Records, r.Timeline = o.Key, o.Text, o.Records(), o.Timeline
+	if o.Fault == wire.Hang { // each other run would take as long as the timeout
+		return r, nil
+	}
+	if err := r.measureChances(ctx, in); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+func (r *Report) measureChances(ctx context.Context, in *stored.Input) (err error) {
+	if in.Record == 0 {
+		return nil
+	}
+	if r.Events = repro.Size(in.Data, in.Description); r.Events <= r.Runs && !in.IsScenario() {
+		if r.Spare, err = in.Spare(ctx, in.Data, r.Key); err != nil {
+			return err
+		}
+	}
+	r.Chances, err = in.Chances(ctx, in.Data, r.Key, r.Runs)
+	return err
+}

@@ -1,0 +1,24 @@
+package explain
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/quote"
+)
+
+// WriteText writes the report for a terminal. Unless whole is set, a long diagram is shortened.
+func (r *Report) WriteText(w io.Writer, whole bool) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s: %s\n%s\n\n", r.Test, quote.Line(r.Key), indent(r.Text))
+	if err := r.writeDiagram(&b, whole); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+func indent(text string) string {
+	return "    " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n    ")
+}

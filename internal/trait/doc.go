@@ -1,0 +1,2 @@
+// Package trait compares runs of a cluster by what they have done.
+package trait
