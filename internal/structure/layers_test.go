@@ -15,6 +15,7 @@ var layers = [][]string{
 	{"internal/search", "internal/seeds", "internal/repro/stored", "internal/explain", "internal/scaffold", "internal/clean"}, // what commands do
 	{"internal/target"},
 	{"campaign"},
+	{"internal/cause"},
 	{"internal/repro", "flake", "internal/baseline", "suggest", "cover/gotest", "internal/source", "internal/untrusted"},
 	{"rewrite"},
 	{"annot", "cover", "story", "simulator", "linearizable", "internal"},

@@ -1,0 +1,2 @@
+// Package cause finds what the failure of a scenario needs.
+package cause

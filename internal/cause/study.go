@@ -1,0 +1,192 @@
+package cause
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// MostSteps is how many steps [Measure] removes, the last ones of a scenario. Waits do not count.
+const MostSteps = 12
+
+// A Study is what variations of a failing scenario have shown.
+type Study struct {
+	Rate      repro.Rate // with other seeds
+	Faultless repro.Rate // with the same seeds, without any step that is a fault
+	Needs     []Need     // the steps that act, in order, and then the settings
+	Skipped   int        // steps that act before those of Needs; see [MostSteps]
+
+	// Others counts the runs of the whole scenario that have failed in another way, by their keys.
+	Others map[string]int
+
+	// The inputs of the runs made. The first failing one is the scenario, if it fails. The passing
+	// ones begin with the nearest: other seeds, then steps at other times, then without a step.
+	Failing, Passing [][]byte
+}
+
+// A Need compares runs with and without a step or a setting.
+type Need struct {
+	Step    int             // an index into the scenario's steps, or -1
+	Setting scenario.Choice // if Step is -1
+
+	// With is the rate that the others are compared to: that of the study, or a higher one if that
+	// is too low for a comparison. Then Near is set, and all three are of runs that have the scenario's
+	// own seed until this step, and other seeds from there.
+	With repro.Rate
+	Near bool
+
+	Without repro.Rate // it has no runs if the scenario does not apply then
+	Needed  bool       // Without is clearly below With
+
+	// Elsewhere has the step's action 0.1 to 2 seconds after its state. It has no runs unless the
+	// step is needed and waits for a state; nor has it for a delay, which exists only at its state.
+	Elsewhere repro.Rate
+	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
+}
+
+// NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a
+// certain one. That it needs none is shown by Faultless.Hits alone.
+func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
+	return clearlyBelow(st.Faultless, st.Rate) || slices.ContainsFunc(st.Needs, func(n Need) bool {
+		return n.Needed && n.Step >= 0 && IsFault(s.Steps[n.Step])
+	})
+}
+
+// Measure runs variations of a scenario, each with so many seeds. same reports whether a run has
+// the failure. A difference needs at least 8 seeds to be clear.
+func Measure(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) (*Study, error) {
+	m := &measurement{ctx: ctx, runner: h, scenario: s, same: same, seeds: seeds, others: map[string]int{}}
+	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
+	m.Rate = m.rate(bySeed, seeds, m.fresh(s), len(s.Steps))
+	m.Others = maps.Clone(m.others)
+	for _, i := range m.measured() {
+		m.Needs = append(m.Needs, m.step(i))
+	}
+	for _, setting := range s.Set {
+		m.Needs = append(m.Needs, m.setting(setting))
+	}
+	m.Faultless = m.faultless()
+	if m.err != nil {
+		return nil, m.err
+	}
+	m.Passing = slices.Concat(m.passing[:]...)
+	return &m.Study, nil
+}
+
+// A distance is how much a variation differs from its scenario.
+type distance int
+
+const (
+	bySeed distance = iota
+	byTime
+	byStep
+	byAll // also a run in which a trigger never came
+)
+
+// A measurement is the state of one call of Measure. After an error it makes no more runs.
+type measurement struct {
+	Study
+	ctx      context.Context
+	runner   repro.Runner
+	scenario *scenario.Scenario
+	same     func(wire.Outcome) bool
+	seeds    int
+	passing  [byAll + 1][][]byte
+	others   map[string]int
+	err      error
+}
+
+// A series returns the scenario of its nth run.
+type series func(n int) *scenario.Scenario
+
+// fresh returns the runs of s with other seeds.
+func (m *measurement) fresh(s *scenario.Scenario) series {
+	return func(n int) *scenario.Scenario { return withSeed(s, n) }
+}
+
+// measured returns the steps that are worth their runs.
+func (m *measurement) measured() (steps []int) {
+	for i, step := range m.scenario.Steps {
+		if step.Verb != scenario.Wait {
+			steps = append(steps, i)
+		}
+	}
+	m.Skipped = max(0, len(steps)-MostSteps)
+	return steps[m.Skipped:]
+}
+
+func (m *measurement) step(i int) Need {
+	s, n := m.scenario, Need{Step: i, With: m.Rate}
+	vary := withSeed
+	if !clearlyBelow(repro.Rate{Hits: 1, Runs: m.seeds}, m.Rate) {
+		near := func(s *scenario.Scenario, run int) *scenario.Scenario { return reseeded(s, i, run) }
+		if with := m.rate(bySeed, m.seeds, func(run int) *scenario.Scenario { return near(s, run) }, i+1); with.Hits > m.Rate.Hits {
+			vary, n.With, n.Near = near, with, true
+		}
+	}
+	rest := without(s, func(j int, _ scenario.Step) bool { return j == i })
+	n.Without = m.rate(byStep, m.seeds, func(run int) *scenario.Scenario { return vary(rest, run) }, i+1)
+	if n.Needed = clearlyBelow(n.Without, n.With); !n.Needed || !triggered(s.Steps[i]) {
+		return n
+	}
+	if n.AtState = s.Steps[i].Verb == scenario.Delay; !n.AtState {
+		n.Elsewhere = m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return vary(postponed(s, i, run), run) }, i+1)
+		n.AtState = clearlyBelow(n.Elsewhere, n.With)
+	}
+	return n
+}
+
+func (m *measurement) setting(c scenario.Choice) Need {
+	rest := m.scenario.Clone()
+	rest.Set = rest.Set.Without(c.Name)
+	n := Need{Step: -1, Setting: c, With: m.Rate, Without: m.rate(byStep, m.seeds, m.fresh(rest), 0)}
+	n.Needed = clearlyBelow(n.Without, n.With)
+	return n
+}
+
+// faultless measures the scenario without its faults, unless those runs have been made.
+func (m *measurement) faultless() repro.Rate {
+	s := m.scenario
+	first := slices.IndexFunc(s.Steps, IsFault)
+	if first < 0 {
+		return m.Rate
+	}
+	if !slices.ContainsFunc(s.Steps[first+1:], IsFault) {
+		if i := slices.IndexFunc(m.Needs, func(n Need) bool { return n.Step == first && !n.Near }); i >= 0 {
+			return m.Needs[i].Without
+		}
+	}
+	rest := without(s, func(_ int, step scenario.Step) bool { return IsFault(step) })
+	return m.rate(byAll, m.seeds, m.fresh(rest), first+1)
+}
+
+// rate makes the first runs of a series, and keeps their inputs. Snapshots are taken at the shared steps.
+func (m *measurement) rate(d distance, runs int, of series, shared int) (r repro.Rate) {
+	if m.err != nil {
+		return r
+	}
+	for o, err := range branches(m.ctx, m.runner, runs, of, shared) {
+		switch {
+		case err != nil:
+			m.err = err
+			return r
+		case o.Played != nil && o.Played.Refused != nil:
+			return repro.Rate{}
+		case m.same(o):
+			r.Hits++
+			m.Failing = append(m.Failing, o.Input)
+		case o.Fault != wire.OK:
+			m.others[o.Key]++
+		case o.Played != nil && o.Played.Missed != nil:
+			m.passing[byAll] = append(m.passing[byAll], o.Input)
+		default:
+			m.passing[d] = append(m.passing[d], o.Input)
+		}
+		r.Runs++
+	}
+	return r
+}

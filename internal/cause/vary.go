@@ -1,0 +1,99 @@
+package cause
+
+import (
+	"context"
+	"iter"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// IsFault reports whether a step does anything but wait or call an operation.
+func IsFault(s scenario.Step) bool { return s.Verb != scenario.Wait && s.Verb != scenario.Do }
+
+// triggered reports whether a step waits for a state, and has no window.
+func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
+
+// firstSeed is beyond the seeds by which a scenario was shrunk, so that rates are not biased by that choice.
+const firstSeed = 1 << 20
+
+// withSeed returns s with the nth of some other seeds.
+func withSeed(s *scenario.Scenario, n int) *scenario.Scenario {
+	c := *s
+	c.Seed = firstSeed + uint64(n)
+	return &c
+}
+
+// reseeded returns s with the nth of some other seeds for the steps from i on.
+func reseeded(s *scenario.Scenario, i, n int) *scenario.Scenario {
+	c := s.Clone()
+	for ; i < len(c.Steps); i++ {
+		c.Steps[i].Seed = firstSeed + uint64(n*scenario.MaxSteps+i)
+	}
+	return c
+}
+
+// without returns s without the actions of some steps. Their cues and seeds stay, so that the other
+// steps keep their times and targets, and runs share all before the first.
+func without(s *scenario.Scenario, gone func(i int, step scenario.Step) bool) *scenario.Scenario {
+	c := s.Clone()
+	for i, step := range c.Steps {
+		if gone(i, step) {
+			c.Steps[i] = inert(step)
+		}
+	}
+	return c
+}
+
+// momentary are the verbs that take no duration.
+var momentary = []scenario.Verb{scenario.Wait, scenario.Start, scenario.Delay, scenario.Reset, scenario.Heal, scenario.Do}
+
+// openTime is how long a fault without a duration lasts at least.
+const openTime = 2 * time.Second
+
+// inert returns a step that has the cue of s and no effect. If s lasts, it is a partition without a
+// link: the clients then work as long as they did, and slow down during an outage.
+func inert(s scenario.Step) scenario.Step {
+	lasts := s.For
+	switch {
+	case s.When.Window():
+		lasts, s.When, s.Delay = s.When.Until-s.At, nil, 0
+	case slices.Contains(momentary, s.Verb):
+		lasts = 0
+	case lasts == scenario.Ever:
+		lasts = openTime
+	}
+	if s.Action = (scenario.Action{}); lasts != 0 {
+		clients := scenario.Machines(scenario.Clients)
+		s.Action = scenario.Action{Verb: scenario.Partition, Target: clients, Other: clients, For: lasts}
+	}
+	return s
+}
+
+// The time by which an action is moved away from its state.
+const (
+	leastAway = 100 * time.Millisecond
+	mostAway  = 2 * time.Second
+)
+
+// postponed returns s with the action of step i later, by the nth of some times. Multiples of the
+// golden ratio are evenly spread however many are taken, and miss a periodic state.
+func postponed(s *scenario.Scenario, i, n int) *scenario.Scenario {
+	c := s.Clone()
+	_, share := math.Modf(float64(n+1) * math.Phi)
+	c.Steps[i].Delay += (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond)
+	return c
+}
+
+// branches makes the first runs of a series. The nth run of each series goes to the same process,
+// which has the snapshots of its seed.
+func branches(ctx context.Context, r repro.Runner, runs int, of series, shared int) iter.Seq2[wire.Outcome, error] {
+	return r.Branches(ctx, func(yield func([]byte, wire.Shortcut) bool) {
+		for n := 0; n < runs && yield(of(n).Format(), wire.Shortcut{Shared: shared}); n++ {
+		}
+	})
+}
