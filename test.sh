@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Builds, vets and tests every module of the repository, and prints how long each
 # stage takes. With arguments it runs only those stages: ./test.sh api platforms
-# The stage found builds whole servers, and runs only by name.
+# The stages extra and found build further servers, and run only by name.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
-named=(found)
+named=(extra found)
+extra=(buntdb memberlist mochi-mqtt prometheus) # examples that by default are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
@@ -55,18 +56,29 @@ stage_platforms() {
 	GOOS=linux GOARCH=arm64 go build -overlay="$overlay" "${all[@]}" crypto/rand net/http os/signal
 }
 
+check_example() (
+	cd "examples/$1"
+	echo "examples/$1"
+	check ./...
+	# Not the fuzz functions: a search leaves what it has found in raft beside it,
+	# where plain go test fails with it.
+	if grep -q '^func Test' ./*_test.go; then
+		go test -vet=off -run '^Test' ./...
+	fi
+)
+
+stage_extra() {
+	for name in "${extra[@]}"; do
+		check_example "$name"
+	done
+}
+
 stage_examples() {
 	for module in examples/*/go.mod; do
-		(
-			cd "$(dirname "$module")"
-			echo "$module"
-			check ./...
-			# Not the fuzz functions: a search leaves what it has found in raft beside it,
-			# where plain go test fails with it.
-			if grep -q '^func Test' ./*_test.go; then
-				go test -vet=off -run '^Test' ./...
-			fi
-		)
+		name=$(basename "$(dirname "$module")")
+		if [[ " ${extra[*]} " != *" $name "* ]]; then
+			check_example "$name"
+		fi
 	done
 	# It shares the harness of examples/etcd, which has to compile with both releases.
 	go -C examples/etcd/v3.5 vet ./...
