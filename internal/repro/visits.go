@@ -49,7 +49,7 @@ func newVisitLog(p *wire.Played) *visitLog {
 				visit = -1
 			}
 			l.injected[r.Step] = append(l.injected[r.Step], visit)
-		default:
+		case wire.Visited, wire.Changed, wire.Called:
 			l.visits = append(l.visits, r)
 			latest[r.Machine] = len(l.visits)
 		}
