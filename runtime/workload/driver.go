@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math/rand"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 )
 
 // Tests replace these.
@@ -69,6 +71,7 @@ func (d *driver) begin(machine, what string) *op {
 // succeeded. If not, f may still be running.
 func (d *driver) perform(o *op, f func() (string, error)) bool {
 	var result string
+	invocation := harness.Invoke(o.what, o.machine)
 	done, timer := make(chan error, 1), time.NewTimer(d.Timeout)
 	defer timer.Stop()
 	go func() {
@@ -86,6 +89,7 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 		o.result, o.ack = result, d.clock
 	}
 	printLine(o)
+	invocation.Complete(o.completion())
 	return o.ok()
 }
 

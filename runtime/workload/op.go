@@ -7,6 +7,8 @@ import (
 	"sort"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/control"
 )
 
 // An op is one call of a function of the harness.
@@ -26,6 +28,16 @@ const never = math.MaxInt64
 
 func (o *op) ok() bool       { return o.ack != never }
 func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }
+
+func (o *op) completion() control.Completion {
+	switch {
+	case o.ok():
+		return control.Succeeded
+	case o.rejected():
+		return control.Rejected
+	}
+	return control.Indeterminate
+}
 
 // precedes reports whether o was acknowledged before p began.
 func (o *op) precedes(p *op) bool { return o.ack < p.call }

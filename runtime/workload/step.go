@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -47,6 +48,7 @@ func (t *team) offer(s step) {
 }
 
 func (t *team) call(s *step, call cluster.Call) error {
+	harness.Supersede()
 	c := t.borrow(s.suits, patience)
 	if c == nil {
 		return fmt.Errorf("no %s is free to %s within %v", t.role, s.name, patience)

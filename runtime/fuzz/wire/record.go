@@ -16,6 +16,8 @@ type Played struct {
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 
+	Spans []Span `json:",omitempty"` // for a Request with Spans: the faults, then the operations, each in order of time
+
 	DefaultFaults bool `json:",omitempty"` // the harness names none
 
 	// For a Request with a Shortcut:

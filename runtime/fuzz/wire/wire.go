@@ -230,6 +230,9 @@ type Request struct {
 	// Census asks a simulated cluster for the states that the run visits, and for its scenario.
 	Census bool `json:",omitempty"`
 
+	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
+	Spans bool `json:",omitempty"`
+
 	Shortcut *Shortcut `json:",omitempty"` // nil is a run from the start
 
 	Stop *Stop `json:",omitempty"` // for a debugger

@@ -5,6 +5,28 @@ package control
 // FaultsOver is the text of the record with which the recovery begins.
 const FaultsOver = "all faults are over"
 
+// The Count of a record of the lifecycle, if the machine in its name has started or ended.
+const (
+	MachineUp = 1 + iota
+	MachineDown
+)
+
+// The kinds of record that only the harness writes, and only for a script with Operations.
+const (
+	RecordInvoked   = 128 + iota // the operation Step, which the text describes, begins at the machine in the name
+	RecordCompleted              // it has ended; Count is a Completion
+)
+
+// A Completion is how an operation has ended.
+type Completion uint32
+
+const (
+	Succeeded Completion = iota
+	Indeterminate
+	Rejected
+	Superseded // by the operations that it makes
+)
+
 // LinkMark separates the machines of an action from the far end of its link, in a record.
 const LinkMark = ">"
 

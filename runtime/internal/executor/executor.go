@@ -196,7 +196,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		}
 	}
 	if e.request.Trace && !j.Watch.Census {
-		o.Timeline, err = e.trace(j, o.Failure, output)
+		o.Timeline, played.Spans, err = e.trace(j, o.Failure, output)
 		played.Records = o.Timeline
 	}
 	return o, err

@@ -16,42 +16,55 @@ import (
 type runLog struct {
 	hash             uint64
 	records, packets []wire.Record
+	operations       []wire.Span
 }
 
 func (e *Executor) readLog(j *script.Job, output []byte) (t runLog, err error) {
 	t.hash, t.records = e.head.Summary.Hash, ofTimeline(timeline.Read(output, e.Roster(), j.Scenario).Records)
+	if j.Operations {
+		t.operations = e.ended(j, output).Operations()
+	}
 	t.packets, err = timeline.Packets(e.dir, e.Roster(), e.Protocols)
 	return t, err
 }
 
-// trace returns the timeline of the run that has just ended.
-func (e *Executor) trace(j *script.Job, f *run.Failure, output []byte) ([]wire.Record, error) {
+// ended returns the run that has just ended. It is valid until the next one begins.
+func (e *Executor) ended(j *script.Job, output []byte) *timeline.Run {
+	plan := &e.head.Plan
+	return &timeline.Run{Output: output, Names: e.Roster(), Scenario: j.Scenario, Injected: plan.Faults[:plan.Planned], End: time.Duration(e.head.Summary.Now)}
+}
+
+// trace returns the timeline of the run that has just ended, and its spans if they are asked for.
+func (e *Executor) trace(j *script.Job, f *run.Failure, output []byte) (_ []wire.Record, spans []wire.Span, err error) {
 	last, err := timeline.End(e.dir, e.head.Summary)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	if e.request.Spans {
+		spans = e.ended(j, output).Faults()
 	}
 	t, err := e.readLog(j, output)
-	if err == nil && len(ijon.Annotations()) > 0 {
+	if err == nil && (len(ijon.Annotations()) > 0 || e.request.Spans) {
 		t, err = e.annotate(j, f, t)
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if f != nil && f.Check == raceCheck {
 		t.packets = upTo(time.Duration(e.head.Summary.Now), t.packets)
 	}
 	records := timeline.InOrder(append(t.records, t.packets...))
-	if os.Getenv(wire.EnvWholeTimeline) == "" {
+	if os.Getenv(wire.EnvWholeTimeline) == "" && !e.request.Spans {
 		records = timeline.Shorten(records)
 	}
-	return append(records, last...), nil
+	return append(records, last...), append(spans, t.operations...), nil
 }
 
-// annotate adds the annotations to what a run has left, from another run that records them. That
-// takes no simulated time, but it moves objects in memory, on which the order of a map may depend.
-// If the two runs diverge, the annotations end where their packets last agree.
+// annotate adds annotations and operations to what a run has left, from another run that records them.
+// That takes no simulated time, but it moves objects in memory, on which the order of a map may depend.
+// If the two runs diverge, the additions end where their packets last agree.
 func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog, error) {
-	j.Watch.Annotations = true
+	j.Watch.Annotations, j.Operations = true, e.request.Spans
 	again, output, err := e.once(j)
 	if err != nil {
 		return plain, err
@@ -66,7 +79,16 @@ func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog
 			plain.records = append(plain.records, record)
 		}
 	}
-	text := fmt.Sprintf("(from %.6f on without annotations: recording them changes the run)", until.Seconds())
+	for _, o := range annotated.operations {
+		if o.Until < until {
+			plain.operations = append(plain.operations, o)
+		}
+	}
+	missing := "annotations"
+	if j.Operations {
+		missing += ", and without operations in the plot"
+	}
+	text := fmt.Sprintf("(from %.6f on without %s: recording them changes the run)", until.Seconds(), missing)
 	plain.records = append(plain.records, wire.Record{At: until, Kind: wire.Remark, Text: text})
 	return plain, nil
 }

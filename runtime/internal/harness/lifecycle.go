@@ -72,7 +72,7 @@ func (h *Harness) restart(m int) {
 	}
 	l.pending = nil
 	h.noteIdleDisk(m)
-	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], "start "+h.names[m])
+	record(abi.Record{Kind: abi.RecordLifecycle, Count: control.MachineUp}, h.names[m], "start "+h.names[m])
 	h.boot(m)
 	h.notify()
 }
@@ -161,7 +161,7 @@ func (h *Harness) lost() (machines spec.Set) {
 
 func lifecycle(text string) { record(abi.Record{Kind: abi.RecordLifecycle}, "", text) }
 
-// recordOf records the name of a machine and what has become of it, for that machine's lane.
+// recordOf records the name of a machine and how it has ended, for that machine's lane.
 func (h *Harness) recordOf(m int, what string) {
-	record(abi.Record{Kind: abi.RecordLifecycle}, h.names[m], h.names[m]+what)
+	record(abi.Record{Kind: abi.RecordLifecycle, Count: control.MachineDown}, h.names[m], h.names[m]+what)
 }

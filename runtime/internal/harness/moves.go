@@ -81,32 +81,36 @@ func (h *Harness) call(c *call) {
 		h.awaitChange(script.Forever)
 	}
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
-	began := Now()
-	if err := h.attempt(c); err != nil {
+	began, how := Now(), control.Succeeded
+	invocation := Invoke(c.Name, c.machine)
+	if called, err := h.attempt(c); err != nil {
 		message := err.Error()
 		result.Fail(message)
-		text += ": " + message
+		if text, how = text+": "+message, control.Indeterminate; !called {
+			how = control.Rejected
+		}
 	} else {
 		result.Succeed(Now() - began)
 	}
 	record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
+	invocation.Complete(how)
 	h.finished(c)
 	h.check(h.Always)
 }
 
 // attempt calls the function of a move, unless nothing has made what it needs. Neither a variation
 // nor shrinking can know which earlier calls will succeed.
-func (h *Harness) attempt(c *call) error {
+func (h *Harness) attempt(c *call) (called bool, err error) {
 	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
-		return fmt.Errorf("not called, as no move has made its %s", c.Needs)
+		return false, fmt.Errorf("not called, as no move has made its %s", c.Needs)
 	}
-	err := c.Do(c.machine, c.step.Args.Unpack())
+	err = c.Do(c.machine, c.step.Args.Unpack())
 	for _, resource := range c.Makes {
 		if err == nil && spec.Index(h.made, resource) < 0 {
 			h.made = append(h.made, resource)
 		}
 	}
-	return err
+	return true, err
 }
 
 // followsMaker reports whether an earlier call is still making what one needs. That waits for it, so

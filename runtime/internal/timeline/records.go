@@ -104,6 +104,8 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
+	case control.RecordInvoked, control.RecordCompleted:
+		return
 	case abi.RecordOverflow:
 		t.gaps, t.open[f.Machine] = true, line{}
 		r.Kind, r.Text = wire.Remark, fmt.Sprintf("(%s has printed too much: of the rest only the end is kept)", r.Machine)
