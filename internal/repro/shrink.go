@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"runtime"
 	"slices"
 
@@ -26,10 +27,14 @@ func Lanes() int { return min(runtime.GOMAXPROCS(0), 4) }
 
 // A Goal is the failure that a smaller input has to keep.
 type Goal struct {
-	Same     func(wire.Outcome) bool // reports whether a run has it
-	Fault    wire.Fault
-	Tries    int            // runs of a byte input before it counts as passing; see [Rate.Tries]
+	Same  func(wire.Outcome) bool // reports whether a run has it
+	Fault wire.Fault
+	Tries int // runs of a byte input before it counts as passing; see [Rate.Tries]
+
+	// Each of these may be nil.
 	Progress func(size int) // is called with each smaller [Size] that fails
+	Better   func(Shrunk)   // with each result that is better than the one before
+	Status   func(Status)   // after each run
 
 	// Quick, if not nil, runs the cluster with little time to recover. A run that fails takes
 	// several times less then, and mostly would not have recovered anyway.
@@ -43,10 +48,28 @@ type Shrunk struct {
 	Text     string             // of its failure; empty if it has not run
 }
 
-// Shrink looks for a smaller input with the same failure. A scenario loses steps, and comes to wait
-// for states instead of instants. When ctx ends, Shrink returns its error and the best so far.
+// A Status says how far shrinking has got.
+type Status struct {
+	Size  int    // of the best result
+	Rate  Rate   // of its runs with other seeds; zero before the first
+	Runs  int    // in all
+	Doing string // what the next runs are for
+}
+
+// String returns the status for a progress line.
+func (s Status) String() string {
+	text := fmt.Sprintf("%d left", s.Size)
+	if s.Rate.Runs > 0 {
+		text += fmt.Sprintf(", failing with %d of %d seeds", s.Rate.Hits, s.Rate.Runs)
+	}
+	return fmt.Sprintf("%s, run %d: %s", text, s.Runs, s.Doing)
+}
+
+// Shrink looks for a smaller input with the same failure: for a scenario, a short one that fails with
+// most seeds. When ctx ends, Shrink returns its error and the best so far.
 func Shrink(ctx context.Context, h Harness, input []byte, g Goal) (Shrunk, error) {
 	m := &minimizer{Harness: h, Goal: g, best: Shrunk{Input: input}, size: Size(input, h.Description), runs: shrinkRuns}
+	m.status = Status{Size: m.size, Doing: "leaving out parts"}
 	var err error
 	switch s := ScenarioOf(input, h.Description); {
 	case s != nil:
@@ -70,6 +93,16 @@ type minimizer struct {
 	best Shrunk // it has failed with the full time to recover
 	size int    // the least that was reported
 	runs int
+
+	status Status
+}
+
+// judge counts a run, and reports whether it has the failure.
+func (m *minimizer) judge(o wire.Outcome) bool {
+	if m.status.Runs++; m.Status != nil {
+		m.Status(m.status)
+	}
+	return m.Same(o)
 }
 
 // An accept function gets each candidate that fails. Its error ends the search for more.
@@ -77,28 +110,27 @@ type accept func(wire.Outcome) error
 
 // keep makes the input of a failing run the best.
 func (m *minimizer) keep(o wire.Outcome) error {
-	m.best = Shrunk{Input: bytes.Clone(o.Input), Text: o.Text}
-	m.report(o.Input)
+	m.publish(Shrunk{Input: bytes.Clone(o.Input), Text: o.Text})
 	return nil
 }
 
-func (m *minimizer) report(input []byte) {
-	if n := Size(input, m.Description); n < m.size {
-		m.size = n
-		m.Progress(n)
+// publish makes a result the best, and tells the caller of Shrink.
+func (m *minimizer) publish(s Shrunk) {
+	m.best, m.status.Size = s, Size(s.Input, m.Description)
+	if m.status.Size < m.size {
+		if m.size = m.status.Size; m.Progress != nil {
+			m.Progress(m.size)
+		}
+	}
+	if m.Better != nil {
+		m.Better(s)
 	}
 }
 
 // steps shrinks a scenario.
 func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
-	best, err := shrinkSteps(ctx, m.Runner, s, func(o wire.Outcome) bool {
-		fails := m.Same(o)
-		if fails && scenario.Is(o.Input) {
-			m.report(o.Input)
-		}
-		return fails
-	})
-	m.best = Shrunk{best.Format(), best.Scenario, best.text}
+	best, err := shrinkSteps(ctx, m.Runner, s, m.judge)
+	m.publish(Shrunk{best.Format(), best.Scenario, best.text})
 	return err
 }
 
@@ -194,7 +226,7 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 			if err != nil {
 				return err
 			}
-			if next = next[1:]; m.Same(o) {
+			if next = next[1:]; m.judge(o) {
 				failing = &o
 				break
 			}
@@ -214,7 +246,7 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 // fails runs an input until it has the failure, or has had its tries.
 func (m *minimizer) fails(ctx context.Context, r Runner, input []byte) (o wire.Outcome, fails bool, err error) {
 	for range m.Tries {
-		if o, err = r.Run(ctx, input, false); err != nil || m.Same(o) {
+		if o, err = r.Run(ctx, input, false); err != nil || m.judge(o) {
 			return o, err == nil, err
 		}
 	}
