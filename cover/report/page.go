@@ -63,7 +63,7 @@ type breach struct {
 	Bin  *bin
 }
 
-func newPage(d *Data) (*page, error) {
+func newPage(d *Data) *page {
 	b := &builder{data: d, first: make(map[string]string), items: make(map[*cover.Item]*item)}
 	p := &page{
 		Title: cmp.Or(d.Title, d.Profile.Module), Profile: d.Profile,
@@ -81,9 +81,8 @@ func newPage(d *Data) (*page, error) {
 	p.Files, p.LeftOut = b.files()
 	b.link(p.Packages)
 	p.Growth = newGrowth(d.Samples)
-	var err error
-	p.bundle, err = newBundle(p.Growth != nil)
-	return p, err
+	p.bundle = newBundle(p.Growth != nil)
+	return p
 }
 
 // A builder makes a page out of a profile.

@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"math"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -140,10 +139,7 @@ func TestThin(t *testing.T) {
 
 // TestSource compares the columns of a file line by line.
 func TestSource(t *testing.T) {
-	p, err := newPage(&Data{Profile: raftProfile(), Source: raftData(t).Source})
-	if err != nil {
-		t.Fatal(err)
-	}
+	p := newPage(&Data{Profile: raftProfile(), Source: raftData(t).Source})
 	f := p.Files[0]
 	tags := regexp.MustCompile(`<[^>]*>`)
 	column := func(text string) []string { return strings.Split(tags.ReplaceAllString(text, ""), "\n") }
@@ -179,53 +175,4 @@ func TestSourceIsLimited(t *testing.T) {
 	if !strings.Contains(page, "Left out, for the size of the page: b.go<") {
 		t.Error("b.go is not left out, or not by name")
 	}
-}
-
-// TestContrast computes the contrast of colours that text is in, by WCAG 2:
-// at least 4.5 for AA.
-func TestContrast(t *testing.T) {
-	css, err := os.ReadFile("assets/css/base.css")
-	if err != nil {
-		t.Fatal(err)
-	}
-	colours := make(map[string][2]string)
-	for _, m := range regexp.MustCompile(`--([\w-]+): light-dark\((#\w+), (#\w+)\);`).FindAllStringSubmatch(string(css), -1) {
-		colours[m[1]] = [2]string{m[2], m[3]}
-	}
-	for _, pair := range []string{
-		"ink bg", "ink side", "ink faint", "ink raised", "quiet bg", "quiet side", "quiet faint", "accent bg", "accent side", "bad bg", "bad side", "bad bad-bg",
-		"bg bad", "good side", "warn side", "ink l1", "ink l2", "ink l3", "on-dark l4", "on-dark l5", "ink bad-bg", "ink warn-bg",
-	} {
-		text, ground, _ := strings.Cut(pair, " ")
-		for theme, name := range []string{"light", "dark"} {
-			if c := contrast(t, colours[text][theme], colours[ground][theme]); c < 4.5 {
-				t.Errorf("%s on %s has contrast %.2f in the %s theme", text, ground, c, name)
-			}
-		}
-	}
-}
-
-func contrast(t *testing.T, a, b string) float64 {
-	x, y := luminance(t, a), luminance(t, b)
-	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
-}
-
-func luminance(t *testing.T, colour string) (sum float64) {
-	hex := strings.TrimPrefix(colour, "#")
-	if len(hex) == 3 {
-		hex = string([]byte{hex[0], hex[0], hex[1], hex[1], hex[2], hex[2]})
-	}
-	for k, weight := range []float64{0.2126, 0.7152, 0.0722} {
-		n, err := strconv.ParseUint(hex[2*k:2*k+2], 16, 8)
-		if err != nil {
-			t.Fatalf("colour %q: %v", colour, err)
-		}
-		c := float64(n) / 255
-		if c <= 0.04045 {
-			sum += weight * c / 12.92
-		} else {
-			sum += weight * math.Pow((c+0.055)/1.055, 2.4)
-		}
-	}
-	return sum
 }

@@ -1,16 +1,13 @@
 package report
 
 import (
-	"crypto/sha256"
 	"embed"
-	"encoding/base64"
-	"fmt"
 	"html/template"
 	"io"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/web"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -65,11 +62,7 @@ type Failure struct {
 
 // Write writes the report to w.
 func Write(w io.Writer, d Data) error {
-	p, err := newPage(&d)
-	if err != nil {
-		return err
-	}
-	return pages.ExecuteTemplate(w, "page.html", p)
+	return pages.ExecuteTemplate(w, "page.html", newPage(&d))
 }
 
 //go:embed assets/page.html assets/parts.html assets/css/*.css assets/js/*.js assets/uplot/*
@@ -91,31 +84,15 @@ type bundle struct {
 }
 
 // newBundle reads the assets, with the library for charts only if the page has some.
-func newBundle(charts bool) (b bundle, err error) {
-	read := func(names ...string) string {
-		var text strings.Builder
-		for _, name := range names {
-			part, readErr := assets.ReadFile("assets/" + name)
-			if readErr != nil {
-				err = readErr
-			}
-			text.Write(part)
-		}
-		return text.String()
-	}
-	style := read("css/base.css", "css/parts.css", "css/charts.css")
+func newBundle(charts bool) (b bundle) {
+	read := func(names ...string) string { return web.Concat(assets, "assets", names...) }
+	style := web.Style + read("css/layout.css", "css/parts.css", "css/charts.css")
 	if charts {
 		style += read("uplot/uPlot.min.css")
 		b.Charts = template.JS("/*!\n" + read("uplot/LICENSE") + "*/\n" + read("uplot/uPlot.iife.min.js"))
 	}
 	b.Style = template.CSS(style)
-	b.Script = template.JS(read("js/dom.js", "js/theme.js", "js/search.js", "js/heat.js", "js/charts.js", "js/keys.js"))
-	b.Policy = "default-src 'none'; style-src 'unsafe-inline'; script-src " + hashOf(b.Charts) + " " + hashOf(b.Script)
-	return b, err
-}
-
-// hashOf returns the source expression with which a policy allows this script.
-func hashOf(script template.JS) string {
-	sum := sha256.Sum256([]byte(script))
-	return fmt.Sprintf("'sha256-%s'", base64.StdEncoding.EncodeToString(sum[:]))
+	b.Script = template.JS(web.Script + read("js/dom.js", "js/search.js", "js/heat.js", "js/charts.js", "js/keys.js"))
+	b.Policy = "default-src 'none'; style-src 'unsafe-inline'; script-src " + web.Hash(b.Charts) + " " + web.Hash(b.Script)
+	return b
 }

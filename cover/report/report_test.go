@@ -39,15 +39,12 @@ func TestParts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := newPage(&Data{
+	p := newPage(&Data{
 		Profile: profile,
 		Command: func(first string) string { return "ijongo replay " + first },
 		Samples: raftSamples()[:3],
 		Source:  func(string) ([]byte, error) { return []byte(strings.Repeat("\tx := 1 << 2\n", 12)), nil },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, part := range []string{"tree", "summary", "holes", "growth", "package", "sources"} {
 		t.Run(part, func(t *testing.T) {
 			var b bytes.Buffer
@@ -164,10 +161,7 @@ func TestPolicy(t *testing.T) {
 	if policy == nil || !strings.HasPrefix(policy[1], "default-src &#39;none&#39;;") {
 		t.Fatalf("policy %q", policy)
 	}
-	b, err := newBundle(true)
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := newBundle(true)
 	for _, script := range []string{string(b.Charts), string(b.Script)} {
 		if !strings.Contains(page, ">"+script+"</script>") {
 			t.Errorf("the script that begins with %.40q is not on the page as it was hashed", script)

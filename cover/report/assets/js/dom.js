@@ -1,13 +1,4 @@
 // The document is the report; what follows only makes it easier to use.
-const $ = (selector, root = document) => root.querySelector(selector);
-const $$ = (selector, root = document) => [...root.querySelectorAll(selector)];
-
-// make builds an element; text is never taken for markup.
-function make(tag, properties = {}, ...children) {
-  const e = Object.assign(document.createElement(tag), properties);
-  e.append(...children);
-  return e;
-}
 
 // unfold opens what an element is folded away in.
 function unfold(e) {
@@ -24,19 +15,6 @@ function arrive() {
 addEventListener("hashchange", arrive);
 arrive();
 
-// copyText puts text into the clipboard, also where the page is a file.
-async function copyText(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
-    const area = make("textarea", { value: text });
-    document.body.append(area);
-    area.select();
-    document.execCommand("copy");
-    area.remove();
-  }
-}
-
 // One button moves to the command that the pointer is at.
 const copier = make("button", { type: "button", textContent: "Copy", tabIndex: -1 });
 copier.addEventListener("click", async (event) => {
@@ -51,5 +29,3 @@ document.addEventListener("mouseover", (event) => {
   copier.textContent = "Copy";
   place.append(copier);
 });
-
-document.documentElement.classList.add("script");
