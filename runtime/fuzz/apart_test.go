@@ -8,14 +8,14 @@ import (
 )
 
 func TestApartReportsEveryFailure(t *testing.T) {
-	for apart, want := range map[string]int{"": 1, "another text": 1, "this text": 100} {
-		config := wire.Config{Seed: 1, Execs: 100, MaxLen: 32, KeepOn: true, Which: wire.Which{Apart: apart}}
+	for which, want := range map[wire.Which]int{{}: 1, {Apart: "another text"}: 1, {Apart: "this text"}: 100, {AllApart: true}: 100} {
+		config := wire.Config{Seed: 1, Execs: 100, MaxLen: 32, KeepOn: true, Which: which}
 		c := conduct(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {
 			ijon.Violated("one key")
 			panic("this text")
 		})
 		if len(c.failures) != want {
-			t.Errorf("Apart %q: %d failures, want %d", apart, len(c.failures), want)
+			t.Errorf("%+v: %d failures, want %d", which, len(c.failures), want)
 		}
 	}
 }

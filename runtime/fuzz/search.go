@@ -429,19 +429,22 @@ func (s *search) fail(c *candidate, o *wire.Outcome) {
 		s.stats.known++
 		return
 	}
-	if s.keys[o.Key] && !s.config.Which.Repeats(o.Text) || s.tooFine(o) {
+	repeated := s.keys[o.Key]
+	if repeated && !s.config.Which.Repeats(o.Text) || !repeated && s.tooFine(o) {
 		return
 	}
 	if c.resumed > 0 {
 		c.again, c.failed, c.start = true, true, 0
 		return
 	}
-	s.keys[o.Key] = true
-	if o.State != "" {
-		s.violated[o.Oracle]++
+	if !repeated {
+		s.keys[o.Key] = true
+		if o.State != "" {
+			s.violated[o.Oracle]++
+		}
+		s.notes.creditFailure()
+		s.notes.reach(&s.feedback)
 	}
-	s.notes.creditFailure()
-	s.notes.reach(&s.feedback)
 	found := *o
 	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
 	s.link.send(&wire.Message{Spent: s.stats.spent(), Failure: &found})

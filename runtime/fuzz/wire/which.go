@@ -11,13 +11,16 @@ type Which struct {
 	Known  string `json:",omitempty"` // not those that match
 	Sought string `json:",omitempty"` // only those that match
 
-	// Apart is a text, and no expression. A worker reports one failure of each key, but every one
-	// that contains this text. It is for measurements, which tell several bugs of one key apart.
-	Apart string `json:",omitempty"`
+	// A worker reports one failing run of each key, but also those that contain the text Apart, or
+	// with AllApart every one. Its caller then tells several bugs of one key apart.
+	Apart    string `json:",omitempty"`
+	AllApart bool   `json:",omitempty"`
 }
 
 // Repeats reports whether a worker reports a failure even if it has reported its key.
-func (w Which) Repeats(text string) bool { return w.Apart != "" && strings.Contains(text, w.Apart) }
+func (w Which) Repeats(text string) bool {
+	return w.AllApart || w.Apart != "" && strings.Contains(text, w.Apart)
+}
 
 // Counts returns a function that reports whether a failure with a text counts.
 func (w Which) Counts() (func(text string) bool, error) {
