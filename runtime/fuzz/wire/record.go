@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // A Played is what a simulated cluster reports of a run, beside its outcome.
@@ -17,6 +19,8 @@ type Played struct {
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 
 	Spans []Span `json:",omitempty"` // for a Request with Spans: the faults, then the operations, each in order of time
+
+	Stacks [][]Frame `json:",omitempty"` // of the records of a census
 
 	DefaultFaults bool `json:",omitempty"` // the harness names none
 
@@ -61,6 +65,11 @@ type Record struct {
 	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; the machine that a Lifecycle or Said record is about; or file:line of a trigger
 	Text    string `json:",omitempty"`
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
+
+	// In a census:
+	Pos   string        `json:",omitempty"` // file:line of a site
+	Site  ijon.SiteKind `json:",omitempty"`
+	Stack int           `json:",omitempty"` // of a disk call or a goroutine; see [Played.StackOf]
 }
 
 // A RecordKind says what a Record is.

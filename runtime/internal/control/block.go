@@ -21,6 +21,7 @@ type Block struct {
 	Monitor steer.Monitor
 	Sites   ijon.SiteCounters
 	Values  ValueLog
+	Census  Census
 	Script  script.Script
 }
 
@@ -76,7 +77,9 @@ func (b *Block) Load(s *script.Script) {
 	b.Monitor.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])
-	b.forgetSites()
+	if b.forgetSites(); s.Watch.Census {
+		b.beginCensus()
+	}
 }
 
 // Want prepares the block for the time until the next pause of a steered run. The harness adds the

@@ -192,7 +192,10 @@ func (e *Executor) play() (o run.Outcome, err error) {
 			played.Missed.Text += " (the clients visit it: write on " + spec.HarnessName + ")"
 		}
 		if played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil); j.Watch.Census {
-			played.Records, played.Scenario = timeline.InOrder(timeline.OfCensus(t.Records)), string(j.Scenario.Format())
+			var reports []wire.Record
+			reports, err = timeline.Packets(e.dir, e.Roster(), nil)
+			played.Records, played.Stacks = t.Census(reports)
+			played.Scenario = string(j.Scenario.Format())
 		}
 	}
 	if e.request.Trace && !j.Watch.Census {

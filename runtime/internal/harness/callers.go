@@ -28,6 +28,7 @@ func (r *reporter) diskCall(call int, stack uint64) {
 	m, l := r.log()
 	if r.plan.Watch.Census {
 		l.count(&v, seen)
+		r.noteCall(m, call, seen.Value)
 	}
 	// A trigger also matches calls with further callers. If one has come, the replay would stop there.
 	at, log := r.moment(m), &r.block.Values
@@ -50,6 +51,9 @@ func (r *reporter) callersOf(stack uint64) string {
 	aside(func() {
 		var pcs [abi.StackDepth]uintptr
 		callers = nameCallers(pcs[:runtime.Callers(1, pcs[:])])
+		if r.plan.Watch.Census && callers != "" && len(r.stacks) < maxStacks {
+			recordCallers(callers)
+		}
 		if r.stacks == nil {
 			r.stacks = map[uint64]string{}
 		}

@@ -131,7 +131,9 @@ const retryPause = 200 * time.Millisecond
 func (h *Harness) await(c spec.Check) {
 	for {
 		h.doing = c.Name
+		h.countCheck(control.RecordChecking, c.Name)
 		err := c.Holds()
+		h.countCheck(control.RecordChecked, c.Name)
 		h.doing = ""
 		if err == nil {
 			return

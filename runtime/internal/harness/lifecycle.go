@@ -107,6 +107,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
 	l.up, l.ended, l.back = false, at, h.back(m, at)
 	h.forget(m)
+	h.countEnd(m)
 	h.reporter.machines[m] = visitLog{}
 	if cause == "exit 1" && control.OwnDir().Failed() { // by Violated
 		os.Exit(1)

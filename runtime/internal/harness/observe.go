@@ -58,7 +58,12 @@ func observe(oneProcess bool) *reporter {
 		ijon.Run{}.Observe(ijon.Observer{})
 		ijon.End()
 		all := control.EncodeFeedback(counters, seen.appendTo)
-		return func() { must(dir.WriteFeedback(all)) }
+		return func() {
+			if plan.Watch.Census {
+				recordGoroutines(plan, began)
+			}
+			must(dir.WriteFeedback(all))
+		}
 	}))
 	return r
 }

@@ -45,7 +45,7 @@ func (h *Harness) play() (end time.Duration) {
 			recordIdle(s, why, h.names.List(from), "")
 		}
 		if h.script.Watch.Census {
-			record(abi.Record{Kind: abi.RecordActed, Step: int32(i), At: int64(last)}, "", "")
+			h.countStep(s, last, from|to)
 		}
 		if s.Move().Has(fault.OnGoroutine) {
 			h.resume(last, time.Duration(s.Amount))

@@ -25,6 +25,7 @@ type reporter struct {
 type visitLog struct {
 	values map[[2]uint64]uint64 // by name or group, and instance
 	counts map[[2]uint64]int    // by name and value, in a census
+	epoch  int                  // 1 + that of the census, at its latest visit of a site
 }
 
 // censusCap bounds the visits of one state and value that a process records. A state that
@@ -101,13 +102,17 @@ func (r *reporter) site(site int) {
 	if (ijon.Run{}).Race() {
 		defer hide()()
 	}
-	m, _ := r.log()
+	m, l := r.log()
 	if m < 0 {
 		return
 	}
 	t, at := &r.plan.Trigger, r.moment(m)
-	r.block.Monitor.SeeSite(t, r.open(), site, at, inLibrary)
-	if t.Name != 0 && (t.Name == steer.SiteKey(site) || r.block.Script.Steps[at.Step].Sites.Has(site)) {
+	if r.plan.Watch.Census { // which is not steered
+		r.countSite(m, l, site)
+	} else {
+		r.block.Monitor.SeeSite(t, r.open(), site, at, inLibrary)
+	}
+	if t.Name != 0 && (r.block.Script.Steps[at.Step].Sites.Has(site) || !r.plan.Watch.Census && t.Name == steer.SiteKey(site)) {
 		r.tell(m, visitReport{Visit: abi.Visit{Name: t.Name}, site: 1 + site})
 	}
 }

@@ -37,6 +37,7 @@ type transcript struct {
 	open     [1 + spec.MaxMachines]line
 	at       time.Duration // of the latest record
 	gaps     bool          // some machine's records are missing, so that at may be long ago
+	census   census
 }
 
 // A line is the unfinished one of a machine.
@@ -55,7 +56,7 @@ var recordKinds = map[uint8]wire.RecordKind{
 
 // Read reads the output of a run of a scenario. The records are in the order of the file.
 func Read(output []byte, names spec.Roster, s *scenario.Scenario) *transcript {
-	t := &transcript{names: names, scenario: s, idle: map[int]wire.Idle{}, injected: map[int]bool{}}
+	t := &transcript{names: names, scenario: s, idle: map[int]wire.Idle{}, injected: map[int]bool{}, census: newCensus()}
 	Frames(output, t.unlabeled, t.frame)
 	return t
 }
@@ -100,7 +101,13 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		t.Records[i].At = t.at
 	}
 	r := wire.Record{At: t.at, Kind: recordKinds[f.Kind], Machine: t.names[f.Machine], Step: int(f.Step), Name: name, Text: text}
+	if censusKinds[f.Kind] != "" {
+		t.censusFrame(f, r)
+		return
+	}
 	switch f.Kind {
+	case abi.RecordLifecycle:
+		t.noteLifecycle(f, text)
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
@@ -217,17 +224,6 @@ func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
 func InOrder(records []wire.Record) []wire.Record {
 	sort.SliceStable(records, func(i, j int) bool { return records[i].At < records[j].At })
 	return records
-}
-
-// OfCensus returns the records that a census is for.
-func OfCensus(records []wire.Record) (census []wire.Record) {
-	for _, r := range records {
-		switch r.Kind {
-		case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.Acted, wire.Struck:
-			census = append(census, r)
-		}
-	}
-	return census
 }
 
 var number = regexp.MustCompile(`0x[0-9a-f]+|[0-9]+`)
