@@ -1,0 +1,228 @@
+package trait
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Of returns what the run of a census has done.
+func Of(census wire.Outcome) Run {
+	r := &reader{Run: Run{Traits: map[Trait]Sighting{}}, played: census.Played, first: -1, restarted: map[string]bool{}}
+	if r.played == nil {
+		return r.Run
+	}
+	r.end = time.Duration(r.played.Digest.Length)
+	if i := slices.IndexFunc(r.played.Records, func(rec wire.Record) bool { return rec.Kind == wire.Injected && !strings.HasPrefix(rec.Text, "when ") }); i >= 0 {
+		r.first, r.firstAt = r.played.Records[i].Step, r.played.Records[i].At
+	}
+	for i, rec := range r.played.Records {
+		r.record(i, rec)
+	}
+	r.Moments = moments(r.played)
+	return r.Run
+}
+
+// A reader makes a run of the records of a census.
+type reader struct {
+	Run
+	played    *wire.Played
+	first     int // the first step that is no wait, or -1
+	firstAt   time.Duration
+	restarted map[string]bool
+	checking  bool
+}
+
+func (r *reader) record(i int, rec wire.Record) {
+	stepped := r.first >= 0 && rec.At >= r.firstAt
+	if rec.Kind == wire.Reached || rec.Kind == wire.Logged { // machines begin anew just before the step's time
+		stepped = r.first >= 0 && rec.Step > r.first
+	}
+	if stepped && r.phase == Always {
+		r.phase = AfterStep
+	}
+	switch rec.Kind {
+	case wire.Restarted:
+		r.restarted[rec.Machine], r.phase = true, AfterRestart
+	case wire.Recovering:
+		r.recovering = rec.At
+	case wire.Checking, wire.Checked:
+		r.checking = rec.Kind == wire.Checking
+	}
+	for _, s := range sightings(r.played, i) {
+		s.order, s.since, s.moot = i, r.phase, r.checking || rec.Kind == wire.Capped
+		r.add(s, Always)
+		if s.Kind == Stack || s.Kind == Loss {
+			continue
+		}
+		if stepped || rec.Kind == wire.Capped { // its later visits are not known
+			r.add(s, AfterStep)
+		}
+		if r.restarted[s.Machine] {
+			r.add(s, AfterRestart)
+		}
+	}
+}
+
+func (r *reader) add(s Sighting, p Phase) {
+	s.Phase = p
+	if _, known := r.Traits[s.Trait]; !known {
+		r.Traits[s.Trait] = s
+	}
+}
+
+// sightings returns the traits that record i of a census shows, without their phase.
+func sightings(p *wire.Played, i int) []Sighting {
+	rec := p.Records[i]
+	s, stack := Sighting{At: rec.At, Machine: rec.Machine}, p.StackOf(rec)
+	switch rec.Kind {
+	case wire.Reached, wire.LastSite:
+		s.Kind, s.Name, s.Func, s.Pos, s.Text = Site, rec.Name+" "+rec.Text, short(rec.Name), rec.Pos, statement(rec)
+		if rec.Site == ijon.SiteError {
+			s.Kind = Error
+		}
+	case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.LastCall:
+		s.Kind, s.Name, s.Text = State, rec.Name+" = "+rec.Text, "state "+strings.TrimSuffix(rec.Name+" = "+rec.Text, " = ")
+		if len(stack) > 0 {
+			s.Kind, s.Text = Call, rec.Name
+			s.place(stack)
+		} else if rec.Kind == wire.Called || rec.Kind == wire.LastCall { // a rare one, which also has a record with its callers
+			return nil
+		}
+	case wire.Logged:
+		s.Kind, s.Name, s.Text = Log, rec.Name, "prints "+strings.TrimSpace(rec.Text)
+		if site, ok := printer(p.Records, i); ok {
+			s.Func, s.Pos = short(site.Name), site.Pos
+		}
+	case wire.Disk:
+		if rec.Name != wire.DiskLost && rec.Name != wire.DiskTorn {
+			return nil
+		}
+		s.Kind, s.Name, s.Text = Loss, lossName(rec.Text), rec.Text
+	case wire.Interrupted:
+		return interrupted(s, stack)
+	default:
+		return nil
+	}
+	return []Sighting{s}
+}
+
+// place sets where a sighting is to the top of a stack.
+func (s *Sighting) place(stack []wire.Frame) {
+	s.Func, s.Pos, s.Callers = short(stack[0].Func), stack[0].Pos, nil
+	for _, f := range stack[1:] {
+		s.Callers = append(s.Callers, wire.Frame{Func: short(f.Func), Pos: f.Pos})
+	}
+}
+
+// interrupted returns two traits for each frame of a goroutine: its function, and its line.
+func interrupted(s Sighting, stack []wire.Frame) (all []Sighting) {
+	s.Kind, s.Text = Stack, "the crash interrupts a goroutine"
+	for i, f := range stack {
+		s.place(stack[i:])
+		for _, s.Name = range []string{f.Func, f.Func + " " + f.Pos} {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+func short(function string) string { return crash.Frame{Func: function}.Short() }
+
+// statement says where in its function a site is.
+func statement(site wire.Record) string {
+	switch {
+	case site.Text == "":
+		return "enters the function"
+	case site.Site == ijon.SiteError:
+		return "takes the error path " + site.Text
+	case strings.HasSuffix(site.Text, "{") || strings.HasSuffix(site.Text, ":"):
+		return "enters " + site.Text
+	}
+	return "runs " + site.Text
+}
+
+// printer returns the site after the log call that has printed record i. A logger may have sites of
+// its own before that, and a site has a record only at its first visit.
+func printer(records []wire.Record, i int) (site wire.Record, ok bool) {
+	const soon, few = 20 * time.Microsecond, 8
+	line := records[i]
+	for _, r := range records[i+1 : min(len(records), i+1+few)] {
+		switch {
+		case r.Machine != line.Machine:
+		case r.At > line.At+soon, r.Kind == wire.Logged:
+			return site, false
+		case r.Kind == wire.Reached && r.Site == ijon.SiteLog:
+			return r, true
+		}
+	}
+	return site, false
+}
+
+var (
+	lossData = regexp.MustCompile(`: .*|, \d+ times$| to \d+ bytes?$`)
+	writes   = regexp.MustCompile(`\d+ writes to `)
+	numbered = regexp.MustCompile(`[0-9A-Za-z]*\d[0-9A-Za-z]*`)
+)
+
+// lossName returns the text of a loss without amounts, and without the numbers in the names of files.
+func lossName(text string) string {
+	return numbered.ReplaceAllString(writes.ReplaceAllString(lossData.ReplaceAllString(text, ""), "write "), "N")
+}
+
+// moments returns those of a census.
+func moments(p *wire.Played) (all []Moment) {
+	last := func(machine string, step int, from, until time.Duration) (list []Sighting) {
+		for i, r := range p.Records {
+			if (r.Kind == wire.LastSite || r.Kind == wire.LastCall) && r.Machine == machine && r.Step == step && from <= r.At && r.At <= until {
+				list = append(list, sightings(p, i)...)
+			}
+		}
+		return list
+	}
+	began, call := map[string]time.Duration{}, map[string][]Sighting{}
+	for i, r := range p.Records {
+		switch r.Kind {
+		case wire.Called:
+			if r.Stack != 0 {
+				call[r.Machine] = sightings(p, i)
+			}
+		case wire.Struck:
+			all = append(all, Moment{r.Step, r.At, r.Machine, call[r.Machine]})
+		case wire.Acted:
+			for _, machine := range append(slices.Clone(p.Machines), scenario.Clients) {
+				if list := last(machine, r.Step, 0, r.At+prompt); len(list) > 0 {
+					all = append(all, Moment{r.Step, r.At, machine, list})
+				}
+			}
+		case wire.Restarted:
+			began[r.Machine] = r.At
+		case wire.Ended:
+			all = ended(all, Moment{-1, r.At, r.Machine, last(r.Machine, -1, began[r.Machine], r.At)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Moment) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+// prompt bounds the time from a crash to its record.
+const prompt = time.Millisecond
+
+// ended adds the end of a machine. If a step has just acted on that, the end takes its place: a step
+// is recorded a little before its time.
+func ended(all []Moment, end Moment) []Moment {
+	for i, m := range slices.Backward(all) {
+		if m.Machine == end.Machine && m.Step >= 0 && end.At-m.At < prompt {
+			all[i].Last = end.Last
+			return all
+		}
+	}
+	return append(all, end)
+}

@@ -1,0 +1,192 @@
+package trait
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Most bounds the result of [Contrast].
+const Most = 10
+
+// What it takes to tell failing runs from passing ones, as shares of them.
+const (
+	leastFailing = 0.8
+	mostPassing  = 0.25
+	mostCrashed  = 0.7  // for a Stack: where a crash comes is seldom all that a failure needs
+	weaker       = 0.25 // than the best trait, at most
+	alike        = 0.1  // traits that differ by less are ranked by their time
+)
+
+// Contrast returns the traits of the first failing run that nearly all failing runs have, and nearly no
+// passing one, in order of time. Of the traits of one function it keeps one, and it marks the likeliest cause.
+func Contrast(failing, passing []Run) []Shared {
+	if len(failing) == 0 || len(passing) == 0 {
+		return nil
+	}
+	horizon := horizonOf(passing)
+	var all []Shared
+	for _, s := range failing[0].Traits {
+		if shared, ok := count(s, failing, passing); ok && failing[0].inTime(s, horizon) {
+			all = append(all, shared)
+		}
+	}
+	all = oneOfEach(strongest(all))
+	if len(all) == 0 {
+		return nil
+	}
+	slices.SortFunc(all, byTime)
+	markLikeliest(all)
+	return shorten(all)
+}
+
+// horizonOf returns for how long after their faults most of some runs have gone on.
+func horizonOf(runs []Run) time.Duration {
+	var lengths []time.Duration
+	for _, r := range runs {
+		lengths = append(lengths, r.end-r.recovering)
+	}
+	slices.Sort(lengths)
+	return lengths[len(lengths)/4]
+}
+
+// inTime reports whether a sighting is early enough for a cause.
+func (r Run) inTime(s Sighting, horizon time.Duration) bool {
+	return !s.moot && (r.recovering == 0 || s.At-r.recovering <= horizon)
+}
+
+// entered reports whether some machine of the run has entered a phase, or a later one.
+func (r Run) entered(p Phase) bool { return p == Always || p == r.phase || r.phase == AfterRestart }
+
+// count counts the runs that have a trait, and reports whether it tells them apart.
+func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
+	phase := s.since
+	if s.Kind == Stack || s.Kind == Loss {
+		phase = AfterRestart
+	}
+	if slices.ContainsFunc(passing, func(r Run) bool { return r.entered(phase) }) {
+		passing = slices.DeleteFunc(slices.Clone(passing), func(r Run) bool { return !r.entered(phase) })
+	} else if s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack {
+		return Shared{}, false
+	}
+	shared := Shared{Sighting: s, Failing: having(failing, s.Trait), Passing: having(passing, s.Trait), OfFailing: len(failing), OfPassing: len(passing)}
+	most := mostPassing
+	if s.Kind == Stack {
+		most = mostCrashed
+	}
+	return shared, share(shared.Failing, len(failing)) >= leastFailing && share(shared.Passing, len(passing)) <= most
+}
+
+func having(runs []Run, t Trait) (n int) {
+	for _, r := range runs {
+		if _, has := r.Traits[t]; has {
+			n++
+		}
+	}
+	return n
+}
+
+func share(part, all int) float64 { return float64(part) / float64(all) }
+
+// strength is 1 for a trait of all failing runs and no passing one.
+func (s Shared) strength() float64 {
+	return share(s.Failing, s.OfFailing) - share(s.Passing, s.OfPassing)
+}
+
+func bestOf(all []Shared) (best float64) {
+	for _, s := range all {
+		best = max(best, s.strength())
+	}
+	return best
+}
+
+// strongest leaves out the traits that are much weaker than the best, but for stacks.
+func strongest(all []Shared) []Shared {
+	best := bestOf(all)
+	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
+}
+
+// telling orders the kinds by how much one of their traits says to a reader.
+var telling = []Kind{Stack, Loss, Error, State, Log, Call, Site}
+
+func byKind(a, b Shared) int { return slices.Index(telling, a.Kind) - slices.Index(telling, b.Kind) }
+
+// byTime orders traits totally. Of the frames of one goroutine the innermost comes first, and its line
+// before its function.
+func byTime(a, b Shared) int {
+	return cmp.Or(a.order-b.order, len(b.Callers)-len(a.Callers), cmp.Compare(b.Name, a.Name), cmp.Compare(a.Phase, b.Phase))
+}
+
+// oneOfEach keeps the best trait of each function, of each name, and of all stacks.
+func oneOfEach(all []Shared) (kept []Shared) {
+	slices.SortFunc(all, func(a, b Shared) int {
+		return cmp.Or(cmp.Compare(b.strength(), a.strength()), byKind(a, b), byTime(a, b))
+	})
+	had := map[Trait]bool{}
+	for _, s := range all {
+		key := Trait{Kind: s.Kind, Name: s.Name}
+		switch s.Kind {
+		case Stack:
+			key.Name = ""
+		case Site, Error, Call:
+			key = Trait{Name: s.Func}
+		}
+		if !had[key] {
+			kept = append(kept, s)
+		}
+		if had[key] = true; s.Kind == Log { // it stands for the site that prints it
+			had[Trait{Name: s.Func}] = true
+		}
+	}
+	return kept
+}
+
+// burst is how close in time the traits of one machine are that come from one event.
+const burst = time.Millisecond
+
+func (s Shared) follows(earlier Shared) bool {
+	return s.Machine == earlier.Machine && s.At-earlier.At < burst
+}
+
+// markLikeliest marks the first of the strongest traits, or a more telling one of its burst. What
+// clients print is what they have seen of the failure.
+func markLikeliest(all []Shared) {
+	seen := func(s Shared) bool { return s.Kind == Log && s.Machine == scenario.Clients }
+	least := bestOf(slices.DeleteFunc(slices.Clone(all), seen)) - alike
+	strong := func(s Shared) bool { return !seen(s) && s.strength() >= least }
+	first := slices.IndexFunc(all, strong)
+	if first < 0 {
+		return
+	}
+	best := first
+	for i := first + 1; i < len(all); i++ {
+		if strong(all[i]) && all[i].follows(all[first]) && byKind(all[i], all[best]) < 0 {
+			best = i
+		}
+	}
+	all[best].Likeliest = true
+}
+
+// shorten keeps Most traits: the likeliest, then the strong and telling ones that are early in their bursts.
+func shorten(all []Shared) []Shared {
+	cost := map[Trait]float64{}
+	for i, s := range all {
+		before := 0
+		for _, earlier := range all[:i] {
+			if s.follows(earlier) {
+				before++
+			}
+		}
+		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
+		if s.Likeliest || s.Kind == Stack {
+			cost[s.Trait] = -1
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Shared) int { return cmp.Compare(cost[a.Trait], cost[b.Trait]) })
+	all = all[:min(len(all), Most)]
+	slices.SortFunc(all, byTime)
+	return all
+}
