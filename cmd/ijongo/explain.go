@@ -5,13 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/explain"
 )
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("explain", stderr)
-	runs := flags.Int("n", 0, "try `N` random continuations after each event (default 200, or 20 for a simulated cluster)")
+	runs := flags.Int("n", 0, "make up to `N` runs for each failure rate (default 200, or 20 for a simulated cluster)")
 	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", explain.FirstRows, explain.LastRows))
 	if err := arg.parse(argv); err != nil {
 		return err
@@ -24,11 +25,23 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer in.Close()
-	report, err := explain.Of(ctx, in, explain.Options{Runs: *runs})
+	report, err := explain.Of(ctx, in, explain.Options{Runs: *runs, Progress: explainProgress(in.Target.Logf)})
 	if errors.Is(err, explain.ErrPasses) {
 		return fmt.Errorf("ijongo explain: %s does not fail (ijongo replay -n 100 says whether it ever does)", flags.Arg(0))
 	} else if err != nil {
 		return err
 	}
 	return report.WriteText(stdout, arg.Whole)
+}
+
+// explainProgress returns a function that logs what is being done, every few seconds.
+func explainProgress(logf func(string, ...any)) func(doing string, runs int) {
+	const every = 3 * time.Second
+	last := time.Now()
+	return func(doing string, runs int) {
+		if time.Since(last) >= every {
+			last = time.Now()
+			logf("run %d: %s", runs, doing)
+		}
+	}
 }

@@ -42,7 +42,7 @@ func (r *Report) conclusion() string {
 	for sure > 0 && r.Chances[sure-1] == r.Runs {
 		sure--
 	}
-	if r.Scenario != nil {
+	if r.Scenario != nil && !r.Bytes {
 		return r.luck(sure)
 	}
 	text := fmt.Sprintf("\nBeside each event: the failure rate of %d random continuations of the schedule up to there.\n", r.Runs)

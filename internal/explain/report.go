@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/internal/trait"
@@ -17,9 +18,16 @@ type Report struct {
 	Test      string // the fuzz function
 	Key, Text string // of the failure
 
-	Scenario *scenario.Scenario // with the seed of the failing run; nil for a byte input
-	Summary  []string           // sentences on what the failure needs
-	Shared   []trait.Shared     // what failing runs have and the nearest passing ones lack, in order of time
+	// Of a cluster:
+	Scenario *scenario.Scenario // that makes the failing run
+	Bytes    bool               // the input is a schedule, from which Scenario was converted
+	Summary  []string           // sentences on what the failure needs, and on its likeliest cause
+	Study    *cause.Study       // nil if the run has ended its executor
+
+	Shared           []trait.Shared // what failing runs have and the nearest passing ones lack, in order of time
+	Failing, Passing int            // runs that were compared
+	Moments          []trait.Moment // of the faults that the failure needs
+	OtherRun         bool           // the times in Shared and Moments are not those of Records
 
 	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
 	// a scenario differ in the seeds of its later steps. An input without events has none.
@@ -36,6 +44,8 @@ type Report struct {
 // Options bound the work of [Of].
 type Options struct {
 	Runs int // for each rate; 0 is [repro.Others]
+
+	Progress func(doing string, runs int) // is called after each run; may be nil
 }
 
 // ErrPasses is the error of [Of] for an input that does not fail.
@@ -44,6 +54,9 @@ var ErrPasses = errors.New("the input does not fail")
 // Of explains the failure of an input. A scenario gets a seed with which it fails.
 func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1}
+	runs := &counter{Runner: in.Runner, report: opt.Progress, doing: "looking for a seed that fails"}
+	in.Runner = runs
+	defer func() { in.Runner = runs.Runner }()
 	if in.IsScenario() {
 		if _, err := in.Reseed(ctx); err != nil {
 			return nil, err
@@ -61,10 +74,36 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	if o.Fault == wire.Hang { // each other run would take as long as the timeout
 		return r, nil
 	}
+	runs.doing = "continuing the run after each event"
 	if err := r.measureChances(ctx, in); err != nil {
 		return nil, err
 	}
+	if in.IsCluster() && !repro.Fatal(o.Fault) {
+		if err := r.findCause(ctx, in, runs); err != nil {
+			return nil, err
+		}
+	}
 	return r, nil
+}
+
+// findCause adds what the failure of a cluster needs, and what its runs share.
+func (r *Report) findCause(ctx context.Context, in *stored.Input, runs *counter) (err error) {
+	if r.Bytes = !in.IsScenario(); r.Bytes {
+		if r.Scenario, _, err = in.Convert(ctx, in.Data); err != nil {
+			return err
+		}
+		r.Scenario.Expect = r.Key
+	}
+	runs.doing = "measuring what the failure needs"
+	if r.Study, err = cause.Measure(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds()); err != nil {
+		return err
+	}
+	runs.doing = "comparing failing and passing runs"
+	if err := r.compare(ctx, runs); err != nil {
+		return err
+	}
+	r.Summary = r.summarize()
+	return nil
 }
 
 func (r *Report) measureChances(ctx context.Context, in *stored.Input) (err error) {

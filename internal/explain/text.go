@@ -12,6 +12,13 @@ import (
 func (r *Report) WriteText(w io.Writer, whole bool) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n%s\n\n", r.Test, quote.Line(r.Key), indent(r.Text))
+	for _, sentence := range r.Summary {
+		b.WriteString(quote.Line(sentence) + "\n")
+	}
+	if len(r.Summary) > 0 {
+		b.WriteString("\n")
+	}
+	r.writeShared(&b)
 	if err := r.writeDiagram(&b, whole); err != nil {
 		return err
 	}

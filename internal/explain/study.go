@@ -1,0 +1,184 @@
+package explain
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// isFailure reports whether a run has the failure of the report.
+func (r *Report) isFailure(o wire.Outcome) bool {
+	if r.Scenario.Expect != "" {
+		return repro.Expected(r.Scenario, o)
+	}
+	return o.FailsWith(r.Key)
+}
+
+// seeds returns how many runs each rate of the study gets: fewer if there are many rates.
+func (r *Report) seeds() int {
+	const few, clear = 2, 8 // see cause.Measure
+	if acting(r.Scenario)+len(r.Scenario.Set) <= few {
+		return r.Runs
+	}
+	return max(r.Runs/2, min(r.Runs, clear))
+}
+
+// acting counts the steps that are no waits.
+func acting(s *scenario.Scenario) (n int) {
+	for _, step := range s.Steps {
+		if step.Verb != scenario.Wait {
+			n++
+		}
+	}
+	return n
+}
+
+// suspects returns the faults that the failure needs, the last one first. If it is not clear that it
+// needs any, they are those without which it has not been seen.
+func (r *Report) suspects() (steps []int) {
+	for _, clear := range []bool{true, false} {
+		for _, n := range slices.Backward(r.Study.Needs) {
+			if n.Step >= 0 && cause.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
+				steps = append(steps, n.Step)
+			}
+		}
+		if len(steps) > 0 {
+			break
+		}
+	}
+	return steps
+}
+
+// A sample is the runs that are compared. It goes by the outcome of each census, as recording
+// the visits may change a run.
+type sample struct {
+	*Report
+	ctx              context.Context
+	runner           repro.Runner
+	failing, passing []trait.Run
+	missed           []trait.Run // passing runs in which a trigger never came
+	want             int         // runs of either sort
+	tried            map[string]bool
+	err              error
+}
+
+// compare sets what failing runs share and the nearest passing ones lack.
+func (r *Report) compare(ctx context.Context, runner repro.Runner) error {
+	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, 1), tried: map[string]bool{}}
+	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
+	if len(s.failing) == 0 {
+		r.OtherRun = true
+	}
+	near, far := s.byDistance(r.Study.Passing)
+	s.take(spread(r.Study.Failing, s.want), &s.failing, s.want)
+	s.take(spread(near, s.want), &s.passing, s.want)
+	s.take(s.shifted(), &s.passing, s.want)
+	if len(s.passing) < (s.want+2)/3 {
+		s.take(spread(far, s.want/2+1), &s.passing, s.want)
+	}
+	if len(s.passing) == 0 {
+		s.passing = s.missed
+	}
+	if s.err != nil || len(s.failing) == 0 {
+		return s.err
+	}
+	r.Shared, r.Failing, r.Passing = trait.Contrast(s.failing, s.passing), len(s.failing), len(s.passing)
+	r.Moments = r.needed(s.failing[0].Moments)
+	return nil
+}
+
+// take makes a census of some inputs, until a list has so many runs.
+func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
+	for _, input := range inputs {
+		if s.err != nil || len(*list) >= enough {
+			return
+		}
+		if s.tried[string(input)] {
+			continue
+		}
+		s.tried[string(input)] = true
+		var o wire.Outcome
+		switch o, s.err = s.runner.Census(s.ctx, input); {
+		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
+		case s.isFailure(o):
+			s.failing = append(s.failing, trait.Of(o))
+		case o.Fault != wire.OK:
+		case o.Played.Missed != nil:
+			s.missed = append(s.missed, trait.Of(o))
+		default:
+			s.passing = append(s.passing, trait.Of(o))
+		}
+	}
+}
+
+// byDistance divides inputs into those that have all moves and settings of the scenario, and the others.
+func (s *sample) byDistance(inputs [][]byte) (near, far [][]byte) {
+	for _, input := range inputs {
+		other, err := scenario.Parse(input)
+		if err == nil && len(other.Set) == len(s.Scenario.Set) && slices.EqualFunc(other.Steps, s.Scenario.Steps, sameAction) {
+			near = append(near, input)
+		} else {
+			far = append(far, input)
+		}
+	}
+	return near, far
+}
+
+func sameAction(a, b scenario.Step) bool { return a.Action.String() == b.Action.String() }
+
+// spread returns up to n inputs that are evenly spaced in a list, and so are of all its sorts.
+func spread(inputs [][]byte, n int) (some [][]byte) {
+	n = min(n, len(inputs))
+	for i := range n {
+		some = append(some, inputs[i*len(inputs)/n])
+	}
+	return some
+}
+
+// shifts are the times by which a fault is moved, to find passing runs that have it too.
+var shifts = []time.Duration{
+	3 * time.Millisecond, -3 * time.Millisecond, 30 * time.Millisecond, -30 * time.Millisecond, 130 * time.Millisecond, -130 * time.Millisecond,
+	450 * time.Millisecond, -450 * time.Millisecond, 1300 * time.Millisecond, -1300 * time.Millisecond, 3700 * time.Millisecond, -3700 * time.Millisecond,
+}
+
+// shifted returns the failing run with one of its needed faults at other times.
+func (s *sample) shifted() (inputs [][]byte) {
+	steps := s.suspects()
+	for _, by := range shifts {
+		for _, i := range steps[:min(len(steps), 2)] {
+			if c := s.Scenario.Clone(); shift(&c.Steps[i], by) {
+				inputs = append(inputs, c.Format())
+			}
+		}
+	}
+	return spread(inputs, 2*s.want)
+}
+
+// shift moves the action of a step, and reports whether that is possible.
+func shift(s *scenario.Step, by time.Duration) bool {
+	at := &s.At
+	if s.When != nil {
+		at = &s.Delay
+	}
+	*at += by
+	return *at >= 0 && s.Verb != scenario.Delay && s.Verb != scenario.Join
+}
+
+// mostMoments bounds those of a report.
+const mostMoments = 2
+
+// needed returns the last moments of the faults that the failure needs, or else that of the last end.
+func (r *Report) needed(all []trait.Moment) []trait.Moment {
+	steps := r.suspects()
+	if len(steps) == 0 {
+		steps = []int{-1}
+	}
+	all = slices.DeleteFunc(slices.Clone(all), func(m trait.Moment) bool { return len(m.Last) == 0 || !slices.Contains(steps, m.Step) })
+	return all[max(0, len(all)-mostMoments):]
+}
