@@ -10,6 +10,7 @@ import (
 type reader struct {
 	*Story
 	event    int
+	all      bool           // nothing is left out
 	believes map[int]string // what each machine believes
 }
 
@@ -26,7 +27,9 @@ func (r *reader) line(line string) {
 		return
 	}
 	if m := eventLine.FindStringSubmatch(line); m != nil {
-		r.begin(m[1])
+		if r.begin(m[1]); r.all {
+			r.add(Begin, -1, strings.TrimSpace(line))
+		}
 		return
 	}
 	text := strings.TrimSpace(line)
@@ -77,6 +80,10 @@ func (r *reader) note(text string) {
 
 // belief adds what is new in what a machine believes, a list with commas.
 func (r *reader) belief(machine int, now string) {
+	if r.all {
+		r.add(Belief, machine, now)
+		return
+	}
 	known := strings.Split(r.believes[machine], ", ")
 	changed := slices.DeleteFunc(strings.Split(now, ", "), func(part string) bool { return slices.Contains(known, part) })
 	r.believes[machine] = now

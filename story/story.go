@@ -39,6 +39,10 @@ const (
 	Message              // a message arrives
 	Lost                 // one never does
 	Violated             // the check that does not hold
+
+	// Only [ReadAll] has these:
+	Begin      // an event begins
+	Annotation // an annotation has a new value
 )
 
 var (
@@ -66,6 +70,19 @@ func Read(timeline []string) *Story {
 	}
 	if len(r.believes) > 0 { // the harness says the same in its own words
 		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Kind == Log })
+	}
+	return r.Story
+}
+
+// ReadAll is like [Read], but has a row for each line, and each belief in full.
+func ReadAll(timeline []string) *Story {
+	r := &reader{Story: &Story{Machines: machines(timeline)}, event: -1, all: true}
+	for _, line := range timeline {
+		if annotation.MatchString(line) {
+			r.add(Annotation, -1, strings.TrimSpace(line))
+		} else {
+			r.line(line)
+		}
 	}
 	return r.Story
 }

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -125,5 +126,19 @@ func TestContinued(t *testing.T) {
 	s := Read([]string{"1->2 a", wire.Continued + "2->3 b", "    ijon set s: c", wire.Continued + "d"})
 	if len(s.Machines) != 2 || len(s.Rows) != 2 || s.Rows[1].Kind != Note || s.Rows[1].Text != "| 2->3 b" {
 		t.Errorf("got %+v", s)
+	}
+}
+
+func TestReadAll(t *testing.T) {
+	got := ReadAll([]string{"node 1: Follower, term 1", "  0 deliver 1f 03 00", "    ijon max lag: 7", "    1| voted", "    node 1: Leader, term 1"}).Rows
+	want := []Row{
+		{Event: -1, Kind: Belief, Text: "Follower, term 1"},
+		{Kind: Begin, Machine: -1, Text: "0 deliver 1f 03 00"},
+		{Kind: Annotation, Machine: -1, Text: "ijon max lag: 7"},
+		{Kind: Log, Text: "voted"},
+		{Kind: Belief, Text: "Leader, term 1"},
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
