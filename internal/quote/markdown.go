@@ -18,6 +18,32 @@ func Markdown(s string) string {
 // within words, where they are no emphasis.
 var prose = regexp.MustCompile(`^\pL(?:_*[\pL\pN]|[ .,:;/()'"=%+?-]+[\pL\pN])*[.:)'"?]*$`)
 
+// Sentence is like [Markdown] for a long text: only the words that could be markup become code spans.
+func Sentence(s string) string {
+	var parts, code []string
+	flush := func() {
+		if len(code) > 0 {
+			parts, code = append(parts, Code(strings.Join(code, " "))), nil
+		}
+	}
+	for i, w := range strings.Fields(Line(s)) {
+		if !word.MatchString(w) || linked.MatchString(w) || i == 0 && listMarker.MatchString(w) {
+			code = append(code, w)
+			continue
+		}
+		flush()
+		parts = append(parts, w)
+	}
+	flush()
+	return strings.Join(parts, " ")
+}
+
+var (
+	word       = regexp.MustCompile(`^(?:[("']*[\pL\pN](?:_*[\pL\pN]|[.,/'=%+-]+[\pL\pN])*%?[.,:;)'"?]*|[=%])$`)
+	linked     = regexp.MustCompile(`(?i)www\.|gh-[0-9]`)
+	listMarker = regexp.MustCompile(`^[0-9]+[.)]$`)
+)
+
 // Code returns s as a Markdown code span on one line. Unlike backslashes,
 // that also keeps a forge from linking @names, #numbers and URLs.
 func Code(s string) string {
