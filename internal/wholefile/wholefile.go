@@ -30,6 +30,22 @@ func Copy(name, from string, perm fs.FileMode) error {
 	return write(name, f, perm)
 }
 
+// Check returns an error if Write could not make the file. It is for names of results that take long.
+func Check(name string) error {
+	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
+		return fmt.Errorf("%s is not a regular file", name)
+	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	temp, err := os.CreateTemp(filepath.Dir(name), ".ijongo-*")
+	if cause, ok := errors.AsType[*fs.PathError](err); ok {
+		return &fs.PathError{Op: "create", Path: name, Err: cause.Err}
+	} else if err != nil {
+		return err
+	}
+	return errors.Join(temp.Close(), os.Remove(temp.Name()))
+}
+
 // WriteJSON is like Write, with v as indented JSON.
 func WriteJSON(name string, v any) error {
 	text, err := json.MarshalIndent(v, "", "\t")

@@ -69,3 +69,18 @@ func TestCopyAndJSON(t *testing.T) {
 		t.Errorf("a missing file: %v", err)
 	}
 }
+
+func TestCheck(t *testing.T) {
+	dir := t.TempDir()
+	if err := Check(filepath.Join(dir, "new")); err != nil {
+		t.Error(err)
+	}
+	for _, name := range []string{dir, filepath.Join(dir, "missing", "new")} {
+		if err := Check(name); err == nil || !strings.Contains(err.Error(), name) {
+			t.Errorf("%s: error %v", name, err)
+		}
+	}
+	if left, err := os.ReadDir(dir); len(left) > 0 || err != nil {
+		t.Errorf("it leaves %v, error %v", left, err)
+	}
+}
