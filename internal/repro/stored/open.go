@@ -36,6 +36,7 @@ type Input struct {
 	Scenario *target.Scenario // that the file is, or that belongs to it; may be nil
 	Recorded campaign.Failure // zero if no campaign has recorded its failure
 	Target   *target.Target
+	Binary   *build.Binary
 
 	command string
 	runner  *campaign.Runner
@@ -112,7 +113,7 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	if o.Whole {
 		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
 	}
-	in.runner = campaign.NewRunner(t, timeout)
+	in.Binary, in.runner = b, campaign.NewRunner(t, timeout)
 	in.Runner, in.runner.Note = in.runner, func(text string) { in.Target.Logf("%s", text) }
 	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
 		return err
