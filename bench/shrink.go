@@ -3,79 +3,192 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/bench/shrink"
 )
 
-// shrink minimizes a known failure behind random faults, with snapshots and without.
-func shrink(flags *flag.FlagSet) action {
-	example := flags.String("example", "examples/etcd", "the `DIRECTORY` of the harness")
-	file := flags.String("scenario", "examples/etcd/found/renewed-lease.scenario", "the `FILE` of the failure")
-	faults := flags.Int("faults", 25, "put `N` random faults before its steps")
-	return func(ctx context.Context, dir string) error {
-		known, err := readScenario(*file)
+// A shrinkage is a measurement of one command's ijongo minimize.
+type shrinkage struct {
+	source
+	dir     string // has a directory for each source
+	limit   time.Duration
+	again   bool
+	explain bool
+}
+
+// shrinking measures the failures that its directory lacks, and prints all that is there.
+func shrinking(flags *flag.FlagSet) action {
+	var s shrinkage
+	flags.StringVar(&s.dir, "dir", ".ijongo/shrink", "keep results and their scenarios in `DIR`")
+	flags.StringVar(&s.commit, "commit", "", "measure the `REVISION` of git (default the checkout)")
+	flags.StringVar(&s.command, "ijongo", "", "run the command `FILE`, which was built from that source (default a new build)")
+	flags.DurationVar(&s.limit, "cpu", 90*time.Second, "let a failure be shrunk for `D` of CPU time")
+	flags.BoolVar(&s.again, "again", false, "also measure what has a result")
+	flags.BoolVar(&s.explain, "explain", false, "write what ijongo explain says of each result to NAME.txt beside it")
+	report := flags.Bool("report", false, "only print what has been measured")
+	only := onlyFlag(flags, leaveOut)
+	return func(ctx context.Context, _ string) error {
+		if isolated() {
+			return runShrinkTask(ctx)
+		}
+		failures, err := chooseFailures(only)
 		if err != nil {
 			return err
 		}
-		t, d, err := buildCluster(ctx, *example, known.Test, annotated, dir)
-		if err != nil {
+		if flags.NArg() > 0 || s.limit < 5*time.Second {
+			return errors.New("shrink takes only flags, and -cpu must be at least 5s")
+		}
+		if s.dir, err = filepath.Abs(s.dir); err != nil {
 			return err
 		}
-		o, err := padFailure(ctx, t, d, known, *faults)
-		if err != nil {
-			return err
+		if !*report {
+			err = s.measureAll(ctx, failures)
 		}
-		var results [2][]byte
-		var cpu [2]time.Duration
-		for i, memory := range []int64{0, -1} {
-			t.SnapshotMemory = memory
-			f := &campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Hits: 1, Runs: 1, Input: o.Input}
-			cpu[i], err = timeRunner(t, func(r *campaign.Runner) (err error) {
-				results[i], err = campaign.Minimize(ctx, r, f, d, nil, func(int) {})
-				return err
-			})
-			if err != nil {
-				return err
-			}
-		}
-		if !bytes.Equal(results[0], results[1]) {
-			return fmt.Errorf("with snapshots the result is\n%s\nand without\n%s", results[0], results[1])
-		}
-		result, err := scenario.Parse(results[0])
-		if err != nil {
-			return err
-		}
-		rating, err := timeRunner(t, func(r *campaign.Runner) error {
-			_, err := repro.SeedRate(ctx, r, result, result.Seeds, func(wire.Outcome) bool { return false })
-			return err
-		})
-		fmt.Printf("%s\n%.1f CPU s with snapshots, %.1f without: %.2f times; in both, %.1f s measure the rate of the result\n",
-			results[0], cpu[0].Seconds(), cpu[1].Seconds(), cpu[1].Seconds()/cpu[0].Seconds(), rating.Seconds())
-		return err
+		return errors.Join(err, s.print(failures))
 	}
 }
 
-// padFailure returns the first run of random faults and then the steps of known that fails as
-// that expects.
-func padFailure(ctx context.Context, t campaign.Target, d *wire.Description, known *scenario.Scenario, faults int) (wire.Outcome, error) {
-	r := campaign.NewRunner(t, clusterTimeout)
-	defer r.Fresh()
-	for input := range randomSchedules(d.Layout, 20, faults) {
-		s, _, err := repro.Convert(ctx, r, input)
-		if err != nil {
-			return wire.Outcome{}, err
-		}
-		s.Steps, s.Expect = append(s.Steps, known.Steps...), known.Expect
-		if o, err := r.Run(ctx, s.Format(), false); err != nil || repro.Expected(s, o) {
-			return o, err
+// chooseFailures returns the failures whose names match.
+func chooseFailures(only *regexp.Regexp) ([]shrink.Failure, error) {
+	chosen := slices.DeleteFunc(slices.Clone(shrink.Failures), func(f shrink.Failure) bool { return !only.MatchString(f.Name) })
+	if len(chosen) == 0 {
+		return nil, fmt.Errorf("-only %s matches no failure (there are %s)", only, namesOf(shrink.Failures))
+	}
+	return chosen, nil
+}
+
+func namesOf(failures []shrink.Failure) string {
+	var names []string
+	for _, f := range failures {
+		names = append(names, f.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// measureAll goes on past an error of one failure, as the others take long.
+func (s *shrinkage) measureAll(ctx context.Context, failures []shrink.Failure) (err error) {
+	if err := s.checkOut(ctx, s.dir); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(s.root)) }()
+	for _, f := range failures {
+		if failed := s.measure(ctx, f); ctx.Err() != nil {
+			return errors.New("interrupted (the same command resumes)")
+		} else if failed != nil {
+			err = errors.Join(err, fmt.Errorf("%s: %w", f.Name, failed))
 		}
 	}
-	return wire.Outcome{}, errors.New("the failure does not come after any of 20 random schedules")
+	return err
+}
+
+// measure stores the result of a failure, unless there is one of the same limit.
+func (s *shrinkage) measure(ctx context.Context, f shrink.Failure) error {
+	results := store(filepath.Join(s.dir, s.name))
+	var r shrink.Result
+	has, err := results.load(f.Name+".json", &r)
+	if err != nil {
+		return err
+	}
+	has = has && !s.again && r.Limit == s.limit.Seconds() && r.Unmeasured == ""
+	if has && !s.explain {
+		return nil
+	}
+	j := shrink.Job{Failure: f, Command: s.command, Limit: s.limit, Out: filepath.Join(string(results), f.Name), Inputs: []string{f.Input("")}}
+	if _, err := os.Stat(f.Input(s.name)); err == nil {
+		j.Inputs = append(j.Inputs, f.Input(s.name))
+	}
+	if j.Dir, err = s.harness(ctx, f.Subject.Build); err != nil {
+		return err
+	}
+	if !has {
+		if r, err = (shrinkTask{Job: j}).run(ctx); err != nil {
+			return err
+		}
+		r.Commit, r.Machine = s.origin.Commit, s.origin.Machine
+		fmt.Fprintf(os.Stderr, "%s %s | %v\n", time.Now().Format(time.TimeOnly), f.Name, &r)
+		err = results.save(f.Name+".json", r)
+	}
+	switch {
+	case err != nil:
+	case r.Unmeasured != "" && s.commit == "":
+		err = fmt.Errorf("%s (find it again: go run ./bench finds -only %s)", r.Unmeasured, f.Name)
+	case r.Unmeasured == "" && s.explain:
+		_, err = shrinkTask{Job: j, Explain: true}.run(ctx)
+	}
+	return err
+}
+
+// print prints a table with a column for each source that has results.
+func (s *shrinkage) print(failures []shrink.Failure) error {
+	entries, err := os.ReadDir(s.dir)
+	if err != nil {
+		return err
+	}
+	var columns []shrink.Column
+	for _, e := range slices.DeleteFunc(entries, func(e os.DirEntry) bool { return !e.IsDir() }) {
+		c := shrink.Column{Name: e.Name(), Results: map[string]*shrink.Result{}}
+		for _, f := range failures {
+			r := new(shrink.Result)
+			if has, err := store(filepath.Join(s.dir, c.Name)).load(f.Name+".json", r); err != nil {
+				return err
+			} else if has {
+				c.Results[f.Name] = r
+			}
+		}
+		if len(c.Results) > 0 {
+			columns = append(columns, c)
+		}
+	}
+	_, err = fmt.Print(shrink.Table(failures, columns))
+	return err
+}
+
+// A shrinkTask is a job for namespaces of its own, in which no process escapes the accounting.
+type shrinkTask struct {
+	Job     shrink.Job
+	Explain bool // instead of running it
+}
+
+func (t shrinkTask) run(ctx context.Context) (r shrink.Result, err error) {
+	text, err := json.Marshal(t)
+	if err != nil {
+		return r, err
+	}
+	var out bytes.Buffer
+	if err := runIsolated(ctx, []string{"shrink"}, bytes.NewReader(text), &out); err != nil {
+		return r, err
+	}
+	err = json.Unmarshal(out.Bytes(), &r)
+	return r, err
+}
+
+// runShrinkTask is the first process of those namespaces. It reads a task and writes its result.
+func runShrinkTask(ctx context.Context) (err error) {
+	if _, err := isolate(ctx); err != nil {
+		return err
+	}
+	var t shrinkTask
+	if err := json.NewDecoder(os.Stdin).Decode(&t); err != nil {
+		return err
+	}
+	var r shrink.Result
+	if t.Explain {
+		err = t.Job.Explain(ctx)
+	} else {
+		r, err = t.Job.Run(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(r)
 }

@@ -13,9 +13,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/bench/steer"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
@@ -130,11 +130,15 @@ func (s *steering) jobs() (list []steer.Job) {
 	for n := range uint64(s.seeds) {
 		for _, subject := range s.subjects {
 			for _, arm := range s.Arms {
-				list = append(list, steer.Job{Subject: subject, Arm: arm, Seed: s.first + n, Limit: s.Limit, Finds: filepath.Join(s.dir, "finds")})
+				list = append(list, s.job(subject, arm, s.first+n))
 			}
 		}
 	}
 	return list
+}
+
+func (s *steering) job(subject steer.Subject, arm string, seed uint64) steer.Job {
+	return steer.Job{Subject: subject, Arm: arm, Seed: seed, Limit: s.Limit, Finds: filepath.Join(s.dir, "finds")}
 }
 
 func (s *steering) results() string { return filepath.Join(s.dir, "results.jsonl") }
@@ -157,7 +161,7 @@ func (s *steering) runAll(ctx context.Context, jobs []steer.Job) error {
 	for i := range jobs {
 		j, name := &jobs[i], jobs[i].Subject.Build.Name
 		if built[name] == nil {
-			if err := s.build(ctx, j, filepath.Join(work, name+".test")); err != nil {
+			if err := s.build(ctx, j, filepath.Join(work, name, "target.test")); err != nil {
 				return fmt.Errorf("building %s: %w", name, err)
 			}
 			built[name] = j
@@ -187,10 +191,7 @@ func (s *steering) build(ctx context.Context, j *steer.Job, file string) (err er
 	if err != nil {
 		return err
 	}
-	o := build.Options{Annotations: []string{}}
-	for _, name := range b.Sidecars {
-		o.Annotations = append(o.Annotations, filepath.Join(steer.FrozenDir, name))
-	}
+	o := build.Options{Annotations: b.Annotations()}
 	dir, err := filepath.Abs(filepath.Join(s.dir, b.Name))
 	if err != nil {
 		return err
@@ -200,6 +201,15 @@ func (s *steering) build(ctx context.Context, j *steer.Job, file string) (err er
 		return err
 	}
 	j.Target, j.Edges = campaign.Target{Binary: file, Dir: p.Dir}, bin.Manifest.Counters
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		return err
+	}
+	if len(p.Programs) > 0 { // the target looks for them beside itself
+		const programs = "programs"
+		if err := os.CopyFS(filepath.Join(filepath.Dir(file), programs), os.DirFS(filepath.Join(filepath.Dir(bin.Path), programs))); err != nil {
+			return err
+		}
+	}
 	return build.Install(bin.Path, file)
 }
 
@@ -240,12 +250,7 @@ func runJob(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Orphans are children of this process, and their time counts once they are reaped.
-	for {
-		if pid, _ := syscall.Wait4(-1, nil, syscall.WNOHANG, nil); pid <= 0 {
-			break
-		}
-	}
+	rig.Reap()
 	r.Used = childrenCPU().Seconds()
 	return json.NewEncoder(os.Stdout).Encode(r)
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"syscall"
 	"time"
 )
 
@@ -32,6 +33,16 @@ func CPU(root int) (used time.Duration) {
 		used += all[pid].used
 	}
 	return used
+}
+
+// Reap waits for all children that have ended. In the first process of a PID namespace those include
+// orphans, whose time then counts as that of its children.
+func Reap() {
+	for {
+		if pid, _ := syscall.Wait4(-1, nil, syscall.WNOHANG, nil); pid <= 0 {
+			return
+		}
+	}
 }
 
 // A process is an entry of /proc.

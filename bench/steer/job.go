@@ -40,6 +40,8 @@ type Job struct {
 	Target campaign.Target // built for the subject
 	Edges  []*cover.Edge   // of its counters
 	Finds  string          // a directory for the input and timeline of each failure that looks like a bug
+
+	Scenarios map[string]string // by bug: the file for its first find, as a scenario of the package
 }
 
 // timeout is for one run, also on a busy machine.
@@ -82,6 +84,7 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 	defer runner.Fresh()
 	var last []byte // several bugs may fail the same check
 	var o wire.Outcome
+	inputs := map[string][]byte{} // the last that was replayed for each bug
 	w := newWatcher(j, d, func(b *Bug, input []byte) (_ wire.Outcome, err error) {
 		if last == nil || !bytes.Equal(input, last) {
 			if o, err = runner.Run(ctx, input, true); err != nil {
@@ -89,6 +92,7 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 			}
 			last = input
 		}
+		inputs[b.Name] = input
 		return o, j.save(b, input, &o)
 	})
 	searching, stop := context.WithCancel(ctx)
@@ -106,7 +110,36 @@ func (j *Job) Run(ctx context.Context, dir string) (*Record, error) {
 		return nil, errors.New("the campaign ended before its limit")
 	}
 	w.Runs = r.Runs
+	for _, b := range j.Subject.Bugs {
+		if _, found := w.First[b.Name]; found && j.Scenarios[b.Name] != "" {
+			if err := j.saveScenario(ctx, runner, &b, inputs[b.Name]); err != nil {
+				return nil, fmt.Errorf("the scenario of %s: %w", b.Name, err)
+			}
+		}
+	}
 	return &w.Record, nil
+}
+
+// saveScenario writes the find of a bug with the settings that ijongo replay needs to build it.
+func (j *Job) saveScenario(ctx context.Context, r *campaign.Runner, b *Bug, input []byte) error {
+	subject := j.Subject
+	info := campaign.Info{Target: subject.Test, With: subject.Build.With}
+	info.Passes = subject.Known
+	info.Env = slices.DeleteFunc(slices.Clone(subject.Env), func(v string) bool { return strings.HasPrefix(v, wire.EnvSet+"=") }) // its lines "set" say that
+	s, o, err := info.Scenario(ctx, r, j.Target.Dir, input)
+	if err != nil {
+		return err
+	}
+	if !b.Matches(&o) {
+		return errors.New("it does not fail as its input does")
+	}
+	for _, path := range subject.Build.Annotations() {
+		if path, err = filepath.Rel(subject.Build.Dir, path); err != nil {
+			return err
+		}
+		s.Build.Annotations = append(s.Build.Annotations, path)
+	}
+	return os.WriteFile(j.Scenarios[b.Name], s.Format(), 0o644)
 }
 
 var nonWord = regexp.MustCompile(`\W+`)
@@ -214,14 +247,14 @@ func (w *watcher) raise(name, value string) {
 // classify credits a failure to the bug that it shows, if a replay from the start shows the same.
 func (w *watcher) classify(o *wire.Outcome) error {
 	for _, b := range w.bugs {
-		if _, found := w.First[b.Name]; found || !b.matches(o) {
+		if _, found := w.First[b.Name]; found || !b.Matches(o) {
 			continue
 		}
 		again, err := w.replay(&b, o.Input)
 		if err != nil {
 			return fmt.Errorf("replaying %s: %w", b.Name, err)
 		}
-		if doubt := b.doubt(&again); doubt == "" {
+		if doubt := b.Doubt(&again); doubt == "" {
 			w.note(b.Name)
 		} else if note := "a failure like " + b.Name + " " + doubt; !slices.Contains(w.Notes, note) {
 			w.Notes = append(w.Notes, note)
@@ -233,15 +266,15 @@ func (w *watcher) classify(o *wire.Outcome) error {
 // lastLines is the end of a timeline.
 const lastLines = 100
 
-// doubt says why a replay does not show the bug, or is empty if it does.
-func (b *Bug) doubt(o *wire.Outcome) string {
+// Doubt says why a replay does not show the bug, or is empty if it does.
+func (b *Bug) Doubt(o *wire.Outcome) string {
 	has := func(lines []string, pattern string) bool {
 		return regexp.MustCompile(pattern).MatchString(strings.Join(lines, "\n"))
 	}
 	switch {
-	case !b.matches(o):
+	case !b.Matches(o):
 		return "did not replay"
-	case b.Evidence != "" && !has(o.Timeline, b.Evidence):
+	case b.Evidence != "" && !has(o.Timeline, b.evidence(o)):
 		return "lacked its evidence"
 	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):
 		return fmt.Sprintf("ended with %q", b.Absent)
@@ -249,6 +282,17 @@ func (b *Bug) doubt(o *wire.Outcome) string {
 	return ""
 }
 
-func (b *Bug) matches(o *wire.Outcome) bool {
+var lacks = regexp.MustCompile(`lacks (\w+)`)
+
+// evidence is the pattern for the timeline of a failure.
+func (b *Bug) evidence(o *wire.Outcome) string {
+	if m := lacks.FindStringSubmatch(o.Text); m != nil {
+		return strings.ReplaceAll(b.Evidence, lostBytes, regexp.QuoteMeta(fmt.Sprint([]byte(m[1]))))
+	}
+	return b.Evidence
+}
+
+// Matches reports whether a run has the failure of the bug, whatever its cause.
+func (b *Bug) Matches(o *wire.Outcome) bool {
 	return o.Fault != wire.OK && regexp.MustCompile(b.Failure).MatchString(o.Text)
 }

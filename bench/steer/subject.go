@@ -1,6 +1,10 @@
 package steer
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"path/filepath"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
 
 // A Subject is a harness with its settings. Paths are relative to the root of the repository.
 type Subject struct {
@@ -19,7 +23,15 @@ type Build struct {
 	Name     string
 	Dir      string
 	With     []string `json:",omitempty"` // MODULE@VERSION
-	Sidecars []string `json:",omitempty"` // in FrozenDir
+	Sidecars []string `json:",omitempty"` // in FrozenDir; without any, those in Dir
+}
+
+// Annotations returns the paths of the sidecars, or nil for those in Dir.
+func (b Build) Annotations() (paths []string) {
+	for _, name := range b.Sidecars {
+		paths = append(paths, filepath.Join(FrozenDir, name))
+	}
+	return paths
 }
 
 // FrozenDir has the annotations.
@@ -46,6 +58,7 @@ const (
 	Fixed   = "fixed"   // the releases that fix hard bugs: a find there is another bug with the same symptom
 	API     = "api"     // failures that calls of a whole client API show
 	Recent  = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
+	Extra   = "extra"    // bugs that only the benchmark of shrinking searches for
 	Depth   = "depth"
 	Goals   = "goals"
 )
@@ -58,6 +71,15 @@ var (
 	etcdTerm  = Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: []string{"term.ijon"}}
 	etcdGoals = Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: []string{"goals.ijon"}}
 )
+
+// example is a harness with the annotations that lie beside it.
+func example(name string) Build { return Build{Name: name, Dir: "examples/" + name} }
+
+// lostWrite matches the checks of workload.Set that miss an acknowledged value.
+const lostWrite = "reads never go back|what was written is there"
+
+// lostBytes stands in evidence for that value, as package fmt prints a slice of bytes.
+const lostBytes = "LOST"
 
 // lightLoad fixes the load with which the subjects of FuzzEtcd were chosen.
 var lightLoad = []string{wire.EnvSet + "=load=light"}
@@ -143,6 +165,23 @@ var Subjects = []Subject{
 	{Name: "nats-api", Set: API, Build: natsAt("v2.12.7", "nats-states.ijon"), Test: "FuzzAPI", Bugs: []Bug{
 		{Name: "nats-server, a consumer's update during a shutdown", Failure: `(?s)nil pointer dereference.*jsClusteredConsumerRequest`},
 		{Name: "nats-server, clustered state is reset", Failure: "Reset clustered state"},
+	}},
+
+	{Name: "prometheus", Set: Extra, Build: example("prometheus"), Test: "FuzzSamples", Bugs: []Bug{
+		{Name: "Prometheus, out-of-order sample", Failure: lostWrite},
+	}},
+	{Name: "mochi-mqtt", Set: Extra, Build: example("mochi-mqtt"), Test: "FuzzClient", Apart: "lacks", Bugs: []Bug{
+		{Name: "mochi-mqtt, unsent PUBACK", Failure: lostWrite, Evidence: `error processing packet" error="write .*Payload:` + lostBytes},
+	}},
+	// A transaction is one write of under 200 bytes, and Shrink writes thousands at once.
+	{Name: "buntdb", Set: Extra, Build: example("buntdb"), Test: "FuzzCluster", Apart: "violated", Bugs: []Bug{
+		{Name: "buntdb 71", Failure: "open: (unexpected EOF|invalid database)", Evidence: `power fails after write data\.db.*\n.*power cut tears write data\.db: \d{1,3} bytes`},
+		{Name: "buntdb 72", Failure: "open: invalid database", Evidence: "no space left on device", Absent: "power cut (loses|tears)"},
+		{Name: "buntdb, unsynced shrink", Failure: lostWrite, Evidence: `power cut (loses|tears) write data\.db: \d{4,} bytes`},
+	}},
+	{Name: "memberlist", Set: Extra, Build: example("memberlist"), Test: "FuzzSeed", Apart: "all see all", Bugs: []Bug{
+		// The seed knows a member that others have declared dead. Nodes that merely restart are slow to meet too.
+		{Name: "memberlist 311", Failure: "all see all: [b-e] sees", Evidence: `(?s)Marking \w as failed.*harness\| start a\n`},
 	}},
 
 	recentNATS,
