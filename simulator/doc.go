@@ -78,7 +78,8 @@
 //	                   root=DIR,cut=100 (see kernel/diskenv.go)
 //	IJONGO_REPORT=F    a file for what happened: disturbances, and how it ended;
 //	                   +F: and what machines have sent, and their disks have lost;
-//	                   *F: the same, with all bytes of each packet
+//	                   *F: the same, with all bytes of each packet;
+//	                   =F: and a journal of the bytes that machines send and write
 //	IJONGO_TRACE=F     a file with a line for each turn
 //	IJONGO_TEST_SEED=N, IJONGO_TEST_WORLD=...
 //	                   in a test binary, replace the seed and the world after the last init

@@ -57,6 +57,7 @@ const (
 	OpHide      // hides the goroutine from the race detector if a is 1, and takes that back if it is 0
 	OpDiskCalls // a *func(call int, stack uint64) follows each of DiskCalls on a server; see StackDepth
 	OpCallSite  // completes the *CallSite a
+	OpJournal   // returns 1 if the run keeps a journal, and then adds the *Entry a unless that is nil
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -215,6 +216,51 @@ const (
 	RecordIdle     // Step has no effect on the machines in the name; Count says why
 	RecordRace     // the race detector has printed the reports before it, which have no Record
 )
+
+// An Entry is a line of the journal: a log of the bytes that machines send, receive, write and
+// read, and of what becomes of their files. Package wire describes the kinds and their fields.
+type Entry struct {
+	Kind, Note    string
+	At            int64 // 0 is now
+	Machine, Peer int
+	ID            uint64 // of a stream or a file
+	Number        int    // of an operation of the disk
+	Name, To      string
+	Offset, Size  int64
+	Data          []byte
+	Errno         int
+}
+
+// The kinds of Entry.
+const (
+	EntrySend     = "send"
+	EntryDrop     = "drop"
+	EntryArrive   = "arrive"
+	EntryReceive  = "receive"
+	EntryWrite    = "write"
+	EntryStore    = "store"
+	EntryRead     = "read"
+	EntryMap      = "map"
+	EntryTruncate = "truncate"
+	EntrySync     = "sync"
+	EntryIdleSync = "idle sync"
+	EntryCreate   = "create"
+	EntryLink     = "link"
+	EntryUnlink   = "unlink"
+	EntryRename   = "rename"
+	EntryExchange = "exchange"
+	EntryUndo     = "undo"
+	EntryContents = "contents"
+	EntryRevert   = "revert"
+	EntryCorrupt  = "corrupt"
+	EntryWipe     = "wipe"
+	EntryEnd      = "end"
+	EntryOverflow = "overflow"
+	EntryValue    = "value" // of a failed check, as JSON in Data
+)
+
+// JournalLimit is about how many bytes of entries a process writes before an EntryOverflow.
+const JournalLimit = 48 << 20
 
 // A Program is what a machine runs.
 type Program struct {

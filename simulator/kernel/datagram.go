@@ -5,6 +5,8 @@ package kernel
 import (
 	"slices"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A mailbox holds the datagrams that are for a socket, in the order in which
@@ -92,7 +94,9 @@ func (s *socket) receiveMail(p []byte, flags int, now instant) (r received, err 
 	}
 	l := s.mail.letters[0]
 	if flags&syscall.MSG_PEEK == 0 {
-		r.rights = s.takeLetter(now).rights
+		if r.rights = s.takeLetter(now).rights; s.k.Journal != nil && s.inet() {
+			s.k.net.remote(l.from.IP).journalDatagram(abi.EntryReceive, l.data)
+		}
 	}
 	r.n, r.whole, r.from = copy(p, l.data), len(l.data), l.from
 	if l.sender != nil { // it may have got its name since

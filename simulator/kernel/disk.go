@@ -99,6 +99,9 @@ func (d *disk) renamed(p place, c change) {
 	c.number, c.to, c.realTo = d.count+1, p.name, p.real
 	d.changes = append(d.changes, c)
 	d.next()
+	if c.kind != created { // files.make knows the file
+		d.journalChange(&c, false)
+	}
 	d.did(c.operation(), c.kind != created)
 	if len(d.changes) > 1000 { // the disk does not wait for ever
 		d.last(d.changes[500].number, nil)
@@ -132,10 +135,14 @@ func (d *disk) syncPart(o *file, part span) error {
 	d.did(Operation{Call: "fsync", Name: or(o.name, "/")}, o.is(syscall.S_IFDIR) || now-d.synced > quiet)
 	d.synced = now
 	if d.suffers(DiskError) != nil {
+		unsure := o.inode.unsure()
 		o.inode.drop(&d.f.k.random)
+		if d.journalSync(o.inode, part, upto, syscall.EIO); unsure {
+			d.journalContents(o.inode, syscall.EIO)
+		}
 		return syscall.EIO
 	}
-	if d.idle {
+	if d.journalSync(o.inode, part, upto, 0); d.idle {
 		return nil
 	}
 	if part == everything {
@@ -163,7 +170,7 @@ func (d *disk) syncAll() {
 	}
 	d.f.sleep(d.f.latency())
 	d.did(Operation{Call: "sync"}, false)
-	if d.idle {
+	if d.journalSync(nil, everything, upto, 0); d.idle {
 		return
 	}
 	for _, i := range d.dirty {
@@ -191,6 +198,7 @@ func (d *disk) powerCut(seed uint64) {
 		if i.unsure() {
 			i.lose(&seed)
 			i.stamp(i.held)
+			d.journalContents(i, 0)
 		}
 	}
 	kept := len(d.changes) // names may last before what is in the files
@@ -201,6 +209,7 @@ func (d *disk) powerCut(seed uint64) {
 		// If later changes are durable, a link may be where a directory was.
 		if c, t := d.changes[n], k.files.tree; t.reaches(c.to) && t.reaches(c.from) {
 			c.undo(t)
+			d.journalChange(&d.changes[n], true)
 			k.report("lost", c.operation())
 		}
 	}

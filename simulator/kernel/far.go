@@ -166,6 +166,7 @@ func (o *socket) act(p packet, at instant) bool {
 			s.reject(at)
 			break
 		}
+		o.journalArrival(len(p.data), at)
 		o.out.add(p.data, o.out.line.arrival(at))
 		s.wake(Read, o.out.next())
 	case packetFinish:

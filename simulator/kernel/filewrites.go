@@ -5,6 +5,8 @@ package kernel
 import (
 	"syscall"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // Calls that change what is in a file.
@@ -91,6 +93,7 @@ func (d *disk) write(o *file, a Args) (int, error) {
 		i.length = length(fd)
 	}
 	i.allocated.add(blocks(at, int64(n)))
+	d.journalWrite(o, a, at, n)
 	return n, err
 }
 
@@ -181,6 +184,7 @@ func (d *disk) truncate(i *inode, fd int, to int64) error {
 	if err != nil {
 		i.length = length(fd)
 	}
+	d.journal(i, &abi.Entry{Kind: abi.EntryTruncate, Offset: i.length})
 	return err
 }
 

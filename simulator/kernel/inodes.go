@@ -34,6 +34,7 @@ type inode struct {
 	mappings  int      // shared ones that are writable, or may become so
 	mapped    bool     // the program writes to it through memory
 	image     []extent // if so, its contents after the last of writes
+	observer  *disk    // and who compares it with them
 }
 
 // An identity is what the real kernel knows a file by.

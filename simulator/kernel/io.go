@@ -2,7 +2,11 @@
 
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
+)
 
 // Read reads from a stream, or takes one datagram.
 func (k *Kernel) Read(fd int, p []byte) (int, error) {
@@ -85,7 +89,9 @@ func (s *socket) receiveOnce(p []byte, flags int) (r received, err error) {
 	case s.unix():
 		return s.readUnix(p, peek, s.k.net.now())
 	default:
-		r.n, err = s.readTCP(p, peek, s.k.net.now())
+		if r.n, err = s.readTCP(p, peek, s.k.net.now()); !peek {
+			s.journalStream(abi.EntryReceive, nil, r.n, nil)
+		}
 	}
 	r.whole = r.n
 	return r, err
@@ -115,7 +121,9 @@ func (s *socket) sendOnce(p []byte, to Addr, files *rights) (int, error) {
 	case s.device != nil:
 		return s.device.write(p)
 	case s.tcp():
-		return s.writeTCP(p, s.k.net.now())
+		n, err := s.writeTCP(p, s.k.net.now())
+		s.journalStream(abi.EntrySend, p[:n], n, err)
+		return n, err
 	case s.family == syscall.AF_NETLINK:
 		return s.answer(p)
 	}

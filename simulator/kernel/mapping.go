@@ -5,6 +5,8 @@ package kernel
 import (
 	"slices"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A mapping is memory of the program that is a file. Nobody sees what is written there,
@@ -55,6 +57,9 @@ func (k *Kernel) callMmap(a Args) (int, error) {
 	}
 	m.inode, m.shared = o.inode, f.onDisk(o) && o.writable() && a.D&syscall.MAP_SHARED != 0
 	f.addMapping(m)
+	if f.onDisk(o) {
+		f.disk.journal(m.inode, &abi.Entry{Kind: abi.EntryMap, Name: o.name, Offset: m.offset, Size: int64(a.B)})
+	}
 	if m.shared {
 		m.inode.hold(fd)
 		if a.C&syscall.PROT_WRITE != 0 {
@@ -77,7 +82,7 @@ func (f *files) addMapping(m mapping) {
 // observe is called before the program can write to a file through memory.
 func (d *disk) observe(i *inode) {
 	if !i.mapped {
-		i.mapped = true
+		i.mapped, i.observer = true, d
 		i.reimage()
 		d.note(i)
 	}
@@ -198,7 +203,9 @@ func (i *inode) capture(s span, number int) {
 	}
 	now, size := extents(i.held, s), length(i.held)
 	for _, e := range now {
-		i.writes = append(i.writes, write{number: number, at: e.at, size: int64(len(e.data)), old: i.imageOf(e), from: size, to: size})
+		old := i.imageOf(e)
+		i.writes = append(i.writes, write{number: number, at: e.at, size: int64(len(e.data)), old: old, from: size, to: size})
+		i.observer.journalStores(i, e, old, number)
 		i.allocated.add(blocks(e.at, int64(len(e.data))))
 	}
 	for _, e := range i.image {

@@ -6,6 +6,8 @@ import (
 	"path"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // Calls that change names: what they do may be undone by a power cut.
@@ -45,10 +47,15 @@ func (f *files) make(p place, call func() (int, error)) (int, error) {
 	p.own = !p.outside
 	if i := f.inodeAt(p); i != nil {
 		p.mode = f.stat.Mode
+		entry := abi.Entry{Kind: abi.EntryLink, Name: p.name}
 		if i.opened == 0 && (f.stat.Nlink == 1 || p.is(syscall.S_IFDIR)) { // or it is a link to an old file
+			entry.Kind = abi.EntryCreate
 			*i = inode{id: i.id, own: i.own, atime: fileTime()}
 			i.touch(i.atime.Timespec)
 			i.stampAt(p)
+		}
+		if p.own {
+			f.disk.journal(i, &entry)
 		}
 	}
 	f.entryChanged(p, syscall.IN_CREATE, 0)

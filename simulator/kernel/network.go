@@ -8,6 +8,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A Network joins machines. One lock protects all that happens on it.
@@ -152,6 +154,10 @@ type Kernel struct {
 
 	// Report is told by PowerCut which operation was the "last", and which are "lost" or "torn". It may be nil.
 	Report func(fate string, op Operation)
+
+	// Journal is told of all bytes that go to another machine or to the disk, and of what becomes of
+	// them. It must not keep the Data. It may be nil.
+	Journal func(abi.Entry)
 
 	net       *Network
 	remote    *remote // if this one only stands in for it

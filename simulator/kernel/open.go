@@ -188,8 +188,10 @@ func (k *Kernel) callReadFile(a Args) (int, error) {
 		return 0, syscall.EINVAL
 	case fd != 0 && (o == nil || o.is(syscall.S_IFCHR)):
 		return 0, k.awaitInput(fd)
-	case o != nil && len(f.watchers) == 0:
-		return 0, errPass
+	case o != nil:
+		if f.disk.journalRead(o, a); len(f.watchers) == 0 {
+			return 0, errPass
+		}
 	}
 	n, err := raw(a)
 	if n > 0 && o == nil {

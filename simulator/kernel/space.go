@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // The disk keeps count of which blocks of a file are allocated, and gives the real file
@@ -133,6 +135,7 @@ func (d *disk) allocate(i *inode, fd int, mode uint32, at, size int64) error {
 		if i.reimage(); err != nil {
 			return err
 		}
+		d.journal(i, &abi.Entry{Kind: abi.EntryWrite, Offset: at, Size: min(end, i.length) - at})
 	}
 	if punches {
 		i.allocated.remove(span{roundUp(at), end &^ (blockSize - 1)})

@@ -8,6 +8,8 @@ import (
 	"sort"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A remote machine runs in another process. Here a Kernel stands in for it that
@@ -277,8 +279,10 @@ func (o *socket) forwardMail() {
 	r, m := o.far.remote, &o.mail
 	for _, l := range m.letters {
 		if r.line.loses() {
+			r.journalDatagram(abi.EntryDrop, l.data)
 			continue
 		}
+		r.journalDatagram(abi.EntrySend, l.data)
 		p := packet{kind: packetDatagram, from: l.from.Port, to: o.local.Port, data: l.data}
 		if o.local.IP != r.k.ip {
 			p.n = uint64(binary.BigEndian.Uint32(o.local.IP.AsSlice()))

@@ -15,6 +15,8 @@ type simFile struct {
 	fd   int32
 	n    int
 	text [1 << 14]byte
+
+	journal bool // its name was given as =NAME
 }
 
 // simReport gets a line for each disturbance, for each leak, for each spot, and for the end.
@@ -30,8 +32,13 @@ func (f *simFile) create() {
 	}
 	name := f.name
 	f.all = name[0] == '*'
-	if f.more = f.all || name[0] == '+'; f.more {
+	f.more, f.journal = f.all || name[0] == '+', name[0] == '='
+	if f.more || f.journal {
 		name = name[1:]
+	}
+	if f.journal { // a process may make many runs
+		simJournal.data = 0
+		clear(simJournal.stacks[:])
 	}
 	const flags = 0x241                                // O_WRONLY|O_CREAT|O_TRUNC
 	f.fd = open(unsafe.StringData(name), flags, 0o666) // it ends in a zero byte, as all variables do

@@ -50,6 +50,9 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	m.wake = make(chan struct{}, 1)
 	n.Faults = m.faults(make([]Fault, 0, abi.MaxFaults))
 	m.k = n.Machine(m.name(m.number), machineAddr(m.number))
+	if simJournals() {
+		m.k.Journal = writeEntry
+	}
 	if _, ok := syscall.Getenv(abi.EnvRun); ok {
 		m.frameOutput()
 	}
@@ -181,6 +184,8 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpCallSite:
 		simDescribeCall((*abi.CallSite)(pointer(a.B)))
 		return 0, nil
+	case abi.OpJournal:
+		return journalCall((*abi.Entry)(pointer(a.B))), nil
 	case abi.OpNow:
 		return int(simNow()), nil
 	case abi.OpOrders:

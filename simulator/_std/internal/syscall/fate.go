@@ -203,6 +203,7 @@ func (m *member) die(cause string, how func()) {
 	if how != nil {
 		how()
 	}
+	m.journalEnd(cause)
 	m.leaveMail()
 	last()
 	simDies(cause)
@@ -216,6 +217,7 @@ func (m *member) exit() {
 	}
 	last := m.end()
 	m.leave()
+	m.journalEnd("exit")
 	if m.number == 0 && m.machines() > 0 {
 		for i := 1; i <= m.machines(); i++ {
 			if simAlive(int32(i)) {

@@ -112,6 +112,7 @@ func (m *member) dieAlone(cause string, code int, how func()) {
 	m.ending = true
 	m.stand(isDying)
 	how()
+	m.journalEnd(cause)
 	m.leaveMail()
 	m.post(0, time.Duration(simNow())+least, abi.MailGone, []byte(cause+" "+decimal(code)))
 	m.switchOff()
