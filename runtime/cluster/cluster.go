@@ -120,10 +120,10 @@ func (c *Cluster) Finally(name string, holds func() error) {
 }
 
 // Violated ends the run: a client or a machine has noticed that something does not hold. The name
-// says what should, as that of a check does.
+// says what should, as that of a check does. An argument may name a value: see [Lost].
 func (c *Cluster) Violated(name, format string, args ...interface{}) {
 	c.running.NoteViolated(name)
-	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...))
+	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...), args...)
 }
 
 // WithoutOne adds a check that has to hold when all other faults are over, and one machine is

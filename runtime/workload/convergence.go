@@ -23,29 +23,31 @@ type Convergence struct {
 func (s Convergence) Attach(c Cluster) {
 	d := newDriver(c, "Convergence", s.Options)
 	d.require(s.Read != nil, "a function is missing (set Read)")
+	l := newLedger(d)
 	if s.Write != nil {
-		write := newLedger(d).writer("write", s.Write)
+		write := l.writer("write", s.Write)
 		d.writers(write).offer(d.stepOf("write", write))
 		d.finallyWrites(write)
 	}
-	d.finally(checkConverged, func() error { return s.compare(d) })
+	d.finally(checkConverged, func() error { return s.compare(l) })
 	d.conclude()
 }
 
 // compare reads all machines. It makes one pass over the answers, and needs no budget.
-func (s Convergence) compare(d *driver) error {
+func (s Convergence) compare(l *ledger) error {
 	var first *op
-	for _, machine := range d.machines() {
+	for _, machine := range l.machines() {
 		machine := machine
-		o := d.begin(machine, "read")
+		o := l.begin(machine, "read")
 		switch {
-		case !d.perform(o, func() (string, error) { return s.Read(machine) }):
+		case !l.perform(o, func() (string, error) { return s.Read(machine) }):
 			return conflictOf(machine+" does not answer", o)
 		case first == nil:
 			first = o
 		case o.result != first.result:
 			a, b := firstDifference(first.result, o.result)
-			return conflictOf(fmt.Sprintf("%s has %q where %s has %q", first.machine, a, machine, b), first, o)
+			summary := fmt.Sprintf("%s has %q where %s has %q", first.machine, a, machine, b)
+			return l.aboutStates(conflictOf(summary, first, o), first, o)
 		}
 	}
 	return nil

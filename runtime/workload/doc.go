@@ -16,6 +16,9 @@
 //	#4 add v2 at a: ok (1.204s to 1.207s)
 //	#9 read at c: 1 value (1.311s to 1.312s)
 //
+// If it is about values that are lost, duplicated or back after their removal, ijongo explain
+// follows them through messages and files. A counter, a bank and a lock have no such values.
+//
 // # Steps
 //
 // Each operation is also a move (see cluster.Cluster.Move), which the search times at states and

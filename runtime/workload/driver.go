@@ -5,7 +5,9 @@ import (
 	"math/rand"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // Tests replace these.
@@ -19,6 +21,7 @@ var (
 type driver struct {
 	Options
 	cluster Cluster
+	inside  *spec.Spec // nil unless it is a *cluster.Cluster
 	name    string
 
 	ops, values int
@@ -36,6 +39,9 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
 		"an option is negative (write 0 for the default)")
 	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
+	if c, ok := c.(*cluster.Cluster); ok {
+		d.inside, _ = spec.Access(c)
+	}
 	_, hasSteps := c.(mover)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
 	return d
@@ -57,7 +63,9 @@ func (d *driver) machines() []string {
 }
 
 func (d *driver) newValue() string {
-	d.values++
+	if d.values++; d.values == 1 && d.inside != nil {
+		d.inside.ValueMakers++
+	}
 	return fmt.Sprint("v", d.values)
 }
 

@@ -1,6 +1,10 @@
 package workload
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
 
 // A ledger follows unique values from their writes to the reads that return them. Sets,
 // lists and queues have one.
@@ -30,17 +34,18 @@ func (l *ledger) writer(verb string, write func(machine, value string) error) ac
 		if l.perform(e.write, func() (string, error) { return "", write(machine, e.value) }) {
 			l.acked = append(l.acked, e)
 		}
-		l.violated(checkWritten, e.resurrected())
+		l.violated(checkWritten, l.resurrected(e))
 		return e.write
 	}
 }
 
 // resurrected reports a value that was both rejected and read, in either order.
-func (e *entry) resurrected() error {
+func (l *ledger) resurrected(e *entry) error {
 	if e.first == nil || !e.write.rejected() {
 		return nil
 	}
-	return conflictOf(fmt.Sprintf("#%d has %s, which was rejected", e.first.number, e.value), e.write, e.first)
+	summary := fmt.Sprintf("#%d has %s, which was rejected", e.first.number, e.value)
+	return l.about(conflictOf(summary, e.write, e.first), wire.Unexpected, e.first, e)
 }
 
 // saw notes that a read has returned a value. The entry is nil if nobody wrote it.
@@ -51,11 +56,12 @@ func (l *ledger) saw(read *op, value string) *entry {
 		return nil
 	}
 	if e.last == read {
-		l.violated(checkOnce, conflictOf(fmt.Sprintf("#%d has %s twice", read.number, value), e.write, read))
+		summary := fmt.Sprintf("#%d has %s twice", read.number, value)
+		l.violated(checkOnce, l.about(conflictOf(summary, e.write, read), wire.Duplicated, read, e))
 	}
 	if e.last = read; e.first == nil {
 		e.first = read
-		l.violated(checkWritten, e.resurrected())
+		l.violated(checkWritten, l.resurrected(e))
 	}
 	return e
 }
@@ -65,7 +71,8 @@ func (l *ledger) saw(read *op, value string) *entry {
 func (l *ledger) stale(read *op, monotonic bool) error {
 	for _, e := range l.entries {
 		if e.last == read && e.removed != nil && e.removed.precedes(read) {
-			return conflictOf(fmt.Sprintf("#%d has %s, which was removed", read.number, e.value), e.write, e.removed, read)
+			summary := fmt.Sprintf("#%d has %s, which was removed", read.number, e.value)
+			return l.about(conflictOf(summary, e.write, e.removed, read), wire.Unexpected, read, e)
 		}
 	}
 	return l.lacks(read, monotonic)
@@ -74,24 +81,22 @@ func (l *ledger) stale(read *op, monotonic bool) error {
 // lacks reports the first value that was acknowledged before a read and is not in it. With
 // monotonic, so does one that an earlier read had.
 func (l *ledger) lacks(read *op, monotonic bool) error {
-	var first *entry
+	var missing []*entry
 	var witness *op
-	missing := 0
 	for _, e := range l.entries {
 		seen := monotonic && e.first != nil && e.first.precedes(read)
 		if e.last == read || e.removals > 0 || !seen && !e.write.precedes(read) {
 			continue
 		}
-		if missing++; first == nil {
-			if first = e; seen {
-				witness = e.first
-			}
+		if missing = append(missing, e); len(missing) == 1 && seen {
+			witness = e.first
 		}
 	}
-	if first == nil {
+	if len(missing) == 0 {
 		return nil
 	}
-	return conflictOf(fmt.Sprintf("#%d lacks %s%s", read.number, first.value, andMore(missing-1)), first.write, witness, read)
+	summary := fmt.Sprintf("#%d lacks %s%s", read.number, missing[0].value, andMore(len(missing)-1))
+	return l.about(conflictOf(summary, missing[0].write, witness, read), wire.Lost, read, missing...)
 }
 
 func andMore(n int) string {

@@ -42,8 +42,10 @@ func (o *op) completion() control.Completion {
 // precedes reports whether o was acknowledged before p began.
 func (o *op) precedes(p *op) bool { return o.ack < p.call }
 
+func (o *op) title() string { return fmt.Sprintf("#%d %s at %s", o.number, o.what, o.machine) }
+
 func (o *op) String() string {
-	head := fmt.Sprintf("#%d %s at %s: ", o.number, o.what, o.machine)
+	head := o.title() + ": "
 	outcome := o.result
 	switch {
 	case o.err == ErrRejected:

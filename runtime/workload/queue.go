@@ -3,6 +3,8 @@ package workload
 import (
 	"errors"
 	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Queue enqueues unique values and dequeues them. After the faults it is drained at
@@ -100,7 +102,7 @@ func (q *queue) returned(o *op, value string, err error) {
 			q.violated(checkRealTime, q.overtaken(e))
 		}
 	case q.AtMostOnce && before.err == nil: // or its acknowledgment has failed
-		q.violated(checkOnce, conflictOf(value+" is delivered twice", e.write, before, o))
+		q.violated(checkOnce, q.about(conflictOf(value+" is delivered twice", e.write, before, o), wire.Duplicated, o, e))
 	}
 }
 
@@ -158,7 +160,7 @@ func (q *queue) drain() error {
 		q.cannotDecide(summary + ", but " + count(taken, "indeterminate dequeue") + " may have taken as many")
 		return nil
 	}
-	return conflictOf(summary, append(last, missing[0].write)...)
+	return q.about(conflictOf(summary, append(last, missing[0].write)...), wire.Lost, nil, missing...)
 }
 
 func anyOK(ops []*op) bool {

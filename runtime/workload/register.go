@@ -171,7 +171,8 @@ func (r *register) check() error {
 			r.cannotDecide(fmt.Sprintf("the budget of %d is too small for the %s on %s", r.Budget, count(len(history), "operation"), k.name))
 		case !ok:
 			s.steps = steps
-			r.violated(checkLinear, conflictOf("no order explains these operations on "+k.name, s.involved(s.shrink(history))...))
+			history = s.shrink(history)
+			r.violated(checkLinear, r.about(conflictOf("no order explains these operations on "+k.name, s.involved(history)...), s, history))
 		}
 	}
 	return nil

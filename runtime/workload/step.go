@@ -6,7 +6,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A mover is a [Cluster] that has steps.
@@ -41,9 +40,8 @@ func (t *team) offer(s step) {
 	if s.makes != "" {
 		m.Makes = []string{s.makes}
 	}
-	if c, ok := t.cluster.(*cluster.Cluster); ok && s.needs != "" { // the clients make it too
-		inside, _ := spec.Access(c)
-		inside.Hints = append(inside.Hints, s.needs)
+	if t.inside != nil && s.needs != "" { // the clients make it too
+		t.inside.Hints = append(t.inside.Hints, s.needs)
 	}
 }
 

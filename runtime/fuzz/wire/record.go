@@ -22,6 +22,8 @@ type Played struct {
 
 	Stacks [][]Frame `json:",omitempty"` // of the records of a census
 
+	Journal *Journal `json:",omitempty"` // for a Request with Journal, if the failure is about values
+
 	DefaultFaults bool `json:",omitempty"` // the harness names none
 
 	// For a Request with a Shortcut:

@@ -233,6 +233,9 @@ type Request struct {
 	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
 	Spans bool `json:",omitempty"`
 
+	// Journal, without Trace, asks a simulated cluster where its bytes go.
+	Journal bool `json:",omitempty"`
+
 	Shortcut *Shortcut `json:",omitempty"` // nil is a run from the start
 
 	Stop *Stop `json:",omitempty"` // for a debugger

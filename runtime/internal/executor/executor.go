@@ -201,6 +201,10 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	if e.request.Trace && !j.Watch.Census {
 		o.Timeline, played.Spans, err = e.trace(j, o.Failure, output)
 		played.Records = o.Timeline
+	} else if e.request.Journal && o.Failure != nil {
+		if played.Journal, err = timeline.Journal(e.dir, e.Roster()); played.Journal != nil {
+			played.Journal.OneProcess = e.OneProcess
+		}
 	}
 	return o, err
 }

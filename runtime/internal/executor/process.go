@@ -91,6 +91,8 @@ func (e *Executor) harness(seed uint64, date string) (*exec.Cmd, *os.File, error
 		packets = "*"
 	} else if e.request.Trace {
 		packets = "+"
+	} else if e.request.Journal {
+		packets = "="
 	}
 	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + e.dir.Machines(),
 		abi.EnvReport + "=" + packets + e.dir.Report(), abi.EnvRun + "=" + string(e.dir),

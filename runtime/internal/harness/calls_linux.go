@@ -83,6 +83,12 @@ func locate(site *abi.CallSite) {
 	syscall.Syscall(abi.Trap, abi.OpCallSite, uintptr(unsafe.Pointer(site)), 0) // it cannot fail
 }
 
+// journal reports whether the run keeps a journal, and then adds an entry unless that is nil.
+func journal(e *abi.Entry) bool {
+	n, _, err := syscall.Syscall(abi.Trap, abi.OpJournal, uintptr(unsafe.Pointer(e)), 0)
+	return err == 0 && n == 1
+}
+
 // SimulatorVersion returns the simulator's abi.Version.
 func SimulatorVersion() int {
 	n, _, err := syscall.Syscall(abi.Trap, abi.OpVersion, 0, 0)

@@ -34,5 +34,6 @@ func aside(f func())                      { f() }
 func hide() func()                        { return func() {} }
 func onDiskCalls(func(int, uint64)) error { return errSystem }
 func locate(*abi.CallSite)                {}
+func journal(*abi.Entry) bool             { return false }
 func mark(uint64)                         {}
 func agree(uint64, uint64) string         { return "" }

@@ -21,17 +21,21 @@ const blockSize = 512
 // wipe erases the disk of a machine that is down.
 func (h *Harness) wipe(m int, _ *script.Step) error {
 	h.lives[m].provided = 0
+	journal(&abi.Entry{Kind: abi.EntryWipe, Machine: m})
 	return os.RemoveAll(control.OwnDir().Disk(h.names[m]))
 }
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.
 func (h *Harness) corrupt(m int, s *script.Step) error {
-	files, others, err := filesLike(control.OwnDir().Files(h.names[m]), s.Text())
+	root := control.OwnDir().Files(h.names[m])
+	files, others, err := filesLike(root, s.Text())
 	if err != nil {
 		return err
 	}
-	what, err := corruptBlock(files, rand.New(rand.NewSource(int64(s.Seed))))
-	if what != "" {
+	file, at, size, err := corruptBlock(files, rand.New(rand.NewSource(int64(s.Seed))))
+	if file != "" {
+		what := fmt.Sprintf("%d bytes at offset %d of %s are corrupted", size, at, path.Base(file))
+		journal(&abi.Entry{Kind: abi.EntryCorrupt, Machine: m, Name: strings.TrimPrefix(file, root), Offset: int64(at), Size: int64(size)})
 		h.recordOf(m, ": "+what)
 		record(abi.Record{Kind: abi.RecordStruck, Step: int32(s.Number)}, "", "")
 		return err
@@ -44,12 +48,12 @@ func (h *Harness) corrupt(m int, s *script.Step) error {
 }
 
 // corruptBlock picks one of some files, and in it a block that is not all zeros: logs are often
-// preallocated. It returns what it did, or "" if no file has data.
-func corruptBlock(files []string, rng *rand.Rand) (string, error) {
+// preallocated. The file is "" if none has data.
+func corruptBlock(files []string, rng *rand.Rand) (file string, at, size int, err error) {
 	for _, i := range rng.Perm(len(files)) {
 		data, err := os.ReadFile(files[i])
 		if err != nil {
-			return "", err
+			return "", 0, 0, err
 		}
 		used := usedBlocks(data)
 		if len(used) == 0 {
@@ -60,10 +64,9 @@ func corruptBlock(files []string, rng *rand.Rand) (string, error) {
 		for k := range block {
 			block[k] ^= byte(1 + rng.Intn(255))
 		}
-		what := fmt.Sprintf("%d bytes at offset %d of %s are corrupted", len(block), at, path.Base(files[i]))
-		return what, writeAt(files[i], block, at)
+		return files[i], at, len(block), writeAt(files[i], block, at)
 	}
-	return "", nil
+	return "", 0, 0, nil
 }
 
 // filesLike returns the files below dir whose base names match a pattern, and the base names of the others.

@@ -20,12 +20,14 @@ import (
 const checkTimeout = time.Minute
 
 // Fail ends the run, unless the failure is known. The state, if there is one, tells the failures
-// of one check apart. Any process of the run may call it.
-func Fail(c *spec.Spec, check, state, detail string) {
+// of one check apart. The causes, of which the detail is made, may be [Evidence]. Any process of
+// the run may call it.
+func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
 	if text := check + ": " + detail; c.IsKnown(text) || state != "" && knownIn(c, check, state) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
 		return
 	}
+	journalValues(causes)
 	end(control.Failure{Check: check, State: state, Detail: detail})
 }
 

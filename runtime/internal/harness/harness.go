@@ -139,7 +139,7 @@ func (h *Harness) await(c spec.Check) {
 			return
 		}
 		if Now() >= h.end+h.recovery() {
-			h.fail(c.Name, err.Error())
+			Fail(h.Spec, c.Name, "", err.Error(), err)
 			return
 		}
 		time.Sleep(h.retryAfter())
@@ -167,7 +167,7 @@ func (h *Harness) check(list []spec.Check) {
 	for _, c := range list {
 		h.doing = c.Name
 		if err := c.Holds(); err != nil {
-			h.fail(c.Name, err.Error())
+			Fail(h.Spec, c.Name, "", err.Error(), err)
 		}
 		h.doing = ""
 	}

@@ -44,6 +44,8 @@ type Spec struct {
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 
+	ValueMakers int // workloads that have made values, each from v1 on
+
 	Settings []schedule.Setting // in the order of their declaration
 	Variants *Variants          // of which this is one; nil in the simulator
 

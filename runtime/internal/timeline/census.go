@@ -66,9 +66,11 @@ func (t *transcript) censusFrame(f *abi.Record, r wire.Record) {
 
 // number returns the Stack of a record for the traceback of a goroutine. It is 0 for one that runs
 // only the standard library and this module.
-func (c *census) number(traceback string) int {
+func (c *census) number(traceback string) int { return c.numberOf(crash.Frames(traceback)) }
+
+func (c *census) numberOf(frames []crash.Frame) int {
 	var stack []wire.Frame
-	for _, f := range crash.Frames(traceback) {
+	for _, f := range frames {
 		if !f.Creator && !f.Own() && !f.Standard() && strings.Contains(f.Func, ".") && !strings.Contains(f.Pos, "_testmain.go:") {
 			stack = append(stack, wire.Frame{Func: f.Func, Pos: c.shown(f)})
 		}

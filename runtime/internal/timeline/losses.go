@@ -60,10 +60,7 @@ func (l *losses) add(fate string, f *fields) {
 
 // path returns a name as the program is likely to have written it.
 func (l *losses) path(name []byte) string {
-	path := strings.TrimPrefix(string(name), l.dir+"/")
-	if path == l.dir {
-		return "."
-	}
+	path := relative(name, l.dir)
 	if quoted := fmt.Sprintf("%q", path); len(quoted) != len(path)+2 || strings.Contains(path, " ") {
 		return quoted
 	}
