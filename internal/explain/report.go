@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/explain/life"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/internal/trait"
@@ -28,6 +29,8 @@ type Report struct {
 	Failing, Passing int            // runs that were compared
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
+
+	Lives []life.Life // of the values that a check misses or sees twice
 
 	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
 	// a scenario differ in the seeds of its later steps. An input without events has none.
@@ -80,6 +83,9 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	}
 	if in.IsCluster() && !repro.Fatal(o.Fault) {
 		if err := r.findCause(ctx, in, runs); err != nil {
+			return nil, err
+		}
+		if err := r.follow(ctx, in, o); err != nil {
 			return nil, err
 		}
 	}

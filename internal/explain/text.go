@@ -19,6 +19,7 @@ func (r *Report) WriteText(w io.Writer, whole bool) error {
 		b.WriteString("\n")
 	}
 	r.writeShared(&b)
+	r.writeLives(&b)
 	if err := r.writeDiagram(&b, whole); err != nil {
 		return err
 	}

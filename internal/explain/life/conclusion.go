@@ -1,0 +1,250 @@
+package life
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A conclusion has no time or offset of the value itself, so that values with one cause share it.
+
+const encodings = "as under TLS, compression or a binary encoding"
+
+func (t *trail) conclusion() string {
+	var sentences []string
+	hosts := slices.DeleteFunc(slices.Clone(t.hosts), func(h *host) bool { return h.name == clients || h.first == nil })
+	slices.SortFunc(hosts, func(a, b *host) int { return cmp.Compare(a.name, b.name) })
+	switch {
+	case t.overflow != nil:
+		return fmt.Sprintf("What became of it is not known: from %s on, %s has moved too many bytes to record.", seconds(t.overflow.At), t.overflow.Machine)
+	case len(hosts) == 0:
+		return t.nowhere()
+	case t.value.Fate == wire.Duplicated && t.requests > 0:
+		sentences = append(sentences, t.repetitions(hosts))
+	case t.value.Fate == wire.Lost:
+		sentences = append(sentences, t.reader())
+	}
+	return strings.TrimSpace(strings.Join(append(sentences, t.whereabouts(hosts)), " "))
+}
+
+// nowhere is the conclusion for a value that no server is seen to have.
+func (t *trail) nowhere() string {
+	switch {
+	case len(t.value.Text) < shortest:
+		return "It is too short to be told from other bytes."
+	case t.requests > 0:
+		return "No server is seen to read it."
+	case t.others == 0:
+		return "Its bytes cannot be seen in any message or file, and there is no other value to tell whether they should be."
+	case t.shows(func(p place) bool { return p.machine == clients }) && t.chance == 0:
+		return "The clients never sent it, as they did other values."
+	case len(t.streams) == 0:
+		return "Its bytes cannot be seen: no file shows it, and messages in memory are not recorded."
+	}
+	return "Its bytes cannot be seen, " + encodings + ". That does not mean that it was never sent or written."
+}
+
+func (t *trail) repetitions(hosts []*host) string {
+	text := fmt.Sprintf("The clients sent it %s", times(t.requests))
+	if t.deliveries != t.requests {
+		text += ", and servers received it " + times(t.deliveries)
+	}
+	if i := slices.IndexFunc(hosts, func(h *host) bool { return h.unanswered }); i >= 0 && t.requests > 1 {
+		text += ": an answer of " + hosts[i].name + " did not reach them"
+	}
+	return text + "."
+}
+
+// reader says if the machine whose answer lacks the value has never had it, or else returns "".
+func (t *trail) reader() string {
+	i := slices.IndexFunc(t.hosts, func(h *host) bool { return h.name == t.value.Reader })
+	if i < 0 || t.hosts[i].first != nil {
+		return ""
+	}
+	name := t.value.Reader
+	if t.shows(func(p place) bool { return p.peer == name && p.machine != clients }) {
+		return fmt.Sprintf("It had not reached %s, which the check asked, though other values had.", name)
+	}
+	return fmt.Sprintf("It is not seen to reach %s, which the check asked.", name)
+}
+
+// whereabouts says where the value is, or else what has become of its last copy.
+func (t *trail) whereabouts(hosts []*host) string {
+	var files, memories []string
+	last := hosts[0]
+	for _, h := range hosts {
+		if live := h.live(); len(live) > 0 {
+			files = append(files, t.describe(h, live))
+		} else if h.knows != nil {
+			memories = append(memories, h.name)
+		}
+		if h.since() > last.since() {
+			last = h
+		}
+	}
+	when := "In the end"
+	if t.value.Noticed != 0 {
+		when = "When the check read it,"
+	}
+	switch {
+	case len(files) > 0:
+		return when + " it was in " + list(files) + "." + t.unread()
+	case len(memories) > 0:
+		return t.inMemory(hosts, memories)
+	case last.lost != nil:
+		return t.lastCopy(last)
+	}
+	return fmt.Sprintf("It was last seen in the memory of %s, which %s at %s%s.", last.name, endings[last.forgot.Note][1], seconds(last.forgot.At), t.neverWritten(last))
+}
+
+// since returns when a machine has last lost the value, from its disk or its memory.
+func (h *host) since() (at time.Duration) {
+	if h.forgot != nil {
+		at = h.forgot.At
+	}
+	if h.lost != nil {
+		at = max(at, h.lost.At)
+	}
+	return at
+}
+
+// describe names the files of a machine that have the value.
+func (t *trail) describe(h *host, live []*stored) string {
+	var names []string
+	count := map[string]int{}
+	for _, c := range live {
+		if count[c.name]++; count[c.name] == 1 {
+			names = append(names, c.name)
+		}
+	}
+	for i, name := range names {
+		if count[name] > 1 && t.value.Fate == wire.Duplicated {
+			names[i] += " (" + times(count[name]) + ")"
+		}
+	}
+	text := list(names) + " on " + h.name
+	if !slices.ContainsFunc(live, func(c *stored) bool { return !c.unsure }) {
+		text += " (perhaps)"
+	}
+	return text
+}
+
+// unread says whether the machine that lacks a value has read it from its files since it has started.
+func (t *trail) unread() string {
+	h := t.host(t.value.Reader)
+	switch {
+	case t.value.Fate != wire.Lost || len(h.live()) == 0 || h.forgot == nil || h.mapped:
+		return ""
+	case h.knows == nil:
+		return fmt.Sprintf(" But %s had not read it from there since it %s at %s.", h.name, endings[h.forgot.Note][1], seconds(h.forgot.At))
+	case h.knows.Kind == wire.EntryRead:
+		return fmt.Sprintf(" And %s had read it from there after it %s at %s.", h.name, endings[h.forgot.Note][1], seconds(h.forgot.At))
+	}
+	return ""
+}
+
+// inMemory is the conclusion for a value that is in no file, but that running processes have had.
+func (t *trail) inMemory(hosts []*host, names []string) string {
+	text := fmt.Sprintf("It was last seen in the memory of %s, with no crash since", list(names))
+	h := t.host(names[0])
+	if len(hosts) == 1 && !h.sent && t.shows(func(p place) bool { return p.machine == h.name && inMessages(p) }) {
+		text += "; " + h.name + " never sent it on, as it did other values"
+	} else if len(names) == 1 && h.lost == nil {
+		text += t.neverWritten(h)
+	}
+	if h.lost != nil {
+		return t.lastCopy(h) + " " + text + "."
+	}
+	return text + "."
+}
+
+// lastCopy says what has destroyed that of a machine.
+func (t *trail) lastCopy(h *host) string {
+	text, last := "", "last"
+	if len(t.opaque(h)) > 0 {
+		last = "last visible"
+	}
+	if h.unsynced != nil {
+		text = fmt.Sprintf("Its %s synced copy went at %s: %s %s. ", last, seconds(h.unsynced.At), h.name, h.unsynced.Line())
+	}
+	return text + fmt.Sprintf("Its %s copy in a file went at %s: %s %s.", last, seconds(h.lost.At), h.name, h.lost.Line())
+}
+
+// neverWritten is a clause on the files of a machine, in which the value was never seen.
+func (t *trail) neverWritten(h *host) string {
+	switch {
+	case !t.lacksOnDisk(h):
+		return "; whether it was in a file cannot be seen"
+	case len(h.written) == 0:
+		return "; " + h.name + " had written no file since"
+	case len(t.opaque(h)) > 0:
+		return "; it was never in the files that show other values"
+	}
+	return "; " + h.name + " never wrote it to a file, as it did other values"
+}
+
+// lacksOnDisk reports whether a copy in the files of a machine would be seen.
+func (t *trail) lacksOnDisk(h *host) bool {
+	return len(h.written) == 0 || t.shows(onDiskOf(h.name)) && t.chance == 0
+}
+
+// opaque returns the files that a machine has written since the value was, and in which none is seen.
+func (t *trail) opaque(h *host) (names []string) {
+	for f, name := range h.written {
+		if len(t.seen[place{machine: h.name, file: f}]) == 0 && !h.held[f] && !h.unlinked[f] {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// doubts returns what limits the conclusion.
+func (t *trail) doubts() (doubts []string) {
+	add := func(holds bool, format string, args ...any) {
+		if holds {
+			doubts = append(doubts, fmt.Sprintf(format, args...))
+		}
+	}
+	seen, others := len(t.spots) > 0, "the "+plural.Of(t.others, "other value")
+	links := t.opaqueLinks()
+	add(t.others > 0 && len(links) > 0, "Neither it nor %s can be seen in the messages %s, %s.", others, list(links), encodings)
+	add(seen && len(t.streams) == 0, "Messages that pass in memory are not recorded.")
+	for _, h := range t.hosts {
+		if names := t.opaque(h); t.others > 0 && (h.first != nil || !seen) && len(h.live()) == 0 {
+			add(len(names) > 0, "Neither it nor %s can be seen in %s on %s: it may be there in another form.", others, list(names), h.name)
+		}
+	}
+	add(t.chance > 0, "Its bytes also occur %s where that is likely to be chance.", times(t.chance))
+	add(t.value.Ambiguous, "Another workload writes the same texts, so some events may be of its value.")
+	add(t.OneProcess && slices.ContainsFunc(t.hosts, func(h *host) bool { return h.forgot != nil }),
+		"The machines share a process: a variable of the harness or of a package may keep it through a crash.")
+	return doubts
+}
+
+// opaqueLinks returns the kinds of link that carry bytes, but no value that can be seen.
+func (t *trail) opaqueLinks() (links []string) {
+	for _, kind := range []struct {
+		name string
+		has  func(place) bool
+	}{
+		{"from clients", func(p place) bool { return p.machine == clients }},
+		{"between servers", func(p place) bool { return inMessages(p) && p.machine != clients && p.peer != clients }},
+	} {
+		used, shown := false, t.shows(kind.has)
+		for i := range t.steps {
+			if s := &t.steps[i]; s.Kind == wire.EntrySend && kind.has(s.place()) {
+				used, shown = true, shown || len(t.spots[i]) > 0
+			}
+		}
+		if used && !shown {
+			links = append(links, kind.name)
+		}
+	}
+	return links
+}
