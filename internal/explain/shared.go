@@ -28,7 +28,7 @@ func (r *Report) writeShared(b *strings.Builder) {
 				mark = ">"
 			}
 			if s.Likeliest || s.Kind == trait.Stack {
-				callers = mostCallers
+				callers = max(mostCallers, s.Within+1)
 			}
 			writeSighting(b, fmt.Sprintf("%s %7s %7s", mark, fmt.Sprint(s.Failing, "/", s.OfFailing), fmt.Sprint(s.Passing, "/", s.OfPassing)), s.Sighting, callers)
 		}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -76,12 +77,13 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner) error {
 		r.OtherRun = true
 	}
 	near, far := s.byDistance(r.Study.Passing)
-	s.take(spread(r.Study.Failing, s.want), &s.failing, s.want)
+	if r.Study.Rate.Hits < s.want/2 {
+		s.take(s.furtherSeeds(s.want/2-r.Study.Rate.Hits), &s.failing, s.want)
+	}
+	s.take(r.Study.Failing[:min(len(r.Study.Failing), s.want+2)], &s.failing, s.want) // the first have least in common
 	s.take(spread(near, s.want), &s.passing, s.want)
 	s.take(s.shifted(), &s.passing, s.want)
-	if len(s.passing) < (s.want+2)/3 {
-		s.take(spread(far, s.want/2+1), &s.passing, s.want)
-	}
+	s.take(spread(far, s.want/2+1), &s.passing, 2*s.want)
 	if len(s.passing) == 0 {
 		s.passing = s.missed
 	}
@@ -107,7 +109,9 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 		switch o, s.err = s.runner.Census(s.ctx, input); {
 		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
 		case s.isFailure(o):
-			s.failing = append(s.failing, trait.Of(o))
+			if len(s.failing) < s.want { // the first are the most diverse
+				s.failing = append(s.failing, trait.Of(o))
+			}
 		case o.Fault != wire.OK:
 		case o.Played.Missed != nil:
 			s.missed = append(s.missed, trait.Of(o))
@@ -115,6 +119,25 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 			s.passing = append(s.passing, trait.Of(o))
 		}
 	}
+}
+
+// furtherSeeds returns the scenario with up to n more seeds with which it fails. Runs of one seed share
+// much that has nothing to do with their failure.
+func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
+	const first = 1 << 30 // beyond those of the study
+	for o, err := range s.runner.Each(s.ctx, func(yield func([]byte) bool) {
+		c := s.Scenario.Clone()
+		for c.Seed = first; c.Seed < first+uint64(2*s.Runs) && yield(c.Format()); c.Seed++ {
+		}
+	}, false) {
+		if err == nil && s.isFailure(o) {
+			inputs = append(inputs, o.Input)
+		}
+		if s.err = cmp.Or(s.err, err); s.err != nil || len(inputs) == n {
+			break
+		}
+	}
+	return inputs
 }
 
 // byDistance divides inputs into those that have all moves and settings of the scenario, and the others.

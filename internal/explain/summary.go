@@ -16,7 +16,7 @@ import (
 
 // summarize returns the sentences on a study, and on the runs that were compared.
 func (r *Report) summarize() []string {
-	return slices.DeleteFunc(slices.Concat([]string{r.frequency(), r.withoutFaults()}, r.needs(), []string{r.length(), r.difference()}),
+	return slices.DeleteFunc(slices.Concat([]string{r.frequency(), r.withoutFaults()}, r.needs(), []string{r.nearness(), r.length()}, r.difference()),
 		func(sentence string) bool { return sentence == "" })
 }
 
@@ -101,7 +101,7 @@ func (r *Report) need(n cause.Need) string {
 
 func (r *Report) rates(n cause.Need) string {
 	if n.Near {
-		return fmt.Sprintf("of the runs that are this one until then, %s fail with it and %s without", of(n.With), of(n.Without))
+		return fmt.Sprintf("%s runs fail with it, and %s without", of(n.With), of(n.Without))
 	}
 	return fmt.Sprintf("without it, %s runs fail", of(n.Without))
 }
@@ -139,6 +139,14 @@ func listed(format string, needs []cause.Need) string {
 	return fmt.Sprintf(format, strings.Join(parts, " and "))
 }
 
+// nearness is the sentence on rates that a rare failure has made necessary.
+func (r *Report) nearness() string {
+	if !slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Near }) {
+		return ""
+	}
+	return "As it is rare, the runs with and without an event keep the failing seed until then."
+}
+
 // length is the sentence on a scenario that has not been shrunk.
 func (r *Report) length() string {
 	const shrunk = 6
@@ -151,24 +159,55 @@ func (r *Report) length() string {
 	return ""
 }
 
-// difference is the sentence on the runs that were compared.
-func (r *Report) difference() string {
+// difference returns the sentences on the runs that were compared.
+func (r *Report) difference() []string {
 	i := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Likeliest })
 	switch {
 	case r.Failing == 0:
-		return "Its code cannot be compared: no run fails while its visits are recorded."
+		return []string{"Its code cannot be compared: no run fails while its visits are recorded."}
 	case r.Passing == 0:
-		return "No variation passes, so there is no run to compare it with."
+		return []string{"No variation passes, so there is no run to compare it with."}
 	case i < 0:
-		return fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))
+		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
 	}
-	s := r.Shared[i]
-	text := fmt.Sprintf("The likeliest cause is at %.6f on %s", s.At.Seconds(), s.Machine)
-	if s.Func != "" {
-		text += fmt.Sprintf(", in %s (%s)", s.Func, s.Pos)
+	sentences := []string{"The likeliest cause: " + describe(r.Shared[i])}
+	if later := onward(r.Shared[i:]); len(later) > 0 {
+		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
 	}
-	if len(s.Callers) > 0 {
-		text += ", called by " + s.Callers[0].Func
+	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i {
+		sentences = append(sentences, "Where the crash comes matters too: "+describe(r.Shared[j]))
 	}
-	return text + ": " + quote.Cut(s.Text, widest) + "."
+	return sentences
+}
+
+// describe returns a trait as the end of a sentence.
+func describe(s trait.Shared) string {
+	text := fmt.Sprintf("on %s at %.6f", s.Machine, s.At.Seconds())
+	if s.Phase != trait.Always {
+		text += ", " + string(s.Phase)
+	}
+	place := fmt.Sprintf("%s (%s)", s.Func, s.Pos)
+	switch what := quote.Cut(s.Text, widest); {
+	case s.Func == "":
+		text += ", " + what
+	case s.Kind == trait.Stack:
+		text += ", the crash interrupts " + place
+		for _, f := range s.Callers[:s.Within] {
+			text += ", from " + f.Func
+		}
+	default:
+		text += ", " + place + " " + what
+	}
+	return fmt.Sprintf("%s (in %d of %d failing and %d of %d passing runs).", text, s.Failing, s.OfFailing, s.Passing, s.OfPassing)
+}
+
+// onward returns the next two error paths that follow at once after the first of some traits, if that is
+// one too. They are usually in its callers, of which any may be the one that mishandles the error.
+func onward(all []trait.Shared) (places []string) {
+	for _, s := range all[1:] {
+		if all[0].Kind == trait.Error && s.Kind == trait.Error && s.Follows(all[0]) && len(places) < 2 {
+			places = append(places, fmt.Sprintf("%s (%s)", s.Func, s.Pos))
+		}
+	}
+	return places
 }

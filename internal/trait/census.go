@@ -89,9 +89,9 @@ func sightings(p *wire.Played, i int) []Sighting {
 			s.Kind = Error
 		}
 	case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.LastCall:
-		s.Kind, s.Name, s.Text = State, rec.Name+" = "+rec.Text, "state "+strings.TrimSuffix(rec.Name+" = "+rec.Text, " = ")
+		s.Kind, s.Name, s.Text = State, rec.Name+" = "+rec.Text, "visits the state "+strings.TrimSuffix(rec.Name+" = "+rec.Text, " = ")
 		if len(stack) > 0 {
-			s.Kind, s.Text = Call, rec.Name
+			s.Kind, s.Text = Call, "calls "+rec.Name
 			s.place(stack)
 		} else if rec.Kind == wire.Called || rec.Kind == wire.LastCall { // a rare one, which also has a record with its callers
 			return nil
@@ -134,13 +134,16 @@ func interrupted(s Sighting, stack []wire.Frame) (all []Sighting) {
 	return all
 }
 
-func short(function string) string { return crash.Frame{Func: function}.Short() }
+// short undoes, too, how a stack trace escapes the dots in the last element of an import path.
+func short(function string) string {
+	return strings.ReplaceAll(crash.Frame{Func: function}.Short(), "%2e", ".")
+}
 
 // statement says where in its function a site is.
 func statement(site wire.Record) string {
 	switch {
 	case site.Text == "":
-		return "enters the function"
+		return "is entered"
 	case site.Site == ijon.SiteError:
 		return "takes the error path " + site.Text
 	case strings.HasSuffix(site.Text, "{") || strings.HasSuffix(site.Text, ":"):

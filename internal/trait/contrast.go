@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -15,14 +16,16 @@ const Most = 10
 // What it takes to tell failing runs from passing ones, as shares of them.
 const (
 	leastFailing = 0.8
-	mostPassing  = 0.25
-	mostCrashed  = 0.7  // for a Stack: where a crash comes is seldom all that a failure needs
-	weaker       = 0.25 // than the best trait, at most
+	fewPassing   = 0.25
+	manyPassing  = 0.7  // a failure may need several things, so that passing runs have some of them
+	byChance     = 0.03 // the probability of such a difference without a reason
+	weaker       = 0.15 // than the best trait, at most
 	alike        = 0.1  // traits that differ by less are ranked by their time
+	plain        = 0.15 // what a plain statement or disk call loses: of thousands, some differ by chance
 )
 
-// Contrast returns the traits of the first failing run that nearly all failing runs have, and nearly no
-// passing one, in order of time. Of the traits of one function it keeps one, and it marks the likeliest cause.
+// Contrast returns the traits of the first failing run that nearly all failing runs have, and few
+// passing ones, in order of time. Of the traits of one function it keeps one, and it marks the likeliest cause.
 func Contrast(failing, passing []Run) []Shared {
 	if len(failing) == 0 || len(passing) == 0 {
 		return nil
@@ -33,6 +36,9 @@ func Contrast(failing, passing []Run) []Shared {
 		if shared, ok := count(s, failing, passing); ok && failing[0].inTime(s, horizon) {
 			all = append(all, shared)
 		}
+	}
+	for i := range all {
+		all[i].Within = within(all[i], all)
 	}
 	all = oneOfEach(strongest(all))
 	if len(all) == 0 {
@@ -73,11 +79,24 @@ func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 		return Shared{}, false
 	}
 	shared := Shared{Sighting: s, Failing: having(failing, s.Trait), Passing: having(passing, s.Trait), OfFailing: len(failing), OfPassing: len(passing)}
-	most := mostPassing
-	if s.Kind == Stack {
-		most = mostCrashed
+	return shared, shared.tells()
+}
+
+// tells reports whether a trait tells failing runs from passing ones. If many passing runs have it,
+// then so must all failing ones, and more than chance would allow. Where a crash comes is worth
+// knowing in any case.
+func (s Shared) tells() bool {
+	switch failing, passing := share(s.Failing, s.OfFailing), share(s.Passing, s.OfPassing); {
+	case failing < leastFailing || passing > manyPassing:
+		return false
+	case passing <= fewPassing || s.Kind == Stack:
+		return true
 	}
-	return shared, share(shared.Failing, len(failing)) >= leastFailing && share(shared.Passing, len(passing)) <= most
+	chance := 1.0 // that so many runs drawn at random all have it
+	for i := range s.OfFailing {
+		chance *= share(s.Failing+s.Passing-i, s.OfFailing+s.OfPassing-i)
+	}
+	return s.Failing == s.OfFailing && chance < byChance
 }
 
 func having(runs []Run, t Trait) (n int) {
@@ -91,9 +110,26 @@ func having(runs []Run, t Trait) (n int) {
 
 func share(part, all int) float64 { return float64(part) / float64(all) }
 
-// strength is 1 for a trait of all failing runs and no passing one.
+// strength is at most 1, for a trait of all failing runs and no passing one.
 func (s Shared) strength() float64 {
-	return share(s.Failing, s.OfFailing) - share(s.Passing, s.OfPassing)
+	strength := share(s.Failing, s.OfFailing) - share(s.Passing, s.OfPassing)
+	if s.Kind == Site || s.Kind == Call {
+		strength -= plain
+	}
+	return strength
+}
+
+// within counts the callers of an interrupted function up to the outermost that is as strong.
+func within(s Shared, all []Shared) (callers int) {
+	if s.Kind != Stack {
+		return 0
+	}
+	for _, outer := range all {
+		if outer.order == s.order && outer.strength() >= s.strength() {
+			callers = max(callers, len(s.Callers)-len(outer.Callers))
+		}
+	}
+	return callers
 }
 
 func bestOf(all []Shared) (best float64) {
@@ -106,13 +142,15 @@ func bestOf(all []Shared) (best float64) {
 // strongest leaves out the traits that are much weaker than the best, but for stacks.
 func strongest(all []Shared) []Shared {
 	best := bestOf(all)
-	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
+	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker-plain })
 }
 
 // telling orders the kinds by how much one of their traits says to a reader.
 var telling = []Kind{Stack, Loss, Error, State, Log, Call, Site}
 
 func byKind(a, b Shared) int { return slices.Index(telling, a.Kind) - slices.Index(telling, b.Kind) }
+
+func byStrength(a, b Shared) int { return cmp.Compare(b.strength(), a.strength()) }
 
 // byTime orders traits totally. Of the frames of one goroutine the innermost comes first, and its line
 // before its function.
@@ -123,7 +161,7 @@ func byTime(a, b Shared) int {
 // oneOfEach keeps the best trait of each function, of each name, and of all stacks.
 func oneOfEach(all []Shared) (kept []Shared) {
 	slices.SortFunc(all, func(a, b Shared) int {
-		return cmp.Or(cmp.Compare(b.strength(), a.strength()), byKind(a, b), byTime(a, b))
+		return cmp.Or(byStrength(a, b), byKind(a, b), byTime(a, b))
 	})
 	had := map[Trait]bool{}
 	for _, s := range all {
@@ -147,23 +185,27 @@ func oneOfEach(all []Shared) (kept []Shared) {
 // burst is how close in time the traits of one machine are that come from one event.
 const burst = time.Millisecond
 
-func (s Shared) follows(earlier Shared) bool {
+// Follows reports whether a trait comes at once after an earlier one, on the same machine.
+func (s Shared) Follows(earlier Shared) bool {
 	return s.Machine == earlier.Machine && s.At-earlier.At < burst
 }
 
-// markLikeliest marks the first of the strongest traits, or a more telling one of its burst. What
-// clients print is what they have seen of the failure.
+// observed reports whether a trait is how the harness has seen something, and so no cause.
+func observed(s Shared) bool {
+	return s.Machine == scenario.Clients && (s.Kind == Log && s.Pos == "" || strings.Contains(s.Pos, "_test.go:"))
+}
+
+// markLikeliest marks the first of the strongest traits, or a more telling or stronger one of its burst.
 func markLikeliest(all []Shared) {
-	seen := func(s Shared) bool { return s.Kind == Log && s.Machine == scenario.Clients }
-	least := bestOf(slices.DeleteFunc(slices.Clone(all), seen)) - alike
-	strong := func(s Shared) bool { return !seen(s) && s.strength() >= least }
+	least := bestOf(slices.DeleteFunc(slices.Clone(all), observed)) - alike
+	strong := func(s Shared) bool { return !observed(s) && s.strength() >= least }
 	first := slices.IndexFunc(all, strong)
 	if first < 0 {
 		return
 	}
 	best := first
 	for i := first + 1; i < len(all); i++ {
-		if strong(all[i]) && all[i].follows(all[first]) && byKind(all[i], all[best]) < 0 {
+		if strong(all[i]) && all[i].Follows(all[first]) && cmp.Or(byKind(all[i], all[best]), byStrength(all[i], all[best])) < 0 {
 			best = i
 		}
 	}
@@ -176,13 +218,15 @@ func shorten(all []Shared) []Shared {
 	for i, s := range all {
 		before := 0
 		for _, earlier := range all[:i] {
-			if s.follows(earlier) {
+			if s.Follows(earlier) {
 				before++
 			}
 		}
 		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
 		if s.Likeliest || s.Kind == Stack {
 			cost[s.Trait] = -1
+		} else if observed(s) {
+			cost[s.Trait] = math.Inf(1)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Shared) int { return cmp.Compare(cost[a.Trait], cost[b.Trait]) })

@@ -76,5 +76,6 @@ type Shared struct {
 	Failing, Passing     int // runs that have it
 	OfFailing, OfPassing int // runs that were compared
 
+	Within    int  `json:",omitempty"` // of a Stack: so many of its Callers tell the runs apart as well
 	Likeliest bool `json:",omitempty"` // of the traits, it is the likeliest cause
 }
