@@ -32,7 +32,7 @@ func (r *Report) frequency() string {
 		others += n
 	}
 	if others > 0 {
-		text += fmt.Sprintf("; %d of them led to another failure", others)
+		text += fmt.Sprintf(", and in another way with %d", others)
 	}
 	return text + "."
 }

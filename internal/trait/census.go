@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/quote"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -23,6 +24,11 @@ func Of(census wire.Outcome) Run {
 	if i := slices.IndexFunc(r.played.Records, func(rec wire.Record) bool { return rec.Kind == wire.Injected && !strings.HasPrefix(rec.Text, "when ") }); i >= 0 {
 		r.first, r.firstAt = r.played.Records[i].Step, r.played.Records[i].At
 	}
+	for _, rec := range r.played.Records {
+		if rec.Kind == wire.Ended && r.end-rec.At < prompt {
+			r.last = rec
+		}
+	}
 	for i, rec := range r.played.Records {
 		r.record(i, rec)
 	}
@@ -38,7 +44,11 @@ type reader struct {
 	firstAt   time.Duration
 	restarted map[string]bool
 	checking  bool
+	last      wire.Record // the end of the machine that has ended the run, if any
 }
+
+// dying is how long before its exit or panic a machine is taken to be on its way there.
+const dying = 5 * time.Millisecond
 
 func (r *reader) record(i int, rec wire.Record) {
 	stepped := r.first >= 0 && rec.At >= r.firstAt
@@ -58,6 +68,7 @@ func (r *reader) record(i int, rec wire.Record) {
 	}
 	for _, s := range sightings(r.played, i) {
 		s.order, s.since, s.moot = i, r.phase, r.checking || rec.Kind == wire.Capped
+		s.fatal = s.Machine == r.last.Machine && r.last.At-s.At < dying
 		r.add(s, Always)
 		if s.Kind == Stack || s.Kind == Loss {
 			continue
@@ -145,11 +156,11 @@ func statement(site wire.Record) string {
 	case site.Text == "":
 		return "is entered"
 	case site.Site == ijon.SiteError:
-		return "takes the error path " + site.Text
+		return "takes the error path " + quote.Code(site.Text)
 	case strings.HasSuffix(site.Text, "{") || strings.HasSuffix(site.Text, ":"):
-		return "enters " + site.Text
+		return "enters " + quote.Code(site.Text)
 	}
-	return "runs " + site.Text
+	return "runs " + quote.Code(site.Text)
 }
 
 // printer returns the site after the log call that has printed record i. A logger may have sites of
@@ -171,13 +182,13 @@ func printer(records []wire.Record, i int) (site wire.Record, ok bool) {
 
 var (
 	lossData = regexp.MustCompile(`: .*|, \d+ times$| to \d+ bytes?$`)
-	writes   = regexp.MustCompile(`\d+ writes to `)
+	lossVerb = regexp.MustCompile(`^the power cut \w+ (\d+ writes to |write )?`)
 	numbered = regexp.MustCompile(`[0-9A-Za-z]*\d[0-9A-Za-z]*`)
 )
 
-// lossName returns the text of a loss without amounts, and without the numbers in the names of files.
+// lossName returns the file or operation that a loss is about, torn or not, and without numbers.
 func lossName(text string) string {
-	return numbered.ReplaceAllString(writes.ReplaceAllString(lossData.ReplaceAllString(text, ""), "write "), "N")
+	return numbered.ReplaceAllString(lossVerb.ReplaceAllString(lossData.ReplaceAllString(text, ""), ""), "N")
 }
 
 // moments returns those of a census.

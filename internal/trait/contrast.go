@@ -19,9 +19,10 @@ const (
 	fewPassing   = 0.25
 	manyPassing  = 0.7  // a failure may need several things, so that passing runs have some of them
 	byChance     = 0.03 // the probability of such a difference without a reason
-	weaker       = 0.15 // than the best trait, at most
+	weaker       = 0.3  // than the best trait, at most
 	alike        = 0.1  // traits that differ by less are ranked by their time
 	plain        = 0.15 // what a plain statement or disk call loses: of thousands, some differ by chance
+	symptom      = 0.2  // what a trait loses that is part of the exit or panic which is the failure
 )
 
 // Contrast returns the traits of the first failing run that nearly all failing runs have, and few
@@ -116,6 +117,9 @@ func (s Shared) strength() float64 {
 	if s.Kind == Site || s.Kind == Call {
 		strength -= plain
 	}
+	if s.fatal {
+		strength -= symptom
+	}
 	return strength
 }
 
@@ -142,7 +146,7 @@ func bestOf(all []Shared) (best float64) {
 // strongest leaves out the traits that are much weaker than the best, but for stacks.
 func strongest(all []Shared) []Shared {
 	best := bestOf(all)
-	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker-plain })
+	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
 }
 
 // telling orders the kinds by how much one of their traits says to a reader.

@@ -50,6 +50,7 @@ type Sighting struct {
 	order int   // of its record
 	since Phase // the latest that any machine has entered
 	moot  bool  // the run has the trait, but this occurrence is no cause
+	fatal bool  // its machine ends at once, and the run with it
 }
 
 // A Run is what one run has done.
