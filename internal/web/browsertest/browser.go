@@ -187,7 +187,8 @@ func (t *Tab) Hover(at [2]float64) {
 // Wheel turns the mouse's wheel at a point of the window, down by some pixels.
 func (t *Tab) Wheel(at [2]float64, down float64) {
 	t.Helper()
-	t.mouse(input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, DeltaY: down}, at)
+	const sideways = 1e-6 // the browser wants both, and 0 would be left out
+	t.mouse(input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, DeltaX: sideways, DeltaY: down}, at)
 }
 
 func (t *Tab) mouse(event input.DispatchMouseEventParams, at [2]float64) {
@@ -237,6 +238,7 @@ func (t *Tab) Look(name string) {
 	t.Settle()
 	t.Capture(name)
 	t.Do(chromedp.EmulateViewport(wide, Height))
+	t.Settle()
 }
 
 // Capture writes a screenshot of the window, if they are asked for.
