@@ -20,13 +20,17 @@ func runVersion(_ context.Context, args []string, stdout, _ io.Writer) error {
 	if fs.NArg() > 0 {
 		return errors.New("ijongo version: takes no arguments")
 	}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		info = new(debug.BuildInfo)
-	}
-	command, library := versions(info)
+	command, library := versions(buildInfo())
 	_, err := fmt.Fprintf(stdout, "ijongo %s\nruntime %s\n%s %s/%s\n", command, library, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return err
+}
+
+// buildInfo returns that of the command, which may be empty.
+func buildInfo() *debug.BuildInfo {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		return info
+	}
+	return new(debug.BuildInfo)
 }
 
 const devel = "(devel)"

@@ -23,7 +23,7 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 		return nil
 	}
 	r.Lives = life.Of(o.Played.Journal)
-	if len(r.Lives) > 0 && (failing.Played == nil || o.Played.Hash != failing.Played.Hash) {
+	if r.OtherLives = len(r.Lives) > 0 && (failing.Played == nil || o.Played.Hash != failing.Played.Hash); r.OtherLives {
 		r.Lives[0].Doubts = append(r.Lives[0].Doubts, "Values and times are of another failing run: recording messages and files changes this one.")
 	}
 	return nil
@@ -32,19 +32,22 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 func (r *Report) writeLives(b *strings.Builder) {
 	for _, l := range r.Lives {
 		fmt.Fprintf(b, "%s:\n\n", quote.Line(l.Title()))
-		for _, e := range l.Events {
-			if e.Kind == life.Omitted {
-				fmt.Fprintf(b, "%13s%s\n", "", e.Text)
-			} else {
-				fmt.Fprintf(b, "%12.6f %s| %s\n", e.At.Seconds(), e.Machine, quote.Line(e.Line()))
-			}
-		}
-		if len(l.Events) > 0 {
+		if writeEvents(b, l.Events); len(l.Events) > 0 {
 			b.WriteString("\n")
 		}
 		for _, doubt := range l.Doubts {
 			b.WriteString(quote.Line(doubt) + "\n")
 		}
 		b.WriteString(quote.Line(l.Conclusion) + "\n\n")
+	}
+}
+
+func writeEvents(b *strings.Builder, events []life.Event) {
+	for _, e := range events {
+		if e.Kind == life.Omitted {
+			fmt.Fprintf(b, "%13s%s\n", "", e.Text)
+		} else {
+			fmt.Fprintf(b, "%12.6f %s| %s\n", e.At.Seconds(), e.Machine, quote.Line(e.Line()))
+		}
 	}
 }

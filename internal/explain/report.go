@@ -30,7 +30,8 @@ type Report struct {
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
 
-	Lives []life.Life // of the values that a check misses or sees twice
+	Lives      []life.Life // of the values that a check misses or sees twice
+	OtherLives bool        // their times are not those of Records
 
 	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
 	// a scenario differ in the seeds of its later steps. An input without events has none.
@@ -42,6 +43,8 @@ type Report struct {
 
 	Records  []wire.Record // of a cluster's run
 	Timeline []string
+
+	Details // only after [Report.AddDetails]
 }
 
 // Options bound the work of [Of].

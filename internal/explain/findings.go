@@ -1,0 +1,114 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/explain/life"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// The kinds of line that no run records.
+const (
+	FindingLine wire.RecordKind = "finding" // a trait of failing runs, or what a machine did last
+	ValueLine   wire.RecordKind = "value"   // an event in the life of a value
+)
+
+// Evidence is a list of findings on one question, in order of time.
+type Evidence struct {
+	Title    string
+	Findings []*Finding
+	Notes    []string // sentences
+}
+
+// A Finding is something that has happened in a run, and bears on its failure.
+type Finding struct {
+	Kind          wire.RecordKind // of its line; "" if it only stands for others
+	At            time.Duration
+	Machine, Text string
+	Value         string       // that the text calls "it"
+	Stack         []wire.Frame // innermost first
+	Lead          bool         // it is the likeliest cause, or decides the fate of a value
+
+	Failing, Passing repro.Rate // the runs that have it, if they were compared
+
+	rank rank // as a key line; unplaced if it is of another run
+}
+
+// Evidence returns what failing runs share, the lives of values, and what machines did before the
+// needed faults.
+func (r *Report) Evidence() (all []Evidence) {
+	if len(r.Shared) > 0 {
+		e := r.comparison(fmt.Sprintf("What %s share, and the nearest passing ones lack", plural.Of(r.Failing, "failing run")))
+		for _, s := range r.Shared {
+			f := r.finding(s.Sighting, sharedRank)
+			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
+			if f.Lead = s.Likeliest; f.Lead && !r.OtherRun {
+				f.rank = causeRank
+			}
+			e.Findings = append(e.Findings, f)
+		}
+		all = append(all, e)
+	}
+	for i := range r.Lives {
+		all = append(all, r.evidenceOf(&r.Lives[i]))
+	}
+	for _, m := range r.Moments {
+		e := r.comparison(fmt.Sprintf("The last that %s did before it ended", m.Machine))
+		if m.Step >= 0 {
+			e.Title = fmt.Sprintf("The last that %s did before event %d", m.Machine, m.Step)
+		}
+		for _, s := range m.Last {
+			e.Findings = append(e.Findings, r.finding(s, contextRank))
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+func (r *Report) evidenceOf(l *life.Life) Evidence {
+	e := Evidence{Title: l.Title(), Notes: slices.Concat([]string{l.Conclusion}, l.Doubts)}
+	for _, event := range l.Events {
+		f := &Finding{Kind: ValueLine, At: event.At, Machine: event.Machine, Value: l.Value, Stack: event.Callers, Lead: event.Decisive, rank: contextRank}
+		event.Callers = nil
+		f.Text = event.Line()
+		switch {
+		case event.Kind == life.Omitted:
+			f.Kind, f.Text, f.rank = "", event.Text, unplaced
+		case r.OtherLives:
+			f.rank = unplaced
+		case event.Decisive:
+			f.rank = causeRank
+		case slices.Contains(telling, event.Kind):
+			f.rank = sharedRank
+		}
+		e.Findings = append(e.Findings, f)
+	}
+	return e
+}
+
+// telling are the events of a value that matter more than its way through the network.
+var telling = []life.Kind{life.Written, life.Synced, life.Destroyed, life.Restored, life.Dropped}
+
+func (r *Report) comparison(title string) Evidence {
+	e := Evidence{Title: title}
+	if r.OtherRun {
+		e.Notes = []string{"These times are of another failing run: recording its visits changes this one."}
+	}
+	return e
+}
+
+func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
+	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers[:min(len(s.Callers), mostCallers)], rank: rank}
+	if s.Func != "" {
+		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
+	}
+	if r.OtherRun {
+		f.rank = unplaced
+	}
+	return f
+}

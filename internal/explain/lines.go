@@ -1,0 +1,187 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// KeyLines is how many lines of a timeline are chosen as those that matter.
+const KeyLines = 20
+
+// A Line is a record of a cluster's run, a change of a state, or a finding at its place among them.
+type Line struct {
+	wire.Record
+	Findings []*Finding // that it shows
+	Key      bool
+
+	rank rank
+}
+
+// A rank says how much a line matters, the most first.
+type rank int
+
+const (
+	failureRank rank = iota // the violation, or the beginning of a panic
+	stepRank                // a step that the failure needs
+	causeRank               // its likeliest cause, or the end of a value
+	accusedRank             // an operation that the failure names
+	diskRank                // what a power cut has lost
+	sharedRank              // what failing runs share, or what a value went through
+	machineRank             // a machine ends or starts
+	contextRank             // another step, or what a machine did last
+	printedRank             // what else was printed before the end
+	ordinary                // no key line
+	unplaced                // no line at all
+)
+
+// mostOfRank is how many lines of one rank are chosen before the next rank has its turn.
+const mostOfRank = 6
+
+// Lines returns the timeline of a cluster with the changes of its states and with some evidence, in
+// order of time.
+func (r *Report) Lines(evidence []Evidence) []Line {
+	lines := make([]Line, 0, len(r.Records)+len(r.Changes))
+	for _, rec := range r.Records {
+		if n := len(lines); n > 0 { // remarks at the end have no time
+			rec.At = max(rec.At, lines[n-1].At)
+		}
+		lines = append(lines, Line{Record: rec, rank: ordinary})
+	}
+	r.rankRecords(lines)
+	rankOutput(lines)
+	var added []Line
+	for _, rec := range r.Changes {
+		if rec.Kind == wire.Changed {
+			rec.Text = rec.Name + " becomes " + rec.Text
+			added = append(added, Line{Record: rec, rank: ordinary})
+		}
+	}
+	for _, e := range evidence {
+		for _, f := range e.Findings {
+			if l := lineOf(lines, f); l != nil {
+				l.Findings, l.rank = append(l.Findings, f), min(l.rank, f.rank)
+			} else if f.rank != unplaced {
+				added = append(added, Line{Record: f.record(), Findings: []*Finding{f}, rank: f.rank})
+			}
+		}
+	}
+	lines = append(added, lines...) // a cause comes before the fault at its instant
+	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+	markKeys(lines)
+	return lines
+}
+
+// record returns the line of a finding. Brackets tell it from what machines print.
+func (f *Finding) record() wire.Record {
+	rec := wire.Record{At: f.At, Kind: f.Kind, Machine: f.Machine, Text: "[" + cmp.Or(f.Value, "finding") + "] " + f.Text}
+	if len(f.Stack) > 0 {
+		rec.Text += fmt.Sprintf(", in %s (%s)", f.Stack[0].Func, path.Base(f.Stack[0].Pos))
+	}
+	return rec
+}
+
+// lineOf returns the line that a finding quotes, or nil.
+func lineOf(lines []Line, f *Finding) *Line {
+	i, _ := slices.BinarySearchFunc(lines, f, func(l Line, f *Finding) int { return cmp.Compare(l.At, f.At) })
+	for ; f.rank != unplaced && i < len(lines) && lines[i].At == f.At; i++ {
+		if text := strings.TrimSpace(lines[i].Text); lines[i].Machine == f.Machine && text != "" && strings.HasSuffix(f.Text, text) {
+			return &lines[i]
+		}
+	}
+	return nil
+}
+
+// rankRecords ranks lines by what they say themselves.
+func (r *Report) rankRecords(lines []Line) {
+	named := map[string]bool{}
+	for text := range strings.Lines(r.Text) {
+		named[strings.TrimSpace(text)] = true
+	}
+	delete(named, "")
+	for i := range lines {
+		switch l := &lines[i]; {
+		case l.Kind == wire.Violation:
+			l.rank = failureRank
+		case l.Kind == wire.Unlabeled && (i == 0 || lines[i-1].Kind != wire.Unlabeled):
+			l.rank = failureRank
+		case l.Kind == wire.Injected && r.Needed(l.Step):
+			l.rank = stepRank
+		case l.Kind == wire.Injected:
+			l.rank = contextRank
+		case l.Kind == wire.Printed && named[l.Text]:
+			l.rank = accusedRank
+		case l.Kind == wire.Disk:
+			l.rank = diskRank
+		case l.Kind == wire.Lifecycle && l.Name != "":
+			l.rank = machineRank
+		}
+	}
+}
+
+// rankOutput ranks the lines that a server prints for the first time, but for their numbers: the
+// first of those after a needed step, and the last of all.
+func rankOutput(lines []Line) {
+	seen, news := map[string]bool{}, 0
+	var output []*Line
+	for i := range lines {
+		l := &lines[i]
+		if l.rank == stepRank {
+			news = mostOfRank / 2
+		}
+		if l.Kind != wire.Printed || l.Machine == scenario.Clients {
+			continue
+		}
+		if key := l.Machine + " " + strings.Map(dropDigit, l.Text); !seen[key] {
+			if seen[key], output = true, append(output, l); news > 0 {
+				l.rank, news = min(l.rank, contextRank), news-1
+			}
+		}
+	}
+	for _, l := range output[max(0, len(output)-KeyLines):] {
+		l.rank = min(l.rank, printedRank)
+	}
+}
+
+func dropDigit(r rune) rune {
+	if '0' <= r && r <= '9' {
+		return -1
+	}
+	return r
+}
+
+// Needed reports whether the failure is clearly less frequent without a step.
+func (r *Report) Needed(step int) bool {
+	return r.Study != nil && slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Needed && n.Step == step })
+}
+
+// markKeys marks the lines of the best ranks. Within a rank the later ones are nearer to the failure.
+func markKeys(lines []Line) {
+	type candidate struct {
+		*Line
+		round int
+	}
+	var candidates []candidate
+	count := map[rank]int{}
+	for i := len(lines) - 1; i >= 0; i-- {
+		if l := &lines[i]; l.rank < ordinary {
+			c := candidate{l, count[l.rank] / mostOfRank}
+			if count[l.rank]++; l.rank == stepRank {
+				c.round = 0
+			} else if l.rank >= contextRank {
+				c.round++
+			}
+			candidates = append(candidates, c)
+		}
+	}
+	slices.SortStableFunc(candidates, func(a, b candidate) int { return cmp.Or(a.round-b.round, int(a.rank-b.rank)) })
+	for _, c := range candidates[:min(len(candidates), KeyLines)] {
+		c.Key = true
+	}
+}

@@ -1,0 +1,23 @@
+// Package page writes an explanation as one HTML file, which needs no server and no network.
+//
+// # What is on the page
+//
+// The failure, the sentences on its cause and the rates of the steps come first. The chart has the
+// steps, the chance of failure, a lane for each machine with its faults and states, and the
+// operations by their latency, as Jepsen plots them. Below it the findings link into the timeline,
+// which lists the lines of the range on view. A library has events in place of times, and its
+// beliefs as states.
+//
+// Faults and operations are the run's [wire.Span] values, so the operations of a harness's own
+// clients are absent. States are the changes that a census records: of one with several instances on a
+// machine, a band shows the value that any took last.
+//
+// # How it is made
+//
+// html/template writes the text, and the run as JSON, in columns. The script draws the chart on a
+// canvas, and makes elements of only the rows in sight. Its files are joined in the order of [scripts].
+//
+// The code under test may print anything. Control characters become Go escapes, the script never
+// takes text for markup, and the page's Content-Security-Policy forbids all requests, and all
+// scripts and styles but its own.
+package page
