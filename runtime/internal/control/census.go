@@ -13,7 +13,7 @@ const (
 	RecordReached    = 160 + iota // Count is the site
 	RecordLastSite                // likewise
 	RecordLastCall                // the name is the call, and the text its callers
-	RecordCallers                 // the callers in the name have the traceback in the text
+	RecordStack                   // the text is the traceback of the disk calls whose records have the same Count
 	RecordGoroutines              // the text is the traceback of a machine that crashes
 	RecordChecking
 	RecordChecked
@@ -34,6 +34,7 @@ type Latest struct {
 
 	Call    int // an index into abi.DiskCalls
 	CallAt  time.Duration
+	Stack   uint32     // a hash
 	Callers steer.Text // empty if there was no call
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Simulates reports whether this program was built with the simulation: then it writes
@@ -89,7 +90,7 @@ func (e *Executor) harness(seed uint64, date string) (*exec.Cmd, *os.File, error
 	packets := "/" // a name of the same length, so that the processes have the same memory
 	if e.request.Trace && len(e.Protocols) > 0 {
 		packets = "*"
-	} else if e.request.Trace {
+	} else if e.request.Trace || e.request.Census && cutsPower(e.played) {
 		packets = "+"
 	} else if e.request.Journal {
 		packets = "="
@@ -118,4 +119,14 @@ func makeSparse(name string) error {
 		return err
 	}
 	return os.Truncate(name, abi.SharedSize)
+}
+
+// cutsPower reports whether a run may lose writes. Only then does a census need the simulator's reports.
+func cutsPower(s *scenario.Scenario) bool {
+	for i := 0; s != nil && i < len(s.Steps); i++ {
+		if s.Steps[i].Verb == scenario.PowerCut {
+			return true
+		}
+	}
+	return false
 }

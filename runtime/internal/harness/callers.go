@@ -27,8 +27,8 @@ func (r *reporter) diskCall(call int, stack uint64) {
 	t, v := &r.plan.Trigger, abi.Visit{Name: script.Key(seen.Name), Value: script.Key(seen.Value)}
 	m, l := r.log()
 	if r.plan.Watch.Census {
-		l.count(&v, seen)
-		r.noteCall(m, call, seen.Value)
+		l.count(&v, seen, stack)
+		r.noteCall(m, call, seen.Value, stack)
 	}
 	// A trigger also matches calls with further callers. If one has come, the replay would stop there.
 	at, log := r.moment(m), &r.block.Values
@@ -52,7 +52,7 @@ func (r *reporter) callersOf(stack uint64) string {
 		var pcs [abi.StackDepth]uintptr
 		callers = nameCallers(pcs[:runtime.Callers(1, pcs[:])])
 		if r.plan.Watch.Census && callers != "" && len(r.stacks) < maxStacks {
-			recordCallers(callers)
+			recordStack(stack)
 		}
 		if r.stacks == nil {
 			r.stacks = map[uint64]string{}

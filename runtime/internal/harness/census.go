@@ -45,16 +45,16 @@ func (r *reporter) countSite(m int, l *visitLog, site int) {
 }
 
 // noteCall notes a disk call as a machine's latest.
-func (r *reporter) noteCall(m, call int, callers string) {
+func (r *reporter) noteCall(m, call int, callers string, stack uint64) {
 	l := &r.block.Census.Latest[m]
-	l.Call, l.CallAt = call, Now()
+	l.Call, l.CallAt, l.Stack = call, Now(), uint32(stack)
 	l.Callers.Set(callers)
 }
 
-// recordCallers records where the callers of the current system call are.
-func recordCallers(callers string) {
+// recordStack records the traceback of the current system call, whose stack has a hash.
+func recordStack(hash uint64) {
 	text := traceback[:runtime.Stack(traceback[:], false)]
-	record(abi.Record{Kind: control.RecordCallers}, callers, *(*string)(unsafe.Pointer(&text)))
+	record(abi.Record{Kind: control.RecordStack, Count: uint32(hash)}, "", *(*string)(unsafe.Pointer(&text)))
 }
 
 // maxTraceback bounds that of all goroutines of a machine, in bytes.
@@ -111,7 +111,8 @@ func (h *Harness) countEnd(m int) {
 func (h *Harness) recordLatest(m, step int) {
 	l := &h.block.Census.Latest[m]
 	if callers := l.Callers.View(); callers != "" {
-		record(abi.Record{Kind: control.RecordLastCall, Machine: uint8(m), Step: int32(step), At: int64(l.CallAt)}, abi.DiskCalls[l.Call], callers)
+		r := abi.Record{Kind: control.RecordLastCall, Machine: uint8(m), Step: int32(step), At: int64(l.CallAt), Count: l.Stack}
+		record(r, abi.DiskCalls[l.Call], callers)
 	}
 	l.EachSite(func(v control.SiteVisit) {
 		record(abi.Record{Kind: control.RecordLastSite, Machine: uint8(m), Step: int32(step), At: int64(v.At), Count: uint32(v.Site)}, "", "")

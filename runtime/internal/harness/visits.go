@@ -81,7 +81,7 @@ func (r *reporter) visit(seen ijon.Visit) {
 	}
 	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
 	if r.plan.Watch.Census && m > 0 {
-		l.count(&v, seen)
+		l.count(&v, seen, 0)
 	}
 	if at := r.moment(m); r.block.Monitor.See(&v, &seen, at) && r.open() {
 		r.block.Monitor.Claim(t, &v, &seen, at)
@@ -150,8 +150,8 @@ func (r *reporter) tracked(name uint64) bool {
 }
 
 // count records a visit for a census. Changes are counted apart, as they may be rare where
-// visits are not.
-func (l *visitLog) count(v *abi.Visit, seen ijon.Visit) {
+// visits are not. A disk call has the hash of its stack.
+func (l *visitLog) count(v *abi.Visit, seen ijon.Visit, stack uint64) {
 	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
 	if v.Changed {
 		key[1], kind = ^key[1], abi.RecordChanged
@@ -161,9 +161,9 @@ func (l *visitLog) count(v *abi.Visit, seen ijon.Visit) {
 	}
 	switch l.counts[key]++; {
 	case l.counts[key] <= censusCap:
-		record(abi.Record{Kind: kind}, seen.Name, seen.Value)
+		record(abi.Record{Kind: kind, Count: uint32(stack)}, seen.Name, seen.Value)
 	case l.counts[key] == censusCap+1:
-		record(abi.Record{Kind: abi.RecordCapped}, seen.Name, seen.Value)
+		record(abi.Record{Kind: abi.RecordCapped, Count: uint32(stack)}, seen.Name, seen.Value)
 	}
 }
 

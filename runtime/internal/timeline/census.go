@@ -17,14 +17,14 @@ import (
 type census struct {
 	stacks  [][]wire.Frame
 	numbers map[string]int    // 1 + the index of each stack, by its text
-	callers map[string]int    // likewise, by the callers of a disk call
+	hashes  map[uint32]int    // likewise, by the Count of a disk call
 	files   map[source]string // as sites name them
 
 	lifecycle map[int]wire.RecordKind // what some of the transcript's records are in a census, by their index
 }
 
 func newCensus() census {
-	return census{numbers: map[string]int{}, callers: map[string]int{}, lifecycle: map[int]wire.RecordKind{}}
+	return census{numbers: map[string]int{}, hashes: map[uint32]int{}, lifecycle: map[int]wire.RecordKind{}}
 }
 
 // A source is a file of a package, without its directory.
@@ -37,7 +37,7 @@ const epoch wire.RecordKind = "epoch"
 var censusKinds = map[uint8]wire.RecordKind{
 	control.RecordReached: wire.Reached, control.RecordLastSite: wire.LastSite, control.RecordLastCall: wire.LastCall,
 	control.RecordChecking: wire.Checking, control.RecordChecked: wire.Checked, control.RecordEpoch: epoch,
-	control.RecordGoroutines: wire.Interrupted, control.RecordCallers: wire.Called,
+	control.RecordGoroutines: wire.Interrupted, control.RecordStack: wire.Called,
 }
 
 // censusFrame takes a record of one of censusKinds.
@@ -46,10 +46,10 @@ func (t *transcript) censusFrame(f *abi.Record, r wire.Record) {
 	case control.RecordReached, control.RecordLastSite:
 		s := ijon.Sites()[f.Count]
 		r.Name, r.Text, r.Pos, r.Site = s.Func, s.After, s.Pos, s.Kind
-	case control.RecordCallers:
-		if t.census.callers[r.Name] == 0 {
-			t.census.callers[r.Name] = t.census.number(r.Text)
-		}
+	case control.RecordLastCall:
+		r.Stack = t.census.hashes[f.Count]
+	case control.RecordStack:
+		t.census.hashes[f.Count] = t.census.number(r.Text)
 		return
 	case control.RecordGoroutines:
 		had := map[int]bool{0: true}
@@ -71,7 +71,10 @@ func (c *census) number(traceback string) int { return c.numberOf(crash.Frames(t
 func (c *census) numberOf(frames []crash.Frame) int {
 	var stack []wire.Frame
 	for _, f := range frames {
-		if !f.Creator && !f.Own() && !f.Standard() && strings.Contains(f.Func, ".") && !strings.Contains(f.Pos, "_testmain.go:") {
+		if f.Creator || f.Own() && len(stack) > 0 { // below the main of a machine is the fuzz test
+			break
+		}
+		if !f.Own() && !f.Standard() && strings.Contains(f.Func, ".") && !strings.Contains(f.Pos, "_testmain.go:") {
 			stack = append(stack, wire.Frame{Func: f.Func, Pos: c.shown(f)})
 		}
 	}
@@ -114,8 +117,6 @@ func (t *transcript) Census(reports []wire.Record) (records []wire.Record, stack
 	lines, steps := firstLines{}, 0
 	for i, r := range t.Records {
 		switch r.Kind {
-		case wire.Called, wire.LastCall, wire.Capped:
-			r.Stack = t.census.callers[r.Text]
 		case wire.Printed:
 			r.Kind, r.Name, r.Step = wire.Logged, logline.Words(r.Text, t.names), steps
 			if !lines.add(r.Machine, r.Name) {
@@ -131,8 +132,8 @@ func (t *transcript) Census(reports []wire.Record) (records []wire.Record, stack
 			}
 			delete(lines, r.Name)
 			r = wire.Record{At: r.At, Kind: kind, Machine: r.Name}
-		case wire.Visited, wire.Changed, wire.Acted, wire.Struck, wire.Injected:
-		case wire.Reached, wire.LastSite, wire.Interrupted, wire.Checking, wire.Checked:
+		case wire.Visited, wire.Changed, wire.Called, wire.Capped, wire.Acted, wire.Struck, wire.Injected:
+		case wire.Reached, wire.LastSite, wire.LastCall, wire.Interrupted, wire.Checking, wire.Checked:
 		default:
 			continue
 		}

@@ -131,7 +131,7 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		r.Kind, r.Text = wire.Injected, t.MissedStep(new(control.ValueLog)).Text
 	case abi.RecordVisited, abi.RecordCapped:
 		if call := steer.CallOf(name); call != "" {
-			if r.Name = call; f.Kind == abi.RecordVisited {
+			if r.Name, r.Stack = call, t.census.hashes[f.Count]; f.Kind == abi.RecordVisited {
 				r.Kind = wire.Called
 			}
 		}
