@@ -168,6 +168,7 @@ func spread(inputs [][]byte, n int) (some [][]byte) {
 var shifts = []time.Duration{
 	3 * time.Millisecond, -3 * time.Millisecond, 30 * time.Millisecond, -30 * time.Millisecond, 130 * time.Millisecond, -130 * time.Millisecond,
 	450 * time.Millisecond, -450 * time.Millisecond, 1300 * time.Millisecond, -1300 * time.Millisecond, 3700 * time.Millisecond, -3700 * time.Millisecond,
+	11 * time.Second, -11 * time.Second,
 }
 
 // shifted returns the failing run with one of its needed faults at other times.

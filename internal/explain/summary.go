@@ -46,7 +46,7 @@ func (r *Report) withoutFaults() string {
 	case st.Faultless.Hits > 0:
 		return fmt.Sprintf("No fault is needed: without any, %s runs fail.", of(st.Faultless))
 	case st.Faultless.Runs > 0 && st.NeedsFaults(r.Scenario) && !slices.ContainsFunc(st.Needs, func(n cause.Need) bool { return n.Needed && n.Step >= 0 }):
-		return fmt.Sprintf("It needs a fault, but no particular one: without any, %s runs fail.", of(st.Faultless))
+		return fmt.Sprintf("It needs a fault, but none of those that were removed in turn: without any, %s runs fail.", of(st.Faultless))
 	}
 	return ""
 }
@@ -171,10 +171,13 @@ func (r *Report) difference() []string {
 		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
 	}
 	sentences := []string{"The likeliest cause: " + describe(r.Shared[i])}
+	if !r.Shared[i].Significant() {
+		sentences = append(sentences, "With so few runs that may be chance (-n makes more).")
+	}
 	if later := onward(r.Shared[i:]); len(later) > 0 {
 		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
 	}
-	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i {
+	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i && r.Shared[j].Significant() {
 		sentences = append(sentences, "Where the crash comes matters too: "+describe(r.Shared[j]))
 	}
 	return sentences
@@ -188,8 +191,10 @@ func describe(s trait.Shared) string {
 	}
 	place := fmt.Sprintf("%s (%s)", s.Func, s.Pos)
 	switch what := quote.Cut(s.Text, widest); {
-	case s.Func == "":
+	case s.Kind == trait.Loss:
 		text += ", " + what
+	case s.Func == "":
+		text += ", it " + what
 	case s.Kind == trait.Stack:
 		text += ", the crash interrupts " + place
 		for _, f := range s.Callers[:s.Within] {

@@ -43,6 +43,7 @@ type reader struct {
 	first     int // the first step that is no wait, or -1
 	firstAt   time.Duration
 	restarted map[string]bool
+	restart   time.Duration // the latest
 	checking  bool
 	last      wire.Record // the end of the machine that has ended the run, if any
 }
@@ -61,6 +62,7 @@ func (r *reader) record(i int, rec wire.Record) {
 	switch rec.Kind {
 	case wire.Restarted:
 		r.restarted[rec.Machine], r.phase = true, AfterRestart
+		r.firstRestart, r.restart = cmp.Or(r.firstRestart, rec.At), rec.At
 	case wire.Recovering:
 		r.recovering = rec.At
 	case wire.Checking, wire.Checked:
@@ -68,6 +70,7 @@ func (r *reader) record(i int, rec wire.Record) {
 	}
 	for _, s := range sightings(r.played, i) {
 		s.order, s.since, s.moot = i, r.phase, r.checking || rec.Kind == wire.Capped
+		s.age, s.recovered = since(r.restart, s.At), since(r.recovering, s.At)
 		s.fatal = s.Machine == r.last.Machine && r.last.At-s.At < dying
 		r.add(s, Always)
 		if s.Kind == Stack || s.Kind == Loss {
@@ -80,6 +83,14 @@ func (r *reader) record(i int, rec wire.Record) {
 			r.add(s, AfterRestart)
 		}
 	}
+}
+
+// since returns the time from one instant to another, or 0 if the first has not come.
+func since(from, to time.Duration) time.Duration {
+	if from == 0 {
+		return 0
+	}
+	return to - from
 }
 
 func (r *reader) add(s Sighting, p Phase) {
@@ -163,17 +174,16 @@ func statement(site wire.Record) string {
 	return "runs " + quote.Code(site.Text)
 }
 
-// printer returns the site after the log call that has printed record i. A logger may have sites of
-// its own before that, and a site has a record only at its first visit.
+// printer returns the site after the log call that has printed record i. It has a record only at its
+// first visit. That may come first, as the clock of the kernel is a little ahead.
 func printer(records []wire.Record, i int) (site wire.Record, ok bool) {
-	const soon, few = 20 * time.Microsecond, 8
+	const near = 500 * time.Nanosecond
 	line := records[i]
-	for _, r := range records[i+1 : min(len(records), i+1+few)] {
-		switch {
-		case r.Machine != line.Machine:
-		case r.At > line.At+soon, r.Kind == wire.Logged:
-			return site, false
-		case r.Kind == wire.Reached && r.Site == ijon.SiteLog:
+	for i > 0 && records[i-1].At >= line.At-near {
+		i--
+	}
+	for ; i < len(records) && records[i].At <= line.At+near; i++ {
+		if r := records[i]; r.Kind == wire.Reached && r.Site == ijon.SiteLog && r.Machine == line.Machine {
 			return r, true
 		}
 	}

@@ -18,7 +18,7 @@ const (
 	leastFailing = 0.8
 	fewPassing   = 0.25
 	manyPassing  = 0.7  // a failure may need several things, so that passing runs have some of them
-	byChance     = 0.03 // the probability of such a difference without a reason
+	byChance     = 0.05 // the probability of such a difference without a reason
 	weaker       = 0.3  // than the best trait, at most
 	alike        = 0.1  // traits that differ by less are ranked by their time
 	plain        = 0.15 // what a plain statement or disk call loses: of thousands, some differ by chance
@@ -31,10 +31,9 @@ func Contrast(failing, passing []Run) []Shared {
 	if len(failing) == 0 || len(passing) == 0 {
 		return nil
 	}
-	horizon := horizonOf(passing)
 	var all []Shared
 	for _, s := range failing[0].Traits {
-		if shared, ok := count(s, failing, passing); ok && failing[0].inTime(s, horizon) {
+		if shared, ok := count(s, failing, passing); ok {
 			all = append(all, shared)
 		}
 	}
@@ -42,27 +41,16 @@ func Contrast(failing, passing []Run) []Shared {
 		all[i].Within = within(all[i], all)
 	}
 	all = oneOfEach(strongest(all))
-	if len(all) == 0 {
+	if slices.SortFunc(all, byTime); !markLikeliest(all) {
 		return nil
 	}
-	slices.SortFunc(all, byTime)
-	markLikeliest(all)
 	return shorten(all)
 }
 
-// horizonOf returns for how long after their faults most of some runs have gone on.
-func horizonOf(runs []Run) time.Duration {
-	var lengths []time.Duration
-	for _, r := range runs {
-		lengths = append(lengths, r.end-r.recovering)
-	}
-	slices.Sort(lengths)
-	return lengths[len(lengths)/4]
-}
-
-// inTime reports whether a sighting is early enough for a cause.
-func (r Run) inTime(s Sighting, horizon time.Duration) bool {
-	return !s.moot && (r.recovering == 0 || s.At-r.recovering <= horizon)
+// outlasts reports whether a run has gone on for long enough, after its faults and after a restart, to
+// have what another has had by a sighting.
+func (r Run) outlasts(s Sighting) bool {
+	return r.end-r.recovering >= s.recovered && r.end-r.firstRestart >= s.age
 }
 
 // entered reports whether some machine of the run has entered a phase, or a later one.
@@ -70,14 +58,19 @@ func (r Run) entered(p Phase) bool { return p == Always || p == r.phase || r.pha
 
 // count counts the runs that have a trait, and reports whether it tells them apart.
 func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
+	lasting := where(passing, func(r Run) bool { return r.outlasts(s) })
+	if s.moot || 2*len(lasting) <= len(passing) {
+		return Shared{}, false
+	}
 	phase := s.since
 	if s.Kind == Stack || s.Kind == Loss {
 		phase = AfterRestart
 	}
-	if slices.ContainsFunc(passing, func(r Run) bool { return r.entered(phase) }) {
-		passing = slices.DeleteFunc(slices.Clone(passing), func(r Run) bool { return !r.entered(phase) })
-	} else if s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack {
-		return Shared{}, false
+	if passing = where(lasting, func(r Run) bool { return r.entered(phase) }); len(passing) == 0 {
+		if s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack {
+			return Shared{}, false
+		}
+		passing = lasting
 	}
 	shared := Shared{Sighting: s, Failing: having(failing, s.Trait), Passing: having(passing, s.Trait), OfFailing: len(failing), OfPassing: len(passing)}
 	return shared, shared.tells()
@@ -93,20 +86,25 @@ func (s Shared) tells() bool {
 	case passing <= fewPassing || s.Kind == Stack:
 		return true
 	}
-	chance := 1.0 // that so many runs drawn at random all have it
-	for i := range s.OfFailing {
-		chance *= share(s.Failing+s.Passing-i, s.OfFailing+s.OfPassing-i)
-	}
-	return s.Failing == s.OfFailing && chance < byChance
+	return s.Failing == s.OfFailing && s.Significant()
 }
 
-func having(runs []Run, t Trait) (n int) {
-	for _, r := range runs {
-		if _, has := r.Traits[t]; has {
-			n++
-		}
+// Significant reports whether the runs are too many for their difference to be chance. It bounds the
+// probability that so many of the runs with the trait would be failing ones, were those drawn at random.
+func (s Shared) Significant() bool {
+	chance := 1.0
+	for i := range s.Failing {
+		chance *= share(s.Failing+s.Passing-i, s.OfFailing+s.OfPassing-i) * share(s.OfFailing-i, i+1)
 	}
-	return n
+	return chance < byChance
+}
+
+func where(runs []Run, so func(Run) bool) []Run {
+	return slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return !so(r) })
+}
+
+func having(runs []Run, t Trait) int {
+	return len(where(runs, func(r Run) bool { _, has := r.Traits[t]; return has }))
 }
 
 func share(part, all int) float64 { return float64(part) / float64(all) }
@@ -200,12 +198,13 @@ func observed(s Shared) bool {
 }
 
 // markLikeliest marks the first of the strongest traits, or a more telling or stronger one of its burst.
-func markLikeliest(all []Shared) {
+// It reports false if all are what the harness has observed.
+func markLikeliest(all []Shared) bool {
 	least := bestOf(slices.DeleteFunc(slices.Clone(all), observed)) - alike
 	strong := func(s Shared) bool { return !observed(s) && s.strength() >= least }
 	first := slices.IndexFunc(all, strong)
 	if first < 0 {
-		return
+		return false
 	}
 	best := first
 	for i := first + 1; i < len(all); i++ {
@@ -214,6 +213,7 @@ func markLikeliest(all []Shared) {
 		}
 	}
 	all[best].Likeliest = true
+	return true
 }
 
 // shorten keeps Most traits: the likeliest, then the strong and telling ones that are early in their bursts.

@@ -5,7 +5,7 @@
 //
 //   - What first happens during a final check, which reads what has gone wrong before.
 //   - What happens late in the recovery. A failing run repeats its check until its time is over, and so
-//     reaches timers that no passing run does.
+//     reaches timers that no passing run does. Only the passing runs count that last as long.
 //   - What any fault or restart brings about. A trait that follows one is counted only in the
 //     passing runs that have one too. If there are none, plain statements and disk calls are left out.
 //

@@ -51,6 +51,8 @@ type Sighting struct {
 	since Phase // the latest that any machine has entered
 	moot  bool  // the run has the trait, but this occurrence is no cause
 	fatal bool  // its machine ends at once, and the run with it
+
+	age, recovered time.Duration // since the latest restart, and since the faults were over; or 0
 }
 
 // A Run is what one run has done.
@@ -58,9 +60,10 @@ type Run struct {
 	Traits  map[Trait]Sighting
 	Moments []Moment // in order of time
 
-	phase      Phase         // the latest that any machine has entered
-	recovering time.Duration // when the faults were over, or 0
-	end        time.Duration
+	phase        Phase         // the latest that any machine has entered
+	recovering   time.Duration // when the faults were over, or 0
+	firstRestart time.Duration // or 0
+	end          time.Duration
 }
 
 // A Moment is what a machine had done last when a step acted on it, or when it ended.

@@ -1,0 +1,48 @@
+package explain
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+func TestSummary(t *testing.T) {
+	rate := func(hits int) repro.Rate { return repro.Rate{Hits: hits, Runs: 10} }
+	const kill = "after 1s: kill a\n"
+	for _, c := range []struct {
+		name, steps string
+		study       cause.Study
+		want        string
+	}{
+		{"one seed", kill, cause.Study{Rate: rate(0), Faultless: rate(0), Needs: []cause.Need{{With: rate(0), Without: rate(0)}}},
+			"It fails with its own seed, and with 0 of 10 others.\n" +
+				"It may need event 0 (after 1s: kill a), but the runs are too few to tell: without it, 0 of 10 runs fail."},
+		{"rare", kill, cause.Study{Rate: rate(1), Others: map[string]int{"x": 2}, Needs: []cause.Need{{With: rate(9), Without: rate(0), Near: true, Needed: true}}},
+			"It fails with 1 of 10 other seeds, and in another way with 2.\n" +
+				"It needs event 0 (after 1s: kill a): 9 of 10 runs fail with it, and 0 of 10 without.\n" +
+				"As it is rare, the runs with and without an event keep the failing seed until then."},
+		{"a setting", "set sync = off\n" + kill, cause.Study{Rate: rate(9), Faultless: rate(8), Needs: []cause.Need{
+			{Without: rate(8)}, {Step: -1, Setting: scenario.Choice{Name: "sync", Value: "off"}, Without: rate(1), Needed: true}}},
+			"It fails with 9 of 10 other seeds.\nNo fault is needed: without any, 8 of 10 runs fail.\n" +
+				"It is much likelier with the setting sync=off: without it, 1 of 10 runs fail.\n" +
+				"It does not need event 0 (after 1s: kill a): without it, 8 of 10 runs fail."},
+		{"not shrunk", strings.Repeat(kill, 7), cause.Study{Rate: rate(9), Faultless: rate(0), Skipped: 3, Needs: []cause.Need{
+			{Step: 3, Without: rate(8)}, {Step: 4, Without: rate(9)}, {Step: 5, Without: rate(7)}, {Step: 6, Without: rate(9)}}},
+			"It fails with 9 of 10 other seeds.\nIt needs a fault, but none of those that were removed in turn: without any, 0 of 10 runs fail.\n" +
+				"It also fails without any one of the events 3, 4, 5, 6.\n" +
+				"Only the last 4 of its 7 moves were removed in turn; ijongo minimize finds a shorter scenario."},
+	} {
+		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + c.steps))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := &Report{Scenario: s, Study: &c.study, Failing: 1}
+		want := c.want + "\nNo variation passes, so there is no run to compare it with."
+		if got := strings.Join(r.summarize(), "\n"); got != want {
+			t.Errorf("%s: got\n%s\nwant\n%s", c.name, got, want)
+		}
+	}
+}
