@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -43,10 +42,21 @@ func (t *trail) nowhere() string {
 		return "Its bytes cannot be seen in any message or file, and there is no other value to tell whether they should be."
 	case t.shows(func(p place) bool { return p.machine == clients }) && t.chance == 0:
 		return "The clients never sent it, as they did other values."
-	case len(t.streams) == 0:
-		return "Its bytes cannot be seen: no file shows it, and messages in memory are not recorded."
 	}
-	return "Its bytes cannot be seen, " + encodings + ". That does not mean that it was never sent or written."
+	why := encodings
+	if len(t.streams) == 0 {
+		why = "as those in memory are not recorded"
+	}
+	var showing []string
+	for _, h := range t.hosts {
+		if t.chance == 0 && t.shows(onDiskOf(h.name)) {
+			showing = append(showing, h.name)
+		}
+	}
+	if slices.Sort(showing); len(showing) > 0 {
+		return fmt.Sprintf("Its messages cannot be seen, %s. It was never in the files of %s that show other values.", why, list(showing))
+	}
+	return fmt.Sprintf("Its bytes cannot be seen in messages, %s, nor in files. That does not mean that it was never sent or written.", why)
 }
 
 func (t *trail) repetitions(hosts []*host) string {
@@ -89,7 +99,7 @@ func (t *trail) whereabouts(hosts []*host) string {
 	}
 	when := "In the end"
 	if t.value.Noticed != 0 {
-		when = "When the check read it,"
+		when = "At the time of the read"
 	}
 	switch {
 	case len(files) > 0:
@@ -166,13 +176,17 @@ func (t *trail) inMemory(hosts []*host, names []string) string {
 // lastCopy says what has destroyed that of a machine.
 func (t *trail) lastCopy(h *host) string {
 	text, last := "", "last"
+	told := func(e Event) string {
+		e.Callers = e.Callers[:min(len(e.Callers), 2)]
+		return seconds(e.At) + ": " + h.name + " " + e.Line() + "."
+	}
 	if len(t.opaque(h)) > 0 {
 		last = "last visible"
 	}
 	if h.unsynced != nil {
-		text = fmt.Sprintf("Its %s synced copy went at %s: %s %s. ", last, seconds(h.unsynced.At), h.name, h.unsynced.Line())
+		text = "Its " + last + " synced copy was destroyed at " + told(h.unsynced.Event) + " "
 	}
-	return text + fmt.Sprintf("Its %s copy in a file went at %s: %s %s.", last, seconds(h.lost.At), h.name, h.lost.Line())
+	return text + "Its " + last + " copy in a file was destroyed at " + told(h.lost.Event)
 }
 
 // neverWritten is a clause on the files of a machine, in which the value was never seen.
@@ -180,6 +194,8 @@ func (t *trail) neverWritten(h *host) string {
 	switch {
 	case !t.lacksOnDisk(h):
 		return "; whether it was in a file cannot be seen"
+	case h.maps && h.knows != nil:
+		return "; it may also be in a mapped file, as writes to that are seen only when it is synced"
 	case len(h.written) == 0:
 		return "; " + h.name + " had written no file since"
 	case len(t.opaque(h)) > 0:
@@ -211,16 +227,16 @@ func (t *trail) doubts() (doubts []string) {
 			doubts = append(doubts, fmt.Sprintf(format, args...))
 		}
 	}
-	seen, others := len(t.spots) > 0, "the "+plural.Of(t.others, "other value")
+	seen := len(t.spots) > 0
 	links := t.opaqueLinks()
-	add(t.others > 0 && len(links) > 0, "Neither it nor %s can be seen in the messages %s, %s.", others, list(links), encodings)
+	add(t.others > 0 && len(links) > 0, "No value can be seen in the messages %s.", list(links))
 	add(seen && len(t.streams) == 0, "Messages that pass in memory are not recorded.")
 	for _, h := range t.hosts {
 		if names := t.opaque(h); t.others > 0 && (h.first != nil || !seen) && len(h.live()) == 0 {
-			add(len(names) > 0, "Neither it nor %s can be seen in %s on %s: it may be there in another form.", others, list(names), h.name)
+			add(len(names) > 0, "No value can be seen in %s on %s: it may be there in another form.", list(names), h.name)
 		}
 	}
-	add(t.chance > 0, "Its bytes also occur %s where that is likely to be chance.", times(t.chance))
+	add(t.chance > 0, "Its bytes occur %s where that is likely to be chance.", times(t.chance))
 	add(t.value.Ambiguous, "Another workload writes the same texts, so some events may be of its value.")
 	add(t.OneProcess && slices.ContainsFunc(t.hosts, func(h *host) bool { return h.forgot != nil }),
 		"The machines share a process: a variable of the harness or of a package may keep it through a crash.")

@@ -89,12 +89,17 @@ func (s *search) sift(v *value, c *control) (spots []*spot, chance int) {
 
 // constants returns the contexts in which the bytes of a value are something else: they are there
 // before it is written, or in the requests that write others.
-func (s *search) constants(v *value) map[string]bool {
+func (s *search) constants(v *value) map[context]bool {
+	for _, o := range v.spots {
+		if len(s.between[o.context.neighbors]) < 2 { // these alone tell it from other values
+			o.context.before = [3]byte{}
+		}
+	}
 	requests := map[int]bool{}
 	for w, step := range s.requests {
 		requests[step] = requests[step] || w != v
 	}
-	constant, foreign := map[string]bool{}, map[string]int{}
+	constant, foreign := map[context]bool{}, map[context]int{}
 	for _, o := range v.spots {
 		if s.steps[o.step].At < v.Began {
 			constant[o.context] = true
@@ -107,8 +112,8 @@ func (s *search) constants(v *value) map[string]bool {
 	if sent && slices.ContainsFunc(v.spots, func(o *spot) bool {
 		return o.step >= own && s.steps[o.step].Machine == clients && foreign[o.context] == 0 && !constant[o.context]
 	}) {
-		for context, n := range foreign {
-			constant[context] = constant[context] || n >= 2
+		for c, n := range foreign {
+			constant[c] = constant[c] || n >= 2
 		}
 	}
 	return constant

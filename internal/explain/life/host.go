@@ -16,7 +16,7 @@ type host struct {
 	forgot       *step // the end of the latest process that had it
 	sent         bool
 	unanswered   bool // it has received a request with the value, and the client no answer
-	mapped       bool // its current process has mapped a file that has it
+	maps, mapped bool // its current process has mapped any file; one that has it
 
 	unlinked map[*file]bool
 	written  map[*file]string // since the value was written, with their names
@@ -115,7 +115,7 @@ func (t *trail) access(h *host, s *step, spots []*spot) {
 	case wire.EntryTruncate:
 		t.destroy(h, s, s.Offset, math.MaxInt64, nil, "truncates %s to %d bytes", s.name, s.Offset)
 	case wire.EntryCorrupt:
-		t.destroy(h, s, s.Offset, s.Size, nil, "has it overwritten in %s by a corruption", s.name)
+		t.destroy(h, s, s.Offset, s.Size, nil, "loses the copy in %s to a corruption", s.name)
 	case wire.EntryRevert:
 		t.revert(h, s, spots)
 	case wire.EntryRead:
@@ -124,7 +124,7 @@ func (t *trail) access(h *host, s *step, spots []*spot) {
 			h.learn(s)
 		}
 	case wire.EntryMap:
-		if h.in(s.file, s.Offset, s.Size) != nil {
+		if h.maps = true; h.in(s.file, s.Offset, s.Size) != nil {
 			t.add(s, Read, "maps %s, which has it", s.name)
 			h.mapped = true
 		}
@@ -182,10 +182,10 @@ func (t *trail) revert(h *host, s *step, spots []*spot) {
 			t.add(s, Restored, "has it in %s again, as %s undoes a change", s.name, cause)
 		}
 	}
-	if synced { // an operation that was not synced had moved it
-		t.destroy(h, s, 0, math.MaxInt64, spots, "loses it from %s by %s", s.name, cause)
+	if synced { // a truncation that is undone in part may take it along
+		t.destroy(h, s, 0, math.MaxInt64, spots, "loses the copy in %s to %s", s.name, cause)
 	} else {
-		t.destroy(h, s, 0, math.MaxInt64, spots, "loses it from %s by %s, as the write was not synced", s.name, cause)
+		t.destroy(h, s, 0, math.MaxInt64, spots, "loses the unsynced copy in %s to %s", s.name, cause)
 	}
 }
 
@@ -218,11 +218,11 @@ func (t *trail) rename(h *host, s *step) {
 	case s.effect == moved:
 		t.add(s, Renamed, "renames %s to %s", s.name, s.to)
 	case undone:
-		t.add(s, Destroyed, "loses %s by the power cut, as its name was not synced", s.name)
+		t.add(s, Destroyed, "loses %s to the power cut, as its directory was not synced", s.name)
 	case s.Kind == wire.EntryWipe:
 		t.add(s, Destroyed, "loses %s, as its disk is wiped", s.name)
 	case s.Kind == wire.EntryRename:
-		t.add(s, Destroyed, "replaces %s, which has it, by %s", s.name, s.Name)
+		t.add(s, Destroyed, "renames %s over %s, which had it", s.Name, s.name)
 	default:
 		t.add(s, Destroyed, "removes %s", s.name)
 	}

@@ -157,9 +157,20 @@ func (m *matcher) beginsAnother(x *match) bool {
 	return false
 }
 
-// context returns the bytes around a match that tell one use of them from another.
-func (x *match) context() string {
-	return string(x.data[max(0, x.at-4):min(len(x.data), x.at+x.size+1)])
+// A context is the bytes around a match, which tell one use of them from another.
+type context struct {
+	neighbors [2]byte
+	before    [3]byte // the first of them
+}
+
+func (x *match) context() context {
+	at := func(i int) byte {
+		if i < 0 || i >= len(x.data) {
+			return 0
+		}
+		return x.data[i]
+	}
+	return context{[2]byte{at(x.at - 1), at(x.at + x.size)}, [3]byte{at(x.at - 4), at(x.at - 3), at(x.at - 2)}}
 }
 
 // isLength reports whether a byte gives the size of a string, plainly or as in MessagePack.

@@ -24,6 +24,7 @@ type search struct {
 
 	sightings map[sighting]map[*value]bool // of the controls
 	requests  map[*value]int               // the step in which clients have first sent each
+	between   map[[2]byte][]*value         // up to two that are found between these neighbors
 }
 
 // A place is the messages from a machine to a peer, or else a file.
@@ -51,13 +52,13 @@ type spot struct {
 	look
 	step       int   // that completes them
 	at, end    int64 // in the stream or file
-	context    string
+	context    context
 	unsure     bool
 	superseded bool // a later write has made it the beginning of another value
 }
 
 func newSearch(j *wire.Journal) *search {
-	s := &search{Journal: j, steps: stepsOf(j.Entries), sightings: map[sighting]map[*value]bool{}, requests: map[*value]int{}}
+	s := &search{Journal: j, steps: stepsOf(j.Entries), sightings: map[sighting]map[*value]bool{}, requests: map[*value]int{}, between: map[[2]byte][]*value{}}
 	s.matcher, s.traffic = newMatcher(s.choose()), trafficOf(s.steps)
 	for _, stream := range s.streams {
 		s.searchStream(stream)
@@ -185,6 +186,9 @@ func (s *search) found(x *match, i int, base int64) {
 		s.sightings[key] = map[*value]bool{}
 	}
 	s.sightings[key][x.value] = true
+	if n := x.context().neighbors; len(s.between[n]) < 2 && !slices.Contains(s.between[n], x.value) {
+		s.between[n] = append(s.between[n], x.value)
+	}
 	if first, known := s.requests[x.value]; step.Machine == clients && (!known || i < first) {
 		s.requests[x.value] = i
 	}

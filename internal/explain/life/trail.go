@@ -125,7 +125,7 @@ func (t *trail) send(h *host, s *step, i int) {
 	case arrives:
 		e = t.add(s, Dropped, "sends "+what+" to %s, which never reads it", s.Peer)
 	default:
-		e = t.add(s, Dropped, "sends "+what+" to %s, where it never arrives", s.Peer)
+		e = t.add(s, Dropped, "sends "+what+" to %s, but it is never delivered", s.Peer)
 	}
 	e.To, e.Unsure = s.Peer, o.unsure
 	for _, r := range receipts {
@@ -174,18 +174,25 @@ func (t *trail) end(h *host, s *step) {
 		t.add(s, Crashed, ending[0]+" before it has synced %s", live[0].name)
 	case len(live) > 0:
 		t.add(s, Crashed, "%s", ending[0])
-	case h.knows != nil && t.lacksOnDisk(h):
+	case h.knows != nil && t.lacksOnDisk(h) && len(t.opaque(h)) == 0:
 		t.add(s, Crashed, "%s with the value only in memory", ending[0]).Decisive = true
 	case h.knows != nil:
 		t.add(s, Crashed, "%s", ending[0]).Decisive = true
+	case s.At >= t.value.Began && t.hidesInput(h):
+		t.add(s, Crashed, "%s", ending[0])
 	}
 	if h.knows != nil {
 		h.forgot = s
 	}
-	h.knows, h.mapped = nil, false
+	h.knows, h.maps, h.mapped = nil, false, false
 	for _, c := range h.copies {
 		c.number = 0 // the next process counts anew
 	}
+}
+
+// hidesInput reports whether a machine may have received the value unseen.
+func (t *trail) hidesInput(h *host) bool {
+	return h.first == nil && !t.shows(func(p place) bool { return p.peer == h.name })
 }
 
 // results has the ways in which a write ends.
