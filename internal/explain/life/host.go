@@ -178,8 +178,8 @@ func (t *trail) revert(h *host, s *step, spots []*spot) {
 		}
 	}
 	for _, o := range spots {
-		if o.grade == alone && h.store(s, o, true) && !h.unlinked[s.file] {
-			t.add(s, Restored, "has it in %s again, as %s undoes a change", s.name, cause)
+		if h.store(s, o, true) && !h.unlinked[s.file] {
+			t.add(s, Restored, "has it in %s again, as %s undoes a change", s.name, cause).Unsure = o.unsure
 		}
 	}
 	if synced { // a truncation that is undone in part may take it along

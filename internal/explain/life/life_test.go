@@ -38,6 +38,11 @@ Its last copy in a file was destroyed at 104: a loses the unsynced copy in log t
 a| loses power before it has synced log
 In the end it was in log on a. But a had not read it from there since it lost power at 103.`},
 
+		"a power cut that leaves it among other bytes": {func(r *run) {
+			r.revert("log", "\xff\xfe\xfd\xfcv1"+noise("v1"), "")
+		}, `
+In the end it was in log on a.`},
+
 		"a failed fsync": {func(r *run) {
 			r.on("log", wire.Entry{Kind: wire.EntrySync, Size: 99, Err: "input/output error"})
 			r.revert("log", "", "input/output error")

@@ -134,7 +134,7 @@ func (s *search) searchWrite(m image, i int) {
 	from := int(step.Offset - base)
 	data := m.read(base, int64(from+len(step.Data))+reach)
 	for at, p := range s.all(data) {
-		switch x := (&match{p, data, at, from, from + int(step.Size), step.At}); {
+		switch x := (&match{p, data, at, from, min(from+int(step.Size), len(data)), step.At}); {
 		case at+p.size > x.from && at < x.to:
 			s.found(x, i, base)
 		case at+p.size <= x.from && p.followed:
@@ -145,13 +145,21 @@ func (s *search) searchWrite(m image, i int) {
 
 // reconsider withdraws an earlier spot if it was the first part of a longer value.
 func (s *search) reconsider(x *match, f *file, base int64) {
+	if o := s.earlier(x, f, base); o != nil {
+		step := &s.steps[o.step]
+		x.when = step.At
+		o.superseded = o.superseded || o.end == step.Offset+step.Size && s.beginsAnother(x)
+	}
+}
+
+// earlier returns the latest spot that is where a match in a file is, or nil.
+func (s *search) earlier(x *match, f *file, base int64) *spot {
 	for _, o := range slices.Backward(x.spots) {
-		if step := &s.steps[o.step]; step.file == f && o.at == base+int64(x.at) && o.form == x.form {
-			x.when = step.At
-			o.superseded = o.superseded || o.end == step.Offset+step.Size && s.beginsAnother(x)
-			return
+		if s.steps[o.step].file == f && o.at == base+int64(x.at) && o.form == x.form {
+			return o
 		}
 	}
+	return nil
 }
 
 // searchImage finds the values in all that a step has left of a file.
@@ -161,8 +169,15 @@ func (s *search) searchImage(m image, i int) {
 		base := max(0, page*pageSize-reach)
 		data := m.read(base, pageSize+2*reach)
 		for at, p := range s.all(data) {
-			if (base+int64(at))/pageSize == page {
-				s.found(&match{p, data, at, 0, len(data), s.steps[i].At}, i, base)
+			x := &match{p, data, at, 0, len(data), s.steps[i].At}
+			if (base+int64(at))/pageSize != page {
+				continue
+			}
+			if o := s.earlier(x, s.steps[i].file, base); o != nil { // it was graded by the bounds of its write
+				again := *o
+				again.step, x.spots = i, append(x.spots, &again)
+			} else {
+				s.found(x, i, base)
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package life
 import (
 	"fmt"
 	"math"
+	"path"
 	"slices"
 	"time"
 
@@ -83,7 +84,7 @@ func (t *trail) add(s *step, kind Kind, format string, args ...any) *event {
 	if s.Machine != clients {
 		e.Callers = t.callers(s, kind)
 	}
-	t.events = append(t.events, event{e, format + s.Peer})
+	t.events = append(t.events, event{e, format + s.Peer + path.Dir(s.name)}) // the segments of a log are alike
 	return &t.events[len(t.events)-1]
 }
 
