@@ -23,7 +23,7 @@ var Failures = []Failure{
 	failure("buntdb-torn-write", "buntdb 71", buntdb),
 	failure("buntdb-full-disk", "buntdb 72", buntdb),
 	failure("buntdb-unsynced-shrink", "buntdb, unsynced shrink", buntdb),
-	failure("memberlist-311", "memberlist 311", Edit{"server/main.go", "for ; ; time.Sleep(time.Second) {", logLine}),
+	failure("memberlist-unseen-member", "memberlist, unseen member", Edit{"server/main.go", "for ; ; time.Sleep(time.Second) {", logLine}),
 	failure("nats-consumer-update", "nats-server, a consumer's update during a shutdown", nats),
 	failure("nats-reset-state", "nats-server, clustered state is reset", nats),
 	failure("etcd-first-start", "etcd, first start", etcd),

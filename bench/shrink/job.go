@@ -45,10 +45,11 @@ func (j *Job) Run(ctx context.Context) (r Result, err error) {
 		return r, err
 	}
 	r.After = sizeOf(s)
-	if r.Rate, err = j.rate(ctx, s); err != nil {
+	if r.Rate, err = j.rate(ctx, s); err != nil || r.Rate.Same < leastRate { // it cannot be good any more
 		return r, err
 	}
-	r.Edited, err = j.rateEdited(ctx, s)
+	edited, err := j.rateEdited(ctx, s)
+	r.Edited = &edited
 	return r, err
 }
 

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -26,14 +28,17 @@ func (p *process) failed() error {
 	return fmt.Errorf("ijongo %s: exit code %d\n%s", strings.Join(p.args, " "), p.code, p.stderr)
 }
 
-// poll is how often the CPU time is read.
+// runTimeout keeps a slow run on a busy machine from counting as a hang.
+const runTimeout = "-timeout=10m"
+
+// poll is the least time between two readings of the CPU time, each of which reads all of /proc.
 const poll = 200 * time.Millisecond
 
 // execute runs the command in the directory of the harness. After a limit of CPU time, unless that
 // is 0, it interrupts the command as a terminal would, and after twice as much it kills it.
 func (j *Job) execute(ctx context.Context, limit time.Duration, args ...string) (*process, error) {
 	var stdout, stderr strings.Builder
-	cmd := exec.CommandContext(ctx, j.Command, args...)
+	cmd := exec.CommandContext(ctx, j.Command, slices.Insert(slices.Clone(args), 1, runTimeout)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = j.Dir, &stdout, &stderr, &syscall.SysProcAttr{Setpgid: true}
 	p, before := &process{args: args}, descendantsCPU()
 	if err := cmd.Start(); err != nil {
@@ -41,14 +46,14 @@ func (j *Job) execute(ctx context.Context, limit time.Duration, args ...string) 
 	}
 	ended := make(chan error)
 	go func() { ended <- cmd.Wait() }()
-	var ticks <-chan time.Time
-	if limit > 0 {
-		ticks = time.Tick(poll)
-	}
-	for {
+	for used := time.Duration(0); ; {
+		var next <-chan time.Time
+		if limit > 0 { // the earliest that it can be reached
+			next = time.After(max(poll, (limit-used)/time.Duration(runtime.NumCPU())))
+		}
 		select {
-		case <-ticks: // a signal fails only if the command has just ended
-			if used := descendantsCPU() - before; used >= 2*limit && p.interrupted {
+		case <-next: // a signal fails only if the command has just ended
+			if used = descendantsCPU() - before; used >= 2*limit && p.interrupted {
 				syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 			} else if used >= limit && !p.interrupted {
 				p.interrupted = syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) == nil

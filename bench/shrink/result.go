@@ -19,7 +19,8 @@ type Result struct {
 	Limit, CPU    float64 // seconds
 	Interrupted   bool
 	Before, After Size
-	Rate, Edited  Rate
+	Rate          Rate
+	Edited        *Rate `json:",omitempty"` // with the added log line; nil if Rate is too low already
 }
 
 // A Size is the length of a scenario.
@@ -65,7 +66,7 @@ const (
 )
 
 func (r *Result) good() bool {
-	return r.Unmeasured == "" && r.CPU <= r.Limit && r.After.Steps <= mostSteps && min(r.Rate.Same, r.Edited.Same) >= leastRate
+	return r.Unmeasured == "" && r.CPU <= r.Limit && r.After.Steps <= mostSteps && r.Edited != nil && min(r.Rate.Same, r.Edited.Same) >= leastRate
 }
 
 // String has the cells of a result in a table.
@@ -81,7 +82,11 @@ func (r *Result) String() string {
 	if r.good() {
 		steps = "**" + steps + "**"
 	}
-	return fmt.Sprintf("%s | %v, %v | %s", steps, r.Rate, r.Edited, cpu)
+	seeds := r.Rate.String()
+	if r.Edited != nil {
+		seeds += ", " + r.Edited.String()
+	}
+	return fmt.Sprintf("%s | %s | %s", steps, seeds, cpu)
 }
 
 // A Column is the results of one command, by the names of the failures.
@@ -93,8 +98,8 @@ type Column struct {
 // Table returns Markdown that compares commands on some failures.
 func Table(failures []Failure, columns []Column) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Steps (of which waits) before and after shrinking. Of %d fresh seeds, those that show the bug, without and with\n"+
-		"an added log line (and those that fail alike, for any cause).\n\n| failure |", Seeds)
+	fmt.Fprintf(&b, "Steps (of which waits) before and after shrinking. Of %d fresh seeds, those that show the bug (that fail alike,\n"+
+		"for any cause); if those are %d or more, the same with an added log line.\n\n| failure |", Seeds, leastRate)
 	for _, c := range columns {
 		fmt.Fprintf(&b, " %s: steps | seeds | CPU s |", c.Name)
 	}

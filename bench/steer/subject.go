@@ -81,6 +81,9 @@ const lostWrite = "reads never go back|what was written is there"
 // lostBytes stands in evidence for that value, as package fmt prints a slice of bytes.
 const lostBytes = "LOST"
 
+// lostShrink matches a loss of what buntdb's Shrink has written. A transaction has under 200 bytes.
+const lostShrink = `power cut (loses|tears) (write|\d+ writes to) data\.db: \d{4,} bytes`
+
 // lightLoad fixes the load with which the subjects of FuzzEtcd were chosen.
 var lightLoad = []string{wire.EnvSet + "=load=light"}
 
@@ -173,15 +176,14 @@ var Subjects = []Subject{
 	{Name: "mochi-mqtt", Set: Extra, Build: example("mochi-mqtt"), Test: "FuzzClient", Apart: "lacks", Bugs: []Bug{
 		{Name: "mochi-mqtt, unsent PUBACK", Failure: lostWrite, Evidence: `error processing packet" error="write .*Payload:` + lostBytes},
 	}},
-	// A transaction is one write of under 200 bytes, and Shrink writes thousands at once.
 	{Name: "buntdb", Set: Extra, Build: example("buntdb"), Test: "FuzzCluster", Apart: "violated", Bugs: []Bug{
-		{Name: "buntdb 71", Failure: "open: (unexpected EOF|invalid database)", Evidence: `power fails after write data\.db.*\n.*power cut tears write data\.db: \d{1,3} bytes`},
-		{Name: "buntdb 72", Failure: "open: invalid database", Evidence: "no space left on device", Absent: "power cut (loses|tears)"},
-		{Name: "buntdb, unsynced shrink", Failure: lostWrite, Evidence: `power cut (loses|tears) write data\.db: \d{4,} bytes`},
+		{Name: "buntdb 71", Failure: "open: unexpected EOF", Evidence: `power cut tears write data\.db: \d{1,3} bytes|no space left`, Absent: lostShrink},
+		{Name: "buntdb 72", Failure: "open: invalid database", Evidence: "no space left", Absent: "power cut (loses|tears)"},
+		{Name: "buntdb, unsynced shrink", Failure: lostWrite, Evidence: lostShrink},
 	}},
-	{Name: "memberlist", Set: Extra, Build: example("memberlist"), Test: "FuzzSeed", Apart: "all see all", Bugs: []Bug{
-		// The seed knows a member that others have declared dead. Nodes that merely restart are slow to meet too.
-		{Name: "memberlist 311", Failure: "all see all: [b-e] sees", Evidence: `(?s)Marking \w as failed.*harness\| start a\n`},
+	// Short restarts fail the check long before a search has the outage that memberlist 311 needs.
+	{Name: "memberlist", Set: Extra, Build: example("memberlist"), Test: "FuzzSeed", Bugs: []Bug{
+		{Name: "memberlist, unseen member", Failure: "all see all"},
 	}},
 
 	recentNATS,
