@@ -123,8 +123,11 @@ func parseExample(t *testing.T, command string, args []string) error {
 
 func TestHelpLayout(t *testing.T) {
 	const want = `
-Flags:
+Output:
   -all        print everything
+  -html       a page
+  -markdown   a report
+Runs:
   -n N        try N random continuations after each event, and do so at such length that the line is
               broken (default 200)
   -timeout D  first D:
@@ -133,6 +136,8 @@ Flags:
 `
 	fs := flag.NewFlagSet("explain", flag.ContinueOnError)
 	fs.Bool("all", false, "print everything")
+	fs.Bool("html", false, "a page")
+	fs.Bool("markdown", false, "a report")
 	fs.Int("n", 200, "try `N` random continuations after each event, and do so at such length that the line is broken")
 	fs.Duration("timeout", 0, "first `D`:\n  a=1: an indented line that is too long for what remains of one hundred columns after the flag")
 	fs.Bool("no-longer-advertised", false, deprecated)

@@ -45,7 +45,7 @@ var commandGroups = []struct {
 	}},
 	{"Examine the results:", []command{
 		{"replay", "[flags] FILE", "print the timeline of an input, or of a run without faults", runReplay},
-		{"explain", "[flags] FILE", "draw a failing run as a sequence diagram", runExplain},
+		{"explain", "[flags] FILE", "say why a run fails, and draw it", runExplain},
 		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
 		{"convert", "[flags] FILE", "print the byte input of a cluster as a scenario", runConvert},
 		{"confirm", "[flags] FILE", "check a fix against a failing input and similar ones", runConfirm},

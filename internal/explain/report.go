@@ -85,7 +85,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 		return nil, err
 	}
 	if in.IsCluster() && !repro.Fatal(o.Fault) {
-		if err := r.findCause(ctx, in, runs); err != nil {
+		if err := r.findCause(ctx, in, o, runs); err != nil {
 			return nil, err
 		}
 		if err := r.follow(ctx, in, o); err != nil {
@@ -96,7 +96,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 }
 
 // findCause adds what the failure of a cluster needs, and what its runs share.
-func (r *Report) findCause(ctx context.Context, in *stored.Input, runs *counter) (err error) {
+func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, runs *counter) (err error) {
 	if r.Bytes = !in.IsScenario(); r.Bytes {
 		if r.Scenario, _, err = in.Convert(ctx, in.Data); err != nil {
 			return err
@@ -108,7 +108,7 @@ func (r *Report) findCause(ctx context.Context, in *stored.Input, runs *counter)
 		return err
 	}
 	runs.doing = "comparing failing and passing runs"
-	if err := r.compare(ctx, runs); err != nil {
+	if err := r.compare(ctx, runs, failing); err != nil {
 		return err
 	}
 	r.Summary = r.summarize()

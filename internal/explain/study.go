@@ -65,17 +65,16 @@ type sample struct {
 	failing, passing []trait.Run
 	missed           []trait.Run // passing runs in which a trigger never came
 	want             int         // runs of either sort
+	hash             uint64      // of the latest failing run
 	tried            map[string]bool
 	err              error
 }
 
 // compare sets what failing runs share and the nearest passing ones lack.
-func (r *Report) compare(ctx context.Context, runner repro.Runner) error {
+func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome) error {
 	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, 1), tried: map[string]bool{}}
 	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
-	if len(s.failing) == 0 {
-		r.OtherRun = true
-	}
+	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.hash != drawn.Played.Hash
 	near, far := s.byDistance(r.Study.Passing)
 	if r.Study.Rate.Hits < s.want/2 {
 		s.take(s.furtherSeeds(s.want/2-r.Study.Rate.Hits), &s.failing, s.want)
@@ -110,7 +109,7 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
 		case s.isFailure(o):
 			if len(s.failing) < s.want { // the first are the most diverse
-				s.failing = append(s.failing, trait.Of(o))
+				s.failing, s.hash = append(s.failing, trait.Of(o)), o.Played.Hash
 			}
 		case o.Fault != wire.OK:
 		case o.Played.Missed != nil:
