@@ -1,2 +1,49 @@
-// Package cause finds what the failure of a scenario needs.
+// Package cause finds what the failure of a scenario needs, and tells failures apart by that.
+//
+// # Studies
+//
+// [Measure] runs a scenario without each of its steps and settings, and with each step away from its
+// state. Something is needed if the rate without it is at most a third, and Fisher's exact test finds
+// the difference significant at 5 %. So one lucky run proves nothing.
+//
+// # Causes
+//
+// A [Cause] is a check, the moves that its failure needs, their states, and the settings. A move
+// stands for its family: a partition for block and drop, a disk error for a full disk, and a kill for
+// any crash. A powercut, stop or wipe is a kill if that fails as well, and a delay that only holds a
+// machine at its state for the next move is that move at the state. [Cause.Detail] adds how soon
+// after its state each move has to come, and the rare traits: those that failing runs share and
+// passing ones lack (package trait), but for the last 5 ms before the violation.
+//
+// [Compare] needs positive evidence to tell two failures of one check apart. They have one cause if
+//
+//   - the failing runs of one make the moves of the other at its states, or each needs one move and
+//     at the same state; unless both have rare traits, and the runs of neither have any of the other's.
+//     If their messages are unlike, each has to make the moves of the other.
+//   - more than half of the fewer rare traits are in the runs of the other; unless they need crashes at
+//     different states, which share the code that recovers.
+//   - the needs of the later one are not known, or both need instants for which they have no state, and
+//     the kinds of their moves agree. Such a comparison is [Undecided].
+//
+// Failures of two checks have one cause only on strong evidence: they need the same moves, among which
+// is one at a state or a second one; or a scenario also fails the other check, whose runs make its moves.
+//
+// A comparison costs a shrunk scenario and some 100 runs. [Ascribe] costs two: a failing run has a
+// known cause if it makes its moves at its states, has most of its rare traits, and passes without the
+// most specific of those moves.
+//
+// # Limits
+//
+// These are experiments on scenarios, and no analysis of the code.
+//
+//   - Two bugs that need the same moves at the same states, or at none, are one cause unless their rare
+//     traits are disjoint. So are two at statements of one function.
+//   - One bug that is reached by different kinds of move at different states is several causes, unless
+//     the runs share rare traits. That needs code with sites, a state or a log line that only they reach.
+//   - A failure that needs no fault explains every run of its check that has its rare traits.
+//   - Removing a step changes all that follows it. A run of another cause that happens to make the known
+//     moves may pass then, and is ascribed wrongly. That cause is found by a run that lacks the moves.
+//   - "At other times" is later. A step counts as bound to its state if it has to come before another
+//     fault ends, and not if its state lasts for seconds.
+//   - Steps that can stand in for each other are needless one by one, so their scenario has no known needs.
 package cause

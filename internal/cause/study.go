@@ -59,7 +59,7 @@ func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
 // Measure runs variations of a scenario, each with so many seeds. same reports whether a run has
 // the failure. A difference needs at least 8 seeds to be clear.
 func Measure(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) (*Study, error) {
-	m := &measurement{ctx: ctx, runner: h, scenario: s, same: same, seeds: seeds, others: map[string]int{}}
+	m := newMeasurement(ctx, h, s, same, seeds)
 	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
 	m.Rate = m.rate(bySeed, seeds, m.fresh(s), len(s.Steps))
 	m.Others = maps.Clone(m.others)
@@ -100,6 +100,10 @@ type measurement struct {
 	err      error
 }
 
+func newMeasurement(ctx context.Context, r repro.Runner, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) *measurement {
+	return &measurement{ctx: ctx, runner: r, scenario: s, same: same, seeds: seeds, others: map[string]int{}}
+}
+
 // A series returns the scenario of its nth run.
 type series func(n int) *scenario.Scenario
 
@@ -111,7 +115,7 @@ func (m *measurement) fresh(s *scenario.Scenario) series {
 // measured returns the steps that are worth their runs.
 func (m *measurement) measured() (steps []int) {
 	for i, step := range m.scenario.Steps {
-		if step.Verb != scenario.Wait {
+		if acts(step) {
 			steps = append(steps, i)
 		}
 	}
@@ -121,23 +125,31 @@ func (m *measurement) measured() (steps []int) {
 
 func (m *measurement) step(i int) Need {
 	s, n := m.scenario, Need{Step: i, With: m.Rate}
-	vary := withSeed
 	if !clearlyBelow(repro.Rate{Hits: 1, Runs: m.seeds}, m.Rate) {
-		near := func(s *scenario.Scenario, run int) *scenario.Scenario { return reseeded(s, i, run) }
-		if with := m.rate(bySeed, m.seeds, func(run int) *scenario.Scenario { return near(s, run) }, i+1); with.Hits > m.Rate.Hits {
-			vary, n.With, n.Near = near, with, true
+		near := Need{Step: i, Near: true}
+		if near.With = m.instead(near, bySeed, s); near.With.Hits > n.With.Hits {
+			n = near
 		}
 	}
-	rest := without(s, func(j int, _ scenario.Step) bool { return j == i })
-	n.Without = m.rate(byStep, m.seeds, func(run int) *scenario.Scenario { return vary(rest, run) }, i+1)
+	n.Without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
 	if n.Needed = clearlyBelow(n.Without, n.With); !n.Needed || !triggered(s.Steps[i]) {
 		return n
 	}
 	if n.AtState = s.Steps[i].Verb == scenario.Delay; !n.AtState {
-		n.Elsewhere = m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return vary(postponed(s, i, run), run) }, i+1)
+		n.Elsewhere = m.elsewhere(n)
 		n.AtState = clearlyBelow(n.Elsewhere, n.With)
 	}
 	return n
+}
+
+// elsewhere measures the step of a need at later times.
+func (m *measurement) elsewhere(n Need) repro.Rate {
+	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(postponed(m.scenario, n.Step, run), run) }, n.Step+1)
+}
+
+// instead measures a variation of the step of a need.
+func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) repro.Rate {
+	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return n.vary(s, run) }, n.Step+1)
 }
 
 func (m *measurement) setting(c scenario.Choice) Need {

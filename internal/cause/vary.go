@@ -13,7 +13,13 @@ import (
 )
 
 // IsFault reports whether a step does anything but wait or call an operation.
-func IsFault(s scenario.Step) bool { return s.Verb != scenario.Wait && s.Verb != scenario.Do }
+func IsFault(s scenario.Step) bool { return acts(s) && s.Verb != scenario.Do }
+
+// acts reports whether a step is neither a wait nor [inert].
+func acts(s scenario.Step) bool {
+	clients := []string{scenario.Clients}
+	return s.Verb != scenario.Wait && !(slices.Equal(s.Target.Names, clients) && slices.Equal(s.Other.Names, clients))
+}
 
 // triggered reports whether a step waits for a state, and has no window.
 func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
@@ -83,10 +89,46 @@ const (
 // postponed returns s with the action of step i later, by the nth of some times. Multiples of the
 // golden ratio are evenly spread however many are taken, and miss a periodic state.
 func postponed(s *scenario.Scenario, i, n int) *scenario.Scenario {
-	c := s.Clone()
 	_, share := math.Modf(float64(n+1) * math.Phi)
-	c.Steps[i].Delay += (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond)
+	return delayed(s, i, (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond))
+}
+
+// delayed returns s with the action of step i so much later, and the steps after it too.
+func delayed(s *scenario.Scenario, i int, by time.Duration) *scenario.Scenario {
+	c := s.Clone()
+	for j := i; j < len(c.Steps); j++ {
+		switch step := &c.Steps[j]; {
+		case step.When.Window():
+			step.At, step.When.Until = max(step.At+by, 0), max(step.When.Until+by, 0)
+		case step.When != nil && j == i:
+			step.Delay += by
+		case step.When == nil && (j == i || !step.Relative):
+			step.At = max(step.At+by, 0)
+		}
+	}
 	return c
+}
+
+// advanced returns s with the action of step i at the cue of an earlier one, in place of its own.
+func advanced(s *scenario.Scenario, i, to int) *scenario.Scenario {
+	c := without(s, func(j int, _ scenario.Step) bool { return j == i })
+	c.Steps[to].Action, c.Steps[to].Outage = s.Steps[i].Action, s.Steps[i].Outage
+	return c
+}
+
+// killing returns s with a plain kill in place of the crash of step i.
+func killing(s *scenario.Scenario, i int) *scenario.Scenario {
+	c := s.Clone()
+	c.Steps[i].Action = scenario.Action{Verb: scenario.Kill, Target: s.Steps[i].Target, For: s.Steps[i].For}
+	return c
+}
+
+// vary returns the nth run of a variation s of the scenario, with the seeds by which the need is measured.
+func (n Need) vary(s *scenario.Scenario, run int) *scenario.Scenario {
+	if n.Near {
+		return reseeded(s, n.Step, run)
+	}
+	return withSeed(s, run)
 }
 
 // branches makes the first runs of a series. The nth run of each series goes to the same process,

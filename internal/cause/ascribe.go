@@ -1,0 +1,89 @@
+package cause
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// mostRemovals is how often Ascribe removes moves from one run. What is left may make others.
+const mostRemovals = 3
+
+// Ascribe returns which of some causes a run has that fails with a key. They have their [Cause.Detail].
+// If it has none, rest is its scenario without the moves of those causes, which still fails. Both are
+// nil if the run does not end in order.
+func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (_ *Cause, rest *scenario.Scenario, _ error) {
+	causes = slices.Clone(causes)
+	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
+	for range mostRemovals {
+		r, err := census(ctx, h, input)
+		if r == nil {
+			return nil, nil, err
+		}
+		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fits(r) })
+		if i < 0 {
+			return nil, r.scenario, nil
+		}
+		c := causes[i]
+		if len(c.Moves) == 0 {
+			return c, nil, nil
+		}
+		rest = c.avoid(r)
+		input = rest.Format()
+		o, err := h.Branch(ctx, input, wire.Shortcut{})
+		if err != nil {
+			return nil, nil, err
+		}
+		if !o.FailsWith(key) {
+			return c, nil, nil
+		}
+	}
+	return nil, rest, nil
+}
+
+// specificity is the greater the fewer runs make the moves of a cause by chance.
+func (c *Cause) specificity() int {
+	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })
+}
+
+// fits reports whether a run makes the moves of c at their states, and has its settings and most of
+// its rare traits. A census that has changed the run so that it passes says nothing on traits.
+func (c *Cause) fits(r *run) bool {
+	return c.general() && !c.unlike(r) && hasSettings(r.scenario, c.Settings) && c.madeIn(r) &&
+		(len(c.Traits) == 0 || r.outcome.Fault == wire.OK || most(c.Traits, r.has))
+}
+
+func (c *Cause) madeIn(r *run) bool {
+	return inOrder(c.Moves, len(r.actions), func(m Move, i int) bool { return r.mayMake(m, r.actions[i]) })
+}
+
+// NamedBy reports whether the steps of a scenario wait for the states of c, and make its moves there. It is
+// false for a cause without states.
+func (c *Cause) NamedBy(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil }) &&
+		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool {
+			return m.madeBy(moveOf(s.Steps[i])) && (m.When == nil || m.awaitedBy(s.Steps[i]))
+		})
+}
+
+// avoid returns the scenario of a run without that move of c which the fewest of its steps make. The
+// other steps stay, as another cause may need them.
+func (c *Cause) avoid(r *run) *scenario.Scenario {
+	var fewest []int
+	for i, m := range c.Moves {
+		var steps []int
+		for _, a := range r.actions {
+			if r.mayMake(m, a) {
+				steps = append(steps, a.step)
+			}
+		}
+		if i == 0 || len(steps) < len(fewest) {
+			fewest = steps
+		}
+	}
+	return without(r.scenario, func(i int, _ scenario.Step) bool { return slices.Contains(fewest, i) })
+}

@@ -1,0 +1,282 @@
+package cause
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Cause is what one failing scenario needs. A bug has a Cause for each way to it.
+type Cause struct {
+	Key      string
+	Scenario *scenario.Scenario // as it was studied
+	*Study
+
+	Moves    []Move // in order
+	Settings scenario.Choices
+	NoFault  bool           // it fails without any
+	Traits   []trait.Shared // the rare ones, after Detail
+
+	same    func(wire.Outcome) bool
+	seeds   int
+	failing []*run
+	passing []trait.Run
+}
+
+// Known reports whether any need of the failure is known, or that it needs no fault.
+func (c *Cause) Known() bool { return len(c.Moves) > 0 || c.NoFault }
+
+// general reports whether the needs are known so well that another run can be seen to meet them.
+func (c *Cause) general() bool {
+	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.timed })
+}
+
+// String returns what the failure needs, in words.
+func (c *Cause) String() string {
+	var moves []string
+	for _, m := range c.Moves {
+		moves = append(moves, m.String())
+	}
+	text := strings.Join(moves, ", then ")
+	switch {
+	case !c.Known():
+		text = "not known"
+	case c.NoFault && text == "":
+		text = "no fault"
+	case c.NoFault:
+		text += ", and no fault"
+	}
+	if len(c.Settings) > 0 {
+		text += "; with " + c.Settings.String()
+	}
+	return text
+}
+
+// Keys returns those with which the scenario has failed, its own first.
+func (c *Cause) Keys() []string {
+	keys := []string{c.Key}
+	for key := range c.Others {
+		if key != c.Key {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys[1:])
+	return keys
+}
+
+// The seeds of a study. Few are enough if nearly all fail.
+const (
+	fewSeeds  = 8
+	manySeeds = 24
+	mostSeeds = 72 // for a short scenario, if a step seems to be needed
+	fewSteps  = 4
+)
+
+func seedsFor(s *scenario.Scenario) int {
+	if s.Seeds > 0 && 10*s.Fails >= 9*s.Seeds {
+		return fewSeeds
+	}
+	return manySeeds
+}
+
+// seemsNeeded reports whether only failing runs are lacking to show that a step is needed.
+func seemsNeeded(n Need) bool {
+	return n.Step >= 0 && n.With.Hits > 0 && n.Without.Hits == 0 && !n.Needed
+}
+
+// Of returns the cause of a scenario that fails with a key. same reports whether a run has the failure.
+// The needs of a scenario with more than [MostSteps] steps are not known. With an error, Of returns what is known by then.
+func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
+	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: [][]byte{s.Format()}}, same: same, seeds: seedsFor(s)}
+	if count(s.Steps, acts) > MostSteps {
+		return c, nil
+	}
+	study, err := Measure(ctx, h, s, same, c.seeds)
+	if err == nil && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
+		c.seeds = mostSeeds
+		study, err = Measure(ctx, h, s, same, c.seeds)
+	}
+	if err != nil {
+		return c, err
+	}
+	c.Study = study
+	c.NoFault = !slices.ContainsFunc(s.Steps, IsFault) || 2*c.Faultless.Hits >= max(c.Rate.Hits, 1) && !c.NeedsFaults(s)
+	for _, n := range c.Needs {
+		switch {
+		case !n.Needed:
+		case n.Step < 0:
+			c.Settings = append(c.Settings, n.Setting)
+		case s.Steps[n.Step].Verb != scenario.Heal && s.Steps[n.Step].Verb != scenario.Start: // a duration does the same
+			c.Moves = append(c.Moves, neededMove(s.Steps[n.Step], n))
+		}
+	}
+	switch direct, err := c.withoutHold(ctx, h); {
+	case err != nil:
+		return c, err
+	case direct != nil:
+		return Of(ctx, h, direct, key, same)
+	}
+	return c, c.preferKills(ctx, h)
+}
+
+// withoutHold looks for a delay or pause that only holds a machine at a state until the next move comes. It
+// returns the scenario with that move in its place, or nil.
+func (c *Cause) withoutHold(ctx context.Context, r repro.Runner) (*scenario.Scenario, error) {
+	for i := 1; i < len(c.Moves); i++ {
+		hold, next := c.Moves[i-1], c.Moves[i]
+		if hold.Verb != scenario.Delay && hold.Verb != scenario.Pause || hold.When == nil || next.When != nil || next.Verb == scenario.Delay {
+			continue
+		}
+		m, direct := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds), advanced(c.Scenario, next.need.Step, hold.need.Step)
+		if rate := m.instead(hold.need, byTime, direct); m.err != nil || rate.Hits > 0 && !clearlyBelow(rate, hold.need.With) {
+			return direct, m.err
+		}
+	}
+	return nil, nil
+}
+
+func neededMove(s scenario.Step, n Need) Move {
+	m := moveOf(s)
+	if m.need = n; n.AtState {
+		m.When = &scenario.Trigger{State: s.When.State, Becomes: s.When.Becomes, Nth: 1}
+		m.Delay, m.Within = s.Delay, leastAway
+	} else {
+		m.timed = n.Near || s.When.Window()
+	}
+	return m
+}
+
+// preferKills makes each crash a kill, unless the failure is clearly less frequent then. The runs with the
+// kill become the failing ones: they lack what only the other crash does.
+func (c *Cause) preferKills(ctx context.Context, r repro.Runner) error {
+	s := c.Scenario
+	for i, move := range c.Moves {
+		if !move.isCrash() || move.Verb == scenario.Kill {
+			continue
+		}
+		m, weaker := newMeasurement(ctx, r, s, c.same, c.seeds), killing(s, move.need.Step)
+		rate := m.instead(move.need, bySeed, weaker)
+		if m.err != nil {
+			return m.err
+		}
+		if rate.Hits > 0 && !clearlyBelow(rate, move.need.With) {
+			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
+		}
+	}
+	return nil
+}
+
+// How many runs of a cause are compared with others.
+const (
+	failingRuns = 5
+	passingRuns = 8
+)
+
+// Detail finds what [Compare] and [Ascribe] need to know of a cause.
+func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
+	if err := c.shift(ctx, h); err != nil {
+		return err
+	}
+	for i := range c.Moves {
+		if err := c.narrow(ctx, h, &c.Moves[i]); err != nil {
+			return err
+		}
+	}
+	for _, input := range spread(c.Failing, failingRuns) {
+		r, err := census(ctx, h, input)
+		if err != nil {
+			return err
+		}
+		if r != nil && c.same(r.outcome) { // recording may have changed the run
+			c.failing = append(c.failing, r)
+		}
+	}
+	for _, input := range spread(c.Passing, passingRuns) {
+		r, err := census(ctx, h, input)
+		if err != nil {
+			return err
+		}
+		if r != nil && r.outcome.Fault == wire.OK {
+			c.passing = append(c.passing, r.Run)
+		}
+	}
+	c.Traits = c.rare(c.passing)
+	return nil
+}
+
+// shift finds whether the instant of the first move matters. The later ones count from it.
+func (c *Cause) shift(ctx context.Context, r repro.Runner) error {
+	if len(c.Moves) == 0 || c.Moves[0].timed {
+		return nil
+	}
+	move := &c.Moves[0]
+	if step := c.Scenario.Steps[move.need.Step]; step.When != nil || step.Verb == scenario.Join {
+		return nil
+	}
+	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+	move.timed = clearlyBelow(m.elsewhere(move.need), move.need.With)
+	return m.err
+}
+
+// windows are the delays that narrow tries.
+var windows = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
+
+// narrow finds how soon after its state a move has to come.
+func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
+	if move.When == nil {
+		return nil
+	}
+	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+	for _, late := range windows {
+		if move.Verb != scenario.Delay && !clearlyBelow(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, late)), move.need.With) {
+			break
+		}
+		move.Within = late
+	}
+	if move.Delay > 0 && !clearlyBelow(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, -move.Delay)), move.need.With) {
+		move.Delay, move.Within = 0, move.Delay+move.Within
+	}
+	return m.err
+}
+
+// spread returns up to n inputs, evenly from the first on.
+func spread(inputs [][]byte, n int) (some [][]byte) {
+	n = min(n, len(inputs))
+	for i := range n {
+		some = append(some, inputs[i*len(inputs)/n])
+	}
+	return some
+}
+
+// leastRuns is how many failing and passing runs it takes to call a trait rare.
+const leastRuns = 3
+
+// rare returns the traits that the failing runs share and three in four of some passing ones lack. Where a crash has
+// interrupted a goroutine is left out: the states of moves say that.
+func (c *Cause) rare(passing []trait.Run) []trait.Shared {
+	if len(c.failing) < leastRuns || len(passing) < leastRuns {
+		return nil
+	}
+	var failing []trait.Run
+	for _, r := range c.failing {
+		failing = append(failing, r.Run)
+	}
+	return slices.DeleteFunc(trait.Contrast(failing, passing), func(t trait.Shared) bool {
+		return t.Kind == trait.Stack || 4*t.Passing > t.OfPassing
+	})
+}
+
+// Better reports whether the scenario of c is clearly better than that of another way to the same bug:
+// it fails more often and is hardly longer, or has at most half the steps and fails as often.
+func (c *Cause) Better(than *Cause) bool {
+	steps, before := len(c.Scenario.Steps), len(than.Scenario.Steps)
+	return c.Known() && !than.Known() && steps <= before ||
+		clearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
+		steps < before && 2*steps <= before && c.Rate.Hits*than.Rate.Runs >= than.Rate.Hits*c.Rate.Runs
+}

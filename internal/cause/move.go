@@ -1,0 +1,123 @@
+package cause
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Move is an action that a failure needs, on whichever machine and for however long.
+type Move struct {
+	Verb      scenario.Verb
+	Operation string            // of scenario.Do
+	When      *scenario.Trigger // nil if the time does not matter; it names no machine and no count
+	Delay     time.Duration     // from the state to the action
+	Within    time.Duration     // by so much the delay may differ
+
+	need Need
+
+	// timed marks a move without a state that fails only at some times, or with few seeds. A
+	// step of its kind is then no sign that a run makes it.
+	timed bool
+}
+
+// String returns the move in words: "kill when role becomes Leader".
+func (m Move) String() string {
+	text := strings.TrimSpace(m.Verb.String() + " " + m.Operation)
+	if m.When != nil {
+		text += " when " + m.When.String()
+	}
+	return text
+}
+
+// moveOf returns the move of a step, at any time.
+func moveOf(s scenario.Step) Move {
+	m := Move{Verb: s.Verb}
+	if s.Verb == scenario.Do {
+		m.Operation = s.Name
+	}
+	return m
+}
+
+// crashes are the verbs that do all that a kill does.
+var crashes = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Wipe, scenario.Corrupt, scenario.Upgrade}
+
+// families has the first of each group of verbs that stand for each other.
+var families = map[scenario.Verb]scenario.Verb{
+	scenario.Block: scenario.Partition, scenario.Drop: scenario.Partition, scenario.FillDisk: scenario.FailDisk,
+}
+
+func familyOf(v scenario.Verb) scenario.Verb {
+	if first, ok := families[v]; ok {
+		return first
+	}
+	return v
+}
+
+func (m Move) isCrash() bool { return slices.Contains(crashes, m.Verb) }
+
+// madeBy reports whether another move does what m does, at whatever time.
+func (m Move) madeBy(other Move) bool {
+	return familyOf(m.Verb) == familyOf(other.Verb) && m.Operation == other.Operation || m.Verb == scenario.Kill && other.isCrash()
+}
+
+// reaction is how long after its trigger a step without a delay acts at most.
+const reaction = 250 * time.Microsecond
+
+// inTime reports whether an action so long after the state of m is at that state.
+func (m Move) inTime(after time.Duration) bool {
+	return after >= max(0, m.Delay-m.Within) && after <= m.Delay+m.Within+reaction
+}
+
+// awaitedBy reports whether a step waits for the state of m, and acts in time. The statements of
+// one function are one state.
+func (m Move) awaitedBy(s scenario.Step) bool {
+	if !triggered(s) || s.When.Kind != m.When.Kind || !m.inTime(s.Delay) {
+		return false
+	}
+	switch t := s.When; t.Kind {
+	case scenario.Func:
+		return t.Name == m.When.Name
+	case scenario.Syscall:
+		return t.Name == m.When.Name && scenario.MatchCallers(m.When.Value, t.Value)
+	default:
+		return m.names(t.Name, t.Value)
+	}
+}
+
+// names reports whether the state of m is that of an annotation. It may leave out the group and the value.
+func (m Move) names(name, value string) bool {
+	t := m.When
+	return (name == t.Name || strings.HasSuffix(name, "."+t.Name)) && (t.Value == "" || t.Value == value)
+}
+
+// visitedIn reports whether a record of a census is a visit of the state of m, or says that its
+// further visits are left out.
+func (m Move) visitedIn(r wire.Record) bool {
+	switch t := m.When; t.Kind {
+	case scenario.Func:
+		return (r.Kind == wire.Reached || r.Kind == wire.LastSite) && r.Name == t.Name
+	case scenario.Syscall:
+		return (r.Kind == wire.Called || r.Kind == wire.LastCall || r.Kind == wire.Capped) && r.Name == t.Name &&
+			(t.Value == "") == (r.Text == "") && scenario.MatchCallers(t.Value, r.Text)
+	default:
+		return (r.Kind == wire.Changed || r.Kind == wire.Capped || r.Kind == wire.Visited && !t.Becomes) && m.names(r.Name, r.Text)
+	}
+}
+
+// inOrder reports whether some of n candidates make the moves, one each and in their order.
+func inOrder(moves []Move, n int, makes func(m Move, candidate int) bool) bool {
+	next := 0
+	for _, m := range moves {
+		for next < n && !makes(m, next) {
+			next++
+		}
+		if next++; next > n {
+			return false
+		}
+	}
+	return true
+}
