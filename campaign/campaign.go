@@ -32,13 +32,15 @@ type Config struct {
 	Timeout   time.Duration // of one run; 0 is none
 	KeepGoing bool          // go on after a failure
 	Which     wire.Which    // failures count; the search skips the others
+	Known     []*Known      // scenarios of a cluster whose causes do not count
+	Shrink    time.Duration // for shrinking each failure, and again for finding its cause; 0 is no limit
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
 	AtOnce        bool // guide from the first run on, without random ones before
 	Unmuted       bool // annotations guide even if they are new in most runs
-	Unminimized   bool // failures stay as they were found
+	Unminimized   bool // failures stay as they were found, and each key is one
 	Shard, Shards int  // this campaign is one of several, counted from 1, that divide the sweep of states; 0 if it is alone
 
 	ConfirmOnce bool // one more failing run confirms a failure
@@ -46,6 +48,10 @@ type Config struct {
 
 	// Suspects are failing runs of the target from before the campaign. It confirms them first.
 	Suspects []wire.Outcome
+
+	// Stored are earlier failures of a cluster that are kept elsewhere. Like those of the directory,
+	// they keep their names.
+	Stored []*Failure
 
 	// MayShrink reports whether this campaign is to minimize a failure that it has recorded; another
 	// one may have claimed it. Nil is always. It is called on another goroutine, and may block.
@@ -56,7 +62,8 @@ type Config struct {
 	Progress  func(Progress)           // about once a second and at the end
 	Suspected func(*Failure)           // when a failure has been saved, before it is confirmed
 	Failed    func(*Failure)           // when it has been confirmed and recorded
-	Minimized func(*Failure)           // and last: when it has been minimized, or the campaign ends before
+	Minimized func(*Failure)           // when it has been minimized, or the campaign ends before
+	Updated   func(*Failure)           // after that, when a cluster's has got a symptom or a better scenario
 	Logf      func(f string, a ...any) // with everything else
 }
 
@@ -64,12 +71,15 @@ type Config struct {
 type Result struct {
 	Progress
 	Why         *Why       // nil with AFL
-	Found       []*Failure // in the order in which they were found
+	Found       []*Failure // in the order in which they were found, without those that are symptoms of another
 	Interrupted bool
 }
 
 // DefaultTimeout is the timeout of a run if the user sets none.
 const DefaultTimeout = 10 * time.Second
+
+// DefaultShrink is the time for shrinking a failure if the user sets none.
+const DefaultShrink = 2 * time.Minute
 
 // DefaultMemLimit is the memory of a process if the user sets no limit.
 const DefaultMemLimit = 2 << 30
@@ -88,6 +98,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	}
 	for line := range strings.Lines(d.Note) {
 		c.Logf("%s", strings.TrimSuffix(line, "\n"))
+	}
+	if err := c.studyKnown(ctx, d); err != nil {
+		return nil, err
 	}
 	c.chooseSteering(d)
 	if err := c.Folder.describe(); err != nil {
@@ -128,6 +141,7 @@ func (c *Config) fill() {
 	orNothing(&c.Suspected)
 	orNothing(&c.Failed)
 	orNothing(&c.Minimized)
+	orNothing(&c.Updated)
 }
 
 // orNothing makes a nil callback do nothing.

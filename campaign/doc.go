@@ -40,10 +40,34 @@
 // if it fails with the same key and a similar message ([Failure.Same]); if the words change
 // all the same, the failure keeps the first ones too. For a flaky failure each candidate runs several
 // times, so many that an equally flaky candidate is missed once in twenty times.
-// Minimizing stops with the context, or five seconds after [Config.Time].
+// Minimizing stops with the context, after [Config.Shrink], or five seconds after [Config.Time]. Each
+// better result is recorded, that of a byte target once a second.
+//
+// Failures are minimized one after the other, in processes that no confirmation waits for. While
+// workers search on, those processes run for at most half as long as the workers' together, which is a
+// third of all. The time in which they are held back does not count against Config.Shrink.
 //
 // The input of a cluster is a schedule of bytes, or the text of a scenario. Text is shrunk by
 // its steps, and is never mutated as bytes.
+//
+// # Causes
+//
+// One key of a cluster may have several causes ([Cause]; package internal/cause has the rules and their
+// limits). With [Config.KeepGoing] or [Config.Known], workers report every failing run. Up to 64 of each key
+// wait, behind the first failures of other keys. If the search is bounded by runs, the first 128 do, and then
+// 64 each time that their number doubles. A run is ascribed to a failure if it makes its moves and passes
+// without them. Otherwise it is minimized and compared: it is a further failure, or a further way to the
+// old one, which takes its scenario if that is clearly better. While that finds nothing new, up to 31 such
+// runs are left out between two. [Progress] counts the runs that were ascribed, and all others.
+//
+// The first failure of another key is always recorded. If its cause is that of an earlier one, it is among
+// the [Failure.Symptoms] of that, and not in [Result.Found]. A known scenario covers only the keys with which
+// it fails itself. Runs that end their process are told apart by their keys alone, and so are all in a
+// campaign that leaves minimizing to another ([Config.MayShrink]).
+//
+// A failure of a cluster never replaces one that is stored, or a scenario in testdata. If an earlier one of
+// its key still fails, the campaign reports that, and compares the new run with it. If not, the new one gets
+// another name.
 //
 // # The directory
 //
@@ -126,7 +150,7 @@
 // # Repeating a campaign
 //
 // With one worker, a seed and a number of runs, the corpus and the failures are the same
-// each time, byte for byte, if the target is deterministic. A worker whose process died
-// waits until the suspect is confirmed. If the campaign goes on after failures, it does
+// each time, byte for byte, if the target is deterministic and no minimizing reaches its limit. A worker whose
+// process died waits until the suspect is confirmed. If the campaign goes on after failures, it does
 // not wait, and the result does not influence the search.
 package campaign

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/wholefile"
@@ -33,9 +34,9 @@ const (
 )
 
 // A Failure is one way in which the target fails, with an input that makes it fail.
-// Inputs that fail with the same key are one failure.
+// Inputs that fail with the same key are one failure, unless they are a cluster's and have different causes.
 type Failure struct {
-	Name   string // of its directory: the oracle and a hash of the key
+	Name   string // of its directory: the oracle, and a hash of the key and of any further cause
 	Key    string
 	Oracle string `json:",omitempty"` // that was violated
 	State  string `json:",omitempty"` // of the harness at the end, if it reports one
@@ -56,6 +57,11 @@ type Failure struct {
 
 	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
 
+	Cause     *Cause    `json:",omitempty"` // of a cluster's failure; nil if it is not known
+	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
+	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
+	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause
+
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
 	Timeline []string  `json:"-"` // of a failing run; may be empty
@@ -72,7 +78,16 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text; unless that is the input, empty until it has been minimised
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	former string // see wire.Outcome.Former
+	former    string         // see wire.Outcome.Former
+	shrunk    bool           // by an earlier campaign, to the end
+	committed bool           // testdata has a scenario with its name, which stays as it is
+	avoid     []*cause.Cause // that shrinking must not lead to
+}
+
+// clone returns a copy for another goroutine. Slices are replaced, and never changed.
+func (f *Failure) clone() *Failure {
+	c := *f
+	return &c
 }
 
 // Rate returns how often the failure happens again: "12 of 20".

@@ -37,6 +37,8 @@ type Target struct {
 	// SnapshotMemory bounds the snapshots that a process keeps of a simulated cluster, in bytes.
 	// 0 is wire.DefaultSnapshotMemory, and with a negative number it keeps none.
 	SnapshotMemory int64
+
+	pace *pace // holds back the runs of its Runners; may be nil
 }
 
 // Command returns the command that starts the target.

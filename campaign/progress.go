@@ -48,6 +48,9 @@ type Progress struct {
 	Excused    string         `json:",omitempty"` // the first failure that did not count because of an outage
 	LeftOut    string         `json:",omitempty"` // why the first stored scenario that was not run was not
 	Minimising int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
+	Shrinking  string         `json:",omitempty"` // how far that has got, in words
+	Ascribed   []Ascription   `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
+	Unexamined uint64         `json:",omitempty"` // those whose cause has not been found
 	AFL        *Instances     `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering   *wire.Steering `json:",omitempty"` // of a simulated cluster
 	LastFind   time.Duration  // elapsed at the last find
@@ -159,8 +162,8 @@ func (p Progress) String() string {
 	if p.Costly > 0 {
 		fmt.Fprintf(&b, ", costly: %d", p.Costly)
 	}
-	if p.Minimising > 0 {
-		fmt.Fprintf(&b, ", shrinking: %d left", p.Minimising)
+	if p.Minimising > 0 || p.Shrinking != "" {
+		fmt.Fprintf(&b, ", shrinking: %s", cmp.Or(p.Shrinking, fmt.Sprint(p.Minimising, " left")))
 	}
 	return b.String()
 }

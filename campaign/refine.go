@@ -3,8 +3,12 @@ package campaign
 import (
 	"context"
 	"errors"
+	"slices"
+	"sync/atomic"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -13,62 +17,233 @@ import (
 // targets that are not clusters, even if they fail in the last run.
 const shrinkGrace = 5 * time.Second
 
-// refine shrinks a recorded failure and records the result, with its timeline, its scenario
-// and the rate of similar inputs. Work that takes many runs stops with limited, the rest with ctx.
-func (t *triage) refine(ctx, limited context.Context, f *Failure) error {
-	t.left.Store(int64(f.Size))
-	defer t.left.Store(0)
+// A refiner shrinks failures and tells them apart, one job after the other. It has processes of its
+// own, so that no confirmation waits for it. Of the triage it uses only what does not change.
+type refiner struct {
+	*triage
+	runner *Runner
+	status atomic.Pointer[repro.Status] // nil between jobs
+
+	bugs     []*bug
+	backoffs map[string]*backoff // by key
+	reported map[string]bool     // names of failures
+
+	in    chan job
+	out   chan refined
+	ended chan struct{}
+}
+
+// newRefiner returns a refiner. searched is closed when the workers have ended.
+func newRefiner(t *triage, searched <-chan struct{}) *refiner {
+	r := &refiner{
+		triage: t, runner: NewRunner(t.Target, 2*t.Timeout), backoffs: map[string]*backoff{}, reported: map[string]bool{},
+		in: make(chan job), out: make(chan refined), ended: make(chan struct{}),
+	}
+	r.runner.Note = func(text string) { t.Logf("%s", text) }
+	if t.goesOn() {
+		r.runner.target.pace = &pace{begin: time.Now(), workers: t.Workers, over: searched}
+	}
+	for _, k := range t.Known {
+		if k.cause != nil {
+			r.bugs = append(r.bugs, &bug{known: k, ways: []*cause.Cause{k.cause}})
+		}
+	}
+	return r
+}
+
+// work does jobs until close.
+func (r *refiner) work(ctx context.Context) {
+	defer close(r.ended)
+	defer fatal.OnPanic()
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	if r.Time > 0 {
+		defer time.AfterFunc(r.Time+shrinkGrace, stop).Stop()
+	}
+	for j := range r.in {
+		var err error
+		switch {
+		case j.failure != nil:
+			err = r.first(ctx, limited, j.failure)
+		case j.stored != nil:
+			err = r.recall(ctx, limited, j.stored)
+		default:
+			err = r.examine(ctx, limited, j.run)
+		}
+		r.status.Store(nil)
+		r.out <- refined{err: err, last: true}
+	}
+}
+
+func (r *refiner) close() {
+	close(r.in)
+	<-r.ended
+	r.runner.Fresh()
+}
+
+func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
+
+// first refines and records the first failure of a key.
+func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
+	r.reported[f.Name] = true
+	if !r.Unminimized && r.MayShrink != nil && !r.MayShrink(ctx, f) {
+		r.out <- refined{minimized: f}
+		return nil
+	}
+	var changed *Failure
+	c, err := r.refine(ctx, limited, f)
+	if err == nil && c != nil && r.apart {
+		changed = r.classify(f, c)
+	}
+	if err == nil {
+		err = r.write(f)
+	}
+	r.out <- refined{minimized: f.clone()}
+	if err != nil || changed == nil {
+		return err
+	}
+	return r.update(changed)
+}
+
+// refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause.
+// Shrinking stops after [Config.Shrink], all work that takes many runs with limited, and the rest with ctx.
+func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause, error) {
+	r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
+	shrinking, stop := r.runner.target.pace.limit(limited, r.Shrink)
+	defer stop()
 	found := *f
 	for _, stage := range []struct {
-		ctx context.Context
-		do  func(context.Context, *Failure) error
+		ctx  context.Context
+		do   func(context.Context, *Failure) error
+		skip bool
 	}{
-		{limited, t.shrink},
-		{ctx, func(ctx context.Context, f *Failure) error { return t.verify(ctx, f, &found) }},
-		{ctx, t.convert},
-		{limited, t.shrinkConverted},
-		{limited, t.measure},
+		{shrinking, r.shrink, r.Unminimized || f.shrunk},
+		{ctx, func(ctx context.Context, f *Failure) error { return r.verify(ctx, f, &found) }, false},
+		{ctx, r.convert, false},
+		{shrinking, r.shrinkConverted, r.Unminimized},
+		{limited, r.measure, r.Unminimized},
 	} {
+		if stage.skip {
+			continue
+		}
 		if err := stage.do(stage.ctx, f); errors.Is(err, context.Canceled) {
 			f.Unfinished = true
 		} else if err != nil {
-			return err
+			return nil, err
 		}
 	}
+	f.Unfinished = f.Unfinished || r.Unminimized && f.Shrinks()
 	if f.FirstMessage == "" && f.Fault == wire.Violated && Reworded(f.Key, found.Text, f.Text) {
 		f.FirstMessage = Message(f.Key, found.Text)
 	}
-	return t.write(f)
+	if err := r.saveMeanwhile(f); err != nil {
+		return nil, err
+	}
+	return r.study(limited, f)
 }
 
-func (t *triage) shrink(ctx context.Context, f *Failure) error {
-	smaller, err := Minimize(ctx, t.runner, f, t.desc, t.counts(f), func(size int) { t.left.Store(int64(size)) })
-	f.setInput(smaller, t.desc)
+// saveMeanwhile records a failure on which work goes on, if it has been recorded before.
+func (r *refiner) saveMeanwhile(f *Failure) error {
+	if f.Dir == "" {
+		return nil
+	}
+	return r.write(f)
+}
+
+// savePeriod is the least time between two records of a byte input that gets smaller, which
+// it may do thousands of times a second.
+const savePeriod = time.Second
+
+// shrinkWith calls shrink with the goal of a failure. Each better result is recorded as unfinished,
+// after set has put it into a copy of f.
+func (r *refiner) shrinkWith(f *Failure, set func(*Failure, repro.Shrunk), shrink func(repro.Goal) (repro.Shrunk, error)) error {
+	var unsaved error
+	saved, same := time.Now(), f.counting(r.counts(f))
+	smaller, err := shrink(repro.Goal{
+		Same: func(o wire.Outcome) bool {
+			if !same(o) {
+				return false
+			}
+			if len(f.avoid) == 0 {
+				return true
+			}
+			s := repro.ScenarioOf(o.Input, r.desc)
+			return s == nil || !slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) })
+		},
+		Status: r.setStatus,
+		Better: func(s repro.Shrunk) {
+			if unsaved == nil && (r.desc.IsCluster() || time.Since(saved) >= savePeriod) {
+				better := f.clone()
+				set(better, s)
+				better.Unfinished, saved = true, time.Now()
+				unsaved = r.saveMeanwhile(better)
+			}
+		},
+	})
+	set(f, smaller)
+	if unsaved != nil {
+		return unsaved
+	}
 	return err
+}
+
+func (r *refiner) shrink(ctx context.Context, f *Failure) error {
+	if !f.Shrinks() {
+		return nil
+	}
+	set := func(f *Failure, s repro.Shrunk) {
+		if f.setInput(s.Input, r.desc); s.Text != "" {
+			f.Text = s.Text
+		}
+	}
+	return r.shrinkWith(f, set, func(g repro.Goal) (repro.Shrunk, error) { return r.runner.shrink(ctx, f, r.desc, g) })
+}
+
+// convert gives the byte input of a cluster's failure its scenario.
+func (r *refiner) convert(ctx context.Context, f *Failure) error {
+	if f.Steps || !r.hasCause(f) {
+		return nil
+	}
+	s, _, err := r.Folder.info.Scenario(ctx, r.runner, r.Target.Dir, f.Input)
+	if err != nil {
+		return err
+	}
+	s.Expect = f.Key
+	f.setScenario(s)
+	return r.saveMeanwhile(f)
+}
+
+// shrinkConverted makes the scenario of a byte input name states.
+func (r *refiner) shrinkConverted(ctx context.Context, f *Failure) error {
+	if f.Scenario == "" || f.Steps {
+		return nil
+	}
+	set := func(f *Failure, s repro.Shrunk) { f.setScenario(repro.ScenarioOf(s.Input, r.desc)) }
+	return r.shrinkWith(f, set, func(g repro.Goal) (repro.Shrunk, error) { return repro.Shrink(ctx, r.harness(), []byte(f.Scenario), g) })
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:
 // if it does not fail from the start, the failure stays as it was found.
-func (t *triage) verify(ctx context.Context, f, found *Failure) error {
-	fails, err := t.trace(ctx, f)
+func (r *refiner) verify(ctx context.Context, f, found *Failure) error {
+	fails, err := r.trace(ctx, f)
 	if fails || err != nil || !f.Steps || f.Flaky() || !f.Shrinks() {
 		return err
 	}
-	t.Logf("the shrunk scenario of %q does not fail from the start; it stays as it was found", f.Key)
+	r.Logf("the shrunk scenario of %q does not fail from the start; it stays as it was found", f.Key)
 	*f = *found
-	_, err = t.trace(ctx, f)
+	_, err = r.trace(ctx, f)
 	return err
 }
 
 // trace records the timeline of a run that fails with the key of f. There
 // is none of a hang, each run of which takes as long as the timeout, and of a
 // failure that no longer happens.
-func (t *triage) trace(ctx context.Context, f *Failure) (fails bool, err error) {
+func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error) {
 	if !f.Shrinks() {
 		return false, nil
 	}
 	for range f.tries() {
-		o, err := t.harness().Trace(ctx, f.Input)
+		o, err := r.harness().Trace(ctx, f.Input)
 		if err != nil {
 			return false, err
 		}
@@ -84,13 +259,13 @@ func (t *triage) trace(ctx context.Context, f *Failure) (fails bool, err error) 
 
 // measure counts how many similar inputs fail, so that a fix can be judged later. A scenario
 // records that itself.
-func (t *triage) measure(ctx context.Context, f *Failure) error {
+func (r *refiner) measure(ctx context.Context, f *Failure) error {
 	if !f.Shrinks() || f.Steps {
 		return nil
 	}
-	rate, err := t.harness().MutantRate(ctx, f.Input, f.Key, f.Fault)
+	rate, err := r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault)
 	f.Near = Neighborhood(rate)
 	return err
 }
 
-func (t *triage) harness() repro.Harness { return t.runner.harness(t.desc) }
+func (r *refiner) harness() repro.Harness { return r.runner.harness(r.desc) }

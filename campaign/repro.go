@@ -31,13 +31,18 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
+	smaller, err := r.shrink(ctx, f, d, repro.Goal{Same: f.counting(counts), Progress: shrunk})
+	f.Text = cmp.Or(smaller.Text, f.Text)
+	return smaller.Input, err
+}
+
+// shrink shrinks the input of a failure. It completes the goal.
+func (r *Runner) shrink(ctx context.Context, f *Failure, d *wire.Description, g repro.Goal) (repro.Shrunk, error) {
 	quick := NewRunner(r.target, r.Timeout)
 	quick.target.Env, quick.Note = append(slices.Clone(r.target.Env), abi.EnvRecovery+"=4s"), r.note
 	defer quick.Fresh()
-	goal := repro.Goal{Same: f.counting(counts), Fault: f.Fault, Tries: f.tries(), Progress: shrunk, Quick: quick}
-	smaller, err := repro.Shrink(ctx, r.harness(d), f.Input, goal)
-	f.Text = cmp.Or(smaller.Text, f.Text)
-	return smaller.Input, err
+	g.Fault, g.Tries, g.Quick = f.Fault, f.tries(), quick
+	return repro.Shrink(ctx, r.harness(d), f.Input, g)
 }
 
 // counting is Same for those failures whose text counts. What is sought may be one of several

@@ -82,6 +82,7 @@ func (r *Runner) Touch(ctx context.Context, input []byte) (wire.Outcome, error) 
 }
 
 func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) {
+	defer r.target.pace.start(ctx)()
 	o, err := r.once(ctx, q)
 	for again := 1; again < maxIdleDeaths && errors.Is(err, errIdle); again++ {
 		// Something from an earlier run ended the process, or another program killed it.

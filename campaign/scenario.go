@@ -132,29 +132,9 @@ func (f *Failure) setScenario(s *scenario.Scenario) {
 	}
 }
 
-// convert gives the byte input of a cluster's failure its scenario.
-func (t *triage) convert(ctx context.Context, f *Failure) error {
-	if !t.desc.IsCluster() || f.Steps || !f.Shrinks() || repro.Fatal(f.Fault) {
-		return nil
-	}
-	s, _, err := t.Folder.info.Scenario(ctx, t.runner, t.Target.Dir, f.Input)
-	if err != nil {
-		return err
-	}
-	s.Expect = f.Key
-	f.setScenario(s)
-	return t.write(f) // shrinking takes a while
-}
-
-// shrinkConverted makes the scenario of a byte input name states.
-func (t *triage) shrinkConverted(ctx context.Context, f *Failure) error {
-	if f.Scenario == "" || f.Steps {
-		return nil
-	}
-	goal := repro.Goal{Same: f.counting(t.counts(f)), Progress: func(int) {}}
-	smaller, err := repro.Shrink(ctx, t.harness(), []byte(f.Scenario), goal)
-	f.setScenario(smaller.Scenario)
-	return err
+// scenariosBeside returns the directory of the scenarios that belong to the inputs for go test in a directory.
+func scenariosBeside(inputs string) string {
+	return ScenarioDir(filepath.Join(inputs, "..", "..", ".."), filepath.Base(inputs))
 }
 
 // publishScenario writes the scenario beside the directory of the inputs for go test.
@@ -162,7 +142,7 @@ func (f *Failure) publishScenario(inputs string) error {
 	if f.Scenario == "" {
 		return nil
 	}
-	dir := ScenarioDir(filepath.Join(inputs, "..", "..", ".."), filepath.Base(inputs))
+	dir := scenariosBeside(inputs)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}

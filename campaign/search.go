@@ -53,6 +53,8 @@ type search struct {
 	desc     *wire.Description
 	log      *os.File
 	triage   *triage
+	refiner  *refiner
+	jobs     jobs
 	pending  *pending
 	harmless int // pending inputs that are not the cause of anything
 	events   chan event
@@ -61,7 +63,7 @@ type search struct {
 	halt     context.CancelFunc // ends the workers
 
 	watching bool          // an observer is running
-	idle     chan struct{} // closed when the instances that it observes have ended
+	idle     chan struct{} // closed when the workers have ended
 
 	queue       []suspect       // to be confirmed
 	busy        bool            // a suspect is being confirmed
@@ -84,12 +86,13 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 		return nil, err
 	}
 	crashes.records = t.unconfirmed
+	idle := make(chan struct{})
 	return &search{
-		Config: c, desc: d, log: log, triage: t, pending: crashes, cover: v,
+		Config: c, desc: d, log: log, triage: t, refiner: newRefiner(t, idle), jobs: jobs{repeats: map[string]int{}}, pending: crashes, cover: v,
 		events: make(chan event, 64),
 		tally:  newTally(d.Annotations, c.Workers),
 		seen:   make(map[string]bool), unconfirmed: make(map[string]*Failure),
-		idle: make(chan struct{}),
+		idle: idle,
 	}, nil
 }
 
@@ -104,20 +107,23 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.halt = halt
 	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})
 	for _, o := range s.Suspects {
-		s.addSuspect(event{failure: &o})
+		s.addSuspect(suspect{Outcome: o}, false)
 	}
 	s.fail(s.startWorkers(ctx, working))
 	go s.triage.work(ctx)
+	go s.refiner.work(ctx)
 	s.fail(s.addPending())
 	s.loop(ctx)
 	s.triage.close()
+	s.refiner.close()
 	s.reportUnconfirmed()
 	s.fail(s.pending.close())
 	p, why := s.report(), s.writeWhy()
 	s.fail(s.shortenDifferences(ctx))
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
-	return &Result{Progress: p, Why: why, Found: s.found, Interrupted: ctx.Err() != nil}, s.result()
+	found := slices.DeleteFunc(s.found, func(f *Failure) bool { return f.SymptomOf != "" })
+	return &Result{Progress: p, Why: why, Found: found, Interrupted: ctx.Err() != nil}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends, and an observer for those of
@@ -162,11 +168,19 @@ func share(all uint64, workers, i int) uint64 {
 	return n
 }
 
-// loop receives events until the workers have ended and the last suspect is confirmed.
+// loop receives events until the workers have ended and the last failure is refined.
 func (s *search) loop(ctx context.Context) {
 	second := time.Tick(time.Second)
-	for s.tally.alive > 0 || s.busy || len(s.queue) > 0 || s.watching {
+	for {
 		s.dropKnown()
+		var refine chan<- job
+		var due job
+		i := s.nextJob()
+		if i >= 0 {
+			refine, due = s.refiner.in, s.jobs.waiting[i]
+		} else if s.tally.alive == 0 && !s.busy && len(s.queue) == 0 && !s.watching && !s.jobs.refining {
+			return
+		}
 		var next chan<- suspect
 		var first suspect
 		if len(s.queue) > 0 && !s.busy {
@@ -179,6 +193,10 @@ func (s *search) loop(ctx context.Context) {
 			s.queue, s.busy = s.queue[1:], true
 		case v := <-s.triage.out:
 			s.confirmed(v)
+		case refine <- due:
+			s.jobs.waiting, s.jobs.refining = slices.Delete(s.jobs.waiting, i, i+1), true
+		case r := <-s.refiner.out:
+			s.refined(r)
 		case <-second:
 			p := s.report()
 			if s.cover.due() {
@@ -218,9 +236,9 @@ func (s *search) receive(e event) {
 	case e.again:
 		s.tally.restarts++
 	case e.failure != nil:
-		s.addSuspect(e)
+		s.addSuspect(suspect{Outcome: *e.failure, died: e.stop != nil, causes: e.causes, stop: e.stop}, e.stop == nil)
 	case e.over:
-		if s.tally.alive--; s.tally.alive == 0 && s.AFL != nil {
+		if s.tally.alive--; s.tally.alive == 0 {
 			close(s.idle)
 		}
 		s.fail(e.err)
@@ -243,16 +261,21 @@ func (s *search) renewed(held int64) {
 }
 
 // addSuspect queues a failing run, unless one with the same key has been queued. A worker
-// that waits for its suspect always gets it confirmed.
-func (s *search) addSuspect(e event) {
-	c := suspect{Outcome: *e.failure, died: e.stop != nil, causes: e.causes, stop: e.stop}
-	if c.died {
+// that waits for its suspect always gets it confirmed. A run that a worker has reported may be
+// compared with the failures of its key instead.
+func (s *search) addSuspect(c suspect, reported bool) {
+	s.jobs.heard++
+	if c.order = s.jobs.heard; c.died {
 		s.tally.restarts++
 	}
 	if !s.triage.selects(&c.Outcome) {
 		s.tally.past.Known++
 		s.clear(c)
 		c.answer(false)
+		return
+	}
+	if reported && s.isRepeat(&c.Outcome) {
+		s.addRepeat(job{order: c.order, run: c.Outcome})
 		return
 	}
 	if s.seen[c.Key] && (s.KeepGoing || !c.died) {
@@ -308,12 +331,16 @@ func (s *search) dropSuspects() {
 }
 
 func (s *search) confirmed(v triaged) {
-	s.busy = !v.last
+	s.busy = false
 	if !errors.Is(v.err, context.Canceled) && !errors.Is(v.err, errBusy) {
 		s.fail(v.err)
 	}
 	if v.failure != nil {
-		s.addFailure(v)
+		s.tally.credit(blame(s.desc, v.suspect.causes))
+		s.seen[v.failure.Key] = true
+		s.addFailure(v.failure)
+		s.jobs.add(job{order: v.suspect.order, failure: v.failure.clone()})
+		s.addOthers(v.suspect.order, v.others)
 	}
 	if v.err == nil {
 		s.settle(v)
@@ -326,7 +353,7 @@ func (s *search) confirmed(v triaged) {
 		}
 		delete(s.seen, v.suspect.Key)
 	}
-	if v.suspect.pending && v.last {
+	if v.suspect.pending {
 		if v.err == nil {
 			s.fail(s.dropPending(v))
 		}
@@ -335,22 +362,11 @@ func (s *search) confirmed(v triaged) {
 	v.suspect.answer(v.failure != nil && !s.KeepGoing || v.err != nil)
 }
 
-// addFailure counts a failure when it has been recorded, and replaces it when it has been
-// minimized.
-func (s *search) addFailure(v triaged) {
-	if v.minimized {
-		s.found[s.index(v.failure.Key)] = v.failure
-		s.write(line{Type: "failure", Failure: v.failure})
-		s.Minimized(v.failure)
-		return
-	}
-	if s.index(v.failure.Key) >= 0 {
-		return // another suspect had the same key when it ran alone
-	}
+// addFailure counts a failure when it has been recorded.
+func (s *search) addFailure(f *Failure) {
 	s.tally.failed()
-	s.tally.credit(blame(s.desc, v.suspect.causes))
-	s.found = append(s.found, v.failure)
-	s.Failed(v.failure)
+	s.found = append(s.found, f)
+	s.Failed(f)
 	if !s.KeepGoing {
 		s.halt()
 	}
@@ -397,7 +413,10 @@ type Start struct {
 
 func (s *search) report() Progress {
 	p := s.tally.progress()
-	p.Minimising = int(s.triage.left.Load())
+	if status := s.refiner.status.Load(); status != nil {
+		p.Minimising, p.Shrinking = status.Size, status.String()
+	}
+	s.jobs.show(&p)
 	s.cover.show(&p)
 	s.locate(p.Unstable)
 	p.setDeprecated()

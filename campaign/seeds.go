@@ -67,7 +67,7 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 			case err != nil:
 				return good, err
 			case o.Fault != wire.OK:
-				s.addSuspect(event{failure: &o})
+				s.addSuspect(suspect{Outcome: o}, false)
 				continue
 			}
 			if _, _, err := corpus.Add(dir, input); err != nil {

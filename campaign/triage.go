@@ -7,8 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"sync/atomic"
-	"time"
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -29,6 +27,7 @@ const (
 // A suspect is a failing run of the search.
 type suspect struct {
 	wire.Outcome
+	order   int         // see job
 	died    bool        // it ended its process
 	pending bool        // it does not come from this search; the key says why it is here
 	keep    bool        // its file stays in suspects/ if it does no harm
@@ -47,27 +46,25 @@ func (s suspect) answer(stop bool) {
 	}
 }
 
-// A triaged is what became of a suspect: a recorded failure, first as it was
-// found and then minimized, or a note that it is not the cause.
+// A triaged is what became of a suspect: a recorded failure, or a note that it is not the cause.
 type triaged struct {
-	suspect   suspect
-	failure   *Failure
-	minimized bool
-	note      string
-	err       error
-	last      bool // nothing more comes of this suspect
+	suspect suspect
+	failure *Failure
+	others  []job // to be compared with the failure
+	note    string
+	err     error
 }
 
-// A triage confirms suspects, one after the other, and minimizes failures.
+// A triage confirms suspects, one after the other.
 type triage struct {
 	Config
 	desc        *wire.Description
+	apart       bool                  // failures of one key are told apart by their causes
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
 	found       map[string]bool       // keys of this one
 	selects     func(*wire.Outcome) bool
 	runner      *Runner
-	left        atomic.Int64 // size of the failure that is being minimized
 	in          chan suspect
 	out         chan triaged
 	ended       chan struct{}
@@ -86,7 +83,7 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 		Config: c, selects: selects, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan triaged), ended: make(chan struct{}),
 	}
-	t.runner.Note = func(text string) { c.Logf("%s", text) }
+	t.apart = d.IsCluster() && (c.KeepGoing && !c.Unminimized || c.pastKnown())
 	for _, f := range failures {
 		if !f.Unconfirmed {
 			t.known[f.Key] = append(t.known[f.Key], f)
@@ -109,23 +106,13 @@ func (t *triage) counts(f *Failure) func(text string) bool {
 func (t *triage) work(ctx context.Context) {
 	defer close(t.ended)
 	defer fatal.OnPanic()
-	limited, stop := context.WithCancel(ctx)
-	defer stop()
-	if t.Time > 0 {
-		defer time.AfterFunc(t.Time+shrinkGrace, stop).Stop()
-	}
 	for s := range t.in {
-		f, note, err := t.confirm(ctx, s)
-		if f == nil || err != nil {
-			t.out <- triaged{suspect: s, note: note, err: err, last: true}
-			continue
+		v := triaged{suspect: s}
+		if v.failure, v.note, v.err = t.confirm(ctx, s); v.failure != nil {
+			v.failure, v.others, v.err = t.record(ctx, s, v.failure)
 		}
-		found := *f // minimizing goes on with a copy of its own
-		t.out <- triaged{suspect: s, failure: &found}
-		if !t.Unminimized && (t.MayShrink == nil || t.MayShrink(ctx, f)) {
-			err = t.refine(ctx, limited, f)
-		}
-		t.out <- triaged{suspect: s, failure: f, minimized: true, err: err, last: true}
+		t.runner.Fresh()
+		t.out <- v
 	}
 }
 
@@ -136,13 +123,12 @@ func (t *triage) close() {
 }
 
 // confirm runs the suspect again, in a process that has run nothing else, and
-// records what it finds. Nothing else decides whether there is a failure.
+// returns its failure. Nothing else decides whether there is a failure.
 func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, error) {
 	if s.pending && s.Fault == wire.Hang && t.found[hangKey] {
 		return nil, "", nil
 	}
-	t.runner.Fresh()
-	c, err := t.repeat(ctx, s)
+	c, err := t.repeat(ctx, t.runner, s)
 	if errors.Is(err, errBusy) {
 		return nil, fmt.Sprintf("%s; the next campaign judges %s (%s)", err, corpus.Name(s.Input), s.Key), err
 	}
@@ -152,7 +138,11 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 	if s.pending && t.found[c.Key] {
 		return nil, "", t.release(c.Fault, s.Input) // one of many that fail like this
 	}
-	if !t.selects(&c.Outcome) {
+	known, err := t.IsKnown(ctx, t.runner, t.desc, c.Outcome)
+	if err != nil {
+		return nil, "", err
+	}
+	if known || !t.selects(&c.Outcome) {
 		return nil, fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key), t.release(c.Fault, s.Input)
 	}
 	if killed(c.Outcome) && c.Hits < c.Runs {
@@ -165,14 +155,36 @@ func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, erro
 	if f.Hits, f.Runs = c.Hits, c.Runs; f.Hits == 0 {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
 	}
-	if err := t.prefer(ctx, f); err != nil {
-		return nil, "", err
+	return f, "", nil
+}
+
+// record names and writes the failure of a suspect. An earlier one may take its place. It also
+// returns what is to be compared with it.
+func (t *triage) record(ctx context.Context, s suspect, f *Failure) (_ *Failure, others []job, err error) {
+	switch {
+	case t.found[f.Key]: // another suspect had the same key when it ran alone
+		return nil, nil, t.released(s, f.Fault)
+	case t.hasCause(f):
+		f, others, err = t.name(ctx, f)
+	default:
+		err = t.prefer(ctx, f)
 	}
-	t.found[f.Key] = true
-	if err = t.write(f); err == nil && s.died {
-		err = t.release(f.Fault, s.Input)
+	if err == nil {
+		t.found[f.Key] = true
+		err = t.write(f)
 	}
-	return f, "", err
+	if err != nil {
+		return nil, nil, err
+	}
+	return f, others, t.released(s, f.Fault)
+}
+
+// released is release for a suspect that may not have ended its process.
+func (t *triage) released(s suspect, fault wire.Fault) error {
+	if !s.died {
+		return nil
+	}
+	return t.release(fault, s.Input)
 }
 
 // A confirmation is how a suspect fails, and how often it has in so many runs.
@@ -184,9 +196,9 @@ type confirmation struct {
 
 // repeat counts how often the suspect fails in the same way. If it never does but
 // fails in another, that other way is taken.
-func (t *triage) repeat(ctx context.Context, s suspect) (confirmation, error) {
+func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c := confirmation{Outcome: s.Outcome}
-	for o, err := range t.runner.Each(ctx, repeated(s.Input, confirmRuns), false) {
+	for o, err := range r.Each(ctx, repeated(s.Input, confirmRuns), false) {
 		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
 			return c, err
 		}
@@ -318,7 +330,7 @@ func (t *triage) write(f *Failure) error {
 	if err := f.save(t.Folder.failures(), t.desc); err != nil {
 		return t.rescue(f, err)
 	}
-	if t.Testdata == "" || f.Fault == wire.Memory { // plain go test would have no limit
+	if t.Testdata == "" || f.committed || f.Fault == wire.Memory { // plain go test would have no limit of memory
 		return nil
 	}
 	if err := f.publish(t.Testdata, t.desc); err != nil {

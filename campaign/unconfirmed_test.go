@@ -58,7 +58,9 @@ func TestShrinkingOutOfTime(t *testing.T) {
 	}
 	over, cancel := context.WithCancel(context.Background())
 	cancel()
-	if err := triage.refine(context.Background(), over, f); err != nil || !f.Unfinished || string(f.Input) != "AXB" || len(f.Timeline) != 3 {
+	refiner := newRefiner(triage, nil)
+	defer refiner.runner.Fresh()
+	if _, err := refiner.refine(context.Background(), over, f); err != nil || !f.Unfinished || string(f.Input) != "AXB" || len(f.Timeline) != 3 {
 		t.Errorf("failure %+v, %v", f, err)
 	}
 }

@@ -100,9 +100,10 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 func (w *worker) wire(restarts int) wire.Config {
 	c := wire.Config{
 		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.writer(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
-		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.KeepGoing, Which: w.Which,
+		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer,
 	}
+	c.Which.AllApart = c.Which.AllApart || w.triage.apart
 	if w.Shards > 0 {
 		c.Shard, c.Shards = w.Shard-1, w.Shards
 	}
@@ -155,7 +156,7 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.Error != "":
 		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
-		if !w.KeepGoing {
+		if !w.goesOn() {
 			end.done = true
 		}
 		w.events <- event{worker: w.index, failure: m.Failure, spent: m.Spent}

@@ -1,0 +1,270 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Cause is what the scenario of a cluster's failure needs.
+type Cause struct {
+	Text     string   // the moves and settings, in words
+	Moves    []string `json:",omitempty"` // in order, each with its state if it needs one
+	Settings []string `json:",omitempty"` // NAME=VALUE
+	Traits   []string `json:",omitempty"` // what its failing runs share and passing ones lack, if failures were told apart
+}
+
+// A Symptom is another check that the cause of a failure violates.
+type Symptom struct {
+	Key  string
+	Name string // of the failure that records it
+}
+
+// describe returns a cause for its failure, or nil if it is not known.
+func describe(c *cause.Cause) *Cause {
+	if c == nil || !c.Known() {
+		return nil
+	}
+	d := &Cause{Text: c.String()}
+	for _, m := range c.Moves {
+		d.Moves = append(d.Moves, m.String())
+	}
+	for i := range c.Settings {
+		d.Settings = append(d.Settings, c.Settings[i:i+1].String())
+	}
+	for _, t := range c.Traits {
+		d.Traits = append(d.Traits, traitText(t))
+	}
+	return d
+}
+
+func traitText(t trait.Shared) string {
+	if t.Pos == "" {
+		return t.Text
+	}
+	return fmt.Sprintf("%s: %s", t.Pos, t.Text)
+}
+
+// A bug is a failure or a known scenario, and the ways to it.
+type bug struct {
+	failure *Failure
+	known   *Known
+	ways    []*cause.Cause // its own, and those of its symptoms
+	learned []*cause.Cause // of later runs; they are compared only within their key, lest they join two bugs
+}
+
+// mostLearned bounds the ways that a bug learns.
+const mostLearned = 16
+
+func (b *bug) ascription() *Ascription {
+	if b.known != nil {
+		return &Ascription{To: b.known.Path, Known: true}
+	}
+	return &Ascription{To: b.failure.Name}
+}
+
+// waysTo returns the causes that have failed with a key, and the bug of each.
+func (r *refiner) waysTo(key string) (ways []*cause.Cause, of map[*cause.Cause]*bug) {
+	of = map[*cause.Cause]*bug{}
+	for _, b := range r.bugs {
+		for _, way := range slices.Concat(b.ways, b.learned) {
+			if slices.Contains(way.Keys(), key) {
+				ways, of[way] = append(ways, way), b
+			}
+		}
+	}
+	return ways, of
+}
+
+// closest returns the first bug that is most like a cause.
+func (r *refiner) closest(c *cause.Cause) (closest *bug, most cause.Likeness) {
+	for _, b := range r.bugs {
+		for i, way := range slices.Concat(b.ways, b.learned) {
+			if i >= len(b.ways) && way.Key != c.Key {
+				continue
+			}
+			if l := cause.Compare(way, c); l > most {
+				closest, most = b, l
+			}
+		}
+	}
+	return closest, most
+}
+
+// classify makes the first failure of a key a bug, or a symptom of one. A check that no known scenario
+// has violated stays a failure.
+func (r *refiner) classify(f *Failure, c *cause.Cause) (changed *Failure) {
+	switch b, likeness := r.closest(c); {
+	case likeness < cause.Alike:
+	case b.known != nil:
+		f.LikeKnown = b.known.Path
+	default:
+		f.SymptomOf, b.ways = b.failure.Name, append(b.ways, c)
+		b.failure = b.failure.clone()
+		b.failure.Symptoms = append(slices.Clone(b.failure.Symptoms), Symptom{f.Key, f.Name})
+		return b.failure
+	}
+	r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
+	return nil
+}
+
+// A backoff keeps the runs of a key from taking all the time, if they always have an old cause.
+type backoff struct{ fruitless, skip int }
+
+// mostSkipped bounds the runs that are left out between two that are shrunk.
+const mostSkipped = 31
+
+// due reports whether the next run is to be shrunk. If so, it counts as fruitless from now on.
+func (b *backoff) due() bool {
+	if b.skip > 0 {
+		b.skip--
+		return false
+	}
+	b.skip = min(1<<min(b.fruitless, 8)-1, mostSkipped)
+	b.fruitless++
+	return true
+}
+
+// examine ascribes a failing run to a bug, or reports it as a failure with another cause. It does neither if
+// it cannot tell.
+func (r *refiner) examine(ctx, limited context.Context, o wire.Outcome) error {
+	ways, of := r.waysTo(o.Key)
+	if len(ways) == 0 {
+		return nil
+	}
+	way, rest, err := cause.Ascribe(limited, r.harness(), ways, o.Input, o.Key)
+	if way != nil {
+		r.out <- refined{ascribed: of[way].ascription()}
+	}
+	if r.backoffs[o.Key] == nil {
+		r.backoffs[o.Key] = new(backoff)
+	}
+	if rest == nil || !r.backoffs[o.Key].due() {
+		return err
+	}
+	o.Input = rest.Format()
+	f, err := r.establish(limited, r.runner, o)
+	if f == nil {
+		return err
+	}
+	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
+	f.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(rest) })
+	to, err := r.compare(ctx, limited, f)
+	if to != nil {
+		r.out <- refined{ascribed: to}
+	}
+	return err
+}
+
+// recall compares an earlier failure that still fails, so that another cause is reported under its name.
+func (r *refiner) recall(ctx, limited context.Context, old *Failure) error {
+	ways, _ := r.waysTo(old.Key)
+	if len(ways) == 0 || len(old.Damaged) > 0 || r.reported[old.Name] {
+		return nil
+	}
+	f, err := r.revive(limited, r.runner, old, func(o wire.Outcome) bool { return o.FailsWith(old.Key) && !repro.Fatal(o.Fault) })
+	if f == nil {
+		return err
+	}
+	_, err = r.compare(ctx, limited, f)
+	return err
+}
+
+// compare refines a failure that has not been recorded, and records it if its cause is new. It returns
+// whose cause it has, which is nobody's then, or nil if it cannot tell.
+func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription, error) {
+	c, err := r.refine(ctx, limited, f)
+	switch {
+	case err != nil:
+		return nil, err
+	case r.Unminimized: // all that is known is that it lacks the known causes
+		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
+		return new(Ascription), r.report(f)
+	case c == nil:
+		return nil, nil
+	}
+	b, likeness := r.closest(c)
+	switch likeness {
+	case cause.Different:
+		delete(r.backoffs, f.Key)
+		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
+		return new(Ascription), r.report(f)
+	case cause.Undecided:
+		return nil, nil
+	}
+	return b.ascription(), r.learn(b, f, c)
+}
+
+// report records a further failure of a key. Its name follows from its cause, so that shards agree on it.
+func (r *refiner) report(f *Failure) error {
+	if !f.Known {
+		text := ""
+		if f.Cause != nil {
+			text = f.Cause.Text
+		}
+		f.Name = r.freeName(f.Key, text)
+	}
+	if err := r.write(f); err != nil {
+		return err
+	}
+	r.reported[f.Name] = true
+	r.out <- refined{found: f.clone()}
+	r.out <- refined{minimized: f.clone()}
+	return nil
+}
+
+// learn adds a further way to a bug. If its scenario is clearly better, the failure takes that.
+func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
+	own := b.ways[0]
+	better := b.failure != nil && !f.Known && c.Key == own.Key && c.Better(own)
+	if better {
+		b.ways[0], c = c, own
+	}
+	if c.Known() && len(b.learned) < mostLearned {
+		b.learned = append(b.learned, c)
+	}
+	if !better {
+		return nil
+	}
+	old := b.failure
+	f.Name, f.Known, f.Symptoms, f.LikeKnown, f.committed = old.Name, old.Known, old.Symptoms, old.LikeKnown, old.committed
+	b.failure = f
+	return r.update(f)
+}
+
+// update records a failure again that has been reported.
+func (r *refiner) update(f *Failure) error {
+	err := r.write(f)
+	r.out <- refined{updated: f.clone()}
+	return err
+}
+
+// study finds the cause of a failure, in the time that shrinking has. It returns nil if the campaign ends first.
+func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, error) {
+	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	if s == nil || r.Unminimized || !r.hasCause(f) {
+		return nil, nil
+	}
+	r.setStatus(repro.Status{Size: len(s.Steps), Doing: "measuring what the failure needs"})
+	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
+	defer stop()
+	c, err := cause.Of(bounded, r.harness(), s, f.Key, f.counting(r.counts(f)))
+	if err == nil || errors.Is(err, context.Canceled) {
+		f.Cause, err = describe(c), limited.Err()
+	}
+	if err == nil && r.apart {
+		err = c.Detail(limited, r.harness())
+	}
+	if errors.Is(err, context.Canceled) {
+		return nil, nil
+	}
+	f.Cause = describe(c)
+	return c, err
+}

@@ -1,0 +1,183 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"math/bits"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A job is work for the refiner: a confirmed failure, or a run to compare with the failures of its key.
+type job struct {
+	order   int // in which the campaign has heard of it
+	failure *Failure
+	run     wire.Outcome
+	stored  *Failure // an earlier failure, which is to run first; run has only its key
+}
+
+// A result of a job. Apart from err and last, one field is set.
+type refined struct {
+	found, minimized, updated *Failure
+	ascribed                  *Ascription // of one run
+	err                       error
+	last                      bool // the job is done
+}
+
+// An Ascription counts the failing runs that have the cause of an earlier one.
+type Ascription struct {
+	To    string // the name of a failure, or the path of a known scenario
+	Known bool   `json:",omitempty"`
+	Runs  uint64
+}
+
+// Bounds of the runs of one key that wait to be examined.
+const (
+	poolSize  = 64  // at a time, if the search is not bounded by runs
+	unthinned = 128 // otherwise all of the first so many are, and half as many each time that their number doubles
+)
+
+// jobs is the queue of the refiner, and what has come of the runs in it.
+type jobs struct {
+	waiting  []job // by order
+	refining bool
+	heard    int            // suspects and runs
+	repeats  map[string]int // runs, by key
+	settled  uint64         // those that have been ascribed, or are failures
+	ascribed []Ascription
+}
+
+// byRuns reports whether the search ends after some runs, and at no time.
+func (c *Config) byRuns() bool { return c.Time == 0 && (c.Execs > 0 || c.Events > 0) }
+
+// isRepeat reports whether a failing run is to be compared with what is known of its key.
+func (s *search) isRepeat(o *wire.Outcome) bool {
+	return s.triage.apart && !repro.Fatal(o.Fault) && (s.seen[o.Key] || len(s.knownCauses(o.Key)) > 0)
+}
+
+// addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend
+// on how fast they are examined.
+func (s *search) addRepeat(j job) {
+	key, n := j.run.Key, s.jobs.repeats[j.run.Key]
+	s.jobs.repeats[key]++
+	if n == 0 && !s.seen[key] { // no failure of the key has looked for earlier ones
+		earlier, err := s.triage.namesakes(&Failure{Name: nameOf(key, key), Key: key, former: j.run.Former})
+		s.fail(err)
+		s.addOthers(j.order, jobsFor(earlier))
+	}
+	room := n%(1<<bits.Len(uint(n/unthinned))) == 0
+	if !s.byRuns() {
+		room = s.jobs.runsOf(key) < poolSize
+	}
+	if room {
+		s.jobs.add(j)
+	}
+}
+
+// addOthers queues what is to be compared with a failure.
+func (s *search) addOthers(order int, others []job) {
+	for _, j := range others {
+		switch j.order = order; {
+		case !s.triage.apart:
+		case j.stored != nil:
+			s.jobs.add(j)
+		default:
+			s.addRepeat(j)
+		}
+	}
+}
+
+func (q *jobs) add(j job) {
+	i := len(q.waiting)
+	for i > 0 && q.waiting[i-1].order > j.order {
+		i--
+	}
+	q.waiting = slices.Insert(q.waiting, i, j)
+}
+
+func (q *jobs) runsOf(key string) (n int) {
+	for _, j := range q.waiting {
+		if j.failure == nil && j.run.Key == key {
+			n++
+		}
+	}
+	return n
+}
+
+// nextJob returns the index of the job that is due, or -1. Failures go before runs, unless the campaign
+// is repeatable: their order must then not depend on time. A run waits for the confirmation of its key.
+func (s *search) nextJob() int {
+	q := &s.jobs
+	isFailure := func(j job) bool { return j.failure != nil }
+	if s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing {
+		q.waiting = slices.DeleteFunc(q.waiting, func(j job) bool { return !isFailure(j) })
+	}
+	switch i := slices.IndexFunc(q.waiting, isFailure); {
+	case q.refining || len(q.waiting) == 0:
+		return -1
+	case i == 0, i > 0 && !(s.byRuns() && s.Workers == 1):
+		return i
+	case s.busy || len(s.queue) > 0:
+		return -1
+	}
+	return 0
+}
+
+// refined takes a result of the refiner.
+func (s *search) refined(r refined) {
+	s.jobs.refining = !r.last
+	if !errors.Is(r.err, context.Canceled) && !errors.Is(r.err, errBusy) {
+		s.fail(r.err)
+	}
+	switch {
+	case r.found != nil:
+		s.seen[r.found.Key] = true
+		s.addFailure(r.found)
+	case r.minimized != nil:
+		s.replace(r.minimized)
+		s.Minimized(r.minimized)
+	case r.updated != nil:
+		s.replace(r.updated)
+		s.Updated(r.updated)
+	case r.ascribed != nil:
+		s.jobs.ascribe(*r.ascribed)
+	}
+}
+
+// replace takes a later state of a failure.
+func (s *search) replace(f *Failure) {
+	i := slices.IndexFunc(s.found, func(old *Failure) bool { return old.Name == f.Name })
+	if f.SymptomOf != "" && s.found[i].SymptomOf == "" {
+		s.tally.failures--
+	}
+	s.found[i] = f
+	s.write(line{Type: "failure", Failure: f})
+}
+
+// ascribe counts a run. One without a failure to go to has become a failure itself.
+func (q *jobs) ascribe(a Ascription) {
+	if q.settled++; a.To == "" {
+		return
+	}
+	i := slices.IndexFunc(q.ascribed, func(old Ascription) bool { return old.To == a.To && old.Known == a.Known })
+	if i < 0 {
+		i, q.ascribed = len(q.ascribed), append(q.ascribed, a)
+	}
+	q.ascribed[i].Runs++
+}
+
+// show adds the counts of runs to a report.
+func (q *jobs) show(p *Progress) {
+	for _, n := range q.repeats {
+		p.Unexamined += uint64(n)
+	}
+	p.Unexamined -= q.settled
+	p.Ascribed = slices.Clone(q.ascribed)
+	for _, a := range q.ascribed {
+		if a.Known {
+			p.Known += a.Runs
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Known is the scenario of a known bug of a cluster. A search goes past the runs that have its
+// cause, and reports other causes of the same check. A Known belongs to one target.
+type Known struct {
+	Path     string // for messages
+	Scenario *scenario.Scenario
+
+	studied bool
+	cause   *cause.Cause // nil if it no longer fails
+}
+
+// Errorf returns an error at a place in the file.
+func (k *Known) Errorf(at scenario.Pos, format string, args ...any) error {
+	return fmt.Errorf("%s:%w", k.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
+}
+
+// studyKnown finds the causes of the known scenarios, unless it has done so.
+func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
+	r := NewRunner(c.Target, 2*c.Timeout)
+	defer r.Fresh()
+	for _, k := range c.Known {
+		if k.studied {
+			continue
+		}
+		if !d.IsCluster() {
+			return k.Errorf(scenario.Pos{}, "%s is no simulated cluster (give -known a regular expression)", c.Target.Name)
+		}
+		if err := c.study(ctx, r.harness(d), k); err != nil {
+			return err
+		}
+		k.studied = true
+	}
+	return nil
+}
+
+func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
+	s := k.Scenario.Clone()
+	recorded := repro.Failure{Scenario: s}
+	v, err := repro.Judge(ctx, h, recorded, recorded.Runs(repro.ReplayRule, h.Description))
+	switch {
+	case err != nil:
+		return err
+	case v.Result == repro.Inapplicable:
+		return k.Errorf(v.Pos, "the scenario no longer applies: %s", v.Why)
+	case v.Result != repro.Fails:
+		c.logf("known %s no longer fails as it expects, in %d runs; it hides nothing", k.Path, v.Tried)
+		return nil
+	case repro.Fatal(v.Outcome.Fault):
+		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)
+	}
+	s.Seed = v.Seed
+	same := (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same()
+	found, err := cause.Of(ctx, h, s, v.Outcome.Key, same)
+	if err == nil && !found.Known() && !c.Unminimized {
+		found, err = c.studyShrunk(ctx, h, found, same)
+	}
+	if err == nil {
+		err = found.Detail(ctx, h)
+	}
+	if err != nil {
+		return err
+	}
+	k.cause = found
+	c.logf("known %s: %s; cause: %s", k.Path, quote.Line(strings.Join(found.Keys(), "; ")), quote.Line(found.String()))
+	return nil
+}
+
+// studyShrunk returns the cause of a scenario after shrinking it.
+func (c *Config) studyShrunk(ctx context.Context, h repro.Harness, vague *cause.Cause, same func(wire.Outcome) bool) (*cause.Cause, error) {
+	limited, stop := (*pace)(nil).limit(ctx, c.Shrink)
+	defer stop()
+	smaller, err := repro.Shrink(limited, h, vague.Scenario.Format(), repro.Goal{Same: same})
+	if err != nil && !errors.Is(err, context.Canceled) {
+		return nil, err
+	}
+	return cause.Of(ctx, h, smaller.Scenario, vague.Key, same)
+}
+
+func (c *Config) logf(format string, args ...any) {
+	if c.Logf != nil {
+		c.Logf(format, args...)
+	}
+}
+
+// knownCauses returns those of the known scenarios that fail with a key.
+func (c *Config) knownCauses(key string) (all []*cause.Cause) {
+	for _, k := range c.Known {
+		if k.cause != nil && slices.Contains(k.cause.Keys(), key) {
+			all = append(all, k.cause)
+		}
+	}
+	return all
+}
+
+// goesOn reports whether the workers search on after a failing run.
+func (c *Config) goesOn() bool { return c.KeepGoing || c.pastKnown() }
+
+func (c *Config) pastKnown() bool {
+	return slices.ContainsFunc(c.Known, func(k *Known) bool { return k.cause != nil })
+}
+
+// IsKnown reports whether a failing run of the target, which d describes, has the cause of one of
+// the known scenarios. It makes a few runs with r.
+func (c *Config) IsKnown(ctx context.Context, r *Runner, d *wire.Description, o wire.Outcome) (bool, error) {
+	if err := c.studyKnown(ctx, d); err != nil {
+		return false, err
+	}
+	causes := c.knownCauses(o.Key)
+	if len(causes) == 0 || repro.Fatal(o.Fault) {
+		return false, nil
+	}
+	known, _, err := cause.Ascribe(ctx, r.harness(d), causes, o.Input, o.Key)
+	return known != nil, err
+}
