@@ -23,6 +23,7 @@ import (
 	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -46,6 +47,9 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	if err := f.prepare(ctx, operands, stdout, stderr); err != nil {
+		if _, positioned := errors.AsType[*scenario.Error](err); positioned {
+			return err
+		}
 		return fmt.Errorf("ijongo fuzz: %w", err)
 	}
 	// A second interrupt ends the program at once. A shard may get SIGTERM twice, from its
@@ -87,7 +91,8 @@ func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io
 	}
 	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), with(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
 	out := &reporter{target: t, aim: opened.Aim, comment: f.markdown, causes: manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: c.KeepGoing && !f.ui && !f.markdown}
-	c.Progress, c.Suspected, c.Failed, c.Minimized = out.progress, out.suspected, out.failed, out.minimized
+	out.unshrunk, out.printed = c.Unminimized, map[string]*campaign.Failure{}
+	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)
 	if member != nil {
 		return f.shard.runCampaign(ctx, member, *c, out)
@@ -156,7 +161,8 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	info.MemLimit = campaign.DefaultMemLimit
 	fs.Var((*size)(&info.MemLimit), "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")
 	fs.BoolVar(&c.KeepGoing, "keep-going", false, "continue after a failure")
-	knownFlag(fs, &c.Which.Known)
+	shrinkFlag(fs, c)
+	knownBugsFlag(fs, &f.Search)
 	regexpFlag(fs, &c.Which.Sought, "seek", "ignore failures whose message does not match `REGEXP`")
 	fs.BoolVar(&f.json, "json", false, "print JSON on standard output, one object per line")
 	fs.BoolVar(&f.markdown, "markdown", false, "print the result as Markdown, for a comment on a pull request")
@@ -208,7 +214,7 @@ func several(args []string) bool {
 	return len(args) > 1 || len(args) == 1 && (strings.Contains(args[0], "...") || args[0] == "work" || args[0] == "all")
 }
 
-// knownFlag is the flag -known.
+// knownFlag is the flag -known of the commands that repeat a search's run.
 func knownFlag(fs *flag.FlagSet, to *string) {
 	regexpFlag(fs, to, "known", "ignore failures whose message matches `REGEXP`")
 }
@@ -217,9 +223,13 @@ func knownFlag(fs *flag.FlagSet, to *string) {
 func regexpFlag(fs *flag.FlagSet, to *string, name, usage string) {
 	fs.Func(name, usage, func(text string) error {
 		*to = text
-		if _, err := regexp.Compile(text); err != nil {
-			return fmt.Errorf("%w (write %s to match it literally)", err, quote.Shell(`\Q`+text+`\E`))
-		}
-		return nil
+		return checkRegexp(text)
 	})
+}
+
+func checkRegexp(text string) error {
+	if _, err := regexp.Compile(text); err != nil {
+		return fmt.Errorf("%w (write %s to match it literally)", err, quote.Shell(`\Q`+text+`\E`))
+	}
+	return nil
 }

@@ -51,7 +51,7 @@ func (o *reporter) markdown(r *campaign.Result) error {
 
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {
 	fmt.Fprintf(b, "\n### %s\n\n%s\n", quote.Markdown(f.Key), quote.Fence("text", f.Text))
-	for _, r := range remarks(f) {
+	for _, r := range append(remarks(f), causeRemarks(f)...) {
 		fmt.Fprintf(b, "\n**%s:** %s\n", r.label, quote.Markdown(r.text))
 	}
 	if len(f.Chain) > 0 {

@@ -30,8 +30,10 @@ type reporter struct {
 	target         *target.Target
 	stdout, stderr io.Writer
 	json           bool
-	why            bool // print at the end which annotations helped
-	atOnce         bool // print failures when they are found, not at the end
+	why            bool                         // print at the end which annotations helped
+	atOnce         bool                         // print failures when they are found, not at the end
+	unshrunk       bool                         // shrinking is off
+	printed        map[string]*campaign.Failure // by name
 	warned         bool
 	last, shown    campaign.Progress
 	inTurn         bool // a summary of several campaigns follows
@@ -80,7 +82,7 @@ func (o *reporter) progress(p campaign.Progress) {
 // failures do not scroll away.
 func due(shown, p campaign.Progress) bool {
 	const longest = 10 * time.Second
-	if p.Minimising > 0 && p.Minimising == shown.Minimising && p.Runs == shown.Runs { // a cluster shrinks for minutes
+	if p.Minimising > 0 && p.Shrinking == shown.Shrinking && p.Runs == shown.Runs { // a cluster shrinks for minutes
 		return false
 	}
 	return p.Failures != shown.Failures || p.Elapsed-shown.Elapsed >= min(shown.Elapsed/4, longest)
@@ -142,14 +144,18 @@ func (o *reporter) failed(f *campaign.Failure) {
 		what = "violated"
 	}
 	then := ""
-	if f.Shrinks() {
+	if f.Shrinks() && !o.unshrunk && f.Cause == nil { // a further cause is known only after shrinking
 		then = "; shrinking " + plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))
 	}
 	o.target.Logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 }
 
 func (o *reporter) minimized(f *campaign.Failure) {
-	if o.json || o.atOnce {
+	switch {
+	case f.SymptomOf != "" && !o.json:
+		o.target.Logf("%s is another symptom of %s: %s", quote.Line(f.Key), f.SymptomOf, near(f.Dir))
+	case o.json || o.atOnce:
+		o.printed[f.Name] = f
 		o.show(f)
 	}
 }
@@ -180,9 +186,7 @@ func (o *reporter) show(f *campaign.Failure) {
 	if f.Flaky() {
 		fmt.Fprintf(o.stdout, "    flaky:    fails in %s runs\n", f.Rate())
 	}
-	for _, r := range remarks(f) {
-		fmt.Fprintf(o.stdout, "    %-9s %s\n", r.label+":", quote.Line(r.text))
-	}
+	o.remark(remarks(f))
 	for i, state := range chain(f) {
 		label := "states:  "
 		if i > 0 {
@@ -190,6 +194,7 @@ func (o *reporter) show(f *campaign.Failure) {
 		}
 		fmt.Fprintf(o.stdout, "    %s %s\n", label, state)
 	}
+	o.remark(causeRemarks(f))
 	label := "power:"
 	losses, left := repro.Losses(f.Records)
 	for _, r := range losses {
@@ -232,12 +237,22 @@ func (o *reporter) show(f *campaign.Failure) {
 // A remark qualifies the report of a failure.
 type remark struct{ label, text string }
 
+func (o *reporter) remark(list []remark) {
+	for _, r := range list {
+		fmt.Fprintf(o.stdout, "    %-9s %s\n", r.label+":", quote.Line(r.text))
+	}
+}
+
 func remarks(f *campaign.Failure) (list []remark) {
 	if f.Unconfirmed {
 		list = append(list, remark{"note", "not confirmed: it failed once, and the campaign ended (the next one confirms it)"})
 	}
 	if f.Unfinished {
-		list = append(list, remark{"note", "shrinking was stopped (ijongo minimize continues it)"})
+		file := filepath.Join(f.Dir, "input")
+		if f.Scenario != "" && !f.Steps {
+			file = f.ScenarioPath()
+		}
+		list = append(list, remark{"note", "shrinking has not finished; to go on: " + selfCommand("minimize", pathArg(file))})
 	}
 	if f.FirstMessage != "" {
 		list = append(list, remark{"changed", "before shrinking, the message was: " + f.FirstMessage})
@@ -326,6 +341,7 @@ func (o *reporter) doubts(p campaign.Progress) {
 			o.target.Logf("%s: %s", d.what, strings.Join(list, ", "))
 		}
 	}
+	o.ascriptions(p)
 	if p.LeftOut != "" {
 		o.target.Logf("not run: a stored scenario %s", quote.Line(p.LeftOut))
 	}

@@ -127,11 +127,15 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 
 // printFailures lists failures by what they violate.
 func printFailures(w io.Writer, failures []*campaign.Failure) error {
-	fmt.Fprintf(w, "  failures     %d\n", len(failures))
+	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.SymptomOf != "" })
+	fmt.Fprintf(w, "  failures     %d\n", len(distinct))
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	byKey := func(a, b *campaign.Failure) int { return strings.Compare(a.Key, b.Key) }
+	byKey := func(a, b *campaign.Failure) int {
+		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))
+	}
 	for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
-		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", f.Fault, quote.Line(f.Key), f.Confirmation(), f.Length(), near(filepath.Join(f.Dir, "input")))
+		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", f.Fault, quote.Line(f.Key), f.Confirmation(), f.Length(),
+			strings.TrimSpace(near(filepath.Join(f.Dir, "input"))+"  "+quote.Line(causeOf(f))))
 	}
 	return t.Flush()
 }

@@ -31,7 +31,7 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	c.Logf = logger(io.MultiWriter(s, &notes))
 	o.target.Logf = c.Logf
 	c.Progress = s.Progress
-	c.Failed, c.Minimized = s.Failure, s.Failure
+	c.Failed, c.Minimized, c.Updated = s.Failure, s.Failure, s.Failure
 	var result *campaign.Result
 	var failed error
 	var running sync.WaitGroup

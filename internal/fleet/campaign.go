@@ -56,9 +56,10 @@ func (m *Campaign) Run(ctx context.Context, c campaign.Config) (r *campaign.Resu
 	c.Suspected = both(c.Suspected, func(f *campaign.Failure) { m.send(f, shard.Finding{Note: "not confirmed"}) })
 	c.Failed = both(c.Failed, func(f *campaign.Failure) { m.send(f, shard.Finding{}) })
 	c.Minimized = both(c.Minimized, m.minimized)
+	c.Updated = both(c.Updated, m.minimized)
 	m.shard.Start()
 	defer func() { m.leave(ctx, err) }()
-	if c.Suspects, err = m.rerunBefore(ctx, c); err != nil {
+	if c.Suspects, c.Stored, err = m.rerunBefore(ctx, c); err != nil {
 		return nil, err
 	}
 	if r, err = campaign.Run(ctx, c); err != nil || r.Interrupted || len(r.Found) > 0 {

@@ -18,22 +18,26 @@ import (
 const flakyReruns = 100
 
 // rerunBefore runs the earlier failures again, and returns the runs that fail. These include
-// the failures in the campaign directory, which a full store may never have received.
-func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing []wire.Outcome, err error) {
+// the failures in the campaign directory, which a full store may never have received. It also
+// returns the failures of the store, whose names are taken.
+func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing []wire.Outcome, earlier []*campaign.Failure, err error) {
 	local, err := campaign.LoadFailures(c.Folder.Dir)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	r := newRerunner(c)
 	defer r.runner.Fresh()
 	list, stored := m.earlier(ctx), make(map[string]bool)
 	err = m.rerun(list, r.records(ctx, func(_ *shard.Earlier, _ shard.Files, o wire.Outcome) { failing = append(failing, o) }))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, e := range list {
 		for _, record := range e.Records {
 			stored[string(record[shard.InputFile])] = true
+			if f, err := mirror.ParseFailure(record); err == nil && f.Name == e.Name { // the rerun has reported one that cannot be read
+				earlier = append(earlier, f)
+			}
 		}
 	}
 	for _, f := range local {
@@ -44,12 +48,12 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 		switch o, err := r.run(ctx, f); {
 		case errors.As(err, new(notRun)): // no job has to settle it
 		case err != nil:
-			return nil, err
+			return nil, nil, err
 		case o.Fault != wire.OK:
 			failing = append(failing, o)
 		}
 	}
-	return failing, nil
+	return failing, earlier, nil
 }
 
 // rerunAfter runs the earlier failures that the store has delivered during the search. No
@@ -89,10 +93,15 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 			return shard.Passed, err
 		}
 		done[key] = true
-		switch o, err := r.run(ctx, f); {
+		o, err := r.run(ctx, f)
+		known := false
+		if err == nil && o.Fault != wire.OK {
+			known, err = r.IsKnown(ctx, r.runner, r.desc, o)
+		}
+		switch {
 		case err != nil:
 			return "", err
-		case o.Fault != wire.OK && counts(o.Text):
+		case o.Fault != wire.OK && counts(o.Text) && !known:
 			fails(e, record, o)
 			return stillFails, nil
 		case o.Fault != wire.OK:

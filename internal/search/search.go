@@ -25,6 +25,10 @@ type Search struct {
 	Snapshots      bool
 	SnapshotMemory int64           // of each worker, in bytes
 	Given          map[string]bool // the flags that the user has set, such as -time and -x length
+	Known          []string        // scenarios of known bugs, and directories of them
+
+	known   []known
+	several bool // fuzz functions take turns
 }
 
 // Check returns an error if a setting is out of range, or is not for the engine.
@@ -45,9 +49,13 @@ func (s *Search) Check() error {
 	return s.checkEngine()
 }
 
-// Prepare does what the campaigns of all targets share: it selects the channels, and finds afl-fuzz.
+// Prepare does what the campaigns of all targets share: it reads the known scenarios, selects the
+// channels, and finds afl-fuzz.
 func (s *Search) Prepare(ctx context.Context) (err error) {
 	c := &s.Config
+	if err := s.readKnown(); err != nil {
+		return err
+	}
 	c.NoSnapshots = !s.Snapshots
 	c.AtOnce = c.AtOnce || s.Given["-goal"] || s.Given["-x feedback"]
 	s.Spec.Info.Timeout, s.Spec.Info.Passes = c.Timeout, c.Which.Known
@@ -76,6 +84,10 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if err != nil {
 		return nil, err
 	}
+	known, err := s.knownFor(t)
+	if err != nil {
+		return nil, err
+	}
 	if err := t.RecordVariables(); err != nil {
 		return nil, err
 	}
@@ -87,6 +99,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 		return nil, err
 	}
 	c := s.Config
+	c.Known = known
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
 	if c.Target.SnapshotMemory = s.SnapshotMemory; s.SnapshotMemory == 0 || !s.Snapshots {
 		c.Target.SnapshotMemory = -1

@@ -48,6 +48,7 @@ func (s Search) InTurns(ctx context.Context, functions []target.Function, turn T
 	for _, fn := range functions {
 		all = append(all, &Tally{Package: fn.Package.ImportPath, Target: fn.Name, function: fn})
 	}
+	s.several = true
 	endless := !s.Limited()
 	for left := slices.Clone(all); len(left) > 0; s.Config.Seed++ {
 		if endless {

@@ -98,7 +98,10 @@ func (m *model) progress(p campaign.Progress) {
 
 // failure adds a failure, or replaces it by its minimized form.
 func (m *model) failure(f *campaign.Failure) {
-	if i := slices.IndexFunc(m.failures, func(old *campaign.Failure) bool { return old.Key == f.Key }); i >= 0 {
+	same := func(old *campaign.Failure) bool {
+		return old.Key == f.Key && (old.Name == f.Name || old.Unconfirmed || f.Unconfirmed)
+	}
+	if i := slices.IndexFunc(m.failures, same); i >= 0 {
 		m.failures[i] = f
 	} else {
 		m.failures = append(m.failures, f)

@@ -222,10 +222,16 @@ func (m *model) finds() block {
 }
 
 func (m *model) failed() block {
-	b := block{title: fmt.Sprintf("failures: %d", len(m.failures)), elastic: true}
-	for _, f := range slices.Backward(m.failures) {
-		b.rows = append(b.rows, " "+bad.Render(quote.Line(f.Key))+" "+detail(f))
+	b, distinct := block{elastic: true}, 0
+	if m.now.Shrinking != "" {
+		b.rows = append(b.rows, " "+dim.Render("shrinking: "+quote.Line(m.now.Shrinking)))
 	}
+	for _, f := range slices.Backward(m.failures) {
+		if b.rows = append(b.rows, " "+bad.Render(quote.Line(f.Key))+" "+detail(f)); f.SymptomOf == "" {
+			distinct++
+		}
+	}
+	b.title = fmt.Sprintf("failures: %d", distinct)
 	return b
 }
 
@@ -233,6 +239,12 @@ func detail(f *campaign.Failure) string {
 	text := fmt.Sprintf("%d %s", f.Size, f.Unit())
 	if f.Flaky() {
 		text += ", in " + f.Rate() + " runs"
+	}
+	switch {
+	case f.SymptomOf != "":
+		text += ", a symptom of " + quote.Line(f.SymptomOf)
+	case f.Cause != nil:
+		text += ", cause: " + quote.Line(f.Cause.Text)
 	}
 	return dim.Render(text)
 }

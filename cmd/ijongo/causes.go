@@ -1,0 +1,93 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"path/filepath"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/search"
+)
+
+// knownBugsFlag is the flag -known of a search, which also takes scenarios.
+func knownBugsFlag(fs *flag.FlagSet, s *search.Search) {
+	const usage = "ignore the `BUG` of a scenario file, or of each in a directory (repeatable); any other value is a regular expression, and ignores failures whose message matches"
+	fs.Func("known", usage, func(text string) error {
+		if search.NamesScenarios(text) {
+			s.Known = append(s.Known, text)
+			return nil
+		}
+		s.Config.Which.Known = text
+		return checkRegexp(text)
+	})
+}
+
+// shrinkFlag is the flag -shrink.
+func shrinkFlag(fs *flag.FlagSet, c *campaign.Config) {
+	c.Shrink = campaign.DefaultShrink
+	fs.Func("shrink", "shrink each failure for at most `D`; 0 or off is not at all (default 2m)", func(text string) (err error) {
+		if text == "off" {
+			text = "0"
+		}
+		if c.Shrink, err = time.ParseDuration(text); err != nil || c.Shrink < 0 {
+			return errors.New("not a duration (write 30s, 10m or off)")
+		}
+		c.Unminimized = c.Shrink == 0
+		return nil
+	})
+}
+
+// causeRemarks returns what the report of a failure says of its cause.
+func causeRemarks(f *campaign.Failure) (list []remark) {
+	if f.Cause != nil {
+		list = append(list, remark{"cause", f.Cause.Text})
+	}
+	for _, s := range f.Symptoms {
+		list = append(list, remark{"also", fmt.Sprintf("%s (%s)", s.Key, near(filepath.Join(filepath.Dir(f.Dir), s.Name)))})
+	}
+	if f.LikeKnown != "" {
+		list = append(list, remark{"note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to go past both, add %s)",
+			f.LikeKnown, quote.Shell("-known", pathArg(f.ScenarioPath())))})
+	}
+	return list
+}
+
+// causeOf returns a few words that tell a failure from others of its key, or "".
+func causeOf(f *campaign.Failure) string {
+	switch {
+	case f.SymptomOf != "":
+		return "a symptom of " + f.SymptomOf
+	case f.Cause != nil:
+		return "cause: " + f.Cause.Text
+	}
+	return ""
+}
+
+// updated reports a change of a failure that may have been printed.
+func (o *reporter) updated(f *campaign.Failure) {
+	switch before := o.printed[f.Name]; {
+	case o.json:
+		o.failure("update", f)
+	case before != nil && before.Scenario != f.Scenario:
+		o.printed[f.Name] = f
+		o.target.Logf("%s has a better scenario now, of %s: %s", f.Name, f.Length(), near(f.ScenarioPath()))
+	}
+}
+
+// ascriptions says what has become of the failing runs that are no failures of their own.
+func (o *reporter) ascriptions(p campaign.Progress) {
+	for _, a := range p.Ascribed {
+		if a.Known {
+			o.target.Logf("%s with the cause of the known %s", plural.Of(a.Runs, "failing run"), quote.Line(a.To))
+		} else {
+			o.target.Logf("%s with the cause of %s", plural.Of(a.Runs, "more failing run"), a.To)
+		}
+	}
+	if p.Unexamined > 0 {
+		o.target.Logf("%s not examined to the end, which may have another cause", plural.Of(p.Unexamined, "failing run"))
+	}
+}
