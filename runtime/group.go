@@ -80,6 +80,9 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 		panic(fmt.Sprintf("ijon: sample of group %s has %d bins, and the group %d points", g.spec.Name, len(bins), len(g.points)))
 	}
 	key := g.key(bins)
+	if reported.to != nil {
+		g.reportPoints(bins)
+	}
 	bad := noBin
 	switch {
 	case observer.Visit != nil || observer.Sample != nil && len(g.meetings) > 0:

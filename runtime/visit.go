@@ -54,12 +54,18 @@ func visit(id ID) {
 }
 
 func visitValue(id ID, by, hash uint64) {
-	if observer.Visit != nil {
+	if observer.Visit != nil || reported.to != nil {
 		visitHash(id, by, hash)
 	}
 }
 
 func visitHash(id ID, by, hash uint64) {
+	if reported.to != nil {
+		reportValue(id, hash)
+	}
+	if observer.Visit == nil {
+		return
+	}
 	if observer.Values && describe(id).Goal != ChangeGoal {
 		v := Visit{By: by, Holds: true}
 		if observer.Names { // first: another goroutine may run before the next note is read

@@ -18,7 +18,7 @@ type Played struct {
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 
-	Spans []Span `json:",omitempty"` // for a Request with Spans: the faults, then the operations, each in order of time
+	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
 
 	Stacks [][]Frame `json:",omitempty"` // of the records of a census
 

@@ -2,14 +2,14 @@ package wire
 
 import "time"
 
-// A Span is something that lasts in a run of a simulated cluster: a fault, or an operation of a
-// client. It ends with the run at the latest.
+// A Span is something that lasts in a run of a simulated cluster: a fault, an operation of a
+// client, or the value of a state. It ends with the run at the latest.
 type Span struct {
 	Kind      SpanKind
 	At, Until time.Duration
-	Machine   string `json:",omitempty"` // that has the fault, or that the operation is sent to
-	Name      string `json:",omitempty"` // the verb of a move, "exit", or the kind of an operation
-	Text      string `json:",omitempty"` // for a reader; of an operation that has ended, its line in the timeline
+	Machine   string `json:",omitempty"` // that has the fault or the state, or that the operation is sent to
+	Name      string `json:",omitempty"` // the verb of a move, "exit", the kind of an operation, or a state
+	Text      string `json:",omitempty"` // for a reader: the value of a state, or the line in the timeline at an operation's end
 	Result    Result `json:",omitempty"` // of an operation
 }
 
@@ -26,6 +26,7 @@ const (
 	SpanClock       SpanKind = "clock"       // the wall clock is off
 	SpanRecovery    SpanKind = "recovery"    // the faults are over, on all machines
 	SpanOperation   SpanKind = "operation"   // of a workload or a move
+	SpanState       SpanKind = "state"       // the value that any instance in a process has taken last
 )
 
 // A Result is how an operation has ended. Jepsen calls these ok, info and fail.

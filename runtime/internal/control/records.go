@@ -11,10 +11,12 @@ const (
 	MachineDown
 )
 
-// The kinds of record that only the harness writes, and only for a script with Operations.
+// The kinds of record that only package harness writes, and only for a script with Spans.
 const (
 	RecordInvoked   = 128 + iota // the operation Step, which the text describes, begins at the machine in the name
 	RecordCompleted              // it has ended; Count is a Completion
+	RecordTaken                  // the state in the name takes the value in the text
+	RecordUntracked              // its further changes in this process are not recorded
 )
 
 // A Completion is how an operation has ended.

@@ -16,13 +16,14 @@ import (
 type runLog struct {
 	hash             uint64
 	records, packets []wire.Record
-	operations       []wire.Span
+	spans            []wire.Span // of operations and states
 }
 
 func (e *Executor) readLog(j *script.Job, output []byte) (t runLog, err error) {
 	t.hash, t.records = e.head.Summary.Hash, ofTimeline(timeline.Read(output, e.Roster(), j.Scenario).Records)
-	if j.Operations {
-		t.operations = e.ended(j, output).Operations()
+	if j.Spans {
+		ended := e.ended(j, output)
+		t.spans = append(ended.Operations(), ended.States()...)
 	}
 	t.packets, err = timeline.Packets(e.dir, e.Roster(), e.Protocols)
 	return t, err
@@ -57,14 +58,14 @@ func (e *Executor) trace(j *script.Job, f *run.Failure, output []byte) (_ []wire
 	if os.Getenv(wire.EnvWholeTimeline) == "" && !e.request.Spans {
 		records = timeline.Shorten(records)
 	}
-	return append(records, last...), append(spans, t.operations...), nil
+	return append(records, last...), append(spans, t.spans...), nil
 }
 
-// annotate adds annotations and operations to what a run has left, from another run that records them.
+// annotate adds annotations and spans to what a run has left, from another run that records them.
 // That takes no simulated time, but it moves objects in memory, on which the order of a map may depend.
 // If the two runs diverge, the additions end where their packets last agree.
 func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog, error) {
-	j.Watch.Annotations, j.Operations = true, e.request.Spans
+	j.Watch.Annotations, j.Spans = true, e.request.Spans
 	again, output, err := e.once(j)
 	if err != nil {
 		return plain, err
@@ -79,14 +80,17 @@ func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog
 			plain.records = append(plain.records, record)
 		}
 	}
-	for _, o := range annotated.operations {
-		if o.Until < until {
-			plain.operations = append(plain.operations, o)
+	for _, s := range annotated.spans {
+		if s.Kind == wire.SpanState && s.At < until && until < s.Until {
+			s.Until = until
+		}
+		if s.Until <= until {
+			plain.spans = append(plain.spans, s)
 		}
 	}
 	missing := "annotations"
-	if j.Operations {
-		missing += ", and without operations in the plot"
+	if j.Spans {
+		missing += ", and without states and operations in the chart"
 	}
 	text := fmt.Sprintf("(from %.6f on without %s: recording them changes the run)", until.Seconds(), missing)
 	plain.records = append(plain.records, wire.Record{At: until, Kind: wire.Remark, Text: text})

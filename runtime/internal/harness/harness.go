@@ -65,7 +65,6 @@ func New(c *spec.Spec) *Harness {
 	h := &Harness{Spec: c, plan: plan{names: c.Roster()}, shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
 	h.block = control.BlockOf(h.head)
 	h.script = &h.block.Script
-	history.wanted = h.script.Operations
 	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch}
 	for k, name := range h.names {
 		copy(first.Names[k][:], name)

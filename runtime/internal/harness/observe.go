@@ -42,6 +42,7 @@ func observe(oneProcess bool) *reporter {
 	if plan.Watch.Annotations {
 		ijon.Trace(traceLine)
 	}
+	beginHistory(control.BlockOf(control.HeadOf(plan)).Script.Spans)
 	r := watchStates(plan, oneProcess)
 	seen, err := watchOrders()
 	must(err)
@@ -55,6 +56,7 @@ func observe(oneProcess bool) *reporter {
 	must(last(func() func() {
 		ending = true
 		ijon.Trace(nil)
+		ijon.Run{}.OnValue(nil)
 		ijon.Run{}.Observe(ijon.Observer{})
 		ijon.End()
 		all := control.EncodeFeedback(counters, seen.appendTo)

@@ -28,7 +28,7 @@ type Settings struct {
 	Chosen                Packed // the settings of the harness
 	Names                 bool   // a step has a value that may be the name of an enum
 	Callers               bool   // machines report the callers of their disk calls
-	Operations            bool   // the harness records those of its clients
+	Spans                 bool   // operations and changes of states are recorded
 	Cut                   bool   // the run ends when the pause does
 }
 

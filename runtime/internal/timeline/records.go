@@ -111,7 +111,7 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
-	case control.RecordInvoked, control.RecordCompleted:
+	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked:
 		return
 	case abi.RecordOverflow:
 		t.gaps, t.open[f.Machine] = true, line{}

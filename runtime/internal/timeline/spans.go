@@ -184,6 +184,36 @@ func (r *Run) Operations() []wire.Span {
 	return kept
 }
 
+// States returns the spans of the values that machines have recorded, in order of time.
+func (r *Run) States() []wire.Span {
+	var spans []wire.Span
+	held := make([]map[string]int, len(r.Names)) // the indexes of those that last
+	Frames(r.Output, func(string) {}, func(f *abi.Record, name, text string) {
+		at, m := time.Duration(f.At), int(f.Machine)
+		switch {
+		case f.Kind == abi.RecordLifecycle && f.Count == control.MachineDown:
+			m = r.Names.Number(name)
+			for _, i := range held[m] {
+				spans[i].Until = at
+			}
+			held[m] = nil
+		case f.Kind == control.RecordTaken, f.Kind == control.RecordUntracked:
+			if i, lasts := held[m][name]; lasts {
+				spans[i].Until = at
+				delete(held[m], name)
+			}
+			if held[m] == nil {
+				held[m] = map[string]int{}
+			}
+			if f.Kind == control.RecordTaken {
+				held[m][name] = len(spans)
+				spans = append(spans, wire.Span{Kind: wire.SpanState, At: at, Until: r.End, Machine: r.Names[m], Name: name, Text: text})
+			}
+		}
+	})
+	return r.bounded(spans)
+}
+
 // bounded sorts spans, and leaves of each what lies within the run.
 func (r *Run) bounded(spans []wire.Span) (kept []wire.Span) {
 	for _, s := range spans {

@@ -110,3 +110,20 @@ func TestOperations(t *testing.T) {
 		}
 	}
 }
+
+// A value lasts until the next, until its process ends, or until changes are no longer recorded.
+func TestStates(t *testing.T) {
+	take := func(kind, machine uint8, at int64, name, value string) string {
+		return named(abi.Record{Kind: kind, Machine: machine, At: at}, name, value)
+	}
+	r := &Run{End: 10 * time.Second, Names: spec.Roster{spec.HarnessName, "a", "b"}}
+	r.Output = []byte(take(control.RecordTaken, 1, sec, "role", "Follower") + take(control.RecordTaken, 2, sec, "busy", "1") +
+		take(control.RecordTaken, 1, 2*sec, "role", "Leader") + take(control.RecordUntracked, 2, 3*sec, "busy", "") +
+		named(abi.Record{Kind: abi.RecordLifecycle, At: 4 * sec, Count: control.MachineDown}, "a", "a is down") +
+		take(control.RecordTaken, 1, 5*sec, "role", "Follower"))
+	checkSpans(t, r.States(), `
+1s-2s state a role| Follower
+1s-3s state b busy| 1
+2s-4s state a role| Leader
+5s-10s state a role| Follower`)
+}
