@@ -103,7 +103,7 @@ func (r *Report) comparison(title string) Evidence {
 }
 
 func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
-	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers[:min(len(s.Callers), mostCallers)], rank: rank}
+	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers, rank: rank}
 	if s.Func != "" {
 		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
 	}

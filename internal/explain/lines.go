@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -47,7 +48,7 @@ const mostOfRank = 6
 // Lines returns the timeline of a cluster with the changes of its states and with some evidence, in
 // order of time.
 func (r *Report) Lines(evidence []Evidence) []Line {
-	lines := make([]Line, 0, len(r.Records)+len(r.Changes))
+	lines := make([]Line, 0, len(r.Records))
 	for _, rec := range r.Records {
 		if n := len(lines); n > 0 { // remarks at the end have no time
 			rec.At = max(rec.At, lines[n-1].At)
@@ -57,10 +58,9 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 	r.rankRecords(lines)
 	rankOutput(lines)
 	var added []Line
-	for _, rec := range r.Changes {
-		if rec.Kind == wire.Changed {
-			rec.Text = rec.Name + " becomes " + rec.Text
-			added = append(added, Line{Record: rec, rank: ordinary})
+	for _, s := range r.Spans {
+		if s.Kind == wire.SpanState {
+			added = append(added, Line{Record: wire.Record{At: s.At, Kind: wire.Changed, Machine: s.Machine, Text: s.Name + " becomes " + s.Text}, rank: ordinary})
 		}
 	}
 	for _, e := range evidence {
@@ -80,22 +80,28 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 
 // record returns the line of a finding. Brackets tell it from what machines print.
 func (f *Finding) record() wire.Record {
-	rec := wire.Record{At: f.At, Kind: f.Kind, Machine: f.Machine, Text: "[" + cmp.Or(f.Value, "finding") + "] " + f.Text}
+	rec := wire.Record{At: f.At, Kind: f.Kind, Machine: f.Machine, Text: "[" + cmp.Or(f.Value, "finding") + "] "}
 	if len(f.Stack) > 0 {
-		rec.Text += fmt.Sprintf(", in %s (%s)", f.Stack[0].Func, path.Base(f.Stack[0].Pos))
+		rec.Text += fmt.Sprintf("%s (%s): ", f.Stack[0].Func, path.Base(f.Stack[0].Pos))
 	}
+	rec.Text += f.Text
 	return rec
 }
 
-// lineOf returns the line that a finding quotes, or nil.
-func lineOf(lines []Line, f *Finding) *Line {
-	i, _ := slices.BinarySearchFunc(lines, f, func(l Line, f *Finding) int { return cmp.Compare(l.At, f.At) })
-	for ; f.rank != unplaced && i < len(lines) && lines[i].At == f.At; i++ {
-		if text := strings.TrimSpace(lines[i].Text); lines[i].Machine == f.Machine && text != "" && strings.HasSuffix(f.Text, text) {
-			return &lines[i]
+// drift is how far from a finding its line may be. Recording a census takes some simulated time.
+const drift = 10 * time.Millisecond
+
+// lineOf returns the nearest line that a finding quotes, or nil.
+func lineOf(lines []Line, f *Finding) (nearest *Line) {
+	i, _ := slices.BinarySearchFunc(lines, f.At-drift, func(l Line, at time.Duration) int { return cmp.Compare(l.At, at) })
+	for ; f.rank != unplaced && i < len(lines) && lines[i].At <= f.At+drift; i++ {
+		l := &lines[i]
+		text := strings.TrimSpace(l.Text)
+		if l.Machine == f.Machine && (f.Text == text || f.Text == "prints "+text) && (nearest == nil || (l.At-f.At).Abs() < (nearest.At-f.At).Abs()) {
+			nearest = l
 		}
 	}
-	return nil
+	return nearest
 }
 
 // rankRecords ranks lines by what they say themselves.

@@ -150,7 +150,7 @@ func (m *bugReport) writeLines(lines string) {
 	}
 	m.paragraph("## The lines that matter")
 	if len(m.Records) > 0 {
-		m.paragraph("Of %s, with simulated seconds and machines. Clients and checks run on `harness`.", plural.Of(len(m.Timeline), "line"))
+		m.paragraph("These are chosen from %s. Times are simulated seconds, and the clients run on `harness`.", plural.Of(len(m.Timeline), "line"))
 	}
 	m.block(lines)
 	m.sentences(m.Conclusion())

@@ -149,23 +149,13 @@ func TestKeyLines(t *testing.T) {
 		add(wire.Disk, 0, "the power cut loses a write")
 	}
 	add(wire.Violation, 0, "lost\nmore")
-	r.Shared = []trait.Shared{{Sighting: trait.Sighting{At: 3 * time.Second, Machine: "a", Text: "prints torn tail"}, Likeliest: true}}
+	r.Shared = []trait.Shared{{Sighting: trait.Sighting{At: 3001 * time.Millisecond, Machine: "a", Text: "prints torn tail"}, Likeliest: true}}
 	r.Lives = []life.Life{{Value: "v1", Events: []life.Event{
 		{At: 3500 * time.Millisecond, Machine: "a", Text: "truncates it", Callers: []wire.Frame{{Func: "kv.open", Pos: "kv/log.go:7"}}, Decisive: true},
 	}}}
 	got, err := r.keyLines()
-	const first = "1.000000 a| #1 add v1 at a: ok\n2.000000 a| event 0: kill a\n3.000000 a| torn tail\n3.500000 a| [v1] truncates it, in kv.open (log.go:7)\n"
+	const first = "1.000000 a| #1 add v1 at a: ok\n2.000000 a| event 0: kill a\n3.000000 a| torn tail\n3.500000 a| [v1] kv.open (log.go:7): truncates it\n"
 	if err != nil || strings.Count(got, "\n") != KeyLines || !strings.HasPrefix(got, first) || !strings.HasSuffix(got, "304.000000 a| violated: lost\n") {
 		t.Errorf("error %v, and\n%s", err, got)
-	}
-}
-
-func TestChangesOf(t *testing.T) {
-	var census []wire.Record
-	for _, kind := range []wire.RecordKind{wire.Changed, wire.Visited, wire.Visited, wire.Capped, wire.Restarted, wire.Changed, wire.Capped} {
-		census = append(census, wire.Record{Kind: kind, Machine: "a", Name: "role"})
-	}
-	if got := changesOf(census); len(got) != 3 || got[1].Kind != wire.Changed || got[2].Kind != wire.Capped {
-		t.Errorf("got %+v, want two changes and the cap of the second process", got)
 	}
 }

@@ -163,7 +163,7 @@ func testLinks(t *testing.T, browser context.Context) {
 	p.Drag(p.at(0, laneA), p.at(0.1, laneA))
 	p.Press("/needle")
 	p.choose("#evidence a", "handles an error") // beyond the range, and hidden by the filter
-	p.shows(selected, "[finding] handles an error, in kv.(*Log).open (log.go:7)")
+	p.shows(selected, "kv.(*Log).open (log.go:7): handles an error")
 	p.shows("#range", "5.50 to 6.50 s")
 	p.choose("#evidence a", "writes it")
 	p.shows(selected, "[v7] writes it to log")

@@ -45,10 +45,23 @@ func (x *run) addCluster(r *explain.Report, lines []explain.Line) {
 	if len(acted) > 0 {
 		x.addChances(r.Chances, acted)
 	}
-	x.addChanges(r)
+	x.chooseStates(r.Scenario)
+	x.Focus = x.focus()
 }
 
-// addSpans adds the faults and the operations. It returns those of the latter that have each line, in order.
+// focus returns where the first view ends if most of the run is a wait for the recovery, or else 0.
+func (x *run) focus() (until micros) {
+	if x.Recovery == nil {
+		return 0
+	}
+	until = max(x.Recovery.At, x.Rows.At[x.First])
+	if until += until / 4; 3*until > x.Violation.At {
+		return 0
+	}
+	return until
+}
+
+// addSpans adds faults, states and operations. It returns the operations that have each line, in order.
 func (x *run) addSpans(spans []wire.Span) (ends map[string][]int) {
 	ends = map[string][]int{}
 	for _, s := range spans {
@@ -56,6 +69,8 @@ func (x *run) addSpans(spans []wire.Span) (ends map[string][]int) {
 		switch o := &x.Operations; s.Kind {
 		case wire.SpanRecovery:
 			x.Recovery = &fault{At: at, Until: until}
+		case wire.SpanState:
+			x.addValue(s.Name, x.machine(s.Machine), at, until, s.Text)
 		case wire.SpanOperation:
 			ends[s.Text] = append(ends[s.Text], len(o.At))
 			machine, known := x.Machines.numbers[s.Machine]
@@ -92,6 +107,8 @@ func (x *run) addLine(r *explain.Report, l *explain.Line, ends map[string][]int)
 		machine, text = -1, fmt.Sprintf("event %d: %s", l.Step, text)
 	case l.Kind == wire.Violation:
 		machine, text = -1, "violated: "+text
+	case l.Kind == explain.FindingLine:
+		text = strings.TrimPrefix(text, "["+kind+"] ") // the row has a column for that
 	case l.Kind == wire.Annotation:
 		text = strings.TrimSpace(text)
 	case l.Kind == wire.End:

@@ -8,9 +8,9 @@
 // which lists the lines of the range on view. A library has events in place of times, and its
 // beliefs as states.
 //
-// Faults and operations are the run's [wire.Span] values, so the operations of a harness's own
-// clients are absent. States are the changes that a census records: of one with several instances on a
-// machine, a band shows the value that any took last.
+// Faults, states and operations are the spans that the run reports, so the operations of a harness's
+// own clients are absent. Of a state with several instances on a machine, a band shows the value
+// that any took last. It ends after 500 changes in one process.
 //
 // # How it is made
 //

@@ -26,9 +26,13 @@ func (x *run) addLibrary(r *explain.Report) {
 	for _, name := range told.Machines {
 		x.machine(name)
 	}
-	belief := &state{Name: "belief", Shown: true}
-	x.Events = true
-	for i, at := range spread(told.Rows) {
+	times := spread(told.Rows)
+	if len(times) == 0 {
+		return
+	}
+	last := times[len(times)-1]
+	x.Events, x.Start, x.End = true, min(times[0], 0), (last+eventTime)/eventTime*eventTime
+	for i, at := range times {
 		row, to := told.Rows[i], -1
 		if row.Kind == story.Message || row.Kind == story.Lost {
 			to = row.To
@@ -39,15 +43,11 @@ func (x *run) addLibrary(r *explain.Report) {
 		}
 		if row.Kind == story.Belief {
 			first, _, _ := strings.Cut(row.Text, ", ")
-			belief.change(row.Machine, at, first)
+			x.addValue("belief", row.Machine, at, x.End, first)
 		}
 		x.addRows(at, storyKinds[row.Kind], row.Machine, to, row.Text)
-		x.Start, x.End = min(x.Start, at), at-at%eventTime+eventTime
 	}
-	if len(belief.Tracks) > 0 {
-		belief.close(x.End)
-		x.States = append(x.States, belief)
-	}
+	x.chooseStates(nil)
 	var events []micros
 	for at := micros(0); at < x.End && len(events) < len(r.Chances); at += eventTime {
 		events = append(events, at)

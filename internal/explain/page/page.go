@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -26,8 +27,9 @@ var scripts = []string{"run.js", "paint.js", "chart.js", "lanes.js", "operations
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"line":    quote.Line,
 	"text":    quote.Terminal,
+	"base":    path.Base,
 	"join":    strings.Join,
-	"seconds": func(d time.Duration) string { return fmt.Sprintf("%.6f", d.Seconds()) },
+	"seconds": func(d time.Duration) string { return fmt.Sprintf("%.6f", d.Truncate(time.Microsecond).Seconds()) },
 	"percent": func(r repro.Rate) int { return 100 * r.Hits / max(r.Runs, 1) },
 }).ParseFS(assets, "assets/*.html"))
 
@@ -56,7 +58,11 @@ func Write(w io.Writer, r *explain.Report) error {
 
 // Failure returns the text of the failure, without a first line that repeats the title.
 func (p *page) Failure() string {
-	return strings.TrimRight(strings.TrimPrefix(p.Text+"\n", p.Key+"\n"), "\n")
+	first, rest, _ := strings.Cut(p.Text, "\n")
+	if strings.TrimPrefix(first, "violated: ") != strings.TrimPrefix(p.Key, "violated: ") {
+		rest = p.Text
+	}
+	return strings.TrimRight(rest, "\n")
 }
 
 // Sentences returns what is said of the cause.

@@ -17,6 +17,7 @@ type run struct {
 	Events bool   `json:"events"` // it has those in place of times, each a second long
 	Start  micros `json:"start"`
 	End    micros `json:"end"`
+	Focus  micros `json:"focus"` // the end of the first view, if that is not the whole run
 
 	Machines table `json:"machines"`
 	Clients  int   `json:"clients"` // their machine

@@ -55,13 +55,13 @@ func clusterReport(t *testing.T, operations int) *explain.Report {
 		{Kind: wire.SpanDown, At: 4000 * ms, Until: 6000 * ms, Machine: "b", Name: "powercut", Text: "b is down"},
 		{Kind: wire.SpanRecovery, At: 6000 * ms, Until: 10000 * ms},
 	}
-	for _, change := range []string{"0 a role Follower", "0 b role Follower", "500 a role Leader", "600 a term 1", "3999 b role Leader", "6100 b role Follower"} {
-		rec := wire.Record{Kind: wire.Changed}
-		if _, err := fmt.Sscan(change, &rec.At, &rec.Machine, &rec.Name, &rec.Text); err != nil {
+	for _, value := range []string{"0 500 a role Follower", "0 3999 b role Follower", "500 10000 a role Leader", "600 10000 a term 1", "3999 4000 b role Leader", "6100 10000 b role Follower"} {
+		s := wire.Span{Kind: wire.SpanState}
+		if _, err := fmt.Sscan(value, &s.At, &s.Until, &s.Machine, &s.Name, &s.Text); err != nil {
 			t.Fatal(err)
 		}
-		rec.At *= ms
-		r.Changes = append(r.Changes, rec)
+		s.At, s.Until = s.At*ms, s.Until*ms
+		r.Spans = append(r.Spans, s)
 	}
 	for i := range operations {
 		addOperation(r, i, time.Duration(i)*9*time.Second/time.Duration(operations))
@@ -120,6 +120,5 @@ func hostileReport(t *testing.T) *explain.Report {
 	for i := range r.Spans {
 		r.Spans[i].Name, r.Spans[i].Text = hostile[:20+i%2], hostile
 	}
-	r.Changes[0].Name, r.Changes[0].Text = hostile, hostile
 	return r
 }

@@ -56,15 +56,16 @@ const flagsPanel = {
   flags: [],
   draw(g) {
     title(g, this, run.events ? "" : "steps");
-    const end = run.violation && extent(run.violation.at, run.violation.at);
     const steps = run.steps.filter((s) => extent(s.at, s.at));
     let [free, limit] = [0, plot.right + 8];
     this.flags = [];
-    if (end) {
+    if (run.violation?.at >= view.from) {
+      const later = run.violation.at > view.to;
+      const text = later ? `fails at ${instant(run.violation.at, SECOND / 10)}${run.events ? "" : " s"} →` : "✕ fails";
       g.font = font(600);
-      const width = g.measureText("✕ fails").width + 12;
-      limit = clamp(end[0] - width / 2, plot.left, limit - width);
-      this.flag(g, run.violation, "✕ fails", limit, width, "bad", true);
+      const width = g.measureText(text).width + 12;
+      limit = clamp(xOf(run.violation.at) - width / 2, plot.left, limit - width);
+      this.flag(g, run.violation, text, limit, width, "bad", true);
     }
     for (const [i, step] of steps.entries()) {
       const text = String(step.event);
@@ -74,7 +75,8 @@ const flagsPanel = {
       this.flag(g, step, text, Math.max(x, free), width, "ink", step.needed);
       free = Math.max(x, free) + width + 1;
       const next = steps[i + 1] ? xOf(steps[i + 1].at) - 14 : Infinity;
-      label(g, step.text, free + 4, this.top + 12, ink(step.needed ? "ink" : "quiet"), { room: Math.min(next, limit > free ? limit : plot.right) - free - 10 });
+      const room = Math.min(next, limit > free ? limit : plot.right) - free - 10;
+      if (room > 50) label(g, step.text, free + 4, this.top + 12, ink(step.needed ? "ink" : "quiet"), { room });
     }
   },
   flag(g, of, text, x, width, style, filled) {

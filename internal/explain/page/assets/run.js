@@ -6,7 +6,7 @@ const SECOND = 1e6;
 
 const view = {
   from: run.start,
-  to: run.end,
+  to: run.focus || run.end,
   machines: new Set(), // none is all
   kinds: new Set(),
   words: [],
