@@ -133,5 +133,26 @@ func (s *search) missed(history accesses) map[string]finding {
 			}
 		}
 	}
+	if len(findings) == 0 {
+		return history.unread()
+	}
+	return findings
+}
+
+// unread finds the acknowledged values that no operation has read, though one has ended later. In a
+// minimal history that is not linearizable, no order has a place for them.
+func (all accesses) unread() map[string]finding {
+	findings, read := map[string]finding{}, map[string]bool{}
+	var last *op
+	for _, a := range all {
+		if read[a.old] = true; a.reads && a.ok() && (last == nil || a.ack > last.ack) {
+			last = a.op
+		}
+	}
+	for _, a := range all {
+		if a.value != "" && !read[a.value] && last != nil && a.ack < last.ack {
+			findings[a.value] = finding{wire.Lost, last}
+		}
+	}
 	return findings
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A fake is a cluster without the simulator. Its clients run one at a time, in a random
@@ -22,6 +24,7 @@ type fake struct {
 	waiting []chan struct{} // clients
 	parked  chan struct{}
 	failure string
+	values  []wire.Value // that it is about
 	log     strings.Builder
 }
 
@@ -51,7 +54,7 @@ func (f *fake) Finally(name string, holds func() error) {
 
 func (f *fake) Violated(name, format string, args ...interface{}) {
 	if f.failure == "" {
-		f.failure = name + ": " + fmt.Sprintf(format, args...)
+		f.failure, f.values = name+": "+fmt.Sprintf(format, args...), valuesOf(args)
 	}
 }
 

@@ -69,7 +69,7 @@ type EntryKind string
 const (
 	EntrySend    EntryKind = abi.EntrySend    // the program writes Data to a socket, or gets Err
 	EntryDrop    EntryKind = abi.EntryDrop    // it sends the datagram Data, which is lost
-	EntryArrive  EntryKind = abi.EntryArrive  // the next Size bytes of a stream are at the machine
+	EntryArrive  EntryKind = abi.EntryArrive  // the next Size bytes of a stream are at a socket that is still open
 	EntryReceive EntryKind = abi.EntryReceive // the program reads the next Size bytes of a stream, or the datagram Data
 )
 
