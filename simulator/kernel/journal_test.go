@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -109,5 +110,40 @@ func TestJournalDoesNotAllocate(t *testing.T) {
 		without := testing.AllocsPerRun(10, work)
 		k.Journal = func(abi.Entry) {}
 		check(t, "allocations", testing.AllocsPerRun(10, work), without)
+	})
+}
+
+// Of a mapped file the journal has the blocks that have changed, when it is synced.
+func TestJournalOfMappings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		k := boot(t, t.TempDir())
+		defer end(k)
+		do := must[int](t)
+		fd := do(call(k, syscall.SYS_OPENAT, atCWD, dir+"/file", syscall.O_CREAT|syscall.O_RDWR, 0o600))
+		do(call(k, syscall.SYS_FTRUNCATE, fd, 3*blockSize))
+		take := keepJournal(k, dir)
+		at := do(call(k, syscall.SYS_MMAP, 0, 3*blockSize, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED, fd, 0))
+		copy(memory(uintptr(at+blockSize), 4), "text")
+		fsync(t, k, fd)
+		do(call(k, syscall.SYS_MUNMAP, at, 3*blockSize))
+		check(t, "the journal", take(), "map file 0; store file 4096 text; sync file 0")
+	})
+}
+
+func TestJournalOfDatagrams(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(0, seconds(Cut, 1, 2, 1, 2))
+		a, b := c.boot(0), c.boot(1)
+		sent, received := keepJournal(a, "/"), keepJournal(b, "/")
+		from, to := must[int](t)(a.Socket(syscall.AF_INET, syscall.SOCK_DGRAM)), must[int](t)(b.Socket(syscall.AF_INET, syscall.SOCK_DGRAM))
+		check(t, "bind", b.Bind(to, Inet("0.0.0.0:53")), nil)
+		for _, text := range []string{"early", "late"} {
+			must[int](t)(a.Send(from, []byte(text), Inet("10.0.0.2:53")))
+			time.Sleep(1500 * time.Millisecond)
+		}
+		check(t, "the datagram", get(b, to), `"early"`)
+		check(t, "the sender", sent(), "send 0 early; drop 0 late")
+		check(t, "the receiver", received(), "receive 0 early +5")
 	})
 }
