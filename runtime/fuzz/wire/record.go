@@ -25,6 +25,7 @@ type Played struct {
 	Journal *Journal `json:",omitempty"` // for a Request with Journal, if the failure is about values
 
 	DefaultFaults bool `json:",omitempty"` // the harness names none
+	BeyondLimits  bool `json:",omitempty"` // its faults are not among those that the harness lets a search choose
 
 	// For a Request with a Shortcut:
 	Skipped     int    `json:",omitempty"` // steps whose cue a snapshot has saved it

@@ -185,6 +185,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	}
 	block, sum := control.BlockOf(e.head), e.head.Summary
 	played.Acted = block.Status.Times()
+	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
 		t := timeline.Read(output, e.Roster(), j.Scenario)
