@@ -22,19 +22,14 @@ func matchesCall(name, callers string, r wire.Record) bool {
 // preferSyncs moves each step at a write to the fsync after or before it, if the scenario fails as
 // often then. A step stays at a write only if the failure needs data that is not synced.
 func (k *shrinker) preferSyncs() {
-	for i := 0; i < len(k.best.Steps) && k.left > 0; i++ {
+	for i := 0; i < len(k.best.Steps) && k.err == nil; i++ {
 		if step := k.best.Steps[i]; !byCallers(step) || step.When.Name != "write" {
 			continue
 		}
-		undisturbed := k.best.Clone() // after a crash there would be no fsync
-		undisturbed.Steps = append(undisturbed.Steps[:i], scenario.Step{When: undisturbed.Steps[i].When})
-		l := k.visitsOf(undisturbed)
-		if l == nil {
-			return
-		}
+		l := k.visitsWithout(k.best, i) // after a crash there would be no fsync
 		for _, sync := range l.syncsAround(i, *k.best.Steps[i].When) {
 			c := k.best.Clone()
-			if c.Steps[i].When = l.triggerFor(sync, l.armed(i), c.Steps[i].When.On.Kind == scenario.None); k.try(c) {
+			if c.Steps[i].When = l.triggerFor(l.visits[sync], l.armed(i), c.Steps[i].When.On.Kind == scenario.None); k.try(c, asLikely) {
 				break
 			}
 		}
@@ -63,19 +58,12 @@ func (l *visitLog) syncsAround(i int, t scenario.Trigger) (syncs []int) {
 
 // withFewerCallers returns a change that leaves out the callers and lines which no call of the
 // failing run needs to be told from a trigger. The fewer a trigger has, the more edits it outlasts.
-func (k *shrinker) withFewerCallers() func(*scenario.Scenario) *scenario.Scenario {
-	var l *visitLog
-	if slices.ContainsFunc(k.best.Steps, byCallers) {
-		l = k.visits()
-	}
-	return func(c *scenario.Scenario) *scenario.Scenario {
-		for _, step := range c.Steps {
-			if l != nil && byCallers(step) {
-				step.When.Value = l.fewerCallers(step.When.Name, step.When.Value)
-			}
+func (k *shrinker) withFewerCallers() change {
+	return eachStep(func(s *scenario.Step) {
+		if byCallers(*s) {
+			s.When.Value = k.visits().fewerCallers(s.When.Name, s.When.Value)
 		}
-		return c
-	}
+	})
 }
 
 // leastCallers are kept for the reader.

@@ -37,7 +37,7 @@ func TestShrinkCallers(t *testing.T) {
 	} {
 		m := &model{visits: saves, run: func(s *scenario.Scenario) wire.Outcome {
 			for _, step := range s.Steps {
-				if byCallers(step) && c.failsAt[step.When.Name] && scenario.MatchCallers(step.When.Value, ofTerm) {
+				if step.Verb == scenario.PowerCut && byCallers(step) && c.failsAt[step.When.Name] && scenario.MatchCallers(step.When.Value, ofTerm) {
 					return outcome("lost")
 				}
 			}

@@ -11,35 +11,8 @@ import (
 // choiceRuns bounds the runs that look for the arguments that a failure does not need.
 const choiceRuns = 80
 
-// callGaps are the times between calls that dropFaults tries, after their own.
+// callGaps are the times between calls that are tried in place of faults.
 var callGaps = []time.Duration{time.Millisecond, 100 * time.Millisecond}
-
-// dropFaults tries the calls of a scenario alone. A fault may only have kept the clients from coming
-// between two, or have let one finish. That none is needed is worth half of the failure's rate.
-func (k *shrinker) dropFaults() {
-	w, first, last := k.best, k.first(), k.last()
-	calls := w.remove(keepTimes, func(i int) bool { return first <= i && i < last && !isCall(w.Steps[i]) })
-	if calls == nil || !slices.ContainsFunc(calls.Steps, isCall) {
-		return
-	}
-	k.left += (1 + len(callGaps)) * trialSeeds
-	least := (k.score + 1) / 2
-	for i := 0; !k.tryFor(calls, max(least, 1)) && i < len(callGaps); i++ {
-		calls = withGaps(calls, callGaps[i])
-	}
-}
-
-// closeGaps makes the calls follow each other at once, if the failure is more frequent then. Nothing can
-// come between them, so it no longer rests on the seeds of waits.
-func (k *shrinker) closeGaps() {
-	const atOnce = 250 * time.Microsecond
-	if c := withGaps(k.best.Scenario, atOnce); common(c, k.best.Scenario) < len(c.Steps) {
-		k.left += trialSeeds
-		k.tryFor(c, k.score+1)
-	}
-}
-
-func isCall(s scenario.Step) bool { return s.Verb == scenario.Do }
 
 // withGaps returns s with some time between each two calls, unless the second waits for a state.
 func withGaps(s *scenario.Scenario, gap time.Duration) *scenario.Scenario {
@@ -55,14 +28,25 @@ func withGaps(s *scenario.Scenario, gap time.Duration) *scenario.Scenario {
 // dropSettings returns each setting to its first value, if the failure is as frequent then.
 func (k *shrinker) dropSettings() {
 	for _, setting := range slices.Backward(k.best.Set) { // later ones may depend on earlier ones
-		c := k.best.Clone()
+		c := k.best.draft().Scenario
 		c.Set = c.Set.Without(setting.Name)
-		if o, ok := k.branch(c, wire.Shortcut{Cut: k.cut}); ok && o.Played.Refused != nil {
-			c = onMachines(c, o.Played.Machines)
+		if machines := k.refusing(c); machines != nil {
+			c = onMachines(c, machines)
 		}
-		k.left += trialSeeds
-		k.try(c)
+		k.try(c, asLikely)
 	}
+}
+
+// refusing returns the machines of the cluster of s, if that refuses it, or else nil.
+func (k *shrinker) refusing(s *scenario.Scenario) []string {
+	var o wire.Outcome
+	if k.err == nil {
+		o, k.err = k.Branch(k.ctx, s.Format(), wire.Shortcut{})
+	}
+	if o.Played == nil || o.Played.Refused == nil {
+		return nil
+	}
+	return o.Played.Machines
 }
 
 // onMachines returns s for a cluster with fewer machines. Those that are gone take the names that
@@ -102,17 +86,15 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 // dropArguments leaves out those that the failure does not need, so that they have their first
 // value or none. One run decides about each candidate, and the result has to fail with as many seeds.
 func (k *shrinker) dropArguments() {
-	before, runs := k.best, choiceRuns
-	for _, gone := range argumentGroups(before.Scenario) {
-		if c := withoutArguments(k.best.Scenario, gone); c != nil && runs > 0 {
-			runs--
-			k.once(c, k.cut)
+	fewer, runs := k.best.Scenario, choiceRuns
+	for _, gone := range argumentGroups(fewer) {
+		if c := withoutArguments(fewer, gone); c != nil && runs > 0 {
+			if runs--; k.once(c) != nil {
+				fewer = c
+			}
 		}
 	}
-	if fewer := k.best.Scenario; fewer != before.Scenario {
-		k.best, k.left = before, k.left+trialSeeds
-		k.try(fewer)
-	}
+	k.try(fewer, asLikely)
 }
 
 // An argumentGroup selects some arguments of a scenario's steps.

@@ -5,10 +5,20 @@
 // One run proves that a failure exists, and nothing once the code has changed: the same input is
 // then another run. What lasts is the [Rate] at which similar inputs fail. Those of a scenario differ
 // in their seeds, and those of a byte input are its mutants. [Judge] runs as many of them as a
-// [Rule] requires, and [Shrink] compares scenarios by their rates.
+// [Rule] requires.
 //
-// Shrink keeps the rate that it is given, but seldom gains one. The bulk of the faults is
-// removed before, on the evidence of a single failing run, since each further seed would
-// multiply the cost. Where a failure needs luck and every fault is another chance of it, the
-// few that stay may fail with no other seed, although all of them together did with many.
+// [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
+//
+//	reduce.go    bisects the failing run for the steps that it needs; one failing probe is proof
+//	ways.go      tries these on a new cluster, at the states that anchor.go finds around them
+//	race.go      replaces a race that came by luck with delays
+//	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
+//	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
+//
+// Every result has failed in a run of its own, so the search can stop at any time. It keeps to
+// the faults that the harness lets a search choose, unless the input does not. Its runs are bounded
+// and have fixed seeds: without a deadline the result depends only on the input and the number of lanes.
+//
+// An edit may turn the failure into another one of the same check and message that needs fewer of the
+// same moves. A failure that needs much luck may end with a rate near 0.
 package repro

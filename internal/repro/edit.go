@@ -13,6 +13,7 @@ type witness struct {
 	*scenario.Scenario
 	acted  []time.Duration // when each step did, as far as the run got
 	length time.Duration
+	missed bool   // a step has waited in vain
 	text   string // of the failure
 }
 
@@ -20,8 +21,11 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 	if s.Run = o.Played.Hash; len(s.Machines) > 0 { // a setting may have changed them
 		s.Machines = o.Played.Machines
 	}
-	return witness{s, o.Played.Acted, time.Duration(o.Played.Digest.Length), o.Text}
+	return witness{s, o.Played.Acted, time.Duration(o.Played.Digest.Length), o.Played.Missed != nil, o.Text}
 }
+
+// reached returns how many steps have acted.
+func (w witness) reached() int { return min(len(w.acted), len(w.Steps)) }
 
 // before returns when step i began to wait.
 func (w witness) before(i int) time.Duration {
@@ -34,6 +38,27 @@ func (w witness) before(i int) time.Duration {
 // span returns how long the steps from i until j took.
 func (w witness) span(i, j int) time.Duration { return w.before(j) - w.before(i) }
 
+// over returns when the fault of step i has ended at the latest, if it has a duration.
+func (w witness) over(i int) time.Duration {
+	s, began := w.Steps[i], w.acted[i]
+	if s.When.Window() {
+		began = s.When.Until + s.Delay
+	}
+	return began + max(s.For, 0)
+}
+
+// draft returns a copy to edit. In it, only the first step and those that come before a window have
+// an instant; the others keep their distance from the one before.
+func (w witness) draft() witness {
+	w.Scenario = w.Clone()
+	for i := 1; i < len(w.Steps) && !slices.ContainsFunc(w.Steps[i-1:], isWindow); i++ {
+		if s := &w.Steps[i]; s.When == nil && !s.Relative && i <= w.reached() {
+			s.At, s.Relative = round(max(s.At-w.before(i), 0)), true
+		}
+	}
+	return w
+}
+
 // common returns how many steps two scenarios begin with alike.
 func common(a, b *scenario.Scenario) (n int) {
 	for n < min(len(a.Steps), len(b.Steps)) && a.Steps[n].Seed == b.Steps[n].Seed && a.Steps[n].String() == b.Steps[n].String() {
@@ -42,51 +67,45 @@ func common(a, b *scenario.Scenario) (n int) {
 	return n
 }
 
+// isWait reports whether a step only lets time pass.
+func isWait(s scenario.Step) bool { return s.Verb == scenario.Wait && s.When == nil }
+
+func isWindow(s scenario.Step) bool { return s.When.Window() }
+
+func isCall(s scenario.Step) bool { return s.Verb == scenario.Do }
+
+// triggered reports whether a step holds up the later ones until a state comes.
+func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
+
+func waitStep(d time.Duration) scenario.Step { return scenario.Step{At: d, Relative: true, Seed: 1} }
+
 // A pace says what becomes of the time that removed steps took.
 type pace int
 
 const (
 	keepTimes pace = iota // later steps keep their times, and a trigger is awaited sooner
 	closeGap              // all later steps come sooner
-	keepGap               // a trigger is awaited no sooner: the failure may need the load until then
 )
 
-// isWait reports whether a step only lets time pass.
-func isWait(s scenario.Step) bool { return s.Verb == scenario.Wait && s.When == nil }
-
-// triggered reports whether a step holds up the later ones until a state comes.
-func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
-
-// remove returns the scenario without the steps that gone selects, or nil if that is none or the
-// rest makes no sense.
+// remove returns the scenario without the steps that gone selects, or nil if that is none.
 func (w witness) remove(p pace, gone func(i int) bool) *scenario.Scenario {
 	c := w.Clone()
-	c.Steps = c.Steps[:0]
+	c.Steps = nil
 	var gap, saved time.Duration // since the last step that stays, and in all
 	for i, step := range w.Clone().Steps {
-		if i == 0 && !triggered(step) && !isLong(step) && len(w.Steps) > 1 && gone(0) && gone(1) { // the machines still need time to start
-			c.Steps = append(c.Steps, scenario.Step{At: step.At, Seed: step.Seed})
-			continue
-		}
 		if gone(i) && !isLong(step) {
 			gap += w.span(i, i+1)
 			continue
 		}
-		switch {
-		case p == closeGap:
+		if p == closeGap {
 			saved += gap
 			step = sooner(step, saved)
-		case step.Relative:
+		} else if step.Relative {
 			step.At = round(step.At + gap)
-		case p == keepGap && triggered(step) && gap > 0:
-			c.Steps = waitFor(c.Steps, gap)
 		}
 		c.Steps, gap = append(c.Steps, step), 0
 	}
-	if c.Until > 0 {
-		c.Until = max(c.Until-saved, time.Millisecond)
-	}
-	if len(c.Steps) >= len(w.Steps) || !valid(c) {
+	if len(c.Steps) == len(w.Steps) {
 		return nil
 	}
 	return c
@@ -105,13 +124,35 @@ func sooner(s scenario.Step, by time.Duration) scenario.Step {
 	return s
 }
 
-// waitFor appends a wait to some steps, or lengthens the one at their end.
-func waitFor(steps []scenario.Step, d time.Duration) []scenario.Step {
-	if n := len(steps); n > 0 && isWait(steps[n-1]) {
-		steps[n-1].At = round(steps[n-1].At + d)
-		return steps
+// tidy returns s as a person would write it: without what only its exact run needs, and without
+// waits that can be part of the next step's cue.
+func tidy(s *scenario.Scenario) *scenario.Scenario {
+	c, steps := s.Clone(), s.Clone().Steps
+	c.Steps, c.Watch = nil, false
+	for _, step := range steps {
+		for n := len(c.Steps); n > 0 && absorb(&step, c.Steps[n-1]); n-- {
+			c.Steps = c.Steps[:n-1]
+		}
+		step.Relative = step.Relative && len(c.Steps) > 0
+		step.Seed = scenario.DefaultSeed(len(c.Steps))
+		c.Steps = append(c.Steps, step)
 	}
-	return append(steps, scenario.Step{At: round(d), Relative: true, Seed: scenario.DefaultSeed(len(steps))})
+	return c
+}
+
+// absorb makes the step before s part of its cue, if that only waits, and reports whether it has.
+func absorb(s *scenario.Step, before scenario.Step) bool {
+	switch {
+	case before.Verb != scenario.Wait || triggered(*s):
+		return false
+	case !s.Relative: // it has a time of its own, unless the trigger comes later
+		return before.When == nil
+	case before.When == nil:
+		s.At, s.Relative = before.At+s.At, before.Relative
+	default:
+		s.When, s.Delay, s.At, s.Relative = before.When, before.Delay+s.At, 0, false
+	}
+	return true
 }
 
 // valid reports whether a scenario can be read. A step may say "it" and have lost its trigger.
@@ -120,20 +161,14 @@ func valid(s *scenario.Scenario) bool {
 	return err == nil
 }
 
-// without returns s without a step, or s itself if a later one needs that. The others keep their times.
-func without(s *scenario.Scenario, i int) *scenario.Scenario {
-	c, gone := s.Clone(), s.Steps[i]
-	c.Steps = slices.Delete(c.Steps, i, i+1)
-	if i < len(c.Steps) && c.Steps[i].Relative && gone.When == nil {
-		c.Steps[i].At, c.Steps[i].Relative = c.Steps[i].At+gone.At, gone.Relative
+// round keeps three digits of a duration.
+func round(d time.Duration) time.Duration {
+	unit := time.Microsecond
+	for d >= 1000*unit {
+		unit *= 10
 	}
-	for j := i; j < len(c.Steps); j++ {
-		if c.Steps[j].Seed == scenario.DefaultSeed(j+1) {
-			c.Steps[j].Seed = scenario.DefaultSeed(j)
-		}
+	if d < 0 { // not a duration
+		return d
 	}
-	if isLong(gone) || !valid(c) {
-		return s
-	}
-	return c
+	return d.Round(unit)
 }

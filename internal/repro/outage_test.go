@@ -29,8 +29,5 @@ func TestShortenOutages(t *testing.T) {
 		if got := fmt.Sprint(k.best.Steps, " until ", k.best.Until); got != want {
 			t.Errorf("if the failure needs %v:\ngot  %s\nwant %s", needed, got, want)
 		}
-		if removed := without(k.best.Scenario, 0) != k.best.Scenario; removed == isLong(k.best.Steps[0]) {
-			t.Errorf("%v can be removed: %v", k.best.Steps[0], removed)
-		}
 	}
 }

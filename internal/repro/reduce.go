@@ -1,185 +1,312 @@
 package repro
 
 import (
+	"cmp"
+	"math"
+	"math/bits"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A reducer removes most steps of a long scenario, by delta debugging.
+// A reducer finds the steps of a long failing run that the failure needs, from the last to the first.
 //
-// Any change makes the rest of a run another one, and what was a lucky race is lost with it.
-// So a candidate counts if it fails with any of some seeds for its steps. The reducer first
-// finds the tail: the last steps, whose seeds decide the failure. It plays the body before that
-// a few times, and from the snapshot at its end tries the tail as often as its chance requires.
+// Any change makes the rest of a run another one, and a lucky race is lost with it. So a probe keeps a
+// prefix of the run as it was, which costs nothing with snapshots, and continues with the steps that
+// are known to be needed. Bisection finds the shortest prefix with which that fails. Its last step is
+// needed too, and is tried on a new cluster, at the states at which it happened.
+//
+// A probe that passes proves little, so the bisection is Bayesian: each length of the prefix has a
+// weight, which such a probe only lowers.
 type reducer struct {
 	*shrinker
-	tail    int           // how many steps
-	retries int           // of the tail, for each body
-	salt    uint64        // of the latest new seeds
-	left    time.Duration // of the budget, in simulated time that is not shared with the best
+	origin witness   // the run
+	log    *visitLog // of that run
+
+	end    int             // its first steps are still in question
+	needed []scenario.Step // these follow them
+	cut    bool            // the failure comes before the last of these, so probes end there
+	chance float64         // that a probe fails which has all that is needed
+	probes int
 }
 
 const (
-	fewSteps   = 4  // that need no reducer
-	bodies     = 2  // of a candidate
-	probes     = 6  // runs that measure the chance of a tail
-	maxRetries = 16 // of a tail
+	mostProbes   = 200 // of one reducer
+	mostSweeps   = 3   // reducers, each of the result of the one before
+	fewSteps     = 6   // that are not worth another
+	fewPrefix    = 2   // nor are these of a prefix worth a bisection then
+	calibrations = 2   // runs that measure the chance of a probe
+	sure         = 0.7 // the share of the weights at which a bisection ends
 
-	// The budget is that of so many runs of the scenario, and at least leastBudget.
-	reducerRuns = 100
-	leastBudget = 10 * time.Minute
-	branchTime  = 200 * time.Millisecond // what starting a branch counts as
+	settle = 500 * time.Millisecond // is enough for what most steps set off
+	tail   = 2 * time.Second        // of load after the last step is enough for most failures
 )
 
+// reduce removes most steps of a long scenario. A short one that is not as a search has drawn it
+// may have steps that only make its failure likelier, and is left to improve.
 func (k *shrinker) reduce() {
-	r := &reducer{shrinker: k, left: max(reducerRuns*k.best.length, leastBudget)}
-	r.calibrate()
-	r.keepEnd()
-	r.removeKinds()
-	for size := r.last() / 2; size > 0; size = smaller(size) {
-		for end := r.last(); end > r.first(); end -= size {
-			r.removeRange(max(end-size, r.first()), end)
+	k.shortenOutages(func(c *scenario.Scenario) bool {
+		w := k.once(c)
+		if w != nil {
+			k.adopt(*w)
+		}
+		return w != nil
+	})
+	for sweep := range mostSweeps {
+		before := len(k.best.Steps)
+		if before <= fewSteps+2 && (sweep > 0 || !Drawn(k.best.Scenario)) || k.err != nil {
+			return
+		}
+		r := &reducer{shrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
+		r.sweep()
+		if len(k.best.Steps) >= before {
+			return
 		}
 	}
 }
 
-func smaller(size int) int {
-	if size == 1 {
+func (r *reducer) sweep() {
+	r.status.Doing = "finding the last step that matters"
+	r.cut = r.end < len(r.origin.Steps) && !r.origin.missed || r.lag() < time.Second // the final checks come later
+	r.needed = []scenario.Step{waitStep(r.loadEnd() - r.origin.before(r.end))}
+	for head := r.last(); ; {
+		if head < 0 || r.probes >= mostProbes || r.err != nil {
+			return
+		}
+		if len(r.best.Steps) <= fewSteps && !slices.ContainsFunc(r.best.Steps, isWindow) && r.end <= fewPrefix {
+			return
+		}
+		r.status.Doing = "finding what " + r.origin.Steps[head].Verb.String() + " needs before it"
+		ways := r.ways(head, postponed(r.needed, r.origin.span(head+1, r.end)))
+		r.end, r.needed = head, ways[0].after(head)
+		r.calibrate(head)
+		head = r.bisect(ways) - 1
+	}
+}
+
+// last returns the last step that the failure needs, or -1 for none.
+func (r *reducer) last() int {
+	switch hits := r.calibrate(max(r.end-1, 0)); {
+	case hits == calibrations:
+		r.chance = 0.9 // what follows the step at which the damage is done seldom matters
+	case hits == 0 && r.isRace():
+		r.status.Doing = "delaying the states before the failure"
+		for _, w := range r.delayWays() {
+			if r.probe(probe{0, w}, probe{0, w}); w.hits > 0 {
+				return -1
+			}
+		}
+	}
+	return r.bisect(r.endings()) - 1
+}
+
+// isRace reports whether the failure has come in the midst of ordinary work: not at the final checks,
+// and not as the direct result of a step or a restart.
+func (r *reducer) isRace() bool {
+	const direct = 50 * time.Millisecond
+	for i, s := range r.origin.Steps[:r.end] {
+		if back := r.origin.over(i); (isCrash(s) || s.Verb == scenario.Stop) && back <= r.origin.length && r.origin.length < back+direct {
+			return false
+		}
+	}
+	return r.cut && r.lag() > direct
+}
+
+// lag returns the time from the last step that has acted to the failure.
+func (r *reducer) lag() time.Duration { return r.origin.length - r.origin.before(r.origin.reached()) }
+
+// loadEnd returns until when the clients have to work.
+func (r *reducer) loadEnd() time.Duration {
+	if r.cut {
+		return r.origin.length + min(r.lag(), tail) + settle
+	}
+	return min(max(r.origin.Until, r.origin.before(r.origin.reached())), r.origin.length)
+}
+
+// A way is one manner of continuing a prefix with the needed steps.
+type way struct {
+	after       func(n int) []scenario.Step // returns those that follow n steps, or nil if none can
+	hits, tries int                         // an unpromising one begins with a try
+}
+
+// promise is higher for a way that has failed, and lower for one that has often passed or that takes
+// long after a prefix.
+func (w *way) promise(n int) float64 {
+	steps, length := w.after(n), tail
+	if steps == nil {
 		return 0
 	}
-	return (size + 1) / 2
-}
-
-// first and last bound the steps that may go. A wait at the start stays for now, because the
-// snapshot there saves the machines' start; so does the horizon.
-func (k *shrinker) first() int {
-	if len(k.best.Steps) > 0 && isWait(k.best.Steps[0]) {
-		return 1
+	for _, s := range steps {
+		if s.Relative {
+			length += s.At
+		}
 	}
-	return 0
+	return (0.4 + 3*float64(w.hits)) / float64(1+w.tries) / length.Seconds()
 }
 
-func (k *shrinker) last() int {
-	if k.cut {
-		return len(k.best.Steps) - 1
+// A probe is the first n steps of the run, continued in some way.
+type probe struct {
+	n   int
+	way *way
+}
+
+// bisect returns the length of the shortest prefix that fails when it is continued in one of some ways.
+func (r *reducer) bisect(ways []*way) int {
+	weights := r.weights()
+	var wave []probe
+	best := slices.MaxFunc(ways, func(a, b *way) int { return cmp.Compare(a.promise(0), b.promise(0)) })
+	for _, w := range ways { // first on a new cluster, unless that takes much longer
+		if w.tries == 0 && 2*w.promise(0) >= best.promise(0) {
+			wave = append(wave, probe{0, w})
+		}
 	}
-	return len(k.best.Steps)
-}
-
-// calibrate finds the shortest tail, of 1, 4, 16 and so on steps, that often passes with other seeds.
-func (r *reducer) calibrate() {
-	for r.tail, r.retries = 1, 0; ; r.tail *= 4 {
-		from, hits := max(r.last()-r.tail, 0), 0
-		for range probes {
-			if o, ok := r.play(r.reseeded(r.best.Scenario, from), from, from); ok && r.fails(o) {
-				hits++
+	for most := min(r.probes+len(ways)+4*bits.Len(uint(r.end)), mostProbes); ; {
+		for _, p := range r.probe(wave...) {
+			for n := range p.n + 1 {
+				weights[n] *= 1 - r.power(p.way)
 			}
 		}
-		if hits < probes-1 {
-			r.retries = min(2*probes/max(hits, 1), maxRetries) - 1
-			if hits == 0 {
-				r.retries = maxRetries
+		weights = weights[:min(len(weights), r.end+1)]
+		for len(weights) > 1 && weights[len(weights)-1] == 0 {
+			weights = weights[:len(weights)-1]
+		}
+		top := len(weights) - 1
+		if weights[top] >= sure*sum(weights) || r.probes >= most || r.err != nil {
+			return top
+		}
+		wave = r.plan(weights, ways)
+	}
+}
+
+// power returns the chance that a probe fails if its prefix is long enough.
+func (r *reducer) power(w *way) float64 {
+	if w.hits == 0 {
+		return r.chance / 2
+	}
+	return r.chance
+}
+
+// plan returns the next probes. They divide the weights evenly.
+func (r *reducer) plan(weights []float64, ways []*way) (wave []probe) {
+	total, below, n := sum(weights), weights[0], 0
+	for lane := range r.lanes() {
+		for next := n + 1; next < len(weights)-1 && below < total*float64(lane+1)/float64(r.lanes()+1); next++ {
+			if below += weights[next]; weights[next] > 0 {
+				n = next
 			}
-			return
 		}
-		if from == 0 { // chance plays no part
-			r.tail = 0
-			return
+		best := ways[0]
+		for _, w := range ways {
+			if w.promise(n) > best.promise(n) {
+				best = w
+			}
 		}
+		best.tries++
+		wave = append(wave, probe{n, best})
 	}
+	return wave
 }
 
-func (r *reducer) reseeded(s *scenario.Scenario, from int) *scenario.Scenario {
-	r.salt++
-	return reseeded(s, from, r.salt)
+func sum(values []float64) (total float64) {
+	for _, v := range values {
+		total += v
+	}
+	return total
 }
 
-// keepEnd tries the last few steps alone. What has led a search to a state is often not needed
-// to get there.
-func (r *reducer) keepEnd() {
-	for n := 1; r.first()+2*n < r.last(); n *= 2 {
-		if first, end := r.first(), r.last()-n; r.try(r.best.remove(closeGap, func(i int) bool { return first <= i && i < end })) {
-			return
-		}
-	}
-}
-
-// removeKinds tries to do without all steps of a kind: those that wait for a time, for a state, or
-// act at a time.
-func (r *reducer) removeKinds() {
-	for _, kind := range []func(scenario.Step) bool{
-		isWait,
-		func(s scenario.Step) bool { return s.Verb == scenario.Wait },
-		func(s scenario.Step) bool { return !triggered(s) },
-	} {
-		w, first, last := r.best, r.first(), r.last()
-		r.try(w.remove(keepTimes, func(i int) bool { return first <= i && i < last && kind(w.Steps[i]) }))
-	}
-}
-
-// removeRange tries to do without the steps from i until j. If they took much of the run, it
-// tries first to do without that time as well.
-func (r *reducer) removeRange(i, j int) {
-	w, paces := r.best, []pace{keepTimes}
-	if 8*w.span(i, j) > w.length {
-		paces = []pace{closeGap, keepGap}
-	}
-	tried := ""
-	for _, p := range paces {
-		c := w.remove(p, func(n int) bool { return i <= n && n < j })
-		if c == nil || string(c.Format()) == tried {
+// weights returns how likely each prefix is the shortest one. A step is a likelier cause if it is
+// recent, if its fault lasts until the needed steps, or if it is the first call of its operation.
+func (r *reducer) weights() []float64 {
+	weights, distance := make([]float64, r.end+1), 0.0
+	for i, s := range slices.Backward(r.origin.Steps[:r.end]) {
+		if !r.log.didSomething(i, s) {
 			continue
 		}
-		if tried = string(c.Format()); r.try(c) {
-			return
+		distance++
+		weight := 1 / math.Sqrt(distance)
+		switch {
+		case isCall(s) && !slices.ContainsFunc(r.origin.Steps[:i], func(o scenario.Step) bool { return isCall(o) && o.Name == s.Name }):
+			weight = 1
+		case isCall(s):
+			weight /= 2
+		case r.origin.over(i) >= r.origin.before(r.end):
+			weight = 3
 		}
+		weights[i+1] = weight
 	}
+	weights[0] = max(sum(weights), 1)
+	return weights
 }
 
-// try makes c the best, with other seeds if need be, if it fails with any. It may be nil.
-func (r *reducer) try(c *scenario.Scenario) bool {
-	if c == nil {
-		return false
-	}
-	changed := common(c, r.best.Scenario)
-	tail := max(r.last()-(len(r.best.Steps)-len(c.Steps))-r.tail, 0)
-	for body := range bodies {
-		if body > 0 {
-			c = r.reseeded(c, min(changed, tail))
+// probe makes some, and returns those that pass. The shortest that fails becomes the best.
+func (r *reducer) probe(wave ...probe) (passed []probe) {
+	var made []probe
+	var rests [][]scenario.Step
+	var candidates []candidate
+	for _, p := range wave {
+		r.probes++
+		rest := p.way.after(p.n)
+		if rest == nil {
+			continue
 		}
-		for retry, from := 0, min(changed, tail); retry <= r.retries; retry, from = retry+1, tail {
-			if retry > 0 {
-				c = r.reseeded(c, tail)
-			}
-			o, ok := r.play(c, from, tail)
-			if ok && r.fails(o) {
-				r.best = witnessOf(c, o)
-				return true
-			}
-			if !ok || len(o.Played.Acted) < tail { // the body has not led there
-				break
+		c := r.joined(p.n, rest)
+		if !valid(c) { // it has lost the trigger that gives "it" a meaning
+			passed = append(passed, p)
+			continue
+		}
+		made, rests = append(made, p), append(rests, rest)
+		candidates = append(candidates, candidate{c, wire.Shortcut{Shared: p.n + 1, Cut: r.cut}})
+	}
+	shortest := math.MaxInt
+	for i, w := range r.play(candidates...) {
+		p := made[i]
+		if w == nil {
+			passed = append(passed, p)
+		} else if p.way.hits++; p.n < shortest {
+			shortest, r.end, r.needed = p.n, p.n, rests[i]
+			if len(w.Steps) <= len(r.best.Steps) {
+				r.adopt(*w)
 			}
 		}
 	}
-	return false
+	return passed
 }
 
-// play runs a scenario that is like an earlier one until step from, and like later ones until
-// step tail. It reports false if there was no run, or that has not ended in order.
-func (r *reducer) play(s *scenario.Scenario, from, tail int) (o wire.Outcome, ok bool) {
-	if r.err != nil || r.left <= 0 {
-		return o, false
+// joined returns the first n steps of the run, and others after them. Every second time these get new seeds.
+func (r *reducer) joined(n int, rest []scenario.Step) *scenario.Scenario {
+	c := r.origin.Clone()
+	c.Steps, c.Until = c.Steps[:n], 0
+	if lead := r.since(n); n == 0 && lead > 0 {
+		c.Steps = append(c.Steps, scenario.Step{At: lead, Seed: r.origin.Steps[0].Seed})
 	}
-	if r.retries == 0 {
-		tail = from
+	first := len(c.Steps)
+	c.Steps = append(c.Steps, rest...)
+	if r.salt++; r.salt%2 == 0 {
+		return reseeded(c, first, r.salt)
 	}
-	if o, ok = r.branch(s, wire.Shortcut{Shared: tail + 1, Cut: r.cut}); !ok {
-		r.left -= r.best.length
-		return o, false
+	return c
+}
+
+// since returns when the steps after a prefix begin to wait. On a new cluster that is the time of
+// the first step: the snapshot there saves the start of the machines.
+func (r *reducer) since(n int) time.Duration {
+	if n == 0 && r.origin.reached() > 0 && !triggered(r.origin.Steps[0]) {
+		return r.origin.Steps[0].At
 	}
-	run := witness{acted: o.Played.Acted}
-	r.left -= time.Duration(o.Played.Digest.Length) - run.before(from) + branchTime
-	return o, true
+	return r.origin.before(n)
+}
+
+// calibrate measures how much the failure depends on luck, with other seeds from some step on. It
+// returns how many runs have failed.
+func (r *reducer) calibrate(from int) (hits int) {
+	var wave []candidate
+	for range calibrations {
+		c := r.joined(r.end, r.needed)
+		wave = append(wave, candidate{reseeded(c, from, r.salt), wire.Shortcut{Shared: from + 1, Cut: r.cut}})
+	}
+	hits = len(slices.DeleteFunc(r.play(wave...), func(w *witness) bool { return w == nil }))
+	r.chance = float64(1+hits) / (2 + calibrations)
+	return hits
 }

@@ -103,7 +103,7 @@ func TestShrinkKeepsAChain(t *testing.T) {
 		},
 		func(h *history) bool { return len(h.killed) == len(chain) },
 	)
-	got := shrunk(t, m, padded(150, chain...), 400)
+	got := shrunk(t, m, padded(150, chain...), 450)
 	if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != rateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}

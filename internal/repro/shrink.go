@@ -31,6 +31,8 @@ type Goal struct {
 	Fault wire.Fault
 	Tries int // runs of a byte input before it counts as passing; see [Rate.Tries]
 
+	Lanes int // runs of a scenario's candidates at a time; 0 is [Lanes]
+
 	// Each of these may be nil.
 	Progress func(size int) // is called with each smaller [Size] that fails
 	Better   func(Shrunk)   // with each result that is better than the one before
@@ -97,6 +99,8 @@ type minimizer struct {
 	status Status
 }
 
+func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
+
 // judge counts a run, and reports whether it has the failure.
 func (m *minimizer) judge(o wire.Outcome) bool {
 	if m.status.Runs++; m.Status != nil {
@@ -125,13 +129,6 @@ func (m *minimizer) publish(s Shrunk) {
 	if m.Better != nil {
 		m.Better(s)
 	}
-}
-
-// steps shrinks a scenario.
-func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
-	best, err := shrinkSteps(ctx, m.Runner, s, m.judge)
-	m.publish(Shrunk{best.Format(), best.Scenario, best.text})
-	return err
 }
 
 // errRecovers is a candidate that only fails in [Goal.Quick].

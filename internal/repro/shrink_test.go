@@ -42,13 +42,13 @@ at 1.30522s: kill a for 1s`
 // With the waits, one seed fails. Without them another one does, among few.
 func TestShrinkFindsAnotherSeed(t *testing.T) {
 	m := &model{visits: election, run: func(s *scenario.Scenario) wire.Outcome {
-		if len(s.Steps) == 4 && s.Seed == 77 || len(s.Steps) == 3 && s.Steps[0].Verb != scenario.Wait && s.Seed == firstSpareSeed+9 {
+		if len(s.Steps) == 4 && s.Seed == 77 || len(s.Steps) == 3 && s.Steps[0].Verb != scenario.Wait && s.Seed == firstTrialSeed+30 {
 			return outcome("lost")
 		}
 		return outcome("")
 	}}
 	got := m.shrink(t, parse(found))
-	if len(got.Steps) != 3 || got.Seed != firstSpareSeed+9 || got.Fails != 0 {
+	if len(got.Steps) != 3 || got.Seed != firstTrialSeed+30 || got.Fails != 0 {
 		t.Errorf("got\n%s", got.Format())
 	}
 }
@@ -61,11 +61,11 @@ func TestShrink(t *testing.T) {
 	}{
 		"a state makes it reliable": {
 			func(trigger bool, seed uint64) bool { return trigger || seed == 77 },
-			"[when role becomes Leader: after 5ms, partition it from peers for 1s after 300ms: kill a for 1s]", 20,
+			"[when role becomes Leader: partition it from peers for 1s after 300ms: kill a for 1s]", 20,
 		},
 		"the instant fails with more seeds": {
 			func(trigger bool, seed uint64) bool { return seed == 77 || !trigger && seed%2 == 0 },
-			"[at 1.00522s: partition b from a c for 1s at 1.30522s: kill a for 1s]", 10,
+			"[at 1.01s: partition b from a c for 1s at 1.31s: kill a for 1s]", 10,
 		},
 	} {
 		m := &model{visits: election, run: func(s *scenario.Scenario) wire.Outcome {
@@ -79,7 +79,7 @@ func TestShrink(t *testing.T) {
 		if fmt.Sprint(got.Steps) != test.want || got.Fails != test.fails || got.Seeds != rateSeeds {
 			t.Errorf("%s:\n%s", name, got.Format())
 		}
-		if most := budget + 3*trialSeeds + rateSeeds; m.runs > most {
+		if most := 300; m.runs > most {
 			t.Errorf("%s: %d runs, want at most %d", name, m.runs, most)
 		}
 	}

@@ -48,7 +48,12 @@ func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault
 
 // SeedRate measures with how many of n seeds a scenario fails. Shrink compares by none of them.
 func SeedRate(ctx context.Context, r Runner, s *scenario.Scenario, n int, fails func(wire.Outcome) bool) (Rate, error) {
-	return count(r.Each(ctx, withSeeds(s, otherSeeds(s.Seed, trialSeeds+1, n)), false), fails)
+	return count(r.Each(ctx, withSeeds(s, ratingSeeds(s, n)), false), fails)
+}
+
+func ratingSeeds(s *scenario.Scenario, n int) []uint64 {
+	const first = 9
+	return otherSeeds(s.Seed, first, n)
 }
 
 // generate returns n inputs that a mutator makes, in memory that has room for the longest.

@@ -1,8 +1,6 @@
 package repro
 
 import (
-	"cmp"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -19,6 +17,7 @@ type visitLog struct {
 	visits   []wire.Record // in order of time
 	capped   map[place]time.Duration
 	acted    map[int]time.Duration
+	idle     map[int]bool  // the steps that have had no effect
 	injected map[int][]int // the visits at which each window has injected its fault
 }
 
@@ -33,7 +32,10 @@ func placeOf(r wire.Record) place {
 }
 
 func newVisitLog(p *wire.Played) *visitLog {
-	l := &visitLog{machines: p.Machines, capped: map[place]time.Duration{}, acted: map[int]time.Duration{}, injected: map[int][]int{}}
+	l := &visitLog{machines: p.Machines, capped: map[place]time.Duration{}, acted: map[int]time.Duration{}, injected: map[int][]int{}, idle: map[int]bool{}}
+	for _, idle := range p.Idle {
+		l.idle[idle.Step] = true
+	}
 	latest := map[string]int{} // 1 + each machine's visit, or 0 if it was not recorded
 	for _, r := range p.Records {
 		switch r.Kind {
@@ -57,70 +59,14 @@ func newVisitLog(p *wire.Played) *visitLog {
 	return l
 }
 
-// didSomething reports whether a step has injected a fault in the run, or a later step counts from it.
+// didSomething reports whether a step has injected a fault or called an operation in the run.
 func (l *visitLog) didSomething(i int, s scenario.Step) bool {
 	_, acted := l.acted[i]
-	switch {
-	case s.When.Window():
+	known := len(l.acted) > 0 // the census has ended in order
+	if s.When.Window() && known {
 		return len(l.injected[i]) > 0
-	case s.When != nil || s.Relative || s.Verb == scenario.Join:
-		return true
 	}
-	return acted && s.Verb != scenario.Wait
-}
-
-// mostCandidates bounds the visits that are tried for one step.
-const mostCandidates = 3
-
-// candidates returns scenarios in which step i waits for a state, the most promising first.
-func (l *visitLog) candidates(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
-	for n, visit := range l.anchors(s, i) {
-		if n == 0 && l.onlyHits(s.Steps[i], l.visits[visit].Machine) && len(l.machines) > 1 {
-			all = append(all, l.anchored(s, i, visit, true))
-		}
-		all = append(all, l.anchored(s, i, visit, false))
-	}
-	return all
-}
-
-// anchors returns the visits that step i could wait for.
-func (l *visitLog) anchors(s *scenario.Scenario, i int) []int {
-	if s.Steps[i].When.Window() {
-		injected := slices.DeleteFunc(slices.Clone(l.injected[i]), func(visit int) bool { return visit < 0 })
-		slices.Reverse(injected) // the failure is likelier to follow from one of the last
-		return injected[:min(len(injected), mostCandidates)]
-	}
-	at, acted := l.acted[i]
-	if !acted {
-		return nil
-	}
-	// The latest visit of each state counts. One that is recent and rare is the likelier cause.
-	latest, counts := map[place]int{}, map[place]int{}
-	for v, r := range l.visits {
-		if capped, hot := l.capped[placeOf(r)]; r.At <= l.armed(i) || r.At > at-reaction || hot && capped < at && r.Kind != wire.Changed {
-			continue
-		}
-		p := placeOf(r)
-		if r.Kind == wire.Changed {
-			p.name += "\x00becomes"
-		}
-		latest[p] = v
-		counts[p]++
-	}
-	cost := map[int]float64{}
-	var visits []int
-	for p, v := range latest {
-		visits, cost[v] = append(visits, v), float64(at-l.visits[v].At+10*time.Millisecond)*float64(counts[p])
-		call := l.visits[v].Kind == wire.Called
-		if call || !l.onlyHits(s.Steps[i], p.machine) {
-			cost[v] *= 4
-		}
-		if call && p.name == "write" { // most have an fsync
-			cost[v] *= 2
-		}
-	}
-	slices.SortFunc(visits, func(a, b int) int { return cmp.Or(cmp.Compare(cost[a], cost[b]), b-a) })
-	return visits[:min(len(visits), mostCandidates)]
+	return s.Verb != scenario.Wait && !l.idle[i] && (acted || !known)
 }
 
 // armed returns when step i begins to wait.
@@ -131,46 +77,8 @@ func (l *visitLog) armed(i int) time.Duration {
 	return l.acted[i-1]
 }
 
-// onlyHits reports whether a machine is the one target of a step.
-func (l *visitLog) onlyHits(s scenario.Step, machine string) bool {
-	return s.When.Window() || slices.Equal(s.Target.Names, []string{machine})
-}
-
-// anchored returns s with step i waiting for a visit, on its machine or anywhere. The steps
-// after it keep their distance from it instead of their instants.
-func (l *visitLog) anchored(s *scenario.Scenario, i, visit int, anywhere bool) *scenario.Scenario {
-	out, r := s.Clone(), l.visits[visit]
-	step, acts := out.Steps[i], l.acted[i]
-	if step.When.Window() {
-		if acts = r.At + step.Delay; step.For == scenario.Open && step.Verb != scenario.Delay {
-			step.For = max(step.When.Until-acts, 0)
-		}
-	}
-	// A window does not hold up the steps after it, and a trigger does: it moves behind those that came first.
-	to, since := i, l.armed(i)
-	for ; to+1 < len(out.Steps); to++ {
-		next, acted := l.acted[to+1]
-		if !acted || next >= r.At {
-			break
-		}
-		out.Steps[to], since = out.Steps[to+1], next
-	}
-	if l.onlyHits(step, r.Machine) {
-		step.Target = scenario.Target{Kind: scenario.It}
-		if others := len(l.machines) - 1; len(step.Other.Names) == others && !slices.Contains(step.Other.Names, scenario.Clients) && !slices.Contains(step.Other.Names, r.Machine) && others > 0 {
-			step.Other = scenario.Target{Kind: scenario.Peers}
-		}
-	}
-	step.When = l.triggerFor(visit, since, anywhere || len(l.machines) == 1)
-	step.At, step.Relative, step.Delay, step.For = 0, false, round(max(acts-r.At-reaction, 0)), round(step.For)
-	out.Steps[to] = step
-	l.follow(out, to+1, acts)
-	return out
-}
-
 // triggerFor returns the trigger that comes at a visit, if it is armed since some time.
-func (l *visitLog) triggerFor(visit int, since time.Duration, anywhere bool) *scenario.Trigger {
-	r := l.visits[visit]
+func (l *visitLog) triggerFor(r wire.Record, since time.Duration, anywhere bool) *scenario.Trigger {
 	t := &scenario.Trigger{State: scenario.State{Name: r.Name, Value: r.Text}, Becomes: r.Kind == wire.Changed && r.Text != ""}
 	if r.Kind == wire.Called {
 		t.Kind = scenario.Syscall
@@ -178,39 +86,19 @@ func (l *visitLog) triggerFor(visit int, since time.Duration, anywhere bool) *sc
 	if !anywhere {
 		t.On = scenario.Machines(r.Machine)
 	}
-	for _, o := range l.visits[:visit+1] {
+	for _, o := range l.visits {
+		if o.At <= since || o.At > r.At || !anywhere && o.Machine != r.Machine {
+			continue
+		}
 		same := o.Name == r.Name && o.Text == r.Text && (o.Kind == wire.Called) == (r.Kind == wire.Called)
 		same = same || r.Kind == wire.Called && r.Text != "" && matchesCall(r.Name, r.Text, o)
-		if same && o.At > since && (anywhere || o.Machine == r.Machine) && (!t.Becomes || o.Kind == wire.Changed) {
+		if same && (!t.Becomes || o.Kind == wire.Changed) {
 			t.Nth++
+		}
+		if o == r {
+			break
 		}
 	}
 	t.Nth = max(t.Nth, 1)
 	return t
-}
-
-// follow makes the timed steps from i on relative, up to the next trigger or window. The step
-// before them acts at some time.
-func (l *visitLog) follow(s *scenario.Scenario, i int, last time.Duration) {
-	for ; i < len(s.Steps) && s.Steps[i].When == nil; i++ {
-		at, acted := l.acted[i]
-		if step := &s.Steps[i]; acted || !step.Relative {
-			if !acted {
-				at = step.At
-			}
-			step.At, step.Relative, last = round(max(at-last, 0)), true, max(at, last)
-		}
-	}
-}
-
-// round keeps three digits of a duration.
-func round(d time.Duration) time.Duration {
-	unit := time.Microsecond
-	for d >= 1000*unit {
-		unit *= 10
-	}
-	if d < 0 { // not a duration
-		return d
-	}
-	return d.Round(unit)
 }

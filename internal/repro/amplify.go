@@ -1,0 +1,189 @@
+package repro
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file has the edits that may make a failure likelier. None goes beyond the durations and amounts
+// that a search draws, which a correct system has to survive.
+
+// changed returns a copy of w's scenario with a change to step i.
+func (w witness) changed(i int, change func(*scenario.Step)) *scenario.Scenario {
+	c := w.Clone()
+	change(&c.Steps[i])
+	return c
+}
+
+// atStates lets a step wait for each of the states that came shortly before it, and then as long
+// as it has, or not at all.
+func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
+	if w.Steps[i].Verb == scenario.Wait || isCall(w.Steps[i]) && i < len(w.Steps)-2 {
+		return nil
+	}
+	l := k.visits()
+	for n, a := range k.anchors(w, l, i) {
+		c, at := l.anchored(w.Scenario, i, a, true)
+		if c == nil {
+			continue
+		}
+		if all = append(all, c); n < 2 {
+			all = append(all, witness{Scenario: c}.changed(at, func(s *scenario.Step) { s.When.Nth, s.Delay = 1, 0 }))
+		}
+	}
+	return all
+}
+
+// atNearStates is atStates for a fault that has an instant or a window, or that comes long after its
+// trigger. It takes only states that are unlikely to have come by chance: another would explain nothing.
+func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
+	s, within := w.Steps[i], settle
+	if triggered(s) {
+		within = s.Delay/4 - time.Millisecond
+	}
+	if s.Relative || within < 0 || s.Verb == scenario.Wait || isCall(s) {
+		return nil
+	}
+	l := k.visits()
+	for _, a := range l.anchors(s, i) {
+		if a.acts-a.At <= within && (a.coincidence < 10*significant || isWindow(s)) {
+			anywhere, _ := l.anchored(w.Scenario, i, a, true)
+			there, _ := l.anchored(w.Scenario, i, a, false)
+			all = append(all, anywhere, there)
+		}
+	}
+	return all
+}
+
+// longestDelay is that of packets, of fsync and of goroutines that longer goes to.
+const longestDelay = time.Second
+
+// longer makes a fault last longer, and what it delays later.
+func (k *shrinker) longer(w witness, i int) []*scenario.Scenario {
+	return []*scenario.Scenario{w.changed(i, func(s *scenario.Step) {
+		if s.For > 0 && s.For < ordinaryFault {
+			s.For = round(min(max(4*s.For, time.Second), ordinaryFault))
+		}
+		// A shorter delay may be all that the harness allows.
+		if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By > time.Millisecond && s.By < longestDelay {
+			s.By = round(min(max(4*s.By, longestDelay/5), longestDelay))
+		}
+	})}
+}
+
+// paces are the clients' mean pauses that are tried; 0 is the default.
+var paces = []time.Duration{0, 4 * time.Millisecond, 128 * time.Millisecond}
+
+// otherPaces gives the clients more work, or less.
+func (k *shrinker) otherPaces(w witness, _ int) (all []*scenario.Scenario) {
+	for _, think := range paces {
+		c := w.Clone()
+		c.Think = think
+		all = append(all, c)
+	}
+	if slices.ContainsFunc(w.Steps, isCall) { // nothing can come between calls that follow at once
+		all = slices.Insert(all, 0, withGaps(w.Scenario, 250*time.Microsecond))
+	}
+	return all
+}
+
+// otherTimes makes a step sooner or later.
+func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
+	s := w.Steps[i]
+	if s.When.Window() {
+		return nil
+	}
+	for _, scale := range []func(time.Duration) time.Duration{
+		func(d time.Duration) time.Duration { return round(d / 3) },
+		func(d time.Duration) time.Duration { return round(min(3*d, d+tail)) },
+	} {
+		all = append(all, w.changed(i, func(s *scenario.Step) { s.At, s.Delay = scale(s.At), scale(s.Delay) }))
+	}
+	if triggered(s) {
+		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = 2*s.When.Nth + 1 }))
+	}
+	return all
+}
+
+// mostSteps is how long repeating makes a scenario at most.
+const mostSteps = 6
+
+// repetitions returns scenarios that take the last steps of w again, each time with another chance
+// of the failure. Those that repeat more steps come first.
+func repetitions(w witness, chance float64) (all []*scenario.Scenario) {
+	steps, end := w.Steps, []scenario.Step(nil)
+	if n := len(steps); n > 1 && isWait(steps[n-1]) {
+		steps, end = steps[:n-1], steps[n-1:]
+	}
+	for n := min(len(steps), (mostSteps - len(w.Steps))); n > 0; n-- {
+		unit := slices.Clone(steps[len(steps)-n:])
+		if isWait(unit[0]) && n > 1 || slices.ContainsFunc(unit, onlyOnce) {
+			continue
+		}
+		if unit[0].When == nil {
+			unit[0].At, unit[0].Relative = round(max(unit[n-1].For, 0)+settle), true
+		}
+		c := w.Clone()
+		c.Steps = c.Steps[:len(steps)]
+		for times := 1; len(c.Steps)+n+len(end) <= mostSteps && math.Pow(1-chance, float64(times)) > 0.1; times++ {
+			c.Steps = append(c.Steps, unit...)
+		}
+		c.Steps = append(c.Steps, end...)
+		all = append(all, c.Clone())
+	}
+	return all
+}
+
+// onlyOnce reports whether a step cannot be repeated, or would then be more than a search asks of a system.
+func onlyOnce(s scenario.Step) bool {
+	return s.When.Window() || s.Outage || s.For < 0 && s.Verb != scenario.Delay && s.Verb != scenario.Reset && !isCall(s) ||
+		slices.Contains([]scenario.Verb{scenario.Wipe, scenario.Corrupt, scenario.Upgrade, scenario.Join}, s.Verb)
+}
+
+// enough is the chance from which a scenario is better short than repeated.
+const enough = 0.65
+
+// repeated returns the first repetition of the best that is likelier, or nil.
+func (k *shrinker) repeated() *tally {
+	if k.chance >= enough {
+		return nil
+	}
+	k.status.Doing = "repeating steps"
+	for _, c := range repetitions(k.best.draft(), k.chance) {
+		if c = tidy(c); !valid(c) {
+			continue
+		}
+		t := k.tallyOf(c)
+		if _, ok := k.test(t, likelier); ok {
+			return t
+		}
+	}
+	return nil
+}
+
+// keepFallback makes a repetition the result for now. The search for a scenario that needs none takes
+// long, and may be stopped.
+func (k *shrinker) keepFallback() {
+	if k.chance < rare/2 {
+		return
+	}
+	if t := k.repeated(); t != nil {
+		k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), enough), t.rate(trialSeeds)
+		k.show(*t.first)
+	}
+}
+
+// repeat makes a repetition the best, unless the failure is likely enough without.
+func (k *shrinker) repeat() {
+	k.spent = min(k.spent, mostWaves-2*mostSeeds)
+	fallback, t := k.fallback, k.repeated()
+	switch k.fallback.chance = 0; {
+	case t != nil && t.estimate() >= 0.8*fallback.chance:
+		k.take(t)
+	case k.chance < fallback.chance:
+		k.take(fallback.tally)
+	}
+}

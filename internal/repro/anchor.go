@@ -1,0 +1,212 @@
+package repro
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An anchor is a visit that a step could wait for.
+type anchor struct {
+	wire.Record
+	log  *visitLog     // that has it
+	acts time.Duration // when the step has taken effect
+
+	// coincidence is how many visits of the state are to be expected in the time between this one and
+	// the step. The fewer, the likelier is it that the step had to come there.
+	coincidence float64
+}
+
+// mostAnchors bounds those of one step, before it. One more may come after it.
+const mostAnchors = 3
+
+// anchors returns the visits that step i of a run could wait for, the most promising first.
+//
+// What a crash breaks was often begun by frequent calls, and would have been finished by a rare one.
+// That is only seen in a run without the crash.
+func (k *shrinker) anchors(w witness, l *visitLog, i int) []anchor {
+	s, all := w.Steps[i], l.anchors(w.Steps[i], i)
+	acts, acted := l.acted[i]
+	victim := l.victim(s, acts)
+	if !isCrash(s) || isWindow(s) || !acted || victim == "" || triggered(s) && s.Delay == 0 && len(all) > 0 && all[0].coincidence < significant {
+		return all
+	}
+	next := slices.DeleteFunc(k.visitsWithout(w, i).around(acts, acts+settle), func(a anchor) bool { return a.Machine != victim })
+	if len(next) == 0 {
+		return all
+	}
+	next[0].acts = next[0].At
+	at := slices.IndexFunc(all, func(a anchor) bool { return a.Machine != victim || a.coincidence > 2*next[0].coincidence })
+	if at < 0 {
+		at = len(all)
+	}
+	return slices.Insert(all, at, next[0])
+}
+
+// significant is a coincidence that is seldom one.
+const significant = 0.01
+
+// visitsWithout returns what a run visits that is like w until step i, which does nothing.
+func (k *shrinker) visitsWithout(w witness, i int) *visitLog {
+	c := w.Clone()
+	c.Steps[i].Action, c.Steps[i].Outage = scenario.Action{}, false
+	c.Steps, c.Until = append(c.Steps[:i+1], waitStep(settle)), time.Millisecond
+	return k.visitsOf(c)
+}
+
+// anchors returns those before step i.
+func (l *visitLog) anchors(s scenario.Step, i int) (all []anchor) {
+	if s.When.Window() {
+		for _, visit := range slices.Backward(l.injected[i]) { // the failure is likelier to follow from one of the last
+			if visit >= 0 && len(all) < mostAnchors {
+				all = append(all, anchor{Record: l.visits[visit], log: l, acts: l.visits[visit].At + s.Delay})
+			}
+		}
+		return all
+	}
+	acts, acted := l.acted[i]
+	if !acted || s.Verb == scenario.Delay || s.Verb == scenario.Join {
+		return nil
+	}
+	latest, victim := l.around(acts, 0), l.victim(s, acts)
+	cost := func(a anchor) float64 {
+		switch {
+		case a.Machine != victim:
+			return 50 * a.coincidence // other machines have many states, and one of them is always near
+		case a.Kind == wire.Called && !isCrash(s):
+			return 2 * a.coincidence
+		}
+		return a.coincidence
+	}
+	slices.SortStableFunc(latest, func(a, b anchor) int { return cmp.Compare(cost(a), cost(b)) })
+	for _, a := range latest {
+		if len(all) < mostAnchors-1 && !slices.ContainsFunc(all, a.coincides) {
+			all = append(all, a)
+		}
+	}
+	// What the machine has done last counts however often it does that.
+	slices.SortStableFunc(latest, func(a, b anchor) int { return cmp.Compare(b.At, a.At) })
+	if n := slices.IndexFunc(latest, func(a anchor) bool { return a.Machine == victim }); n >= 0 && !slices.ContainsFunc(all, latest[n].coincides) {
+		all = append(all, latest[n])
+	}
+	return all
+}
+
+func (a anchor) coincides(b anchor) bool { return a.Machine == b.Machine && a.At == b.At }
+
+func isCrash(s scenario.Step) bool { return s.Verb == scenario.Kill || s.Verb == scenario.PowerCut }
+
+// around returns the nearest visit of each state on each machine between an instant and a limit, which
+// may be before it. The least coincidence comes first. States that are too frequent for a census are left out.
+func (l *visitLog) around(acts, limit time.Duration) (nearest []anchor) {
+	type key struct {
+		place
+		becomes bool
+	}
+	counts := map[key]int{}
+	for _, r := range l.visits {
+		counts[key{placeOf(r), r.Kind == wire.Changed}]++
+	}
+	order, from, until := slices.Backward(l.visits), limit, acts-reaction/2
+	if limit > acts {
+		order, from, until = slices.All(l.visits), until, limit
+	}
+	for _, r := range order {
+		k := key{placeOf(r), r.Kind == wire.Changed}
+		capped, hot := l.capped[k.place]
+		if r.At <= from || r.At > until || counts[k] == 0 || hot && capped < acts && !k.becomes {
+			continue
+		}
+		distance := (acts - r.At).Abs() + time.Millisecond
+		nearest = append(nearest, anchor{r, l, acts, float64(counts[k]) * float64(distance) / float64(acts+settle)})
+		counts[k] = 0
+	}
+	slices.SortStableFunc(nearest, func(a, b anchor) int { return cmp.Compare(a.coincidence, b.coincidence) })
+	return nearest
+}
+
+// victim returns the one machine on which a step has acted, or "".
+func (l *visitLog) victim(s scenario.Step, acts time.Duration) string {
+	switch {
+	case len(l.machines) == 1:
+		return l.machines[0]
+	case s.Target.Kind == scenario.It && triggered(s) && single(s.When.On) != "":
+		return single(s.When.On)
+	case s.Target.Kind == scenario.It && triggered(s):
+		for _, r := range slices.Backward(l.visits) {
+			if r.At <= acts-s.Delay-reaction/2 && r.Name == s.When.Name && (r.Text == s.When.Value || s.When.Value == "" || matchesCall(s.When.Name, s.When.Value, r)) {
+				return r.Machine
+			}
+		}
+	}
+	return single(s.Target)
+}
+
+// cued returns a step that waits for an anchor from some time on, on its machine or anywhere.
+func (l *visitLog) cued(s scenario.Step, a anchor, since time.Duration, anywhere bool) scenario.Step {
+	if s.When.Window() && s.For == scenario.Open && s.Verb != scenario.Delay {
+		s.For = max(s.When.Until-a.acts, 0)
+	}
+	switch victim := l.victim(s, a.acts); {
+	case s.When.Window() || victim == a.Machine:
+		if s.Target = (scenario.Target{Kind: scenario.It}); l.isPeers(s.Other, a.Machine) {
+			s.Other = scenario.Target{Kind: scenario.Peers}
+		}
+	case s.Target.Kind == scenario.It && victim != "":
+		s.Target = scenario.Machines(victim)
+	}
+	s.When = a.log.triggerFor(a.Record, since, anywhere || len(l.machines) == 1)
+	s.At, s.Relative, s.Delay, s.For = 0, false, round(max(a.acts-a.At-reaction, 0)), round(s.For)
+	return s
+}
+
+// anchored returns s with step i waiting for an anchor, and where that step is now. It returns nil if
+// the visit came before the step was due. The steps after it keep their distance from it.
+func (l *visitLog) anchored(s *scenario.Scenario, i int, a anchor, anywhere bool) (*scenario.Scenario, int) {
+	out, to, since := s.Clone(), i, l.armed(i)
+	if a.At <= since {
+		return nil, 0
+	}
+	// A window does not hold up the steps after it, and a trigger does: it moves behind those that came first.
+	for ; to+1 < len(out.Steps); to++ {
+		next, acted := l.acted[to+1]
+		if !acted || next >= a.At {
+			break
+		}
+		out.Steps[to], since = out.Steps[to+1], next
+		if step := &out.Steps[to]; step.When == nil && to == i {
+			step.At, step.Relative = next-l.armed(i), true
+		}
+	}
+	out.Steps[to] = l.cued(s.Steps[i], a, since, anywhere)
+	l.follow(out, to+1, a)
+	return out, to
+}
+
+// follow makes the steps from i on, up to the next trigger or window, relative to an anchor: in their
+// times, and in their machines.
+func (l *visitLog) follow(s *scenario.Scenario, i int, a anchor) {
+	for last := a.acts; i < len(s.Steps) && s.Steps[i].When == nil; i++ {
+		step := &s.Steps[i]
+		if at, acted := l.acted[i]; acted || !step.Relative {
+			if !acted {
+				at = step.At
+			}
+			step.At, step.Relative, last = round(max(at-last, 0)), true, max(at, last)
+		}
+		if len(l.machines) == 1 {
+			continue
+		}
+		if single(step.Target) == a.Machine && l.isPeers(step.Other, a.Machine) {
+			step.Other = scenario.Target{Kind: scenario.Peers}
+		}
+		for _, t := range []*scenario.Target{&step.Target, &step.Other} {
+			if single(*t) == a.Machine && step.Verb != scenario.Join {
+				*t = scenario.Target{Kind: scenario.It}
+			}
+		}
+	}
+}

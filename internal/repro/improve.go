@@ -1,0 +1,163 @@
+package repro
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An edit proposes other scenarios in place of one. It gets a copy of the best, and a step of it.
+type edit struct {
+	doing   string
+	of      func(k *shrinker, w witness, i int) []*scenario.Scenario
+	perStep bool // or else it is made once
+}
+
+// The edits, each list in the order in which it is tried.
+var (
+	shortenings = []edit{
+		{"leaving out the faults", (*shrinker).callsAlone, false},
+		{"leaving out the waits", (*shrinker).withoutWaits, false},
+		{"leaving out steps", (*shrinker).withoutStep, true},
+	}
+	amplifications = []edit{
+		{"naming machines by their roles", (*shrinker).byRoles, false},
+		{"moving steps to states", (*shrinker).atStates, true},
+		{"varying the clients' pace", (*shrinker).otherPaces, false},
+		{"making faults longer", (*shrinker).longer, true},
+		{"varying the times of steps", (*shrinker).otherTimes, true},
+		{"delaying the states before the failure", (*shrinker).withDelays, false},
+	}
+	namings = []edit{
+		{"naming states in place of instants", (*shrinker).atNearStates, true},
+	}
+)
+
+// spareSeeds are tried for a failure that is so rare that no candidate has had it.
+const spareSeeds = 48
+
+// improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
+// says no more than it has to.
+func (k *shrinker) improve() {
+	k.patience = 1
+	k.measure()
+	if k.chance < rare {
+		k.amplify()
+	}
+	k.shorten()
+	k.keepFallback()
+	if k.amplify() {
+		k.shorten()
+	}
+	if k.chance < enough { // few runs have decided so far, and mistakes are frequent at such a chance
+		k.patience = 3
+		k.measure()
+		k.shorten()
+		k.amplify()
+		k.patience = 1
+	}
+	k.apply(asLikely, namings...)
+	k.repeat()
+	k.simplify()
+	k.spare()
+}
+
+// measure finds the chance of the best scenario. With the seeds that it takes, that becomes tidy.
+func (k *shrinker) measure() {
+	k.status.Doing = "trying other seeds"
+	t := k.tallyOf(tidy(k.best.draft().Scenario))
+	k.firm(t)
+	k.take(t)
+}
+
+// spare looks for a seed with which the tidy form of the best fails, if it is not that yet.
+func (k *shrinker) spare() {
+	c := tidy(k.best.draft().Scenario)
+	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
+		return
+	}
+	k.status.Doing, k.spent = "trying further seeds", 0
+	t := k.tallyOf(c)
+	for t.first == nil && len(t.fails) < spareSeeds && k.sample(t, trialSeeds) {
+	}
+	if t.first != nil {
+		k.adopt(*t.first)
+	}
+}
+
+func (k *shrinker) shorten() {
+	k.apply(asLikely, shortenings...)
+	k.status.Doing = "shortening outages"
+	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
+}
+
+// amplify makes the failure likely if it can, and reports whether it is likelier than before.
+func (k *shrinker) amplify() bool { return k.apply(likelier, amplifications...) }
+
+// apply makes edits, at each step from the last to the first, and reports whether one has met the aim.
+func (k *shrinker) apply(a aim, edits ...edit) (changed bool) {
+	for _, e := range edits {
+		k.status.Doing = e.doing
+		i := 0
+		if e.perStep {
+			i = len(k.best.Steps) - 1
+		}
+		for ; i >= 0 && k.err == nil && (a == asLikely || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
+			if w := k.best.draft(); i < len(w.Steps) || !e.perStep {
+				changed = k.choose(e.of(k, w, i), a) || changed
+			}
+		}
+	}
+	return changed
+}
+
+// choose tries candidates until one is as likely as the best, or until the best is likely.
+func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
+	for _, c := range candidates {
+		if changed = k.try(c, a) || changed; changed && (a == asLikely || k.chance >= likely) {
+			break
+		}
+	}
+	return changed
+}
+
+// withoutStep leaves out a step. The later ones keep their times, unless it only waits. A trigger
+// after it is awaited sooner, or gives way to its time, or is awaited as late as before.
+func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
+	gone := func(n int) bool { return n == i }
+	if i == len(w.Steps)-1 || isWait(w.Steps[i]) && !triggered(w.Steps[i+1]) {
+		return []*scenario.Scenario{w.remove(closeGap, gone)}
+	}
+	all := []*scenario.Scenario{w.remove(keepTimes, gone)}
+	if next := w.Steps[i+1]; !triggered(next) || i+1 >= w.reached() || isLong(w.Steps[i]) {
+		return all
+	} else if i > 0 && next.Verb != scenario.Delay {
+		timed := w
+		timed.Scenario = w.changed(i+1, func(s *scenario.Step) {
+			if victim := k.visits().victim(*s, w.acted[i+1]); s.Target.Kind == scenario.It && victim != "" {
+				s.Target = scenario.Machines(victim)
+			}
+			s.When, s.Delay, s.At, s.Relative = nil, 0, w.span(i+1, i+2), true
+		})
+		all = append(all, timed.remove(keepTimes, gone))
+	}
+	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(round(w.span(i, i+1))) }))
+}
+
+func (k *shrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {
+	return []*scenario.Scenario{w.remove(keepTimes, func(i int) bool { return w.Steps[i].Verb == scenario.Wait })}
+}
+
+// callsAlone leaves out all faults. One may only have kept the clients from coming between two calls,
+// or have let one finish.
+func (k *shrinker) callsAlone(w witness, _ int) []*scenario.Scenario {
+	calls := w.remove(keepTimes, func(i int) bool { return !isCall(w.Steps[i]) })
+	if calls == nil || !slices.ContainsFunc(calls.Steps, isCall) {
+		return nil
+	}
+	all := []*scenario.Scenario{calls}
+	for _, gap := range callGaps {
+		all = append(all, withGaps(calls, gap))
+	}
+	return all
+}

@@ -1,0 +1,177 @@
+package repro
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+const (
+	rateSeeds = 20 // that measure the result; others than those that chose it
+
+	// leastTimeout is how long a candidate waits at least for a trigger. A wait in vain is the
+	// most expensive part of a run, as the clients work meanwhile.
+	leastTimeout = 4 * time.Second
+)
+
+// A shrinker searches for a short scenario that fails with most seeds.
+type shrinker struct {
+	*minimizer
+	ctx context.Context
+	err error // the first; no run follows it
+
+	best witness
+	log  *visitLog // of the best, once it has been asked for
+
+	ownTimeout time.Duration // that of the input
+	timeout    time.Duration // that of candidates
+	unlimited  bool          // the input's faults are beyond the limits of the search already
+
+	trials
+}
+
+// steps shrinks a scenario. If ctx has a deadline, the last fifth of the time is for the rate of the result.
+func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
+	searching := ctx
+	if deadline, ok := ctx.Deadline(); ok {
+		var stop context.CancelFunc
+		searching, stop = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/5))
+		defer stop()
+	}
+	m.best.Scenario = s
+	k := &shrinker{minimizer: m, ctx: searching, ownTimeout: s.Timeout, trials: trials{tallies: map[string]*tally{}}}
+	if !k.begin(s.Clone()) {
+		return k.err
+	}
+	k.reduce()
+	k.improve()
+	if k.err != nil && searching.Err() == nil {
+		return k.err
+	}
+	return cmp.Or(m.rate(ctx), k.err)
+}
+
+// rate records in the best scenario with how many other seeds it fails, as far as ctx lasts.
+func (m *minimizer) rate(ctx context.Context) (err error) {
+	m.status.Doing = "measuring the rate"
+	rated := m.best.Scenario.Clone()
+	rated.Fails, rated.Seeds = 0, 0
+	for o, failed := range m.Each(ctx, withSeeds(rated, ratingSeeds(rated, rateSeeds)), false) {
+		if err = failed; err != nil {
+			break
+		}
+		if rated.Seeds++; m.judge(o) {
+			rated.Fails++
+		}
+		m.status.Rate = Rate{rated.Fails, rated.Seeds}
+	}
+	if rated.Seeds > 0 {
+		m.publish(Shrunk{rated.Format(), rated, m.best.Text})
+	}
+	return err
+}
+
+// begin makes s the best, and reports whether it fails.
+func (k *shrinker) begin(s *scenario.Scenario) bool {
+	k.status.Doing = "recording the states of the run"
+	o, err := k.Census(k.ctx, s.Format())
+	fails := err == nil && o.Played != nil && k.judge(o)
+	if fails {
+		k.log = newVisitLog(o.Played)
+	} else if err == nil { // recording may have changed the run
+		o, err = k.Run(k.ctx, s.Format(), false)
+		fails = err == nil && o.Played != nil && k.judge(o)
+	}
+	if k.err = err; !fails {
+		return false
+	}
+	k.best, k.unlimited = witnessOf(s, o), o.Played.BeyondLimits
+	k.timeout = leastTimeout
+	for i := range k.best.reached() {
+		if triggered(s.Steps[i]) {
+			k.timeout = max(k.timeout, round(2*k.best.span(i, i+1)))
+		}
+	}
+	k.timeout = min(k.timeout, cmp.Or(s.Timeout, scenario.DefaultTimeout))
+	return true
+}
+
+// A candidate is a scenario, and how to run it.
+type candidate struct {
+	*scenario.Scenario
+	wire.Shortcut
+}
+
+// play runs candidates side by side. For each it returns a witness, or nil if it does not fail.
+// After an error it returns fewer.
+func (k *shrinker) play(wave ...candidate) (results []*witness) {
+	if k.err != nil {
+		return nil
+	}
+	for i := range wave {
+		wave[i].Scenario = wave[i].Clone()
+		wave[i].Timeout = k.timeout
+	}
+	for o, err := range k.Branches(k.ctx, func(yield func([]byte, wire.Shortcut) bool) {
+		for i := 0; i < len(wave) && yield(wave[i].Format(), wave[i].Shortcut); i++ {
+		}
+	}) {
+		if k.err = err; err != nil {
+			break
+		}
+		var found *witness
+		if k.judge(o) && o.Played != nil && (k.unlimited || !o.Played.BeyondLimits) {
+			w := witnessOf(wave[len(results)].Scenario, o)
+			found = &w
+		}
+		results = append(results, found)
+	}
+	return results
+}
+
+// once runs c with its own seed. It returns nil unless that fails.
+func (k *shrinker) once(c *scenario.Scenario) *witness {
+	if results := k.play(candidate{c, wire.Shortcut{Shared: common(c, k.best.Scenario) + 1}}); len(results) > 0 {
+		return results[0]
+	}
+	return nil
+}
+
+// adopt makes w the best, and the result unless the fallback is likelier.
+func (k *shrinker) adopt(w witness) {
+	if k.best, k.log = w, nil; k.chance >= k.fallback.chance {
+		k.show(w)
+	}
+}
+
+// show makes w the result.
+func (k *shrinker) show(w witness) {
+	s := w.Clone()
+	if s.Fails, s.Seeds = 0, 0; !w.missed { // the timeout has played no part in the run
+		s.Timeout = k.ownTimeout
+	}
+	k.publish(Shrunk{s.Format(), s, w.text})
+}
+
+// visits returns what the best scenario's failing run visits. After an error that is nothing.
+func (k *shrinker) visits() *visitLog {
+	if k.log == nil {
+		k.log = k.visitsOf(k.best.Scenario)
+	}
+	return k.log
+}
+
+func (k *shrinker) visitsOf(s *scenario.Scenario) *visitLog {
+	var o wire.Outcome
+	if k.err == nil {
+		o, k.err = k.Census(k.ctx, s.Format())
+	}
+	if k.err != nil || o.Played == nil {
+		return newVisitLog(&wire.Played{})
+	}
+	k.judge(o)
+	return newVisitLog(o.Played)
+}
