@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"iter"
 
@@ -20,7 +21,7 @@ func (r *Runner) Branch(ctx context.Context, input []byte, s wire.Shortcut) (wir
 // finds the same snapshots. Runs that the caller no longer wants finish, which keeps the snapshots.
 func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
-		lanes, n := r.lanes(repro.Lanes()), 0
+		lanes, n := r.lanes(cmp.Or(r.Lanes, repro.Lanes())), 0
 		var begun []chan result // in the order of their inputs, one for each busy lane
 		next := func() (wire.Outcome, error) {
 			o := <-begun[0]
@@ -52,8 +53,12 @@ func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Sho
 
 // lanes returns n runners of the target, of which r is the first.
 func (r *Runner) lanes(n int) []*Runner {
+	t := r.target
+	if usual := repro.Lanes(); r.Lanes > usual && t.SnapshotMemory >= 0 {
+		t.SnapshotMemory = max(cmp.Or(t.SnapshotMemory, wire.DefaultSnapshotMemory)/int64(r.Lanes-1)*int64(usual-1), 1)
+	}
 	for len(r.others) < n-1 {
-		r.others = append(r.others, NewRunner(r.target, r.Timeout))
+		r.others = append(r.others, NewRunner(t, r.Timeout))
 	}
 	return append([]*Runner{r}, r.others[:n-1]...)
 }

@@ -17,6 +17,10 @@ import (
 type Runner struct {
 	Timeout time.Duration // of one run, 0 is none; waiting for a core does not count
 
+	// Lanes is how many processes share the branches of a cluster; 0 is at most four. More than
+	// four divide the memory for snapshots that four would have.
+	Lanes int
+
 	// Note, if not nil, is told once if a simulated cluster cannot have snapshots.
 	Note  func(text string)
 	noted bool

@@ -6,9 +6,11 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -16,36 +18,72 @@ import (
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("minimize", stderr)
 	out := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
+	limit := flags.Duration("time", 0, "stop after `D`, without the build, and keep the best result so far (default no limit)")
 	if err := arg.parse(argv); err != nil {
 		return err
+	}
+	if *limit < 0 {
+		return fmt.Errorf("ijongo minimize: -time %v (write a positive duration, such as 2m)", *limit)
 	}
 	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	smaller, err := in.Shrink(ctx)
+	path := in.Path + ".min"
+	if in.Kind == stored.CampaignScenario { // the result has its own settings
+		path += campaign.ScenarioExt
+	}
+	path = cmp.Or(*out, path)
+	smaller, err := shrinkInto(ctx, in, path, *limit)
 	if err != nil {
 		return err
 	}
 	before, unit := campaign.Size(in.Data, in.Description)
 	after, _ := campaign.Size(smaller.Input, in.Description)
-	size, path := fmt.Sprint(after, " ", unit), in.Path+".min"
+	size := fmt.Sprint(after, " ", unit)
 	if in.IsScenario() {
 		size = summary(smaller.Scenario)
 	} else if bytes.Equal(smaller.Input, in.Data) {
 		_, err := fmt.Fprintf(stdout, "%s: no smaller one found\n", size)
 		return err
 	}
-	if in.Kind == stored.CampaignScenario { // the result has its own settings
-		path += campaign.ScenarioExt
-	}
-	path = cmp.Or(*out, path)
 	if err := in.Save(path, smaller.Input); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(stdout, "%s, %d before: %s\n", size, before, near(path))
 	return err
+}
+
+// statusEvery is the longest time between two progress lines of minimize, unless a run takes longer.
+const statusEvery = 5 * time.Second
+
+// shrinkInto shrinks an input within a limit, unless that is 0. The file always has the best scenario
+// so far, and shrinking ends if it cannot be written.
+func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.Duration) (repro.Shrunk, error) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	if limit > 0 {
+		ctx, stop = context.WithTimeout(ctx, limit)
+		defer stop()
+	}
+	var unsaved error
+	var shown repro.Status
+	var shownAt time.Time
+	smaller, err := in.Shrink(ctx, stored.Watcher{
+		Better: func(s repro.Shrunk) {
+			if unsaved = cmp.Or(unsaved, in.Save(path, s.Input)); unsaved != nil {
+				stop()
+			}
+		},
+		Status: func(s repro.Status) {
+			if s.Size != shown.Size || time.Since(shownAt) >= statusEvery {
+				shown, shownAt = s, time.Now()
+				in.Target.Logf("%v", s)
+			}
+		},
+	})
+	return smaller, cmp.Or(unsaved, err)
 }
 
 // summary says how long a scenario is, and how reliably it fails.
