@@ -43,13 +43,15 @@ type Finding struct {
 // needed faults.
 func (r *Report) Evidence() (all []Evidence) {
 	if len(r.Shared) > 0 {
-		e := r.comparison(fmt.Sprintf("What %s share, and the nearest passing ones lack", plural.Of(r.Failing, "failing run")))
+		e := r.comparison(fmt.Sprintf("What %s share, and passing ones lack", plural.Of(r.Failing, "failing run")))
 		for _, s := range r.Shared {
-			f := r.finding(s.Sighting, sharedRank)
-			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
-			if f.Lead = s.Likeliest; f.Lead && !r.OtherRun {
-				f.rank = causeRank
+			rank := sharedRank
+			if s.Likeliest {
+				rank = causeRank
 			}
+			f := r.finding(s.Sighting, rank)
+			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
+			f.Lead = s.Likeliest
 			e.Findings = append(e.Findings, f)
 		}
 		all = append(all, e)
@@ -96,7 +98,9 @@ var telling = []life.Kind{life.Written, life.Synced, life.Destroyed, life.Restor
 
 func (r *Report) comparison(title string) Evidence {
 	e := Evidence{Title: title}
-	if r.OtherRun {
+	if r.NearRun {
+		e.Notes = []string{"Times are approximate: recording visits changes the run."}
+	} else if r.OtherRun {
 		e.Notes = []string{"These times are of another failing run: recording its visits changes this one."}
 	}
 	return e
@@ -107,7 +111,7 @@ func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
 	if s.Func != "" {
 		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
 	}
-	if r.OtherRun {
+	if r.OtherRun && !r.NearRun {
 		f.rank = unplaced
 	}
 	return f

@@ -91,10 +91,12 @@ func (f *Finding) record() wire.Record {
 // drift is how far from a finding its line may be. Recording a census takes some simulated time.
 const drift = 10 * time.Millisecond
 
+func withinDrift(a, b time.Duration) bool { return (a - b).Abs() <= drift }
+
 // lineOf returns the nearest line that a finding quotes, or nil.
 func lineOf(lines []Line, f *Finding) (nearest *Line) {
 	i, _ := slices.BinarySearchFunc(lines, f.At-drift, func(l Line, at time.Duration) int { return cmp.Compare(l.At, at) })
-	for ; f.rank != unplaced && i < len(lines) && lines[i].At <= f.At+drift; i++ {
+	for ; f.rank != unplaced && i < len(lines) && withinDrift(lines[i].At, f.At); i++ {
 		l := &lines[i]
 		text := strings.TrimSpace(l.Text)
 		if l.Machine == f.Machine && (f.Text == text || f.Text == "prints "+text) && (nearest == nil || (l.At-f.At).Abs() < (nearest.At-f.At).Abs()) {

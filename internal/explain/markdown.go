@@ -152,6 +152,9 @@ func (m *bugReport) writeLines(lines string) {
 	if len(m.Records) > 0 {
 		m.paragraph("These are chosen from %s. Times are simulated seconds, and the clients run on `harness`.", plural.Of(len(m.Timeline), "line"))
 	}
+	if m.NearRun && strings.Contains(lines, "| [finding] ") {
+		m.paragraph("The times of findings are approximate.")
+	}
 	m.block(lines)
 	m.sentences(m.Conclusion())
 }

@@ -158,4 +158,12 @@ func TestKeyLines(t *testing.T) {
 	if err != nil || strings.Count(got, "\n") != KeyLines || !strings.HasPrefix(got, first) || !strings.HasSuffix(got, "304.000000 a| violated: lost\n") {
 		t.Errorf("error %v, and\n%s", err, got)
 	}
+
+	// What another run has shown has no place among them, unless that run is nearly the same.
+	r.Shared[0].Text, r.OtherRun = "takes the error path", true
+	for _, r.NearRun = range []bool{false, true} {
+		if got, err := r.keyLines(); err != nil || strings.Contains(got, "3.001000 a| [finding] takes the error path\n") != r.NearRun {
+			t.Errorf("near: %v; error %v, and\n%s", r.NearRun, err, got)
+		}
+	}
 }

@@ -29,6 +29,7 @@ type Report struct {
 	Failing, Passing int            // runs that were compared
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
+	NearRun          bool           // but they are of the same seed, with steps that act at nearly the same times
 
 	Lives      []life.Life // of the values that a check misses or sees twice
 	OtherLives bool        // their times are not those of Records

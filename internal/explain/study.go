@@ -63,9 +63,9 @@ type sample struct {
 	ctx              context.Context
 	runner           repro.Runner
 	failing, passing []trait.Run
-	missed           []trait.Run // passing runs in which a trigger never came
-	want             int         // runs of either sort
-	hash             uint64      // of the latest failing run
+	missed           []trait.Run  // passing runs in which a trigger never came
+	want             int          // runs of either sort
+	latest           *wire.Played // of the failing runs
 	tried            map[string]bool
 	err              error
 }
@@ -74,7 +74,8 @@ type sample struct {
 func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome) error {
 	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, 1), tried: map[string]bool{}}
 	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
-	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.hash != drawn.Played.Hash
+	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.latest.Hash != drawn.Played.Hash
+	r.NearRun = r.OtherRun && len(s.failing) > 0 && drawn.Played != nil && slices.EqualFunc(s.latest.Acted, drawn.Played.Acted, withinDrift)
 	near, far := s.byDistance(r.Study.Passing)
 	if r.Study.Rate.Hits < s.want/2 {
 		s.take(s.furtherSeeds(s.want/2-r.Study.Rate.Hits), &s.failing, s.want)
@@ -109,7 +110,7 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
 		case s.isFailure(o):
 			if len(s.failing) < s.want { // the first are the most diverse
-				s.failing, s.hash = append(s.failing, trait.Of(o)), o.Played.Hash
+				s.failing, s.latest = append(s.failing, trait.Of(o)), o.Played
 			}
 		case o.Fault != wire.OK:
 		case o.Played.Missed != nil:

@@ -2,6 +2,7 @@
 // bottom how many of the lines that pass the filters are its own.
 const FAULT_ROW = 20, BAND = 17, ACTIVITY = 11;
 const MOST_ARROWS = 120;
+const TINTS = 6; // that the style sheet has for states
 
 const lanes = run.machines.map((name, machine) => ({
   name,
@@ -74,10 +75,18 @@ const lanes = run.machines.map((name, machine) => ({
   },
 }));
 
+// The values of a state get their tints in the order of how long they last.
+for (const state of run.states) {
+  const time = state.values.map(() => 0);
+  for (const t of state.tracks) t.value.forEach((v, i) => (time[v] += t.until[i] - t.at[i]));
+  state.tints = [];
+  [...time.keys()].sort((a, b) => time[b] - time[a]).forEach((v, rank) => (state.tints[v] = rank % TINTS));
+}
+
 function drawTrack(g, { state, at, until, value }, top) {
   for (let i = search(at.length, (i) => until[i] >= view.from); at[i] <= view.to; i++) {
     const [x, width] = extent(at[i], until[i], 1.5);
-    const tint = value[i] % 6;
+    const tint = state.tints[value[i]];
     fill(g, ink("state" + tint), x, top, Math.max(width - 1, 1), BAND - 2);
     if (width > 24) label(g, state.values[value[i]], x + 6, top + 7, ink(tint === 1 ? "on-dark" : "ink"), { room: width - 10 });
   }
