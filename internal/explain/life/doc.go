@@ -24,5 +24,6 @@
 //
 // Memory is not observed. A machine has a value from when it reads or writes it until its process
 // ends. Writes through a mapping are seen when the file is synced or unmapped, and reads never.
-// Neither are child processes, transports in memory, and messages within a machine.
+// Neither are child processes, transports in memory, and messages within a machine. The journal of a
+// process is bounded: a life that reaches the bound ends there, and says so.
 package life
