@@ -18,7 +18,7 @@ type Study struct {
 	Rate      repro.Rate // with other seeds
 	Faultless repro.Rate // with the same seeds, without any step that is a fault
 	Needs     []Need     // the steps that act, in order, and then the settings
-	Skipped   int        // steps that act before those of Needs; see [MostSteps]
+	Skipped   int        // steps that act and are not among Needs; see [MostSteps]
 
 	// Others counts the runs of the whole scenario that have failed in another way, by their keys.
 	Others map[string]int
@@ -59,11 +59,28 @@ func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
 // Measure runs variations of a scenario, each with so many seeds. same reports whether a run has
 // the failure. A difference needs at least 8 seeds to be clear.
 func Measure(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) (*Study, error) {
+	steps := Acting(s)
+	return MeasureSteps(ctx, h, s, same, seeds, steps[max(0, len(steps)-MostSteps):])
+}
+
+// Acting returns the indexes of the steps that act.
+func Acting(s *scenario.Scenario) (steps []int) {
+	for i, step := range s.Steps {
+		if acts(step) {
+			steps = append(steps, i)
+		}
+	}
+	return steps
+}
+
+// MeasureSteps is [Measure], but removes only some of the steps that act, given in order.
+func MeasureSteps(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int, steps []int) (*Study, error) {
 	m := newMeasurement(ctx, h, s, same, seeds)
+	m.Skipped = len(Acting(s)) - len(steps)
 	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
 	m.Rate = m.rate(bySeed, seeds, m.fresh(s), len(s.Steps))
 	m.Others = maps.Clone(m.others)
-	for _, i := range m.measured() {
+	for _, i := range steps {
 		m.Needs = append(m.Needs, m.step(i))
 	}
 	for _, setting := range s.Set {
@@ -110,17 +127,6 @@ type series func(n int) *scenario.Scenario
 // fresh returns the runs of s with other seeds.
 func (m *measurement) fresh(s *scenario.Scenario) series {
 	return func(n int) *scenario.Scenario { return withSeed(s, n) }
-}
-
-// measured returns the steps that are worth their runs.
-func (m *measurement) measured() (steps []int) {
-	for i, step := range m.scenario.Steps {
-		if acts(step) {
-			steps = append(steps, i)
-		}
-	}
-	m.Skipped = max(0, len(steps)-MostSteps)
-	return steps[m.Skipped:]
 }
 
 func (m *measurement) step(i int) Need {

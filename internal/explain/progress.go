@@ -14,9 +14,15 @@ type counter struct {
 	report func(doing string, runs int) // may be nil
 	doing  string
 	runs   int
+
+	keeps bool
+	kept  []wire.Outcome // of the runs made while keeps was set
 }
 
 func (c *counter) count(o wire.Outcome, err error) (wire.Outcome, error) {
+	if c.keeps && err == nil {
+		c.kept = append(c.kept, o)
+	}
 	if c.runs++; c.report != nil {
 		c.report(c.doing, c.runs)
 	}

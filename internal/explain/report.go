@@ -27,6 +27,7 @@ type Report struct {
 
 	Shared           []trait.Shared // what failing runs have and the nearest passing ones lack, in order of time
 	Failing, Passing int            // runs that were compared
+	Alike            bool           // most of the failing ones have one seed, and differ only from some step on
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
 	NearRun          bool           // but they are of the same seed, with steps that act at nearly the same times
@@ -81,10 +82,14 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	if o.Fault == wire.Hang { // each other run would take as long as the timeout
 		return r, nil
 	}
-	runs.doing = "continuing the run after each event"
+	if opt.Runs == 0 && r.Scenario != nil && isLong(r.Scenario) {
+		r.Runs /= 2
+	}
+	runs.doing, runs.keeps = "continuing the run after each event", in.IsCluster()
 	if err := r.measureChances(ctx, in); err != nil {
 		return nil, err
 	}
+	runs.keeps = false
 	if in.IsCluster() && !repro.Fatal(o.Fault) {
 		if err := r.findCause(ctx, in, o, runs); err != nil {
 			return nil, err
@@ -105,11 +110,11 @@ func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.O
 		r.Scenario.Expect = r.Key
 	}
 	runs.doing = "measuring what the failure needs"
-	if r.Study, err = cause.Measure(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds()); err != nil {
+	if r.Study, err = cause.MeasureSteps(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds(), r.worthRemoving()); err != nil {
 		return err
 	}
 	runs.doing = "comparing failing and passing runs"
-	if err := r.compare(ctx, runs, failing); err != nil {
+	if err := r.compare(ctx, runs, failing, runs.kept); err != nil {
 		return err
 	}
 	r.Summary = r.summarize()

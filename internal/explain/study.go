@@ -24,20 +24,31 @@ func (r *Report) isFailure(o wire.Outcome) bool {
 // seeds returns how many runs each rate of the study gets: fewer if there are many rates.
 func (r *Report) seeds() int {
 	const few, clear = 2, 8 // see cause.Measure
-	if acting(r.Scenario)+len(r.Scenario.Set) <= few {
+	if len(cause.Acting(r.Scenario))+len(r.Scenario.Set) <= few {
 		return r.Runs
 	}
 	return max(r.Runs/2, min(r.Runs, clear))
 }
 
-// acting counts the steps that are no waits.
-func acting(s *scenario.Scenario) (n int) {
-	for _, step := range s.Steps {
-		if step.Verb != scenario.Wait {
-			n++
+// isLong reports whether a scenario has too many moves to remove each in turn.
+func isLong(s *scenario.Scenario) bool { return len(cause.Acting(s)) > cause.MostSteps }
+
+// worthRemoving returns the steps that act, and of a long scenario those around the largest rise of its chances.
+func (r *Report) worthRemoving() []int {
+	steps := cause.Acting(r.Scenario)
+	if !isLong(r.Scenario) {
+		return steps
+	}
+	const around = 3
+	decisive, largest := len(r.Scenario.Steps), 0
+	for n := 1; n < len(r.Chances); n++ {
+		if rise := r.Chances[n] - r.Chances[n-1]; rise > largest {
+			decisive, largest = n, rise
 		}
 	}
-	return n
+	i, _ := slices.BinarySearch(steps, decisive)
+	i = min(max(i, around), len(steps)-around)
+	return steps[i-around : i+around]
 }
 
 // suspects returns the faults that the failure needs, the last one first. If it is not clear that it
@@ -70,17 +81,29 @@ type sample struct {
 	err              error
 }
 
-// compare sets what failing runs share and the nearest passing ones lack.
-func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome) error {
+// compare sets what failing runs share and the nearest passing ones lack. Beside the runs of the
+// study it draws on the continuations of the run that is drawn.
+func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome, continuations []wire.Outcome) error {
 	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, 1), tried: map[string]bool{}}
 	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
 	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.latest.Hash != drawn.Played.Hash
 	r.NearRun = r.OtherRun && len(s.failing) > 0 && drawn.Played != nil && slices.EqualFunc(s.latest.Acted, drawn.Played.Acted, withinDrift)
-	near, far := s.byDistance(r.Study.Passing)
-	if r.Study.Rate.Hits < s.want/2 {
-		s.take(s.furtherSeeds(s.want/2-r.Study.Rate.Hits), &s.failing, s.want)
+	seeds := r.Study.Rate.Hits
+	if seeds < s.want/2 {
+		further := s.furtherSeeds(s.want/2 - seeds)
+		seeds += len(further)
+		s.take(further, &s.failing, s.want)
 	}
-	s.take(r.Study.Failing[:min(len(r.Study.Failing), s.want+2)], &s.failing, s.want) // the first have least in common
+	s.take(r.Study.Failing[:min(len(r.Study.Failing), 1+r.Study.Rate.Hits)], &s.failing, s.want)
+	// Failing runs should have little in common, and passing ones much with them.
+	failing, passing := s.byPrefix(drawn.Input, continuations)
+	failing = slices.Concat(failing, r.Study.Failing)
+	s.take(failing[:min(len(failing), s.want+2)], &s.failing, s.want)
+	if r.Alike = 2*(1+seeds) < len(s.failing); r.Alike {
+		slices.Reverse(passing)
+		s.take(passing[:min(len(passing), s.want)], &s.passing, s.want)
+	}
+	near, far := s.byDistance(r.Study.Passing)
 	s.take(spread(near, s.want), &s.passing, s.want)
 	s.take(s.shifted(), &s.passing, s.want)
 	s.take(spread(far, s.want/2+1), &s.passing, 2*s.want)
@@ -138,6 +161,26 @@ func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
 		}
 	}
 	return inputs
+}
+
+// byPrefix returns the inputs of the continuations that fail, and of those that pass. The ones that
+// share least with the failing input come first.
+func (s *sample) byPrefix(input []byte, continuations []wire.Outcome) (failing, passing [][]byte) {
+	shared := func(o wire.Outcome) (n int) {
+		for n < min(len(input), len(o.Input)) && input[n] == o.Input[n] {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(continuations, func(a, b wire.Outcome) int { return shared(a) - shared(b) })
+	for _, o := range continuations {
+		if s.isFailure(o) {
+			failing = append(failing, o.Input)
+		} else if o.Fault == wire.OK {
+			passing = append(passing, o.Input)
+		}
+	}
+	return failing, passing
 }
 
 // byDistance divides inputs into those that have all moves and settings of the scenario, and the others.

@@ -150,9 +150,9 @@ func (r *Report) nearness() string {
 // length is the sentence on a scenario that has not been shrunk.
 func (r *Report) length() string {
 	const shrunk = 6
-	switch n := acting(r.Scenario); {
+	switch n := len(cause.Acting(r.Scenario)); {
 	case r.Study.Skipped > 0:
-		return fmt.Sprintf("Only the last %d of its %d moves were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
+		return fmt.Sprintf("Of its %[2]d moves, only the %[1]d around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
 	case n > shrunk:
 		return fmt.Sprintf("It has %d moves; ijongo minimize finds a shorter scenario.", n)
 	}
@@ -171,7 +171,9 @@ func (r *Report) difference() []string {
 		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
 	}
 	sentences := []string{"The likeliest cause: " + describe(r.Shared[i])}
-	if !r.Shared[i].Significant() {
+	if r.Alike {
+		sentences = append(sentences, "As the failing runs begin alike, they may share that by chance (ijongo minimize looks for a scenario that fails with more seeds).")
+	} else if !r.Shared[i].Significant() {
 		sentences = append(sentences, "With so few runs that may be chance (-n makes more).")
 	}
 	if later := onward(r.Shared[i:]); len(later) > 0 {

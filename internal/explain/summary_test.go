@@ -33,7 +33,7 @@ func TestSummary(t *testing.T) {
 			{Step: 3, Without: rate(8)}, {Step: 4, Without: rate(9)}, {Step: 5, Without: rate(7)}, {Step: 6, Without: rate(9)}}},
 			"It fails with 9 of 10 other seeds.\nIt needs a fault, but none of those that were removed in turn: without any, 0 of 10 runs fail.\n" +
 				"It also fails without any one of the events 3, 4, 5, 6.\n" +
-				"Only the last 4 of its 7 moves were removed in turn; ijongo minimize finds a shorter scenario."},
+				"Of its 7 moves, only the 4 around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario."},
 	} {
 		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + c.steps))
 		if err != nil {

@@ -13,7 +13,8 @@ import (
 
 // Chances returns, for each prefix of a failing input, how many of so many random continuations
 // fail with key. It bisects, and takes the number for constant between prefixes where it is about
-// the same. The continuations of a scenario differ in the seeds of its later steps.
+// the same, or where a cluster has used up its runs. The continuations of a scenario differ in the
+// seeds of its later steps.
 func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) ([]int, error) {
 	c := &chances{Harness: h, input: input, scenario: ScenarioOf(input, h.Description), key: key, runs: runs}
 	last := h.events(input)
@@ -26,7 +27,7 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 			return nil, err
 		}
 	}
-	return c.of, c.between(ctx, 0, last)
+	return c.of, c.bisect(ctx, last)
 }
 
 type chances struct {
@@ -38,22 +39,34 @@ type chances struct {
 	of       []int
 }
 
-// between fills in what is between two prefixes that have been measured.
-func (c *chances) between(ctx context.Context, from, to int) error {
-	if diff := c.of[to] - c.of[from]; to-from < 2 || 10*max(diff, -diff) <= c.runs {
-		for n := from + 1; n < to; n++ {
-			c.of[n] = c.of[from]
+// mostPrefixes bounds those that are measured of a cluster. It takes 11 to find one jump among 401 steps.
+const mostPrefixes = 14
+
+// bisect fills in what is between the first and the last prefix, the largest differences first.
+func (c *chances) bisect(ctx context.Context, last int) error {
+	measured := []int{0, last}
+	for len(measured) < mostPrefixes || !c.IsCluster() {
+		next, largest := 0, 0
+		for i, from := range measured[:len(measured)-1] {
+			to := measured[i+1]
+			if diff := max(c.of[to]-c.of[from], c.of[from]-c.of[to]); to-from >= 2 && 10*diff > c.runs && diff > largest {
+				next, largest = i+1, diff
+			}
 		}
-		return nil
+		if next == 0 {
+			break
+		}
+		measured = slices.Insert(measured, next, (measured[next-1]+measured[next])/2)
+		if err := c.measure(ctx, measured[next]); err != nil {
+			return err
+		}
 	}
-	middle := (from + to) / 2
-	if err := c.measure(ctx, middle); err != nil {
-		return err
+	for i, to := range measured[1:] {
+		for n := measured[i] + 1; n < to; n++ {
+			c.of[n] = c.of[measured[i]]
+		}
 	}
-	if err := c.between(ctx, from, middle); err != nil {
-		return err
-	}
-	return c.between(ctx, middle, to)
+	return nil
 }
 
 // measure sets the chance after the first n events.
