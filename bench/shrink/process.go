@@ -20,7 +20,7 @@ type process struct {
 	args           []string
 	stdout, stderr string
 	code           int
-	cpu            time.Duration // user and system time, of all that it has started too
+	cpu            time.Duration // if it has a limit: user and system time, of all that it has started too
 	interrupted    bool
 }
 
@@ -40,7 +40,11 @@ func (j *Job) execute(ctx context.Context, limit time.Duration, args ...string) 
 	var stdout, stderr strings.Builder
 	cmd := exec.CommandContext(ctx, j.Command, slices.Insert(slices.Clone(args), 1, runTimeout)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = j.Dir, &stdout, &stderr, &syscall.SysProcAttr{Setpgid: true}
-	p, before := &process{args: args}, descendantsCPU()
+	p, spent := &process{args: args}, func() time.Duration { return 0 }
+	if limit > 0 {
+		before := descendantsCPU()
+		spent = func() time.Duration { return descendantsCPU() - before }
+	}
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
@@ -53,7 +57,7 @@ func (j *Job) execute(ctx context.Context, limit time.Duration, args ...string) 
 		}
 		select {
 		case <-next: // a signal fails only if the command has just ended
-			if used = descendantsCPU() - before; used >= 2*limit && p.interrupted {
+			if used = spent(); used >= 2*limit && p.interrupted {
 				syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 			} else if used >= limit && !p.interrupted {
 				p.interrupted = syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) == nil
@@ -63,7 +67,7 @@ func (j *Job) execute(ctx context.Context, limit time.Duration, args ...string) 
 				err = ctx.Err()
 			}
 			rig.Reap()
-			p.stdout, p.stderr, p.code, p.cpu = stdout.String(), stderr.String(), cmd.ProcessState.ExitCode(), descendantsCPU()-before
+			p.stdout, p.stderr, p.code, p.cpu = stdout.String(), stderr.String(), cmd.ProcessState.ExitCode(), spent()
 			if p.code < 0 { // as a shell has it
 				p.code = 128 + int(cmd.ProcessState.Sys().(syscall.WaitStatus).Signal())
 			}

@@ -45,6 +45,18 @@ func TestSubjects(t *testing.T) {
 	}
 }
 
+// TestEvidenceOfLostValue: the evidence must be about the value that the failure names.
+func TestEvidenceOfLostValue(t *testing.T) {
+	b := subject("mochi-mqtt").Bugs[0]
+	timeline := []string{`msg="error processing packet" error="write tcp: i/o timeout" pk="{Payload:[118 55 54] Qos:1}"`}
+	for value, want := range map[string]string{"v76": "", "v7": "lacked its evidence", "v81": "lacked its evidence"} {
+		o := &wire.Outcome{Fault: wire.Violated, Text: "what was written is there: #9 lacks " + value, Timeline: timeline}
+		if got := b.Doubt(o); got != want {
+			t.Errorf("%s: %q, want %q", value, got, want)
+		}
+	}
+}
+
 // TestClassifiers gives each bug's recorded failure to all bugs of its subject.
 func TestClassifiers(t *testing.T) {
 	for _, c := range []struct{ story, subject, bug string }{
