@@ -122,6 +122,9 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 	case direct != nil:
 		return Of(ctx, h, direct, key, same)
 	}
+	if err := c.shift(ctx, h); err != nil {
+		return c, err
+	}
 	return c, c.preferKills(ctx, h)
 }
 
@@ -180,9 +183,6 @@ const (
 
 // Detail finds what [Compare] and [Ascribe] need to know of a cause.
 func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
-	if err := c.shift(ctx, h); err != nil {
-		return err
-	}
 	for i := range c.Moves {
 		if err := c.narrow(ctx, h, &c.Moves[i]); err != nil {
 			return err
@@ -273,9 +273,13 @@ func (c *Cause) rare(passing []trait.Run) []trait.Shared {
 }
 
 // Better reports whether the scenario of c is clearly better than that of another way to the same bug:
-// it fails more often and is hardly longer, or has at most half the steps and fails as often.
+// it fails more often and is hardly longer, or has at most half the steps and fails as often. It must
+// not say less of the cause.
 func (c *Cause) Better(than *Cause) bool {
 	steps, before := len(c.Scenario.Steps), len(than.Scenario.Steps)
+	if than.Known() && !c.Known() || than.general() && !c.general() {
+		return false
+	}
 	return c.Known() && !than.Known() && steps <= before ||
 		clearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
 		steps < before && 2*steps <= before && c.Rate.Hits*than.Rate.Runs >= than.Rate.Hits*c.Rate.Runs

@@ -90,6 +90,7 @@ func TestOf(t *testing.T) {
 	}{
 		{crashAt("lost", "acked"), "at 1ms: pause a for 1ms\nwhen acked on a: powercut it for 1s", "kill when acked"},
 		{by("lost", "", scenario.PowerCut), "when acked: powercut it", "powercut"},
+		{crashAt("lost", "acked"), "at 501ms: kill a", "kill at certain times"},
 		{torn, "when acked: powercut it", "powercut when acked"},
 		{fullThenCrash, "at 1s: filldisk a for 1s\nafter 2s: stop a", "filldisk, then kill"},
 		{always, "at 1s: kill a", "no fault"},
@@ -194,8 +195,9 @@ func TestCompareUnknown(t *testing.T) {
 	if got := []Likeness{Compare(long, same), Compare(long, other), Compare(other, long)}; !slices.Equal(got, []Likeness{Alike, Different, Undecided}) {
 		t.Errorf("likenesses %v", got)
 	}
-	if !same.Better(long) || long.Better(same) || same.Better(same) {
-		t.Error("only the short scenario is better")
+	padded := causeOf(t, h, "at 1ms: wait\nwhen acked: kill it")
+	if !same.Better(long) || long.Better(same) || same.Better(same) || !same.Better(padded) || causeOf(t, h, "at 501ms: kill a").Better(padded) {
+		t.Error("only a shorter scenario that names its state is better")
 	}
 }
 

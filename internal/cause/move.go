@@ -29,6 +29,8 @@ func (m Move) String() string {
 	text := strings.TrimSpace(m.Verb.String() + " " + m.Operation)
 	if m.When != nil {
 		text += " when " + m.When.String()
+	} else if m.timed {
+		text += " at certain times"
 	}
 	return text
 }
