@@ -152,9 +152,11 @@ func (o *reporter) failed(f *campaign.Failure) {
 
 func (o *reporter) minimized(f *campaign.Failure) {
 	switch {
-	case f.SymptomOf != "" && !o.json:
+	case o.json:
+		o.show(f)
+	case f.SymptomOf != "":
 		o.target.Logf("%s is another symptom of %s: %s", quote.Line(f.Key), f.SymptomOf, near(f.Dir))
-	case o.json || o.atOnce:
+	case o.atOnce:
 		o.printed[f.Name] = f
 		o.show(f)
 	}
