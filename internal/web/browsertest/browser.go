@@ -69,7 +69,7 @@ func Start(t *testing.T) context.Context {
 type Tab struct {
 	*testing.T
 	Ctx  context.Context
-	url  string
+	path string
 	Load time.Duration
 
 	mu     sync.Mutex
@@ -81,13 +81,9 @@ type Tab struct {
 // setUp is run.
 func Open(t *testing.T, browser context.Context, page []byte, setUp ...chromedp.Action[chromedp.Void]) *Tab {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "page.html")
-	if err := os.WriteFile(path, page, 0o644); err != nil {
-		t.Fatal(err)
-	}
 	ctx, cancel := chromedp.NewContext(browser)
 	t.Cleanup(cancel)
-	tab := &Tab{T: t, Ctx: ctx, url: "file://" + path}
+	tab := &Tab{T: t, Ctx: ctx, path: filepath.Join(t.TempDir(), "page.html")}
 	if err := chromedp.Listen(ctx, tab.note); err != nil {
 		t.Fatal(err)
 	}
@@ -95,9 +91,7 @@ func Open(t *testing.T, browser context.Context, page []byte, setUp ...chromedp.
 		t.Fatal(err)
 	}
 	tab.Do(setUp...)
-	begin := time.Now()
-	tab.Do(chromedp.Navigate(tab.url))
-	tab.Load = time.Since(begin)
+	tab.Show(page)
 	t.Cleanup(func() {
 		for _, fault := range tab.faults {
 			t.Error(fault)
@@ -106,12 +100,23 @@ func Open(t *testing.T, browser context.Context, page []byte, setUp ...chromedp.
 	return tab
 }
 
+// Show replaces the page. That takes less time than another tab.
+func (t *Tab) Show(page []byte) {
+	t.Helper()
+	if err := os.WriteFile(t.path, page, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	begin := time.Now()
+	t.Do(chromedp.Navigate("file://" + t.path))
+	t.Load = time.Since(begin)
+}
+
 func (t *Tab) note(event any) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch e := event.(type) {
 	case *network.EventRequestWillBeSent:
-		if e.Request.URL != t.url {
+		if e.Request.URL != "file://"+t.path {
 			t.faults = append(t.faults, "request: "+e.Request.URL)
 		}
 	case *runtime.EventExceptionThrown:
@@ -197,7 +202,9 @@ func (t *Tab) mouse(event input.DispatchMouseEventParams, at [2]float64) {
 	if _, err := chromedp.Call(t.Ctx, input.DispatchMouseEvent, event); err != nil {
 		t.Fatal(err)
 	}
-	t.Settle()
+	if event.Type != input.DispatchMouseEventTypeMousePressed && event.Buttons == 0 {
+		t.Settle()
+	}
 }
 
 // Settle waits until the page has drawn what has changed.
