@@ -15,8 +15,8 @@ type Checkout struct {
 	Remote string // the URL, without credentials, of a remote that is known to have the commit, or ""
 }
 
-// Describe returns the checkout of a directory, or nil if git knows of no commit there. Files
-// with one of the ignored names do not make it dirty, at any depth.
+// Describe returns the checkout of a directory, or nil if git knows of no commit there. Untracked
+// files with one of the ignored names do not make it dirty, at any depth.
 func Describe(ctx context.Context, dir string, ignored ...string) (*Checkout, error) {
 	out, err := git(ctx, dir, "rev-parse", "HEAD", "--show-prefix")
 	if err != nil { // also if git is not installed
@@ -27,14 +27,18 @@ func Describe(ctx context.Context, dir string, ignored ...string) (*Checkout, er
 	if tracked, err := git(ctx, dir, "ls-tree", "--name-only", "HEAD"); tracked == "" { // git ignores the directory
 		return nil, err
 	}
-	status := []string{"--no-optional-locks", "status", "--porcelain", "--untracked-files=all", "--", "."}
-	for _, name := range ignored {
-		status = append(status, ":(exclude,glob)**/"+name)
-	}
-	if out, err = git(ctx, dir, status...); err != nil {
+	changed, err := git(ctx, dir, "--no-optional-locks", "status", "--porcelain", "--untracked-files=no", "--", ".")
+	if err != nil {
 		return nil, err
 	}
-	c.Dirty = out != ""
+	others := []string{"ls-files", "--others", "--exclude-standard"}
+	for _, name := range ignored {
+		others = append(others, "--exclude=**/"+name)
+	}
+	if out, err = git(ctx, dir, others...); err != nil {
+		return nil, err
+	}
+	c.Dirty = changed+out != ""
 	c.Remote, err = remoteWith(ctx, dir, commit)
 	return c, err
 }

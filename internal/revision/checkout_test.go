@@ -46,7 +46,7 @@ func TestDescribe(t *testing.T) {
 	}
 	check := func(want *Checkout) {
 		t.Helper()
-		got, err := Describe(t.Context(), dir, "*.scenario")
+		got, err := Describe(t.Context(), dir, "*.scenario", ".ijongo/**")
 		if err != nil || (got == nil) != (want == nil) || got != nil && *got != *want {
 			t.Errorf("got %+v, %v; want %+v", got, err, want)
 		}
@@ -61,6 +61,7 @@ func TestDescribe(t *testing.T) {
 	run("remote", "add", "origin", "https://me:secret@example.com/kv")
 	want := &Checkout{Commit: run("rev-parse", "HEAD"), Dir: "harness"}
 	write("found/lost.scenario")
+	write(".ijongo/Fuzz/input")
 	check(want)
 	run("update-ref", "refs/remotes/origin/main", "HEAD")
 	want.Remote = "https://example.com/kv"
