@@ -36,7 +36,8 @@ type Finding struct {
 
 	Failing, Passing repro.Rate // the runs that have it, if they were compared
 
-	rank rank // as a key line; unplaced if it is of another run
+	rank    rank // as a key line
+	foreign bool // its time is of a run that is not nearly the same, so it gets no line of its own
 }
 
 // Evidence returns what failing runs share, the lives of values, and what machines did before the
@@ -75,14 +76,12 @@ func (r *Report) Evidence() (all []Evidence) {
 func (r *Report) evidenceOf(l *life.Life) Evidence {
 	e := Evidence{Title: l.Title(), Notes: slices.Concat([]string{l.Conclusion}, l.Doubts)}
 	for _, event := range l.Events {
-		f := &Finding{Kind: ValueLine, At: event.At, Machine: event.Machine, Value: l.Value, Stack: event.Callers, Lead: event.Decisive, rank: contextRank}
+		f := &Finding{Kind: ValueLine, At: event.At, Machine: event.Machine, Value: l.Value, Stack: event.Callers, Lead: event.Decisive, rank: contextRank, foreign: r.OtherLives}
 		event.Callers = nil
 		f.Text = event.Line()
 		switch {
 		case event.Kind == life.Omitted:
-			f.Kind, f.Text, f.rank = "", event.Text, unplaced
-		case r.OtherLives:
-			f.rank = unplaced
+			f.Kind, f.Text = "", event.Text
 		case event.Decisive:
 			f.rank = causeRank
 		case slices.Contains(telling, event.Kind):
@@ -101,18 +100,15 @@ func (r *Report) comparison(title string) Evidence {
 	if r.NearRun {
 		e.Notes = []string{"Times are approximate: recording visits changes the run."}
 	} else if r.OtherRun {
-		e.Notes = []string{"These times are of another failing run: recording its visits changes this one."}
+		e.Notes = []string{"These times are of another failing run: recording its visits changes this one. Links lead to the same line in this one, or else to the same time."}
 	}
 	return e
 }
 
 func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
-	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers, rank: rank}
+	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers, rank: rank, foreign: r.OtherRun && !r.NearRun}
 	if s.Func != "" {
 		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
-	}
-	if r.OtherRun && !r.NearRun {
-		f.rank = unplaced
 	}
 	return f
 }

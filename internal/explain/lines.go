@@ -35,11 +35,11 @@ const (
 	accusedRank             // an operation that the failure names
 	diskRank                // what a power cut has lost
 	sharedRank              // what failing runs share, or what a value went through
+	spareRank               // a step that the failure may not need
 	machineRank             // a machine ends or starts
-	contextRank             // another step, or what a machine did last
+	contextRank             // what a machine did before a needed step, or prints after it
 	printedRank             // what else was printed before the end
 	ordinary                // no key line
-	unplaced                // no line at all
 )
 
 // mostOfRank is how many lines of one rank are chosen before the next rank has its turn.
@@ -64,18 +64,34 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 		}
 	}
 	for _, e := range evidence {
-		for _, f := range e.Findings {
-			if l := lineOf(lines, f); l != nil {
-				l.Findings, l.rank = append(l.Findings, f), min(l.rank, f.rank)
-			} else if f.rank != unplaced {
-				added = append(added, Line{Record: f.record(), Findings: []*Finding{f}, rank: f.rank})
-			}
-		}
+		added = append(added, place(e.Findings, lines)...)
 	}
 	lines = append(added, lines...) // a cause comes before the fault at its instant
 	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 	markKeys(lines)
 	return lines
+}
+
+// place attaches findings to the lines that they quote, and returns lines for the others. Those drift
+// as a quoted line beside them does, so that they keep their order.
+func place(findings []*Finding, lines []Line) (added []Line) {
+	quoted := map[*Finding]*Line{}
+	for _, f := range findings {
+		if l := lineOf(lines, f); l != nil {
+			quoted[f], l.Findings, l.rank = l, append(l.Findings, f), min(l.rank, f.rank)
+		}
+	}
+	for _, f := range findings {
+		if quoted[f] != nil || f.foreign || f.Kind == "" {
+			continue
+		}
+		l := Line{Record: f.record(), Findings: []*Finding{f}, rank: f.rank}
+		if i := slices.IndexFunc(findings, func(g *Finding) bool { return quoted[g] != nil && g.Machine == f.Machine && withinDrift(g.At, f.At) }); i >= 0 {
+			l.At = max(0, l.At+quoted[findings[i]].At-findings[i].At)
+		}
+		added = append(added, l)
+	}
+	return added
 }
 
 // record returns the line of a finding. Brackets tell it from what machines print.
@@ -93,13 +109,20 @@ const drift = 10 * time.Millisecond
 
 func withinDrift(a, b time.Duration) bool { return (a - b).Abs() <= drift }
 
-// lineOf returns the nearest line that a finding quotes, or nil.
+// lineOf returns the nearest line that a finding quotes, or nil. One of another run quotes it with
+// other numbers, at any time and on any machine.
 func lineOf(lines []Line, f *Finding) (nearest *Line) {
-	i, _ := slices.BinarySearchFunc(lines, f.At-drift, func(l Line, at time.Duration) int { return cmp.Compare(l.At, at) })
-	for ; f.rank != unplaced && i < len(lines) && withinDrift(lines[i].At, f.At); i++ {
-		l := &lines[i]
-		text := strings.TrimSpace(l.Text)
-		if l.Machine == f.Machine && (f.Text == text || f.Text == "prints "+text) && (nearest == nil || (l.At-f.At).Abs() < (nearest.At-f.At).Abs()) {
+	text, printed := strings.CutPrefix(f.Text, "prints ")
+	quotes := func(l *Line) bool {
+		return withinDrift(l.At, f.At) && l.Machine == f.Machine && strings.TrimSpace(l.Text) == text
+	}
+	if like := strings.Map(dropDigit, text); f.foreign {
+		quotes = func(l *Line) bool {
+			return printed && l.Kind == wire.Printed && strings.Map(dropDigit, strings.TrimSpace(l.Text)) == like
+		}
+	}
+	for i := range lines {
+		if l := &lines[i]; f.Kind != "" && quotes(l) && (nearest == nil || (l.At-f.At).Abs() < (nearest.At-f.At).Abs()) {
 			nearest = l
 		}
 	}
@@ -122,7 +145,7 @@ func (r *Report) rankRecords(lines []Line) {
 		case l.Kind == wire.Injected && r.Needed(l.Step):
 			l.rank = stepRank
 		case l.Kind == wire.Injected:
-			l.rank = contextRank
+			l.rank = spareRank
 		case l.Kind == wire.Printed && named[l.Text]:
 			l.rank = accusedRank
 		case l.Kind == wire.Disk:

@@ -128,6 +128,10 @@ func TestMarkdownClones(t *testing.T) {
 	if markdown := markdownOf(t, r); !strings.Contains(markdown, want) {
 		t.Errorf("no commands in\n%s", markdown)
 	}
+	r.Replay.Local = []string{"example.com/server"}
+	if markdown := markdownOf(t, r); strings.Contains(markdown, "git clone") || !strings.Contains(markdown, "does not have `example.com/server`") {
+		t.Errorf("a harness is cloned without its server in\n%s", markdown)
+	}
 	r.Replay.Checkout.Dirty = true
 	if markdown := markdownOf(t, r); strings.Contains(markdown, "git clone") || !strings.Contains(markdown, "with changes since the commit `1234abc`") {
 		t.Errorf("a changed harness is cloned in\n%s", markdown)
@@ -165,5 +169,9 @@ func TestKeyLines(t *testing.T) {
 		if got, err := r.keyLines(); err != nil || strings.Contains(got, "3.001000 a| [finding] takes the error path\n") != r.NearRun {
 			t.Errorf("near: %v; error %v, and\n%s", r.NearRun, err, got)
 		}
+	}
+	r.Shared[0].Text, r.Shared[0].At, r.NearRun = "prints tick 7", 152*time.Second, false
+	if got, err := r.keyLines(); err != nil || !strings.Contains(got, "152.000000 a| tick 49\n") {
+		t.Errorf("the line of another run is not found: error %v, and\n%s", err, got)
 	}
 }

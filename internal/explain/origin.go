@@ -38,6 +38,7 @@ type Replay struct {
 	Package  string             // that has it
 	Files    []string           // its tests and sidecars
 	Checkout *revision.Checkout // of its directory, or nil
+	Local    []string           // the modules of the user's that its commit does not have as they were built
 
 	File, Input string   // the name of a file, relative to that directory, and its text
 	Scenario    bool     // that is one
@@ -61,13 +62,15 @@ func (r *Replay) Needs(code func(string) string) string {
 	const ask = " Ask for its module if that is not attached."
 	c := r.Checkout
 	if c == nil {
-		return text + ", which is in no repository." + ask
+		return text + ", which is in no git repository." + ask
 	}
 	where := "at the top"
 	if c.Dir != "" {
 		where = "in the directory " + code(c.Dir)
 	}
 	switch {
+	case len(r.Local) > 0 && !c.Dirty:
+		return fmt.Sprintf("%s. That is %s of its repository, at the commit %s, which does not have %s as it was built.%s", text, where, code(c.Commit), code(r.Local[0]), ask)
 	case c.Dirty:
 		return fmt.Sprintf("%s. That is %s of its repository, with changes since the commit %s.%s", text, where, code(c.Commit), ask)
 	case c.Remote == "":
@@ -79,13 +82,13 @@ func (r *Replay) Needs(code func(string) string) string {
 // Clone returns the commands that lead to the harness's directory, or nil if it is not known to be published.
 func (r *Replay) Clone() []string {
 	c := r.Checkout
-	if c == nil || c.Dirty || c.Remote == "" {
+	if c == nil || c.Dirty || c.Remote == "" || len(r.Local) > 0 {
 		return nil
 	}
 	return []string{quote.Shell("git", "clone", c.Remote, "harness"), quote.Shell("git", "-C", "harness", "checkout", c.Commit), quote.Shell("cd", path.Join("harness", c.Dir))}
 }
 
-// results are the files that do not change what a checkout builds.
+// results are the files that a search and its reader leave in a checkout.
 var results = []string{".ijongo/**", "*" + campaign.ScenarioExt, "testdata/fuzz/**", "*.html", "*.md"}
 
 func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o Origin, err error) {
@@ -93,16 +96,11 @@ func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o O
 	if err != nil {
 		return o, err
 	}
-	for _, m := range modules {
-		version, err := versionOf(ctx, m)
-		if err != nil {
-			return o, err
-		}
-		list := &o.Dependencies
-		if m.Tested {
-			list = &o.Versions
-		}
-		*list = append(*list, Version{m.Path, version})
+	if o.Replay, err = harnessOf(ctx, in.Target); err != nil {
+		return o, err
+	}
+	if err := o.addModules(ctx, modules); err != nil {
+		return o, err
 	}
 	built, err := buildinfo.ReadFile(in.Binary.Path)
 	if err != nil {
@@ -112,9 +110,6 @@ func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o O
 	if o.paths, err = pathsOf(ctx, in.Target, modules); err != nil {
 		return o, err
 	}
-	if o.Replay, err = harnessOf(ctx, in.Target); err != nil {
-		return o, err
-	}
 	if r.Scenario != nil {
 		r.replayScenario(in.Target, &o)
 	} else {
@@ -122,6 +117,27 @@ func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o O
 	}
 	o.Replay.Commands = slices.Insert(o.Replay.Commands, 0, install(tool))
 	return o, nil
+}
+
+func (o *Origin) addModules(ctx context.Context, modules []*target.Module) error {
+	if len(modules) == 0 {
+		o.Versions = append(o.Versions, Version{"modules", "(a bundle does not record them)"})
+	}
+	for _, m := range modules {
+		version, err := versionOf(ctx, m)
+		if err != nil {
+			return err
+		}
+		list := &o.Dependencies
+		if m.Tested {
+			list = &o.Versions
+		}
+		*list = append(*list, Version{m.Path, version})
+		if c := o.Replay.Checkout; c != nil && m.Local() && version != c.Commit {
+			o.Replay.Local = append(o.Replay.Local, m.Path)
+		}
+	}
+	return nil
 }
 
 // versionOf returns the version of a module, or of a local one its commit.

@@ -2,7 +2,6 @@ package page
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"strconv"
 	"strings"
@@ -16,31 +15,34 @@ import (
 	"github.com/ijongo/ijongo/internal/web/browsertest"
 )
 
-// TestBrowser uses the page as people do. One browser serves all of it.
+// TestBrowser uses the page as people do. One tab serves all of it, so the tests that change the
+// window come last.
 func TestBrowser(t *testing.T) {
-	browser := browsertest.Start(t)
+	p := tab{browsertest.Open(t, browsertest.Start(t), nil)}
 	for _, test := range []struct {
 		name string
-		run  func(*testing.T, context.Context)
+		run  func(tab)
 	}{
-		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"Links", testLinks},
-		{"Hostile", testHostile}, {"Large", testLarge}, {"Library", testLibrary}, {"Narrow", testNarrow},
+		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"Links", testLinks}, {"Hostile", testHostile},
+		{"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
 	} {
-		t.Run(test.name, func(t *testing.T) { test.run(t, browser) })
+		t.Run(test.name, func(t *testing.T) {
+			p.T = t
+			test.run(p)
+		})
 	}
 }
 
 type tab struct{ *browsertest.Tab }
 
-func open(t *testing.T, browser context.Context, r *explain.Report, setUp ...chromedp.Action[chromedp.Void]) tab {
-	t.Helper()
+func (p tab) open(r *explain.Report) {
+	p.Helper()
 	var page bytes.Buffer
 	if err := Write(&page, r); err != nil {
-		t.Fatal(err)
+		p.Fatal(err)
 	}
-	p := tab{browsertest.Open(t, browser, page.Bytes(), setUp...)}
+	p.Show(page.Bytes())
 	p.Settle()
-	return p
 }
 
 // texts returns those of the elements that a selector matches, a line for each.
@@ -86,8 +88,8 @@ func (p tab) tip(at [2]float64, want string) {
 	p.shows("#tip:not([hidden]) div", want)
 }
 
-func testChart(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 300))
+func testChart(p tab) {
+	p.open(clusterReport(p.T, 300))
 	p.Look("cluster")
 	p.shows("#needs .needed .rate", "15 of 20\n0 of 20")
 	p.tip(p.at(0.25, laneA), "partition a from b c: 1 s from 2.000000\nrole = Leader, since 0.500000")
@@ -100,21 +102,13 @@ func testChart(t *testing.T, browser context.Context) {
 	p.shows("#selected", "#84 read at a: unknown")
 	p.choose("[data-set=results]", "failed")
 	p.tip(p.at(0.252, slowY), "")
-
-	// The canvas has the span, in the colours of each theme.
-	const inSpan = "(c => c.getContext('2d').getImageData(c.width * 0.6, 150, 8, 8).data.join())(document.querySelector('#chart canvas'))"
-	light := browsertest.Eval[string](p.Tab, inSpan)
-	p.Do(browsertest.DarkSystem)
-	p.Await(inSpan + " !== '" + light + "'")
-	p.Look("dark")
-
 	p.choose("#states summary", "")
 	p.choose("[data-set=states]", "term")
 	p.tip(p.at(0.1, laneA), "role = Leader, since 0.500000\nterm = 1, since 0.600000")
 }
 
-func testZoom(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 300))
+func testZoom(p tab) {
+	p.open(clusterReport(p.T, 300))
 	p.shows("#range, #count", "0.0 to 10.0 s\n1,217 lines")
 	p.Drag(p.at(0.2, laneA), p.at(0.4, laneB))
 	p.shows("#range", "2.00 to 4.00 s")
@@ -133,8 +127,8 @@ func testZoom(t *testing.T, browser context.Context) {
 	p.shows("#range", "0.0 to 10.0 s")
 }
 
-func testFilter(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 300))
+func testFilter(p tab) {
+	p.open(clusterReport(p.T, 300))
 	p.Press("/of c (1+1)")
 	p.shows("#count, .row .text", "1 of 1,217 lines\nthe needle (1+1) of C")
 	p.shows("mark", "(1+1)\nof\nC")
@@ -152,12 +146,12 @@ func testFilter(t *testing.T, browser context.Context) {
 	p.Press("o")
 	p.Want("[...document.querySelectorAll('.row')].every(e => e.matches('.key'))")
 	if keys := p.texts(".row .text"); !strings.Contains(keys, "event 1: powercut b for 2s") {
-		t.Errorf("the key lines are\n%s", keys)
+		p.Errorf("the key lines are\n%s", keys)
 	}
 }
 
-func testLinks(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 300))
+func testLinks(p tab) {
+	p.open(clusterReport(p.T, 300))
 	const selected = ".row[aria-selected=true] .text"
 	p.shows(selected, "[v7] loses it in the power cut")
 	p.Drag(p.at(0, laneA), p.at(0.1, laneA))
@@ -177,13 +171,13 @@ func testLinks(t *testing.T, browser context.Context) {
 	p.shows(selected, "the needle (1+1) of C")
 }
 
-func testHostile(t *testing.T, browser context.Context) {
-	p := open(t, browser, hostileReport(t))
+func testHostile(p tab) {
+	p.open(hostileReport(p.T))
 	p.Press("/script")
 	p.Hover(p.at(0.25, laneA))
 	for _, selector := range []string{"title", "h1", "#failure", "#summary li", "#evidence h2", "#evidence a code", ".row .text", "#tip", ".paste", "#versions dt", "[data-set=machines]"} {
 		if text := p.texts(selector); !strings.Contains(text, quote.Line(hostile)) {
-			t.Errorf("%s shows %q", selector, text)
+			p.Errorf("%s shows %q", selector, text)
 		}
 	}
 	p.Want("window.hacked === undefined && !document.querySelector('img') && document.scripts.length === 2")
@@ -191,9 +185,9 @@ func testHostile(t *testing.T, browser context.Context) {
 	p.Want("document.documentElement.scrollWidth <= innerWidth")
 }
 
-func testLarge(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 25000))
-	t.Logf("100,000 lines: loaded in %v", p.Load)
+func testLarge(p tab) {
+	p.open(clusterReport(p.T, 25000))
+	p.Logf("100,000 lines: loaded in %v", p.Load)
 	const few = "document.querySelectorAll('.row').length < 50 && document.querySelectorAll('*').length < 1000"
 	p.shows("#count", "100,017 lines")
 	p.Want(few)
@@ -201,27 +195,38 @@ func testLarge(t *testing.T, browser context.Context) {
 	p.Want("(document.getElementById('list').scrollTop = 1e9, true)")
 	p.Await("document.querySelector('.row:last-child .text').textContent === '  and v8'")
 	p.Want(few)
-	p.Press("/request 24999")
-	p.shows(".row .text", "serving request 24999")
+	p.Press("/t 24999")
+	p.shows(".row .text", "serving request 24999\n#24999 write at a: ok")
 	p.Press(kb.Escape + kb.Escape + kb.Home)
 	p.shows(".row:first-child[aria-selected=true] .at", "0.000000")
 	p.Want(few)
 }
 
-func testLibrary(t *testing.T, browser context.Context) {
-	p := open(t, browser, libraryReport())
+func testLibrary(p tab) {
+	p.open(libraryReport())
 	p.Look("library")
 	p.shows("#range, #count", "events 0 to 3\n12 lines")
 	p.shows(".row.lost span", "1\n1 → 2\nlost\nMsgApp")
 	p.tip(p.at(0.6, chanceY), "120 of 200 runs fail that are the same until here")
 	p.tip(p.at(0.6, laneA), "belief = Leader, since 0")
 
-	p = open(t, browser, &explain.Report{Test: "FuzzParse", Key: "panic", Text: "panic\nno timeline"})
+	p.open(&explain.Report{Test: "FuzzParse", Key: "panic", Text: "panic\nno timeline"})
 	p.shows("#failure, #picture, #timeline", "no timeline")
 }
 
-func testNarrow(t *testing.T, browser context.Context) {
-	p := open(t, browser, clusterReport(t, 300), chromedp.EmulateViewport(380, 800))
+// The canvas is drawn again in the colours of the theme.
+func testDark(p tab) {
+	p.open(clusterReport(p.T, 300))
+	const inSpan = "(c => c.getContext('2d').getImageData(c.width * 0.6, 150, 8, 8).data.join())(document.querySelector('#chart canvas'))"
+	light := browsertest.Eval[string](p.Tab, inSpan)
+	p.Do(browsertest.DarkSystem)
+	p.Await(inSpan + " !== '" + light + "'")
+	p.Look("dark")
+}
+
+func testNarrow(p tab) {
+	p.Do(chromedp.EmulateViewport(380, 800))
+	p.open(clusterReport(p.T, 300))
 	p.Want("document.documentElement.scrollWidth <= 380 && document.querySelectorAll('.row').length > 10")
 	p.Look("narrow")
 }

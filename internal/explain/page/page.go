@@ -102,14 +102,16 @@ func (p *page) Needs() (all []need) {
 	return all
 }
 
-// RowOf returns the row of the timeline that shows a finding, or -1.
+// RowOf returns the row of the timeline that shows a finding, or else the one at its time, or -1.
 func (p *page) RowOf(f *explain.Finding) int {
-	if p.Run != nil {
-		if row, found := p.Run.findings[f]; found {
-			return row
-		}
+	if p.Run == nil {
+		return -1
 	}
-	return -1
+	row, shown := p.Run.findings[f]
+	if !shown {
+		row, _ = slices.BinarySearch(p.Run.Rows.At, microsOf(f.At))
+	}
+	return min(row, len(p.Run.Rows.At)-1)
 }
 
 // Harness returns the sentences on what a replay needs.

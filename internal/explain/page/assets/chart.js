@@ -24,6 +24,21 @@ function clipped(g, draw) {
   g.restore();
 }
 
+// tintFaults colours the times of all faults. Those of one kind are one shape, so that a fault of
+// several machines is no darker.
+function tintFaults(g, extentOf, top, height, alpha) {
+  g.globalAlpha = alpha;
+  for (const kind in hatches) {
+    g.beginPath();
+    for (const place of run.faults.filter((f) => f.kind === kind).map(extentOf)) {
+      if (place) g.rect(place[0], top, place[1], height);
+    }
+    g.fillStyle = ink(kind);
+    g.fill();
+  }
+  g.globalAlpha = 1;
+}
+
 // ticks returns round times in the range, and their distance.
 function ticks() {
   const least = Math.max(((view.to - view.from) * 84) / (plot.right - plot.left), run.events ? SECOND : 1);
@@ -143,12 +158,12 @@ const overviewPanel = {
   timeAt: (x) => run.start + ((x - plot.left) / (plot.right - plot.left)) * (run.end - run.start),
   draw(g) {
     const [top, height] = [this.top + 5, 12];
-    const range = (from, to) => [this.xOf(from), top, Math.max(this.xOf(to) - this.xOf(from), 2), height];
+    const range = (from, to) => [this.xOf(from), Math.max(this.xOf(to) - this.xOf(from), 2)];
     title(g, this, "whole run", top + 6);
-    fill(g, ink("faint"), ...range(run.start, run.end));
-    for (const f of run.faults) fill(g, ink(f.kind), ...range(f.at, f.until), 0.45);
-    if (run.violation) fill(g, ink("bad"), ...range(run.violation.at, run.violation.at));
-    const [x, , width] = range(view.from, view.to);
+    fill(g, ink("faint"), plot.left, top, plot.right - plot.left, height);
+    tintFaults(g, (f) => range(f.at, f.until), top, height, 0.4);
+    if (run.violation) fill(g, ink("bad"), this.xOf(run.violation.at) - 1, top, 2, height);
+    const [x, width] = range(view.from, view.to);
     fill(g, ink("accent"), x, top - 2, width, height + 4, zoomed() ? 0.15 : 0);
     g.strokeStyle = ink(zoomed() ? "accent" : "line");
     g.lineWidth = 1.5;

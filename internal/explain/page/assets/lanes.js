@@ -39,7 +39,7 @@ const lanes = run.machines.map((name, machine) => ({
       const inside = g.measureText(f.label).width + 14 < place[1] || place[1] > 60;
       const x = Math.max(place[0] + (inside ? 7 : place[1] + 5), free);
       if (x > place[0] + place[1] + 6) continue;
-      const width = label(g, f.label, x, this.top + 10, ink(f.kind), { room: plot.right - x, weight: 600, plate: ink("bg") });
+      const width = label(g, (inside ? "" : "← ") + f.label, x, this.top + 10, ink(f.kind), { room: plot.right - x, weight: 600, plate: ink("bg") });
       free = x + width + 10;
     }
     for (const m of this.marks) mark(g, m.kind, xOf(rows.at[m.row]), this.markY(), m.lead ? 5 : 3.5, true);

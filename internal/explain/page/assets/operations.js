@@ -38,7 +38,7 @@ const operationsPanel = {
       fill(g, ink("faint"), plot.left, y, plot.right - plot.left, 1);
       label(g, duration(10 ** n), plot.left - 8, y, ink("quiet"), { align: "right", size: 10 });
     }
-    clipped(g, () => this.drawFaults(g));
+    clipped(g, () => tintFaults(g, (f) => extent(f.at, f.until), this.top + 1, this.height - 1, 0.1));
     this.shown = shownOperations();
     const radius = this.shown.length > 3000 ? 1.4 : this.shown.length > 400 ? 2 : 2.8;
     for (const result of results) {
@@ -51,21 +51,6 @@ const operationsPanel = {
       }
     }
     g.globalAlpha = 1;
-  },
-
-  // Spans of one kind are one shape, so that a fault of several machines is no darker.
-  drawFaults(g) {
-    for (const kind in hatches) {
-      g.beginPath();
-      for (const f of run.faults) {
-        const place = f.kind === kind && extent(f.at, f.until);
-        if (place) g.rect(place[0], this.top + 1, place[1], this.height - 1);
-      }
-      g.fillStyle = ink(kind);
-      g.globalAlpha = 0.1;
-      g.fill();
-      g.globalAlpha = 1;
-    }
   },
 
   // The operations among the key lines have rings, and the selected one a line until its end.
