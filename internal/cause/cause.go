@@ -97,10 +97,10 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 	if count(s.Steps, acts) > MostSteps {
 		return c, nil
 	}
-	study, err := Measure(ctx, h, s, same, c.seeds)
+	study, err := c.measurement(ctx, h).study(Acting(s))
 	if err == nil && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
 		c.seeds = mostSeeds
-		study, err = Measure(ctx, h, s, same, c.seeds)
+		study, err = c.measurement(ctx, h).study(Acting(s))
 	}
 	if err != nil {
 		return c, err
@@ -116,11 +116,21 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 			c.Moves = append(c.Moves, neededMove(s.Steps[n.Step], n))
 		}
 	}
-	switch direct, err := c.withoutHold(ctx, h); {
-	case err != nil:
-		return c, err
-	case direct != nil:
-		return Of(ctx, h, direct, key, same)
+	m := c.measurement(ctx, h)
+	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless()} {
+		if m.err != nil {
+			return c, m.err
+		}
+		if simpler == nil {
+			continue
+		}
+		switch other, err := Of(ctx, h, simpler, key, same); {
+		case err != nil:
+			return c, err
+		case other.Known():
+			other.inherit(c)
+			return other, nil
+		}
 	}
 	if err := c.shift(ctx, h); err != nil {
 		return c, err
@@ -128,20 +138,49 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 	return c, c.preferKills(ctx, h)
 }
 
+func (c *Cause) measurement(ctx context.Context, r repro.Runner) *measurement {
+	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+	m.pooled = true
+	return m
+}
+
+// inherit takes the other keys of the cause that c has simplified, and its failing runs if c has too few.
+func (c *Cause) inherit(from *Cause) {
+	for key, n := range from.Others {
+		c.Others[key] = max(c.Others[key], n)
+	}
+	if len(c.Failing) < leastRuns {
+		c.Failing = append(c.Failing, from.Failing...)
+	}
+}
+
 // withoutHold looks for a delay or pause that only holds a machine at a state until the next move comes. It
 // returns the scenario with that move in its place, or nil.
-func (c *Cause) withoutHold(ctx context.Context, r repro.Runner) (*scenario.Scenario, error) {
+func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 	for i := 1; i < len(c.Moves); i++ {
 		hold, next := c.Moves[i-1], c.Moves[i]
 		if hold.Verb != scenario.Delay && hold.Verb != scenario.Pause || hold.When == nil || next.When != nil || next.Verb == scenario.Delay {
 			continue
 		}
-		m, direct := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds), advanced(c.Scenario, next.need.Step, hold.need.Step)
-		if rate := m.instead(hold.need, byTime, direct); m.err != nil || rate.Hits > 0 && !clearlyBelow(rate, hold.need.With) {
-			return direct, m.err
+		if direct := advanced(c.Scenario, next.need.Step, hold.need.Step); m.keeps(hold.need, direct) {
+			return direct
 		}
 	}
-	return nil, nil
+	return nil
+}
+
+// withoutNeedless returns the scenario without the faults that it does not need, if a move seems not to
+// need its state, or else nil. Such a fault may make the state last, as by keeping the clients away.
+func (c *Cause) withoutNeedless() *scenario.Scenario {
+	needless := func(i int, s scenario.Step) bool {
+		return IsFault(s) && !slices.ContainsFunc(c.Needs, func(n Need) bool { return n.Step == i && n.Needed })
+	}
+	rest := without(c.Scenario, needless)
+	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
+		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
+		return nil
+	}
+	return rest
 }
 
 func neededMove(s scenario.Step, n Need) Move {
@@ -163,13 +202,12 @@ func (c *Cause) preferKills(ctx context.Context, r repro.Runner) error {
 		if !move.isCrash() || move.Verb == scenario.Kill {
 			continue
 		}
-		m, weaker := newMeasurement(ctx, r, s, c.same, c.seeds), killing(s, move.need.Step)
-		rate := m.instead(move.need, bySeed, weaker)
+		m, weaker := c.measurement(ctx, r), killing(s, move.need.Step)
+		if m.keeps(move.need, weaker) {
+			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
+		}
 		if m.err != nil {
 			return m.err
-		}
-		if rate.Hits > 0 && !clearlyBelow(rate, move.need.With) {
-			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
 		}
 	}
 	return nil
@@ -219,8 +257,8 @@ func (c *Cause) shift(ctx context.Context, r repro.Runner) error {
 	if step := c.Scenario.Steps[move.need.Step]; step.When != nil || step.Verb == scenario.Join {
 		return nil
 	}
-	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
-	move.timed = clearlyBelow(m.elsewhere(move.need), move.need.With)
+	m := c.measurement(ctx, r)
+	move.timed = m.lowers(m.elsewhere(move.need), move.need)
 	return m.err
 }
 
@@ -232,14 +270,14 @@ func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
 	if move.When == nil {
 		return nil
 	}
-	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+	m := c.measurement(ctx, r)
 	for _, late := range windows {
-		if move.Verb != scenario.Delay && !clearlyBelow(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, late)), move.need.With) {
+		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, late)), move.need) {
 			break
 		}
 		move.Within = late
 	}
-	if move.Delay > 0 && !clearlyBelow(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, -move.Delay)), move.need.With) {
+	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, -move.Delay)), move.need) {
 		move.Delay, move.Within = 0, move.Delay+move.Within
 	}
 	return m.err

@@ -83,6 +83,22 @@ func TestWithoutKeepsTheLength(t *testing.T) {
 func TestOf(t *testing.T) {
 	always := func(*scenario.Scenario, []deed) (string, string) { return "lost", "" }
 	torn := anyDeed("lost", "", func(d deed) bool { return d.is(scenario.PowerCut) && d.within("acked", soon) && d.luck < 0.15 })
+	// The rewritten file is synced by the next write, unless the clients are kept away. It is seldom torn.
+	unsynced := func(_ *scenario.Scenario, deeds []deed) (string, string) {
+		window := soon
+		for _, d := range deeds {
+			switch {
+			case d.is(scenario.Block):
+				window = time.Minute
+			case !d.is(scenario.PowerCut) || !d.within("compacts", window):
+			case d.luck < 0.1:
+				return "torn", ""
+			default:
+				return "lost", ""
+			}
+		}
+		return "", ""
+	}
 	call := anyDeed("lost", "", func(d deed) bool { return d.Name == "purge" })
 	for _, c := range []struct {
 		bug         bug
@@ -91,6 +107,7 @@ func TestOf(t *testing.T) {
 		{crashAt("lost", "acked"), "at 1ms: pause a for 1ms\nwhen acked on a: powercut it for 1s", "kill when acked"},
 		{by("lost", "", scenario.PowerCut), "when acked: powercut it", "powercut"},
 		{crashAt("lost", "acked"), "at 501ms: kill a", "kill at certain times"},
+		{unsynced, "at 1ms: block a to harness\nwhen compacts: powercut it", "powercut when compacts"},
 		{torn, "when acked: powercut it", "powercut when acked"},
 		{fullThenCrash, "at 1s: filldisk a for 1s\nafter 2s: stop a", "filldisk, then kill"},
 		{always, "at 1s: kill a", "no fault"},

@@ -61,7 +61,7 @@ func (c *Cause) specific() bool {
 }
 
 func (c *Cause) crashesAtState() bool {
-	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.isCrash() && m.When != nil })
+	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.isCrash() && (m.When != nil || m.timed) })
 }
 
 // makes reports whether the failing runs of c make the moves of another cause, with its settings. If

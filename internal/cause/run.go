@@ -77,7 +77,7 @@ func (r *run) at(m Move, a action) (is, unknown bool) {
 		case !m.visitedIn(rec):
 		case rec.Kind == wire.Capped:
 			unknown = unknown || visits >= hotVisits
-		case m.inTime(a.at-rec.At) || m.inTime(a.at-rec.At-r.held(rec.At, a)):
+		case m.inTime(a.at-rec.At) || m.inTime(a.at-rec.At-r.held(m, rec.At, a)):
 			return true, false
 		default:
 			visits++
@@ -87,8 +87,9 @@ func (r *run) at(m Move, a action) (is, unknown bool) {
 }
 
 // held returns for how long, between some time and an action, other steps have stopped a goroutine, a
-// machine or an fsync. A state lasts so much longer.
-func (r *run) held(since time.Duration, until action) (all time.Duration) {
+// machine or an fsync. The state of a move lasts so much longer. One that lasts for tens of milliseconds
+// may end with the next request, so for that the time counts too in which the clients are cut off.
+func (r *run) held(m Move, since time.Duration, until action) (all time.Duration) {
 	for _, a := range r.actions {
 		step := r.scenario.Steps[a.step]
 		lasts := step.For
@@ -100,13 +101,17 @@ func (r *run) held(since time.Duration, until action) (all time.Duration) {
 		case a == until:
 		case step.Verb == scenario.Delay:
 			all += overlap(step.By)
-		case step.Verb == scenario.Pause:
+		case step.Verb == scenario.Pause, m.Within >= windows[0] && cutsClients(step):
 			all += overlap(lasts)
 		case step.Verb == scenario.SlowDisk:
 			all += min(overlap(lasts), 2*step.By) // a file and its directory
 		}
 	}
 	return min(all, until.at-since)
+}
+
+func cutsClients(s scenario.Step) bool {
+	return (s.Verb == scenario.Partition || s.Verb == scenario.Block) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), scenario.Clients)
 }
 
 // mayMake reports whether an action makes a move, for all that the census knows.

@@ -46,6 +46,8 @@ type Need struct {
 	// step is needed and waits for a state; nor has it for a delay, which exists only at its state.
 	Elsewhere repro.Rate
 	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
+
+	with tally
 }
 
 // NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a
@@ -75,11 +77,15 @@ func Acting(s *scenario.Scenario) (steps []int) {
 
 // MeasureSteps is [Measure], but removes only some of the steps that act, given in order.
 func MeasureSteps(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int, steps []int) (*Study, error) {
-	m := newMeasurement(ctx, h, s, same, seeds)
+	return newMeasurement(ctx, h, s, same, seeds).study(steps)
+}
+
+func (m *measurement) study(steps []int) (*Study, error) {
+	s := m.scenario
 	m.Skipped = len(Acting(s)) - len(steps)
 	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
-	m.Rate = m.rate(bySeed, seeds, m.fresh(s), len(s.Steps))
-	m.Others = maps.Clone(m.others)
+	m.base = m.rate(bySeed, m.seeds, m.fresh(s), len(s.Steps))
+	m.Rate, m.Others = m.base.own, maps.Clone(m.others)
 	for _, i := range steps {
 		m.Needs = append(m.Needs, m.step(i))
 	}
@@ -112,6 +118,8 @@ type measurement struct {
 	scenario *scenario.Scenario
 	same     func(wire.Outcome) bool
 	seeds    int
+	pooled   bool  // see tally.below
+	base     tally // of the scenario
 	passing  [byAll + 1][][]byte
 	others   map[string]int
 	err      error
@@ -130,39 +138,48 @@ func (m *measurement) fresh(s *scenario.Scenario) series {
 }
 
 func (m *measurement) step(i int) Need {
-	s, n := m.scenario, Need{Step: i, With: m.Rate}
-	if !clearlyBelow(repro.Rate{Hits: 1, Runs: m.seeds}, m.Rate) {
+	s, n := m.scenario, Need{Step: i, with: m.base}
+	if once := (tally{repro.Rate{Hits: 1, Runs: m.seeds}, repro.Rate{Hits: 1, Runs: m.seeds}}); !m.lowers(once, n) {
 		near := Need{Step: i, Near: true}
-		if near.With = m.instead(near, bySeed, s); near.With.Hits > n.With.Hits {
+		if near.with = m.instead(near, bySeed, s); near.with.own.Hits > n.with.own.Hits {
 			n = near
 		}
 	}
-	n.Without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
-	if n.Needed = clearlyBelow(n.Without, n.With); !n.Needed || !triggered(s.Steps[i]) {
+	rest := m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
+	if n.With, n.Without, n.Needed = n.with.own, rest.own, m.lowers(rest, n); !n.Needed || !triggered(s.Steps[i]) {
 		return n
 	}
 	if n.AtState = s.Steps[i].Verb == scenario.Delay; !n.AtState {
-		n.Elsewhere = m.elsewhere(n)
-		n.AtState = clearlyBelow(n.Elsewhere, n.With)
+		elsewhere := m.elsewhere(n)
+		n.Elsewhere, n.AtState = elsewhere.own, m.lowers(elsewhere, n)
 	}
 	return n
 }
 
+// lowers reports whether a variation of a need has made the failure clearly less frequent.
+func (m *measurement) lowers(t tally, n Need) bool { return t.below(n.with, m.pooled) }
+
+// keeps reports whether the scenario still fails with a variation of a need, and not clearly less often.
+func (m *measurement) keeps(n Need, s *scenario.Scenario) bool {
+	t := m.instead(n, bySeed, s)
+	return t.own.Hits > 0 && !m.lowers(t, n)
+}
+
 // elsewhere measures the step of a need at later times.
-func (m *measurement) elsewhere(n Need) repro.Rate {
+func (m *measurement) elsewhere(n Need) tally {
 	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(postponed(m.scenario, n.Step, run), run) }, n.Step+1)
 }
 
 // instead measures a variation of the step of a need.
-func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) repro.Rate {
+func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) tally {
 	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return n.vary(s, run) }, n.Step+1)
 }
 
 func (m *measurement) setting(c scenario.Choice) Need {
 	rest := m.scenario.Clone()
 	rest.Set = rest.Set.Without(c.Name)
-	n := Need{Step: -1, Setting: c, With: m.Rate, Without: m.rate(byStep, m.seeds, m.fresh(rest), 0)}
-	n.Needed = clearlyBelow(n.Without, n.With)
+	n, t := Need{Step: -1, Setting: c, With: m.Rate, with: m.base}, m.rate(byStep, m.seeds, m.fresh(rest), 0)
+	n.Without, n.Needed = t.own, m.lowers(t, n)
 	return n
 }
 
@@ -179,23 +196,23 @@ func (m *measurement) faultless() repro.Rate {
 		}
 	}
 	rest := without(s, func(_ int, step scenario.Step) bool { return IsFault(step) })
-	return m.rate(byAll, m.seeds, m.fresh(rest), first+1)
+	return m.rate(byAll, m.seeds, m.fresh(rest), first+1).own
 }
 
 // rate makes the first runs of a series, and keeps their inputs. Snapshots are taken at the shared steps.
-func (m *measurement) rate(d distance, runs int, of series, shared int) (r repro.Rate) {
+func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally) {
 	if m.err != nil {
-		return r
+		return t
 	}
 	for o, err := range branches(m.ctx, m.runner, runs, of, shared) {
 		switch {
 		case err != nil:
 			m.err = err
-			return r
+			return t
 		case o.Played != nil && o.Played.Refused != nil:
-			return repro.Rate{}
+			return tally{}
 		case m.same(o):
-			r.Hits++
+			t.own.Hits++
 			m.Failing = append(m.Failing, o.Input)
 		case o.Fault != wire.OK:
 			m.others[o.Key]++
@@ -204,7 +221,10 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (r repro
 		default:
 			m.passing[d] = append(m.passing[d], o.Input)
 		}
-		r.Runs++
+		t.own.Runs++
+		if t.any.Runs++; o.Fault != wire.OK {
+			t.any.Hits++
+		}
 	}
-	return r
+	return t
 }
