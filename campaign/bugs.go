@@ -5,11 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -188,7 +192,7 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription
 		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
 		return new(Ascription), r.report(f)
 	case c == nil:
-		return nil, nil
+		return nil, r.setAside(f)
 	}
 	b, likeness := r.closest(c)
 	switch likeness {
@@ -197,9 +201,22 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
 		return new(Ascription), r.report(f)
 	case cause.Undecided:
-		return nil, nil
+		return nil, r.setAside(f)
 	}
 	return b.ascription(), r.learn(b, f, c)
+}
+
+// setAside keeps the latest run of a key that lacks the known causes, and whose own could not be found.
+func (r *refiner) setAside(f *Failure) error {
+	if f.Known { // it is stored
+		return nil
+	}
+	path := filepath.Join(r.Folder.suspects(), nameOf(f.Key, f.Key)+ScenarioExt)
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	r.Logf("cannot tell whether a run that fails with %s has another cause; it is %s", quote.Line(f.Key), quote.ShortPath(path))
+	return wholefile.Write(path, []byte(f.Scenario), 0o644)
 }
 
 // report records a further failure of a key. Its name follows from its cause, so that shards agree on it.

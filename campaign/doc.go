@@ -58,7 +58,8 @@
 // 64 each time that their number doubles. A run is ascribed to a failure if it makes its moves and passes
 // without them. Otherwise it is minimized and compared: it is a further failure, or a further way to the
 // old one, which takes its scenario if that is clearly better. While that finds nothing new, up to 31 such
-// runs are left out between two. [Progress] counts the runs that were ascribed, and all others.
+// runs are left out between two. [Progress] counts the runs that were ascribed, and all others. The latest
+// whose comparison was undecided or cut short is kept as a scenario in suspects/.
 //
 // The first failure of another key is always recorded. If its cause is that of an earlier one, it is among
 // the [Failure.Symptoms] of that, and not in [Result.Found]. A known scenario covers only the keys with which

@@ -160,7 +160,9 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	f.shrunk = old.Steps && old.Cause != nil && !old.Unfinished && bytes.Equal(o.Input, old.Input)
+	if f.shrunk = old.Cause != nil && !old.Unfinished && bytes.Equal(o.Input, old.Input); f.shrunk && !f.Steps {
+		f.setScenario(repro.ScenarioOf([]byte(old.Scenario), t.desc))
+	}
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)

@@ -119,8 +119,8 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	}{
 		{shrinking, r.shrink, r.Unminimized || f.shrunk},
 		{ctx, func(ctx context.Context, f *Failure) error { return r.verify(ctx, f, &found) }, false},
-		{ctx, r.convert, false},
-		{shrinking, r.shrinkConverted, r.Unminimized},
+		{ctx, r.convert, f.shrunk},
+		{shrinking, r.shrinkConverted, r.Unminimized || f.shrunk},
 		{limited, r.measure, r.Unminimized},
 	} {
 		if stage.skip {
