@@ -149,6 +149,9 @@ func (s *shrinkage) print(failures []shrink.Failure) error {
 			columns = append(columns, c)
 		}
 	}
+	if len(columns) == 0 {
+		return fmt.Errorf("%s has no results", s.dir)
+	}
 	_, err = fmt.Print(shrink.Table(failures, columns))
 	return err
 }

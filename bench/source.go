@@ -73,17 +73,27 @@ func (s *source) copy(ctx context.Context, path string) error {
 		return err
 	}
 	for name := range strings.FieldsFuncSeq(string(names), func(r rune) bool { return r == 0 }) {
-		text, err := os.ReadFile(name)
-		if errors.Is(err, fs.ErrNotExist) { // deleted, and not yet committed
-			continue
-		} else if err != nil {
-			return err
-		}
-		if err := writeFiles(filepath.Join(s.root, filepath.Dir(name)), map[string]string{filepath.Base(name): string(text)}); err != nil {
+		// A file that is missing has been deleted, and that is not yet committed.
+		if err := copyEntry(name, filepath.Join(s.root, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
 	return nil
+}
+
+// copyEntry copies a file or a symbolic link.
+func copyEntry(from, to string) error {
+	if err := os.MkdirAll(filepath.Dir(to), 0o777); err != nil {
+		return err
+	}
+	if target, err := os.Readlink(from); err == nil {
+		return os.Symlink(target, to)
+	}
+	text, err := os.ReadFile(from)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(to, text, 0o666)
 }
 
 // harness returns the directory of a harness in the copy, ready to be built without a network.
