@@ -133,3 +133,19 @@ func TestLossName(t *testing.T) {
 		}
 	}
 }
+
+// A state is the same trait on any machine, and a line has the position of the call that prints it.
+func TestOf(t *testing.T) {
+	r := Of(wire.Outcome{Played: &wire.Played{Records: []wire.Record{
+		{At: 1000, Kind: wire.Changed, Machine: "b", Name: "role", Text: "Leader"},
+		{At: 2000, Kind: wire.Visited, Machine: "a", Name: "role", Text: "Leader"},
+		{At: 3000, Kind: wire.Reached, Machine: "a", Name: "example.com/kv%2ego.Open", Text: "log.Print(n)", Pos: "kv.go:7", Site: ijon.SiteLog},
+		{At: 3001, Kind: wire.Logged, Machine: "a", Name: "entries", Text: "12 entries"},
+	}}})
+	if s := r.Traits[Trait{Kind: State, Name: "role = Leader"}]; s.Machine != "b" || s.Text != "visits the state role = Leader" {
+		t.Errorf("the state is %+v", s)
+	}
+	if s := r.Traits[Trait{Kind: Log, Name: "entries"}]; s.Func != "kv.go.Open" || s.Pos != "kv.go:7" || len(r.Traits) != 3 {
+		t.Errorf("the line is %+v, of %d traits", s, len(r.Traits))
+	}
+}
