@@ -129,7 +129,10 @@ func lineOf(lines []Line, f *Finding) (nearest *Line) {
 	return nearest
 }
 
-// rankRecords ranks lines by what they say themselves.
+// printLag is how much later the simulator dates a line of output than a record of the same instant.
+const printLag = time.Nanosecond
+
+// rankRecords ranks lines by what they say themselves. It dates a violation after the output that led to it.
 func (r *Report) rankRecords(lines []Line) {
 	named := map[string]bool{}
 	for text := range strings.Lines(r.Text) {
@@ -139,7 +142,7 @@ func (r *Report) rankRecords(lines []Line) {
 	for i := range lines {
 		switch l := &lines[i]; {
 		case l.Kind == wire.Violation:
-			l.rank = failureRank
+			l.rank, l.At = failureRank, l.At+printLag+1
 		case l.Kind == wire.Unlabeled && (i == 0 || lines[i-1].Kind != wire.Unlabeled):
 			l.rank = failureRank
 		case l.Kind == wire.Injected && r.Needed(l.Step):
