@@ -87,7 +87,7 @@ func seedsFor(s *scenario.Scenario) int {
 
 // seemsNeeded reports whether only failing runs are lacking to show that a step is needed.
 func seemsNeeded(n Need) bool {
-	return n.Step >= 0 && n.With.Hits > 0 && n.Without.Hits == 0 && !n.Needed
+	return n.Step >= 0 && n.With.Hits > 0 && n.without.any.Hits == 0 && !n.Needed
 }
 
 // Of returns the cause of a scenario that fails with a key. same reports whether a run has the failure.

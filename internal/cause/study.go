@@ -47,7 +47,7 @@ type Need struct {
 	Elsewhere repro.Rate
 	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
 
-	with tally
+	with, without tally
 }
 
 // NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a
@@ -145,8 +145,8 @@ func (m *measurement) step(i int) Need {
 			n = near
 		}
 	}
-	rest := m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
-	if n.With, n.Without, n.Needed = n.with.own, rest.own, m.lowers(rest, n); !n.Needed || !triggered(s.Steps[i]) {
+	n.without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
+	if n.With, n.Without, n.Needed = n.with.own, n.without.own, m.lowers(n.without, n); !n.Needed || !triggered(s.Steps[i]) {
 		return n
 	}
 	if n.AtState = s.Steps[i].Verb == scenario.Delay; !n.AtState {
