@@ -58,7 +58,7 @@ const (
 	Fixed   = "fixed"   // the releases that fix hard bugs: a find there is another bug with the same symptom
 	API     = "api"     // failures that calls of a whole client API show
 	Recent  = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
-	Extra   = "extra"    // bugs that only the benchmark of shrinking searches for
+	Extra   = "extra"   // bugs that only the benchmark of shrinking searches for
 	Depth   = "depth"
 	Goals   = "goals"
 )
