@@ -61,7 +61,7 @@ type bug struct {
 	failure *Failure
 	known   *Known
 	ways    []*cause.Cause // its own, and those of its symptoms
-	learned []*cause.Cause // of later runs; they are compared only within their key, lest they join two bugs
+	learned []*cause.Cause // of later runs; they are compared only within their keys, lest they join two bugs
 }
 
 // mostLearned bounds the ways that a bug learns.
@@ -91,7 +91,7 @@ func (r *refiner) waysTo(key string) (ways []*cause.Cause, of map[*cause.Cause]*
 func (r *refiner) closest(c *cause.Cause) (closest *bug, most cause.Likeness) {
 	for _, b := range r.bugs {
 		for i, way := range slices.Concat(b.ways, b.learned) {
-			if i >= len(b.ways) && way.Key != c.Key {
+			if i >= len(b.ways) && !slices.Contains(way.Keys(), c.Key) {
 				continue
 			}
 			if l := cause.Compare(way, c); l > most {
@@ -202,6 +202,9 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription
 		return new(Ascription), r.report(f)
 	case cause.Undecided:
 		return nil, r.setAside(f)
+	}
+	if key := b.ways[0].Key; likeness == cause.Identical && key != c.Key { // it explains that key too
+		c.Others[key] = max(c.Others[key], 1)
 	}
 	return b.ascription(), r.learn(b, f, c)
 }

@@ -117,7 +117,7 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 		}
 	}
 	m := c.measurement(ctx, h)
-	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless()} {
+	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless(), c.withoutRepeats()} {
 		if m.err != nil {
 			return c, m.err
 		}
@@ -178,6 +178,19 @@ func (c *Cause) withoutNeedless() *scenario.Scenario {
 	rest := without(c.Scenario, needless)
 	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
 		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
+		return nil
+	}
+	return rest
+}
+
+// withoutRepeats returns the scenario with only the last step of each move, if no need is known, or else nil.
+// Each of several steps may be another chance of one failure, and then none is needed.
+func (c *Cause) withoutRepeats() *scenario.Scenario {
+	steps := c.Scenario.Steps
+	rest := without(c.Scenario, func(i int, s scenario.Step) bool {
+		return acts(s) && slices.ContainsFunc(steps[i+1:], func(later scenario.Step) bool { return acts(later) && moveOf(later) == moveOf(s) })
+	})
+	if c.Known() || count(rest.Steps, acts) == count(steps, acts) {
 		return nil
 	}
 	return rest

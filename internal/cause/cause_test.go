@@ -112,7 +112,8 @@ func TestOf(t *testing.T) {
 		{fullThenCrash, "at 1s: filldisk a for 1s\nafter 2s: stop a", "filldisk, then kill"},
 		{always, "at 1s: kill a", "no fault"},
 		{call, "at 1s: do purge keep=1 on a\nat 2s: kill a", "do purge, and no fault"},
-		{by("lost", "", scenario.Kill), "at 1s: kill a\nat 2s: kill a", "not known"},
+		{crashAt("lost", "acked"), "when acked: kill it\nwhen acked: kill it", "kill when acked"},
+		{by("lost", "", scenario.Kill, scenario.Pause), "at 1s: kill a\nat 2s: pause a", "not known"},
 		{by("lost", "", scenario.Kill), "at 1s: kill a" + strings.Repeat("\nafter 1s: reset a to harness", MostSteps), "not known"},
 	} {
 		h, _ := harness(c.bug)
@@ -215,6 +216,20 @@ func TestCompareUnknown(t *testing.T) {
 	padded := causeOf(t, h, "at 1ms: wait\nwhen acked: kill it")
 	if !same.Better(long) || long.Better(same) || same.Better(same) || !same.Better(padded) || causeOf(t, h, "at 501ms: kill a").Better(padded) {
 		t.Error("only a shorter scenario that names its state is better")
+	}
+}
+
+// Several moves at an instant that has no state are no evidence of another cause than the same moves at states.
+func TestCompareInstants(t *testing.T) {
+	h, _ := harness(func(s *scenario.Scenario, deeds []deed) (string, string) {
+		if len(deeds) > 0 && (deeds[0].within("acked", soon) || deeds[0].within("rotates", soon)) {
+			return fullThenCrash(s, deeds)
+		}
+		return "", ""
+	})
+	named, timed := causeOf(t, h, "when acked: filldisk it\nafter 1s: kill a"), causeOf(t, h, "at 5.001s: filldisk a\nafter 1s: kill a")
+	if got := min(Compare(named, timed), Compare(timed, named)); got != Alike {
+		t.Errorf("likeness %d of %v and %v", got, named, timed)
 	}
 }
 

@@ -42,7 +42,7 @@ func Compare(a, b *Cause) Likeness {
 		return Different
 	case identical:
 		return Identical
-	case ab, ba, atOneState(a, b), shared && !(a.crashesAtState() && b.crashesAtState()):
+	case ab, ba, atOneState(a, b), sameSequence(a, b), shared && !(a.crashesAtState() && b.crashesAtState()):
 		return Alike
 	case !b.Known() && b.mayMake(a), !b.general() && !a.general() && (a.mayMake(b) || b.mayMake(a)), len(a.failing) == 0 && a.mayMake(b):
 		return Undecided
@@ -94,6 +94,13 @@ func atOneState(a, b *Cause) bool {
 		return false
 	}
 	return a.comesAt(a.Moves[0], b.Moves[0]) || b.comesAt(b.Moves[0], a.Moves[0])
+}
+
+// sameSequence reports whether two causes need the same kinds of several moves, and one of them needs
+// instants for which it has no state. Those may be the states of the other.
+func sameSequence(a, b *Cause) bool {
+	return len(a.Moves) > 1 && !(a.general() && b.general()) &&
+		slices.EqualFunc(a.Moves, b.Moves, func(m, n Move) bool { return m.madeBy(n) && n.madeBy(m) })
 }
 
 // mayMake reports whether the scenario of c has the kinds of move that another cause needs.

@@ -23,6 +23,7 @@
 //     If their messages are unlike, each has to make the moves of the other.
 //   - more than half of the fewer rare traits are in the runs of the other; unless they need crashes at
 //     different states, which share the code that recovers.
+//   - they need the same kinds of several moves, and one needs instants for which it has no state.
 //   - the needs of the later one are not known, or both need instants for which they have no state, and
 //     the kinds of their moves agree. Such a comparison is [Undecided].
 //
@@ -46,5 +47,6 @@
 //     moves may pass then, and is ascribed wrongly. That cause is found by a run that lacks the moves.
 //   - "At other times" is later. A step counts as bound to its state if it has to come before another
 //     fault ends, and not if its state lasts for seconds.
-//   - Steps that can stand in for each other are needless one by one, so their scenario has no known needs.
+//   - Steps that can stand in for each other are needless one by one. Of those with one verb the last is
+//     studied alone; with different verbs their scenario has no known needs.
 package cause
