@@ -17,6 +17,7 @@ type Played struct {
 	Go       string   // the version that built it
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
+	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
 

@@ -25,3 +25,13 @@ func (r *Result) Fail(message string) {
 
 // Message returns the beginning of the error's text.
 func (r *Result) Message() string { return script.TextOf(r.message[:]) }
+
+// Failed returns the steps whose call has returned an error.
+func (s *status) Failed() (steps []int) {
+	for i := range s.Results {
+		if s.Results[i].Status == operation.Failed {
+			steps = append(steps, i)
+		}
+	}
+	return steps
+}

@@ -184,7 +184,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		return o, err
 	}
 	block, sum := control.BlockOf(e.head), e.head.Summary
-	played.Acted = block.Status.Times()
+	played.Acted, played.Failed = block.Status.Times(), block.Status.Failed()
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
