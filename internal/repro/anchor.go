@@ -133,6 +133,12 @@ func (l *visitLog) victim(s scenario.Step, acts time.Duration) string {
 	switch {
 	case len(l.machines) == 1:
 		return l.machines[0]
+	case s.Target.Kind == scenario.Holder:
+		for _, r := range slices.Backward(l.visits) {
+			if holds := s.Target.State; r.At <= acts && r.Kind == wire.Changed && r.Name == holds.Name && r.Text == holds.Value {
+				return r.Machine
+			}
+		}
 	case s.Target.Kind == scenario.It && triggered(s) && single(s.When.On) != "":
 		return single(s.When.On)
 	case s.Target.Kind == scenario.It && triggered(s):
@@ -143,6 +149,15 @@ func (l *visitLog) victim(s scenario.Step, acts time.Duration) string {
 		}
 	}
 	return single(s.Target)
+}
+
+// untriggered returns a step that acts on the same machine without a trigger, some time after the step before.
+func (l *visitLog) untriggered(s scenario.Step, acts, after time.Duration) scenario.Step {
+	if victim := l.victim(s, acts); s.Target.Kind == scenario.It && victim != "" {
+		s.Target = scenario.Machines(victim)
+	}
+	s.When, s.Delay, s.At, s.Relative = nil, 0, after, true
+	return s
 }
 
 // cued returns a step that waits for an anchor from some time on, on its machine or anywhere.

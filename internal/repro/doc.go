@@ -9,6 +9,7 @@
 //
 // [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
 //
+//	thin.go      leaves out the operations that a long run does not need, all their calls at once
 //	reduce.go    bisects the failing run for the steps that it needs; one failing probe is proof
 //	ways.go      tries these on a new cluster, at the states that anchor.go finds around them
 //	race.go      replaces a race that came by luck with delays

@@ -12,6 +12,7 @@ import (
 type witness struct {
 	*scenario.Scenario
 	acted  []time.Duration // when each step did, as far as the run got
+	failed []int           // the steps whose call has returned an error
 	length time.Duration
 	missed bool   // a step has waited in vain
 	text   string // of the failure
@@ -21,7 +22,7 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 	if s.Run = o.Played.Hash; len(s.Machines) > 0 { // a setting may have changed them
 		s.Machines = o.Played.Machines
 	}
-	return witness{s, o.Played.Acted, time.Duration(o.Played.Digest.Length), o.Played.Missed != nil, o.Text}
+	return witness{s, o.Played.Acted, o.Played.Failed, time.Duration(o.Played.Digest.Length), o.Played.Missed != nil, o.Text}
 }
 
 // reached returns how many steps have acted.

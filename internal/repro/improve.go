@@ -133,12 +133,7 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 		return all
 	} else if i > 0 && next.Verb != scenario.Delay {
 		timed := w
-		timed.Scenario = w.changed(i+1, func(s *scenario.Step) {
-			if victim := k.visits().victim(*s, w.acted[i+1]); s.Target.Kind == scenario.It && victim != "" {
-				s.Target = scenario.Machines(victim)
-			}
-			s.When, s.Delay, s.At, s.Relative = nil, 0, w.span(i+1, i+2), true
-		})
+		timed.Scenario = w.changed(i+1, func(s *scenario.Step) { *s = k.visits().untriggered(*s, w.acted[i+1], w.span(i+1, i+2)) })
 		all = append(all, timed.remove(keepTimes, gone))
 	}
 	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(round(w.span(i, i+1))) }))

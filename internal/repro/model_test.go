@@ -23,7 +23,10 @@ func (m *model) harness() Harness {
 	return Harness{m, &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: m.bytes == nil}}}
 }
 
-func (m *model) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
+func (m *model) Run(ctx context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
+	if err := ctx.Err(); err != nil {
+		return o, err
+	}
 	if m.runs++; m.bytes != nil {
 		o = m.bytes(input)
 	} else {
@@ -49,14 +52,18 @@ func (m *model) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shor
 	}
 }
 
-func (m *model) Census(_ context.Context, input []byte) (wire.Outcome, error) {
-	return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}, Records: m.visits(parse(string(input)))}}, nil
+func (m *model) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
+	o, err := m.Run(ctx, input, false)
+	if err == nil {
+		o.Played.Machines, o.Played.Records = []string{"a", "b", "c"}, m.visits(parse(string(input)))
+	}
+	return o, err
 }
 
 // shrink returns what Shrink makes of a scenario that fails with the key "lost".
 func (m *model) shrink(t *testing.T, s *scenario.Scenario) *scenario.Scenario {
 	t.Helper()
-	got, err := Shrink(t.Context(), m.harness(), s.Format(), Goal{Same: withKey("lost"), Progress: func(int) {}})
+	got, err := Shrink(t.Context(), m.harness(), s.Format(), Goal{Same: withKey("lost"), Lanes: 2})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -54,23 +54,30 @@ func (k *shrinker) reduce() {
 		}
 		return w != nil
 	})
-	for sweep := range mostSweeps {
+	if k.isShort() && !Drawn(k.best.Scenario) {
+		return
+	}
+	k.newReducer().thin()
+	for range mostSweeps {
 		before := len(k.best.Steps)
-		if before <= fewSteps+2 && (sweep > 0 || !Drawn(k.best.Scenario)) || k.err != nil {
-			return
-		}
-		r := &reducer{shrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
-		r.sweep()
-		if len(k.best.Steps) >= before {
+		if k.newReducer().sweep(); k.isShort() || len(k.best.Steps) >= before {
 			return
 		}
 	}
 }
 
-func (r *reducer) sweep() {
-	r.status.Doing = "finding the last step that matters"
+// isShort reports whether the best is, with a wait at each end.
+func (k *shrinker) isShort() bool { return len(k.best.Steps) <= fewSteps+2 }
+
+func (k *shrinker) newReducer() *reducer {
+	r := &reducer{shrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
 	r.cut = r.end < len(r.origin.Steps) && !r.origin.missed || r.lag() < time.Second // the final checks come later
 	r.needed = []scenario.Step{waitStep(r.loadEnd() - r.origin.before(r.end))}
+	return r
+}
+
+func (r *reducer) sweep() {
+	r.status.Doing = "finding the last step that matters"
 	for head := r.last(); ; {
 		if head < 0 || r.probes >= mostProbes || r.err != nil {
 			return
@@ -234,7 +241,9 @@ func (r *reducer) weights() []float64 {
 		case r.origin.over(i) >= r.origin.before(r.end):
 			weight = 3
 		}
-		weights[i+1] = weight
+		if weights[i+1] = weight; slices.Contains(r.origin.failed, i) {
+			weights[i+1] /= 4
+		}
 	}
 	weights[0] = max(sum(weights), 1)
 	return weights

@@ -38,6 +38,9 @@ func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 	if r.origin.before(head)-r.since(0) > settle {
 		ways = append(ways, r.within(settle, step, head, rest))
 	}
+	if acts := r.origin.acted[head]; triggered(step) && isCall(step) && (step.Target.Kind != scenario.It || r.log.victim(step, acts) != "") {
+		ways = append(ways, r.within(settle, r.log.untriggered(step, acts, 0), head, rest))
+	}
 	if t := step.When; triggered(step) && (t.Nth > 1 || t.On.Kind != scenario.None) && !slices.Contains(t.On.Names, scenario.Clients) {
 		step.When = &scenario.Trigger{State: t.State, Becomes: t.Becomes, Nth: 1}
 		ways = append(ways, r.within(0, step, head, rest))
@@ -55,7 +58,11 @@ func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 }
 
 func (r *reducer) anchoredWays(head int, rest []scenario.Step) (ways []*way) {
+	step := r.origin.Steps[head]
 	for n, a := range r.anchors(r.origin, r.log, head) {
+		if a.coincidence > 10*significant && !isCrash(step) { // it would only make the step depend on more
+			continue
+		}
 		if ways = append(ways, r.at(a, head, rest)); n < 2 {
 			ways = append(ways, r.atNext(a, head, rest))
 		}

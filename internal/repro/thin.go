@@ -1,0 +1,145 @@
+package repro
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Calls build on objects that were made long before, so no short prefix of them will do. But most
+// operations have nothing to do with a failure, and all their calls can go at once. Thinning finds
+// these by adaptive group testing: it leaves out the kinds of step from which it expects to gain most.
+
+const (
+	manyOperations = 5  // make thinning worth its runs
+	mostThinning   = 24 // waves of runs
+)
+
+// A kind is the steps of a run that make the same move.
+type kind struct {
+	steps  []int
+	needed float64 // the probability that the failure needs one of them
+}
+
+// kinds returns those of the steps that have done something.
+func (r *reducer) kinds() (kinds []*kind) {
+	type key struct {
+		verb   scenario.Verb
+		name   string
+		failed bool
+	}
+	byKey := map[key]*kind{}
+	for i, s := range r.origin.Steps[:r.end] {
+		if !r.log.didSomething(i, s) {
+			continue
+		}
+		k := key{s.Verb, s.Name, slices.Contains(r.origin.failed, i)}
+		if byKey[k] == nil {
+			byKey[k] = new(kind)
+			kinds = append(kinds, byKey[k])
+		}
+		byKey[k].steps = append(byKey[k].steps, i)
+		byKey[k].needed = max(byKey[k].needed, r.prior(i, len(kinds) == 1))
+	}
+	return kinds
+}
+
+// prior returns how likely step i is needed, before any probe.
+func (r *reducer) prior(i int, first bool) float64 {
+	switch {
+	case i >= r.end-2:
+		return 0.8
+	case first, !isCall(r.origin.Steps[i]) && r.origin.over(i) >= r.origin.before(r.end):
+		return 0.5
+	case slices.Contains(r.origin.failed, i):
+		return 0.04
+	}
+	return 0.15
+}
+
+// thin leaves out kinds of step.
+func (r *reducer) thin() {
+	operations := map[string]bool{}
+	for _, s := range r.origin.Steps[:r.end] {
+		if isCall(s) {
+			operations[s.Name] = true
+		}
+	}
+	if len(operations) < manyOperations {
+		return
+	}
+	r.status.Doing = "leaving out operations"
+	const power = 0.6 // the chance that a wave fails if it has all that is needed
+	kinds := r.kinds()
+	for range mostThinning {
+		slices.SortStableFunc(kinds, func(a, b *kind) int {
+			return cmp.Compare(a.needed/float64(len(a.steps)), b.needed/float64(len(b.steps)))
+		})
+		n, harmless := bestCut(kinds)
+		if n == 0 || r.err != nil {
+			break
+		}
+		if r.tryOnly(kinds[n:]) {
+			kinds = kinds[n:]
+			continue
+		}
+		for _, k := range kinds[:n] {
+			k.needed /= 1 - power*harmless
+		}
+	}
+}
+
+// bestCut returns how many of the first kinds to leave out, and the probability that none of them is
+// needed. It returns 0 if that gains less than a step.
+func bestCut(kinds []*kind) (n int, harmless float64) {
+	most, steps, p := 1.0, 0, 1.0
+	for i, k := range kinds {
+		steps, p = steps+len(k.steps), p*(1-k.needed)
+		if gain := float64(steps) * p; gain > most {
+			n, harmless, most = i+1, p, gain
+		}
+	}
+	return n, harmless
+}
+
+// tryOnly runs the steps of some kinds at their times, and reports whether that fails.
+func (r *reducer) tryOnly(kinds []*kind) bool {
+	var kept []int
+	for _, k := range kinds {
+		kept = append(kept, k.steps...)
+	}
+	slices.Sort(kept)
+	var steps []scenario.Step
+	last := r.since(0)
+	for _, i := range kept {
+		steps, last = append(steps, r.timed(i, last)...), r.origin.acted[i]
+	}
+	steps = append(steps, waitStep(max(r.loadEnd()-last, time.Millisecond)))
+	wave := make([]candidate, max(r.lanes(), 2))
+	for i := range wave {
+		wave[i] = candidate{r.joined(0, steps), wire.Shortcut{Shared: 1, Cut: r.cut}}
+	}
+	for _, w := range r.play(wave...) {
+		if w != nil {
+			r.adopt(*w)
+			return true
+		}
+	}
+	return false
+}
+
+// timed returns step i at its time, after a step that acts at another. It keeps a trigger only if it needs
+// that, since the steps that have led to the state may be gone.
+func (r *reducer) timed(i int, last time.Duration) []scenario.Step {
+	s, acted := r.origin.Steps[i], r.origin.acted[i]
+	switch {
+	case isWindow(s):
+		return []scenario.Step{s}
+	case s.Verb == scenario.Delay, s.Target.Kind == scenario.It && r.log.victim(s, acted) == "":
+		return postponed([]scenario.Step{s}, r.origin.before(i)-last)
+	}
+	return []scenario.Step{r.log.untriggered(s, acted, max(acted-last, 0))}
+}
