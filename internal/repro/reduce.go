@@ -47,13 +47,22 @@ const (
 // reduce removes most steps of a long scenario. A short one that is not as a search has drawn it
 // may have steps that only make its failure likelier, and is left to improve.
 func (k *shrinker) reduce() {
-	k.shortenOutages(func(c *scenario.Scenario) bool {
+	keep := func(c *scenario.Scenario) bool {
 		w := k.once(c)
 		if w != nil {
 			k.adopt(*w)
 		}
 		return w != nil
-	})
+	}
+	k.status.Doing = "shortening the end and the outages"
+	if r := k.newReducer(); r.end+1 < len(k.best.Steps) && !k.best.missed { // the failure comes before some steps
+		c := k.best.Clone()
+		c.Steps, c.Until = append(c.Steps[:r.end], r.needed...), 0
+		if keep(c) {
+			k.log = r.log // it is the same run
+		}
+	}
+	k.shortenOutages(keep)
 	if k.isShort() && !Drawn(k.best.Scenario) {
 		return
 	}
