@@ -117,7 +117,7 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 		}
 	}
 	m := c.measurement(ctx, h)
-	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless(), c.withoutRepeats()} {
+	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless()} {
 		if m.err != nil {
 			return c, m.err
 		}
@@ -162,7 +162,7 @@ func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 		if hold.Verb != scenario.Delay && hold.Verb != scenario.Pause || hold.When == nil || next.When != nil || next.Verb == scenario.Delay {
 			continue
 		}
-		if direct := advanced(c.Scenario, next.need.Step, hold.need.Step); m.keeps(hold.need, direct) {
+		if direct := next.need.advanced(c.Scenario, hold.need); m.keeps(hold.need, direct) {
 			return direct
 		}
 	}
@@ -173,24 +173,11 @@ func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 // need its state, or else nil. Such a fault may make the state last, as by keeping the clients away.
 func (c *Cause) withoutNeedless() *scenario.Scenario {
 	needless := func(i int, s scenario.Step) bool {
-		return IsFault(s) && !slices.ContainsFunc(c.Needs, func(n Need) bool { return n.Step == i && n.Needed })
+		return IsFault(s) && !c.NeedsStep(i)
 	}
 	rest := without(c.Scenario, needless)
 	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
 		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
-		return nil
-	}
-	return rest
-}
-
-// withoutRepeats returns the scenario with only the last step of each move, if no need is known, or else nil.
-// Each of several steps may be another chance of one failure, and then none is needed.
-func (c *Cause) withoutRepeats() *scenario.Scenario {
-	steps := c.Scenario.Steps
-	rest := without(c.Scenario, func(i int, s scenario.Step) bool {
-		return acts(s) && slices.ContainsFunc(steps[i+1:], func(later scenario.Step) bool { return acts(later) && moveOf(later) == moveOf(s) })
-	})
-	if c.Known() || count(rest.Steps, acts) == count(steps, acts) {
 		return nil
 	}
 	return rest
@@ -215,7 +202,7 @@ func (c *Cause) preferKills(ctx context.Context, r repro.Runner) error {
 		if !move.isCrash() || move.Verb == scenario.Kill {
 			continue
 		}
-		m, weaker := c.measurement(ctx, r), killing(s, move.need.Step)
+		m, weaker := c.measurement(ctx, r), move.need.killing(s)
 		if m.keeps(move.need, weaker) {
 			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
 		}
@@ -285,12 +272,12 @@ func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
 	}
 	m := c.measurement(ctx, r)
 	for _, late := range windows {
-		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, late)), move.need) {
+		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, late)), move.need) {
 			break
 		}
 		move.Within = late
 	}
-	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, delayed(c.Scenario, move.need.Step, -move.Delay)), move.need) {
+	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, -move.Delay)), move.need) {
 		move.Delay, move.Within = 0, move.Delay+move.Within
 	}
 	return m.err

@@ -113,6 +113,7 @@ func TestOf(t *testing.T) {
 		{always, "at 1s: kill a", "no fault"},
 		{call, "at 1s: do purge keep=1 on a\nat 2s: kill a", "do purge, and no fault"},
 		{crashAt("lost", "acked"), "when acked: kill it\nwhen acked: kill it", "kill when acked"},
+		{fullThenCrash, "at 1s: filldisk a for 1s\nafter 2s: stop a\nafter 2s: stop a\nafter 2s: stop a", "filldisk, then kill"},
 		{by("lost", "", scenario.Kill, scenario.Pause), "at 1s: kill a\nat 2s: pause a", "not known"},
 		{by("lost", "", scenario.Kill), "at 1s: kill a" + strings.Repeat("\nafter 1s: reset a to harness", MostSteps), "not known"},
 	} {

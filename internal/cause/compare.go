@@ -83,7 +83,7 @@ func (c *Cause) comesAt(own, other Move) bool {
 	return other.When == nil || other.awaitedBy(c.Scenario.Steps[own.need.Step]) || most(c.failing, func(r *run) bool {
 		return slices.ContainsFunc(r.actions, func(a action) bool {
 			is, _ := r.at(other, a)
-			return is && a.step == own.need.Step
+			return is && slices.Contains(own.need.Steps(), a.step)
 		})
 	})
 }

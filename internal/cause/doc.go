@@ -47,6 +47,6 @@
 //     moves may pass then, and is ascribed wrongly. That cause is found by a run that lacks the moves.
 //   - "At other times" is later. A step counts as bound to its state if it has to come before another
 //     fault ends, and not if its state lasts for seconds.
-//   - Steps that can stand in for each other are needless one by one. Of those with one verb the last is
-//     studied alone; with different verbs their scenario has no known needs.
+//   - Steps that can stand in for each other are needless one by one. Those with one verb and one state are
+//     removed together; with others their scenario has no known needs.
 package cause

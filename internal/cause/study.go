@@ -33,6 +33,10 @@ type Need struct {
 	Step    int             // an index into the scenario's steps, or -1
 	Setting scenario.Choice // if Step is -1
 
+	// Repeats are the later steps that make the same move at the same state, if each is another chance
+	// of the failure: it needs none of them in particular. They are varied together with Step.
+	Repeats []int
+
 	// With is the rate that the others are compared to: that of the study, or a higher one if that
 	// is too low for a comparison. Then Near is set, and all three are of runs that have the scenario's
 	// own seed until this step, and other seeds from there.
@@ -48,6 +52,19 @@ type Need struct {
 	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
 
 	with, without tally
+}
+
+// Steps returns the step of a need and its repeats.
+func (n Need) Steps() []int {
+	if n.Step < 0 {
+		return nil
+	}
+	return append([]int{n.Step}, n.Repeats...)
+}
+
+// NeedsStep reports whether the failure needs step i, or one of those that it repeats.
+func (st *Study) NeedsStep(i int) bool {
+	return slices.ContainsFunc(st.Needs, func(n Need) bool { return n.Needed && slices.Contains(n.Steps(), i) })
 }
 
 // NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a
@@ -89,6 +106,7 @@ func (m *measurement) study(steps []int) (*Study, error) {
 	for _, i := range steps {
 		m.Needs = append(m.Needs, m.step(i))
 	}
+	m.joinRepeats()
 	for _, setting := range s.Set {
 		m.Needs = append(m.Needs, m.setting(setting))
 	}
@@ -98,6 +116,25 @@ func (m *measurement) study(steps []int) (*Study, error) {
 	}
 	m.Passing = slices.Concat(m.passing[:]...)
 	return &m.Study, nil
+}
+
+// joinRepeats makes one need of steps that repeat each other, if they are needed only together.
+func (m *measurement) joinRepeats() {
+	for i := 0; i < len(m.Needs); i++ {
+		first := m.Needs[i].Step
+		alike := func(n Need) bool { return repeats(m.scenario.Steps[n.Step], m.scenario.Steps[first]) }
+		group := slices.DeleteFunc(slices.Clone(m.Needs), func(n Need) bool { return !alike(n) })
+		if len(group) == 1 || group[0].Step != first || slices.ContainsFunc(group, func(n Need) bool { return n.Needed }) {
+			continue
+		}
+		var later []int
+		for _, n := range group[1:] {
+			later = append(later, n.Step)
+		}
+		if all := m.step(first, later...); all.Needed {
+			m.Needs = slices.Insert(slices.DeleteFunc(m.Needs, alike), i, all)
+		}
+	}
 }
 
 // A distance is how much a variation differs from its scenario.
@@ -137,15 +174,15 @@ func (m *measurement) fresh(s *scenario.Scenario) series {
 	return func(n int) *scenario.Scenario { return withSeed(s, n) }
 }
 
-func (m *measurement) step(i int) Need {
-	s, n := m.scenario, Need{Step: i, with: m.base}
+func (m *measurement) step(i int, repeats ...int) Need {
+	s, n := m.scenario, Need{Step: i, Repeats: repeats, with: m.base}
 	if once := (tally{repro.Rate{Hits: 1, Runs: m.seeds}, repro.Rate{Hits: 1, Runs: m.seeds}}); !m.lowers(once, n) {
-		near := Need{Step: i, Near: true}
+		near := Need{Step: i, Repeats: repeats, Near: true}
 		if near.with = m.instead(near, bySeed, s); near.with.own.Hits > n.with.own.Hits {
 			n = near
 		}
 	}
-	n.without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return j == i }))
+	n.without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return slices.Contains(n.Steps(), j) }))
 	if n.With, n.Without, n.Needed = n.with.own, n.without.own, m.lowers(n.without, n); !n.Needed || !triggered(s.Steps[i]) {
 		return n
 	}
@@ -167,7 +204,7 @@ func (m *measurement) keeps(n Need, s *scenario.Scenario) bool {
 
 // elsewhere measures the step of a need at later times.
 func (m *measurement) elsewhere(n Need) tally {
-	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(postponed(m.scenario, n.Step, run), run) }, n.Step+1)
+	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(n.delayed(m.scenario, away(run)), run) }, n.Step+1)
 }
 
 // instead measures a variation of the step of a need.

@@ -24,6 +24,17 @@ func acts(s scenario.Step) bool {
 // triggered reports whether a step waits for a state, and has no window.
 func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
 
+// repeats reports whether two steps make the same move, at the same state or at none.
+func repeats(a, b scenario.Step) bool {
+	state := func(s scenario.Step) (none scenario.State) {
+		if s.When == nil {
+			return none
+		}
+		return scenario.State{Kind: s.When.Kind, Name: s.When.Name, Value: s.When.Value}
+	}
+	return a.Verb == b.Verb && moveOf(a).Operation == moveOf(b).Operation && state(a) == state(b)
+}
+
 // firstSeed is beyond the seeds by which a scenario was shrunk, so that rates are not biased by that choice.
 const firstSeed = 1 << 20
 
@@ -86,11 +97,19 @@ const (
 	mostAway  = 2 * time.Second
 )
 
-// postponed returns s with the action of step i later, by the nth of some times. Multiples of the
-// golden ratio are evenly spread however many are taken, and miss a periodic state.
-func postponed(s *scenario.Scenario, i, n int) *scenario.Scenario {
+// away returns the nth of some such times. Multiples of the golden ratio are evenly spread however
+// many are taken, and miss a periodic state.
+func away(n int) time.Duration {
 	_, share := math.Modf(float64(n+1) * math.Phi)
-	return delayed(s, i, (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond))
+	return (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond)
+}
+
+// delayed returns s with each action of a need so much later.
+func (n Need) delayed(s *scenario.Scenario, by time.Duration) *scenario.Scenario {
+	for _, i := range n.Steps() {
+		s = delayed(s, i, by)
+	}
+	return s
 }
 
 // delayed returns s with the action of step i so much later, and the steps after it too.
@@ -109,17 +128,23 @@ func delayed(s *scenario.Scenario, i int, by time.Duration) *scenario.Scenario {
 	return c
 }
 
-// advanced returns s with the action of step i at the cue of an earlier one, in place of its own.
-func advanced(s *scenario.Scenario, i, to int) *scenario.Scenario {
-	c := without(s, func(j int, _ scenario.Step) bool { return j == i })
-	c.Steps[to].Action, c.Steps[to].Outage = s.Steps[i].Action, s.Steps[i].Outage
+// advanced returns s with the actions of a need at the cues of an earlier one, in place of its own.
+func (n Need) advanced(s *scenario.Scenario, to Need) *scenario.Scenario {
+	from, cues := n.Steps(), to.Steps()
+	c := without(s, func(j int, _ scenario.Step) bool { return slices.Contains(from, j) })
+	for k, i := range cues {
+		step := s.Steps[from[min(k, len(from)-1)]]
+		c.Steps[i].Action, c.Steps[i].Outage = step.Action, step.Outage
+	}
 	return c
 }
 
-// killing returns s with a plain kill in place of the crash of step i.
-func killing(s *scenario.Scenario, i int) *scenario.Scenario {
+// killing returns s with plain kills in place of the crashes of a need.
+func (n Need) killing(s *scenario.Scenario) *scenario.Scenario {
 	c := s.Clone()
-	c.Steps[i].Action = scenario.Action{Verb: scenario.Kill, Target: s.Steps[i].Target, For: s.Steps[i].For}
+	for _, i := range n.Steps() {
+		c.Steps[i].Action = scenario.Action{Verb: scenario.Kill, Target: s.Steps[i].Target, For: s.Steps[i].For}
+	}
 	return c
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -192,7 +191,7 @@ func dropDigit(r rune) rune {
 
 // Needed reports whether the failure is clearly less frequent without a step.
 func (r *Report) Needed(step int) bool {
-	return r.Study != nil && slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Needed && n.Step == step })
+	return r.Study != nil && r.Study.NeedsStep(step)
 }
 
 // markKeys marks the lines of the best ranks. Within a rank the later ones are nearer to the failure.

@@ -57,7 +57,7 @@ func (r *Report) suspects() (steps []int) {
 	for _, clear := range []bool{true, false} {
 		for _, n := range slices.Backward(r.Study.Needs) {
 			if n.Step >= 0 && cause.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
-				steps = append(steps, n.Step)
+				steps = append(steps, n.Steps()...)
 			}
 		}
 		if len(steps) > 0 {

@@ -103,6 +103,9 @@ func (r *Report) rates(n cause.Need) string {
 	if n.Near {
 		return fmt.Sprintf("%s runs fail with it, and %s without", of(n.With), of(n.Without))
 	}
+	if len(n.Repeats) > 0 {
+		return fmt.Sprintf("without any, %s runs fail", of(n.Without))
+	}
 	return fmt.Sprintf("without it, %s runs fail", of(n.Without))
 }
 
@@ -110,6 +113,9 @@ func (r *Report) rates(n cause.Need) string {
 func (r *Report) name(n cause.Need) string {
 	if n.Step < 0 {
 		return "the setting " + scenario.Choices{n.Setting}.String()
+	}
+	if len(n.Repeats) > 0 {
+		return fmt.Sprintf("%s or its %s", r.event(n.Step), plural.Of(len(n.Repeats), "repetition"))
 	}
 	return r.event(n.Step)
 }

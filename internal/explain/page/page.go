@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/explain"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/web"
@@ -91,6 +92,9 @@ func (p *page) Needs() (all []need) {
 		row := need{Step: n.Step, Row: -1, Text: "set " + scenario.Choices{n.Setting}.String(), Needed: n.Needed, With: n.With, Without: n.Without}
 		if n.Step >= 0 {
 			row.Text = p.Scenario.Steps[n.Step].String()
+		}
+		if len(n.Repeats) > 0 {
+			row.Text += ", with its " + plural.Of(len(n.Repeats), "repetition")
 		}
 		if p.Run != nil {
 			if i := slices.IndexFunc(p.Run.Steps, func(s step) bool { return s.Event == n.Step }); i >= 0 {
