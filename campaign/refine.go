@@ -122,6 +122,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 		{ctx, r.convert, f.shrunk},
 		{shrinking, r.shrinkConverted, r.Unminimized || f.shrunk},
 		{limited, r.measure, r.Unminimized},
+		{limited, r.rateUnfinished, r.Unminimized},
 	} {
 		if stage.skip {
 			continue
@@ -265,6 +266,22 @@ func (r *refiner) measure(ctx context.Context, f *Failure) error {
 	}
 	rate, err := r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault)
 	f.Near = Neighborhood(rate)
+	return err
+}
+
+// rateUnfinished gives a scenario the rate that shrinking had no time to measure.
+func (r *refiner) rateUnfinished(ctx context.Context, f *Failure) error {
+	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	if s == nil || s.Seeds > 0 || !f.Unfinished {
+		return nil
+	}
+	r.setStatus(repro.Status{Size: len(s.Steps), Doing: "measuring the rate"})
+	rate, err := repro.SeedRate(ctx, r.harness(), s, repro.RateSeeds, f.counting(r.counts(f)))
+	if s.Fails, s.Seeds = rate.Hits, rate.Runs; f.Steps {
+		f.setInput(s.Format(), r.desc)
+	} else {
+		f.setScenario(s)
+	}
 	return err
 }
 

@@ -131,7 +131,7 @@ func TestShrinkLengthensAFault(t *testing.T) {
 	m := trioModel(func(c *trio) bool {
 		return c.last().Verb == scenario.FillDisk && time.Duration(c.luck.Int64N(int64(time.Second))) < c.last().For
 	})
-	if got := shrunk(t, m, drawn("after 80ms: filldisk a for 100ms"), 400); len(got.Steps) != 1 || got.Fails != rateSeeds {
+	if got := shrunk(t, m, drawn("after 80ms: filldisk a for 100ms"), 400); len(got.Steps) != 1 || got.Fails != RateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}
 }
@@ -175,7 +175,7 @@ func TestShrinkThinsOperations(t *testing.T) {
 		return c.did(scenario.Do, "create") && c.did(scenario.Do, "resize") && c.did(scenario.Do, "drop")
 	})
 	got := shrunk(t, m, drawn(append(steps, "after 5ms: do drop on a")...), 150)
-	if len(got.Steps) != 3 || got.Fails != rateSeeds {
+	if len(got.Steps) != 3 || got.Fails != RateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}
 }

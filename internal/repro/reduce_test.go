@@ -104,7 +104,7 @@ func TestShrinkKeepsAChain(t *testing.T) {
 		func(h *history) bool { return len(h.killed) == len(chain) },
 	)
 	got := shrunk(t, m, padded(150, chain...), 450)
-	if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != rateSeeds {
+	if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != RateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}
 }
@@ -120,7 +120,7 @@ func TestShrinkRetriesARace(t *testing.T) {
 func TestShrinkMergesTheWaitsForLoad(t *testing.T) {
 	m := stepwise(always, func(h *history) bool { return len(h.killed) > 0 && h.now > 12*time.Second })
 	got := shrunk(t, m, padded(100, "when compact: kill it for 1s"), 300)
-	if len(got.Steps) > 3 || got.Fails != rateSeeds {
+	if len(got.Steps) > 3 || got.Fails != RateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}
 }

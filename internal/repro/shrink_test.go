@@ -76,7 +76,7 @@ func TestShrink(t *testing.T) {
 			return outcome("")
 		}}
 		got := m.shrink(t, parse(found))
-		if fmt.Sprint(got.Steps) != test.want || got.Fails != test.fails || got.Seeds != rateSeeds {
+		if fmt.Sprint(got.Steps) != test.want || got.Fails != test.fails || got.Seeds != RateSeeds {
 			t.Errorf("%s:\n%s", name, got.Format())
 		}
 		if most := 300; m.runs > most {

@@ -9,13 +9,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-const (
-	rateSeeds = 20 // that measure the result; others than those that chose it
+// RateSeeds is how many seeds measure the rate of a result. They are others than those that chose it.
+const RateSeeds = 20
 
-	// leastTimeout is how long a candidate waits at least for a trigger. A wait in vain is the
-	// most expensive part of a run, as the clients work meanwhile.
-	leastTimeout = 4 * time.Second
-)
+// leastTimeout is how long a candidate waits at least for a trigger. A wait in vain is the
+// most expensive part of a run, as the clients work meanwhile.
+const leastTimeout = 4 * time.Second
 
 // A shrinker searches for a short scenario that fails with most seeds.
 type shrinker struct {
@@ -59,7 +58,7 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 	m.status.Doing = "measuring the rate"
 	rated := m.best.Scenario.Clone()
 	rated.Fails, rated.Seeds = 0, 0
-	for o, failed := range m.Each(ctx, withSeeds(rated, ratingSeeds(rated, rateSeeds)), false) {
+	for o, failed := range m.Each(ctx, withSeeds(rated, ratingSeeds(rated, RateSeeds)), false) {
 		if err = failed; err != nil {
 			break
 		}
