@@ -157,7 +157,7 @@ func (k *shrinker) repeated() *tally {
 			continue
 		}
 		t := k.tallyOf(c)
-		if _, ok := k.test(t, likelier); ok {
+		if _, ok := k.test(t, somewhatLikelier); ok {
 			return t
 		}
 	}

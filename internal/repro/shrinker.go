@@ -12,9 +12,12 @@ import (
 // RateSeeds is how many seeds measure the rate of a result. They are others than those that chose it.
 const RateSeeds = 20
 
-// leastTimeout is how long a candidate waits at least for a trigger. A wait in vain is the
-// most expensive part of a run, as the clients work meanwhile.
-const leastTimeout = 4 * time.Second
+// A wait in vain is the most expensive part of a run, as the clients work meanwhile. A candidate waits for
+// a trigger at least leastTimeout, and as long as cheapTurns last: with few requests states are rare, and cheap.
+const (
+	leastTimeout = 4 * time.Second
+	cheapTurns   = 4000
+)
 
 // A shrinker searches for a short scenario that fails with most seeds.
 type shrinker struct {
@@ -88,7 +91,7 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 		return false
 	}
 	k.best, k.unlimited = witnessOf(s, o), o.Played.BeyondLimits
-	k.timeout = leastTimeout
+	k.timeout = max(leastTimeout, round(k.best.length/time.Duration(o.Played.Digest.Turns+1)*cheapTurns))
 	for i := range k.best.reached() {
 		if triggered(s.Steps[i]) {
 			k.timeout = max(k.timeout, round(2*k.best.span(i, i+1)))

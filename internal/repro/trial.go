@@ -95,12 +95,16 @@ type aim int
 const (
 	asLikely aim = iota
 	likelier
+	somewhatLikelier // as a repetition is, which is seldom worse
 )
 
 // hypotheses returns the chances between which a test decides, and the likelihood ratio that rejects.
 func (a aim) hypotheses(chance float64) (good, bad, reject float64) {
-	if chance = min(max(chance, 0.05), 0.9); a == likelier {
+	switch chance = min(max(chance, 0.05), 0.9); a {
+	case likelier:
 		return min(chance+0.4, 0.97), chance, 0.35
+	case somewhatLikelier:
+		return min(chance+0.25, 0.97), chance, 0.2
 	}
 	return chance * (0.6 + chance/3), 0.35 * chance, 0.2 // the best was chosen for its runs, so a middling estimate tends to be too high
 }
@@ -117,7 +121,11 @@ func (k *shrinker) try(c *scenario.Scenario, a aim) bool {
 	r, ok := k.test(t, a)
 	if ok && a == asLikely { // the few runs of the test only correct the estimate, and their seeds flatter it
 		const weight = 4
-		k.chance = min(max(k.chance, t.estimate()), (float64(r.Hits)+weight*k.chance)/float64(r.Runs+weight))
+		most := k.chance
+		if t.rate(trialSeeds).Runs >= weight {
+			most = max(most, t.estimate())
+		}
+		k.chance = min(most, (float64(r.Hits)+weight*k.chance)/float64(r.Runs+weight))
 		k.adopt(*t.first)
 	} else if ok {
 		k.take(t)
@@ -149,7 +157,7 @@ func (k *shrinker) test(t *tally, a aim) (r Rate, ok bool) {
 			return r, false
 		}
 	}
-	if a == likelier {
+	if a != asLikely {
 		k.firm(t)
 	}
 	return r, a == asLikely || t.estimate() > k.chance
