@@ -34,13 +34,18 @@ func Sentence(s string) string {
 		flush()
 		parts = append(parts, w)
 	}
+	stop := ""
+	if last := len(code) - 1; last >= 0 && ended.MatchString(code[last]) { // the period is the sentence's
+		code[last], stop = strings.TrimSuffix(code[last], "."), "."
+	}
 	flush()
-	return strings.Join(parts, " ")
+	return strings.Join(parts, " ") + stop
 }
 
 var (
 	word       = regexp.MustCompile(`^(?:[("']*[\pL\pN](?:_*[\pL\pN]|[.,/'=%+-]+[\pL\pN])*%?[.,:;)'"?]*|[=%])$`)
 	linked     = regexp.MustCompile(`(?i)www\.|gh-[0-9]`)
+	ended      = regexp.MustCompile(`[^.]\.$`)
 	listMarker = regexp.MustCompile(`^[0-9]+[.)]$`)
 )
 

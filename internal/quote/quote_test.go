@@ -52,6 +52,8 @@ func TestSpelling(t *testing.T) {
 		{Markdown("see http://example.com"), "`see http://example.com`"},
 		{Sentence("With \"kill a\", 3 of 20 fail (15%): x = 1."), "With \"kill a\", 3 of 20 fail (15%): x = 1."},
 		{Sentence("1. ask @a #2 or GH-3 of (*T).m at http://a.b, www.a.b\n# :x:"), "`1.` ask `@a #2` or `GH-3` of `(*T).m` at `http://a.b, www.a.b\\n# :x:`"},
+		{Sentence("It is in (*T).m."), "It is in `(*T).m`."},
+		{Sentence("Run ./..."), "Run `./...`"},
 		{Sentence("- <b> a`b [c](d)"), "``- <b> a`b [c](d)``"},
 		{Code("a ``b`` c"), "```a ``b`` c```"},
 		{Code("`a"), "`` `a ``"},
