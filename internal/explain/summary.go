@@ -182,6 +182,9 @@ func (r *Report) difference() []string {
 	} else if !r.Shared[i].Significant() {
 		sentences = append(sentences, "With so few runs that may be chance (-n makes more).")
 	}
+	if s := r.Shared[i]; s.Common() {
+		sentences = append(sentences, "As passing runs have that too, it is at most part of the cause, and may be correct code that the failure only passes through.")
+	}
 	if later := onward(r.Shared[i:]); len(later) > 0 {
 		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
 	}

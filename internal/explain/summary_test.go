@@ -6,8 +6,19 @@ import (
 
 	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
+
+func TestSummaryDoubtsWhatPassingRunsHave(t *testing.T) {
+	for passing, want := range map[int]bool{0: false, 2: false, 5: true} {
+		shared := trait.Shared{Failing: 8, OfFailing: 8, Passing: passing, OfPassing: 13, Likeliest: true}
+		r := &Report{Failing: 8, Passing: 13, Shared: []trait.Shared{shared}}
+		if got := strings.Join(r.difference(), "\n"); strings.Contains(got, "at most part of the cause") != want {
+			t.Errorf("in %d passing runs: got\n%s", passing, got)
+		}
+	}
+}
 
 func TestSummary(t *testing.T) {
 	rate := func(hits int) repro.Rate { return repro.Rate{Hits: hits, Runs: 10} }

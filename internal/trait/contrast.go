@@ -89,6 +89,9 @@ func (s Shared) tells() bool {
 	return s.Failing == s.OfFailing && s.Significant()
 }
 
+// Common reports whether many passing runs have the trait too, so that it is not enough for the failure.
+func (s Shared) Common() bool { return share(s.Passing, s.OfPassing) > fewPassing }
+
 // Significant reports whether the runs are too many for their difference to be chance. It bounds the
 // probability that so many of the runs with the trait would be failing ones, were those drawn at random.
 func (s Shared) Significant() bool {
