@@ -47,7 +47,7 @@ func (k *shrinker) improve() {
 	k.shorten()
 	k.keepFallback()
 	if k.amplify() {
-		k.shorten()
+		k.shortenLikely()
 	}
 	if k.chance < enough { // few runs have decided so far, and mistakes are frequent at such a chance
 		k.patience = 3
@@ -89,6 +89,19 @@ func (k *shrinker) shorten() {
 	k.apply(asLikely, shortenings...)
 	k.status.Doing = "shortening outages"
 	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
+}
+
+// shortenLikely shortens the best, unless that halves its chance: each of several removals may cost
+// too little for its test to notice.
+func (k *shrinker) shortenLikely() {
+	before, chance := k.best, k.chance
+	if k.shorten(); len(before.Steps) > mostSteps || chance < rare || len(k.best.Steps) == len(before.Steps) {
+		return
+	}
+	if k.measure(); k.err == nil && k.chance < chance/2 {
+		k.chance = chance
+		k.adopt(before)
+	}
 }
 
 // amplify makes the failure likely if it can, and reports whether it is likelier than before.

@@ -210,6 +210,22 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 	}
 }
 
+func TestShrinkKeepsTheRateOfAnUnchangedInput(t *testing.T) {
+	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.Kill })
+	s := parse("ijongo scenario 1\nwhen applies: kill it for 1s\nfails 19 of 20")
+	for runs := 1; runs < 30; runs++ {
+		ctx, stop := context.WithCancel(t.Context())
+		got, _ := Shrink(ctx, m.harness(), s.Format(), Goal{Same: withKey("lost"), Lanes: 2, Status: func(s Status) {
+			if s.Runs == runs {
+				stop()
+			}
+		}})
+		if stop(); same(got.Scenario, s) && got.Scenario.Seeds != RateSeeds {
+			t.Errorf("stopped after %d runs:\n%s", runs, got.Input)
+		}
+	}
+}
+
 func TestTidy(t *testing.T) {
 	for text, want := range map[string]string{
 		"at 1s: wait, seed 4\nafter 2s: wait\nafter 5ms: kill a":            "[at 3.005s: kill a]",

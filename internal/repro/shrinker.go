@@ -28,9 +28,9 @@ type shrinker struct {
 	best witness
 	log  *visitLog // of the best, once it has been asked for
 
-	ownTimeout time.Duration // that of the input
-	timeout    time.Duration // that of candidates
-	unlimited  bool          // the input's faults are beyond the limits of the search already
+	input     *scenario.Scenario
+	timeout   time.Duration // that of candidates
+	unlimited bool          // the input's faults are beyond the limits of the search already
 
 	trials
 }
@@ -44,7 +44,7 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		defer stop()
 	}
 	m.best.Scenario = s
-	k := &shrinker{minimizer: m, ctx: searching, ownTimeout: s.Timeout, trials: trials{tallies: map[string]*tally{}}}
+	k := &shrinker{minimizer: m, ctx: searching, input: s, trials: trials{tallies: map[string]*tally{}}}
 	if !k.begin(s.Clone()) {
 		return k.err
 	}
@@ -70,7 +70,7 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 		}
 		m.status.Rate = Rate{rated.Fails, rated.Seeds}
 	}
-	if rated.Seeds > 0 {
+	if rated.Seeds > 0 && (err == nil || rated.Seeds > m.best.Scenario.Seeds) {
 		m.publish(Shrunk{rated.Format(), rated, m.best.Text})
 	}
 	return err
@@ -153,7 +153,10 @@ func (k *shrinker) adopt(w witness) {
 func (k *shrinker) show(w witness) {
 	s := w.Clone()
 	if s.Fails, s.Seeds = 0, 0; !w.missed { // the timeout has played no part in the run
-		s.Timeout = k.ownTimeout
+		s.Timeout = k.input.Timeout
+	}
+	if same(s, k.input) { // there may be no time to measure it again
+		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
 	k.publish(Shrunk{s.Format(), s, w.text})
 }

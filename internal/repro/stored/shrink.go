@@ -43,6 +43,9 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
 func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, error) {
 	in.runner.Lanes = runtime.GOMAXPROCS(0)
 	o, err := in.Reseed(ctx)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = in.errorf("the time is over before a run of %s has failed (give a longer -time)", in.Path)
+	}
 	if err != nil {
 		return repro.Shrunk{}, err
 	}
@@ -77,7 +80,7 @@ func (in *Input) ended(ctx context.Context, o wire.Outcome, text string, err err
 		in.Target.Logf("the time is over; the result is the best so far")
 		err = nil
 	} else if ctx.Err() != nil {
-		in.Target.Logf("interrupted; the result is the smallest so far")
+		in.Target.Logf("interrupted; the result is the best so far")
 		err = nil
 	}
 	if o.Fault == wire.Violated && campaign.Reworded(o.Key, o.Text, text) {
