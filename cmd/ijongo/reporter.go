@@ -416,6 +416,8 @@ func (o *reporter) end(r *campaign.Result) error {
 		o.target.Logf("interrupted; the corpus is saved, and the same command continues")
 	case allCallsFail(r.Steering):
 		return errors.New("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
+	case r.Progress.Unexamined > 0:
+		o.target.Logf("undecided: runs have failed whose cause is not known (search again with more -time or -execs)")
 	case !o.inTurn:
 		o.target.Logf("no failures")
 	}

@@ -100,6 +100,9 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		if s.Ended && p.Failures != len(s.Failures) {
 			row("found", "%s; the directory has %d", plural.Of(p.Failures, "failure"), len(s.Failures))
 		}
+		if p.Unexamined > 0 {
+			row("not examined", "%s, which may have another cause", plural.Of(p.Unexamined, "failing run"))
+		}
 		row("covered", "%s", covered(p))
 		for _, g := range p.Groups {
 			row("", "%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
