@@ -272,10 +272,13 @@ func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, erro
 	if s == nil || r.Unminimized || !r.hasCause(f) {
 		return nil, nil
 	}
-	r.setStatus(repro.Status{Size: len(s.Steps), Doing: "measuring what the failure needs"})
 	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
 	defer stop()
-	c, err := cause.Of(bounded, r.harness(), s, f.Key, f.counting(r.counts(f)))
+	of := cause.Of
+	if !r.apart { // no verdict depends on it, and the report waits
+		of = cause.Briefly
+	}
+	c, err := of(bounded, r.harness(), s, f.Key, r.showing(f, repro.Status{Size: len(s.Steps), Doing: "measuring what the failure needs"}))
 	if err == nil || errors.Is(err, context.Canceled) {
 		f.Cause, err = describe(c), limited.Err()
 	}

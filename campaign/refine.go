@@ -83,6 +83,17 @@ func (r *refiner) close() {
 
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
 
+// showing returns the test of whether a run has a failure. It counts the runs in a status.
+func (r *refiner) showing(f *Failure, s repro.Status) func(wire.Outcome) bool {
+	r.setStatus(s)
+	same := f.counting(r.counts(f))
+	return func(o wire.Outcome) bool {
+		s.Runs++
+		r.setStatus(s)
+		return same(o)
+	}
+}
+
 // first refines and records the first failure of a key.
 func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	r.reported[f.Name] = true
@@ -275,8 +286,7 @@ func (r *refiner) rateUnfinished(ctx context.Context, f *Failure) error {
 	if s == nil || s.Seeds > 0 || !f.Unfinished {
 		return nil
 	}
-	r.setStatus(repro.Status{Size: len(s.Steps), Doing: "measuring the rate"})
-	rate, err := repro.SeedRate(ctx, r.harness(), s, repro.RateSeeds, f.counting(r.counts(f)))
+	rate, err := repro.SeedRate(ctx, r.harness(), s, repro.RateSeeds, r.showing(f, repro.Status{Size: len(s.Steps), Doing: "measuring the rate"}))
 	if s.Fails, s.Seeds = rate.Hits, rate.Runs; f.Steps {
 		f.setInput(s.Format(), r.desc)
 	} else {

@@ -93,13 +93,22 @@ func seemsNeeded(n Need) bool {
 // Of returns the cause of a scenario that fails with a key. same reports whether a run has the failure.
 // The needs of a scenario with more than [MostSteps] steps are not known. With an error, Of returns what is known by then.
 func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
+	return of(ctx, h, s, key, same, mostSeeds)
+}
+
+// Briefly is [Of] with a quarter of the runs for a rare failure, whose cause it finds less often.
+func Briefly(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
+	return of(ctx, h, s, key, same, manySeeds)
+}
+
+func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool, most int) (*Cause, error) {
 	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: [][]byte{s.Format()}}, same: same, seeds: seedsFor(s)}
 	if count(s.Steps, acts) > MostSteps {
 		return c, nil
 	}
 	study, err := c.measurement(ctx, h).study(Acting(s))
-	if err == nil && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
-		c.seeds = mostSeeds
+	if err == nil && c.seeds < most && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
+		c.seeds = most
 		study, err = c.measurement(ctx, h).study(Acting(s))
 	}
 	if err != nil {
@@ -124,7 +133,7 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 		if simpler == nil {
 			continue
 		}
-		switch other, err := Of(ctx, h, simpler, key, same); {
+		switch other, err := of(ctx, h, simpler, key, same, most); {
 		case err != nil:
 			return c, err
 		case other.Known():
