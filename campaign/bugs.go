@@ -74,12 +74,13 @@ func (b *bug) ascription() *Ascription {
 	return &Ascription{To: b.failure.Name}
 }
 
-// waysTo returns the causes that have failed with a key, and the bug of each.
+// waysTo returns the causes that may explain a failure with a key, and the bug of each. A known scenario
+// explains only the keys with which it has failed.
 func (r *refiner) waysTo(key string) (ways []*cause.Cause, of map[*cause.Cause]*bug) {
 	of = map[*cause.Cause]*bug{}
 	for _, b := range r.bugs {
 		for _, way := range slices.Concat(b.ways, b.learned) {
-			if slices.Contains(way.Keys(), key) {
+			if slices.Contains(way.Keys(), key) || b.known == nil && way.MayExplain(key) {
 				ways, of[way] = append(ways, way), b
 			}
 		}
@@ -110,13 +111,37 @@ func (r *refiner) classify(f *Failure, c *cause.Cause) (changed *Failure) {
 	case b.known != nil:
 		f.LikeKnown = b.known.Path
 	default:
-		f.SymptomOf, b.ways = b.failure.Name, append(b.ways, c)
-		b.failure = b.failure.clone()
-		b.failure.Symptoms = append(slices.Clone(b.failure.Symptoms), Symptom{f.Key, f.Name})
-		return b.failure
+		b.ways = append(b.ways, c)
+		return b.addSymptom(f)
 	}
 	r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
 	return nil
+}
+
+// addSymptom makes f a symptom of the bug's failure, and returns that.
+func (b *bug) addSymptom(f *Failure) *Failure {
+	f.SymptomOf, b.failure = b.failure.Name, b.failure.clone()
+	b.failure.Symptoms = append(slices.Clone(b.failure.Symptoms), Symptom{f.Key, f.Name})
+	return b.failure
+}
+
+// recognize makes the first failure of a key a symptom if its run has the cause of an earlier failure, which
+// it returns then. That takes two runs, and saves the hundreds that shrink and study it.
+func (r *refiner) recognize(ctx context.Context, f *Failure) (changed *Failure, err error) {
+	ways, of := r.waysTo(f.Key)
+	ways = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return of[way].known != nil || len(way.Moves) == 0 })
+	if len(ways) == 0 || f.Known || !r.hasCause(f) {
+		return nil, nil
+	}
+	way, _, err := cause.Ascribe(ctx, r.harness(), ways, f.Input, f.Key)
+	if way == nil {
+		if errors.Is(err, context.Canceled) {
+			err = nil
+		}
+		return nil, err
+	}
+	way.Explains(f.Key)
+	return of[way].addSymptom(f), nil
 }
 
 // A backoff keeps the runs of a key from taking all the time, if they always have an old cause.
@@ -203,8 +228,8 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription
 	case cause.Undecided:
 		return nil, r.setAside(f)
 	}
-	if key := b.ways[0].Key; likeness == cause.Identical && key != c.Key { // it explains that key too
-		c.Others[key] = max(c.Others[key], 1)
+	if likeness == cause.Identical {
+		c.Explains(b.ways[0].Key)
 	}
 	return b.ascription(), r.learn(b, f, c)
 }
@@ -269,7 +294,7 @@ func (r *refiner) update(f *Failure) error {
 // study finds the cause of a failure, in the time that shrinking has. It returns nil if the campaign ends first.
 func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, error) {
 	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
-	if s == nil || r.Unminimized || !r.hasCause(f) {
+	if s == nil || r.leavesAsFound(f) || !r.hasCause(f) {
 		return nil, nil
 	}
 	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)

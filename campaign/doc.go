@@ -55,16 +55,16 @@
 // One key of a cluster may have several causes ([Cause]; package internal/cause has the rules and their
 // limits). With [Config.KeepGoing] or [Config.Known], workers report every failing run. Up to 64 of each key
 // wait, behind the first failures of other keys. If the search is bounded by runs, the first 128 do, and then
-// 64 each time that their number doubles. A run is ascribed to a failure if it makes its moves and passes
-// without them. Otherwise it is minimized and compared: it is a further failure, or a further way to the
-// old one, which takes its scenario if that is clearly better. While that finds nothing new, up to 31 such
-// runs are left out between two. [Progress] counts the runs that were ascribed, and all others. The latest
-// whose comparison was undecided or cut short is kept as a scenario in suspects/.
+// 64 each time that their number doubles. The shortest is examined first. It is ascribed to a failure if it
+// makes its moves and passes without them. Otherwise it is minimized and compared: it is a further failure,
+// or a further way to the old one, which takes its scenario if that is clearly better. While that finds
+// nothing new, up to 31 such runs are left out between two. [Progress] counts the runs that were ascribed,
+// and all others. The latest whose comparison was undecided or cut short is kept as a scenario in suspects/.
 //
 // The first failure of another key is always recorded. If its cause is that of an earlier one, it is among
-// the [Failure.Symptoms] of that, and not in [Result.Found]. A known scenario covers only the keys with which
-// it fails itself. Runs that end their process are told apart by their keys alone, and so are all in a
-// campaign that leaves minimizing to another ([Config.MayShrink]).
+// the [Failure.Symptoms] of that, and not in [Result.Found]; if its run shows that, it is not minimized. A
+// known scenario covers only the keys with which it fails itself. Runs that end their process are told apart
+// by their keys alone, and so are all in a campaign that leaves minimizing to another ([Config.MayShrink]).
 //
 // A failure of a cluster never replaces one that is stored, or a scenario in testdata. If an earlier one of
 // its key still fails, the campaign reports that, and compares the new run with it. If not, the new one gets

@@ -15,6 +15,7 @@ type job struct {
 	order   int // in which the campaign has heard of it
 	failure *Failure
 	run     wire.Outcome
+	size    int      // of the run's input
 	stored  *Failure // an earlier failure, which is to run first; run has only its key
 }
 
@@ -72,6 +73,7 @@ func (s *search) addRepeat(j job) {
 		room = s.jobs.runsOf(key) < poolSize
 	}
 	if room {
+		j.size = repro.Size(j.run.Input, s.triage.desc)
 		s.jobs.add(j)
 	}
 }
@@ -106,23 +108,37 @@ func (q *jobs) runsOf(key string) (n int) {
 	return n
 }
 
-// nextJob returns the index of the job that is due, or -1. Failures go before runs, unless the campaign
-// is repeatable: their order must then not depend on time. A run waits for the confirmation of its key.
+// nextJob returns the index of the job that is due, or -1. Failures go before runs, and short runs before long
+// ones, which cost more and make known moves by chance. In a repeatable campaign the order must not depend on
+// time, and is that of their arrival. A run waits for the confirmation of its key.
 func (s *search) nextJob() int {
 	q := &s.jobs
 	isFailure := func(j job) bool { return j.failure != nil }
 	if s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing {
 		q.waiting = slices.DeleteFunc(q.waiting, func(j job) bool { return !isFailure(j) })
 	}
+	repeatable := s.byRuns() && s.Workers == 1
 	switch i := slices.IndexFunc(q.waiting, isFailure); {
 	case q.refining || len(q.waiting) == 0:
 		return -1
-	case i == 0, i > 0 && !(s.byRuns() && s.Workers == 1):
+	case i == 0, i > 0 && !repeatable:
 		return i
 	case s.busy || len(s.queue) > 0:
 		return -1
+	case repeatable:
+		return 0
 	}
-	return 0
+	return q.shortest()
+}
+
+// shortest returns the index of the first of the shortest runs. A stored failure counts as empty.
+func (q *jobs) shortest() (i int) {
+	for n, j := range q.waiting {
+		if j.size < q.waiting[i].size {
+			i = n
+		}
+	}
+	return i
 }
 
 // refined takes a result of the refiner.

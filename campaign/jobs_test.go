@@ -11,7 +11,7 @@ import (
 )
 
 func searchWith(c Config) *search {
-	return &search{Config: c, jobs: jobs{repeats: map[string]int{}}, seen: map[string]bool{"old": true}}
+	return &search{Config: c, triage: &triage{desc: new(wire.Description)}, jobs: jobs{repeats: map[string]int{}}, seen: map[string]bool{"old": true}}
 }
 
 // The pool is bounded, and every run that is not examined is counted.
@@ -48,6 +48,18 @@ func TestNextJob(t *testing.T) {
 		s.jobs.add(job{order: 1, run: wire.Outcome{Key: "old"}})
 		if got := s.nextJob(); got != test.want {
 			t.Errorf("%s: job %d, want %d", name, got, test.want)
+		}
+	}
+}
+
+func TestShortRunsGoFirst(t *testing.T) {
+	for want, c := range []Config{{KeepGoing: true, Workers: 1, Execs: 10}, {KeepGoing: true, Workers: 1}} {
+		s := searchWith(c)
+		for i, input := range []string{"long", "ab", "cd"} {
+			s.addRepeat(job{order: i, run: wire.Outcome{Key: "old", Input: []byte(input)}})
+		}
+		if got := s.nextJob(); got != want {
+			t.Errorf("with -execs %d: job %d, want %d", c.Execs, got, want)
 		}
 	}
 }

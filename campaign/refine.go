@@ -101,7 +101,10 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 		r.out <- refined{minimized: f}
 		return nil
 	}
-	var changed *Failure
+	changed, err := r.recognize(limited, f)
+	if err != nil {
+		return err
+	}
 	c, err := r.refine(ctx, limited, f)
 	if err == nil && c != nil && r.apart {
 		changed = r.classify(f, c)
@@ -122,18 +125,18 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	shrinking, stop := r.runner.target.pace.limit(limited, r.Shrink)
 	defer stop()
-	found := *f
+	found, asFound := *f, r.leavesAsFound(f)
 	for _, stage := range []struct {
 		ctx  context.Context
 		do   func(context.Context, *Failure) error
 		skip bool
 	}{
-		{shrinking, r.shrink, r.Unminimized || f.shrunk},
+		{shrinking, r.shrink, asFound || f.shrunk},
 		{ctx, func(ctx context.Context, f *Failure) error { return r.verify(ctx, f, &found) }, false},
 		{ctx, r.convert, f.shrunk},
-		{shrinking, r.shrinkConverted, r.Unminimized || f.shrunk},
-		{limited, r.measure, r.Unminimized},
-		{limited, r.rateUnfinished, r.Unminimized},
+		{shrinking, r.shrinkConverted, asFound || f.shrunk},
+		{limited, r.measure, asFound},
+		{limited, r.rateUnfinished, asFound},
 	} {
 		if stage.skip {
 			continue
@@ -144,7 +147,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 			return nil, err
 		}
 	}
-	f.Unfinished = f.Unfinished || r.Unminimized && f.Shrinks()
+	f.Unfinished = f.Unfinished || asFound && f.Shrinks()
 	if f.FirstMessage == "" && f.Fault == wire.Violated && Reworded(f.Key, found.Text, f.Text) {
 		f.FirstMessage = Message(f.Key, found.Text)
 	}
@@ -153,6 +156,9 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	}
 	return r.study(limited, f)
 }
+
+// leavesAsFound reports whether a failure is neither shrunk nor studied.
+func (r *refiner) leavesAsFound(f *Failure) bool { return r.Unminimized || f.SymptomOf != "" }
 
 // saveMeanwhile records a failure on which work goes on, if it has been recorded before.
 func (r *refiner) saveMeanwhile(f *Failure) error {

@@ -45,6 +45,19 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte
 	return nil, rest, nil
 }
 
+// MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with a key. If its scenario
+// has never failed with that, the run has to share particular moves and rare traits.
+func (c *Cause) MayExplain(key string) bool {
+	return slices.Contains(c.Keys(), key) || c.general() && c.specific() && len(c.Traits) > 0
+}
+
+// Explains notes that c is the cause of a run that fails with a key.
+func (c *Cause) Explains(key string) {
+	if key != c.Key {
+		c.Others[key] = max(c.Others[key], 1)
+	}
+}
+
 // specificity is the greater the fewer runs make the moves of a cause by chance.
 func (c *Cause) specificity() int {
 	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })

@@ -32,7 +32,8 @@
 //
 // A comparison costs a shrunk scenario and some 100 runs. [Ascribe] costs two: a failing run has a
 // known cause if it makes its moves at its states, has most of its rare traits, and passes without the
-// most specific of those moves.
+// most specific of those moves. If it fails a check that the cause's scenario never has, the cause must have
+// rare traits, and a move at a state or a second one.
 //
 // # Limits
 //
