@@ -149,7 +149,7 @@ func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 
 func (c *Cause) measurement(ctx context.Context, r repro.Runner) *measurement {
 	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
-	m.pooled = true
+	m.pooled, m.timeout = true, c.timeout
 	return m
 }
 

@@ -67,6 +67,23 @@ func TestMeasure(t *testing.T) {
 	}
 }
 
+func TestVariationsDoNotWaitLong(t *testing.T) {
+	h, _ := harness(crashAt("lost", "acked"))
+	s, key := failing(t, h, "when acked: kill it")
+	study, err := Measure(t.Context(), h, s, withKey(key), 8)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, input := range study.Passing {
+		if got := repro.ScenarioOf(input, h.Description); got.Timeout != leastTimeout {
+			t.Fatalf("a variation is\n%s", input)
+		}
+	}
+	if len(study.Passing) == 0 || s.Timeout != 0 {
+		t.Errorf("%d variations pass, and the scenario's own timeout is %v", len(study.Passing), s.Timeout)
+	}
+}
+
 // A removed fault leaves the run as long as it was, or a failure that needs time would seem to need it.
 func TestWithoutKeepsTheLength(t *testing.T) {
 	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 2m, outage\nfrom 2s to 5s when rare on a: after 1ms, kill it\nwhen acked: delay it by 1ms"))

@@ -5,7 +5,8 @@
 // [Measure] runs a scenario without each of its steps and settings, and with each step away from its
 // state. Something is needed if the rate without it is at most a third, and Fisher's exact test finds
 // the difference significant at 5 %. So one lucky run proves nothing. For a cause, the runs that fail
-// other checks count towards the significance.
+// other checks count towards the significance. A step that only makes the state of another come much sooner
+// counts as needed, as a variation waits for it only some times as long as the failing runs have.
 //
 // # Causes
 //

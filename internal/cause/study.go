@@ -1,9 +1,11 @@
 package cause
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -26,6 +28,8 @@ type Study struct {
 	// The inputs of the runs made. The first failing one is the scenario, if it fails. The passing
 	// ones begin with the nearest: other seeds, then steps at other times, then without a step.
 	Failing, Passing [][]byte
+
+	timeout time.Duration // of the triggers of variations; 0 is the scenario's
 }
 
 // A Need compares runs with and without a step or a setting.
@@ -97,12 +101,22 @@ func MeasureSteps(ctx context.Context, h repro.Harness, s *scenario.Scenario, sa
 	return newMeasurement(ctx, h, s, same, seeds).study(steps)
 }
 
+// Without a step that it needs, a later trigger often never comes, and that wait costs more than all the rest of
+// a run. A variation waits for patience times as long as the steps of a failing run have taken.
+const (
+	patience     = 4
+	leastTimeout = 4 * time.Second
+)
+
 func (m *measurement) study(steps []int) (*Study, error) {
 	s := m.scenario
 	m.Skipped = len(Acting(s)) - len(steps)
 	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
 	m.base = m.rate(bySeed, m.seeds, m.fresh(s), len(s.Steps))
 	m.Rate, m.Others = m.base.own, maps.Clone(m.others)
+	if enough := max(leastTimeout, patience*m.latest); m.Rate.Hits > 0 && enough < cmp.Or(s.Timeout, scenario.DefaultTimeout) {
+		m.timeout = enough
+	}
 	for _, i := range steps {
 		m.Needs = append(m.Needs, m.step(i))
 	}
@@ -155,8 +169,9 @@ type measurement struct {
 	scenario *scenario.Scenario
 	same     func(wire.Outcome) bool
 	seeds    int
-	pooled   bool  // see tally.below
-	base     tally // of the scenario
+	pooled   bool          // see tally.below
+	base     tally         // of the scenario
+	latest   time.Duration // at which a step of a failing run has acted
 	passing  [byAll + 1][][]byte
 	others   map[string]int
 	err      error
@@ -168,6 +183,15 @@ func newMeasurement(ctx context.Context, r repro.Runner, s *scenario.Scenario, s
 
 // A series returns the scenario of its nth run.
 type series func(n int) *scenario.Scenario
+
+// within returns the series with a timeout for triggers, unless that is 0.
+func (of series) within(timeout time.Duration) series {
+	return func(n int) *scenario.Scenario {
+		c := *of(n)
+		c.Timeout = cmp.Or(timeout, c.Timeout)
+		return &c
+	}
+}
 
 // fresh returns the runs of s with other seeds.
 func (m *measurement) fresh(s *scenario.Scenario) series {
@@ -241,7 +265,7 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally
 	if m.err != nil {
 		return t
 	}
-	for o, err := range branches(m.ctx, m.runner, runs, of, shared) {
+	for o, err := range branches(m.ctx, m.runner, runs, of.within(m.timeout), shared) {
 		switch {
 		case err != nil:
 			m.err = err
@@ -251,6 +275,9 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally
 		case m.same(o):
 			t.own.Hits++
 			m.Failing = append(m.Failing, o.Input)
+			if o.Played != nil && len(o.Played.Acted) > 0 {
+				m.latest = max(m.latest, slices.Max(o.Played.Acted))
+			}
 		case o.Fault != wire.OK:
 			m.others[o.Key]++
 		case o.Played != nil && o.Played.Missed != nil:
