@@ -61,17 +61,21 @@ func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 // longestDelay is that of packets, of fsync and of goroutines that longer goes to.
 const longestDelay = time.Second
 
-// longer makes a fault last longer, and what it delays later.
-func (k *shrinker) longer(w witness, i int) []*scenario.Scenario {
-	return []*scenario.Scenario{w.changed(i, func(s *scenario.Step) {
-		if s.For > 0 && s.For < ordinaryFault {
-			s.For = round(min(max(4*s.For, time.Second), ordinaryFault))
-		}
-		// A shorter delay may be all that the harness allows.
-		if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By > time.Millisecond && s.By < longestDelay {
-			s.By = round(min(max(4*s.By, longestDelay/5), longestDelay))
-		}
-	})}
+// longer makes a fault last longer, and what it delays later: by much, or else by less, as the server may
+// repair the damage meanwhile.
+func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
+	for _, least := range []time.Duration{time.Second, 0} {
+		all = append(all, w.changed(i, func(s *scenario.Step) {
+			if s.For > 0 && s.For < ordinaryFault {
+				s.For = round(min(max(4*s.For, least), ordinaryFault))
+			}
+			// A shorter delay may be all that the harness allows.
+			if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By > time.Millisecond && s.By < longestDelay {
+				s.By = round(min(max(4*s.By, longestDelay/5), longestDelay))
+			}
+		}))
+	}
+	return all
 }
 
 // paces are the clients' mean pauses that are tried; 0 is the default.
@@ -104,6 +108,7 @@ func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 	}
 	if triggered(s) {
 		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = 2*s.When.Nth + 1 }))
+		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = max(s.When.Nth/3, 1) }))
 	}
 	return all
 }

@@ -19,6 +19,7 @@ var (
 		{"leaving out the faults", (*shrinker).callsAlone, false},
 		{"leaving out the waits", (*shrinker).withoutWaits, false},
 		{"leaving out steps", (*shrinker).withoutStep, true},
+		{"merging steps", (*shrinker).merged, true},
 	}
 	amplifications = []edit{
 		{"naming machines by their roles", (*shrinker).byRoles, false},
@@ -150,6 +151,20 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 		all = append(all, timed.remove(keepTimes, gone))
 	}
 	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(round(w.span(i, i+1))) }))
+}
+
+// merged lets a crash take the place of the fault before it, if that comes at a state: it may only have kept
+// the machine there, or its writes from the disk.
+func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
+	if i == 0 || !isCrash(w.Steps[i]) || w.Steps[i].When != nil || !triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
+		return nil
+	}
+	c := w.changed(i-1, func(s *scenario.Step) {
+		s.Action, s.Outage = w.Steps[i].Action, w.Steps[i].Outage
+		s.Target = scenario.Target{Kind: scenario.It}
+	})
+	c.Steps = slices.Delete(c.Steps, i, i+1)
+	return []*scenario.Scenario{c}
 }
 
 func (k *shrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {

@@ -127,6 +127,26 @@ func TestShrinkRepeatsWhatNeedsLuck(t *testing.T) {
 	}
 }
 
+func TestShrinkMergesACrashWithWhatHoldsItsState(t *testing.T) {
+	m := trioModel(func(c *trio) bool {
+		n := len(c.acts)
+		held := n > 1 && c.acts[n-2].Verb == scenario.Pause && c.acts[n-2].When != nil
+		return c.last().Verb == scenario.Kill && c.last().machine == c.leader && (held || c.last().When != nil && c.last().Delay == 0)
+	})
+	s := parse("ijongo scenario 1\nwhen applies: pause it for 1s\nafter 300ms: kill it for 1s")
+	wantSteps(t, shrunk(t, m, s, 120), 20, "when applies: kill it for 1s")
+}
+
+func TestShrinkLengthensAFaultALittle(t *testing.T) {
+	m := trioModel(func(c *trio) bool {
+		last := c.last()
+		return last.Verb == scenario.FillDisk && last.For < time.Second && time.Duration(c.luck.Int64N(int64(400*time.Millisecond))) < last.For
+	})
+	if got := shrunk(t, m, drawn("after 80ms: filldisk a for 100ms"), 400); len(got.Steps) != 1 || got.Fails != RateSeeds {
+		t.Errorf("got\n%s", got.Format())
+	}
+}
+
 func TestShrinkLengthensAFault(t *testing.T) {
 	m := trioModel(func(c *trio) bool {
 		return c.last().Verb == scenario.FillDisk && time.Duration(c.luck.Int64N(int64(time.Second))) < c.last().For
