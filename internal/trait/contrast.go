@@ -40,7 +40,7 @@ func Contrast(failing, passing []Run) []Shared {
 	for i := range all {
 		all[i].Within = within(all[i], all)
 	}
-	all = oneOfEach(strongest(all))
+	all = oneOfEach(ofOneCrash(strongest(all)))
 	if slices.SortFunc(all, byTime); !markLikeliest(all) {
 		return nil
 	}
@@ -148,6 +148,19 @@ func bestOf(all []Shared) (best float64) {
 func strongest(all []Shared) []Shared {
 	best := bestOf(all)
 	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
+}
+
+// ofOneCrash keeps the stacks of the first crash that tells the runs apart about as well as any. Of the
+// goroutines of several crashes, one is a little stronger by chance.
+func ofOneCrash(all []Shared) []Shared {
+	stacks := slices.DeleteFunc(slices.Clone(all), func(s Shared) bool { return s.Kind != Stack })
+	least, first := bestOf(stacks)-alike, time.Duration(math.MaxInt64)
+	for _, s := range stacks {
+		if s.strength() >= least {
+			first = min(first, s.At)
+		}
+	}
+	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind == Stack && s.At != first })
 }
 
 // telling orders the kinds by how much one of their traits says to a reader.

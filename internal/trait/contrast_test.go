@@ -75,6 +75,10 @@ func TestContrast(t *testing.T) {
 		{"again after a restart", "f step f restart f", "f step f restart x", ">f(after a restart)"},
 		{"the exit is a symptom", "!write x !open +end", "!write x x x|x x x x|x x x x|x x x x|x x x x|x x x x|x x x x", ">write open"},
 		{"the frame that all crashes share", "step ^a<compact<loop restart|step ^b<compact<loop restart", "step ^loop restart", ">compact"},
+		{
+			"a later crash is stronger by chance", strings.Repeat("step ^compact restart ^lock restart|", 7) + "step ^compact restart ^loop restart",
+			strings.Repeat("step ^loop restart x x|", 5) + "step ^compact restart ^lock restart|step ^compact restart x x|step x x x x", ">compact",
+		},
 	} {
 		var got []string
 		for _, s := range Contrast(runs(c.failing), runs(c.passing)) {
