@@ -150,11 +150,11 @@ func strongest(all []Shared) []Shared {
 	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
 }
 
-// ofOneCrash keeps the stacks of the first crash that tells the runs apart about as well as any. Of the
-// goroutines of several crashes, one is a little stronger by chance.
+// ofOneCrash keeps the stacks of the first crash that is not much weaker than any. Of the goroutines of
+// several crashes, one is stronger by chance.
 func ofOneCrash(all []Shared) []Shared {
 	stacks := slices.DeleteFunc(slices.Clone(all), func(s Shared) bool { return s.Kind != Stack })
-	least, first := bestOf(stacks)-alike, time.Duration(math.MaxInt64)
+	least, first := bestOf(stacks)-weaker, time.Duration(math.MaxInt64)
 	for _, s := range stacks {
 		if s.strength() >= least {
 			first = min(first, s.At)
