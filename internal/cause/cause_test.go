@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -81,6 +82,13 @@ func TestVariationsDoNotWaitLong(t *testing.T) {
 	}
 	if len(study.Passing) == 0 || s.Timeout != 0 {
 		t.Errorf("%d variations pass, and the scenario's own timeout is %v", len(study.Passing), s.Timeout)
+	}
+}
+
+func TestLastWait(t *testing.T) {
+	p := &wire.Played{Acted: []time.Duration{time.Second}, Digest: wire.Digest{Length: int64(time.Minute)}}
+	if all, cut := lastWait(p, 1), lastWait(p, 2); all != time.Second || cut != time.Minute {
+		t.Errorf("a run has waited until %v if all steps have acted, and until %v if one has not", all, cut)
 	}
 }
 

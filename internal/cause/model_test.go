@@ -84,6 +84,7 @@ func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, erro
 		if n := len(deeds) - 1; n >= 0 && deeds[n].Verb == scenario.Delay && now-deeds[n].at < deeds[n].By {
 			at = deeds[n].at // the machine is still there
 		}
+		p.Acted = append(p.Acted, now)
 		if p.Records = append(p.Records, wire.Record{At: now, Kind: wire.Acted, Step: i}); acts(step) {
 			deeds = append(deeds, deed{step, at, float64(luck.Sum(nil)[0]) / 256})
 		}

@@ -108,6 +108,17 @@ const (
 	leastTimeout = 4 * time.Second
 )
 
+// lastWait returns until when a run has waited for one of so many steps. It may fail while it waits.
+func lastWait(p *wire.Played, steps int) time.Duration {
+	switch {
+	case p == nil || steps == 0:
+		return 0
+	case len(p.Acted) < steps:
+		return time.Duration(p.Digest.Length)
+	}
+	return slices.Max(p.Acted)
+}
+
 func (m *measurement) study(steps []int) (*Study, error) {
 	s := m.scenario
 	m.Skipped = len(Acting(s)) - len(steps)
@@ -171,7 +182,7 @@ type measurement struct {
 	seeds    int
 	pooled   bool          // see tally.below
 	base     tally         // of the scenario
-	latest   time.Duration // at which a step of a failing run has acted
+	latest   time.Duration // until which a failing run has waited for a step
 	passing  [byAll + 1][][]byte
 	others   map[string]int
 	err      error
@@ -275,9 +286,7 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally
 		case m.same(o):
 			t.own.Hits++
 			m.Failing = append(m.Failing, o.Input)
-			if o.Played != nil && len(o.Played.Acted) > 0 {
-				m.latest = max(m.latest, slices.Max(o.Played.Acted))
-			}
+			m.latest = max(m.latest, lastWait(o.Played, len(m.scenario.Steps)))
 		case o.Fault != wire.OK:
 			m.others[o.Key]++
 		case o.Played != nil && o.Played.Missed != nil:
