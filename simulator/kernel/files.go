@@ -78,7 +78,7 @@ func (k *Kernel) Waits() { k.net.leak("waits for a real file") }
 
 // varies reports whether a file says something else each time.
 func varies(name string) bool {
-	return strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/proc/sys/") || strings.HasPrefix(name, "/dev/") && strings.HasSuffix(name, "random")
+	return strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/proc/sys/")
 }
 
 // memfd is a file with a text that lies in memory, and stands in for a real one.

@@ -32,11 +32,3 @@ func (k *Kernel) callGetrusage(a Args) (int, error) {
 	*(*syscall.Rusage)(pointer(a.B)) = syscall.Rusage{Utime: syscall.NsecToTimeval(int64(k.net.now())), Maxrss: 50 << 10}
 	return 0, nil
 }
-
-func (k *Kernel) callGetrandom(a Args) (int, error) {
-	b := memory(a.A, a.B)
-	for i := range b {
-		b[i] = byte(draw(&k.random) >> 32)
-	}
-	return len(b), nil
-}

@@ -186,6 +186,8 @@ func (k *Kernel) callReadFile(a Args) (int, error) {
 	switch {
 	case o != nil && f.misaligned(o, a, Read):
 		return 0, syscall.EINVAL
+	case (o == nil || o.is(syscall.S_IFCHR)) && f.readsRandom(fd):
+		return k.readRandom(a), nil
 	case fd != 0 && (o == nil || o.is(syscall.S_IFCHR)):
 		return 0, k.awaitInput(fd)
 	case o != nil:

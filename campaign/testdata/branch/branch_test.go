@@ -133,6 +133,10 @@ var habits = []func() func() any{
 		f, b := must(os.Open("/etc/passwd")), make([]byte, 1)
 		return func() any { return fmt.Sprint(f.Read(b)) + string(b) }
 	},
+	func() func() any { // a random device
+		f, b := must(os.Open("/dev/urandom")), make([]byte, 8)
+		return func() any { return fmt.Sprint(must(f.Read(b)), b) }
+	},
 	func() func() any { // allocations, of which one more shows in addresses only by chance
 		var stats runtime.MemStats
 		return func() any {

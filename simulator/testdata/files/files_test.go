@@ -254,3 +254,18 @@ func TestChangeVictims(t *testing.T) {
 	_, _, errno := syscall.RawSyscall6(syscall.SYS_SWAPOFF, 0, 0, 0, 0, 0, 0) // refused
 	equal(t, "a call without a row", errno, syscall.ENOSYS)
 }
+
+// The output of two runs with one seed is compared.
+func TestRandomDevices(t *testing.T) {
+	seen := map[[16]byte]bool{{}: true}
+	for _, name := range []string{"/dev/urandom", "/dev/random", "/dev/../dev/urandom"} {
+		f := must(os.Open(name))
+		var read, positioned [16]byte
+		must(io.ReadFull(f, read[:]))
+		must(f.ReadAt(positioned[:], 0))
+		ok(t, f.Close())
+		t.Logf("%s: %x %x", name, read, positioned)
+		seen[read], seen[positioned] = true, true
+	}
+	equal(t, "distinct values", len(seen), 7)
+}
