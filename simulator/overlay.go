@@ -24,11 +24,14 @@ var added embed.FS
 // A toolchain is the Go that builds what is in a folder.
 type toolchain struct {
 	GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string
+
+	untested bool // the user has set envUntested
 }
 
 // Prepare writes the overlay for the Go that the go command uses in dir, if it
 // is not there yet, and returns the name of its file: what go build -overlay
-// wants.
+// wants. It refuses a Go that is newer than the tested ones, or has gained reads of the real
+// clock or of randomness, unless IJONGO_UNTESTED_GO is set.
 //
 // The go command refuses overlays for a Go that it has downloaded itself. Then
 // env has values for GOROOT, GOTOOLCHAIN and PATH, each NAME=VALUE, under which the
@@ -47,7 +50,7 @@ func Prepare(ctx context.Context, dir string) (overlay string, env []string, err
 		return "", nil, err
 	}
 	if tc.downloaded() {
-		if err := tc.link(filepath.Join(cache, tc.GOVERSION)); err != nil {
+		if err := tc.link(filepath.Join(cache, tc.name())); err != nil {
 			return "", nil, err
 		}
 		path := filepath.Join(tc.GOROOT, "bin") + string(filepath.ListSeparator) + goenv.From(ctx).Get("PATH")
@@ -70,6 +73,12 @@ func Overlay(ctx context.Context, dir string) (string, error) {
 		err = errors.Join(err, os.Setenv(name, value))
 	}
 	return overlay, err
+}
+
+// name returns the version as a file name. That of a development build has spaces.
+func (tc *toolchain) name() string {
+	name, _, _ := strings.Cut(strings.TrimPrefix(tc.GOVERSION, "devel "), " ")
+	return name
 }
 
 // downloaded reports whether the Go lies in the module cache.
@@ -101,7 +110,8 @@ func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
 	if tc.GOOS != "linux" || tc.GOARCH != "amd64" && tc.GOARCH != "arm64" {
 		return nil, fmt.Errorf("a process can be simulated on linux/amd64 and linux/arm64, not on %s/%s", tc.GOOS, tc.GOARCH)
 	}
-	return tc, nil
+	tc.untested = goenv.From(ctx).Get(envUntested) != ""
+	return tc, tc.checkRelease()
 }
 
 // files returns all that the overlay has, by name below GOROOT/src.
@@ -169,11 +179,16 @@ func (tc *toolchain) write(cache string, files map[string]string) (string, error
 	if err != nil {
 		return "", err
 	}
-	fmt.Fprintf(hash, "%s\n%s", tc.GOROOT, list)
-	dir := filepath.Join(cache, fmt.Sprintf("%s-%.8x", tc.GOVERSION, hash.Sum(nil)))
+	fmt.Fprintf(hash, "%s\n%t\n%s", tc.GOROOT, tc.untested, list)
+	dir := filepath.Join(cache, fmt.Sprintf("%s-%.8x", tc.name(), hash.Sum(nil)))
 	overlay := filepath.Join(dir, "overlay.json")
 	if _, err := os.Stat(overlay); err == nil {
 		return overlay, nil
+	}
+	if !tc.untested {
+		if err := tc.checkReads(); err != nil {
+			return "", err
+		}
 	}
 	tmp, err := os.MkdirTemp(cache, ".new-")
 	if err != nil {

@@ -10,9 +10,6 @@ import (
 	"testing"
 )
 
-// oldest is the first Go whose sources the edits fit.
-const oldest = "go1.26"
-
 // eachGo runs a test with the Go that runs it, and with those that the go command has
 // downloaded.
 func eachGo(t *testing.T, test func(t *testing.T)) {
