@@ -177,6 +177,12 @@ type CallSite struct {
 // A Resume lets a machine go on at an instant, and the goroutine of the Visit Delay later.
 type Resume struct{ At, Delay int64 }
 
+// These end the lines that the simulator prints about the confinement of child processes.
+const (
+	Confined      = " (children are confined)"      // it has refused something
+	MaybeConfined = " (is that why it has failed?)" // a child has failed, and has not said why
+)
+
 // RecordMark begins each Record.
 const RecordMark = "\x00\xffij"
 

@@ -3,7 +3,6 @@
 package kernel
 
 import (
-	"bytes"
 	"syscall"
 	"unsafe"
 )
@@ -52,7 +51,7 @@ func (k *Kernel) newBridge(fd int) (b *bridge, end int, err error) {
 	}
 	e := k.pipeAt(fd)
 	if e == nil || e.open[Read] == e.open[Write] {
-		k.net.refuse("way to pass a socket to a child process")
+		k.confine("way to pass a socket to a child process")
 		return nil, -1, syscall.EINVAL
 	}
 	input := e.open[Read]
@@ -170,10 +169,7 @@ func (b *bridge) exchange(k *Kernel, mayClose bool) (stirred bool) {
 // deliver gives the program what fits of the child's output.
 func (b *bridge) deliver(k *Kernel) (stirred bool) {
 	full := b.full()
-	// The filter that denies a child its sockets does not tell us. A Go program usually does.
-	if bytes.Contains(b.data, []byte("socket: permission denied")) {
-		k.net.refuse("sockets for child processes")
-	}
+	k.noteDenial(b.data)
 	nonblock, _ := k.Nonblock(b.fd) // the descriptor is ours, but the flag is shared with the program
 	k.SetNonblock(b.fd, true)
 	n, _ := k.Write(b.fd, b.data) // the pipe is full, or has just been abandoned

@@ -81,6 +81,7 @@ func (c *child) step(k *Kernel) (more bool) {
 	}
 	if c.exited && !c.ended && c.endsAt <= k.net.now() {
 		c.ended = true
+		c.noteFailure(k)
 		c.changed.Broadcast()
 	}
 	for _, b := range c.bridges {

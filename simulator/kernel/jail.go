@@ -3,8 +3,11 @@
 package kernel
 
 import (
+	"bytes"
 	"runtime"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // beforeExec sets the real calls that a new process makes between fork and exec. It is nil
@@ -43,7 +46,7 @@ func (j *jail) build(k *Kernel, name string) error {
 	t := k.files.tree
 	if version < landlockScopes || noSeccomp != nil {
 		if t.whole() {
-			k.net.refuse("child process of a machine (" + name + ") on a host without seccomp and the Landlock of Linux 6.12")
+			k.confine("child process of a machine (" + name + ") on a host without seccomp and the Landlock of Linux 6.12")
 			return syscall.EPERM
 		}
 		k.net.leak("runs " + name + " partly unconfined: the host lacks seccomp or the Landlock of Linux 6.12")
@@ -172,3 +175,42 @@ func (j *jail) around(start func()) {
 }
 
 func (j *jail) close() { closeOnce(&j.ruleset) }
+
+// confine is refuse for what children may not do. A failure that follows is not the program's fault.
+func (k *Kernel) confine(what string) { k.net.refuse(what + abi.Confined) }
+
+// denied is what the child of a machine lacks.
+const denied = "sockets, changes of modes or owners, or writes outside the machine's directory"
+
+// denials are how programs report EACCES and EPERM. Go and C differ in the case of the first letter.
+// The first row that matches counts.
+var denials = [...]struct {
+	text, what string
+	machine    bool // only a machine's child: that of a test has the usual access to files
+}{
+	{"socket: permission denied", "sockets", false},
+	{"socket: Permission denied", "sockets", false},
+	{"ermission denied", denied, true},
+	{"peration not permitted", denied, true},
+}
+
+// noteDenial looks for the effects of the jail in the output of a child, as neither seccomp nor
+// Landlock tells the parent.
+func (k *Kernel) noteDenial(output []byte) {
+	for _, d := range &denials {
+		if (!d.machine || k.files.tree.whole()) && bytes.Contains(output, []byte(d.text)) {
+			k.confine(d.what + " for child processes")
+			return
+		}
+	}
+}
+
+// noteFailure names the jail as a suspect if a machine's child has exited with an error.
+func (c *child) noteFailure(k *Kernel) {
+	if !k.files.tree.whole() || c.jail.calls == nil {
+		return
+	}
+	if code, _ := c.procfs.peek(c.real, syscall.WEXITED); code == cldExited && c.procfs.info.status != 0 {
+		k.net.refuse(denied + " for the child process " + c.name + abi.MaybeConfined)
+	}
+}

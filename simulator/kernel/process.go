@@ -125,8 +125,8 @@ func (t *tree) ownTemp() (string, error) {
 	return p.real, err
 }
 
-// environment leaves out the variables that make this process a simulation: a child is an
-// ordinary process, also if it is the same program. What the program has set itself stays.
+// environment leaves out the variables that make this process a simulation or a machine: a child
+// is an ordinary process, also if it is the same program. What the program has set itself stays.
 func environment(env []string) []string {
 	used, _ := syscall.Getenv(abi.EnvUsed) // the seed of the tests, which may not be the inherited one
 	return slices.DeleteFunc(slices.Clone(env), func(v string) bool {
@@ -138,7 +138,7 @@ func environment(env []string) []string {
 
 // inherited are those variables, as the process got them. The runtime hides the others.
 var inherited = func() (list []string) {
-	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk} {
+	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk, abi.EnvRun, abi.EnvSigns, abi.EnvProgram, abi.EnvOrders, abi.EnvRecovery} {
 		if value, ok := syscall.Getenv(name); ok {
 			list = append(list, name+"="+value)
 		}
