@@ -17,6 +17,9 @@ const (
 	Processes   Resource = "processes or threads"
 	Descriptors Resource = "file descriptors"
 	Unknown     Resource = "unknown" // a process was killed, and the host does not say why
+
+	// Permissions are those that the simulator denies child processes.
+	Permissions Resource = "permissions"
 )
 
 // An Error is a fault of ijongo or of its host.
@@ -37,6 +40,8 @@ func (r Resource) heading() string {
 	switch r {
 	case "":
 		return Prefix + "internal error, not a failure of the code under test (please report it)"
+	case Permissions:
+		return Prefix + "the simulator has confined a child process, so this is not a failure of the code under test"
 	case Unknown:
 		return Prefix + "a process was killed from outside (is the host's memory low?)"
 	}
@@ -45,7 +50,7 @@ func (r Resource) heading() string {
 
 // printedIn returns the [Error] that another process has printed, or nil.
 func printedIn(text string) error {
-	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown} {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions} {
 		heading := lack.heading() + ": "
 		if i := strings.Index(text, heading); i >= 0 {
 			detail := strings.TrimSpace(text[i+len(heading):])

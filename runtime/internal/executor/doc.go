@@ -1,7 +1,7 @@
 // Package executor makes the runs of a cluster: a request goes in, and an outcome comes out
 // (package run). It works outside the simulator, in a worker of the search.
 //
-//	executor.go   a run, from request to outcome; verdict.go, race.go and blame.go say what has failed
+//	executor.go   a run, from request to outcome; verdict.go, race.go, blame.go and denial.go say what has failed
 //	process.go    starts machine 0; reuse.go keeps the one process of a cluster for many runs
 //	execution.go  pauses a run, so that its script can be rewritten
 //	snapshot.go   freezes a paused run and branches from it; cache.go keeps snapshots

@@ -50,6 +50,9 @@ type Executor struct {
 	oomKills uint64 // of the host, before the first run
 	unplayed int    // inputs since the latest run began
 
+	denial    denial  // in the latest run
+	faultless *denial // in the run without faults, once that has been made
+
 	// Of a cluster in one process:
 	process  *sharedProcess // nil between two runs, unless it searches
 	searches bool           // its runs need not be the same in a new process
@@ -143,8 +146,13 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
-	if o, err = play(); err == nil {
+	o, err = play()
+	denial := e.denial // review may make another run
+	if err == nil {
 		err = e.review(&o)
+	}
+	if err == nil && o.Failure != nil {
+		err = e.blameConfinement(o.Failure, denial)
 	}
 	if o.Unstable = e.unstable; err == nil && (e.process == nil || !e.searches) {
 		err = e.clear()

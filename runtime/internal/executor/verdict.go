@@ -34,7 +34,7 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if failure == nil {
 		failure, err = e.judge(ended, output)
 	}
-	if failure != nil {
+	if e.denial = denialIn(output, failure != nil); failure != nil {
 		err = e.dir.Full()
 	}
 	return failure, output, err
