@@ -3,8 +3,10 @@ package flake
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // leastSpace is what a run needs for its log and its report.
@@ -29,6 +31,15 @@ func (p *process) ourFault(r *Run) error {
 		return err
 	}
 	return crash.Full(p.binary.Scratch.Dir, leastSpace) // then neither the log nor the report can say it
+}
+
+// denial returns what the simulator says in a log that it has denied a child process, or "".
+func denial(log string) string {
+	before, _, found := strings.Cut(log, abi.Confined)
+	if at := strings.LastIndex(before, crash.Prefix); found && at >= 0 {
+		return before[at+len(crash.Prefix):]
+	}
+	return ""
 }
 
 // inRun says in which run an error has happened.

@@ -18,7 +18,7 @@ const (
 	Flaky  Kind = "FLAKY"  // it needs a delay, a preemption, a condition or another test
 	Racy   Kind = "RACY"   // it fails without injected delays, by the order of goroutines or another Choice
 	Broken Kind = "FAILS"  // it fails with every seed, and in plain go test
-	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test
+	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test; or a child was confined
 	Loose  Kind = "UNSURE" // the seed does not reproduce the run, or a run was killed for its real time
 )
 
@@ -51,7 +51,8 @@ type Flake struct {
 	Leaks  []string // nondeterministic inputs from outside the simulation
 	Log    string   // of the failing run with the fewest disturbances
 
-	PlainRuns int `json:",omitempty"` // how often plain go test was run
+	PlainRuns int    `json:",omitempty"` // how often plain go test was run
+	Denied    string `json:",omitempty"` // of a Limit: what the simulator has denied a child process
 
 	funcs []string // in the stacks of Needed
 }
@@ -108,6 +109,11 @@ func (t *Test) show(f *Flake, r *Run) {
 func (t *Test) explain(ctx context.Context, failed *Run) (*Flake, error) {
 	if failed.Outcome == Killed {
 		return t.flake(Loose, failed), nil // it takes too long to be run again and again
+	}
+	if denied := denial(failed.Log); denied != "" && (t.calm == nil || t.calm.Failed() || denial(t.calm.Log) == "") { // or the test tolerates it
+		f := t.flake(Limit, failed)
+		f.Denied = denied
+		return f, nil
 	}
 	failed, err := t.bySeed(ctx, failed)
 	if err != nil {

@@ -42,7 +42,7 @@ func (t *Test) always(ctx context.Context, failed *Run) (*Flake, error) {
 	}
 	switch {
 	case passed >= leastPlain:
-		f.Kind, f.Plain = Limit, &Failure{Outcome: Pass}
+		f.Kind, f.Plain, f.Denied = Limit, &Failure{Outcome: Pass}, denial(failed.Log)
 	case passed > 0:
 		f.Kind = Loose
 	}

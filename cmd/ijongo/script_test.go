@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -85,7 +86,7 @@ const trimpath = "-trimpath"
 const envAFL502 = "AFL_TOOLS_502"
 
 // condition reports whether a script may use cgo, and with it the race detector,
-// PID and network namespaces, the afl-fuzz in PATH, and that of 5.02c.
+// PID and network namespaces, the Landlock of Linux 6.12, the afl-fuzz in PATH, and that of 5.02c.
 func condition(name string) (bool, error) {
 	switch name {
 	case "cgo":
@@ -93,6 +94,10 @@ func condition(name string) (bool, error) {
 		return strings.TrimSpace(string(out)) == "1", err
 	case "namespaces":
 		return exec.Command("unshare", "-Urpnf", "--mount-proc", "true").Run() == nil, nil
+	case "landlock":
+		const createRuleset, askVersion, scopes = 444, 1, 6
+		version, _, errno := syscall.Syscall(createRuleset, 0, 0, askVersion)
+		return errno == 0 && version >= scopes, nil
 	case "afl":
 		_, err := exec.LookPath("afl-fuzz")
 		if err != nil && os.Getenv("IJONGO_AFL") == "required" {

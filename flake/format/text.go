@@ -71,6 +71,9 @@ func Why(f *flake.Flake) []string {
 		}
 		return []string{"fails with every seed, and in plain go test: " + f.Plain.String()}
 	case flake.Limit:
+		if f.Denied != "" {
+			return []string{"fails after a child process was confined: " + f.Denied}
+		}
 		times := ""
 		if f.PlainRuns > 1 {
 			times = fmt.Sprintf(" (%d runs)", f.PlainRuns)
