@@ -85,7 +85,7 @@ func (d *disk) suffers(kind FaultKind) *Fault {
 
 // room reports an error if there is none for a new file.
 func (d *disk) room(p place) error {
-	if !p.outside && d.suffers(DiskFull) != nil {
+	if d != nil && !p.outside && (d.suffers(DiskFull) != nil || !d.f.fits(d.f.volumeOf(p.name), blockSize)) {
 		return syscall.ENOSPC
 	}
 	return nil

@@ -16,6 +16,7 @@ import (
 //	names=btrfs    a name lasts once its file or its folder was synced; else once any file was
 //	names=strict   a name lasts once its folder was synced
 //	sync=never     a sync does nothing
+//	volume=N:DIR   DIR is the mount point of a volume of N bytes
 func (k *Kernel) Disk(words string) error {
 	for _, word := range strings.Split(words, ",") {
 		key, value, _ := strings.Cut(word, "=")
@@ -33,12 +34,21 @@ func (k *Kernel) Disk(words string) error {
 				return errors.New("what is " + word + "? (cut=N, the power fails at the N-th operation)")
 			}
 			d.cutAt = n
+		case key == "volume":
+			number, dir, _ := strings.Cut(value, ":")
+			size, err := strconv.ParseInt(number, 10, 64)
+			if err != nil || size < blockSize {
+				return errors.New("what is " + word + "? (volume=N:DIR, with N bytes, at least 4096)")
+			}
+			if err := k.files.mount(dir, size); err != nil {
+				return errors.New(word + ": " + err.Error())
+			}
 		case word == "names=btrfs", word == "names=strict":
 			d.names = value
 		case word == "sync=never":
 			d.idle = true
 		default:
-			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict and sync=never)")
+			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never and volume=N:DIR)")
 		}
 	}
 	return nil

@@ -35,6 +35,9 @@
 // TestFilesAgainstLinux compares them with Linux; fileDifferences there lists what
 // differs on purpose.
 //
+// The files of /proc and /sys come from tables (pseudo.go), and resource limits are
+// the simulation's (limits.go).
+//
 // A machine of a cluster has all that it changes in a directory of its own
 // ([Kernel.Root]): each name is resolved to a place (place.go), and a real file is
 // copied there before it changes (copyup.go). A power cut ([Kernel.PowerCut]) undoes
@@ -48,7 +51,7 @@
 // its descendants (jail.go), and ends with the program (guard.go).
 //
 // What cannot be the same in the next run is reported ([Network.Leak]): a child
-// that wakes up by itself, C, files below /proc, standard input. What the
+// that wakes up by itself, C, files of /proc without a row, standard input. What the
 // simulation does not have fails, and says so ([Network.Refuse]): system calls without
 // a row in its table, raw and packet sockets, out-of-band data. Only C and assembly
 // that make their own system calls can reach a real socket.

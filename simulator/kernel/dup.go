@@ -85,7 +85,7 @@ func (k *Kernel) callDup(a Args) (int, error) {
 	f, from := k.files, int(int32(a.A))
 	fd, err := raw(a)
 	if o := f.open[from]; o != nil && err == nil {
-		f.open[fd] = o
+		f.setOpen(fd, o)
 		o.refs++
 		o.inode.opened++
 	} else if err == nil && f.isOutput(from) {
@@ -99,6 +99,9 @@ func (k *Kernel) callDup3(a Args) (int, error) {
 	f, from, to := k.files, int(int32(a.A)), int(int32(a.B))
 	if from == to || a.C&^syscall.O_CLOEXEC != 0 {
 		return 0, syscall.EINVAL
+	}
+	if k.limits.excludes(to) {
+		return 0, syscall.EBADF
 	}
 	if !Simulated(from) && !Simulated(to) && !f.reserved(to) {
 		if _, err := f.fstat(from); err != nil {

@@ -24,6 +24,7 @@ type files struct {
 	stat   syscall.Stat_t // for calls of the kernel itself
 	dir    [4096]byte     // likewise
 
+	volumes  []*volume // the first is the root
 	mappings []mapping
 	watchers []*inotify
 	cookie   uint32 // of the latest rename
@@ -47,7 +48,7 @@ func (o *file) writable() bool {
 }
 
 func newFiles(k *Kernel) *files {
-	f := &files{k: k, open: map[int]*file{}}
+	f := &files{k: k, open: map[int]*file{}, volumes: []*volume{{size: rootSize, used: rootUsed}}}
 	f.tree = newTree(f)
 	if _, err := raw(Args{Trap: syscall.SYS_CLOCK_GETTIME, B: uintptr(unsafe.Pointer(&f.began))}); err != nil {
 		panic("kernel: clock_gettime: " + err.Error())
@@ -76,11 +77,6 @@ func (f *files) lstat(p place) (*syscall.Stat_t, error) {
 // terminal.
 func (k *Kernel) Waits() { k.net.leak("waits for a real file") }
 
-// varies reports whether a file says something else each time.
-func varies(name string) bool {
-	return strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/proc/sys/")
-}
-
 // memfd is a file with a text that lies in memory, and stands in for a real one.
 func memfd(real, text string) (int, error) {
 	name := cstring(memfdPrefix + real)
@@ -102,7 +98,7 @@ const memfdPrefix = "ijongo:"
 // impersonate gives the status of a file made by memfd the identity of the one that it stands in for.
 func (f *files) impersonate(fd int, st *syscall.Stat_t) {
 	name, ok := strings.CutPrefix(readlink(procFDs+decimal(fd)), "/memfd:"+memfdPrefix)
-	if name = strings.TrimSuffix(name, " (deleted)"); !ok || strings.HasPrefix(name, "/proc/") { // those have no lasting identity
+	if name = strings.TrimSuffix(name, deleted); !ok {
 		return
 	}
 	if _, err := rawPath(sysFstatat, name, f.statAddress(), 0, 0); err == nil {
@@ -123,14 +119,8 @@ func (k *Kernel) own(name string) string {
 		return "nameserver " + nameServer.IP.String() + "\n"
 	case "/etc/nsswitch.conf":
 		return "hosts: files dns\n"
-	case "/etc/hostname", "/proc/sys/kernel/hostname":
+	case "/etc/hostname":
 		return k.name + "\n"
-	case "/proc/sys/net/core/somaxconn": // the longest backlog
-		return "4096\n"
-	case "/proc/self/cpuset", "/proc/1000/cpuset": // generators of IDs hash it
-		return "/\n"
-	case "/proc/self/stat", "/proc/1000/stat": // 100 MB, of which half are in use, and no time
-		return "1000 (program) R 1 1000 1000 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 4 0 1 104857600 12800" + strings.Repeat(" 0", 28) + "\n"
 	}
 	return ""
 }

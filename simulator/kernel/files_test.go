@@ -190,10 +190,3 @@ func TestChild(t *testing.T) {
 		check(t, "leaks", leaks, "")
 	})
 }
-
-// A file that is not the machine's own is real, and a run that reads it may not replay.
-func TestTheCpusetIsTheMachinesOwn(t *testing.T) {
-	if got := new(Kernel).own("/proc/self/cpuset"); got != "/\n" {
-		t.Errorf("got %q, want the root cpuset", got)
-	}
-}

@@ -70,7 +70,7 @@ func (d *disk) write(o *file, a Args) (int, error) {
 	case d.suffers(DiskError) != nil:
 		return 0, syscall.EIO
 	}
-	if room := i.room(at); (at+size > i.length || size > room) && d.suffers(DiskFull) != nil && size > room {
+	if room := d.writable(i, at, size); size > room {
 		if room == 0 || vectored(a.Trap) {
 			return 0, syscall.ENOSPC
 		}
@@ -92,7 +92,7 @@ func (d *disk) write(o *file, a Args) (int, error) {
 	if err != nil || int64(n) < size {
 		i.length = length(fd)
 	}
-	i.allocated.add(blocks(at, int64(n)))
+	i.allocate(blocks(at, int64(n)))
 	d.journalWrite(o, a, at, n)
 	return n, err
 }
@@ -169,7 +169,7 @@ func (k *Kernel) callFtruncate(a Args) (int, error) {
 // truncate gives a file another length. Fd is any descriptor of it.
 func (d *disk) truncate(i *inode, fd int, to int64) error {
 	if to <= i.length {
-		i.allocated.remove(span{roundUp(to), everything.to})
+		i.deallocate(span{roundUp(to), everything.to})
 	}
 	if to == i.length {
 		return nil
@@ -224,7 +224,7 @@ func (d *disk) truncateAt(p place, to int64) error {
 	}
 	defer closeRaw(fd)
 	i := d.f.inodeAt(p)
-	i.measure(d.f.stat.Size)
+	d.f.account(i, &d.f.stat, p.name)
 	i.name = p.name
 	defer i.release()
 	return d.truncate(i, fd, to)

@@ -27,6 +27,8 @@ type inode struct {
 	length    int64
 	measured  bool     // allocated is known
 	allocated spans    // where a write needs no new block
+	volume    *volume  // on which it takes space, once that is known
+	charged   int64    // that space
 	writes    []write  // that are not durable
 	unsynced  int64    // bytes that these take, about
 	dirty     bool     // the disk knows of them
@@ -111,5 +113,6 @@ func (f *files) retire(i *inode) {
 	if i.unlinked && i.opened == 0 {
 		f.inodes.remove(i.id)
 		f.unwatch(i)
+		i.charge(0)
 	}
 }

@@ -22,6 +22,9 @@ type listing struct {
 // list reads all entries of an open directory, and of the one that is behind it or
 // was put in front of it.
 func (f *files) list(fd int, p place) (*listing, error) {
+	if p.pseudo {
+		return f.k.listPseudo(p.name), nil
+	}
 	l, t := &listing{}, f.tree
 	if err := l.read(fd); err != nil {
 		return nil, err

@@ -113,7 +113,7 @@ func (k *Kernel) callLinkat(a Args) (int, error) {
 		return 0, err
 	}
 	return f.make(to, func() (int, error) {
-		if f.tree.whole() && from.outside != to.outside {
+		if f.tree.whole() && f.crosses(from, to) {
 			return 0, syscall.EXDEV
 		}
 		if i := f.inodeAt(from); i != nil && i.unlinked && i.saved > 0 {
@@ -154,6 +154,9 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 		return 0, syscall.ENOTEMPTY
 	case p.dots != "" || p.mode == 0 || p.slash && !p.is(syscall.S_IFDIR): // the call fails
 		return p.call(a.Trap, a.C, 0, 0)
+	}
+	if dir && f.isMountPoint(p) {
+		return 0, syscall.EBUSY
 	}
 	hides := t.whole() && t.behind(p) != 0
 	if hides {

@@ -109,6 +109,7 @@ func (n *Network) Machine(name string, ip netip.Addr) *Kernel {
 	k := &Kernel{net: n, since: n.now(), name: name, ip: ip, bound: map[port][]*socket{}, random: n.seed ^ uint64(len(n.machines))}
 	k.ports = newEphemeralPorts(n, k.since)
 	k.files = newFiles(k)
+	k.limits.init()
 	n.machines = append(n.machines, k)
 	return k
 }
@@ -173,6 +174,7 @@ type Kernel struct {
 	groups    []netip.Addr // that sockets have joined, once for each
 	discarded rights
 	files     *files
+	limits    limits
 	family    *family // nil until it starts a child
 	parent    bool    // it has started one; unlike family, this outlasts the end of the program
 	random    uint64  // for calls that draw
@@ -199,6 +201,7 @@ func (k *Kernel) add(s *socket) int {
 		k.open = append(k.open, nil)
 	}
 	k.open[k.taken] = &descriptor{socket: s}
+	k.limits.descriptors.Add(1)
 	return firstFD + k.taken
 }
 

@@ -41,6 +41,8 @@ func (k *Kernel) callOpenat(a Args) (int, error) {
 		return 0, syscall.EISDIR
 	case flags&fresh == fresh && p.mode != 0 && p.path() == p.real:
 		return 0, syscall.EEXIST
+	case p.pseudo:
+		return k.openPseudo(p, flags)
 	case p.is(syscall.S_IFIFO) && !p.open && flags&(pathOnly|syscall.O_DIRECTORY) == 0 && p.path() == p.real:
 		return f.openFIFO(p, flags)
 	}
@@ -134,11 +136,18 @@ func (f *files) opened(fd int, p place, flags uintptr) (*file, error) {
 	i.name = or(p.name, i.name)
 	p.mode = st.Mode
 	o := &file{place: p, flags: flags, inode: i, refs: 1}
-	f.open[fd] = o
-	if varies(p.name) {
-		f.k.net.leak("reads " + p.name)
+	if f.setOpen(fd, o); f.onDisk(o) {
+		f.account(i, st, p.name)
 	}
 	return o, nil
+}
+
+// setOpen notes what a new descriptor refers to.
+func (f *files) setOpen(fd int, o *file) {
+	if f.open[fd] == nil { // or it was closed behind the kernel's back
+		f.k.limits.descriptors.Add(1)
+	}
+	f.open[fd] = o
 }
 
 // callMemfdCreate makes a file without a name, which is no part of the disk.
@@ -173,6 +182,7 @@ func (f *files) closed(fd int) {
 		f.notifyOpen(fd, syscall.IN_CLOSE_NOWRITE)
 	}
 	delete(f.open, fd)
+	f.k.limits.descriptors.Add(-1)
 	o.inode.stamp(fd)
 	o.inode.opened--
 	o.inode.release()

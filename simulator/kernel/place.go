@@ -21,6 +21,7 @@ type place struct {
 	alone    bool // there is no real file behind it
 	outside  bool // the tree has no part in it
 	readOnly bool // it is outside, and a machine may not change it
+	pseudo   bool // it is a simulated file of /proc or /sys
 
 	slash bool   // the name ends with a slash
 	open  bool   // real is a link like those in /proc/self/fd, and stands for what it leads to
@@ -115,10 +116,11 @@ func (f *files) lookup(dir uintptr, name string, end ending) (place, error) {
 	case name[0] != '/' && Simulated(int(int32(dir))):
 		return place{}, syscall.ENOTDIR
 	}
-	const self = "/proc/1000" // PID
-	if rest, ok := strings.CutPrefix(name, self); ok && (rest == "" || rest[0] == '/') {
-		name = "/proc/self" + or(rest, "/")
-	}
+	return f.find(dir, name, end)
+}
+
+// resolve is lookup among the files of the machine and the host.
+func (f *files) resolve(dir uintptr, name string, end ending) (place, error) {
 	if !f.tree.whole() {
 		return f.temporary(dir, name, end)
 	}

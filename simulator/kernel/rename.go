@@ -58,7 +58,7 @@ func (f *files) renamable(from, to place, flags uintptr) error {
 	t, isDir, exchanges := f.tree, from.is(syscall.S_IFDIR), flags == renameExchange
 	above := func(a, b place) bool { return strings.HasPrefix(b.name, a.name+"/") }
 	switch {
-	case from.outside != to.outside:
+	case f.crosses(from, to):
 		return syscall.EXDEV
 	case from.dots != "" || to.dots != "" && flags != renameNoReplace:
 		return syscall.EBUSY
@@ -74,6 +74,8 @@ func (f *files) renamable(from, to place, flags uintptr) error {
 		return syscall.ENOTEMPTY
 	case from.name == to.name:
 		return nil
+	case f.hasMountPoint(from) || f.hasMountPoint(to):
+		return syscall.EBUSY
 	case !exchanges && t.behind(to) != 0:
 		if err := f.replaceable(to, isDir); err != nil {
 			return err

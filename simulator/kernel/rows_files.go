@@ -6,8 +6,8 @@ import "syscall"
 
 // fileRows are the calls for files, directories and mappings.
 var fileRows = []row{
-	{name: "openat", support: simulated, cost: 2000, call: (*Kernel).callOpenat},
-	{name: "memfd_create", support: simulated, cost: 2000, call: (*Kernel).callMemfdCreate},
+	{name: "openat", support: simulated, cost: 2000, call: opens(1, (*Kernel).callOpenat)},
+	{name: "memfd_create", support: simulated, cost: 2000, call: opens(1, (*Kernel).callMemfdCreate)},
 	{name: "newfstatat", support: simulated, cost: 800, call: (*Kernel).callFstatat},
 	{name: "statx", support: simulated, cost: 800, call: (*Kernel).callStatx},
 	{name: "faccessat", support: simulated, cost: 800, call: (*Kernel).callFaccessat},
@@ -50,7 +50,7 @@ var fileRows = []row{
 	{name: "lremovexattr", support: simulated, cost: 1500, call: changes(atSymlinkNofollow)},
 	{name: "fremovexattr", support: simulated, cost: 1000, call: (*Kernel).callChangeOpen, socket: fails(syscall.EPERM)},
 
-	{name: "inotify_init1", support: simulated, cost: 2000, call: (*Kernel).callInotifyInit1},
+	{name: "inotify_init1", support: simulated, cost: 2000, call: opens(1, (*Kernel).callInotifyInit1)},
 	{name: "inotify_add_watch", support: simulated, cost: 1500, call: (*Kernel).callInotifyAddWatch, socket: locked((*Kernel).callInotifyAddWatch)},
 	{name: "inotify_rm_watch", support: simulated, cost: 1000, call: (*Kernel).callInotifyRmWatch, socket: locked((*Kernel).callInotifyRmWatch)},
 

@@ -6,13 +6,13 @@ import "syscall"
 
 // socketRows are the calls for sockets, and those that wait for descriptors.
 var socketRows = []row{
-	{name: "socket", support: simulated, cost: 2000, call: (*Kernel).callSocket},
-	{name: "socketpair", support: simulated, cost: 3000, call: (*Kernel).callSocketpair},
+	{name: "socket", support: simulated, cost: 2000, call: opens(1, (*Kernel).callSocket)},
+	{name: "socketpair", support: simulated, cost: 3000, call: opens(2, (*Kernel).callSocketpair)},
 	{name: "bind", support: simulated, cost: 500, call: notSocket, socket: (*Kernel).callBind},
 	{name: "listen", support: simulated, cost: 500, call: notSocket, socket: (*Kernel).callListen},
 	{name: "connect", support: simulated, cost: 10000, call: notSocket, socket: (*Kernel).callConnect},
-	{name: "accept", support: simulated, cost: 1500, call: notSocket, socket: (*Kernel).callAccept},
-	{name: "accept4", support: simulated, cost: 1500, call: notSocket, socket: (*Kernel).callAccept4},
+	{name: "accept", support: simulated, cost: 1500, call: notSocket, socket: opens(1, (*Kernel).callAccept)},
+	{name: "accept4", support: simulated, cost: 1500, call: notSocket, socket: opens(1, (*Kernel).callAccept4)},
 	{name: "shutdown", support: simulated, cost: 2000, call: notSocket, socket: (*Kernel).callShutdown},
 	{name: "getsockname", support: simulated, cost: 150, call: notSocket, socket: (*Kernel).callGetsockname},
 	{name: "getpeername", support: simulated, cost: 150, call: notSocket, socket: (*Kernel).callGetpeername},
@@ -25,12 +25,12 @@ var socketRows = []row{
 	{name: "sendmsg", support: simulated, cost: 3000, call: notSocket, socket: (*Kernel).callSendmsg},
 	{name: "sendmmsg", support: simulated, cost: 4000, call: notSocket, socket: (*Kernel).callSendmmsg},
 
-	{name: "epoll_create", support: simulated, cost: 1000, call: (*Kernel).callEpollCreate},
-	{name: "epoll_create1", support: simulated, cost: 1000, call: (*Kernel).callEpollCreate1},
+	{name: "epoll_create", support: simulated, cost: 1000, call: opens(1, (*Kernel).callEpollCreate)},
+	{name: "epoll_create1", support: simulated, cost: 1000, call: opens(1, (*Kernel).callEpollCreate1)},
 	{name: "epoll_ctl", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollCtl},
 	{name: "epoll_wait", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollWait},
 	{name: "epoll_pwait", support: simulated, cost: 500, call: fails(syscall.EINVAL), socket: (*Kernel).callEpollWait},
-	{name: "eventfd2", support: simulated, cost: 1000, call: (*Kernel).callEventfd},
+	{name: "eventfd2", support: simulated, cost: 1000, call: opens(1, (*Kernel).callEventfd)},
 	{name: "poll", support: simulated, cost: 500, call: (*Kernel).callPoll},
 	{name: "ppoll", support: simulated, cost: 500, call: (*Kernel).callPpoll},
 

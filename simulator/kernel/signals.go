@@ -22,7 +22,7 @@ var signalRows = []row{
 	{name: "setpgid", support: simulated, call: (*Kernel).callSetpgid},
 	{name: "setsid", support: simulated, call: fails(syscall.EPERM)}, // the program leads a group
 
-	{name: "prlimit64", support: simulated, call: (*Kernel).callForProcess},
+	{name: "prlimit64", support: simulated, call: (*Kernel).callPrlimit},
 	{name: "sched_getaffinity", support: simulated, call: (*Kernel).callGetaffinity},
 	{name: "sched_setaffinity", support: simulated, call: (*Kernel).callForProcess},
 	{name: "sched_setscheduler", support: simulated, call: (*Kernel).callForProcess},
@@ -64,7 +64,7 @@ func (k *Kernel) callGetaffinity(a Args) (int, error) {
 	if a.B == 0 || a.B%word != 0 {
 		return 0, syscall.EINVAL
 	}
-	*(*uint64)(pointer(a.C)) = 0b1111
+	*(*uint64)(pointer(a.C)) = 1<<processors - 1
 	return word, nil
 }
 

@@ -181,6 +181,7 @@ func (k *Kernel) Close(fd int) error {
 		return err
 	}
 	k.open[fd-firstFD] = nil
+	k.limits.descriptors.Add(-1)
 	k.taken = min(k.taken, fd-firstFD)
 	if d.refs--; d.refs == 0 {
 		d.socket.close(k.net.now())

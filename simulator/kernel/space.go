@@ -66,6 +66,16 @@ func (l spans) run(at int64) int64 {
 	return 0
 }
 
+// missing is how many bytes of s are not covered.
+func (l spans) missing(s span) int64 {
+	n := s.to - s.from
+	first, end := l.around(s)
+	for _, have := range l[first:end] {
+		n -= min(have.to, s.to) - max(have.from, s.from)
+	}
+	return n
+}
+
 func (l spans) size() (n int64) {
 	for _, s := range l {
 		n += s.to - s.from
@@ -89,6 +99,30 @@ func (i *inode) room(at int64) int64 {
 		return end - at + i.allocated.run(end)
 	}
 	return i.allocated.run(at)
+}
+
+// allocate gives a file the blocks of a span that it lacks.
+func (i *inode) allocate(s span) {
+	i.charge(i.charged + i.allocated.missing(s))
+	i.allocated.add(s)
+}
+
+// deallocate takes them away.
+func (i *inode) deallocate(s span) {
+	i.allocated.remove(s)
+	i.charge(min(i.charged, i.allocated.size()))
+}
+
+// writable is how many of size bytes can be written at an offset before the disk is full.
+func (d *disk) writable(i *inode, at, size int64) int64 {
+	room := i.room(at)
+	switch {
+	case (at+size > i.length || size > room) && d.suffers(DiskFull) != nil:
+		return room
+	case size <= room || d.f.fits(i.volume, i.allocated.missing(blocks(at, size))):
+		return size
+	}
+	return max(room, (at+room)&^(blockSize-1)+d.f.free(i.volume)-at)
 }
 
 // Modes of fallocate.
@@ -125,7 +159,8 @@ func (d *disk) allocate(i *inode, fd int, mode uint32, at, size int64) error {
 		return syscall.EOPNOTSUPP
 	case d.suffers(DiskError) != nil:
 		return syscall.EIO
-	case d.suffers(DiskFull) != nil && !punches && i.room(at) < size:
+	case d.suffers(DiskFull) != nil && !punches && i.room(at) < size,
+		!punches && !d.f.fits(i.volume, i.allocated.missing(blocks(at, size))):
 		return syscall.ENOSPC
 	}
 	if mode&(punchHole|zeroRange) != 0 && at < i.length {
@@ -138,7 +173,7 @@ func (d *disk) allocate(i *inode, fd int, mode uint32, at, size int64) error {
 		d.journal(i, &abi.Entry{Kind: abi.EntryWrite, Offset: at, Size: min(end, i.length) - at})
 	}
 	if punches {
-		i.allocated.remove(span{roundUp(at), end &^ (blockSize - 1)})
+		i.deallocate(span{roundUp(at), end &^ (blockSize - 1)})
 		return nil
 	}
 	if mode&keepSize == 0 && end > i.length {
@@ -146,6 +181,6 @@ func (d *disk) allocate(i *inode, fd int, mode uint32, at, size int64) error {
 			return err
 		}
 	}
-	i.allocated.add(blocks(at, size))
+	i.allocate(blocks(at, size))
 	return nil
 }

@@ -14,10 +14,8 @@ const blockSize = 4096
 
 func roundUp(n int64) int64 { return (n + blockSize - 1) &^ (blockSize - 1) }
 
-const (
-	diskDevice = 0xfe00               // the number of the one device that has all files of a machine
-	diskStatus = 50 * time.Nanosecond // what a status costs more there
-)
+// diskStatus is what a status costs more on the disk of a machine.
+const diskStatus = 50 * time.Nanosecond
 
 // disguise takes out of the status of the file at p what would differ in the next
 // run, or on another file system.
@@ -26,7 +24,7 @@ func (f *files) disguise(st *syscall.Stat_t, p place) {
 	if f.disk != nil {
 		f.k.net.spend(diskStatus)
 		if i.own = i.own || p.own; !p.outside {
-			st.Dev = diskDevice
+			st.Dev = f.volumeOf(p.name).device()
 		}
 	}
 	f.times(i, st)
@@ -58,7 +56,9 @@ func (k *Kernel) callFstatFile(a Args) (int, error) {
 	}
 	p.open = true
 	st := (*syscall.Stat_t)(pointer(a.B))
-	if k.files.disguise(st, p); p.name == "" && st.Nlink == 0 {
+	if p.pseudo {
+		*st = k.pseudoStatus(p)
+	} else if k.files.disguise(st, p); p.name == "" && st.Nlink == 0 {
 		k.files.impersonate(int(int32(a.A)), st)
 	}
 	return 0, nil
@@ -72,6 +72,10 @@ func (k *Kernel) callFstatat(a Args) (int, error) {
 	p, err := f.at(a.A, a.B, a.D)
 	if err != nil {
 		return 0, err
+	}
+	if p.pseudo {
+		give(a.C, k.pseudoStatus(p))
+		return 0, nil
 	}
 	if _, err := p.call(sysFstatat, a.C, p.flags(a.D), 0); err != nil {
 		return 0, err
@@ -123,6 +127,9 @@ func (k *Kernel) callFaccessat2(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+	if p.pseudo {
+		return 0, k.accessPseudo(p, a.C)
+	}
 	return p.call(a.Trap, a.C, p.flags(a.D), 0)
 }
 
@@ -135,8 +142,13 @@ func (k *Kernel) callReadlinkat(a Args) (int, error) {
 	if a.B == 0 || text(a.B) != "" {
 		p, err = f.named(a.A, a.B, unfollowed)
 	}
-	if err != nil {
+	switch {
+	case err != nil:
 		return 0, err
+	case p.pseudo && p.is(syscall.S_IFLNK):
+		return copy(memory(a.C, a.D), k.pseudoText(p)), nil
+	case p.pseudo:
+		return 0, syscall.EINVAL
 	}
 	n, err := p.call(a.Trap, address(&f.dir[0]), uintptr(len(f.dir)), 0)
 	if err != nil {
@@ -165,27 +177,4 @@ func (k *Kernel) callGetcwd(a Args) (int, error) {
 		return 0, syscall.ERANGE
 	}
 	return copy(memory(a.A, a.B), name+"\x00"), nil
-}
-
-// callStatfs answers with a disk of 100 GiB that is half full: programs decide by how much is free.
-func (k *Kernel) callStatfs(a Args) (int, error) {
-	var err error
-	if a.Trap == syscall.SYS_STATFS {
-		_, err = looks(followed)(k, a)
-	} else {
-		_, err = raw(a)
-	}
-	if err != nil {
-		return 0, err
-	}
-	st := (*syscall.Statfs_t)(pointer(a.B))
-	st.Bsize, st.Frsize = blockSize, blockSize
-	st.Blocks = 100 << 30 / blockSize
-	if k.files.disk.suffers(DiskFull) == nil {
-		st.Bfree, st.Bavail = st.Blocks/2, st.Blocks/2
-	} else {
-		st.Bfree, st.Bavail = 0, 0
-	}
-	st.Files, st.Ffree = 1<<24, 1<<23
-	return 0, nil
 }

@@ -22,27 +22,11 @@ func abortPanic(value any) {
 	abort()
 }
 
-// descriptorLimit is RLIMIT_NOFILE as a process of a cluster began with it.
-var descriptorLimit uint64
-
-func watchHost() {
-	descriptorLimit, hostLacks = openFilesLimit(), abortLack
-}
-
-func openFilesLimit() uint64 {
-	realCall(syscall.SYS_PRLIMIT64, 0, syscall.RLIMIT_NOFILE, 0, uintptr(unsafe.Pointer(&rlimit)), 0, 0) // it fails for other arguments only
-	return rlimit.Cur
-}
-
-// rlimit is not on a stack, which may move, and not on the heap, whose layout programs can observe.
-var rlimit syscall.Rlimit
+func watchHost() { hostLacks = abortLack }
 
 // abortLack ends a run for which the host has no more of something. The output may be full, so it
-// says that in shared memory. It returns if the program has set the limit itself.
+// says that in shared memory.
 func abortLack(e syscall.Errno) {
-	if e == syscall.EMFILE && openFilesLimit() < descriptorLimit {
-		return
-	}
 	head().Lack = uint32(e)
 	abort()
 }
