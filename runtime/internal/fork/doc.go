@@ -17,7 +17,7 @@
 //   - a process that has called C or started a child;
 //   - a private mapping of a file in the directory, and a writable shared one of any other;
 //   - a file outside the directory that is locked or open for writing;
-//   - extended attributes, an open O_TMPFILE, a removed working directory;
+//   - an open O_TMPFILE, a removed working directory;
 //   - more than 16,384 files, or 4,096 descriptors, mappings and locks.
 //
 // It needs Linux 5.3, for pidfd_open, and the procfs of its own PID namespace. Files that

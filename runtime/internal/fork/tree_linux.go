@@ -1,7 +1,6 @@
 package fork
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,11 +20,12 @@ type tree struct {
 
 // An entry is a name of a file of any kind.
 type entry struct {
-	name    string // begins with a slash, but for the root
-	stat    syscall.Stat_t
-	target  string // of a symbolic link
-	extents []span // that have data
-	copy    uint64 // the inode of its latest copy
+	name       string // begins with a slash, but for the root
+	stat       syscall.Stat_t
+	target     string // of a symbolic link
+	extents    []span // that have data
+	attributes []attribute
+	copy       uint64 // the inode of its latest copy
 
 	// A file that has been removed is reached through a descriptor of a machine. Its copy has a
 	// name until the forks have opened it.
@@ -76,24 +76,27 @@ func (t *tree) add(e entry, real string) (err error) {
 	}
 	if _, linked := t.first[e.stat.Ino]; !linked {
 		t.first[e.stat.Ino] = len(t.entries)
-		switch {
-		case e.is(syscall.S_IFLNK):
-			e.target, err = os.Readlink(real)
-		case hasAttributes(real):
-			err = fmt.Errorf("%s has extended attributes", e.name)
-		case e.is(syscall.S_IFREG) && e.stat.Size > 0:
-			e.extents, err = extents(real, e.stat.Size)
-			t.bytes += e.stat.Blocks * 512
-		}
+		err = t.read(&e, real)
 	}
 	t.entries = append(t.entries, e)
 	return err
 }
 
-func hasAttributes(name string) bool {
-	var names [512]byte
-	n, err := syscall.Listxattr(name, names[:])
-	return err == syscall.ERANGE || err == nil && bytes.Contains(names[:n], []byte("user."))
+// read notes what a copy of a file needs beside its status.
+func (t *tree) read(e *entry, real string) (err error) {
+	if e.is(syscall.S_IFLNK) {
+		e.target, err = os.Readlink(real)
+		return err
+	}
+	e.attributes, err = attributes(real)
+	for _, a := range e.attributes {
+		t.bytes += int64(len(a.value))
+	}
+	if err == nil && e.is(syscall.S_IFREG) && e.stat.Size > 0 {
+		e.extents, err = extents(real, e.stat.Size)
+		t.bytes += e.stat.Blocks * 512
+	}
+	return err
 }
 
 // open is without the system calls that package os makes for its poller.
@@ -256,6 +259,9 @@ func (t *tree) seal(root string) error {
 		e := &t.entries[i]
 		name := root + e.name
 		err := pathError("utimensat", name, e.stamp(name))
+		if err == nil {
+			err = setAttributes(name, e.attributes) // only now: new entries would inherit a default ACL
+		}
 		if err == nil && e.mode() != e.workingMode() {
 			err = pathError("chmod", name, syscall.Chmod(name, e.mode()))
 		}
