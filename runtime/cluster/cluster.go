@@ -74,6 +74,7 @@ type Cluster struct {
 	spec     spec.Spec
 	env      []variable
 	upgrades []variable
+	volumes  []volume
 	heard    map[string][]Message
 	moves    []*Move
 	running  *harness.Harness // in the process of machine 0

@@ -84,6 +84,9 @@ func (c *Cluster) complete() error {
 			return err
 		}
 	}
+	if err := c.checkVolumes(); err != nil {
+		return err
+	}
 	if err := c.addMoves(); err != nil {
 		return err
 	}
@@ -132,8 +135,8 @@ func (c *Cluster) environ() error {
 	for i := range c.spec.Machines {
 		m := &c.spec.Machines[i]
 		there[m.Name] = &m.Program
-		if c.Disks != "" {
-			m.Env = append(m.Env, abi.EnvDisk+"="+string(c.Disks))
+		if words := c.diskWords(m.Name); words != "" {
+			m.Env = append(m.Env, abi.EnvDisk+"="+words)
 		}
 		if c.Orders {
 			m.Env = append(m.Env, harness.DeclareOrders())

@@ -93,3 +93,30 @@ func TestBadLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestBadVolumes(t *testing.T) {
+	for _, test := range []struct {
+		volume
+		want string
+	}{
+		{volume{"b", "/v", 1 << 20}, `volume "/v" of machine "b": the machine is not there`},
+		{volume{"harness", "/v", 1 << 20}, "the machine is not there"},
+		{volume{"a", "v", 1 << 20}, "write an absolute name"},
+		{volume{"a", "", 1 << 20}, "write an absolute name"},
+		{volume{"a", "/v,w", 1 << 20}, "without commas"},
+		{volume{"a", "/", 1 << 20}, "another file system is there"},
+		{volume{"a", "/proc/v", 1 << 20}, "another file system is there"},
+		{volume{"a", "/v", 64}, "64 bytes (write at least 4096"},
+		{volume{"a", "/first/", 1 << 20}, "the mount point is taken"},
+		{volume{"a", "/dev/null/v", 1 << 20}, "/dev/null is a file of the host"},
+	} {
+		_, err := described(func(c *Cluster) {
+			c.Volume("a", "/first", 1<<20)
+			c.Volume(test.machine, test.dir, test.size)
+			c.Machine("a", func() {})
+		})
+		if err == nil || !strings.Contains(err.Error(), test.want) {
+			t.Errorf("got %v, want %s", err, test.want)
+		}
+	}
+}
