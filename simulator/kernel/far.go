@@ -198,6 +198,7 @@ func (o *socket) forward() {
 	switch {
 	case c.over:
 	case f.reset != 0:
+		c.outbound.discard() // it does not wait for what has not left, or was lost
 		o.post(packetReset, nil, f.reset)
 		o.forget()
 	case f.fin != 0 && !c.finished:
@@ -224,7 +225,7 @@ func (o *socket) read() uint64 { return o.far.received - uint64(o.out.size) }
 func (o *socket) breaks(at instant) {
 	ended := o.out.finished(at) && o.other.shut[Write] // by both ends
 	if !ended && (o.out.reset == 0 || at < o.out.reset) {
-		o.out.reset = at
+		o.out.abort(at, o.other)
 		o.other.wake(Read, o.out.next())
 		o.other.wake(Write, at)
 	}

@@ -138,6 +138,26 @@ func (f *flow) next() instant {
 // third of the buffer is free.
 func (f *flow) roomy() bool { return f.size <= f.limit/3*2 }
 
+// abort breaks the flow at an instant. What the reader's buffer has no room for has not been sent,
+// and never is. Nor is a FIN behind it.
+func (f *flow) abort(at instant, reader *socket) {
+	f.reset = at
+	room := reader.option(receiveBuffer)
+	for i := range f.segments {
+		g := &f.segments[i]
+		if rest := len(g.data) - g.read; rest <= room {
+			room -= rest
+			continue
+		}
+		if g.data = g.data[:g.read+room]; room > 0 {
+			i++
+		}
+		clear(f.segments[i:])
+		f.segments, f.size, f.fin = f.segments[:i], reader.option(receiveBuffer), 0
+		return
+	}
+}
+
 // ignore drops what is on the way. Nobody will read.
 func (f *flow) ignore() {
 	f.deaf, f.segments, f.size = true, nil, 0

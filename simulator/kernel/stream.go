@@ -117,7 +117,7 @@ func (s *socket) finish(now instant) {
 // hangUp sends the other end a reset.
 func (s *socket) hangUp(now instant) {
 	if s.out.reset == 0 {
-		s.out.reset = s.out.line.arrival(now)
+		s.out.abort(s.out.line.arrival(now), s.other)
 		s.other.wake(Read, s.out.next())
 		s.other.wake(Write, s.out.reset)
 	}
