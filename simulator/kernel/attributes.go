@@ -2,7 +2,11 @@
 
 package kernel
 
-import "syscall"
+import (
+	"slices"
+	"strings"
+	"syscall"
+)
 
 // Calls that change the mode, the owner or the extended attributes of a file. These
 // changes are durable at once.
@@ -66,3 +70,19 @@ func changes(flags uintptr) handler {
 		return k.files.changeAttributes(atCWD, a.A, flags, func(p place) (int, error) { return rawName(a.Trap, p.absolute(), a) })
 	}
 }
+
+// listsAttributes is the handler of listxattr, given one for the real call. It sorts the names, whose
+// real order depends on the file system and differs in a copy.
+func listsAttributes(call handler) handler {
+	return func(k *Kernel, a Args) (int, error) {
+		n, err := call(k, a)
+		if err != nil || a.C == 0 {
+			return n, err
+		}
+		names := strings.SplitAfter(string(memory(a.B, uintptr(n))), "\x00")
+		slices.Sort(names)
+		return copy(memory(a.B, a.C), strings.Join(names, "")), nil
+	}
+}
+
+func (k *Kernel) callReal(a Args) (int, error) { return raw(a) }

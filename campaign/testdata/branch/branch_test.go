@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -37,6 +38,8 @@ func mapped(f *os.File, protection, flags int) []byte {
 	check(f.Truncate(1 << 16))
 	return must(syscall.Mmap(int(f.Fd()), 4096, 8192, protection, flags))
 }
+
+const volumeSize = 64 << 10
 
 // habits begin to use something, and return what uses it once more.
 var habits = []func() func() any{
@@ -137,6 +140,45 @@ var habits = []func() func() any{
 		f, b := must(os.Open("/dev/urandom")), make([]byte, 8)
 		return func() any { return fmt.Sprint(must(f.Read(b)), b) }
 	},
+	func() func() any { // files of /proc and /sys, open and opened
+		f, dir, b := must(os.Open("/proc/meminfo")), must(os.Open("/sys/block")), make([]byte, 1)
+		return func() any {
+			names, _ := dir.Readdirnames(1)
+			return fmt.Sprint(must(f.Read(b)), b, names, must(os.ReadDir("/proc/self/fd")), string(must(os.ReadFile("/proc/uptime"))))
+		}
+	},
+	func() func() any { // extended attributes, if the host's file system has them
+		create("attributes", 0o600).Close()
+		b := make([]byte, 256)
+		return func() (seen any) {
+			for _, file := range []string{"attributes", "."} {
+				if err := syscall.Setxattr(file, fmt.Sprint("user.", rand.N(4)), fmt.Append(nil, rand.Int()), 0); err == syscall.EOPNOTSUPP {
+					return err
+				}
+				for name := range strings.FieldsFuncSeq(string(b[:must(syscall.Listxattr(file, b))]), func(r rune) bool { return r == 0 }) {
+					seen = fmt.Sprint(seen, name, b[:must(syscall.Getxattr(file, name, b))])
+				}
+			}
+			return seen
+		}
+	},
+	func() func() any { // a volume that fills up
+		f := must(os.OpenFile("/volume/log", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600))
+		return func() any {
+			var st syscall.Statfs_t
+			_, err := f.Write(make([]byte, rand.N(volumeSize/2)))
+			check(syscall.Statfs("/volume", &st))
+			used := must(f.Stat()).Sys().(*syscall.Stat_t).Blocks * 512
+			free := int64(st.Bavail) * st.Bsize
+			if off := volumeSize - used - free; off > 0 || off < -st.Bsize || err != nil && free > 0 { // a power cut may leave the last block a hole
+				panic(fmt.Sprint(used, " bytes are used and ", free, " free: ", err))
+			}
+			if err != nil {
+				check(f.Truncate(0))
+			}
+			return st.Bavail
+		}
+	},
 	func() func() any { // allocations, of which one more shows in addresses only by chance
 		var stats runtime.MemStats
 		return func() any {
@@ -175,6 +217,8 @@ func FuzzFiles(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		c.Machine("a", func() { keep(habits...) })
 		c.Machine("b", func() { keep(habits...) })
+		c.Volume("a", "/volume", volumeSize)
+		c.Volume("b", "/volume", volumeSize)
 		var notes *os.File
 		c.Client(func() { // the harness has a temporary file
 			if notes == nil {
