@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-var libraries = flag.Bool("libraries", false, "simulate modernc.org/sqlite and fsnotify, which take minutes to compile")
+var libraries = flag.Bool("libraries", false, "simulate modernc.org/sqlite, quic-go and other libraries, which take minutes to compile")
 
 // TestLibraries simulates libraries that make system calls of their own.
 func TestLibraries(t *testing.T) {
@@ -28,6 +28,9 @@ func TestLibraries(t *testing.T) {
 		code       int
 	}{
 		{"fsnotify", "test -seeds 20 ./watch", 0},
+		{"procfs and gopsutil", "test -seeds 2 ./host", 0},
+		{"quic-go", "test -seeds 20 -run TestLoopback ./quic", 0},
+		{"quic-go between machines", "replay -q ./quic", 0},
 		{"sqlite", fuzz("FuzzDurable"), 0},
 		{"sqlite without fsync", fuzz("FuzzUnsynced"), 1},
 	} {

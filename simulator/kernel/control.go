@@ -9,18 +9,23 @@ import (
 	"unsafe"
 )
 
-// Control messages of unix sockets: open files and credentials. Others, such as IP_PKTINFO,
-// are ignored when sent and never received.
+// Control messages: open files and credentials of unix sockets, and UDP_SEGMENT. Others, such as
+// IP_PKTINFO, are ignored when sent and never received.
+
+// A control is what the control messages of a sender say.
+type control struct {
+	files     rights
+	segment   int  // the size of each datagram, or 0 for one
+	segmented bool // that overrides the socket's option
+}
 
 // rights are open files on their way through a unix socket. Both ends are in one process, so
 // they are duplicates of the sender's descriptors, which the receiver gets as they are.
 type rights []int
 
-// take moves the files to the caller. The pointer may be nil.
+// take moves the files to the caller.
 func (r *rights) take() (files rights) {
-	if r != nil {
-		files, *r = *r, nil
-	}
+	files, *r = *r, nil
 	return files
 }
 
@@ -45,22 +50,28 @@ func (k *Kernel) callInside(a Args) (int, error) {
 	return k.perform(a)
 }
 
-// takeControl duplicates the descriptors that control messages name. It returns them even if it fails.
-func (k *Kernel) takeControl(b []byte) (files rights, err error) {
+// takeControl parses control messages, and duplicates the descriptors that they name. It returns
+// these even if it fails.
+func (k *Kernel) takeControl(b []byte) (c control, err error) {
 	messages, err := syscall.ParseSocketControlMessage(slices.Clone(b)) // b may be on the stack
 	for _, m := range messages {
-		if m.Header.Level != syscall.SOL_SOCKET || m.Header.Type != syscall.SCM_RIGHTS {
-			continue
-		}
-		for data := m.Data; len(data) >= 4; data = data[4:] {
-			fd, err := k.callInside(Args{Trap: syscall.SYS_FCNTL, A: uintptr(binary.LittleEndian.Uint32(data)), B: syscall.F_DUPFD_CLOEXEC})
-			if err != nil {
-				return files, err
+		switch (option{int(m.Header.Level), int(m.Header.Type)}) {
+		case udpSegment:
+			if len(m.Data) != 2 {
+				return c, syscall.EINVAL
 			}
-			files = append(files, fd)
+			c.segment, c.segmented = int(binary.LittleEndian.Uint16(m.Data)), true
+		case option{syscall.SOL_SOCKET, syscall.SCM_RIGHTS}:
+			for data := m.Data; len(data) >= 4; data = data[4:] {
+				fd, err := k.callInside(Args{Trap: syscall.SYS_FCNTL, A: uintptr(binary.LittleEndian.Uint32(data)), B: syscall.F_DUPFD_CLOEXEC})
+				if err != nil {
+					return c, err
+				}
+				c.files = append(c.files, fd)
+			}
 		}
 	}
-	return files, err
+	return c, err
 }
 
 // giveControl stores the control messages for a receiver. Files for which it has no room are closed.

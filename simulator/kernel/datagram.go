@@ -3,6 +3,7 @@
 package kernel
 
 import (
+	"cmp"
 	"slices"
 	"syscall"
 
@@ -111,8 +112,12 @@ const (
 	longestUDP6 = 65527
 )
 
-// sendUDP sends one datagram. Who has no room for it, or does not exist, does not get it.
-func (s *socket) sendUDP(p []byte, to Addr, now instant) (int, error) {
+// maxSegments is into how many datagrams one call may be split: UDP_MAX_SEGMENTS of Linux.
+const maxSegments = 128
+
+// sendUDP sends one datagram, or with a segment size as many of that size as p fills. Who has no room
+// for one, or does not exist, does not get it.
+func (s *socket) sendUDP(p []byte, to Addr, segment int, now instant) (int, error) {
 	if !s.bound && s.bind(Addr{IP: s.localIP()}) != nil {
 		return 0, syscall.EAGAIN
 	}
@@ -135,14 +140,23 @@ func (s *socket) sendUDP(p []byte, to Addr, now instant) (int, error) {
 		return 0, s.takeError(now)
 	case s.shut[Write]:
 		return 0, syscall.EPIPE
-	case k == nil:
-		s.sendToMany(p, from, to, now)
-	case k.remote != nil:
-		s.transfer(k.remote.mailbox(to), p, from, to, now)
-	default:
-		s.sendWithin(k, p, from, to, now)
+	case segment > 0 && len(p) > segment*maxSegments:
+		return 0, syscall.EINVAL
 	}
-	return len(p), nil
+	for rest := p; ; {
+		datagram := rest[:min(len(rest), cmp.Or(segment, len(p)))]
+		switch {
+		case k == nil:
+			s.sendToMany(datagram, from, to, now)
+		case k.remote != nil:
+			s.transfer(k.remote.mailbox(to), datagram, from, to, now)
+		default:
+			s.sendWithin(k, datagram, from, to, now)
+		}
+		if rest = rest[len(datagram):]; len(rest) == 0 {
+			return len(p), nil
+		}
+	}
 }
 
 // sendWithin sends a datagram to a machine of this process.

@@ -44,7 +44,7 @@ func (k *Kernel) Send(fd int, p []byte, to Addr) (n int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return d.send(p, to, 0, nil)
+	return d.send(p, to, 0, new(control))
 }
 
 // received is what a read has got.
@@ -99,14 +99,18 @@ func (s *socket) receiveOnce(p []byte, flags int) (r received, err error) {
 
 // send writes, and waits until all is written if the descriptor and the flags say so.
 // It takes the files if it sends them.
-func (d *descriptor) send(p []byte, to Addr, flags int, files *rights) (n int, err error) {
-	if flags&syscall.MSG_OOB != 0 {
+func (d *descriptor) send(p []byte, to Addr, flags int, c *control) (n int, err error) {
+	switch {
+	case flags&syscall.MSG_OOB != 0:
 		return 0, d.k.noUrgentData()
+	case flags&syscall.MSG_MORE != 0 && d.udp():
+		d.k.net.refuse("datagrams made of several writes (MSG_MORE)" + caller())
+		return 0, syscall.EOPNOTSUPP
 	}
 	waits := !d.nonblock && flags&syscall.MSG_DONTWAIT == 0
 	for {
-		c, err := d.sendOnce(p[n:], to, files)
-		if n += c; waits && (err == nil && n < len(p) || d.block(Write, err)) {
+		sent, err := d.sendOnce(p[n:], to, c)
+		if n += sent; waits && (err == nil && n < len(p) || d.block(Write, err)) {
 			continue
 		}
 		if n > 0 {
@@ -116,7 +120,7 @@ func (d *descriptor) send(p []byte, to Addr, flags int, files *rights) (n int, e
 	}
 }
 
-func (s *socket) sendOnce(p []byte, to Addr, files *rights) (int, error) {
+func (s *socket) sendOnce(p []byte, to Addr, c *control) (int, error) {
 	switch {
 	case s.device != nil:
 		return s.device.write(p)
@@ -134,11 +138,14 @@ func (s *socket) sendOnce(p []byte, to Addr, files *rights) (int, error) {
 	}
 	switch now := s.k.net.now(); {
 	case s.inet():
-		return s.sendUDP(p, to, now)
+		if !c.segmented {
+			c.segment = s.options[udpSegment]
+		}
+		return s.sendUDP(p, to, c.segment, now)
 	case s.stream():
-		return s.writeUnix(p, to, files, now)
+		return s.writeUnix(p, to, &c.files, now)
 	default:
-		return s.sendUnix(p, to, files, now)
+		return s.sendUnix(p, to, &c.files, now)
 	}
 }
 

@@ -52,11 +52,11 @@ func (k *Kernel) callSendto(a Args) (int, error) {
 	if a.E != 0 {
 		name = memory(a.E, a.F)
 	}
-	return k.send(int(a.A), memory(a.B, a.C), name, int(a.D), nil)
+	return k.send(int(a.A), memory(a.B, a.C), name, int(a.D), new(control))
 }
 
 // send writes to a socket. The name is a struct sockaddr, or empty.
-func (k *Kernel) send(fd int, p, name []byte, flags int, files *rights) (n int, err error) {
+func (k *Kernel) send(fd int, p, name []byte, flags int, c *control) (n int, err error) {
 	var to Addr
 	if len(name) > 0 {
 		if to, err = k.destination(name); err != nil {
@@ -68,7 +68,7 @@ func (k *Kernel) send(fd int, p, name []byte, flags int, files *rights) (n int, 
 	if err != nil {
 		return 0, err
 	}
-	return d.send(p, to, flags, files)
+	return d.send(p, to, flags, c)
 }
 
 func (k *Kernel) callRecvmsg(a Args) (int, error) {
@@ -101,8 +101,8 @@ func (k *Kernel) callSendmsg(a Args) (int, error) {
 }
 
 func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, flags int) (int, error) {
-	files, err := k.takeControl(unsafe.Slice(m.Control, m.Controllen))
-	defer func() { k.closeRights(files) }() // unless they were sent
+	c, err := k.takeControl(unsafe.Slice(m.Control, m.Controllen))
+	defer func() { k.closeRights(c.files) }() // unless they were sent
 	if err != nil {
 		return 0, err
 	}
@@ -110,7 +110,7 @@ func (k *Kernel) sendMessage(fd int, m *syscall.Msghdr, flags int) (int, error) 
 	if m.Name != nil {
 		name = unsafe.Slice(m.Name, m.Namelen)
 	}
-	return k.send(fd, contiguous(m.Iov, int(m.Iovlen)), name, flags, &files)
+	return k.send(fd, contiguous(m.Iov, int(m.Iovlen)), name, flags, &c)
 }
 
 func (k *Kernel) callRecvmmsg(a Args) (int, error) {

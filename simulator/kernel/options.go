@@ -18,6 +18,7 @@ const (
 	soReusePort    = 15
 	tcpUserTimeout = 18
 	solMPTCP       = 284
+	solTLS         = 282
 )
 
 var (
@@ -37,6 +38,7 @@ var (
 	multicastInterface = option{syscall.IPPROTO_IP, syscall.IP_MULTICAST_IF}
 	multicastLoop      = option{syscall.IPPROTO_IP, syscall.IP_MULTICAST_LOOP}
 	multicastLoop6     = option{syscall.IPPROTO_IPV6, syscall.IPV6_MULTICAST_LOOP}
+	udpSegment         = option{syscall.IPPROTO_UDP, 103} // UDP_SEGMENT; UDP_GRO needs no effect, as it only allows coalescing
 
 	// How long a call that blocks waits, by Mode, in nanoseconds.
 	timeouts = [2]option{{syscall.SOL_SOCKET, syscall.SO_RCVTIMEO}, {syscall.SOL_SOCKET, syscall.SO_SNDTIMEO}}
@@ -57,6 +59,7 @@ var optionRules = []optionRule{
 	{option: keepInterval, initial: 75, least: 1, most: 32767},
 	{option: keepCount, initial: 9, least: 1, most: 127},
 	{option: userTimeout, most: math.MaxInt32},
+	{option: udpSegment, most: math.MaxUint16},
 	{option: linger, initial: -1},
 	{option: keepAlive, flag: true},
 	{option: reuseAddr, flag: true},
@@ -73,6 +76,37 @@ var optionRules = []optionRule{
 	{option: option{syscall.IPPROTO_IP, syscall.IP_MULTICAST_TTL}, initial: 1, most: 255},
 	{option: option{syscall.IPPROTO_IPV6, syscall.IPV6_UNICAST_HOPS}, initial: 64, most: 255},
 	{option: option{syscall.IPPROTO_IPV6, syscall.IPV6_MULTICAST_HOPS}, initial: 1, most: 255},
+}
+
+// refusedOptions would change which bytes arrive, or promise an event, and the simulation does not
+// have them. They can only be turned off.
+var refusedOptions = []struct {
+	option
+	called string
+	off    int
+}{
+	{option{syscall.SOL_SOCKET, syscall.SO_ATTACH_FILTER}, "SO_ATTACH_FILTER", 0},
+	{option{syscall.SOL_SOCKET, 42}, "SO_PEEK_OFF", -1},
+	{option{syscall.SOL_SOCKET, 50}, "SO_ATTACH_BPF", 0},
+	{option{syscall.SOL_SOCKET, 51}, "SO_ATTACH_REUSEPORT_CBPF", 0},
+	{option{syscall.SOL_SOCKET, 52}, "SO_ATTACH_REUSEPORT_EBPF", 0},
+	{option{syscall.SOL_SOCKET, 60}, "SO_ZEROCOPY", 0},
+	{option{syscall.IPPROTO_IP, syscall.IP_ADD_SOURCE_MEMBERSHIP}, "IP_ADD_SOURCE_MEMBERSHIP", 0},
+	{option{syscall.IPPROTO_IP, syscall.IP_BLOCK_SOURCE}, "IP_BLOCK_SOURCE", 0},
+	{option{syscall.IPPROTO_TCP, 19}, "TCP_REPAIR", 0},
+	{option{syscall.IPPROTO_TCP, 31}, "TCP_ULP", 0},
+	{option{syscall.IPPROTO_UDP, 1}, "UDP_CORK", 0},
+	{option{syscall.IPPROTO_UDP, 100}, "UDP_ENCAP", 0},
+}
+
+// refusal is the name of an option that cannot have a value, or nothing.
+func (o option) refusal(value int) string {
+	for _, r := range refusedOptions {
+		if r.option == o && value != r.off {
+			return r.called
+		}
+	}
+	return ""
 }
 
 func (o option) rule() optionRule {
@@ -119,6 +153,10 @@ func (s *socket) hasLevel(level int) bool {
 		return true
 	case syscall.IPPROTO_TCP:
 		return s.tcp()
+	case syscall.IPPROTO_UDP:
+		return s.udp()
+	case solTLS: // it needs TCP_ULP
+		return false
 	case syscall.IPPROTO_IPV6:
 		return s.family == syscall.AF_INET6
 	case solMPTCP: // unless it has fallen back to TCP; of a remote socket that is not known
@@ -143,6 +181,9 @@ func (s *socket) change(o option, value int) error {
 	case !s.hasLevel(o.level) && s.unix():
 		return syscall.EOPNOTSUPP
 	case !s.hasLevel(o.level):
+		return syscall.ENOPROTOOPT
+	case o.refusal(value) != "":
+		s.k.net.refuse("socket option " + o.refusal(value) + caller())
 		return syscall.ENOPROTOOPT
 	case value == -1 && r.most == 255: // the default number of hops
 		value = r.initial

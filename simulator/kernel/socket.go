@@ -59,6 +59,7 @@ type descriptor struct {
 func (s *socket) inet() bool   { return s.family == syscall.AF_INET || s.family == syscall.AF_INET6 }
 func (s *socket) unix() bool   { return s.family == syscall.AF_UNIX }
 func (s *socket) stream() bool { return s.kind == syscall.SOCK_STREAM }
+func (s *socket) udp() bool    { return s.inet() && !s.stream() }
 func (s *socket) tcp() bool    { return s.inet() && s.stream() }
 
 // connects reports whether s is of a kind that listens and accepts.
