@@ -53,7 +53,7 @@ func instrument(flags *flag.FlagSet) action {
 // cannot instrument without compiling, so it is measured beside a go build without
 // counters. A new constant in each package keeps both from using the cache. The line
 // "ijongo, edited" has the same constants: the go command then compiles the packages
-// for their types.
+// for their errors.
 func raftTools(ctx context.Context, dir, ijongo string) ([]tool, error) {
 	raft, err := copyRaft(ctx, filepath.Join(dir, "raft"))
 	if err != nil {

@@ -83,6 +83,8 @@ type Config struct {
 	// Hide keeps the race detector of a simulated cluster from seeing annotations.
 	Hide bool
 
+	Compiler Compiler // of the dependencies, for their types
+
 	Logf func(format string, args ...any) // progress; may be nil
 }
 

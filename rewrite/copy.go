@@ -79,7 +79,7 @@ func (prog *program) putPackage(p *pkg) {
 		add(p.glueName(), glue)
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.texts)) {
-		add(name, p.addedFile(p.Spell(p.texts[name])))
+		add(name, prog.addedFile(p, p.Spell(p.texts[name])))
 	}
 	for _, a := range p.adds {
 		add(p.addName(a), prog.copied(a.line.Path(), a.src))

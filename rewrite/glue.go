@@ -35,13 +35,17 @@ func (prog *program) glueFile(p *pkg) []byte {
 	for _, t := range links {
 		b.WriteString(p.Spell(t.link()))
 	}
-	return p.addedFile(b.String())
+	return prog.addedFile(p, b.String())
 }
 
-// addedFile is an added file of the package with that text. It imports what tells
-// the runtime what is in the program.
-func (p *pkg) addedFile(text string) []byte {
-	return []byte(generated + p.inBuilds() + "package " + p.Name + "\n\nimport _ \"" + module.Injected + "\"\n\n" + text)
+// addedFile is an added file of the package with that text. It imports what tells the runtime
+// what is in the program. That changes with every edit, and what imports it is compiled again:
+// so if the binaries are known, only their main packages and tests do.
+func (prog *program) addedFile(p *pkg, text string) []byte {
+	if !prog.cfg.Harness || !prog.cfg.Hook || p.Name == "main" || p.ForTest != "" {
+		text = "import _ \"" + module.Injected + "\"\n\n" + text
+	}
+	return []byte(generated + p.inBuilds() + "package " + p.Name + "\n\n" + text)
 }
 
 // glueName is the name of the added file. The test files of a package and

@@ -24,24 +24,33 @@ import (
 const metadata = packages.NeedName | packages.NeedFiles | packages.NeedImports | packages.NeedDeps |
 	packages.NeedModule | packages.NeedForTest
 
-const typed = packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports |
-	packages.NeedTypes | packages.NeedTypesSizes | packages.NeedSyntax | packages.NeedTypesInfo |
-	packages.NeedModule | packages.NeedForTest | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
+// Check returns what go list finds wrong with packages and their imports, as annot.Errors. It
+// compiles nothing.
+func Check(ctx context.Context, dir string, patterns []string) error {
+	_, err := (&checker{dir: dir}).load(ctx, patterns, false)
+	return err
+}
+
+// Load is [Compiler.Load] with the defaults.
+func Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
+	return Compiler{}.Load(ctx, dir, patterns)
+}
 
 // Load loads packages with syntax and types. What is wrong with them is returned as
 // annot.Errors.
-func Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
-	loaded, err := loadPackages(&packages.Config{Mode: typed, Context: ctx, Dir: dir}, patterns)
+func (c Compiler) Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
+	k := &checker{Compiler: c, dir: dir, fset: token.NewFileSet(), parse: parseFile}
+	loaded, err := k.load(ctx, patterns, false)
+	if err == nil {
+		err = k.check(ctx)
+	}
 	if err != nil {
 		return nil, err
-	}
-	if errs := loadErrors(loaded); len(errs) > 0 {
-		return nil, errs
 	}
 	return loaded, nil
 }
 
-// packages loads packages whose source the program keeps.
+// packages loads packages in the directory of the program.
 func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests bool, patterns []string) ([]*packages.Package, error) {
 	return loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: prog.cfg.Dir, Fset: prog.Fset, ParseFile: prog.parse, Tests: tests}, patterns)
 }
@@ -49,9 +58,6 @@ func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests
 // loadPackages calls packages.Load. Faults of the packages themselves are left in them.
 func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, error) {
 	c.Env = module.Command(c.Context, c.Dir).Env
-	// With -trimpath the go command gives out what cgo made of the same file in another
-	// folder, and positions in that lead there.
-	c.BuildFlags = []string{"-trimpath=false"}
 	loaded, err := packages.Load(c, patterns...)
 	if c.Context.Err() != nil {
 		return nil, c.Context.Err() // else the fault is that the go command was killed
@@ -62,6 +68,15 @@ func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, e
 		}
 		return nil, err
 	}
+	for p := range packages.Postorder(loaded) {
+		for i, e := range p.Errors {
+			if isListError(e) && parsePosition(e.Pos).Line > 0 && !filepath.IsAbs(e.Pos) { // as seen from where go list has run
+				if p.Errors[i].Pos, err = filepath.Abs(filepath.Join(c.Dir, e.Pos)); err != nil {
+					return nil, err
+				}
+			}
+		}
+	}
 	return loaded, nil
 }
 
@@ -70,35 +85,43 @@ func (prog *program) parse(fset *token.FileSet, name string, src []byte) (*ast.F
 	prog.mu.Lock()
 	prog.src[name] = src
 	prog.mu.Unlock()
+	return parseFile(fset, name, src)
+}
+
+func parseFile(fset *token.FileSet, name string, src []byte) (*ast.File, error) {
 	return parser.ParseFile(fset, name, src, parser.ParseComments|parser.AllErrors|parser.SkipObjectResolution)
 }
 
-// loadTyped loads packages of the given import paths with syntax and types.
-func (prog *program) loadTyped(ctx context.Context, paths []string, tests bool) error {
-	if len(paths) == 0 {
-		return nil
-	}
-	loaded, err := prog.packages(ctx, typed, tests, paths)
+// loadTyped loads the selected packages with syntax and types.
+func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
+	c := prog.cfg
+	k := &checker{Compiler: c.Compiler, dir: c.Dir, fset: prog.Fset, parse: prog.parse}
+	roots, err := k.load(ctx, sel.roots, c.Hook || c.Tests || c.TestFiles)
 	if err != nil {
 		return err
 	}
-	if errs := loadErrors(loaded); len(errs) > 0 {
-		return errs
+	rest, err := k.load(ctx, slices.Concat(sel.others, sel.sited), false)
+	if err != nil {
+		return err
 	}
-	for _, lp := range loaded {
-		if strings.HasSuffix(lp.ID, ".test") {
-			continue
-		}
+	if err := k.check(ctx); err != nil {
+		return err
+	}
+	for _, lp := range slices.Concat(roots, rest) {
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
 		p.Hide = prog.cfg.Hide
 		if err := prog.openFiles(p); err != nil {
 			return err
 		}
-		if lp.ForTest != "" {
+		switch {
+		case lp.ForTest != "":
 			prog.tests = append(prog.tests, p)
-		} else {
-			prog.pkgs = append(prog.pkgs, p)
-			prog.Packages = append(prog.Packages, p.Package)
+		case slices.Contains(sel.sited, lp.PkgPath):
+			prog.sited = append(prog.sited, p)
+		default:
+			prog.pkgs, prog.Packages = append(prog.pkgs, p), append(prog.Packages, p.Package)
+		}
+		if lp.ForTest == "" {
 			if err := prog.openForeign(p); err != nil {
 				return err
 			}

@@ -25,16 +25,17 @@ import (
 // program is what was loaded, and what is planned for it.
 type program struct {
 	*expr.Program
-	cfg      *Config
-	pkgs     []*pkg // by import path
-	tests    []*pkg // test packages to hook, or whose tests report
-	sited    []*pkg // that get sites and nothing else
-	declares bool   // a package of it imports one of ijongo
-	sidecars []*sidecar
-	versions map[string]string // of the imported modules, by path
-	linked   map[string]bool   // with Config.Harness, the packages in its binaries
-	serving  map[string]bool   // the packages in the modules of Programs
-	harness  []string          // its own packages, as a stack trace names them
+	cfg        *Config
+	pkgs       []*pkg // by import path
+	tests      []*pkg // test packages to hook, or whose tests report
+	sited      []*pkg // that get sites and nothing else
+	declares   bool   // a package of it imports one of ijongo
+	sidecars   []*sidecar
+	versions   map[string]string // of the imported modules, by path
+	linked     map[string]bool   // with Config.Harness, the packages in its binaries
+	serving    map[string]bool   // the packages in the modules of Programs
+	inPrograms map[string]bool   // all packages of Programs
+	harness    []string          // its own packages, as a stack trace names them
 
 	counters    []*cover.Edge
 	changed     map[function]bool
@@ -125,6 +126,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		cfg:         c,
 		src:         map[string][]byte{},
 		versions:    map[string]string{},
+		inPrograms:  map[string]bool{},
 		serving:     map[string]bool{},
 		changed:     map[function]bool{},
 		annotations: newAnnotations(),

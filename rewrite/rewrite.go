@@ -184,13 +184,7 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := prog.loadTyped(ctx, sel.roots, c.Hook || c.Tests || c.TestFiles); err != nil {
-		return nil, err
-	}
-	if err := prog.loadTyped(ctx, sel.others, false); err != nil {
-		return nil, err
-	}
-	if err := prog.loadSited(ctx, sel.sited); err != nil {
+	if err := prog.loadTyped(ctx, sel); err != nil {
 		return nil, err
 	}
 	byPath := func(a, b *pkg) int { return strings.Compare(a.ID, b.ID) }

@@ -1,7 +1,6 @@
 package rewrite
 
 import (
-	"context"
 	"go/parser"
 	"go/token"
 	"os"
@@ -37,6 +36,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 	}
 	for _, main := range programs {
 		for p := range packages.Postorder([]*packages.Package{main}) {
+			prog.inPrograms[p.ID] = true
 			serves := prog.cfg.Sites && p.Module != nil && p.Module.Path == main.Module.Path
 			if prog.serving[p.PkgPath] = prog.serving[p.PkgPath] || serves; serves || prog.hasPlace(p) {
 				add(p)
@@ -48,15 +48,6 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 	prog.harness = slices.Compact(prog.harness)
 	slices.Sort(sited)
 	return sited
-}
-
-// loadSited loads those packages, apart from the instrumented ones.
-func (prog *program) loadSited(ctx context.Context, paths []string) error {
-	n := len(prog.pkgs)
-	err := prog.loadTyped(ctx, paths, false)
-	prog.sited = slices.Clone(prog.pkgs[n:])
-	prog.pkgs, prog.Packages = prog.pkgs[:n], prog.Packages[:n]
-	return err
 }
 
 // isHarness reports whether a package may have code that describes a cluster, or its clients.

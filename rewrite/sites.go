@@ -79,12 +79,12 @@ func (prog *program) planSites() error {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b twins) int { return cmp.Compare(a.rank(), b.rank()) })
-	for _, t := range all {
-		if len(prog.sites)+len(t.spots) > ijon.MaxSites-spareSites {
-			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
-			prog.faults = append(prog.faults, &annot.Error{Pos: at, Msg: "too many sites: statements from here on have none", Hint: "leave out packages with -skip", Warning: true})
-			break
-		}
+	all = prog.limitSites(all)
+	// The numbers are in the code. Those of the Programs come first, so that an edit of the
+	// harness leaves them compiled.
+	later := func(t twins) bool { return !t.standsIn && !prog.inPrograms[t.spots[0].f.pkg.ID] }
+	first := slices.DeleteFunc(slices.Clone(all), later)
+	for _, t := range append(first, slices.DeleteFunc(all, func(t twins) bool { return !later(t) })...) {
 		for i, s := range t.spots {
 			if len(t.spots) > 1 {
 				s.Text = scenario.NthStatement(s.Text, 1+i)
@@ -102,6 +102,19 @@ func (prog *program) planSites() error {
 		}
 	}
 	return nil
+}
+
+// limitSites returns as many of the sites as a program can have.
+func (prog *program) limitSites(all []twins) []twins {
+	n := 0
+	for i, t := range all {
+		if n += len(t.spots); n > ijon.MaxSites-spareSites {
+			at := t.spots[0].f.tok.Position(t.spots[0].Pos)
+			prog.faults = append(prog.faults, &annot.Error{Pos: at, Msg: "too many sites: statements from here on have none", Hint: "leave out packages with -skip", Warning: true})
+			return all[:i]
+		}
+	}
+	return all
 }
 
 // spareSites are left for what a scenario asks for.

@@ -22,10 +22,16 @@ type StandIns struct {
 
 // WithStandIns returns p if its program has annotations, and else a plan with stand-ins, after
 // which p is of no use. Suggest returns the text of a sidecar for each suggestion; those that
-// cannot be used are dropped.
+// cannot be used are dropped. Beside annotations that only observe, functions stand in.
 func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Package) []string) (*Plan, error) {
 	written := func(a Annotation) bool { return a.Verb != ijon.VerbCover || !a.Observe }
-	if p.Err() != nil || len(p.Groups) > 0 || slices.ContainsFunc(p.Annotations, written) {
+	if p.Err() != nil {
+		return p, nil
+	}
+	if len(p.Groups) > 0 || slices.ContainsFunc(p.Annotations, written) {
+		if p.onlyObserves() && p.prog.entries > 0 {
+			p.prog.standsIn, p.StandIns = true, &StandIns{Functions: p.prog.entries}
+		}
 		return p, nil
 	}
 	var linked []*packages.Package
@@ -44,6 +50,16 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 	}
 	with.prog.faults = p.Faults // the user cannot act on warnings about suggestions
 	return with.prog.standingIn(), nil
+}
+
+// onlyObserves reports whether none of the annotations guides, as when all suggestions were dropped.
+func (m *Manifest) onlyObserves() bool {
+	guides := slices.ContainsFunc(m.Annotations, func(a Annotation) bool { return !a.Observe })
+	for _, g := range m.Groups {
+		items, err := g.GroupSpec.Items()
+		guides = guides || err != nil || slices.ContainsFunc(items, func(i ijon.Item) bool { return !i.Observe })
+	}
+	return !guides
 }
 
 // planSuggested plans a program again, with as many of the suggestions as have no errors.

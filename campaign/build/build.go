@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/goenv"
@@ -117,6 +118,13 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	if err := os.Remove(filepath.Join(dir, keyFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
+	if err := p.checkPrograms(ctx); err != nil {
+		return nil, err
+	}
+	ctx, compiler, err := p.Compiler(ctx, logf)
+	if err != nil {
+		return nil, err
+	}
 	logf("instrumenting %s", p.ImportPath)
 	out := filepath.Join(dir, copyDir)
 	c := rewrite.Config{
@@ -135,6 +143,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Atomics:    p.orders,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
 		Places:     o.Places,
+		Compiler:   compiler,
 	}
 	c.Sites = p.Simulated && !c.NoCounters
 	if !c.NoCounters {
@@ -149,7 +158,6 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		if path := change.Module(o.Changed); path != "" {
 			c.Modules = []string{path}
 		}
-		var err error
 		if c.Before, err = change.Since(ctx, p.Dir, o.Changed); err != nil {
 			return nil, fmt.Errorf("-changed %s: %w", o.Changed, err)
 		}
@@ -160,30 +168,35 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	}
 	p.logVersions(ctx, logf)
 	logf("building %s", p.ImportPath)
-	if err := p.compilePrograms(ctx, out, dir); err != nil {
+	if err := p.compilePrograms(ctx, compiler, out, dir); err != nil {
 		return nil, err
 	}
-	return m, p.blameC(ctx, compile(ctx, p, linkTarget(goenv.From(ctx), o.Target, false), out, filepath.Join(dir, binary)))
+	return m, p.blameC(ctx, compile(ctx, compiler, p, linkTarget(goenv.From(ctx), o.Target, false), out, filepath.Join(dir, binary)))
 }
 
-func compile(ctx context.Context, p *Package, ldflags, out, path string) error {
-	ctx, flags, err := p.simulation(ctx)
-	if err != nil {
-		return err
-	}
-	return goBuild(ctx, out, p.ImportPath, path, append([]string{"test", "-c", "-vet=off", ldflags}, flags...))
+func compile(ctx context.Context, c rewrite.Compiler, p *Package, ldflags, out, path string) error {
+	return goBuild(ctx, c, out, p.ImportPath, path, "test", "-c", "-vet=off", ldflags)
 }
 
-// goBuild lets the go command build a package of a copy, in place of the file that is there.
-func goBuild(ctx context.Context, out, pkg, path string, args []string) error {
+// goBuild lets the go command build a package of the module in out, in place of the file that is there.
+func goBuild(ctx context.Context, c rewrite.Compiler, out, pkg, path string, args ...string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return err
 	}
-	if _, err := module.Go(ctx, out, append(args, "-o", path+".new", pkg)...); err != nil {
-		return notBuilt(ctx, pkg, err)
+	cmd := module.Command(ctx, out, slices.Concat(args, c.Flags, []string{"-v", "-o", path + ".new", pkg})...)
+	if _, err := goenv.Compile(ctx, cmd, c.Progress); err != nil {
+		return notBuilt(ctx, pkg, absolute(out, err))
 	}
 	return os.Rename(path+".new", path) // a process that runs the old one keeps it
+}
+
+// relativeFile matches a position at the start of a line that the go command has shortened.
+var relativeFile = regexp.MustCompile(`(?m)^\.\./[^:\n]+:`)
+
+// absolute undoes that, for a command that has run in dir and not where the user is.
+func absolute(dir string, printed error) error {
+	return errors.New(relativeFile.ReplaceAllStringFunc(printed.Error(), func(name string) string { return filepath.Join(dir, name) }))
 }
 
 // notBuilt returns the error for a go command that has failed to build something.
@@ -221,5 +234,9 @@ const debugBinary = "symbol.test"
 func ForDebugger(ctx context.Context, p *Package, target, path string) (string, error) {
 	dir := filepath.Dir(path)
 	path = filepath.Join(dir, debugBinary)
-	return path, compile(p.context(ctx), p, linkTarget(goenv.From(ctx), target, true), filepath.Join(dir, copyDir), path)
+	ctx, compiler, err := p.Compiler(ctx, nil)
+	if err != nil {
+		return "", err
+	}
+	return path, compile(ctx, compiler, p, linkTarget(goenv.From(ctx), target, true), filepath.Join(dir, copyDir), path)
 }

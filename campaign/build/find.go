@@ -28,11 +28,12 @@ type Package struct {
 	Simulated  bool                              // its tests use package cluster
 	Programs   []string                          // that its clusters run: import paths of main packages
 
-	TestGoFiles, XTestGoFiles []string
+	GoFiles, TestGoFiles, XTestGoFiles []string
 
-	main   bool // in a main module
-	rapid  bool // its tests import pgregory.net/rapid
-	orders bool // a cluster may ask for interleavings
+	imports []string // of its tests, outside the standard library and ijongo
+	main    bool     // in a main module
+	rapid   bool     // its tests import pgregory.net/rapid
+	orders  bool     // a cluster may ask for interleavings
 }
 
 // Find loads the package that arg names: an import path or a folder, which may be in
@@ -93,7 +94,7 @@ func single(arg string, found []*Package) (*Package, error) {
 // Simulated and Programs.
 func (p *Package) Scan() error {
 	fset := token.NewFileSet()
-	p.Targets = nil
+	p.Targets, p.imports = nil, nil
 	for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
 		file, err := parser.ParseFile(fset, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
 		if err != nil {
@@ -104,6 +105,7 @@ func (p *Package) Scan() error {
 			p.findPrograms(file)
 			p.orders = p.orders || setsOrders(file)
 		}
+		p.noteImports(file)
 		p.rapid = p.rapid || imports(file, "pgregory.net/rapid")
 		for _, d := range file.Decls {
 			if fn, ok := d.(*ast.FuncDecl); ok && isTarget(fn) {

@@ -47,7 +47,7 @@ func list(ctx context.Context, dir, pattern string) ([]*Package, error) {
 			Main             bool
 		}
 	}
-	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,TestGoFiles,XTestGoFiles", "--", pattern))
+	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Dir,Module,GoFiles,TestGoFiles,XTestGoFiles", "--", pattern))
 	var found []*Package
 	for _, p := range all {
 		m := &p.Package.Module

@@ -2,16 +2,13 @@ package build
 
 import (
 	"context"
-	"fmt"
 	"go/ast"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/gocode"
 	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/simulator"
 )
 
 // context returns the context for go commands about the package. They build a simulated one
@@ -64,39 +61,4 @@ func (p *Package) OwnPrograms() (own []string) {
 		}
 	}
 	return own
-}
-
-// compilePrograms builds the programs of the clusters into a folder beside the target.
-func (p *Package) compilePrograms(ctx context.Context, copied, dir string) error {
-	ctx, flags, err := p.simulation(ctx)
-	if err != nil {
-		return err
-	}
-	for _, path := range p.Programs {
-		file := filepath.Join(dir, "programs", filepath.FromSlash(path))
-		if isVersioned(path) {
-			if err := compileVersion(ctx, path, file, flags); err != nil {
-				return err
-			}
-			continue
-		}
-		err := goBuild(ctx, copied, path, file, append([]string{"build"}, flags...))
-		if err != nil && strings.Contains(err.Error(), "no required module provides package "+path+";") {
-			return fmt.Errorf("%s: go.mod does not require its module (write go get -tool %s)", path, path)
-		}
-		if err != nil {
-			return p.blame(ctx, err)
-		}
-	}
-	return nil
-}
-
-// simulation returns the context and the flag for go commands that put the simulation into a
-// target that needs it.
-func (p *Package) simulation(ctx context.Context) (context.Context, []string, error) {
-	if !p.Simulated {
-		return ctx, nil, nil
-	}
-	overlay, env, err := simulator.Prepare(ctx, p.Dir)
-	return goenv.From(ctx).With(env...).Context(ctx), []string{"-overlay=" + overlay}, err
 }

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -27,14 +27,10 @@ var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za
 
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
 // version requires or replaces. go install refuses a module with replace directives.
-func compileVersion(ctx context.Context, program, file string, flags []string) error {
+func compileVersion(ctx context.Context, c rewrite.Compiler, program, file string) error {
 	path, version, _ := strings.Cut(program, "@")
 	if !fixedVersion.MatchString(version) {
 		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)
-	}
-	file, err := filepath.Abs(file)
-	if err != nil {
-		return err
 	}
 	dir, err := os.MkdirTemp("", "ijongo-program-")
 	if err != nil {
@@ -62,8 +58,5 @@ func compileVersion(ctx context.Context, program, file string, flags []string) e
 	if err := m.RepeatReplacements(dir); err != nil {
 		return err
 	}
-	if err := run(slices.Concat([]string{"build", "-mod=mod", "-buildmode=exe", "-o", file + ".new"}, flags, []string{path})...); err != nil {
-		return err
-	}
-	return os.Rename(file+".new", file)
+	return goBuild(env.Context(ctx), c, dir, path, file, "build", "-mod=mod", "-buildmode=exe")
 }

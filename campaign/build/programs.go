@@ -1,0 +1,90 @@
+package build
+
+import (
+	"context"
+	"fmt"
+	"go/ast"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/simulator"
+)
+
+// Compiler returns the context and the flags with which go commands compile for the package. Those
+// that use them share one compilation of each dependency. Logf may be nil.
+func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, rewrite.Compiler, error) {
+	ctx, c := p.context(ctx), rewrite.Compiler{Progress: logf, ImportsOnly: true}
+	if !p.Simulated {
+		return ctx, c, nil
+	}
+	overlay, env, err := simulator.Prepare(ctx, p.Dir)
+	c.Flags = []string{"-overlay=" + overlay}
+	// Without -trimpath the directory of the copy is in the key of the build cache. The standard
+	// library has to be compiled for the overlay in any case, so the flag costs nothing.
+	if goenv.From(ctx).Flag("trimpath") == "" {
+		c.Flags = append(c.Flags, "-trimpath")
+	}
+	return goenv.From(ctx).With(env...).Context(ctx), c, err
+}
+
+// Servers returns the packages in which the code of a cluster's machines begins: the Programs that
+// can be annotated, or else the package itself and what its tests import.
+func (p *Package) Servers() []string {
+	list := p.RequiredPrograms()
+	if len(p.Programs) == 0 {
+		if list = slices.Clone(p.imports); len(p.GoFiles) > 0 {
+			list = append(list, p.ImportPath)
+		}
+		slices.Sort(list)
+	}
+	return slices.Compact(list)
+}
+
+func (p *Package) noteImports(file *ast.File) {
+	for _, spec := range file.Imports {
+		path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+		first, _, _ := strings.Cut(path, "/")
+		isTool := strings.HasPrefix(path+"/", module.Runtime+"/") || strings.HasSuffix(path, "/ijongo/linearizable")
+		if !isTool && (strings.Contains(first, ".") || strings.HasPrefix(path+"/", p.Module.Path+"/")) {
+			p.imports = append(p.imports, path)
+		}
+	}
+}
+
+// checkPrograms returns the errors that go list knows of the Programs.
+func (p *Package) checkPrograms(ctx context.Context) error {
+	programs := p.RequiredPrograms()
+	if len(programs) == 0 {
+		return nil
+	}
+	err := rewrite.Check(ctx, p.Dir, programs)
+	if err == nil {
+		return nil
+	}
+	for _, path := range programs {
+		if strings.Contains(err.Error(), "no required module provides package "+path+";") {
+			return fmt.Errorf("%s: go.mod does not require its module (write go get -tool %s)", path, path)
+		}
+	}
+	return p.blame(ctx, err)
+}
+
+// compilePrograms builds the programs of the clusters into a folder beside the target.
+func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, copied, dir string) error {
+	for _, path := range p.Programs {
+		file := filepath.Join(dir, "programs", filepath.FromSlash(path))
+		if isVersioned(path) {
+			if err := compileVersion(ctx, c, path, file); err != nil {
+				return err
+			}
+		} else if err := goBuild(ctx, c, copied, path, file, "build"); err != nil {
+			return p.blame(ctx, err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,357 @@
+package rewrite
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"go/ast"
+	"go/parser"
+	"go/scanner"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"maps"
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+	"golang.org/x/tools/go/gcexportdata"
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// A Compiler says how dependencies are compiled for their types. With the flags of the build
+// that follows, that finds them in the cache.
+type Compiler struct {
+	Flags    []string                         // of the go command
+	Progress func(format string, args ...any) // hears of a long compilation; may be nil
+
+	// ImportsOnly leaves the loaded packages themselves uncompiled. The few errors that only the
+	// compiler finds, such as a misplaced directive, are then left to the build.
+	ImportsOnly bool
+}
+
+// A checker gives packages their syntax and types, for which it compiles only what a copy has in common
+// with its original. Package packages would compile all of them, and the build then again.
+//
+// The standard library and the module cache are read from export data. What a copy has
+// elsewhere, and what imports that, is checked from source, with function bodies only if it is wanted.
+type checker struct {
+	Compiler
+	dir   string
+	fset  *token.FileSet
+	parse func(*token.FileSet, string, []byte) (*ast.File, error) // for wanted packages
+
+	byID   map[string]*packages.Package
+	wanted map[*packages.Package]bool
+}
+
+// load lists packages that are wanted. It returns them in a graph that all loads share.
+func (c *checker) load(ctx context.Context, patterns []string, tests bool) (shared []*packages.Package, _ error) {
+	if len(patterns) == 0 {
+		return nil, nil
+	}
+	const mode = metadata | packages.NeedTypesSizes | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
+	loaded, err := loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: c.dir, Tests: tests}, patterns)
+	if err != nil {
+		return nil, err
+	}
+	if errs := loadErrors(loaded); len(errs) > 0 {
+		return nil, errs
+	}
+	if c.byID == nil {
+		c.byID, c.wanted = map[string]*packages.Package{}, map[*packages.Package]bool{}
+	}
+	c.merge(loaded)
+	for _, p := range loaded {
+		if !strings.HasSuffix(p.ID, ".test") {
+			shared, c.wanted[c.byID[p.ID]] = append(shared, c.byID[p.ID]), true
+		}
+	}
+	return shared, nil
+}
+
+func (c *checker) merge(loaded []*packages.Package) {
+	for _, p := range slices.Collect(packages.Postorder(loaded)) {
+		if c.byID[p.ID] == nil {
+			c.byID[p.ID] = p
+			for path, q := range p.Imports {
+				p.Imports[path] = c.byID[q.ID]
+			}
+		}
+	}
+}
+
+// check types the wanted packages. What is wrong with them is returned as annot.Errors.
+func (c *checker) check(ctx context.Context) error {
+	roots := slices.SortedFunc(maps.Keys(c.wanted), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
+	source := c.fromSource(roots)
+	for _, step := range []func(context.Context, []*packages.Package) error{c.parseAll, c.importAll, c.checkAll, c.compileWanted} {
+		if err := step(ctx, source); err != nil {
+			return err
+		}
+		if errs := loadErrors(roots); len(errs) > 0 {
+			return errs
+		}
+	}
+	return nil
+}
+
+// fromSource returns the packages to check from source.
+func (c *checker) fromSource(roots []*packages.Package) (source []*packages.Package) {
+	copied := map[string]bool{module.Runtime: true}
+	for _, p := range roots {
+		if p.Module != nil {
+			copied[p.Module.Path] = true
+		}
+	}
+	isSource := map[*packages.Package]bool{}
+	for p := range packages.Postorder(roots) {
+		isSource[p] = c.wanted[p] || p.Module != nil && (copied[p.Module.Path] || !inCache(p.Module))
+		for _, q := range p.Imports {
+			isSource[p] = isSource[p] || isSource[q]
+		}
+		if isSource[p] {
+			source = append(source, p)
+		}
+	}
+	return source
+}
+
+func inCache(m *packages.Module) bool {
+	if m.Replace != nil {
+		m = m.Replace
+	}
+	return m.Version != "" && m.Dir != "" // a vendored one has no directory
+}
+
+// parseAll parses packages, or what cgo makes of them.
+func (c *checker) parseAll(ctx context.Context, list []*packages.Package) error {
+	for _, p := range list {
+		p.CompiledGoFiles = p.GoFiles
+	}
+	if err := c.parseFiles(ctx, list); err != nil {
+		return err
+	}
+	withC := slices.DeleteFunc(slices.Clone(list), func(p *packages.Package) bool { return !importsC(p) })
+	if len(withC) == 0 {
+		return nil
+	}
+	if err := c.translate(ctx, withC); err != nil {
+		return err
+	}
+	return c.parseFiles(ctx, withC)
+}
+
+func importsC(p *packages.Package) bool {
+	return len(p.Errors) == 0 && slices.ContainsFunc(p.Syntax, func(f *ast.File) bool {
+		return slices.ContainsFunc(f.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"C"` })
+	})
+}
+
+// translate runs cgo, whose output has imports of its own.
+func (c *checker) translate(ctx context.Context, list []*packages.Package) error {
+	var paths []string
+	for _, p := range list {
+		paths = append(paths, p.PkgPath)
+	}
+	// With -trimpath the go command gives out what cgo made of the same file in another
+	// folder, and positions in that lead there.
+	loaded, err := loadPackages(&packages.Config{
+		Mode: metadata | packages.NeedCompiledGoFiles, Context: ctx, Dir: c.dir, BuildFlags: []string{"-trimpath=false"},
+	}, paths)
+	c.merge(loaded)
+	for _, made := range loaded {
+		for _, p := range list {
+			if p.PkgPath == made.PkgPath {
+				tests := slices.DeleteFunc(slices.Clone(p.GoFiles), func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+				p.CompiledGoFiles, p.Errors = slices.Concat(made.CompiledGoFiles, tests), made.Errors
+				for path, q := range made.Imports {
+					p.Imports[path] = cmp.Or(p.Imports[path], c.byID[q.ID])
+				}
+			}
+		}
+	}
+	return err
+}
+
+// parseFiles sets the syntax of packages. A package and its variant for tests share their trees.
+func (c *checker) parseFiles(ctx context.Context, list []*packages.Package) error {
+	type parsed struct {
+		wanted bool
+		tree   *ast.File
+		err    error
+	}
+	files := map[string]*parsed{}
+	for _, p := range list {
+		for _, name := range p.CompiledGoFiles {
+			files[name] = &parsed{wanted: c.wanted[p] || files[name] != nil && files[name].wanted}
+		}
+	}
+	var g errgroup.Group
+	g.SetLimit(runtime.GOMAXPROCS(0))
+	for name, f := range files {
+		g.Go(func() error {
+			src, err := os.ReadFile(name)
+			switch {
+			case err != nil:
+				return err
+			case f.wanted:
+				f.tree, f.err = c.parse(c.fset, name, src)
+			default:
+				f.tree, f.err = parser.ParseFile(c.fset, name, src, parser.SkipObjectResolution)
+			}
+			return ctx.Err()
+		})
+	}
+	if err := g.Wait(); err != nil {
+		return err
+	}
+	for _, p := range list {
+		p.Fset, p.Syntax = c.fset, nil
+		for _, name := range p.CompiledGoFiles {
+			p.Syntax = append(p.Syntax, files[name].tree)
+			faults, _ := errors.AsType[scanner.ErrorList](files[name].err) // the only kind, given the source
+			for _, e := range faults {
+				p.Errors = append(p.Errors, packages.Error{Pos: e.Pos.String(), Msg: e.Msg, Kind: packages.ParseError})
+			}
+		}
+	}
+	return nil
+}
+
+// importAll compiles the other packages that those from source import, and reads their types.
+func (c *checker) importAll(ctx context.Context, source []*packages.Package) error {
+	needed := map[string]bool{}
+	for _, p := range source {
+		for _, q := range p.Imports {
+			needed[q.ID] = true
+		}
+	}
+	for _, p := range source {
+		delete(needed, p.ID)
+	}
+	delete(needed, "unsafe")
+	files, err := c.compile(ctx, slices.Sorted(maps.Keys(needed)))
+	imported := map[string]*types.Package{}
+	for _, path := range slices.Sorted(maps.Keys(files)) {
+		if needed[path] && err == nil {
+			c.byID[path].Types, err = readExport(files[path], c.fset, imported, path)
+		}
+	}
+	return err
+}
+
+// compileWanted adds the errors that only the compiler finds.
+func (c *checker) compileWanted(ctx context.Context, source []*packages.Package) error {
+	var paths []string
+	for _, p := range source {
+		if c.wanted[p] && p.ForTest == "" && len(p.GoFiles) > 0 && !c.ImportsOnly {
+			paths = append(paths, p.PkgPath)
+		}
+	}
+	_, err := c.compile(ctx, paths)
+	return err
+}
+
+// compile returns the files with the export data of packages and of their imports. One that does
+// not compile gets the error.
+func (c *checker) compile(ctx context.Context, paths []string) (files map[string]string, err error) {
+	if len(paths) == 0 {
+		return nil, nil
+	}
+	args := slices.Concat([]string{"list", "-e", "-v", "-deps", "-export", "-pgo=off", "-json=ImportPath,Export,Error"}, c.Flags, []string{"--"}, paths)
+	list, err := goenv.Decode[struct {
+		ImportPath, Export string
+		Error              *struct{ Pos, Err string }
+	}](goenv.Compile(ctx, module.Command(ctx, c.dir, args...), c.Progress))
+	files = map[string]string{}
+	for _, e := range list {
+		switch p := c.byID[e.ImportPath]; {
+		case e.Error != nil && p == nil: // an overlay has added it
+			return nil, errors.New(e.Error.Err)
+		case e.Error != nil:
+			p.Errors = append(p.Errors, packages.Error{Pos: e.Error.Pos, Msg: e.Error.Err, Kind: packages.ListError})
+		case e.Export != "":
+			files[e.ImportPath] = e.Export
+		}
+	}
+	return files, err
+}
+
+func readExport(name string, fset *token.FileSet, imported map[string]*types.Package, path string) (*types.Package, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	r, err := gcexportdata.NewReader(f)
+	if err != nil {
+		return nil, err
+	}
+	return gcexportdata.Read(r, fset, imported, path)
+}
+
+// checkAll type-checks packages, each after its imports.
+func (c *checker) checkAll(ctx context.Context, list []*packages.Package) error {
+	done := map[*packages.Package]chan struct{}{}
+	for _, p := range list {
+		done[p] = make(chan struct{})
+	}
+	var wg sync.WaitGroup
+	for _, p := range list {
+		wg.Go(func() {
+			defer close(done[p])
+			for _, q := range p.Imports {
+				if done[q] != nil {
+					<-done[q]
+				}
+			}
+			if ctx.Err() == nil {
+				c.checkPackage(p)
+			}
+		})
+	}
+	wg.Wait()
+	return ctx.Err()
+}
+
+func (c *checker) checkPackage(p *packages.Package) {
+	config := &types.Config{Importer: importer{p}, IgnoreFuncBodies: !c.wanted[p], Sizes: p.TypesSizes, Error: func(err error) {
+		e := err.(types.Error)
+		p.Errors = append(p.Errors, packages.Error{Pos: c.fset.Position(e.Pos).String(), Msg: e.Msg, Kind: packages.TypeError})
+	}}
+	if p.Module != nil && p.Module.GoVersion != "" {
+		config.GoVersion = "go" + p.Module.GoVersion
+	}
+	if c.wanted[p] {
+		p.TypesInfo = &types.Info{
+			Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
+			Implicits: map[ast.Node]types.Object{}, Instances: map[*ast.Ident]types.Instance{}, Scopes: map[ast.Node]*types.Scope{},
+			Selections: map[*ast.SelectorExpr]*types.Selection{}, FileVersions: map[*ast.File]string{},
+		}
+	}
+	p.Types = types.NewPackage(p.PkgPath, p.Name)
+	_ = types.NewChecker(config, c.fset, p.Types, p.TypesInfo).Files(p.Syntax) // config.Error has had it
+	if !c.wanted[p] {
+		p.Syntax = nil
+	}
+}
+
+// An importer has the imports of a package.
+type importer struct{ *packages.Package }
+
+func (i importer) Import(path string) (*types.Package, error) {
+	switch p := i.Imports[path]; {
+	case path == "unsafe":
+		return types.Unsafe, nil
+	case p != nil && p.Types != nil:
+		return p.Types, nil
+	}
+	return nil, fs.ErrNotExist // the file has changed since it was listed
+}
