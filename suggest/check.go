@@ -16,7 +16,7 @@ import (
 const mostUnseen = 3
 
 // check leaves out what cannot be instrumented, such as a field whose writes cannot be seen.
-func check(ctx context.Context, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
+func (o Options) check(ctx context.Context, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
 	temp, err := os.MkdirTemp("", "ijongo-suggest-")
 	if err != nil {
 		return nil, err
@@ -26,7 +26,10 @@ func check(ctx context.Context, dir string, patterns []string, list []Suggestion
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
-	p, err := rewrite.NewPlan(ctx, rewrite.Config{Dir: dir, Patterns: patterns, Sidecars: []string{name}, Target: ijon.Files})
+	p, err := rewrite.NewPlan(ctx, rewrite.Config{
+		Dir: dir, Patterns: patterns, Sidecars: slices.Concat(o.Sidecars, []string{name}), Target: ijon.Files,
+		NoCounters: true, Compiler: o.Compiler,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +42,7 @@ func check(ctx context.Context, dir string, patterns []string, list []Suggestion
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(list), func(s Suggestion) bool {
-		if s.watched != nil && p.Unseen(s.Package, s.watched.owner, s.watched.Name()) > mostUnseen {
+		if s.field != nil && s.field.setter == nil && p.Unseen(s.Package, s.field.owner, s.field.Name()) > mostUnseen {
 			return true
 		}
 		return slices.ContainsFunc(s.lines(), func(line string) bool { return bad[line] })

@@ -17,5 +17,6 @@
 // writes cannot be seen, unless a method sets them.
 //
 // What is found is a suggestion. The package knows neither what a field means nor whether a
-// situation is possible.
+// situation is possible. A [Trial] tells: it drops what the runs of a cluster never visit, and
+// maxima that rise with time.
 package suggest

@@ -1,44 +1,53 @@
 package suggest
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
 
-// Sidecar returns suggestions as the text of a sidecar.
+// Sidecar returns suggestions as the text of a sidecar. Those that are dropped only observe.
+// They keep their places, so that the program which was tried is not compiled again.
 func Sidecar(list []Suggestion) string {
-	var b strings.Builder
-	b.WriteString("ijon 1\n")
+	lines, _ := layout(list)
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// layout returns the lines of the sidecar, and the number of each suggestion's first one.
+func layout(list []Suggestion) (lines []string, first []int) {
+	lines, first = []string{"ijon 1"}, make([]int, len(list))
 	var modules, packages []string
 	for _, s := range list {
 		if s.Module != "" && !slices.Contains(modules, s.Module) {
-			modules = append(modules, s.Module)
-			fmt.Fprintf(&b, "module %s\n", s.Module)
+			modules, lines = append(modules, s.Module), append(lines, "module "+s.Module)
 		}
 		if !slices.Contains(packages, s.Package) {
 			packages = append(packages, s.Package)
 		}
 	}
 	for _, p := range packages {
-		fmt.Fprintf(&b, "\npackage %s\n", p)
-		for _, s := range list {
+		lines = append(lines, "", "package "+p)
+		for i, s := range list {
 			if s.Package != p {
 				continue
 			}
-			fmt.Fprintf(&b, "\n# %s\n", s.Reason)
-			for _, line := range s.lines() {
-				b.WriteString(line + "\n")
+			comment := s.Reason
+			if s.Dropped != "" {
+				comment = "dropped, as " + s.Dropped + ": delete it, or take it back by deleting observe"
 			}
+			lines = append(lines, "", "# "+comment)
+			first[i], lines = len(lines)+1, append(lines, s.lines()...)
 		}
 	}
-	return b.String()
+	return lines, first
 }
 
 // lines are those of a sidecar.
 func (s *Suggestion) lines() (lines []string) {
 	for _, d := range s.Directives {
 		lines = append(lines, s.Place+" : "+d)
+	}
+	if s.Dropped != "" {
+		lines[0] += " ; observe" // the members of a group inherit it
 	}
 	return lines
 }

@@ -25,21 +25,51 @@ type Suggestion struct {
 	Place           string         // as a sidecar names it
 	Directives      []string       // what would follow //ijon:
 	Reason          string
+	Dropped         string // why it only observes, after [Trial.Drop]; or ""
 	score           int
-	watched         *field // or nil
+	field           *field // that it is about, or nil
+}
+
+// Options say where suggestions are found.
+type Options struct {
+	Compiler     rewrite.Compiler
+	Dependencies bool     // also in what the packages import
+	Sidecars     []string // files with which they must not conflict
 }
 
 // Find returns the n situations that are most worth declaring in packages, the best first.
 func Find(ctx context.Context, dir string, patterns []string, n int) ([]Suggestion, error) {
-	loaded, err := rewrite.Load(ctx, dir, patterns)
+	return Options{}.Find(ctx, dir, patterns, n)
+}
+
+// Find is like the function [Find], with options.
+func (o Options) Find(ctx context.Context, dir string, patterns []string, n int) (_ []Suggestion, err error) {
+	o.Compiler.ImportsOnly = true
+	var own map[string]bool
+	if o.Dependencies {
+		if patterns, own, err = withDependencies(ctx, dir, patterns); err != nil || len(patterns) == 0 {
+			return nil, err
+		}
+	}
+	loaded, err := o.Compiler.Load(ctx, dir, patterns)
 	if err != nil {
 		return nil, err
 	}
 	all := ranked(loaded)
+	if o.Dependencies {
+		all = interleave(all, own)
+		// The others need not be loaded again.
+		patterns = nil
+		for _, p := range loaded {
+			if p.Module.Main || slices.ContainsFunc(all, func(s Suggestion) bool { return s.Module == p.Module.Path }) {
+				patterns = append(patterns, p.PkgPath)
+			}
+		}
+	}
 	var good []Suggestion
 	for len(good) < n && len(all) > 0 {
 		some := min(len(all), 2*n)
-		checked, err := check(ctx, dir, patterns, all[:some])
+		checked, err := o.check(ctx, dir, patterns, all[:some])
 		if err != nil {
 			return nil, err
 		}
@@ -107,10 +137,8 @@ func (f *facts) field(x *field) *Suggestion {
 	default:
 		return nil
 	}
-	if x.setter != nil {
+	if s.field = x; x.setter != nil {
 		f.atSetter(x, s)
-	} else {
-		s.watched = x
 	}
 	return s
 }

@@ -11,8 +11,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/scaffold"
 )
 
@@ -21,6 +20,9 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
 	ready := fs.String("ready", "", "a machine is ready once it logs a line with `TEXT`")
 	client := fs.String("client", "", "as the workload, call every method of the client in `PACKAGE`")
+	var files, variables list
+	fs.Var(&files, "file", "give each machine a file, `NAME=PATH`: its name there, and the file to read; may be repeated")
+	fs.Var(&variables, "env", "give each machine a variable, `KEY=VALUE`; may be repeated")
 	const usual = 3
 	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
 	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
@@ -31,8 +33,8 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
 	switch {
-	case *again && (fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual):
-		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -client, -machines and -ready; -o names its directory)")
+	case *again && (fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(files)+len(variables) > 0):
+		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -client, -env, -file, -machines and -ready; -o names its directory)")
 	case *again:
 		return m.report(ctx, cmp.Or(*dir, "."), *run, nil)
 	case *run != "":
@@ -45,11 +47,27 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	case fs.NArg() == 0 && *client == "":
 		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0)")
 	}
-	mod, err := writeHarness(ctx, scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}, *client, fs.Args(), stderr)
-	if err != nil {
+	c := scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}
+	for _, arg := range files {
+		if err := c.WriteFile(arg); err != nil {
+			return fmt.Errorf("ijongo init: -file %s: %w", arg, err)
+		}
+	}
+	for _, arg := range variables {
+		if err := c.Setenv(arg); err != nil {
+			return fmt.Errorf("ijongo init: -env %s: %w", arg, err)
+		}
+	}
+	mod, err := writeHarness(ctx, c, *client, fs.Args(), stderr)
+	if errors.As(err, new(annot.Errors)) { // they begin with their positions
+		return err
+	} else if err != nil {
 		return fmt.Errorf("ijongo init: %w", err)
 	}
-	if err := m.report(ctx, mod.Dir, "", mod); err != nil {
+	if err = writeCandidates(ctx, mod, stderr); err == nil {
+		err = m.report(ctx, mod.Dir, "", mod)
+	}
+	if err != nil {
 		fmt.Fprintf(stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
@@ -76,11 +94,8 @@ func measureCommand(dir string) string {
 	return selfCommand("init", "-measure", "-o", pathArg(dir))
 }
 
-// suggestions is how many annotations a new harness gets.
-const suggestions = 10
-
 // writeHarness completes c from the client, if there is one, and from the server's command line. It
-// writes the module with its sidecar.
+// writes the module.
 func writeHarness(ctx context.Context, c scaffold.Config, client string, command []string, stderr io.Writer) (m *scaffold.Module, err error) {
 	if c.Dir == "" {
 		c.Dir = "harness"
@@ -116,16 +131,8 @@ func writeHarness(ctx context.Context, c scaffold.Config, client string, command
 	if m, err = scaffold.Write(ctx, c); err != nil {
 		return nil, err
 	}
-	fmt.Fprintln(stderr, "ijongo: looking for states to annotate")
-	switch n, err := m.Suggest(goenv.From(ctx).WithoutCgo().Context(ctx), suggestions); {
-	case ctx.Err() != nil:
-		return nil, ctx.Err()
-	case err != nil: // if the server does not compile, the build says why
-		fmt.Fprintf(stderr, "ijongo: no sidecar: %s\n", shortPaths(message(err)))
-	case n == 0:
-		fmt.Fprintln(stderr, "ijongo: no sidecar: nothing to suggest")
-	default:
-		fmt.Fprintf(stderr, "ijongo: %s in %s\n", plural.Of(n, "suggestion"), near(filepath.Join(m.Dir, scaffold.SidecarFile)))
+	if len(m.Kept) > 0 {
+		fmt.Fprintf(stderr, "ijongo: replace lines in go.mod keep what the server is built from: %s\n", strings.Join(m.Kept, ", "))
 	}
 	return m, nil
 }

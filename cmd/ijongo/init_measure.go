@@ -63,6 +63,10 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	what := "to copy into the harness"
 	if fresh != nil {
+		if err := dropCandidates(ctx, fresh, in, times); err != nil {
+			return err
+		}
+		times.Recovery = 0 // the workload is yet to be written or completed
 		if done, err := fresh.SetTimes(times); err != nil {
 			return err
 		} else if done {

@@ -366,7 +366,7 @@ func (o *reporter) result(r *campaign.Result) error {
 			o.show(f)
 		}
 	}
-	for _, line := range steeringLines(r.Steering, selfCommand("suggest", o.target.Package.ImportPath)) {
+	for _, line := range steeringLines(r.Steering, suggestCommand(o.target.Package)) {
 		if line != unsteered || len(r.Found) == 0 {
 			o.target.Logf("%s", line)
 		}

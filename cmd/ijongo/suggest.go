@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -10,8 +11,12 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/scaffold"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/suggest"
@@ -23,6 +28,10 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	n := fs.Int("n", 10, "propose the best `N`")
 	out := fs.String("o", "", "write a sidecar, `FILE.ijon`")
 	write := fs.Bool("w", false, "write them into the source, as comments")
+	deps := fs.Bool("deps", false, "also in what the packages import, where a protocol often is")
+	cluster := fs.Bool("cluster", false, "the package is a harness: propose for its servers as -deps does, run it, and drop what cannot steer")
+	run := fs.String("run", "", "with -cluster, the fuzz function that matches `REGEXP`")
+	timeout := timeoutFlag(fs)
 	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
@@ -33,8 +42,21 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return errors.New("ijongo suggest: -o and -w (choose one)")
 	case *out != "" && !strings.HasSuffix(*out, ".ijon"):
 		return fmt.Errorf("ijongo suggest: -o %s (the name of a sidecar ends in .ijon)", *out)
+	case *cluster && len(c.Patterns) > 1:
+		return errors.New("ijongo suggest: -cluster with several packages (name one harness)")
+	case !*cluster && (*run != "" || givenFlags(fs)["timeout"]):
+		return errors.New("ijongo suggest: -run and -timeout are for -cluster")
 	}
-	list, err := suggest.Find(ctx, ".", c.Patterns, *n)
+	if _, err := os.Stat(*out); err == nil {
+		return fmt.Errorf("ijongo suggest: -o %s: the file is there already (choose another name)", *out)
+	}
+	var list []suggest.Suggestion
+	var err error
+	if *cluster {
+		list, err = suggestByRuns(ctx, c.Patterns[0], *run, *n, *timeout, stderr)
+	} else {
+		list, err = suggest.Options{Dependencies: *deps}.Find(ctx, ".", c.Patterns, *n)
+	}
 	if err != nil {
 		return err
 	}
@@ -42,16 +64,51 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return errors.New("ijongo suggest: no field there that changes and decides a branch (name the package with the state of your system)")
 	}
 	switch {
+	case len(kept(list)) == 0:
+		return errors.New("ijongo suggest: all suggestions are dropped (give the harness a workload)")
 	case *write:
-		return writeSuggestions(list, stdout)
+		return writeSuggestions(kept(list), stdout)
 	case *out != "":
-		if _, err := os.Stat(*out); err == nil {
-			return fmt.Errorf("ijongo suggest: -o %s: the file is there already (choose another name)", *out)
-		}
 		return wholefile.Write(*out, []byte(suggest.Sidecar(list)), 0o644)
 	}
-	_, err = io.WriteString(verbatim(stdout), suggest.Sidecar(list))
+	_, err = io.WriteString(verbatim(stdout), suggest.Sidecar(kept(list)))
 	return err
+}
+
+// suggestByRuns returns suggestions for the servers of a harness, of which at most n are not dropped.
+func suggestByRuns(ctx context.Context, harness, run string, n int, timeout time.Duration, stderr io.Writer) ([]suggest.Suggestion, error) {
+	t, err := ownSource(stderr).OpenPackage(ctx, harness, run)
+	switch {
+	case err != nil:
+		return nil, err
+	case !t.Package.Simulated:
+		return nil, fmt.Errorf("ijongo suggest: -cluster: %s has no cluster (name the package that calls cluster.Fuzz)", harness)
+	case len(t.Package.Servers()) == 0:
+		return nil, fmt.Errorf("ijongo suggest: -cluster: %s has no server that can be annotated (one with @VERSION cannot)", harness)
+	}
+	t.Info.Timeout = cmp.Or(timeout, 2*t.Info.Timeout)
+	list, err := scaffold.Candidates(ctx, t, n)
+	if err != nil || len(list) == 0 {
+		return nil, err
+	}
+	if err := scaffold.Try(ctx, t, list, n); err != nil {
+		return nil, err
+	}
+	t.Logf("%s%s", plural.Of(len(kept(list)), "suggestion"), dropped(list))
+	return list, nil
+}
+
+// suggestCommand returns the command that proposes annotations for the servers of a cluster.
+func suggestCommand(p *build.Package) string {
+	servers := p.Servers()
+	if len(servers) == 0 {
+		return selfCommand("help", "suggest")
+	}
+	command := selfCommand(append([]string{"suggest", "-deps"}, servers...)...)
+	if dir := pathArg(p.Dir); dir != "." && p.Module.Dir == p.Dir { // it may be the only module that has them
+		return "cd " + quote.Shell(dir) + " && " + command
+	}
+	return command
 }
 
 func writeSuggestions(list []suggest.Suggestion, stdout io.Writer) error {

@@ -4,7 +4,8 @@
 //
 // The harness has a module of its own, so the server's go.mod stays as it is. The replace
 // lines of that file are repeated, and the other modules of the server's workspace are
-// replaced by their directories. Replace lines of a go.work are not repeated.
+// replaced by their directories. A dependency that would still be another than the server's own,
+// such as one that the client upgrades, gets a replace line too.
 //
 // With a [Client], the workload calls all its methods. Its constructor is the function that gives
 // the most methods, and of those the one that needs nothing but an address. What cannot be found,

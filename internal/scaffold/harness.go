@@ -22,19 +22,19 @@ const Placeholder = "{name}"
 // MaxMachines is the size of the largest cluster.
 const MaxMachines = 16
 
-// names returns those of n machines, as the elements of a slice literal.
-func names(n int) string {
+// names returns those of n machines.
+func names(n int) []string {
 	list := make([]string, n)
 	for i := range list {
-		list[i] = strconv.Quote(string(rune('a' + i)))
+		list[i] = string(rune('a' + i))
 	}
-	return strings.Join(list, ", ")
+	return list
 }
 
 // harness returns the source of the harness, with statements that set its times.
 func (c *Config) harness(times []string) (string, error) {
 	var b strings.Builder
-	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Times": times}
+	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Settings": c.Settings, "Times": times}
 	if c.Client != nil {
 		data["Client"], data["Imports"], data["Connect"] = c.Client, c.Client.imports, c.Client.connect
 	}
@@ -62,13 +62,17 @@ func arguments(path string, args []string) string {
 
 // expression turns an argument into Go: "-node="+name for -node={name}.
 func expression(arg string) string {
+	quote := strconv.Quote
+	if oneLine := strings.ReplaceAll(arg, "\n", ""); oneLine != arg && strconv.CanBackquote(oneLine) {
+		quote = func(text string) string { return "`" + text + "`" }
+	}
 	var terms []string
 	for i, text := range strings.Split(arg, Placeholder) {
 		if i > 0 {
 			terms = append(terms, "name")
 		}
 		if text != "" || arg == "" {
-			terms = append(terms, strconv.Quote(text))
+			terms = append(terms, quote(text))
 		}
 	}
 	return strings.Join(terms, "+")

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/suggest"
 )
@@ -22,15 +23,18 @@ type Config struct {
 	Server   *Server
 	Client   *Client  // or nil
 	Args     []string // of the server, with [Placeholder]
-	Ready    string   // for Cluster.Ready, or ""
-	Runtime  string   // the version of the runtime to require; "" if this command has no released one
+	Settings []Setting
+	Ready    string // for Cluster.Ready, or ""
+	Runtime  string // the version of the runtime to require; "" if this command has no released one
 }
 
 // A Module is a harness module that has been written.
 type Module struct {
 	Config
-	packages []string // of the server
-	source   string   // of the harness, as written
+	Kept        []string             // modules, with versions, that have a replace line to stay as the server has them
+	Suggestions []suggest.Suggestion // in the sidecar
+
+	source string // of the harness, as written
 }
 
 // The files of a module that users edit.
@@ -92,6 +96,10 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := m.Server.require(ctx, m.Dir); err != nil {
 		return err
 	}
+	want, err := m.Server.versions(ctx, m.Dir)
+	if err != nil {
+		return err
+	}
 	if m.Client != nil {
 		if err := m.Client.require(ctx, m.Dir); err != nil {
 			return err
@@ -109,15 +117,16 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := create(m.path(HarnessFile), m.source); err != nil {
 		return err
 	}
-	// The tests of a dependency may need a module that is gone. What the build lacks is
-	// reported next.
-	if _, err := module.Go(ctx, m.Dir, "mod", "tidy", "-e"); err != nil {
+	if err := m.tidy(ctx, want); err != nil {
+		return err
+	}
+	if err := rewrite.Check(ctx, m.Dir, []string{m.Server.Path}); err != nil {
 		return err
 	}
 	if _, err := module.Go(ctx, m.Dir, "list", "-deps", "-test", "."); err != nil {
 		return err
 	}
-	if m.packages, err = m.Server.packages(ctx, m.Dir); err != nil {
+	if err := m.Server.checkMain(ctx, m.Dir); err != nil {
 		return err
 	}
 	return m.leaveWorkspace(ctx)
@@ -141,13 +150,15 @@ func (m *Module) leaveWorkspace(ctx context.Context) error {
 	return nil
 }
 
-// Suggest writes a sidecar with up to n suggestions for the server, and returns their number.
-func (m *Module) Suggest(ctx context.Context, n int) (int, error) {
-	list, err := suggest.Find(ctx, m.Dir, m.packages, n)
-	if err != nil || len(list) == 0 {
-		return 0, err
+// SetSuggestions writes the sidecar, unless the user has edited it meanwhile.
+func (m *Module) SetSuggestions(list []suggest.Suggestion) (done bool, err error) {
+	if m.Suggestions != nil {
+		if old, err := os.ReadFile(m.path(SidecarFile)); err != nil || string(old) != suggest.Sidecar(m.Suggestions) {
+			return false, err
+		}
 	}
-	return len(list), create(m.path(SidecarFile), suggest.Sidecar(list))
+	m.Suggestions = list
+	return true, wholefile.Write(m.path(SidecarFile), []byte(suggest.Sidecar(list)), 0o644)
 }
 
 // SetTimes writes the times into the harness, unless the user has edited it meanwhile.

@@ -60,8 +60,8 @@ func TestStartup(t *testing.T) {
 }
 
 func TestStatements(t *testing.T) {
-	got := strings.Join(Times{Startup: 1210 * time.Millisecond, Recovery: 20100 * time.Millisecond}.Statements(), "\n")
-	want := "c.Startup = 1300 * time.Millisecond // measured: 1.21s\nc.Recovery = 61 * time.Second // measured: 20.1s, plus a margin"
+	got := strings.Join(Times{Startup: 1210 * time.Millisecond, Recovery: 50100 * time.Millisecond}.Statements(), "\n")
+	want := "c.Startup = 1300 * time.Millisecond // measured: 1.21s\nc.Recovery = 151 * time.Second // measured: 50.1s, plus a margin"
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

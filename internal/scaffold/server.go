@@ -134,23 +134,14 @@ func (s *Server) require(ctx context.Context, dir string) error {
 	return err
 }
 
-// packages returns those of the server's module that it is built from.
-func (s *Server) packages(ctx context.Context, dir string) (list []string, err error) {
-	type listed struct {
-		ImportPath, Name string
-		Module           struct{ Path, Dir string }
+// checkMain returns an error if the server is no main package.
+func (s *Server) checkMain(ctx context.Context, dir string) error {
+	p, err := goenv.DecodeOne[struct {
+		Name   string
+		Module module.Listed
+	}](module.Go(ctx, dir, "list", "-find", "-json=Name,Module", s.Path))
+	if err == nil && p.Name != "main" {
+		return offer(fmt.Errorf("%s: not a main package (name the server's command)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
 	}
-	all, err := goenv.Decode[listed](module.Go(ctx, dir, "list", "-deps", "-json=ImportPath,Name,Module", s.Path))
-	if err != nil {
-		return nil, err
-	}
-	var p listed
-	byModule := map[string][]string{}
-	for _, p = range all {
-		byModule[p.Module.Path] = append(byModule[p.Module.Path], p.ImportPath)
-	}
-	if p.Name != "main" { // the server comes last
-		return nil, offer(fmt.Errorf("%s: not a main package (name the server's command)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
-	}
-	return byModule[p.Module.Path], nil
+	return err
 }

@@ -19,14 +19,16 @@ type Times struct {
 	Recovery time.Duration // from the end of a fault until all checks hold; 0 if none did
 }
 
-// unmeasured are the statements of a harness that is yet to be measured.
-var unmeasured = []string{"c.Recovery = 5 * time.Minute // not measured yet"}
+// unmeasured are the statements of a harness that is yet to be measured. Servers that have merely
+// restarted say nothing of when the checks of a workload will hold.
+var unmeasured = []string{"c.Recovery = 5 * time.Minute // not measured: that takes a workload"}
 
-// A search finds worse faults than those measured, and a limit that is too low reports false
-// failures. So Recovery has a margin, and is never below the default.
+// A search finds worse faults than those measured, after which a cluster may depend on upkeep that
+// runs every minute or so. A limit that is too low reports false failures, and one that is too high
+// only costs time in runs that fail. So Recovery has a margin, and a high floor.
 const (
 	margin        = 3
-	leastRecovery = 30 * time.Second
+	leastRecovery = 2 * time.Minute
 )
 
 // Statements returns the lines of a harness that set the times.

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/scaffold"
+	"github.com/ijongo/ijongo/suggest"
+)
+
+// suggestions is how many annotations steer a new harness.
+const suggestions = 10
+
+// writeCandidates gives a new module its sidecar.
+func writeCandidates(ctx context.Context, m *scaffold.Module, stderr io.Writer) error {
+	fmt.Fprintln(stderr, "ijongo: looking for states to annotate")
+	t, err := ownSource(stderr).OpenPackage(ctx, m.Dir, "")
+	if err != nil {
+		return err
+	}
+	switch list, err := scaffold.Candidates(ctx, t, suggestions); {
+	case errors.As(err, new(annot.Errors)): // the server does not compile: the build adds likely causes
+		return nil
+	case err != nil:
+		return err
+	case len(list) == 0:
+		fmt.Fprintln(stderr, "ijongo: no sidecar: nothing to suggest")
+		return nil
+	default:
+		_, err = m.SetSuggestions(list)
+		return err
+	}
+}
+
+// dropCandidates runs a new module, and drops from its sidecar what cannot steer a search.
+func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, times scaffold.Times) error {
+	list := slices.Clone(m.Suggestions)
+	if len(list) == 0 {
+		return nil
+	}
+	if err := times.Drop(ctx, in.Census, in.Binary, nil, list, suggestions); err != nil {
+		return err
+	}
+	done, err := m.SetSuggestions(list)
+	if done {
+		in.Target.Logf("%s in %s%s", plural.Of(len(kept(list)), "suggestion"), near(filepath.Join(m.Dir, scaffold.SidecarFile)), dropped(list))
+	}
+	return err
+}
+
+// kept returns the suggestions that are not dropped.
+func kept(list []suggest.Suggestion) []suggest.Suggestion {
+	return slices.DeleteFunc(slices.Clone(list), func(s suggest.Suggestion) bool { return s.Dropped != "" })
+}
+
+// dropped counts the suggestions that runs have ruled out, as the end of a line.
+func dropped(list []suggest.Suggestion) string {
+	count := map[string]int{}
+	for _, s := range list {
+		count[s.Dropped]++
+	}
+	if count[suggest.Unvisited]+count[suggest.Rising] == 0 {
+		return ""
+	}
+	return fmt.Sprintf("; dropped: %d never visited, %d rising with time", count[suggest.Unvisited], count[suggest.Rising])
+}
