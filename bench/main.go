@@ -5,6 +5,7 @@
 //	go run ./bench find         how long it takes to find the stale read of etcd/raft, guided and random
 //	go run ./bench speed        the hot paths; etcd/raft with and without instrumentation; an empty target, also with go test -fuzz
 //	go run ./bench instrument   the cost of instrumenting etcd/raft, also with go build -cover and another instrumentor
+//	go run ./bench init         the cost of ijongo init of nats-server, and of a run after an edit, against go build
 //	go run ./bench overhead     the cost of counters at run time, also of those of the go command and of the compiler
 //	go run ./bench coverage     which states of etcd/raft its own tests cover, and what a campaign adds
 //	go run ./bench soak         kill a campaign every few seconds, check that nothing is lost, and measure its memory
@@ -65,7 +66,7 @@ type action func(ctx context.Context, dir string) error
 var commands = map[string]func(*flag.FlagSet) action{
 	"afl mutator": aflMutator, "afl speed": aflSpeed, "afl stress": aflStress,
 	"branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find, "finds": finds,
-	"instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
+	"init": firstRun, "instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
 	"shards": shards, "shrink": shrinking, "soak": soak, "speed": speed, "stages": stages, "std": std,
 	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,
 }
