@@ -2,13 +2,11 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/repro/stored"
 	"github.com/ijongo/ijongo/internal/scaffold"
@@ -26,10 +24,11 @@ func writeCandidates(ctx context.Context, m *scaffold.Module, stderr io.Writer) 
 		return err
 	}
 	switch list, err := scaffold.Candidates(ctx, t, suggestions); {
-	case errors.As(err, new(annot.Errors)): // the server does not compile: the build adds likely causes
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case err != nil: // if the server does not compile, the build says why
+		fmt.Fprintf(stderr, "ijongo: no sidecar: %s\n", shortPaths(message(err)))
 		return nil
-	case err != nil:
-		return err
 	case len(list) == 0:
 		fmt.Fprintln(stderr, "ijongo: no sidecar: nothing to suggest")
 		return nil

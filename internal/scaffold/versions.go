@@ -26,10 +26,10 @@ func versionsOf(ctx context.Context, dir, program string, flags ...string) (vers
 		case m == nil || m.Main || m.Path == module.Runtime:
 		case m.Replace == nil:
 			v[m.Path] = xmodule.Version{Path: m.Path, Version: m.Version}
-		case m.Replace.Version == "":
-			v[m.Path] = xmodule.Version{Path: m.Replace.Dir}
-		default:
+		case m.Replace.Version != "":
 			v[m.Path] = xmodule.Version{Path: m.Replace.Path, Version: m.Replace.Version}
+		case m.Replace.Dir != "": // a vendored one may have none
+			v[m.Path] = xmodule.Version{Path: m.Replace.Dir}
 		}
 	}
 	return v, err

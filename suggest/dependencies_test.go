@@ -1,0 +1,17 @@
+package suggest
+
+import "testing"
+
+func TestUtility(t *testing.T) {
+	for path, want := range map[string]bool{
+		"go.etcd.io/raft/v3/tracker": false, "github.com/hashicorp/memberlist": false, "go.etcd.io/bbolt": false,
+		"github.com/lni/dragonboat/v4/internal/raft": false, "github.com/cockroachdb/pebble": false,
+		"example.com/protocol": false, "go.etcd.io/etcd/client/v3": false,
+		"gopkg.in/yaml.v3": true, "google.golang.org/grpc": true, "golang.org/x/net/http2": true, "go.uber.org/zap": true,
+		"github.com/klauspost/compress/s2": true, "github.com/aws/aws-sdk-go-v2": true,
+	} {
+		if utility.MatchString(path) != want {
+			t.Errorf("%s: utility is %t", path, !want)
+		}
+	}
+}
