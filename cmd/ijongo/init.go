@@ -49,12 +49,12 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	c := scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}
 	for _, arg := range files {
-		if err := c.WriteFile(arg); err != nil {
+		if err := c.AddFile(arg); err != nil {
 			return fmt.Errorf("ijongo init: -file %s: %w", arg, err)
 		}
 	}
 	for _, arg := range variables {
-		if err := c.Setenv(arg); err != nil {
+		if err := c.AddVariable(arg); err != nil {
 			return fmt.Errorf("ijongo init: -env %s: %w", arg, err)
 		}
 	}

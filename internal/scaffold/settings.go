@@ -22,8 +22,8 @@ type Setting struct {
 // maxFile bounds a file, which becomes a literal.
 const maxFile = 1 << 20
 
-// Setenv gives each machine a variable, written KEY=VALUE.
-func (c *Config) Setenv(arg string) error {
+// AddVariable gives each machine a variable, written KEY=VALUE.
+func (c *Config) AddVariable(arg string) error {
 	key, value, ok := strings.Cut(arg, "=")
 	switch {
 	case !ok || key == "":
@@ -34,9 +34,9 @@ func (c *Config) Setenv(arg string) error {
 	return c.add(Setting{Method: "Setenv", Key: key, Value: value})
 }
 
-// WriteFile gives each machine a file, written NAME=PATH: its name there, and where it is read
+// AddFile gives each machine a file, written NAME=PATH: its name there, and where it is read
 // from now. With the [Placeholder] in PATH each machine has a file of its own.
-func (c *Config) WriteFile(arg string) error {
+func (c *Config) AddFile(arg string) error {
 	name, from, _ := strings.Cut(arg, "=")
 	switch base := path.Base(name); {
 	case name == "" || from == "":

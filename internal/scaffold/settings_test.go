@@ -18,17 +18,17 @@ func TestSettings(t *testing.T) {
 		set       func(string) error
 		arg, want string // in the error
 	}{
-		{c.WriteFile, "key={name}.key", ""},
-		{c.WriteFile, "./key=a.key", "key is given twice"},
-		{c.WriteFile, "=a.key", "write NAME=PATH"},
-		{c.WriteFile, "etc/=a.key", "etc/ is a directory"},
-		{c.WriteFile, "x=.", "c.CopyFS"},
-		{c.WriteFile, "x={name}.pem", "a.pem"},
-		{c.WriteFile, "x=huge", "huge"},
-		{c.Setenv, "ID={name}=1", ""},
-		{c.Setenv, "ID=", "ID is given twice"},
-		{c.Setenv, "=1", "write KEY=VALUE"},
-		{c.Setenv, "IJONGO_SEED=1", "the simulator's"},
+		{c.AddFile, "key={name}.key", ""},
+		{c.AddFile, "./key=a.key", "key is given twice"},
+		{c.AddFile, "=a.key", "write NAME=PATH"},
+		{c.AddFile, "etc/=a.key", "etc/ is a directory"},
+		{c.AddFile, "x=.", "c.CopyFS"},
+		{c.AddFile, "x={name}.pem", "a.pem"},
+		{c.AddFile, "x=huge", "huge"},
+		{c.AddVariable, "ID={name}=1", ""},
+		{c.AddVariable, "ID=", "ID is given twice"},
+		{c.AddVariable, "=1", "write KEY=VALUE"},
+		{c.AddVariable, "IJONGO_SEED=1", "the simulator's"},
 	} {
 		if err := test.set(test.arg); (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: %v, want %q", test.arg, err, test.want)
