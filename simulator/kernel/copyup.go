@@ -131,7 +131,7 @@ func (f *files) reopen(i *inode, name, real string) error {
 		if o.inode != i || o.own || o.name != name {
 			continue
 		}
-		copied, err := open(real, o.flags&^(syscall.O_CREAT|syscall.O_EXCL|syscall.O_TRUNC|syscall.O_DIRECT), 0)
+		copied, err := open(real, o.flags&^(syscall.O_CREAT|syscall.O_EXCL|syscall.O_TRUNC|syscall.O_DIRECT|syscall.O_SYNC), 0)
 		if err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ func (k *Kernel) callFcntlFile(a Args) (int, error) {
 	return 0, syscall.EINVAL
 }
 
-// statusFlags gets or sets the flags of an open file. On a disk O_DIRECT is simulated.
+// statusFlags gets or sets the flags of an open file. On a disk O_DIRECT and O_SYNC are simulated.
 func (f *files) statusFlags(a Args) (int, error) {
 	o := f.open[int(int32(a.A))]
 	if o == nil {
@@ -55,7 +55,7 @@ func (f *files) statusFlags(a Args) (int, error) {
 	}
 	asked, ours := a.C, uintptr(0)
 	if f.onDisk(o) {
-		ours = syscall.O_DIRECT
+		ours = syscall.O_DIRECT | syscall.O_SYNC
 	}
 	a.C &^= ours
 	n, err := raw(a)

@@ -63,7 +63,7 @@ func (f *files) openAt(p place, flags, mode uintptr) (fd int, err error) {
 	real, onDisk := flags, f.disk != nil && !p.outside
 	truncates := flags&syscall.O_TRUNC != 0 && p.is(syscall.S_IFREG)
 	if onDisk && (creates || p.is(syscall.S_IFREG) || flags&tmpFile != 0) {
-		real &^= syscall.O_DIRECT | syscall.O_TRUNC // the disk sees to these
+		real &^= syscall.O_DIRECT | syscall.O_SYNC | syscall.O_TRUNC // the disk sees to these
 	}
 	call := func() (int, error) { return p.call(syscall.SYS_OPENAT, real, mode, 0) }
 	if creates {
