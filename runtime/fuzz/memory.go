@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // limitMemory makes the kernel refuse memory beyond limit bytes. A run that takes
@@ -27,7 +28,7 @@ func limitMemory(limit int64) error {
 	if unused := (data - resident) * int64(os.Getpagesize()); unused > 0 {
 		most += unused
 	}
-	err = syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: uint64(most), Max: uint64(most)})
+	err = posix.SetLimit(posix.Data, uint64(most))
 	if err == syscall.EPERM {
 		return &crash.Error{Lack: crash.Memory, Detail: "ulimit -d is lower than -memlimit", Err: err}
 	}

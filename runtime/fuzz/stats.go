@@ -1,11 +1,11 @@
 package fuzz
 
 import (
-	"syscall"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 const (
@@ -73,12 +73,7 @@ func Charge(living func() time.Duration) { unreaped = living }
 // spent is what the search has cost until now.
 func (st *stats) spent() *wire.Spent {
 	spent := &wire.Spent{Events: st.events, CPU: unreaped()}
-	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
-		var u syscall.Rusage
-		if syscall.Getrusage(who, &u) == nil { // it fails for other arguments only
-			spent.CPU += time.Duration(u.Utime.Nano() + u.Stime.Nano())
-		}
-	}
+	spent.CPU += posix.CPU()
 	return spent
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // traceback returns a report with a message and calls, in which ~ stands for this module.
@@ -120,7 +122,7 @@ func TestExplain(t *testing.T) {
 }
 
 func TestInjectedErrorIsNoLack(t *testing.T) {
-	if Full(os.TempDir(), littleSpace) != nil || Full(".", littleSpace) != nil || limit(syscall.RLIMIT_NOFILE) < 2*fewDescriptors {
+	if Full(os.TempDir(), littleSpace) != nil || Full(".", littleSpace) != nil || posix.Limit(posix.Descriptors) < 2*fewDescriptors {
 		t.Skip("the host is short of space or descriptors")
 	}
 	if err := Behind("write wal: no space left on device\naccept: too many open files\nmmap: cannot allocate memory"); err != nil {

@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"os"
 	"sync/atomic"
-	"syscall"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // A Size is how much there is to cover, and for how many workers.
@@ -51,7 +52,7 @@ func MapCoverage(f *os.File, s Size) (*Coverage, error) {
 	if info.Size() != int64(s.bytes()) {
 		return nil, fmt.Errorf("coverage: %d bytes, want %d (is the target older than this ijongo?)", info.Size(), s.bytes())
 	}
-	mem, err := syscall.Mmap(int(f.Fd()), 0, s.bytes(), syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+	mem, err := posix.Map(f, s.bytes())
 	if err != nil {
 		return nil, fmt.Errorf("mmap coverage: %w", err)
 	}
@@ -59,7 +60,7 @@ func MapCoverage(f *os.File, s Size) (*Coverage, error) {
 }
 
 // Close unmaps the file.
-func (c *Coverage) Close() error { return syscall.Munmap(c.mem) }
+func (c *Coverage) Close() error { return posix.Unmap(c.mem) }
 
 // Bins is how often the runs of a worker have hit each bin.
 func (c *Coverage) Bins(worker int) []uint64 { return c.numbers(worker)[:c.size.Bins:c.size.Bins] }

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"os"
 	"sync/atomic"
-	"syscall"
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // MaxInput is the longest input, in bytes.
@@ -65,7 +65,7 @@ func OpenShared(path string) (*Shared, error) {
 }
 
 func mapShared(f *os.File) (*Shared, error) {
-	mem, err := syscall.Mmap(int(f.Fd()), 0, sharedSize, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+	mem, err := posix.Map(f, sharedSize)
 	if err != nil {
 		return nil, fmt.Errorf("mmap %s: %w", f.Name(), err)
 	}
@@ -73,7 +73,7 @@ func mapShared(f *os.File) (*Shared, error) {
 }
 
 // Close unmaps the file.
-func (s *Shared) Close() error { return syscall.Munmap(s.mem) }
+func (s *Shared) Close() error { return posix.Unmap(s.mem) }
 
 func (s *Shared) causes() *[MaxCauses]ijon.ID {
 	return (*[MaxCauses]ijon.ID)(unsafe.Pointer(&s.mem[offCauses]))

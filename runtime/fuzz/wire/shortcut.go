@@ -21,3 +21,6 @@ type Digest struct {
 	Turns  uint64 // scheduling steps
 	Output uint32 // the CRC-32 of all that the machines have printed
 }
+
+// MaxSnapshotProcesses is how many processes the snapshots of a worker have at most.
+const MaxSnapshotProcesses = 512

@@ -16,6 +16,9 @@ import (
 // ownFault returns an error if the run that has just ended was spoiled by ijongo or the host. Even
 // one that has passed may be: a machine that may exit is started again after any panic.
 func (e *Executor) ownFault(ended *os.ProcessState, output []byte) error {
+	if e.head != nil && syscall.Errno(e.head.Lack) == syscall.ENOSPC {
+		return e.noRoom()
+	}
 	if e.head != nil && e.head.Lack != 0 {
 		return crash.Explain(fmt.Errorf("a machine of the run in %s: %w", e.dir.Parent(), lackError(syscall.Errno(e.head.Lack))))
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/fork"
 )
@@ -19,6 +20,10 @@ type snapshotCache struct {
 	limit, used fork.Size // Processes and Files count against the limit's Processes together
 	processes   int
 	unmeasured  int // changes since all were measured
+
+	// The caches of all workers share what the host's limits leave, so none has a fixed part.
+	free    func() limits.Amount
+	reserve limits.Amount // for runs; the cache shrinks when less is free
 
 	order list.List // of *cacheEntry, the most recently used first
 	byKey map[string]*list.Element
@@ -46,16 +51,18 @@ type cacheable interface {
 // remeasure is the least number of changes between two measurements of all snapshots.
 const remeasure = 16
 
-// maxFrozen bounds the processes of a cache, as containers limit their number.
-const maxFrozen = 512
+// maxFrozen bounds the processes of a cache.
+const maxFrozen = wire.MaxSnapshotProcesses
 
 // newCache returns the cache of an executor. The files of all workers' snapshots may take half of
-// the free space where runs are made, which is 64 MB in a default Docker container.
+// the free space where runs are made.
 func (e *Executor) newCache(config wire.Config) *snapshotCache {
 	c := emptyCache(fork.Size{Processes: wire.DefaultSnapshotMemory})
 	if config.SnapshotMemory > 0 {
 		c.limit.Processes = config.SnapshotMemory
 	}
+	c.free = limits.Host().Free
+	c.reserve = reserveOf(c.free())
 	room, err := fork.Room(filepath.Dir(string(e.dir)))
 	if c.limit.Files = room / 2; config.Workers > 1 {
 		c.limit.Files /= int64(config.Workers)
@@ -69,6 +76,42 @@ func (e *Executor) newCache(config wire.Config) *snapshotCache {
 		c.disabled = fork.Refuse("%v", err)
 	}
 	return c
+}
+
+// reserveOf returns the part of what is free at first that snapshots leave to runs: a third, and
+// at least what a small cluster needs.
+func reserveOf(free limits.Amount) limits.Amount {
+	third := func(n, least int64) int64 {
+		switch {
+		case n == limits.None:
+			return 0
+		case n/3 < least:
+			return least
+		}
+		return n / 3
+	}
+	return limits.Amount{Memory: third(free.Memory, 128<<20), Tasks: third(free.Tasks, 32)}
+}
+
+// makeRoom closes snapshots until the host has its reserve, which grows with the run that is to
+// become the next: a branch may copy all of it, and grow. It returns an error if that is not enough.
+func (c *snapshotCache) makeRoom(next interface{ Memory() (own, _ fork.Size) }) error {
+	if c.reserve.Memory > 0 {
+		if own, _ := next.Memory(); 2*(own.Processes+own.Files) > c.reserve.Memory {
+			c.reserve.Memory = 2 * (own.Processes + own.Files)
+		}
+	}
+	for c.reserve != (limits.Amount{}) {
+		free := c.free()
+		if free.Min(c.reserve) == c.reserve {
+			break
+		}
+		if c.order.Len() == 0 {
+			return fork.Refuse("the host's limits leave only %v", free)
+		}
+		c.drop(c.order.Back().Value.(*cacheEntry).key)
+	}
+	return nil
 }
 
 func emptyCache(limit fork.Size) *snapshotCache {

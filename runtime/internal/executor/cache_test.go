@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/internal/fork"
 )
 
@@ -75,6 +76,26 @@ func TestShelfReportsAFailedClose(t *testing.T) {
 	s.put("a", &fakeSnapshot{name: "old", closed: &closed, err: want})
 	s.put("a", &fakeSnapshot{name: "new", closed: &closed})
 	if err := s.close(); fmt.Sprint(closed) != "[old]" || err != want {
+		t.Errorf("closed %v, with %v", closed, err)
+	}
+}
+
+func TestShelfLeavesTheHostItsReserve(t *testing.T) {
+	var closed []string
+	s, others := emptyCache(fork.Size{Processes: 100}), int64(0)
+	s.free = func() limits.Amount {
+		return limits.Amount{Memory: limits.None, Tasks: 120 - others - int64(s.processes)}
+	}
+	s.reserve = reserveOf(s.free())
+	for _, key := range []string{"a", "b", "c"} {
+		s.put(key, &fakeSnapshot{name: key, closed: &closed})
+	}
+	others = 74
+	if err := s.makeRoom(new(fakeSnapshot)); err != nil || fmt.Sprint(closed) != "[a b]" {
+		t.Errorf("closed %v, with %v", closed, err)
+	}
+	others = 81
+	if err := s.makeRoom(new(fakeSnapshot)); !errors.Is(err, errNoFork) || len(closed) != 3 {
 		t.Errorf("closed %v, with %v", closed, err)
 	}
 }

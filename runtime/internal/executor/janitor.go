@@ -20,15 +20,22 @@ import (
 // each executor has a janitor: this program once more, in a session of its own, which waits for
 // the end of a pipe. What remains if that is killed too, the next executor removes.
 
-// envJanitor holds the process ID of the executor.
+// envJanitor holds the directory of the executor.
 const envJanitor = abi.EnvPrefix + "JANITOR"
+
+const runPrefix = "ijongo-run-"
 
 // dirPrefix is how the names of the directories of runs begin; a process ID follows. They are in
 // memory where that is possible. Containers may share that place, and an ID means nothing
-// outside its namespace, so the names say which that is.
+// outside its namespace, so the names say which that is. Paths are as long in /tmp as in /dev/shm,
+// so that the processes of a run have the same memory.
 func dirPrefix() string {
 	link, _ := os.Readlink("/proc/self/ns/pid") // "pid:[4026531836]", or nothing without namespaces
-	return filepath.Join(crash.SharedMemory(), fmt.Sprintf("ijongo-run-%010s-", strings.Trim(link, "pid:[]")))
+	parent, digits := crash.SharedMemory(), 10
+	if short := len("/dev/shm") - len(parent); short > 0 {
+		digits += short
+	}
+	return filepath.Join(parent, fmt.Sprintf("%s%0*s-", runPrefix, digits, strings.Trim(link, "pid:[]")))
 }
 
 func dirOf(pid int) control.Dir { return control.Dir(fmt.Sprintf("%s%08d", dirPrefix(), pid)) }
@@ -59,7 +66,7 @@ func removeStale() {
 
 // startJanitor starts the janitor of this process. Dismiss ends it.
 func startJanitor() (dismiss func(), err error) {
-	cmd, err := command("^$", envJanitor+"="+strconv.Itoa(os.Getpid()))
+	cmd, err := command("^$", envJanitor+"="+string(dirOf(os.Getpid())))
 	if err != nil {
 		return nil, err
 	}
@@ -79,13 +86,13 @@ func kill(cmd *exec.Cmd) {
 }
 
 func init() {
-	pid, err := strconv.Atoi(os.Getenv(envJanitor))
-	if err != nil {
+	dir := os.Getenv(envJanitor)
+	if !strings.HasPrefix(filepath.Base(dir), runPrefix) {
 		return
 	}
 	io.Copy(io.Discard, os.Stdin) // any end of it means that the executor is gone
 	// Machines may still make files while Linux kills them.
-	for try := 0; removeAll(dirOf(pid)) != nil && try < 20; try++ {
+	for try := 0; removeAll(control.Dir(dir)) != nil && try < 20; try++ {
 		time.Sleep(50 * time.Millisecond)
 	}
 	os.Exit(0)

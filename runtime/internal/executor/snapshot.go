@@ -26,6 +26,9 @@ func (x *execution) snapshot() (*snapshot, error) {
 		return nil, e.cache.disabled
 	}
 	frozen, err := fork.Inspect(string(e.dir), e.dir.Machines(), x.head)
+	if err == nil {
+		err = e.cache.makeRoom(frozen)
+	}
 	if e.cache.refused = err; err != nil {
 		return nil, err
 	}

@@ -1,0 +1,12 @@
+// Package posix has the system calls of the engine that Windows lacks. There they fail or report
+// nothing: the command is built for Windows only to name the container that does its work.
+package posix
+
+// NoLimit is the value of a resource limit that is not set, or a lower bound of it.
+const NoLimit = 1 << 62
+
+// Space describes a file system.
+type Space struct {
+	Size, Free uint64 // in bytes; Size is 0 if it has no limit or does not say
+	NoInodes   bool   // all are in use
+}
