@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Builds, vets and tests every module of the repository, and prints how long each
 # stage takes. With arguments it runs only those stages: ./test.sh api platforms
-# The stages extra and found build further servers, and run only by name.
+# The stages extra and found build further servers. They and windows run only by name.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
-named=(extra found)
+named=(extra found windows)
 extra=(buntdb memberlist mochi-mqtt prometheus) # examples that by default are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
@@ -45,6 +45,11 @@ stage_api() {
 	for release in api/go/*.txt; do
 		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/... ./linearizable/...
 	done
+}
+
+# The command is built for Windows only to name a container. That takes another standard library.
+stage_windows() {
+	CGO_ENABLED=0 GOOS=windows go build -o /dev/null ./cmd/ijongo
 }
 
 stage_platforms() {

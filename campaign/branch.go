@@ -3,10 +3,14 @@ package campaign
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"iter"
+	"runtime"
 
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -21,7 +25,7 @@ func (r *Runner) Branch(ctx context.Context, input []byte, s wire.Shortcut) (wir
 // finds the same snapshots. Runs that the caller no longer wants finish, which keeps the snapshots.
 func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
-		lanes, n := r.lanes(cmp.Or(r.Lanes, repro.Lanes())), 0
+		lanes, n := r.lanes(ctx, cmp.Or(r.Lanes, repro.Lanes())), 0
 		var begun []chan result // in the order of their inputs, one for each busy lane
 		next := func() (wire.Outcome, error) {
 			o := <-begun[0]
@@ -51,8 +55,16 @@ func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Sho
 	}
 }
 
-// lanes returns n runners of the target, of which r is the first.
-func (r *Runner) lanes(n int) []*Runner {
+// lanes returns n runners of the target, or as many as the host allows. The first is r.
+func (r *Runner) lanes(ctx context.Context, n int) []*Runner {
+	if r.target.lanes == 0 {
+		most := max(n, runtime.GOMAXPROCS(0))
+		r.target.lanes, _ = r.target.capacity(ctx, r.Timeout, most) // the next run has the same error
+		if r.target.lanes < n {
+			r.note(fmt.Sprintf("the host's limits leave %v: %s at a time instead of %d", limits.Host().Free(), plural.Of(r.target.lanes, "run"), n))
+		}
+	}
+	n = min(n, r.target.lanes)
 	t := r.target
 	if usual := repro.Lanes(); r.Lanes > usual && t.SnapshotMemory >= 0 {
 		t.SnapshotMemory = max(cmp.Or(t.SnapshotMemory, wire.DefaultSnapshotMemory)/int64(r.Lanes-1)*int64(usual-1), 1)

@@ -99,6 +99,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	for line := range strings.Lines(d.Note) {
 		c.Logf("%s", strings.TrimSuffix(line, "\n"))
 	}
+	if err := c.fit(ctx, d); err != nil {
+		return nil, err
+	}
 	if err := c.studyKnown(ctx, d); err != nil {
 		return nil, err
 	}

@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -89,7 +89,7 @@ func replaceFailure(dir string, write func() error) error {
 	}
 	defer lock.Close() // which releases the lock
 	// Campaigns that share the directory take turns, if the file system can lock it.
-	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
+	_ = posix.Flock(lock, posix.Exclusive)
 	if old, _, err := readRecord(dir); err == nil { // an unreadable one is about to be replaced
 		old.Files = nil
 		if err := old.write(dir); err != nil {

@@ -22,6 +22,9 @@ const beginning = 6
 func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Description, err error) {
 	for range maxIdleDeaths {
 		d, err = t.describe(ctx, timeout)
+		if again, _ := spill(err); again {
+			continue
+		}
 		if e := (*TargetError)(nil); !errors.As(err, &e) || !strings.HasSuffix(e.What, "(signal: killed)") {
 			break
 		}

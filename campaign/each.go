@@ -54,7 +54,7 @@ type result struct {
 // together runs as many inputs at a time as there are cores.
 func (r *Runner) together(ctx context.Context, next func() ([]byte, bool), trace bool, yield func(wire.Outcome, error) bool) {
 	ctx, cancel := context.WithCancel(ctx)
-	lanes := r.lanes(runtime.GOMAXPROCS(0))
+	lanes := r.lanes(ctx, runtime.GOMAXPROCS(0))
 	free := make(chan *Runner, len(lanes))
 	for _, lane := range lanes {
 		free <- lane

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -268,7 +269,7 @@ func (p *aflProcess) abandon() {
 	select {
 	case <-p.ended:
 	default:
-		syscall.Kill(-p.cmd.Process.Pid, syscall.SIGKILL) // an error means that no process is left
+		posix.Kill(-p.cmd.Process.Pid, syscall.SIGKILL) // an error means that no process is left
 	}
 }
 

@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -38,7 +40,8 @@ type Target struct {
 	// 0 is wire.DefaultSnapshotMemory, and with a negative number it keeps none.
 	SnapshotMemory int64
 
-	pace *pace // holds back the runs of its Runners; may be nil
+	pace  *pace // holds back the runs of its Runners; may be nil
+	lanes int   // how many processes a Runner may have; 0 until that is known
 }
 
 // Command returns the command that starts the target.
@@ -57,13 +60,14 @@ type process struct {
 	ended      chan struct{} // closed when the target has ended and all its output was read
 	unreadable error         // why reading messages ended early
 	memLimit   int64
-	oomKills   uint64 // of the host, before it started
+	oomKills   uint64      // of the host, before it started
+	hits       limits.Hits // likewise
 }
 
 // launch starts the target in the mode of config. It counts coverage in the file
 // coverage, which may be nil.
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
-	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills()}
+	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills(), hits: limits.Host().Hits()}
 	config.Target, config.MemLimit = t.Name, t.MemLimit
 	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {
@@ -86,12 +90,9 @@ func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) 
 // tempFile makes a file to share with a target. It is in memory if possible, because the
 // target writes it all the time.
 func tempFile() (string, error) {
-	const memory, name = "/dev/shm", "ijongo-*"
-	f, err := os.CreateTemp(memory, name)
+	f, err := os.CreateTemp(crash.SharedMemory(), "ijongo-*")
 	if err != nil {
-		if f, err = os.CreateTemp("", name); err != nil {
-			return "", err
-		}
+		return "", err
 	}
 	return f.Name(), f.Close()
 }
@@ -116,7 +117,7 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 	command := t.Command()
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = t.Dir
-	p.cmd.Env = environment(append(os.Environ(), t.Env...), string(settings), t.MemLimit)
+	p.cmd.Env = environment(append(append(os.Environ(), t.Env...), crash.EnvShared+"="+crash.SharedMemory()), string(settings), softLimit(t.MemLimit, config.Workers))
 	p.cmd.Stdout, p.cmd.Stderr = pipes.theirs[0], pipes.theirs[0]
 	p.cmd.ExtraFiles = []*os.File{pipes.theirs[1], pipes.theirs[2]} // wire.OutFD, wire.InFD
 	if coverage != nil {
@@ -129,11 +130,22 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 		closeAll(pipes.ours[:]...)
 		return fmt.Errorf("cannot start the target: %w", err)
 	}
+	sacrifice(p.cmd.Process.Pid)
 	p.requests = pipes.ours[2]
 	messages := make(chan wire.Message)
 	p.messages = messages
 	go p.follow(pipes.ours[0], pipes.ours[1], messages)
 	return nil
+}
+
+// softLimit returns the memory that one of so many processes is to keep within, or 0. A process that
+// exceeds its share of the host only collects more often: that is no failure.
+func softLimit(limit int64, processes int) int64 {
+	free := limits.Host().Free().Memory
+	if share := max(free/int64(max(processes, 1)), leastNeed.Memory); free != limits.None && (limit == 0 || share < limit) {
+		return share
+	}
+	return limit
 }
 
 // environment returns env for a target. It gets one P, because it is one goroutine and
@@ -216,7 +228,7 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 // signalAll sends s to the target and the processes that it started.
 func (p *process) signalAll(s syscall.Signal) {
 	// An error means that no process is left.
-	syscall.Kill(-p.cmd.Process.Pid, s)
+	posix.Kill(-p.cmd.Process.Pid, s)
 }
 
 // stop asks the target to end.

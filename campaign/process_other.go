@@ -2,8 +2,12 @@
 
 package campaign
 
-import "syscall"
+import (
+	"syscall"
+
+	"github.com/ijongo/ijongo/internal/posix"
+)
 
 // attributes puts a process into its own process group, so that processes that it starts
 // end with it.
-func attributes(syscall.Signal) *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: true} }
+func attributes(syscall.Signal) *syscall.SysProcAttr { return posix.OwnGroup() }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -21,7 +22,8 @@ type Runner struct {
 	// four divide the memory for snapshots that four would have.
 	Lanes int
 
-	// Note, if not nil, is told once if a simulated cluster cannot have snapshots.
+	// Note, if not nil, is told once if a simulated cluster cannot have snapshots, or the host
+	// has no room for all lanes.
 	Note  func(text string)
 	noted bool
 
@@ -36,6 +38,10 @@ type Runner struct {
 
 // errIdle is a process that died before it ran its input.
 var errIdle = errors.New("the target ended before it ran the input")
+
+// errSpoiled is a run that has failed while the host enforced a limit. The victim may have been a
+// process that no report mentions, such as the child of a server.
+var errSpoiled = errors.New("a run has failed meanwhile, which does not count")
 
 // startFactor is how many timeouts a process may take to start its run.
 const startFactor = 20
@@ -88,12 +94,21 @@ func (r *Runner) Touch(ctx context.Context, input []byte) (wire.Outcome, error) 
 func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) {
 	defer r.target.pace.start(ctx)()
 	o, err := r.once(ctx, q)
-	for again := 1; again < maxIdleDeaths && errors.Is(err, errIdle); again++ {
-		// Something from an earlier run ended the process, or another program killed it.
+	for again := 1; again < maxIdleDeaths && r.retries(err); again++ {
 		o, err = r.once(ctx, q)
 	}
 	o.Input = q.Input
 	return o, err
+}
+
+// retries reports whether a run may succeed in a new process. Something from an earlier run may
+// have ended the last one, or another program killed it or met a limit.
+func (r *Runner) retries(err error) bool {
+	again, note := spill(err)
+	if note != "" {
+		r.note(note)
+	}
+	return again || errors.Is(err, errIdle) || errors.Is(err, errSpoiled)
 }
 
 func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error) {
@@ -119,7 +134,15 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 	}
 	requests := r.p.requests
 	go requests.Write(line) // if the target has died, its messages end
-	return r.await(ctx, before)
+	hits := r.p.hits
+	o, err := r.await(ctx, before)
+	if err == nil && o.Fault != wire.OK {
+		if lack := limits.Host().Since(hits); lack != nil {
+			r.fresh()
+			return wire.Outcome{}, fmt.Errorf("%w\n%w", lack, errSpoiled)
+		}
+	}
+	return o, err
 }
 
 func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {

@@ -40,9 +40,10 @@ type event struct {
 	causes  []ijon.ID   // of that failure
 	ended   bool        // the process has ended, after runs
 	runs    uint64
-	again   bool  // another process follows one that was killed
-	held    int64 // the process has ended because it held so many bytes; a new one follows
-	over    bool  // the worker has ended
+	again   bool   // another process follows one that was killed
+	held    int64  // the process has ended because it held so many bytes; a new one follows
+	over    bool   // the worker has ended
+	note    string // for the user
 	watched *watched
 	err     error
 }
@@ -233,6 +234,8 @@ func (s *search) receive(e event) {
 		s.cover.ended(e.worker)
 	case e.held > 0:
 		s.renewed(e.held)
+	case e.note != "":
+		s.Logf("%s", e.note)
 	case e.again:
 		s.tally.restarts++
 	case e.failure != nil:

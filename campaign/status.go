@@ -11,6 +11,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/posix"
 )
 
 // A Status is the state of a campaign as its directory shows it, during the campaign or
@@ -168,7 +170,7 @@ func held(path string) (bool, error) {
 		return false, ignoreMissing(err)
 	}
 	defer f.Close() // which releases the lock
-	err = syscall.Flock(int(f.Fd()), syscall.LOCK_SH|syscall.LOCK_NB)
+	err = posix.Flock(f, posix.Shared|posix.NoWait)
 	if errors.Is(err, syscall.EWOULDBLOCK) {
 		return true, nil
 	}

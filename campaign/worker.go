@@ -33,6 +33,8 @@ type worker struct {
 	idle  int    // deaths in a row before any run, or on the same input
 	early int    // deaths in a row within earlyRuns
 	last  []byte // input of the last death
+
+	spilled bool // it has filled /dev/shm
 }
 
 // A quota is the number of runs and events of a worker; 0 is no limit.
@@ -54,6 +56,15 @@ type ending struct {
 func (w *worker) run(ctx context.Context) error {
 	for restarts := 0; ; restarts++ {
 		over, err := w.process(ctx, restarts)
+		if again, note := spill(err); again && !w.spilled && ctx.Err() == nil {
+			if note != "" {
+				w.events <- event{worker: w.index, note: note}
+			}
+			w.spilled, w.ran = true, w.ran-min(w.ran, 1) // the last run is made again
+			if over, err = w.exhausted(), nil; !over {
+				over, err = w.process(ctx, restarts)
+			}
+		}
 		if over || err != nil || ctx.Err() != nil {
 			return err
 		}

@@ -24,7 +24,7 @@ func (p *process) ourFault(r *Run) error {
 		}
 	}
 	unreported := p.simulated && r.Cause == ""
-	if p.status == 0 && !unreported {
+	if p.status.ExitStatus() == 0 && !unreported {
 		return nil
 	}
 	if err := crash.Behind(r.Log); err != nil {

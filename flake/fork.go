@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -180,7 +181,7 @@ func (s *server) death() error {
 	return cmp.Or(crash.Process{State: state, OOMKills: s.binary.Scratch.oomKills}.Err(), fmt.Errorf("the server has ended: %v", state))
 }
 
-func (s *server) kill() { syscall.Kill(-s.cmd.Process.Pid, syscall.SIGKILL) } // an error means that it has ended
+func (s *server) kill() { posix.Kill(-s.cmd.Process.Pid, syscall.SIGKILL) } // an error means that it has ended
 
 // close ends the process and removes its files.
 func (s *server) close() (err error) {
@@ -242,7 +243,7 @@ func (s *server) run(ctx context.Context, r *Run, request string) error {
 	p := process{binary: s.binary, simulated: true, forked: true, pid: int(forked.PID)}
 	err = p.supervise(ctx, func() error {
 		ended, err := next()
-		p.status, p.cpu = syscall.WaitStatus(ended.Status), time.Duration(ended.CPU)
+		p.status, p.cpu = posix.WaitStatus(uint32(ended.Status)), time.Duration(ended.CPU)
 		return err
 	})
 	if err := errors.Join(err, s.binary.removeTemp(&p)); err != nil {

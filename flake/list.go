@@ -59,10 +59,10 @@ func (b *Binary) list(ctx context.Context) (lines []string, err error) {
 		return nil, err
 	}
 	log := string(text)
-	if bad := lineWith(log, "flag provided but not defined", "flag needs an argument", "invalid value", "invalid boolean"); bad != "" && p.status != 0 {
+	if bad := lineWith(log, "flag provided but not defined", "flag needs an argument", "invalid value", "invalid boolean"); bad != "" && p.status.ExitStatus() != 0 {
 		return nil, fmt.Errorf("%s: %s (neither ijongo test, go test nor these tests accept it)", b.Package, bad)
 	}
-	if p.status != 0 {
+	if p.status.ExitStatus() != 0 {
 		return nil, fmt.Errorf("%s: cannot list the tests: %s\n%s", b.Package, p.ending(), log)
 	}
 	return strings.Split(log, "\n"), nil

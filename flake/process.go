@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -71,7 +72,7 @@ func (p *process) run(ctx context.Context, args, env []string) error {
 func (p *process) supervise(ctx context.Context, wait func() error) error {
 	const grace = 2 * time.Second
 	begin, tag := time.Now(), tagProcess(p.pid)
-	kill := func() { syscall.Kill(-p.pid, syscall.SIGKILL) } // an error means that nobody is left
+	kill := func() { posix.Kill(-p.pid, syscall.SIGKILL) } // an error means that nobody is left
 	ended, watched := make(chan struct{}), make(chan struct{})
 	// Most runs are over before this goroutine starts.
 	watch := time.AfterFunc(min(p.binary.Wall, 50*time.Millisecond), func() {
@@ -88,7 +89,7 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 		rest := p.binary.Wall - time.Since(begin)
 		for pause := 50 * time.Millisecond; !p.killed; pause = min(4*pause, time.Minute) {
 			if p.forked {
-				syscall.Kill(p.pid, abi.ForkMatures) // again, as it may not have run yet
+				posix.Kill(p.pid, abi.ForkMatures) // again, as it may not have run yet
 			}
 			if !outlasts(min(pause, rest)) {
 				break
@@ -99,7 +100,7 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 			p.killed = rest <= 0
 		}
 		if p.killed {
-			syscall.Kill(p.pid, syscall.SIGQUIT) // an error means that it has ended
+			posix.Kill(p.pid, syscall.SIGQUIT) // an error means that it has ended
 			outlasts(grace)
 		}
 		kill()

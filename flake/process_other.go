@@ -6,10 +6,12 @@ import (
 	"os"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/posix"
 )
 
 // attributes puts a test into a process group of its own.
-func attributes() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: true} }
+func attributes() *syscall.SysProcAttr { return posix.OwnGroup() }
 
 // waited is not known.
 func waited(int) time.Duration { return 0 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -73,6 +74,7 @@ func (b *Binary) run(ctx context.Context, j job) (r *Run, err error) {
 			r.World.Date = b.Date
 		}
 	}
+	hits := limits.Host().Hits()
 	err = errNoFork
 	if b.Forks && r.World.Shared && r.World.Date.Equal(b.Date) && j.trace == "" && !j.fresh {
 		if request := forkRequest(r.World, j.args); len(request) <= abi.MaxForkRequest {
@@ -81,6 +83,9 @@ func (b *Binary) run(ctx context.Context, j job) (r *Run, err error) {
 	}
 	if errors.Is(err, errNoFork) {
 		err = b.start(ctx, r, j)
+	}
+	if err == nil && r.Failed() {
+		err = limits.Host().Since(hits) // a child of the test may have been the victim
 	}
 	if err != nil {
 		return nil, inRun(err, cmp.Or(j.test, b.Package), j.world)

@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
-	"syscall"
 
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
@@ -45,14 +45,14 @@ func (s *Scratch) take() (ok bool, err error) {
 		return false, err
 	}
 	info, err := os.Lstat(s.Dir)
-	if err != nil || info.Mode() != fs.ModeDir|0o700 || int(info.Sys().(*syscall.Stat_t).Uid) != os.Getuid() {
+	if err != nil || !posix.Private(info) {
 		return false, nil // it is another's, or has just been removed
 	}
 	f, err := os.Open(s.Dir)
 	if err != nil {
 		return false, err
 	}
-	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) != nil || !s.is(f) {
+	if posix.Flock(f, posix.Exclusive|posix.NoWait) != nil || !s.is(f) {
 		return false, f.Close()
 	}
 	s.lock, s.servers.refused = f, map[*Binary]bool{}

@@ -21,6 +21,9 @@ import (
 //go:embed _std abi/abi.go abi/tests.go kernel/*.go
 var added embed.FS
 
+// ErrPlatform is wrapped by the error of [Prepare] for a system without a simulator.
+var ErrPlatform = errors.New("a process can be simulated on linux/amd64 and linux/arm64")
+
 // A toolchain is the Go that builds what is in a folder.
 type toolchain struct {
 	GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string
@@ -41,7 +44,7 @@ func Prepare(ctx context.Context, dir string) (overlay string, env []string, err
 	if err != nil {
 		return "", nil, err
 	}
-	cache, err := os.UserCacheDir()
+	cache, err := goenv.From(ctx).CacheDir()
 	if err != nil {
 		return "", nil, fmt.Errorf("a folder for edited Go sources: %w", err)
 	}
@@ -108,7 +111,7 @@ func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
 	if tc.GOOS != "linux" || tc.GOARCH != "amd64" && tc.GOARCH != "arm64" {
-		return nil, fmt.Errorf("a process can be simulated on linux/amd64 and linux/arm64, not on %s/%s", tc.GOOS, tc.GOARCH)
+		return nil, fmt.Errorf("%w, not on %s/%s", ErrPlatform, tc.GOOS, tc.GOARCH)
 	}
 	tc.untested = goenv.From(ctx).Get(envUntested) != ""
 	return tc, tc.checkRelease()

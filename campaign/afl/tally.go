@@ -4,9 +4,9 @@ import (
 	"errors"
 	"os"
 	"sync/atomic"
-	"syscall"
 	"unsafe"
 
+	"github.com/ijongo/ijongo/internal/posix"
 	ijonafl "github.com/ijongo/ijongo/runtime/afl"
 )
 
@@ -29,7 +29,7 @@ func CreateTally(path string) (*Tally, error) {
 	if _, err := f.Write(make([]byte, ijonafl.TallySize)); err != nil {
 		return nil, err
 	}
-	mem, err := syscall.Mmap(int(f.Fd()), 0, ijonafl.TallySize, syscall.PROT_READ, syscall.MAP_SHARED)
+	mem, err := posix.View(f, ijonafl.TallySize)
 	if err != nil {
 		return nil, errors.Join(&os.PathError{Op: "mmap", Path: path, Err: err}, os.Remove(path))
 	}
@@ -43,4 +43,4 @@ func (t *Tally) Events() uint64 { return atomic.LoadUint64(&t.count.Events) }
 func (t *Tally) Starts() uint64 { return atomic.LoadUint64(&t.count.Children) }
 
 // Close unmaps the file.
-func (t *Tally) Close() error { return syscall.Munmap(t.mem) }
+func (t *Tally) Close() error { return posix.Unmap(t.mem) }

@@ -115,6 +115,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 	}
 	f.inTurn = true
 	comments := map[*search.Tally]string{} // with -markdown: what follows the summary
+	var platform error
 	all, interrupted := f.InTurns(ctx, functions, func(s *search.Search, of *search.Tally) (*campaign.Result, error) {
 		out, comment := stdout, new(strings.Builder)
 		if f.markdown {
@@ -125,11 +126,14 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 		if err == nil || errors.Is(err, errFound) || ctx.Err() != nil {
 			return r, nil
 		}
+		if errors.Is(err, simulator.ErrPlatform) {
+			platform = fmt.Errorf("ijongo fuzz: %w", simulator.ErrPlatform)
+		}
 		err = errors.New(shortPaths(message(err)))
 		fmt.Fprintln(stderr, err)
 		return r, err
 	})
-	return f.summarize(all, comments, interrupted, stdout)
+	return errors.Join(f.summarize(all, comments, interrupted, stdout), platform)
 }
 
 func (f *fuzzFlags) parse(args []string) (operands []string, err error) {

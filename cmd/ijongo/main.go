@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -114,7 +115,7 @@ func main() {
 }
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	return exitCode(ctx, dispatch(ctx, args, stdout, stderr), stdout, stderr)
+	return exitCode(ctx, withContainer(dispatch(ctx, args, stdout, stderr), args), stdout, stderr)
 }
 
 // exitCode prints the error of a command, which may be nil, and returns its exit code.
@@ -138,6 +139,9 @@ func exitCode(ctx context.Context, err error, stdout, stderr io.Writer) int {
 	}
 	if lack := hostLack(err); code == 2 && lack != nil {
 		fmt.Fprintln(stderr, lack)
+	}
+	if e, ok := errors.AsType[*containerError](err); ok {
+		fmt.Fprint(stderr, e.hint())
 	}
 	return code
 }
@@ -165,14 +169,27 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	for _, g := range commandGroups {
 		for _, c := range g.commands {
 			if c.name == name {
-				if _, err := ownBundle(); err != nil { // no command runs from an incomplete copy
-					return err
-				}
-				return c.run(ctx, rest, stdout, stderr)
+				return c.start(ctx, rest, stdout, stderr)
 			}
 		}
 	}
 	return fmt.Errorf("ijongo: unknown command %q (ijongo help lists them)", name)
+}
+
+// start runs a command, if this host and this copy of ijongo allow it.
+func (c command) start(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	bundle, err := ownBundle() // no command runs from an incomplete copy
+	asksHelp := len(args) > 0 && slices.Contains([]string{"-h", "-help", "--help"}, args[len(args)-1])
+	if err == nil && !asksHelp {
+		err = checkPlatform(c.name)
+	}
+	if err == nil && !asksHelp && !passive[c.name] {
+		ctx, err = adapt(ctx, bundle != nil, stderr)
+	}
+	if err != nil {
+		return err
+	}
+	return c.run(ctx, args, stdout, stderr)
 }
 
 // usage prints what docs/commands.md begins with.

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/seeds"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -207,10 +208,16 @@ func (s *seeding) packages(ctx context.Context, scratch *flake.Scratch) (c *suit
 	return c, list, err
 }
 
-// workers is how many processes run at a time: as many as go test -p says.
+// workers is how many processes run at a time: as many as go test -p says, if the host allows it.
 func (s *seeding) workers() int {
-	if n, err := strconv.Atoi(s.args.Value("p")); err == nil && n > 0 {
-		return n
+	n, err := strconv.Atoi(s.args.Value("p"))
+	if err != nil || n < 1 {
+		n = runtime.GOMAXPROCS(0)
 	}
-	return runtime.GOMAXPROCS(0)
+	free := limits.Host().Free()
+	fit := free.Fit(n, testNeed)
+	if fit < n {
+		logTo(s.stderr, "the host's limits leave %v: -p %d instead of %d", free, fit, n)
+	}
+	return fit
 }

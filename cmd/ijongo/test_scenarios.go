@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // storedFailures returns the failures that ijongo test replays, and names the files that it skips.
@@ -30,7 +32,11 @@ func replayStored(ctx context.Context, files, with []string, stdout io.Writer) (
 	}
 	for _, file := range files {
 		var printed bytes.Buffer
-		code, word := exitCode(ctx, runReplay(ctx, append(args, file), &printed, &printed), &printed, &printed), "ok  "
+		err := runReplay(ctx, append(args, file), &printed, &printed)
+		if errors.Is(err, simulator.ErrPlatform) {
+			return 0, err
+		}
+		code, word := exitCode(ctx, err, &printed, &printed), "ok  "
 		if ctx.Err() != nil {
 			return 0, ctx.Err()
 		}

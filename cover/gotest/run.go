@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/rewrite"
@@ -174,8 +175,8 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 	cmd.Env = append(cmd.Env, "IJONGO_COVERDIR="+r.raw, fmt.Sprintf("%s=%d", ijon.EnvBuggify, r.Buggify))
 	cmd.Stdout, cmd.Stderr = r.Stdout, r.Stderr
 	// An interrupt ends the tests along with the go command.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
+	cmd.SysProcAttr = posix.OwnGroup()
+	cmd.Cancel = func() error { return posix.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
 	cmd.WaitDelay = 5 * time.Second
 	err = cmd.Run()
 	if ctx.Err() != nil {

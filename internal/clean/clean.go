@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -28,7 +29,7 @@ type Cleaner struct {
 // library, and the sources of the runtime beside the go command's build cache.
 func (c *Cleaner) Caches(ctx context.Context) error {
 	var errs []error
-	if user, err := os.UserCacheDir(); err == nil { // otherwise nothing was cached
+	if user, err := goenv.From(ctx).CacheDir(); err == nil { // otherwise nothing was cached
 		dir := filepath.Join(user, "ijongo", "goroot")
 		errs = append(errs, c.remove(dir, dir))
 	}

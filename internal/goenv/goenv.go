@@ -89,6 +89,14 @@ func (e Env) own(name string) (value string, ok bool) {
 	return "", false
 }
 
+// CacheDir is [os.UserCacheDir] in this environment.
+func (e Env) CacheDir() (string, error) {
+	if dir, _ := e.own("XDG_CACHE_HOME"); dir != "" {
+		return dir, nil
+	}
+	return os.UserCacheDir()
+}
+
 // Flag returns the last value that GOFLAGS gives a flag of the go command, or "".
 func (e Env) Flag(name string) (value string) {
 	for flag := range strings.FieldsSeq(e.Get("GOFLAGS")) {

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/internal/posix"
 )
 
 // Home is the directory beside the user's code that has all others, unless -dir names one.
@@ -48,7 +50,7 @@ func Lock(dir string, busy error) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err = syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err == nil {
+	if err = posix.Flock(f, posix.Exclusive|posix.NoWait); err == nil {
 		return f, nil
 	}
 	f.Close() // nothing was written

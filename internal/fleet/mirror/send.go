@@ -7,11 +7,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"syscall"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/posix"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
@@ -103,7 +103,7 @@ func Failure(dir string) (shard.Files, error) {
 		return nil, err
 	}
 	defer d.Close()
-	_ = syscall.Flock(int(d.Fd()), syscall.LOCK_SH) // against the campaign's writes, where the file system can
+	_ = posix.Flock(d, posix.Shared) // against the campaign's writes, where the file system can
 	entries, err := d.ReadDir(0)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/container"
+	"github.com/ijongo/ijongo/simulator"
+)
+
+// hostOS is a variable for tests.
+var hostOS = runtime.GOOS
+
+// checkPlatform refuses the commands that cannot work on this host, before they have any effect.
+// The others find out when they build a target.
+func checkPlatform(name string) error {
+	switch {
+	case hostOS == "windows" && name != "version":
+		return fmt.Errorf("ijongo %s: no command runs on Windows, and %w", name, simulator.ErrPlatform)
+	case hostOS != "linux" && name == "init":
+		return fmt.Errorf("ijongo init: %w, not on %s", simulator.ErrPlatform, hostOS)
+	}
+	return nil
+}
+
+// withContainer adds the command that does the same in a container to an error for lack of Linux.
+func withContainer(err error, args []string) error {
+	if hostOS == "linux" || !errors.Is(err, simulator.ErrPlatform) {
+		return err
+	}
+	dir, wdErr := os.Getwd()
+	if wdErr != nil {
+		return errors.Join(err, wdErr)
+	}
+	version, what := installable(), "the same"
+	if version == "" {
+		version, what = "latest", "the same with the latest ijongo, as this build cannot be installed,"
+	}
+	if hostOS == "windows" {
+		what += " from PowerShell"
+	}
+	return &containerError{err, what, container.Invocation{
+		GOOS: hostOS, Root: cmp.Or(nearest(dir, "go.work"), nearest(dir, "go.mod"), dir), Dir: dir,
+		Version: version, Go: strings.TrimPrefix(simulator.NewestGo, "go"), Args: args, Exists: exists,
+	}.Command()}
+}
+
+// A containerError has a command that is printed as it is, after the error.
+type containerError struct {
+	error
+	what, command string
+}
+
+func (e *containerError) Unwrap() error { return e.error }
+
+func (e *containerError) hint() string {
+	return fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
+}
+
+// installable returns the version of this command if go install can get it, or "".
+func installable() string {
+	version, _ := versions(buildInfo())
+	if strings.HasPrefix(version, devel) || strings.HasSuffix(version, "+dirty") {
+		return ""
+	}
+	return version
+}
+
+// nearest returns the innermost directory around dir that has a file, or "".
+func nearest(dir, file string) string {
+	for ; !exists(filepath.Join(dir, file)); dir = filepath.Dir(dir) {
+		if dir == filepath.Dir(dir) {
+			return ""
+		}
+	}
+	return dir
+}
+
+func exists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
+}

@@ -1,0 +1,57 @@
+package container
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestCommand(t *testing.T) {
+	const (
+		docker  = "docker run --rm --init --shm-size=2g -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
+		install = " golang:1.27 sh -c 'go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 && exec ijongo "
+	)
+	for _, c := range []struct {
+		goos, root, dir string
+		args            []string
+		want            string
+	}{
+		{"darwin", "/Users/ann/kv", "/Users/ann/kv/raft", []string{"fuzz", "-run", "^FuzzA$", "."},
+			`/Users/ann/kv:/Users/ann/kv -w /Users/ann/kv/raft` + install + `"$@"' ijongo fuzz -run '^FuzzA$' .`},
+		{"darwin", "/my kv", "/my kv", []string{"test", `.\x`},
+			`'/my kv:/my kv' -w '/my kv'` + install + `"$@"' ijongo test '.\x'`},
+		{"windows", `C:\Users\ann\kv`, `C:\Users\ann\kv\raft`, []string{"fuzz", "-known", `a\.b$`, `-dir=c:\users\ann\kv\out`, `.\store\...`},
+			`C:\Users\ann\kv:/src -w /src/raft` + install + `fuzz -known ''a\.b$'' -dir=/src/out ./store/...'`},
+		{"windows", `C:\Ann’s kv`, `C:\Ann’s kv`, []string{"replay", `testdata\a.scenario`, `C:\Ann’s kv2`},
+			`'C:\Ann’’s kv:/src' -w /src` + install + `replay testdata/a.scenario ''C:\Ann’’s kv2'''`},
+		{"windows", `D:\`, `D:\`, []string{"test"}, `D:\:/src -w /src` + install + `test'`},
+	} {
+		exists := func(name string) bool { return strings.HasPrefix(name, "testdata") }
+		if got := (Invocation{c.goos, c.root, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != docker+c.want {
+			t.Errorf("got  %s\nwant %s", got, docker+c.want)
+		}
+	}
+}
+
+// TestArgumentsArrive runs the line in a shell, with scripts in place of docker, go and ijongo.
+func TestArgumentsArrive(t *testing.T) {
+	dir := t.TempDir()
+	for name, script := range map[string]string{
+		"docker": `while [ "$1" != golang:1.27 ]; do shift; done; shift; exec "$@"`,
+		"go":     "",
+		"ijongo": `printf '[%s]' "$@"; exit 7`,
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	args := []string{"fuzz", "", "a b", `it's "so"`, "$(echo x)", "*", "a\nb", "\x1b"}
+	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Root: dir, Dir: dir, Version: "latest", Go: "1.27", Args: args}.Command())
+	out, err := cmd.CombinedOutput()
+	if want := "[" + strings.Join(args, "][") + "]"; string(out) != want || cmd.ProcessState.ExitCode() != 7 {
+		t.Errorf("got %q and %v, want %q and exit status 7", out, err, want)
+	}
+}
