@@ -30,9 +30,11 @@ spec:
     spec:
       restartPolicy: Never
       terminationGracePeriodSeconds: 40 # for the last upload
+      shareProcessNamespace: true # process 1 then reaps orphans, which would count against the pod's limit
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: shard
           image: registry.example.com/raft-fuzz # see Dockerfile
@@ -48,11 +50,18 @@ spec:
           envFrom:
             - secretRef:
                 name: ijongo-store # AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION
-          resources:
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          resources: # workers and snapshots keep within the limit, and within the node's podPidsLimit
             requests: {cpu: "8", memory: 8Gi}
             limits: {memory: 16Gi}
           volumeMounts:
             - {name: work, mountPath: /work}
+            - {name: tmp, mountPath: /tmp} # for runs that outgrow the 64 MB of /dev/shm
       volumes:
         - name: work
+          emptyDir: {}
+        - name: tmp
           emptyDir: {}

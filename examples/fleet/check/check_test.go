@@ -140,10 +140,21 @@ func TestJob(t *testing.T) {
 	}
 	spec, pod := job.Spec, job.Spec.Template.Spec
 	count := core.EnvVar{Name: "IJONGO_SHARDS", Value: fmt.Sprint(*spec.Completions)}
+	shard := pod.Containers[0]
+	mounted := func(dir string) bool {
+		return slices.ContainsFunc(shard.VolumeMounts, func(m core.VolumeMount) bool {
+			return m.MountPath == dir && slices.ContainsFunc(pod.Volumes, func(v core.Volume) bool { return v.Name == m.Name })
+		})
+	}
 	for want, ok := range map[string]bool{
+		"an ordinary user":                    *pod.SecurityContext.RunAsNonRoot && !*shard.SecurityContext.AllowPrivilegeEscalation,
+		"the usual /dev/shm":                  !mounted("/dev/shm"),
+		"room for results and for large runs": mounted(shard.WorkingDir) && mounted("/tmp"),
+		"a memory limit to keep within":       !shard.Resources.Limits.Memory().IsZero(),
+		"a reaper of orphans":                 *pod.ShareProcessNamespace,
 		"a Job of batch/v1":                   job.GroupVersionKind() == batch.SchemeGroupVersion.WithKind("Job"),
 		"indexed completion":                  *spec.CompletionMode == batch.IndexedCompletion,
-		"as many shards as completions":       slices.Contains(pod.Containers[0].Env, count),
+		"as many shards as completions":       slices.Contains(shard.Env, count),
 		"one copy of a shard at a time":       *spec.PodReplacementPolicy == batch.Failed,
 		"no restarts, for the failure policy": pod.RestartPolicy == core.RestartPolicyNever,
 		"evictions ignored":                   spec.PodFailurePolicy.Rules[0].Action == batch.PodFailurePolicyActionIgnore,
