@@ -191,8 +191,6 @@ var edits = []edit{
 		why: "the same"},
 	{file: "net/conf.go", in: "func initConfVal() {", replace: "dnsMode == \"go\"\n", with: "dnsMode == \"go\" || os.Getenv(\"IJONGO_SEED\") != \"\"\n",
 		why: "names are looked up in Go, and not in C"},
-	{file: "runtime/cgocall.go", after: "func cgocall(fn, arg unsafe.Pointer) int32 {\n", add: "\tsimCallsC(fn)\n",
-		why: "what C does is not simulated"},
 	{file: "internal/poll/fd_poll_runtime.go", replace: `func runtime_pollOpen(fd uintptr) (uintptr, int)
 func runtime_pollClose(ctx uintptr)
 func runtime_pollWait(ctx uintptr, mode int) int
@@ -201,6 +199,30 @@ func runtime_pollReset(ctx uintptr, mode int) int
 func runtime_pollSetDeadline(ctx uintptr, d int64, mode int)
 func runtime_pollUnblock(ctx uintptr)
 `, why: "waiting for a simulated socket; what stands in their place is in sim.go"},
+
+	// C.
+	{file: "runtime/cgocall.go", in: "func cgocall(", before: "\tmp := getg().m\n", add: "\tif simSimulatesC(fn) {\n\t\treturn simCgocall(fn, arg)\n\t}\n\n",
+		why: "C runs on a simulated thread"},
+	{file: "runtime/asm_amd64.s", after: "TEXT ·cgocallback(SB),NOSPLIT,$24-24\n\tNO_LOCAL_POINTERS\n",
+		add: "\tLEAQ\tfn+0(FP), DX\n\tCALL\truntime·simCCallback(SB)\n\tTESTQ\tBX, BX\n\tJZ\t2(PC)\n\tRET\n",
+		why: "which leaves callbacks to its goroutine"},
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tsimFork  simForkState\n", add: "\tsimC     *simCThread\n", why: "a goroutine has one during a call"},
+	{file: "runtime/proc.go", in: "func dounlockOSThread() {", after: "\tgp.lockedm = 0\n", add: "\tsimReleaseCThread(gp)\n",
+		why: "and as long as it is locked to its thread"},
+	{file: "runtime/stack.go", after: "func isShrinkStackSafe(gp *g) bool {\n", add: "\tif simInC(gp) {\n\t\treturn false\n\t}\n",
+		why: "C may point into the stack"},
+	{file: "runtime/runtime2.go", in: "type m struct {", before: "\tprintlock ", add: "\tsimDispatch simDispatch\n",
+		why: "the real thread traps system calls meanwhile"},
+	{file: "runtime/cgo_sigaction.go", in: "func sigaction(", replace: "\tif _cgo_sigaction == nil ||", with: "\tif new != nil && simKeepsHandler(sig) {\n\t\treturn\n\t}\n\tif sim.asked || _cgo_sigaction == nil ||",
+		why: "Go's handlers must not return through the C library, which would trap with all signals blocked"},
+	{file: "runtime/vdso_linux_amd64.go", after: "var vdsoSymbolKeys = []vdsoSymbolKey{\n",
+		add: "\t{\"__vdso_time\", 0xa33c485, 0x821e8e0d, &simVDSO.time},\n\t{\"__vdso_getcpu\", 0xb01045, 0x6562b026, &simVDSO.getcpu},\n" +
+			"\t{\"__vdso_clock_getres\", 0x4d35c83, 0x68308f53, &simVDSO.clockGetres},\n",
+		why: "C reads clocks without system calls"},
+	{file: "runtime/proc.go", in: "func main() {", before: "\tsimSettle()\n", add: "\tsimOwnArenas()\n",
+		why: "the addresses that malloc returns follow from the seed"},
+	{file: "runtime/proc.go", after: "func newm1(mp *m) {\n", add: "\tatomic.Xaddint32(&simStarting, 1)\n",
+		why: "a real thread takes locks of the C library when it starts"},
 
 	// Machines that share a process.
 	{file: "runtime/time.go", in: "type timer struct {", before: "\tblocked uint32 ", add: "\tsimGroup *simGroup\n\n",
@@ -274,4 +296,6 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "the same"},
 	{file: "runtime/panic.go", in: "func dopanic_m(", before: "\treturn docrash\n", add: "\tsimPanicked()\n",
 		why: "the other machines of a cluster go on"},
+	{file: "runtime/signal_unix.go", in: "func sighandler(", before: "\texit(2)\n}", add: "\tsimCrashesInC(sig, mp)\n",
+		why: "also after a crash in C"},
 }

@@ -32,7 +32,10 @@ func build(t testing.TB, dir string, overlaid bool, args ...string) string {
 	}
 	cmd := exec.Command("go", args...)
 	cmd.Dir = filepath.Join("testdata", dir)
-	cmd.Env = append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0")
+	cmd.Env = append(os.Environ(), "GOWORK=off")
+	if dir != "c" {
+		cmd.Env = append(cmd.Env, "CGO_ENABLED=0")
+	}
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %v\n%s", cmd, err, out)
 	}

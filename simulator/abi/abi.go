@@ -10,6 +10,7 @@ const (
 	EnvTrace   = EnvPrefix + "TRACE"
 	EnvMachine = EnvPrefix + "MACHINE"
 	EnvDate    = EnvPrefix + "DATE"
+	EnvC       = EnvPrefix + "C"     // "real" leaves C code unsimulated
 	EnvGuard   = EnvPrefix + "GUARD" // set for the process that kills children after a crash
 )
 
@@ -182,6 +183,9 @@ const (
 	Confined      = " (children are confined)"      // it has refused something
 	MaybeConfined = " (is that why it has failed?)" // a child has failed, and has not said why
 )
+
+// CalledByC is in each line that the simulator prints about what it cannot do for C code.
+const CalledByC = " (called by C"
 
 // RecordMark begins each Record.
 const RecordMark = "\x00\xffij"

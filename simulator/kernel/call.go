@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A row says what becomes of one system call. A call without a row is refused.
@@ -48,7 +50,7 @@ var table [512]*row
 
 // allRows are the rows of all architectures.
 func allRows() [][]row {
-	return [][]row{descriptorRows, fileRows, oldRows, socketRows, signalRows, processRows, clockRows}
+	return [][]row{descriptorRows, fileRows, oldRows, socketRows, signalRows, processRows, clockRows, threadRows}
 }
 
 func init() {
@@ -108,17 +110,27 @@ func (k *Kernel) refuseCall(trap uintptr, errno syscall.Errno) syscall.Errno {
 // wrappers are packages that make system calls on behalf of others.
 var wrappers = []string{"runtime.", "syscall.", "internal/", "os.", "os/", "net.", "golang.org/x/sys/"}
 
-// caller says where the program has asked for the current call: " (called at file:line)".
+// caller says where the program has asked for the current call: " (called at file:line)", or
+// " (called by C.name at file:line)".
 func caller() string {
 	var pcs [32]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(2, pcs[:])])
+	called, byC := " (called", false
 	for more := true; more; {
 		var f runtime.Frame
 		f, more = frames.Next()
 		wraps := slices.ContainsFunc(wrappers, func(p string) bool { return strings.HasPrefix(f.Function, p) })
-		if !wraps && !strings.Contains(f.Function, "simulator/kernel.(") {
-			return " (called at " + f.File + ":" + decimal(f.Line) + ")"
+		switch _, name, _ := strings.Cut(f.Function, "func_"); {
+		case strings.HasSuffix(f.Function, ".CallFromC"):
+			called, byC = abi.CalledByC, true
+		case byC && name != "" && strings.HasSuffix(f.File, "_cgo_gotypes.go"):
+			called = abi.CalledByC + "." + name
+		case !wraps && !strings.Contains(f.Function, "simulator/kernel.("):
+			return called + " at " + f.File + ":" + decimal(f.Line) + ")"
 		}
+	}
+	if byC {
+		return called + " in a thread of its own)"
 	}
 	return ""
 }

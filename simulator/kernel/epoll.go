@@ -113,9 +113,9 @@ func (k *Kernel) getEpoll(fd uintptr) (*epoll, error) {
 }
 
 func (k *Kernel) callEpollCtl(a Args) (int, error) {
+	fd := k.Resolve(int(int32(a.C)))
 	e, err := k.getEpoll(a.A)
 	defer k.net.mu.Unlock()
-	fd := int(int32(a.C))
 	d := k.descriptor(fd)
 	switch {
 	case err != nil:

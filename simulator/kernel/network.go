@@ -54,6 +54,7 @@ type Network struct {
 	latest   atomic.Int64 // reading of the clock
 	machines []*Kernel
 	wire     wire
+	futexes  []*futex
 	telling  sync.Mutex      // may be locked while mu is
 	told     map[string]bool // what Leak and Refuse have heard
 }

@@ -45,11 +45,22 @@ func (k *Kernel) callPollFor(a Args, timeout time.Duration) (int, error) {
 		return 0, syscall.EINVAL
 	}
 	entries := slices.Clone(unsafe.Slice((*pollEntry)(pointer(a.A)), a.B))
+	n, err := k.pollAliases(entries, timeout)
+	given := unsafe.Slice((*pollEntry)(pointer(a.A)), a.B)
+	for i := range given {
+		given[i].revents = entries[i].revents
+	}
+	return n, err
+}
+
+// pollAliases is poll for descriptors that may be aliases, which it replaces.
+func (k *Kernel) pollAliases(entries []pollEntry, timeout time.Duration) (int, error) {
+	for i := range entries {
+		entries[i].fd = int32(k.files.aliases.resolve(int(entries[i].fd)))
+	}
 	k.files.Unlock()
 	defer k.files.Lock()
-	n, err := k.poll(entries, timeout)
-	copy(unsafe.Slice((*pollEntry)(pointer(a.A)), a.B), entries)
-	return n, err
+	return k.poll(entries, timeout)
 }
 
 // awaitInput lets other goroutines run until a read of a real descriptor, such as a terminal,

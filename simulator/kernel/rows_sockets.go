@@ -2,7 +2,10 @@
 
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+	"time"
+)
 
 // socketRows are the calls for sockets, and those that wait for descriptors.
 var socketRows = []row{
@@ -33,10 +36,8 @@ var socketRows = []row{
 	{name: "eventfd2", support: simulated, cost: 1000, call: opens(1, (*Kernel).callEventfd)},
 	{name: "poll", support: simulated, cost: 500, call: (*Kernel).callPoll},
 	{name: "ppoll", support: simulated, cost: 500, call: (*Kernel).callPpoll},
-
-	// Simulated descriptors are too large for an fd_set, so these see only real ones.
-	{name: "select", support: harmless, varies: true},
-	{name: "pselect6", support: harmless, varies: true},
+	{name: "select", support: simulated, cost: 500, call: selects(time.Microsecond)},
+	{name: "pselect6", support: simulated, cost: 500, call: selects(time.Nanosecond)},
 }
 
 // notSocket answers for a real descriptor: the program has no real sockets.

@@ -65,6 +65,7 @@ func simFreeze() bool {
 	}
 	for mp := allm; mp != nil; mp = mp.alllink {
 		mp.simGhost = mp != getg().m && !mp.isextra
+		mp.simDispatch.armed = false
 	}
 	simThreads.ghosts = true
 	simWatch.seen = 0
@@ -171,6 +172,7 @@ func simRevive(mp *m) {
 
 // simResume does in a new thread what its ghost would have done after its sleep.
 func simResume(mp *m) {
+	atomic.Xaddint32(&simStarting, -1)
 	if !mp.simRevived {
 		return
 	}

@@ -240,7 +240,8 @@ func simEnded(gp *g) {
 			simClock.tired = 0
 		}
 	}
-	gp.sim, gp.simGroup, gp.simKeeps = 0, nil, false
+	simReleaseCThread(gp)
+	gp.sim, gp.simGroup, gp.simKeeps, gp.simC = 0, nil, false, nil
 }
 
 // simBeginRun makes the simulation forget the run before, as far as it can. Only the

@@ -1,9 +1,6 @@
 package runtime
 
-import (
-	simabi "internal/runtime"
-	"unsafe"
-)
+import "unsafe"
 
 // simMember reports whether the calling goroutine is in the simulation.
 //
@@ -70,15 +67,3 @@ func simSpend(ns int64) { simClock.now += ns }
 func simNetwork() (seed uint64, latency int64, on bool) {
 	return sim.seed, simClock.latency, sim.on
 }
-
-// simCallsC notes that the program calls C, which may do what it likes. One call
-// is the runtime's own, at the start of each program that could call C.
-func simCallsC(fn unsafe.Pointer) {
-	if getg().sim != 0 && !simCalledC && fn != _cgo_notify_runtime_init_done {
-		simCalledC = true
-		simTie(simabi.TieC)
-		simLeak("calls C")
-	}
-}
-
-var simCalledC bool

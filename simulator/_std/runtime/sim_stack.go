@@ -7,7 +7,7 @@ import "internal/stringslite"
 
 // simOwnFunc reports whether a function belongs to the simulation.
 func simOwnFunc(name string) bool {
-	for _, p := range [...]string{"runtime.Sim", "runtime.sim", "sync.sim", "syscall.sim", "testing.sim", "internal/poll.sim", "internal/syscall."} {
+	for _, p := range [...]string{"runtime.Sim", "runtime.sim", "runtime.(*simCThread).", "sync.sim", "syscall.sim", "testing.sim", "internal/poll.sim", "internal/syscall."} {
 		if stringslite.HasPrefix(name, p) {
 			return true
 		}

@@ -38,7 +38,7 @@ func simBeginTests(args []string, fixed bool) (variables [2]string) {
 	if !sim.on || t.seed == "" && t.server == "" {
 		return variables
 	}
-	forkable := t.forkable() && !fixed && !simCalledC
+	forkable := t.forkable() && !fixed && simC.real == ""
 	if t.server != "" {
 		systemstack(func() { simServe(args, forkable) })
 	}
