@@ -53,4 +53,7 @@ func (s *stats) note(o *run.Outcome) {
 	if s.leftOut == "" {
 		s.leftOut = o.LeftOut
 	}
+	if s.unsimulated == "" {
+		s.unsimulated = o.Unsimulated
+	}
 }

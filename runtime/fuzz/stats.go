@@ -20,18 +20,18 @@ const (
 // stats are the counts of a search and the times of its reports. Time decides
 // when to report and when to read the finds of other workers, nothing else.
 type stats struct {
-	execs, events    uint64
-	checked, equal   uint64
-	known            uint64 // runs whose failure does not count
-	costly           uint64
-	steps, idle      uint64
-	excused, leftOut string
-	every, until     int // runs between two looks at the clock, and until the next
-	looked           time.Time
-	reported, asked  time.Time
-	explained        time.Time
-	patience         time.Duration
-	memory           gauge
+	execs, events                 uint64
+	checked, equal                uint64
+	known                         uint64 // runs whose failure does not count
+	costly                        uint64
+	steps, idle                   uint64
+	excused, leftOut, unsimulated string
+	every, until                  int // runs between two looks at the clock, and until the next
+	looked                        time.Time
+	reported, asked               time.Time
+	explained                     time.Time
+	patience                      time.Duration
+	memory                        gauge
 }
 
 // tick reports every reportEvery.
@@ -143,8 +143,10 @@ func (s *search) report() *wire.Stats {
 		IdleSteps: s.stats.idle,
 		Excused:   s.stats.excused,
 		LeftOut:   s.stats.leftOut,
-		Untested:  !s.skips.tested && s.stats.execs > 0,
-		Mutators:  s.maker.Mixture(),
+
+		Unsimulated: s.stats.unsimulated,
+		Untested:    !s.skips.tested && s.stats.execs > 0,
+		Mutators:    s.maker.Mixture(),
 	}
 	if (ijon.Run{}).CtxAmbiguous() {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")

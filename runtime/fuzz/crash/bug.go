@@ -29,6 +29,9 @@ func isBug(report string) bool {
 	if hasPrefix(report, "panic: "+Prefix, "fatal error: "+Prefix) {
 		return true
 	}
+	if InC(report) { // the frames of its simulated thread are the innermost
+		return false
+	}
 	if hasPrefix(report, thrown[:]...) && inScheduler(report) {
 		return true
 	}
@@ -54,6 +57,11 @@ func isBug(report string) bool {
 		}
 	}
 	return false
+}
+
+// InC reports whether a report is that of a fault in C code.
+func InC(report string) bool {
+	return !strings.HasPrefix(report, "SIGQUIT") && strings.Contains(before(report, "\ngoroutine "), "signal arrived during cgo execution")
 }
 
 // inScheduler reports whether the simulator's part of the Go runtime is the innermost on the first

@@ -64,6 +64,7 @@ func TestWhoseFault(t *testing.T) {
 		{"their memory", traceback("fatal error: runtime: out of memory", "runtime.mallocgc", "internal/syscall.cstring", "m.grow"), theirs},
 		{"a deadlock", traceback("fatal error: all goroutines are asleep - deadlock!", "runtime.simIdle", "~/internal/harness.receive"), theirs},
 		{"a signal in C", "SIGSEGV: segmentation violation\nPC=0x1\n\ngoroutine 0 [idle]:\nruntime.cgocall(...)\n\t/src/c.go:1\n" + traceback("", "runtime.simPoint"), theirs},
+		{"a signal in simulated C", traceback("SIGSEGV: segmentation violation\nPC=0x1\nsignal arrived during cgo execution", "runtime.simCgocall", "m._Cfunc_f"), theirs},
 		{"a hang", traceback("SIGQUIT: quit", "~/internal/executor.(*execution).wait"), theirs},
 		{"a simulated full disk", traceback("panic: write wal: no space left on device", "m.save"), theirs},
 		{"their mapping", traceback("fatal error: fault\n[signal SIGBUS: bus error code=0x2]", "go.etcd.io/bbolt.(*DB).page"), theirs},

@@ -21,13 +21,31 @@ type denial struct {
 // denialIn returns the denial in the output of a run.
 func denialIn(output []byte, failed bool) denial {
 	for _, mark := range [...]string{abi.Confined, abi.MaybeConfined} {
-		if end := bytes.Index(output, []byte(mark)); end >= 0 {
-			if begin := bytes.LastIndex(output[:end], []byte(crash.Prefix)); begin >= 0 {
-				return denial{string(output[begin+len(crash.Prefix) : end+len(mark)]), mark == abi.Confined, failed}
-			}
+		if line := saidIn(output, mark); line != "" {
+			return denial{line, mark == abi.Confined, failed}
 		}
 	}
 	return denial{}
+}
+
+// unsimulatedIn returns the first thing that C has asked for in vain in a run, or "".
+func unsimulatedIn(output []byte) string { return saidIn(output, abi.CalledByC) }
+
+// saidIn returns the first line of the simulator that has a mark, without its prefix, or "".
+func saidIn(output []byte, mark string) string {
+	at := bytes.Index(output, []byte(mark))
+	if at < 0 {
+		return ""
+	}
+	begin := bytes.LastIndex(output[:at], []byte(crash.Prefix))
+	if begin < 0 {
+		return ""
+	}
+	line := output[begin+len(crash.Prefix):]
+	if end := bytes.IndexByte(line, '\n'); end >= 0 {
+		line = line[:end]
+	}
+	return string(line)
 }
 
 // explains reports whether d accounts for the failure of its run, given the run without faults. A

@@ -50,6 +50,8 @@ type Executor struct {
 	oomKills uint64 // of the host, before the first run
 	unplayed int    // inputs since the latest run began
 
+	unsimulated string // what C has asked for in vain, in the latest run
+
 	denial    denial  // in the latest run
 	faultless *denial // in the run without faults, once that has been made
 
@@ -147,6 +149,7 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		play = e.steerer.play
 	}
 	o, err = play()
+	o.Unsimulated = e.unsimulated
 	denial := e.denial // review may make another run
 	if err == nil {
 		err = e.review(&o)

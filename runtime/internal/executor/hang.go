@@ -22,6 +22,9 @@ func (e *Executor) explainHang() {
 	quit := make(chan os.Signal, 1)
 	signal.Notify(quit, syscall.SIGQUIT)
 	<-quit
+	if text, err := os.ReadFile(e.dir.Output()); err == nil && unsimulatedIn(text) != "" {
+		fmt.Fprintln(os.Stderr, "in this run", unsimulatedIn(text))
+	}
 	output, err := os.Open(e.dir.Output()) // it is removed when the run ends
 	machine, pid := 0, 0
 	if err == nil {

@@ -41,7 +41,8 @@ func command(test string, env ...string) (*exec.Cmd, error) {
 	}
 	cmd := exec.Command(self, "-test.run="+test, "-test.timeout=0")
 	for _, v := range os.Environ() {
-		if !strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
+		own := strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, abi.EnvC+"=")
+		if !own && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
 			cmd.Env = append(cmd.Env, v)
 		}
 	}

@@ -34,6 +34,9 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if failure == nil {
 		failure, err = e.judge(ended, output)
 	}
+	if e.unsimulated = unsimulatedIn(output); failure != nil && e.unsimulated != "" {
+		failure.Text += "\nin this run " + e.unsimulated
+	}
 	if e.denial = denialIn(output, failure != nil); failure != nil {
 		err = e.dir.Full()
 	}

@@ -156,7 +156,7 @@ const MainReturns = "main returns"
 
 // Panic returns the report of a panic or fatal error in a text, or "".
 func Panic(text string) string {
-	if report := crash.Report(text); strings.HasPrefix(report, "panic: ") || strings.HasPrefix(report, "fatal error: ") {
+	if report := crash.Report(text); strings.HasPrefix(report, "panic: ") || strings.HasPrefix(report, "fatal error: ") || crash.InC(report) {
 		return report
 	}
 	return ""

@@ -53,7 +53,9 @@ type Outcome struct {
 	Unstable string        // what differed when the executor repeated the run
 	Excused  string        // a failure that does not count, and why
 	LeftOut  string        // why the input, a stored scenario, was not run
-	Outage   bool          // the run had a long one, so the engine is not to build on its input
+
+	Unsimulated string // what C code has asked for that the simulator does not have
+	Outage      bool   // the run had a long one, so the engine is not to build on its input
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 
