@@ -133,6 +133,7 @@ func addCounts(sum, s *wire.Stats) {
 	sum.Steps += s.Steps
 	sum.IdleSteps += s.IdleSteps
 	sum.Excused, sum.LeftOut = cmp.Or(sum.Excused, s.Excused), cmp.Or(sum.LeftOut, s.LeftOut)
+	sum.Unsimulated = cmp.Or(sum.Unsimulated, s.Unsimulated)
 	sum.Channels = addChannels(sum.Channels, s.Channels)
 }
 
@@ -154,6 +155,7 @@ func (t *tally) progress() Progress {
 	addCounts(&sum, &t.past)
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
 	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
+	p.Unsimulated = sum.Unsimulated
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

@@ -34,7 +34,9 @@ func (b *Binary) command(ctx context.Context, args, env []string, out *os.File) 
 	cmd := exec.Command(b.Path, args...)
 	cmd.Dir = b.Dir
 	// Variables that make a world are not inherited.
-	inherited := slices.DeleteFunc(goenv.From(ctx).List(), func(v string) bool { return strings.HasPrefix(v, abi.EnvPrefix) })
+	inherited := slices.DeleteFunc(goenv.From(ctx).List(), func(v string) bool {
+		return strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, abi.EnvC+"=")
+	})
 	// The race detector would sleep for a real second at exit. The user's options come last and win.
 	cmd.Env = append(append(inherited, env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
 	cmd.Stdout, cmd.Stderr = out, out

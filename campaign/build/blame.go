@@ -38,25 +38,25 @@ func (p *Package) blame(ctx context.Context, err error) error {
 	return errors.Join(append([]error{p.blameC(ctx, err)}, p.missingReplacements(ctx, err)...)...)
 }
 
-// blameC adds to an error of the compiler the packages in it that need C, if it was built without.
+// blameC adds to an error of the compiler the packages in it that have C, and how to build them.
 func (p *Package) blameC(ctx context.Context, err error) error {
-	if err == nil || !p.Simulated || goenv.From(ctx).Get("CGO_ENABLED") != "0" {
+	if err == nil || !p.Simulated {
 		return err
 	}
-	const format = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}\t{{.Name}}\t{{.Dir}}{{end}}"
-	withC := goenv.From(ctx).With("CGO_ENABLED=1").Context(ctx)
-	out, _ := module.Go(withC, p.Dir, append([]string{"list", "-e", "-deps", "-test", "-f", format, "."}, p.RequiredPrograms()...)...) // without it the error stays as it is
+	env := goenv.From(ctx)
 	var blamed []string
-	for line := range strings.SplitSeq(string(out), "\n") {
-		f := strings.Split(line, "\t")
-		if len(f) == 3 && mentions(err, f[0], f[1]+".", f[2]) {
-			blamed = append(blamed, f[0])
+	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, p.listed()...) {
+		if !strings.Contains(c.ImportPath, " ") && mentions(err, c.ImportPath, c.Name+".", c.Dir) {
+			blamed = append(blamed, c.ImportPath)
 		}
 	}
-	if len(blamed) == 0 {
+	switch {
+	case len(blamed) == 0:
 		return err
+	case env.Get("CGO_ENABLED") == "0":
+		return fmt.Errorf("%w\n%s: written in C, and cgo is off (install a C compiler, and unset CGO_ENABLED)", err, strings.Join(blamed, ", "))
 	}
-	return fmt.Errorf("%w\n%s: written in C, which cannot be simulated (use another package, or a build tag that leaves it out)", err, strings.Join(blamed, ", "))
+	return fmt.Errorf("%w\n%s: written in C (install what that needs; if it can do without C, set CGO_ENABLED=0)", err, strings.Join(blamed, ", "))
 }
 
 // mentions reports whether a word of the error begins with one of the texts.

@@ -12,13 +12,16 @@ import (
 )
 
 // context returns the context for go commands about the package. They build a simulated one
-// without C, unless the user has set CGO_ENABLED or the race detector needs it.
+// with cgo only if it has C, unless the user has set CGO_ENABLED or the race detector needs it.
 func (p *Package) context(ctx context.Context) context.Context {
 	if !p.Simulated {
 		return ctx
 	}
-	return goenv.From(ctx).WithoutCgo().Context(ctx)
+	return goenv.From(ctx).ChooseCgo(ctx, p.Dir, p.listed()...).Context(ctx)
 }
+
+// listed returns the arguments of go list for the target and its programs.
+func (p *Package) listed() []string { return append([]string{"-test", "."}, p.RequiredPrograms()...) }
 
 // findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
 // literal fail when the harness runs.

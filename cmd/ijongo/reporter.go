@@ -347,6 +347,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 	if p.LeftOut != "" {
 		o.target.Logf("not run: a stored scenario %s", quote.Line(p.LeftOut))
 	}
+	if p.Unsimulated != "" {
+		o.target.Logf("failures may be false, or be missed: %s", quote.Line(p.Unsimulated))
+	}
 	if p.Excused != "" {
 		o.target.Logf("not counted: %s (set Cluster.LongestOutage to the longest that the harness tolerates)", quote.Line(p.Excused))
 	}

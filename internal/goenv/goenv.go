@@ -62,15 +62,6 @@ func (e Env) Race() (on bool) {
 	return on
 }
 
-// WithoutCgo returns e for code that is simulated, which C cannot be. It leaves a choice of the
-// user's as it is, and cgo to the race detector.
-func (e Env) WithoutCgo() Env {
-	if e.Get("CGO_ENABLED") != "" || e.Race() {
-		return e
-	}
-	return e.With("CGO_ENABLED=0")
-}
-
 // Get returns the value of a variable, which is empty if it is not set.
 func (e Env) Get(name string) string {
 	if value, ok := e.own(name); ok {

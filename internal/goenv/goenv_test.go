@@ -24,8 +24,8 @@ func TestSettings(t *testing.T) {
 		{Env{}.WithTags(""), "GOFLAGS", "-mod=mod"},
 		{Env{}.WithTags("a,b"), "GOFLAGS", "-mod=mod -tags=a,b"},
 		{Env{"GOFLAGS="}.WithTags("a"), "GOFLAGS", "-tags=a"},
-		{Env{}.WithoutCgo(), "CGO_ENABLED", "0"},
-		{Env{"CGO_ENABLED=1"}.WithoutCgo(), "CGO_ENABLED", "1"},
+		{Env{"GOFLAGS="}.ChooseCgo(t.Context(), ".", ".", "net"), "CGO_ENABLED", "0"},
+		{Env{"CGO_ENABLED=1"}.ChooseCgo(t.Context(), ".", "."), "CGO_ENABLED", "1"},
 	} {
 		if got := c.env.Get(c.name); got != c.want {
 			t.Errorf("%q: %s=%s, want %s", c.env, c.name, got, c.want)

@@ -120,14 +120,15 @@ func (t *Target) setEnv(ctx context.Context) error {
 	case !t.Package.Simulated:
 	case t.Info.Race || env.Race():
 		env, t.Info.Race = env.WithRace(), true // so that failures record it
-	default:
-		env = env.WithoutCgo()
 	}
 	ctx, err := withVersions(env.Context(ctx), t.Package.Dir, t.Info.With)
-	if err == nil {
-		t.env = goenv.From(ctx)
+	if err != nil {
+		return err
 	}
-	return err
+	if t.env = goenv.From(ctx); t.Package.Simulated {
+		t.env = t.env.ChooseCgo(ctx, t.Package.Dir, append([]string{"-test", "."}, t.Package.RequiredPrograms()...)...)
+	}
+	return nil
 }
 
 func withVersions(ctx context.Context, dir string, versions []string) (context.Context, error) {
