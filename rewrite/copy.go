@@ -119,6 +119,7 @@ func (prog *program) manifest() *Manifest {
 	for _, p := range prog.pkgs {
 		m.Packages = append(m.Packages, p.PkgPath)
 	}
+	slices.Sort(m.Packages)
 	for _, p := range prog.tests {
 		if prog.cfg.TestFiles && p.outside() {
 			m.Packages = append(m.Packages, p.PkgPath)

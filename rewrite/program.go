@@ -1,9 +1,11 @@
 package rewrite
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/token"
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,17 +27,17 @@ import (
 // program is what was loaded, and what is planned for it.
 type program struct {
 	*expr.Program
-	cfg        *Config
-	pkgs       []*pkg // by import path
-	tests      []*pkg // test packages to hook, or whose tests report
-	sited      []*pkg // that get sites and nothing else
-	declares   bool   // a package of it imports one of ijongo
-	sidecars   []*sidecar
-	versions   map[string]string // of the imported modules, by path
-	linked     map[string]bool   // with Config.Harness, the packages in its binaries
-	serving    map[string]bool   // the packages in the modules of Programs
-	inPrograms map[string]bool   // all packages of Programs
-	harness    []string          // its own packages, as a stack trace names them
+	cfg      *Config
+	pkgs     []*pkg // by imports, and then by path
+	tests    []*pkg // test packages to hook, or whose tests report
+	sited    []*pkg // that get sites and nothing else
+	declares bool   // a package of it imports one of ijongo
+	sidecars []*sidecar
+	versions map[string]string // of the imported modules, by path
+	linked   map[string]bool   // with Config.Harness, the packages in its binaries
+	serving  map[string]bool   // the packages in the modules of Programs
+	order    map[string]int    // of all packages of Programs, each after its imports
+	harness  []string          // its own packages, as a stack trace names them
 
 	counters    []*cover.Edge
 	changed     map[function]bool
@@ -126,7 +128,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		cfg:         c,
 		src:         map[string][]byte{},
 		versions:    map[string]string{},
-		inPrograms:  map[string]bool{},
+		order:       map[string]int{},
 		serving:     map[string]bool{},
 		changed:     map[function]bool{},
 		annotations: newAnnotations(),
@@ -136,6 +138,13 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 
 func newPkg(p *packages.Package, m *module.Module) *pkg {
 	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}}
+}
+
+// byImports orders packages for the numbers that are put into their code. Those of the Programs come
+// first, each after its imports: an edit then leaves compiled what it imports, and an edit of the
+// harness all of the Programs.
+func (prog *program) byImports(a, b *pkg) int {
+	return cmp.Compare(cmp.Or(prog.order[a.ID], math.MaxInt), cmp.Or(prog.order[b.ID], math.MaxInt))
 }
 
 func (prog *program) skip(name, reason string) {

@@ -189,6 +189,7 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	}
 	byPath := func(a, b *pkg) int { return strings.Compare(a.ID, b.ID) }
 	slices.SortFunc(prog.pkgs, byPath)
+	slices.SortStableFunc(prog.pkgs, prog.byImports)
 	slices.SortFunc(prog.tests, byPath)
 	slices.SortFunc(prog.sited, byPath)
 	return prog, prog.markSkipped()

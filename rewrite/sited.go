@@ -1,6 +1,7 @@
 package rewrite
 
 import (
+	"cmp"
 	"go/parser"
 	"go/token"
 	"os"
@@ -36,7 +37,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 	}
 	for _, main := range programs {
 		for p := range packages.Postorder([]*packages.Package{main}) {
-			prog.inPrograms[p.ID] = true
+			prog.order[p.ID] = cmp.Or(prog.order[p.ID], 1+len(prog.order))
 			serves := prog.cfg.Sites && p.Module != nil && p.Module.Path == main.Module.Path
 			if prog.serving[p.PkgPath] = prog.serving[p.PkgPath] || serves; serves || prog.hasPlace(p) {
 				add(p)

@@ -80,11 +80,10 @@ func (prog *program) planSites() error {
 	}
 	slices.SortStableFunc(all, func(a, b twins) int { return cmp.Compare(a.rank(), b.rank()) })
 	all = prog.limitSites(all)
-	// The numbers are in the code. Those of the Programs come first, so that an edit of the
-	// harness leaves them compiled.
-	later := func(t twins) bool { return !t.standsIn && !prog.inPrograms[t.spots[0].f.pkg.ID] }
-	first := slices.DeleteFunc(slices.Clone(all), later)
-	for _, t := range append(first, slices.DeleteFunc(all, func(t twins) bool { return !later(t) })...) {
+	slices.SortStableFunc(all, func(a, b twins) int {
+		return cmp.Or(cmp.Compare(min(a.rank(), 1), min(b.rank(), 1)), prog.byImports(a.spots[0].f.pkg, b.spots[0].f.pkg))
+	})
+	for _, t := range all {
 		for i, s := range t.spots {
 			if len(t.spots) > 1 {
 				s.Text = scenario.NthStatement(s.Text, 1+i)
