@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // natsInit are the arguments of ijongo init for a JetStream cluster.
@@ -27,11 +29,17 @@ func firstRun(flags *flag.FlagSet) action {
 		}
 		fmt.Println("| CPU time | go build | ijongo | ratio |\n|---|---|---|---|")
 		compare := func(what string, args ...string) error {
-			plain, err := timeCached(ctx, server, filepath.Join(dir, "plain"), "go", "build", "-o", filepath.Join(dir, "server"), ".")
-			if err != nil {
+			var plain, ours time.Duration
+			var g errgroup.Group // at once, so that the host's other load is the same for both
+			g.Go(func() (err error) {
+				plain, err = timeCached(ctx, server, filepath.Join(dir, "plain"), "go", "build", "-o", filepath.Join(dir, "server"), ".")
 				return err
-			}
-			ours, err := timeCached(ctx, server, filepath.Join(dir, "ours"), ijongo, args...)
+			})
+			g.Go(func() (err error) {
+				ours, err = timeCached(ctx, server, filepath.Join(dir, "ours"), ijongo, args...)
+				return err
+			})
+			err := g.Wait()
 			if err == nil {
 				fmt.Printf("| %s | %.1f s | %.1f s | %.2f |\n", what, plain.Seconds(), ours.Seconds(), ours.Seconds()/plain.Seconds())
 			}

@@ -86,6 +86,8 @@ type Config struct {
 	Compiler Compiler // of the dependencies, for their types
 
 	Logf func(format string, args ...any) // progress; may be nil
+
+	loaded *Loaded // or nil
 }
 
 // complete makes the paths absolute and checks what must be there.

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"golang.org/x/tools/go/packages"
 
@@ -27,19 +28,29 @@ const metadata = packages.NeedName | packages.NeedFiles | packages.NeedImports |
 // Check returns what go list finds wrong with packages and their imports, as annot.Errors. It
 // compiles nothing.
 func Check(ctx context.Context, dir string, patterns []string) error {
-	_, err := (&checker{dir: dir}).load(ctx, patterns, false)
+	_, err := newChecker(Compiler{}, dir).load(ctx, patterns, false)
 	return err
-}
-
-// Load is [Compiler.Load] with the defaults.
-func Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
-	return Compiler{}.Load(ctx, dir, patterns)
 }
 
 // Load loads packages with syntax and types. What is wrong with them is returned as
 // annot.Errors.
-func (c Compiler) Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
-	k := &checker{Compiler: c, dir: dir, fset: token.NewFileSet(), parse: parseFile}
+func Load(ctx context.Context, dir string, patterns []string) ([]*packages.Package, error) {
+	l, err := Compiler{}.Load(ctx, dir, patterns)
+	if err != nil {
+		return nil, err
+	}
+	return l.Packages, nil
+}
+
+// Loaded are packages with syntax and types.
+type Loaded struct {
+	Packages []*packages.Package
+	checker  *checker
+}
+
+// Load is like the function [Load].
+func (c Compiler) Load(ctx context.Context, dir string, patterns []string) (*Loaded, error) {
+	k := newChecker(c, dir)
 	loaded, err := k.load(ctx, patterns, false)
 	if err == nil {
 		err = k.check(ctx)
@@ -47,12 +58,29 @@ func (c Compiler) Load(ctx context.Context, dir string, patterns []string) ([]*p
 	if err != nil {
 		return nil, err
 	}
-	return loaded, nil
+	return &Loaded{loaded, k}, nil
+}
+
+// NewPlan is like the function [NewPlan] in the same directory. If the plan needs no other packages, they
+// are not checked again.
+func (l *Loaded) NewPlan(ctx context.Context, c Config) (*Plan, error) {
+	c.loaded = l
+	return NewPlan(ctx, c)
+}
+
+// pick returns the packages with some paths, or false if one is missing.
+func (l *Loaded) pick(paths []string) (list []*packages.Package, ok bool) {
+	for _, p := range l.Packages {
+		if slices.Contains(paths, p.ID) {
+			list = append(list, p)
+		}
+	}
+	return list, len(list) == len(paths)
 }
 
 // packages loads packages in the directory of the program.
 func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests bool, patterns []string) ([]*packages.Package, error) {
-	return loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: prog.cfg.Dir, Fset: prog.Fset, ParseFile: prog.parse, Tests: tests}, patterns)
+	return loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: prog.cfg.Dir, Tests: tests}, patterns)
 }
 
 // loadPackages calls packages.Load. Faults of the packages themselves are left in them.
@@ -80,34 +108,48 @@ func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, e
 	return loaded, nil
 }
 
-// parse keeps the source that the syntax tree was made from.
-func (prog *program) parse(fset *token.FileSet, name string, src []byte) (*ast.File, error) {
-	prog.mu.Lock()
-	prog.src[name] = src
-	prog.mu.Unlock()
-	return parseFile(fset, name, src)
+// sources are the texts that syntax trees were made from, by file name.
+type sources struct {
+	mu  sync.Mutex
+	src map[string][]byte
 }
 
-func parseFile(fset *token.FileSet, name string, src []byte) (*ast.File, error) {
+// parse keeps the source that the syntax tree was made from.
+func (s *sources) parse(fset *token.FileSet, name string, src []byte) (*ast.File, error) {
+	s.mu.Lock()
+	s.src[name] = src
+	s.mu.Unlock()
 	return parser.ParseFile(fset, name, src, parser.ParseComments|parser.AllErrors|parser.SkipObjectResolution)
 }
 
-// loadTyped loads the selected packages with syntax and types.
+// typed returns the selected packages with syntax and types, and what has given them those.
+func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package, *checker, error) {
+	tests, others := c.Hook || c.Tests || c.TestFiles, slices.Concat(sel.others, sel.sited)
+	if c.loaded != nil && !tests {
+		if list, ok := c.loaded.pick(slices.Concat(sel.roots, others)); ok {
+			return list, c.loaded.checker, nil
+		}
+	}
+	k := newChecker(c.Compiler, c.Dir)
+	roots, err := k.load(ctx, sel.roots, tests)
+	if err != nil {
+		return nil, nil, err
+	}
+	rest, err := k.load(ctx, others, false)
+	if err != nil {
+		return nil, nil, err
+	}
+	return slices.Concat(roots, rest), k, k.check(ctx)
+}
+
+// loadTyped gives the program the selected packages.
 func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
-	c := prog.cfg
-	k := &checker{Compiler: c.Compiler, dir: c.Dir, fset: prog.Fset, parse: prog.parse}
-	roots, err := k.load(ctx, sel.roots, c.Hook || c.Tests || c.TestFiles)
+	loaded, k, err := prog.cfg.typed(ctx, sel)
 	if err != nil {
 		return err
 	}
-	rest, err := k.load(ctx, slices.Concat(sel.others, sel.sited), false)
-	if err != nil {
-		return err
-	}
-	if err := k.check(ctx); err != nil {
-		return err
-	}
-	for _, lp := range slices.Concat(roots, rest) {
+	prog.Fset, prog.sources = k.fset, k.sources
+	for _, lp := range loaded {
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
 		p.Hide = prog.cfg.Hide
 		if err := prog.openFiles(p); err != nil {

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
 	"golang.org/x/tools/go/packages"
 
@@ -55,8 +54,7 @@ type program struct {
 	copy        *module.Copy
 	completed   bool // whether what is edited and added is in the copy
 
-	mu  sync.Mutex
-	src map[string][]byte // what was parsed, by file name
+	*sources
 }
 
 // pkg is a package to instrument, or one of test files.
@@ -126,7 +124,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 	return &program{
 		Program:     &expr.Program{Fset: fset},
 		cfg:         c,
-		src:         map[string][]byte{},
+		sources:     &sources{src: map[string][]byte{}},
 		versions:    map[string]string{},
 		order:       map[string]int{},
 		serving:     map[string]bool{},

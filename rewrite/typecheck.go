@@ -43,12 +43,19 @@ type Compiler struct {
 // elsewhere, and what imports that, is checked from source, with function bodies only if it is wanted.
 type checker struct {
 	Compiler
-	dir   string
-	fset  *token.FileSet
-	parse func(*token.FileSet, string, []byte) (*ast.File, error) // for wanted packages
+	dir      string
+	fset     *token.FileSet
+	*sources // of the wanted packages
 
 	byID   map[string]*packages.Package
 	wanted map[*packages.Package]bool
+}
+
+func newChecker(c Compiler, dir string) *checker {
+	return &checker{
+		Compiler: c, dir: dir, fset: token.NewFileSet(), sources: &sources{src: map[string][]byte{}},
+		byID: map[string]*packages.Package{}, wanted: map[*packages.Package]bool{},
+	}
 }
 
 // load lists packages that are wanted. It returns them in a graph that all loads share.
@@ -63,9 +70,6 @@ func (c *checker) load(ctx context.Context, patterns []string, tests bool) (shar
 	}
 	if errs := loadErrors(loaded); len(errs) > 0 {
 		return nil, errs
-	}
-	if c.byID == nil {
-		c.byID, c.wanted = map[string]*packages.Package{}, map[*packages.Package]bool{}
 	}
 	c.merge(loaded)
 	for _, p := range loaded {

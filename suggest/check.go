@@ -16,7 +16,7 @@ import (
 const mostUnseen = 3
 
 // check leaves out what cannot be instrumented, such as a field whose writes cannot be seen.
-func (o Options) check(ctx context.Context, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
+func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
 	temp, err := os.MkdirTemp("", "ijongo-suggest-")
 	if err != nil {
 		return nil, err
@@ -26,7 +26,7 @@ func (o Options) check(ctx context.Context, dir string, patterns []string, list 
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
-	p, err := rewrite.NewPlan(ctx, rewrite.Config{
+	p, err := loaded.NewPlan(ctx, rewrite.Config{
 		Dir: dir, Patterns: patterns, Sidecars: slices.Concat(o.Sidecars, []string{name}), Target: ijon.Files,
 		NoCounters: true, Compiler: o.Compiler,
 	})

@@ -55,12 +55,12 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 	if err != nil {
 		return nil, err
 	}
-	all := ranked(loaded)
+	all := ranked(loaded.Packages)
 	if o.Dependencies {
 		all = interleave(all, own)
-		// The others need not be loaded again.
+		// The others need not be planned.
 		patterns = nil
-		for _, p := range loaded {
+		for _, p := range loaded.Packages {
 			if p.Module.Main || slices.ContainsFunc(all, func(s Suggestion) bool { return s.Module == p.Module.Path }) {
 				patterns = append(patterns, p.PkgPath)
 			}
@@ -69,7 +69,7 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 	var good []Suggestion
 	for len(good) < n && len(all) > 0 {
 		some := min(len(all), 2*n)
-		checked, err := o.check(ctx, dir, patterns, all[:some])
+		checked, err := o.check(ctx, loaded, dir, patterns, all[:some])
 		if err != nil {
 			return nil, err
 		}

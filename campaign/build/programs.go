@@ -29,7 +29,7 @@ func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (cont
 	if goenv.From(ctx).Flag("trimpath") == "" {
 		c.Flags = append(c.Flags, "-trimpath")
 	}
-	return goenv.From(ctx).With(env...).Context(ctx), c, err
+	return collectLess(goenv.From(ctx), freeMemory()).With(env...).Context(ctx), c, err
 }
 
 // Servers returns the packages in which the code of a cluster's machines begins: the Programs that
