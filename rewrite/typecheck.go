@@ -294,6 +294,7 @@ func readExport(name string, fset *token.FileSet, imported map[string]*types.Pac
 		return nil, err
 	}
 	defer f.Close()
+	//lint:ignore SA1019 Go 1.26 and 1.27 give out archives, and package packages reads them so too.
 	r, err := gcexportdata.NewReader(f)
 	if err != nil {
 		return nil, err
