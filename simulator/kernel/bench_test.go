@@ -200,3 +200,36 @@ func BenchmarkOpen(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkReplace replaces a file of a machine as servers do, by a relative name that is six
+// directories down, with the calls of package os.
+func BenchmarkReplace(b *testing.B) {
+	k := NewNetwork(1).Machine("a", netip.MustParseAddr("10.0.0.1"))
+	if err := k.Root(b.TempDir()); err != nil {
+		b.Fatal(err)
+	}
+	must := func(trap uintptr, args ...any) int {
+		n, err := call(k, trap, args...)
+		if err != nil {
+			b.Fatal(callName(trap), err)
+		}
+		return n
+	}
+	dir := "data"
+	for range 6 {
+		must(syscall.SYS_MKDIRAT, cwd, dir, 0o700)
+		dir += "/d"
+	}
+	name, temporary, st := dir, dir+".tmp", new(syscall.Stat_t)
+	b.ReportAllocs()
+	for b.Loop() {
+		fd := must(syscall.SYS_OPENAT, cwd, temporary, syscall.O_CREAT|syscall.O_WRONLY, 0o600)
+		for range 2 {
+			must(syscall.SYS_FCNTL, fd, syscall.F_SETFL, must(syscall.SYS_FCNTL, fd, syscall.F_GETFL)^syscall.O_NONBLOCK)
+		}
+		must(syscall.SYS_CLOSE, fd)
+		must(sysRenameat2, cwd, temporary, cwd, name, 0)
+		must(sysFstatat, cwd, name, st, 0)
+		k.files.disk.last(k.files.disk.count, nil) // a sync, without its time
+	}
+}

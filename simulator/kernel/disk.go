@@ -38,7 +38,8 @@ const quiet = instant(time.Second)
 // Files below the directories real are changed in place, and never lost.
 func (k *Kernel) Root(dir string, real ...string) error {
 	t := k.files.tree
-	t.top, t.own, t.real, t.hidden, t.dirs = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}, map[string]place{}
+	t.top, t.own, t.real, t.hidden = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}
+	t.cache = dcache{entries: map[string]*dentry{}}
 	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
 	t.readHidden()

@@ -35,10 +35,11 @@ type files struct {
 // A file is what an open descriptor refers to.
 type file struct {
 	place
-	flags uintptr // with which it was opened, or as fcntl has set them
-	inode *inode
-	list  *listing // once a directory was read
-	refs  int      // descriptors
+	flags  uintptr // with which it was opened, or as fcntl has set them
+	inode  *inode
+	list   *listing // once a directory was read
+	refs   int      // descriptors
+	status int      // what the real F_GETFL has said, or 0
 
 	output bool // it is that of a run: see stdio.go
 }

@@ -47,20 +47,32 @@ func (k *Kernel) callFcntlFile(a Args) (int, error) {
 	return 0, syscall.EINVAL
 }
 
-// statusFlags gets or sets the flags of an open file. On a disk O_DIRECT and O_SYNC are simulated.
-func (f *files) statusFlags(a Args) (int, error) {
+// statusFlags gets or sets the flags of an open file. On a disk O_DIRECT and O_SYNC are simulated, and
+// so is O_NONBLOCK, which has no effect there: package os sets and clears it for each file that it opens.
+func (f *files) statusFlags(a Args) (_ int, err error) {
 	o := f.open[int(int32(a.A))]
 	if o == nil {
 		return 0, errPass
 	}
 	asked, ours := a.C, uintptr(0)
 	if f.onDisk(o) {
-		ours = syscall.O_DIRECT | syscall.O_SYNC
+		ours = syscall.O_DIRECT | syscall.O_SYNC | syscall.O_NONBLOCK
+	} else if f.disk != nil && o.own && o.is(syscall.S_IFDIR) {
+		ours = syscall.O_NONBLOCK
 	}
 	a.C &^= ours
-	n, err := raw(a)
-	if err != nil || a.B == syscall.F_GETFL {
-		return n | int(o.flags&ours), err
+	known := ours != 0 && o.status != 0 && o.flags&pathOnly == 0
+	if a.B == syscall.F_GETFL {
+		if !known {
+			o.status, err = raw(a)
+		}
+		return o.status&^int(ours) | int(o.flags&ours), err
+	}
+	if !known || a.C != uintptr(o.status)&^ours {
+		o.status = 0
+		if _, err := raw(a); err != nil {
+			return 0, err
+		}
 	}
 	const settable = syscall.O_APPEND | syscall.O_DIRECT | syscall.O_NONBLOCK
 	o.flags = o.flags&^settable | asked&settable

@@ -65,15 +65,32 @@ func (f *files) make(p place, call func() (int, error)) (int, error) {
 
 // entryChanged tells the directory of a place that this entry has come or gone.
 func (f *files) entryChanged(p place, event, cookie uint32) {
-	in, err := f.parent(p)
-	if err != nil {
-		return
-	}
-	if dir := f.inodeAt(in); dir != nil {
-		dir.touch(fileTime().Timespec)
-		dir.stampAt(in)
+	if dir := f.touchParent(p); dir != nil {
 		f.post(dir, event|directoryBit(p.mode), cookie, path.Base(p.real))
 	}
+}
+
+// touchParent gives the directory of a place a new mtime, and returns its inode, or nil.
+func (f *files) touchParent(p place) *inode {
+	d, _ := f.tree.cache.directory(p.name)
+	cached := d != nil
+	if !cached {
+		in, err := f.parent(p)
+		if err != nil {
+			return nil
+		}
+		d = &dentry{place: in}
+	}
+	if d.inode == nil {
+		if d.inode = f.inodeAt(d.place); d.inode == nil {
+			return nil
+		}
+	}
+	d.inode.touch(fileTime().Timespec)
+	if d.unstamped = cached; !cached {
+		d.inode.stampAt(d.place)
+	}
+	return d.inode
 }
 
 // callSymlinkat has the new name last.
@@ -168,7 +185,7 @@ func (k *Kernel) callUnlinkat(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	delete(t.dirs, p.name)
+	t.cache.drop(p)
 	c := change{kind: unlinked, replaced: f.disk.save(p, v.inode)}
 	if p.own || !hides {
 		if _, err := p.call(a.Trap, a.C, 0, 0); err != nil {

@@ -183,7 +183,9 @@ func (f *files) closed(fd int) {
 	}
 	delete(f.open, fd)
 	f.k.limits.descriptors.Add(-1)
-	o.inode.stamp(fd)
+	if o.writable() || o.flags&(syscall.O_CREAT|syscall.O_TRUNC) != 0 {
+		o.inode.stamp(fd)
+	}
 	o.inode.opened--
 	o.inode.release()
 	f.retire(o.inode)

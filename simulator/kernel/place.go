@@ -159,11 +159,19 @@ func (f *files) directory(dir uintptr) (string, error) {
 
 // cwd is the working directory as the program knows it.
 func (f *files) cwd() (string, error) {
+	c := &f.tree.cache
+	if c.cwd != "" {
+		return c.cwd, nil
+	}
 	n, err := raw(Args{Trap: syscall.SYS_GETCWD, A: address(&f.dir[0]), B: uintptr(len(f.dir))})
 	if err != nil {
 		return "", err
 	}
-	return f.tree.seen(string(f.dir[:n-1])), nil
+	name := f.tree.seen(string(f.dir[:n-1]))
+	if c.on() {
+		c.cwd = name
+	}
+	return name, nil
 }
 
 // descriptor is the place of an open file.
@@ -184,6 +192,11 @@ func (f *files) descriptor(fd int) (place, error) {
 // element after the other. The place has no link in it that a real call could follow.
 func (f *files) walk(name string, end ending) (place, error) {
 	t := f.tree
+	if dir, last := t.cache.directory(name); dir != nil {
+		if p, err := t.look(dir.place, last); !p.is(syscall.S_IFLNK) {
+			return p, err
+		}
+	}
 	way := append(make([]place, 0, 12), place{real: t.own, mode: syscall.S_IFDIR, own: true})
 	dots, slash := "", false
 	for links := 0; ; {

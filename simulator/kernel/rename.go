@@ -104,6 +104,7 @@ func (f *files) rename(i *inode, from, to place, flags uintptr) error {
 	if err != nil {
 		return err
 	}
+	t.cache.drop(from, to)
 	replaced := f.disk.save(to, v.inode)
 	if err := renameAt(from, to, flags); err != nil {
 		replaced.discard()
@@ -129,6 +130,7 @@ func (f *files) exchange(a, b place) error {
 			return err
 		}
 	}
+	f.tree.cache.drop(a, b)
 	if err := renameAt(a, b, renameExchange); err != nil {
 		return err
 	}
@@ -179,9 +181,6 @@ func (o *file) moved(from, to place) bool {
 
 // moved notes that a file has got another name, and replaced one if that is not nil.
 func (f *files) moved(from, to place, replaced *inode) {
-	if from.is(syscall.S_IFDIR) {
-		clear(f.tree.dirs)
-	}
 	f.cookie++
 	f.entryChanged(from, syscall.IN_MOVED_FROM, f.cookie)
 	f.entryChanged(to, syscall.IN_MOVED_TO, f.cookie)

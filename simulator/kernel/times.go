@@ -94,8 +94,9 @@ func (i *inode) stampAt(p place) {
 	}
 }
 
-// stamp does it for all files that are open.
+// stamp does it for all files that are open, and for directories.
 func (f *files) stamp() {
+	f.tree.cache.stamp()
 	for fd, o := range f.open {
 		o.inode.stamp(fd)
 	}

@@ -24,15 +24,14 @@ import (
 //	/tmp/ijongo-4711/x       where it is
 type tree struct {
 	f      *files
-	top    string           // the directory where the machine has files of its own; "" is the root
-	own    string           // where they lie
-	used   bool             // there are temporary files of its own
-	temp   string           // the directory for temporary files
-	real   []string         // directories that are real for all machines
-	hidden map[string]bool  // real files that the machine has removed, with all below them
-	dirs   map[string]place // of its own, as they were found; most names lead through few
-	shared bool             // with a child, which may change what is in dirs
-	stat   syscall.Stat_t   // for calls of the kernel itself
+	top    string          // the directory where the machine has files of its own; "" is the root
+	own    string          // where they lie
+	used   bool            // there are temporary files of its own
+	temp   string          // the directory for temporary files
+	real   []string        // directories that are real for all machines
+	hidden map[string]bool // real files that the machine has removed, with all below them
+	cache  dcache
+	stat   syscall.Stat_t // for calls of the kernel itself
 }
 
 // newTree is the tree of a machine that has only temporary files of its own.
@@ -53,8 +52,8 @@ func (t *tree) whole() bool { return t.top == "" }
 // look finds an entry of a directory.
 func (t *tree) look(in place, first string) (p place, err error) {
 	p = place{name: in.name + "/" + first}
-	if known, ok := t.dirs[p.name]; ok {
-		return known, nil
+	if known := t.cache.entries[p.name]; known != nil {
+		return known.place, nil
 	}
 	if in.outside || slices.Contains(t.real, p.name) {
 		p.real, p.outside = p.name, true
@@ -66,8 +65,9 @@ func (t *tree) look(in place, first string) (p place, err error) {
 	p.real = t.place(p.name)
 	if in.own {
 		if p.mode, err = t.probe(p.real); p.mode != 0 || err != nil {
-			if p.own = true; p.is(syscall.S_IFDIR) && !t.shared {
-				t.dirs[p.name] = p
+			if p.own = true; err == nil && t.cache.on() {
+				p.alone = t.behind(p) == 0
+				t.cache.add(p)
 			}
 			return p, err
 		}
@@ -134,7 +134,7 @@ func (t *tree) reaches(name string) bool {
 
 // hide lets a real file disappear, for this machine.
 func (t *tree) hide(name string, hidden bool) error {
-	clear(t.dirs)
+	t.cache.clear()
 	if hidden {
 		t.hidden[name] = true
 	} else {
@@ -193,10 +193,8 @@ func (t *tree) translate(s string) string {
 
 // translateAll does so for the arguments or the environment of a child.
 func (t *tree) translateAll(list []string) []string {
-	if !t.shared {
-		t.shared = true
-		clear(t.dirs)
-	}
+	t.cache.clear()
+	t.cache = dcache{} // the child may change any file
 	all := make([]string, len(list))
 	for i, s := range list {
 		all[i] = t.translate(s)
