@@ -221,22 +221,34 @@ func (m *member) share(plan *abi.Plan, where **abi.Plan) error {
 // agree notes the first value of a key, which is not 0. If there is another one already, it writes to b
 // where and when that came, and returns the length of the text.
 func (m *member) agree(key, value uint64, b []byte) int {
-	table := simAgreed()
 	if m.run != nil {
 		m.run.agreed = true
 	}
-	for n := range 256 {
-		switch e := &table[(key+uint64(n))%uint64(len(table))]; {
-		case e.Key == 0:
-			*e = abi.Agreed{Key: key, Value: value, Machine: uint64(m.number), At: simNow()}
-			return 0
-		case e.Key == key && e.Value == value:
-			return 0
-		case e.Key == key:
-			return copy(b, "on "+m.name(int(e.Machine))+" at "+time.Duration(e.At).Round(time.Microsecond).String())
+	switch e := findAgreed(simAgreed(), key); {
+	case e == nil: // there are so many that this one is not remembered
+	case e.Key == 0:
+		*e = abi.Agreed{Key: key, Value: value, Machine: uint64(m.number), At: simNow()}
+	case e.Value != value:
+		return copy(b, "on "+m.name(int(e.Machine))+" at "+time.Duration(e.At).Round(time.Microsecond).String())
+	}
+	return 0
+}
+
+// findAgreed returns the entry of a key, a free one for it, or nil. It probes ever longer prefixes
+// of the table, as each page that is in use costs every machine a fault and every branch a copy.
+func findAgreed(table []abi.Agreed, key uint64) *abi.Agreed {
+	for size := len(table) >> 6; size <= len(table); size *= 4 {
+		probes := 8
+		if size == len(table) {
+			probes = 256
+		}
+		for n := range probes {
+			if e := &table[(key+uint64(n))%uint64(size)]; e.Key == key || e.Key == 0 {
+				return e
+			}
 		}
 	}
-	return 0 // there are so many that this one is not remembered
+	return nil
 }
 
 // boot starts the process of a machine: this one once more, with other names for what
