@@ -67,6 +67,8 @@ func simJoinCluster() {
 	closefd(fd)
 	c.on, c.machine, c.name, c.shared = true, int32(k), name, (*simabi.Shared)(p)
 	MemProfileRate = 0 // nobody looks, and samples take a hundredth of the time
+	// Stacks that a collection has made small would be copied as they grow again.
+	debug.adaptivestackstart, debug.gcshrinkstackoff = 0, 1
 	s := &c.shared.State[k]
 	s.PID = uint32(getpid())
 	if k == 0 {
@@ -82,11 +84,23 @@ func simJoinCluster() {
 	simHorizon()
 }
 
+// simCacheOdds is the mask of the random number that lets a type assertion or switch update its
+// cache. A machine would end before most caches have an entry.
+func simCacheOdds() uint32 {
+	if simCluster.on {
+		return 15
+	}
+	return 1023
+}
+
+// simMachines is how many states are in use, with that of the harness.
+func simMachines() int { return 1 + int(simCluster.shared.Plan.Machines) }
+
 // simHorizon sets until when this machine runs.
 func simHorizon() {
 	c := &simCluster
 	c.until = simNever
-	for i := range c.shared.State {
+	for i := range simMachines() {
 		if s := &c.shared.State[i]; s.Alive && int32(i) != c.machine && s.Next < c.until-simabi.MinLatency {
 			c.until = s.Next + simabi.MinLatency
 		}
@@ -144,7 +158,7 @@ func simAwaitBoots() {
 	if simCluster.machine != 0 {
 		return
 	}
-	for i := range simCluster.shared.State {
+	for i := range simMachines() {
 		for s := &simCluster.shared.State[i]; s.Alive && i != 0 && atomic.Load(&s.Started) == 0; {
 			simFutexWait(&s.Started, 0)
 		}
@@ -223,7 +237,7 @@ func simLeaveCluster(code int, cause string) {
 func simFirst() int32 {
 	states := &simCluster.shared.State
 	first := 0
-	for i := range states {
+	for i := range simMachines() {
 		if s := &states[i]; s.Alive && s.Next < states[first].Next {
 			first = i
 		}

@@ -1,6 +1,9 @@
 package runtime
 
-import "unsafe"
+import (
+	"internal/runtime/gc"
+	"unsafe"
+)
 
 // simGC makes collections a part of the simulation's history: they begin when a
 // turn has ended and are over, sweeping included, before the next one. So pools are
@@ -13,6 +16,7 @@ var simGC struct {
 	next    uint64 // turn at which to look again
 	base    int64  // what the members had allocated after the last collection
 	budget  int64  // what they may allocate before the next one
+	cached  int64  // the most that the spans of an mcache hold
 
 	outside bool  // who runs is not a member
 	start   int64 // what had been allocated when it began
@@ -20,6 +24,9 @@ var simGC struct {
 }
 
 func simStartCollector() {
+	for _, pages := range &gc.SizeClassToNPages {
+		simGC.cached += 2 * int64(pages) * pageSize // with pointers and without
+	}
 	go simCollector()
 	for simGC.g == nil || readgstatus(simGC.g) != _Gwaiting {
 		Gosched()
@@ -77,7 +84,7 @@ func simCollect() (gp *g, busy bool) {
 			return nil, false
 		}
 		c.next = simTurn.n + 32
-		if simAllocated()-c.base < c.budget {
+		if !simExceeds(c.budget - 1) {
 			return nil, false
 		}
 	}
@@ -85,6 +92,13 @@ func simCollect() (gp *g, busy bool) {
 	simTraceGC()
 	casgstatus(c.g, _Gwaiting, _Grunnable)
 	return c.g, true
+}
+
+// simExceeds reports whether the members have allocated more than n bytes since the last
+// collection. The exact count misses the cache for each size class, so a bound comes first.
+func simExceeds(n int64) bool {
+	c := &simGC
+	return int64(gcController.totalAlloc.Load())+c.cached-c.foreign-c.base > n && simAllocated()-c.base > n
 }
 
 // simAllocated is exactly how many bytes the members have allocated.
@@ -130,7 +144,7 @@ func simDefersGC(t gcTrigger) bool {
 
 func simLongTurn() bool {
 	gp := getg()
-	return gp.sim != 0 && gp == gp.m.curg && gcController.gcPercent.Load() >= 0 && simAllocated()-simGC.base > 4*simGC.budget
+	return gp.sim != 0 && gp == gp.m.curg && gcController.gcPercent.Load() >= 0 && simExceeds(4*simGC.budget)
 }
 
 // simCollectsHere collects in the middle of a turn. The goroutine keeps its turn, and is

@@ -6,12 +6,23 @@ package runtime
 // itself matters. So does a descriptor that it opens, however briefly: the program
 // is given the lowest that is free.
 
-// simWatch is what sysmon has seen, which looks each 10 ms.
+// simWatch is what sysmon has seen.
 var simWatch struct {
 	turn  uint64
 	seen  int   // how often it was the same one
 	began int64 // the CPU time of the process when it was noticed
 	spins bool  // and now it is too much
+}
+
+// simMachineLook is the sleep of sysmon in a cluster, in µs. Elsewhere it soon is 10 ms.
+const simMachineLook = 100_000
+
+// simMonitorDelay is how long sysmon sleeps. On a machine it only has to notice a goroutine that spins.
+func simMonitorDelay(us uint32) uint32 {
+	if simCluster.name != "" {
+		return simMachineLook
+	}
+	return us
 }
 
 // simPatient reports whether sysmon is to leave the processor to who has it. Nobody
@@ -24,7 +35,8 @@ func simPatient() bool {
 	if w.turn != simTurn.n || w.seen == 0 {
 		w.turn, w.seen, w.spins = simTurn.n, 0, false
 	}
-	const often, most = 50, 3e9
+	const most = 3e9
+	often := int(500_000 / simMonitorDelay(10_000)) // looks in half a second
 	if w.seen++; w.seen == often {
 		w.began = simCPUOf(simSelf)
 	} else if w.seen%often == 0 {
@@ -58,17 +70,14 @@ func simSettle() {
 	systemstack(func() {
 		const threads = 12
 		for mcount() < threads {
-			newm(simThread, nil, -1)
+			simAddThread()
 		}
 		busy := int32(2) // this one, and that of sysmon
 		if cgoHasExtraM {
 			busy++ // counted, but a thread only when C calls Go
 		}
-		for idle, n := int32(0), 0; idle < threads-busy && n < 10_000; n++ {
+		for n := 0; simIdleThreads() < threads-busy && n < 10_000; n++ {
 			usleep(20)
-			lock(&sched.lock)
-			idle = sched.nmidle
-			unlock(&sched.lock)
 		}
 	})
 	// The runtime itself sleeps now and then, by the real clock. Its first timer would open the poller.
@@ -80,6 +89,27 @@ func simSettle() {
 		ts.heap = append(heap, ts.heap...)
 	}
 	ts.unlock()
+}
+
+// simAddThread adds an idle thread. Few are ever needed, so it is a ghost, as after a fork: see
+// simThreads. With cgo it is real, as pthread_create allocates in the heap of C.
+func simAddThread() {
+	if iscgo {
+		newm(simThread, nil, -1)
+		return
+	}
+	mp := allocm(nil, nil, -1)
+	mp.sigmask, mp.simGhost, simThreads.ghosts = initSigmask, true, true
+	lock(&sched.lock)
+	mput(mp)
+	unlock(&sched.lock)
+}
+
+func simIdleThreads() int32 {
+	lock(&sched.lock)
+	n := sched.nmidle
+	unlock(&sched.lock)
+	return n
 }
 
 // simThread is a thread that has nothing to do yet.
