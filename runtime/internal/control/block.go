@@ -20,6 +20,7 @@ type Block struct {
 	Status  status
 	Monitor steer.Monitor
 	Sites   ijon.SiteCounters
+	Steered bool // a search by states learns from the run
 	Values  ValueLog
 	Census  Census
 	Script  script.Script

@@ -41,6 +41,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 		return nil, err
 	}
 	x := e.newExecution()
+	x.block.Steered = e.steerer != nil
 	if x.block.Load(j.Script); prepare != nil {
 		prepare(x.block)
 	}

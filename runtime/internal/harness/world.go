@@ -17,8 +17,12 @@ import (
 // worldOf returns what annotations need to know of the run that has a plan.
 func worldOf(plan *abi.Plan) *ijon.World {
 	d := control.BlockOf(control.HeadOf(plan))
+	var sites *ijon.SiteCounters // counting takes a fiftieth of a run
+	if d.Steered || plan.Watch.Visits || plan.Watch.Census {
+		sites = &d.Sites
+	}
 	return &ijon.World{
-		Sites: &d.Sites,
+		Sites: sites,
 		Aside: aside,
 		Seed:  func() uint64 { return d.Script.Seed },
 		Instant: func() uint64 {
