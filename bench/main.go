@@ -20,6 +20,7 @@
 //	go run ./bench disks        cut the power of databases at random operations of their simulated disk
 //	go run ./bench clusters     run random schedules of whole servers twice, compare them, and say what they cost
 //	go run ./bench branches     continue whole servers from snapshots or, with -steered, steer them; compare each run with its replay
+//	go run ./bench cost         the CPU time of the same scenarios of etcd and nats-server, against an earlier commit
 //	go run ./bench shrink       how short and how likely twelve real failures are after shrinking: see README.md
 //	go run ./bench finds        search for the inputs of shrink again
 //	go run ./bench reuse        many runs of a small cluster in one process: are they the same, what do they cost, does it grow
@@ -65,7 +66,7 @@ type action func(ctx context.Context, dir string) error
 // commands declare their flags. The flags of steer depend on its figure, so it parses them itself.
 var commands = map[string]func(*flag.FlagSet) action{
 	"afl mutator": aflMutator, "afl speed": aflSpeed, "afl stress": aflStress,
-	"branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find, "finds": finds,
+	"branches": branches, "clusters": clusters, "cost": runCosts, "coverage": coverage, "disks": disks, "find": find, "finds": finds,
 	"init": firstRun, "instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
 	"shards": shards, "shrink": shrinking, "soak": soak, "speed": speed, "stages": stages, "std": std,
 	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,

@@ -1,9 +1,7 @@
 package main
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -162,36 +160,15 @@ type shrinkTask struct {
 	Explain bool // instead of running it
 }
 
-func (t shrinkTask) run(ctx context.Context) (r shrink.Result, err error) {
-	text, err := json.Marshal(t)
-	if err != nil {
-		return r, err
-	}
-	var out bytes.Buffer
-	if err := runIsolated(ctx, []string{"shrink"}, bytes.NewReader(text), &out); err != nil {
-		return r, err
-	}
-	err = json.Unmarshal(out.Bytes(), &r)
-	return r, err
+func (t shrinkTask) run(ctx context.Context) (shrink.Result, error) {
+	return runTask[shrink.Result](ctx, "shrink", t)
 }
 
-// runShrinkTask is the first process of those namespaces. It reads a task and writes its result.
-func runShrinkTask(ctx context.Context) (err error) {
-	if _, err := isolate(ctx); err != nil {
-		return err
-	}
-	var t shrinkTask
-	if err := json.NewDecoder(os.Stdin).Decode(&t); err != nil {
-		return err
-	}
-	var r shrink.Result
-	if t.Explain {
-		err = t.Job.Explain(ctx)
-	} else {
-		r, err = t.Job.Run(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	return json.NewEncoder(os.Stdout).Encode(r)
+func runShrinkTask(ctx context.Context) error {
+	return serveTask(ctx, func(t shrinkTask) (shrink.Result, error) {
+		if t.Explain {
+			return shrink.Result{}, t.Job.Explain(ctx)
+		}
+		return t.Job.Run(ctx)
+	})
 }

@@ -24,9 +24,22 @@ type source struct {
 	origin origin
 }
 
-// checkOut makes the copy in a directory of its name below dir. That path is the same each time,
-// so that the build cache serves without -trimpath too.
+// checkOut makes the copy and the command.
 func (s *source) checkOut(ctx context.Context, dir string) (err error) {
+	if err := s.copyTo(ctx, dir); err != nil {
+		return err
+	}
+	if s.command != "" {
+		s.command, err = filepath.Abs(s.command)
+		return err
+	}
+	s.command, err = s.build(ctx, "./cmd/ijongo")
+	return err
+}
+
+// copyTo makes the copy in a directory of its name below dir. That path is the same each time,
+// so that the build cache serves without -trimpath too.
+func (s *source) copyTo(ctx context.Context, dir string) error {
 	s.name, s.origin = "checkout", here(ctx)
 	if s.commit != "" {
 		hash, err := command(ctx, ".", "git", "rev-parse", "--verify", "--short=7", "--end-of-options", s.commit+"^{commit}")
@@ -41,25 +54,22 @@ func (s *source) checkOut(ctx context.Context, dir string) (err error) {
 		return err
 	}
 	if s.commit == "" {
-		err = s.copy(ctx, ".")
-	} else {
-		err = s.extract(ctx)
+		return s.copy(ctx, ".")
 	}
-	if err != nil {
-		return err
-	}
-	if s.command != "" {
-		s.command, err = filepath.Abs(s.command)
-		return err
-	}
-	s.command = filepath.Join(s.root, "ijongo")
-	_, err = command(ctx, s.root, "go", "build", "-buildvcs=false", "-o", s.command, "./cmd/ijongo")
-	return err
+	return s.extract(ctx, s.name, ".")
 }
 
-func (s *source) extract(ctx context.Context) error {
+// build builds a main package of the copy, and returns the program's path.
+func (s *source) build(ctx context.Context, pkg string) (string, error) {
+	program := filepath.Join(s.root, filepath.Base(pkg))
+	_, err := command(ctx, s.root, "go", "build", "-buildvcs=false", "-o", program, pkg)
+	return program, err
+}
+
+// extract copies the files of a commit below a path.
+func (s *source) extract(ctx context.Context, commit, path string) error {
 	archive := filepath.Join(s.root, "source.tar")
-	if _, err := command(ctx, ".", "git", "archive", "-o", archive, s.name); err != nil {
+	if _, err := command(ctx, ".", "git", "archive", "-o", archive, commit, "--", path); err != nil {
 		return err
 	}
 	_, err := command(ctx, s.root, "tar", "-xf", archive)
