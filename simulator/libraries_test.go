@@ -20,6 +20,7 @@ func TestLibraries(t *testing.T) {
 	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", ijongo, "../cmd/ijongo").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+	t.Cleanup(func() { os.RemoveAll("testdata/libraries/quic/.ijongo") }) // replay builds there
 	fuzz := func(name string) string {
 		return "fuzz -run " + name + " -dir " + t.TempDir() + " -seed 1 -workers 1 -execs 40 -timeout 0 -instrument none ./sqlite"
 	}
