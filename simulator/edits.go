@@ -153,6 +153,11 @@ var edits = []edit{
 		why: "or in the middle of a long one, which goes on after it"},
 	{file: "runtime/mgc.go", in: "func GC() {", after: "func GC() {\n", add: "\tif simUserGC() {\n\t\treturn\n\t}\n",
 		why: "runtime.GC asks for one"},
+	{file: "runtime/mgc.go", in: "func gcMarkTermination(", before: "\tatomic.Store64(&memstats.last_gc_unix,", add: "\tif sim.on {\n\t\tunixNow, work.pauseNS = simPeekWall(), simGCPause\n\t}\n",
+		why: "statistics are the same in each run"},
+	{file: "runtime/mstats.go", after: "\tstats.EnableGC = true\n", add: "\tsimFixStats(stats)\n", why: "the same"},
+	{file: "runtime/metrics.go", after: "\ta.otherSys = memstats.other_sys.load()\n", add: "\tif sim.on {\n\t\ta.buckHashSys, a.otherSys = simOverhead, simOverhead\n\t}\n",
+		why: "the same"},
 
 	// System calls.
 	{file: "syscall/syscall_linux.go", after: "func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",

@@ -38,6 +38,7 @@ var sources = []struct {
 	{"pool", pool},
 	{"finalizers", finalizers},
 	{"weak pointers", weakPointers},
+	{"statistics", statistics},
 	{"address", func() any { return fmt.Sprintf("%p", new(int)) }},
 	{"address of a goroutine", func() any {
 		x := make(chan string)
@@ -206,6 +207,14 @@ func finalizers() any {
 }
 
 // weakPointers returns how long each of some objects was there.
+func statistics() any {
+	time.Sleep(time.Duration(rand.Intn(1e9)))
+	runtime.GC()
+	var s runtime.MemStats
+	runtime.ReadMemStats(&s)
+	return []any{s.LastGC, s.PauseTotalNs, s.GCCPUFraction, s.OtherSys, s.BuckHashSys}
+}
+
 func weakPointers() any {
 	var ages []int
 	for i := range 10 {
