@@ -63,7 +63,7 @@ func (c *checker) load(ctx context.Context, patterns []string, tests bool) (shar
 	if len(patterns) == 0 {
 		return nil, nil
 	}
-	const mode = metadata | packages.NeedTypesSizes | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
+	const mode = metadata | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
 	loaded, err := loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: c.dir, Tests: tests}, patterns)
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func (c *checker) merge(loaded []*packages.Package) {
 func (c *checker) check(ctx context.Context) error {
 	roots := slices.SortedFunc(maps.Keys(c.wanted), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
 	source := c.fromSource(roots)
-	for _, step := range []func(context.Context, []*packages.Package) error{c.parseAll, c.importAll, c.checkAll, c.compileWanted} {
+	for _, step := range []func(context.Context, []*packages.Package) error{c.setSizes, c.parseAll, c.importAll, c.checkAll, c.compileWanted} {
 		if err := step(ctx, source); err != nil {
 			return err
 		}
@@ -132,6 +132,16 @@ func inCache(m *packages.Module) bool {
 		m = m.Replace
 	}
 	return m.Version != "" && m.Dir != "" // a vendored one has no directory
+}
+
+// setSizes gives packages the sizes of their types. Loading them with those would compile all
+// their C.
+func (c *checker) setSizes(ctx context.Context, list []*packages.Package) error {
+	arch, err := module.Go(ctx, c.dir, "env", "GOARCH")
+	for _, p := range list {
+		p.TypesSizes = types.SizesFor("gc", strings.TrimSpace(string(arch)))
+	}
+	return err
 }
 
 // parseAll parses packages, or what cgo makes of them.
