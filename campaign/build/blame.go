@@ -56,7 +56,7 @@ func (p *Package) blameC(ctx context.Context, err error) error {
 	case env.Get("CGO_ENABLED") == "0":
 		return fmt.Errorf("%w\n%s: written in C, and cgo is off (install a C compiler, and unset CGO_ENABLED)", err, strings.Join(blamed, ", "))
 	}
-	return fmt.Errorf("%w\n%s: written in C (install what that needs; if it can do without C, set CGO_ENABLED=0)", err, strings.Join(blamed, ", "))
+	return fmt.Errorf("%w\n%s: %w (install the headers and libraries that it needs)", err, strings.Join(blamed, ", "), goenv.ErrC)
 }
 
 // mentions reports whether a word of the error begins with one of the texts.

@@ -2,6 +2,7 @@ package goenv
 
 import (
 	"context"
+	"errors"
 	"slices"
 )
 
@@ -17,6 +18,9 @@ func (e Env) ChooseCgo(ctx context.Context, dir string, args ...string) Env {
 	}
 	return e.With("CGO_ENABLED=0")
 }
+
+// ErrC is wrapped by the error of a build in which a package with C does not compile.
+var ErrC = errors.New("written in C")
 
 // A Package is what PackagesInC knows of one.
 type Package struct {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/source"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -74,8 +75,24 @@ func (t *Target) current(ctx context.Context, campaignDir string) (*build.Binary
 	return build.Current(t.Context(ctx), t.Package, t.options(), filepath.Join(campaignDir, "build"))
 }
 
-// build builds the target in dir, with the places that its scenario waits for.
+// build builds the target in dir. If C does not compile, and the user has not asked for cgo, it
+// tries without: many packages have C only as an option.
 func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
+	b, err := t.buildWithPlaces(ctx, dir)
+	if !errors.Is(err, goenv.ErrC) || goenv.From(ctx).Get("CGO_ENABLED") != "" || t.env.Race() {
+		return b, err
+	}
+	t.env = t.env.With("CGO_ENABLED=0")
+	b, without := t.buildWithPlaces(ctx, dir)
+	if without != nil {
+		return nil, err
+	}
+	t.Logf("built without cgo, as C does not compile (CGO_ENABLED=1 shows why, and CGO_ENABLED=0 saves the attempt)")
+	return b, nil
+}
+
+// buildWithPlaces builds the target in dir, with the places that its scenario waits for.
+func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary, error) {
 	o := t.options()
 	switch {
 	case t.bundled != nil:
