@@ -26,6 +26,9 @@ var branchExamples = []struct{ dir, target string }{
 	{"examples/hashicorp-raft", "FuzzServers"},
 	{"examples/nats", "FuzzStream"},
 	{"examples/etcd", "FuzzEtcd"},
+	{"simulator/testdata/libraries/sqlite", "FuzzFull"},
+	{"simulator/testdata/libraries/lmdb", "FuzzDurable"},
+	{"examples/kine", "FuzzKine"},
 }
 
 // A comparison compares n runs of a target with their replay. It returns the cells of a row of

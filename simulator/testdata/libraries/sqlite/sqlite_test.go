@@ -1,57 +1,51 @@
+// Package sqlite tests SQLite: in C, or without cgo as translated to Go.
 package sqlite
 
 import (
 	"database/sql"
 	"fmt"
 	"log"
-	"strconv"
 	"testing"
 	"time"
 
+	"libraries/commits"
+
 	"github.com/ijongo/ijongo/runtime/cluster"
-	_ "modernc.org/sqlite"
 )
 
 // FuzzDurable cuts the power of three machines that each keep a database, all under one name.
-func FuzzDurable(f *testing.F) { fuzz(f, "EXTRA") }
+func FuzzDurable(f *testing.F) { fuzz(f, "EXTRA", "wal", "delete", "truncate") }
 
 // FuzzUnsynced shows that the checks can fail: SQLite is told not to sync.
-func FuzzUnsynced(f *testing.F) { fuzz(f, "OFF") }
+func FuzzUnsynced(f *testing.F) { fuzz(f, "OFF", "wal", "delete", "truncate") }
 
-func fuzz(f *testing.F, synchronous string) {
+// FuzzFull passes, and FuzzNormal loses the last commits, as SQLite documents for its write-ahead log.
+func FuzzFull(f *testing.F)   { fuzz(f, "FULL", "wal", "wal", "wal") }
+func FuzzNormal(f *testing.F) { fuzz(f, "NORMAL", "wal", "wal", "wal") }
+
+var names = []string{"a", "b", "c"}
+
+func fuzz(f *testing.F, synchronous string, journals ...string) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		c.Faults = cluster.Power
-		journals := []string{"wal", "delete", "truncate"}
-		for _, journal := range journals {
-			c.Machine(journal, func() { log.Fatal(serve(journal, synchronous)) })
+		for i, name := range names {
+			c.Machine(name, func() { log.Fatal(serve(name, journals[i], synchronous)) })
 		}
-		heard, rows := 0, map[string]int{}
-		c.Always("no commit is lost", func() error {
-			for _, m := range c.Heard("rows")[heard:] {
-				n, err := strconv.Atoi(m.Text)
-				if heard++; err != nil || n < rows[m.Machine] {
-					return fmt.Errorf("%s has %s rows after %d", m.Machine, m.Text, rows[m.Machine])
-				}
-				rows[m.Machine] = n
-			}
-			return nil
-		})
-		c.Finally("all commit", func() error {
-			for _, name := range journals {
-				if rows[name] < 2 {
-					return fmt.Errorf("%s has %d rows", name, rows[name])
-				}
-			}
-			return nil
-		})
+		commits.Check(c, names)
 	})
 }
 
 // serve checks the database and then adds rows for ever. It says how many there are.
-func serve(journal, synchronous string) error {
-	db, err := sql.Open("sqlite", "file:data.db?_pragma=synchronous("+synchronous+")&_pragma=wal_autocheckpoint(20)&_pragma=journal_mode("+journal+")")
+func serve(name, journal, synchronous string) error {
+	db, err := sql.Open(driver, "file:data.db")
 	if err != nil {
 		return err
+	}
+	db.SetMaxOpenConns(1) // which has the pragmas
+	for _, pragma := range []string{"synchronous=" + synchronous, "wal_autocheckpoint=20", "journal_mode=" + journal} {
+		if _, err := db.Exec("PRAGMA " + pragma); err != nil {
+			return err
+		}
 	}
 	if _, err := db.Exec("CREATE TABLE IF NOT EXISTS log (n INTEGER PRIMARY KEY, machine TEXT, filler BLOB)"); err != nil {
 		return err
@@ -61,14 +55,14 @@ func serve(journal, synchronous string) error {
 		return fmt.Errorf("integrity: %s, %v", integrity, err)
 	}
 	var rows, own int
-	if err := db.QueryRow("SELECT count(*), count(*) FILTER (WHERE machine = ?) FROM log", journal).Scan(&rows, &own); err != nil || own != rows {
+	if err := db.QueryRow("SELECT count(*), count(*) FILTER (WHERE machine = ?) FROM log", name).Scan(&rows, &own); err != nil || own != rows {
 		return fmt.Errorf("%d of %d rows are of this machine: %v", own, rows, err)
 	}
 	for {
-		cluster.Say("rows", rows)
+		commits.Say(rows)
 		time.Sleep(50 * time.Millisecond)
 		rows++
-		if _, err := db.Exec("INSERT INTO log VALUES (?, ?, zeroblob(3000))", rows, journal); err != nil {
+		if _, err := db.Exec("INSERT INTO log VALUES (?, ?, randomblob(3000))", rows, name); err != nil {
 			return err
 		}
 	}
