@@ -49,14 +49,13 @@
 // nothing of the clients' process, client libraries included, nor of the simulator and of
 // annotations. Calls of package ijon that a server makes by hand are no races either, but may
 // order its accesses and so hide one. As on Linux, so may a write to any descriptor that a read of
-// any follows, and a timer that fires before another. The build needs cgo, so packages that have C
-// for an option use it.
+// any follows, and a timer that fires before another. The build needs cgo.
 //
 // # What is sound and what is not
 //
 // What package simulator says of a simulated process goes for each machine. The
 // network loses, delays and reorders, and never corrupts. A run in which a machine
-// uses C, or starts a process, may not come again. Only writes to descriptors 1 and 2 are
+// starts a process may not come again. Only writes to descriptors 1 and 2 are
 // searched and bounded as a machine's output: not those of the builtin println, or to a
 // duplicate or an opened /dev/stderr.
 //

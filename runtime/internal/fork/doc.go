@@ -14,7 +14,7 @@
 //
 // [Inspect] refuses, before anything is frozen, what forks would share or could not restore:
 //
-//   - a process that has called C or started a child;
+//   - a process that has called unsimulated C or started a child;
 //   - a private mapping of a file in the directory, and a writable shared one of any other;
 //   - a file outside the directory that is locked or open for writing;
 //   - an open O_TMPFILE, a removed working directory;

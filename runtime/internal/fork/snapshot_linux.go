@@ -33,7 +33,7 @@ type Snapshot struct {
 var ties = []struct {
 	bit  uint32
 	what string
-}{{abi.TieC, "has called C"}, {abi.TieChild, "has started a child process"}}
+}{{abi.TieC, "has called C, which is not simulated"}, {abi.TieChild, "has started a child process"}}
 
 // Inspect prepares a snapshot of the paused cluster in dir, whose file shared begins with head.
 // The run can still go on. All errors wrap ErrRefused.
