@@ -26,7 +26,7 @@ func (t *Test) begin(ctx context.Context) (r *Run, err error) {
 		return nil, err
 	}
 	if t.shared && (r.Children || len(r.Leaks) > 0) && r.Outcome != Killed {
-		t.shared = false // children and C code write to the real TMPDIR, so each run needs its own
+		t.shared = false // children and unsimulated C write to the real TMPDIR, so each run needs its own
 		if r, err = t.run(ctx, t.calmWorld(0)); err != nil {
 			return nil, err
 		}

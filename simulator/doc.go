@@ -38,9 +38,14 @@
 // imports crypto/rand is 50 ns later than with Go 1.27 when it begins. And keys of hash
 // functions are drawn in another order, which changes that of maps.
 //
-// What does not follow from the seed: code that links to runtime.nanotime, work in C that
-// takes its time, and goroutines that wait for each other without blocking for more than
-// three seconds. The report says so where it can.
+// What does not follow from the seed: code that links to runtime.nanotime, and goroutines that
+// wait for each other without blocking for more than three seconds. The report says so where it can.
+//
+// # C
+//
+// On amd64, C code runs on simulated threads, whose system calls trap and go to the same kernel
+// (_std/runtime/sim_cgo.go). A thread runs until its next system call or call of Go. What C does
+// before the first call from Go, in constructors, is real, and so are instructions such as RDTSC.
 //
 // # Clusters
 //
@@ -73,6 +78,7 @@
 //	IJONGO_SEED=N      a decimal number below 2^64
 //	IJONGO_USED=N      set by a simulated process: one that inherits it ignores the seed N
 //	IJONGO_DATE=D      when the clock starts: YYYY-MM-DD or RFC 3339; without it 2026-12-17
+//	IJONGO_C=real      C code is not simulated
 //	IJONGO_WORLD=...   what disturbs the run: delays=1000,switches=500 (see sim_env.go)
 //	IJONGO_DISK=...    a folder for the files of the process, and what its disk loses:
 //	                   root=DIR,cut=100 (see kernel/diskenv.go)

@@ -51,10 +51,10 @@
 // its descendants (jail.go), and ends with the program (guard.go).
 //
 // What cannot be the same in the next run is reported ([Network.Leak]): a child
-// that wakes up by itself, C, files of /proc without a row, standard input. What the
+// that wakes up by itself, unsimulated C, files of /proc without a row, standard input. What the
 // simulation does not have fails, and says so ([Network.Refuse]): system calls without
-// a row in its table, raw and packet sockets, out-of-band data. Only C and assembly
-// that make their own system calls can reach a real socket.
+// a row in its table, raw and packet sockets, out-of-band data. Only assembly and
+// unsimulated C, which make their own system calls, can reach a real socket.
 //
 // # Restrictions
 //
