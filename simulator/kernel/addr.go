@@ -78,7 +78,7 @@ func (a Addr) appendSockaddr(b []byte, family int) []byte {
 		binary.BigEndian.PutUint16(b[2:], a.Port)
 	case syscall.AF_NETLINK:
 		b = append(b, make([]byte, syscall.SizeofSockaddrNetlink)...)
-		binary.LittleEndian.PutUint32(b[4:], netlinkID)
+		binary.LittleEndian.PutUint32(b[4:], uint32(bitIf(a != netlinkKernel, netlinkID)))
 	default:
 		b = append(b, 0, 0)
 		if b = append(b, a.Path...); a.named() {

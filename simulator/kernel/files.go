@@ -30,6 +30,9 @@ type files struct {
 	cookie   uint32 // of the latest rename
 	aliases  aliases
 	printed  lines
+
+	// installed is where PATH leads to the program of a machine, whose os.Args[0] has no directory.
+	installed string
 }
 
 // A file is what an open descriptor refers to.

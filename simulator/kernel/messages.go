@@ -40,7 +40,9 @@ func (r *received) length(flags int) int {
 
 // giveSender stores who has sent the data. TCP and a unix socket without a name leave it empty.
 func (r *received) giveSender(family int, p *byte, size *uint32) {
-	if r.from != (Addr{}) || family == syscall.AF_NETLINK {
+	if family == syscall.AF_NETLINK {
+		giveAddr(netlinkKernel, family, p, size)
+	} else if r.from != (Addr{}) {
 		giveAddr(r.from, family, p, size)
 	} else if size != nil {
 		*size = 0

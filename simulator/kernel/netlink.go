@@ -34,6 +34,9 @@ func (k *Kernel) interfaces() []iface {
 // netlinkID is what a netlink socket is known by, in place of a port.
 const netlinkID = 1
 
+// netlinkKernel is the sender of answers, with the ID 0. The C library ignores all others.
+var netlinkKernel = Addr{Path: "kernel"}
+
 // answer puts the answer to a request into the mailbox of the socket that has sent it.
 func (s *socket) answer(request []byte) (int, error) {
 	if len(request) < syscall.NLMSG_HDRLEN {

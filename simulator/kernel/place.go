@@ -116,7 +116,15 @@ func (f *files) lookup(dir uintptr, name string, end ending) (place, error) {
 	case name[0] != '/' && Simulated(int(int32(dir))):
 		return place{}, syscall.ENOTDIR
 	}
-	return f.find(dir, name, end)
+	return f.find(dir, f.executable(name), end)
+}
+
+// executable replaces the name under which the program appears to be installed.
+func (f *files) executable(name string) string {
+	if name == f.installed {
+		return "/proc/self/exe"
+	}
+	return name
 }
 
 // resolve is lookup among the files of the machine and the host.

@@ -45,7 +45,7 @@ func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start
 	ends, err := c.connect(k, real.Files)
 	if err == nil {
 		t := k.files.tree
-		name, args = t.translate(name), t.translateAll(args)
+		name, args = t.translate(k.files.executable(name)), t.translateAll(args)
 		f.jail.around(func() { c.real, err = start(name, args, real) })
 	}
 	for _, fd := range ends {

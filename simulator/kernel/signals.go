@@ -2,7 +2,11 @@
 
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
+)
 
 // signalRows are the calls that name a process. A program sees only itself and what it has started.
 var signalRows = []row{
@@ -33,10 +37,10 @@ func returns(n int) handler {
 	return func(*Kernel, Args) (int, error) { return n, nil }
 }
 
-// process is the real number of the process that a call names, with 0 for the program itself.
+// process is the real number of the process that a call names, with 0 for the program and its threads.
 func (k *Kernel) process(arg uintptr) (int, error) {
 	pid := int(int32(arg))
-	if pid == 0 || pid == PID {
+	if pid == 0 || pid == PID || pid > abi.ThreadIDs {
 		return 0, nil
 	}
 	if real := k.family.realProcess(pid); real != 0 {
@@ -162,10 +166,17 @@ func (f *family) signaled(k *Kernel, sig uintptr) {
 	}
 }
 
-// callTkill is tkill and tgkill. The program has one thread, as far as it can tell.
+// callTkill is tkill and tgkill. The program has one thread, as far as it can tell, and those of C.
 func (k *Kernel) callTkill(a Args) (int, error) {
 	if a.Trap == syscall.SYS_TKILL {
 		a.B, a.C = a.A, a.B
+	}
+	if a.A == PID && int32(a.B) > abi.ThreadIDs {
+		if a.C == 0 {
+			return 0, nil
+		}
+		k.net.refuse("signals between threads, as of pthread_kill and pthread_cancel" + caller())
+		return 0, syscall.ENOSYS
 	}
 	if a.A != a.B || int32(a.A) <= 0 {
 		return 0, syscall.ESRCH

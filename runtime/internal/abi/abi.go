@@ -190,6 +190,9 @@ const (
 // CalledByC is in each line that the simulator prints about what it cannot do for C code.
 const CalledByC = " (called by C"
 
+// The threads of C have IDs above ThreadIDs, which is far from those of child processes.
+const ThreadIDs = 100_000
+
 // RecordMark begins each Record.
 const RecordMark = "\x00\xffij"
 

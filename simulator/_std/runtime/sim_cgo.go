@@ -52,6 +52,7 @@ type simCThread struct {
 	depth   int         // calls in progress, which nest by way of callbacks
 	id      uint32
 	clearID uintptr // the address that CLONE_CHILD_CLEARTID has named
+	robust  uintptr // the struct robust_list_head of its mutexes
 	mask    uint64  // of signals, which only the thread itself sees
 }
 
@@ -122,12 +123,9 @@ func simPrepareC() string {
 func simNewCThread(sp, tls uintptr) *simCThread {
 	t := (*simCThread)(persistentalloc(unsafe.Sizeof(simCThread{}), 0, &memstats.other_sys))
 	simC.threads++
-	t.sp, t.tls, t.id = sp, tls, simFirstThreadID+simC.threads
+	t.sp, t.tls, t.id = sp, tls, simabi.ThreadIDs+simC.threads
 	return t
 }
-
-// simFirstThreadID is far from the numbers of child processes.
-const simFirstThreadID = 100_000
 
 // simCreateCThread returns a new thread that waits for a call.
 func simCreateCThread() *simCThread {

@@ -139,7 +139,7 @@ func (t *simCThread) enter(mp *m) {
 	d := &mp.simDispatch
 	releasem(mp)
 	entersyscall()
-	d.thread, d.selector, mp.incgo = t, 1, true
+	mp.incgo, d.thread, d.selector = true, t, 1
 	asmcgocall(unsafe.Pointer(abi.FuncPCABI0(simCEnter)), unsafe.Pointer(t))
 	d.thread, d.selector, mp.incgo = nil, 0, false
 	exitsyscall()

@@ -10,6 +10,7 @@ type simCRequest = [7]uintptr
 
 // The calls that concern a thread itself or its memory, on amd64. The simulated kernel has the others.
 const (
+	simSysWrite         = 1
 	simSysMmap          = 9
 	simSysMprotect      = 10
 	simSysMunmap        = 11
@@ -64,8 +65,15 @@ func (t *simCThread) answer(c simCRequest) uintptr {
 		return t.setMask(c[1], c[2], c[3])
 	case simSysRseq:
 		return simCRseq(c[1])
-	case simSysSetRobustList, simSysSigaltstack: // they would be those of the real thread
+	case simSysSetRobustList:
+		t.robust = c[1]
 		return 0
+	case simSysSigaltstack: // it would be that of the real thread
+		return 0
+	case simSysWrite: // libraries probe addresses with it
+		if c[3] > 0 && !simReadable(c[2]) {
+			return simFailure(simFault)
+		}
 	case simSysSchedYield:
 		simTires()
 		Gosched()
@@ -117,18 +125,43 @@ func (t *simCThread) clone(flags, sp, parentID, childID, tls uintptr) uintptr {
 	return uintptr(child.id)
 }
 
-// exit wakes who joins t.
+// exit marks the robust mutexes that t holds, and wakes who waits for them or joins t.
 func (t *simCThread) exit() {
-	const wake = 1
-	if t.clearID != 0 {
-		*(*uint32)(unsafe.Pointer(t.clearID)) = 0
-		simC.kernel.CallFromC(simCRequest{simSysFutex, t.clearID, wake, 1})
+	const waiters, ownerDied, most = 1 << 31, 1 << 30, 2048
+	if t.robust != 0 {
+		head := (*struct{ next, offset uintptr })(unsafe.Pointer(t.robust))
+		for at, n := head.next&^1, 0; at != t.robust && n < most; n++ {
+			word := (*uint32)(unsafe.Pointer(at + head.offset))
+			if at = *(*uintptr)(unsafe.Pointer(at)) &^ 1; *word&^waiters == t.id {
+				simCWake(word, *word&waiters|ownerDied)
+			}
+		}
 	}
+	if t.clearID != 0 {
+		simCWake((*uint32)(unsafe.Pointer(t.clearID)), 0)
+	}
+}
+
+func simCWake(word *uint32, value uint32) {
+	const wake = 1
+	*word = value
+	simC.kernel.CallFromC(simCRequest{simSysFutex, uintptr(unsafe.Pointer(word)), wake, 1})
+}
+
+// simReadable asks Linux whether there is memory at an address: rt_sigprocmask reads its
+// argument before it refuses the operation.
+func simReadable(p uintptr) bool {
+	const noOperation = 99
+	_, _, errno := linux.Syscall6(simSysSigprocmask, noOperation, p&^7, 0, 8, 0, 0)
+	return errno == simInvalid
 }
 
 // setMask is rt_sigprocmask. The real mask must not change: Linux kills a thread that traps with SIGSYS blocked.
 func (t *simCThread) setMask(how, set, old uintptr) uintptr {
 	before := t.mask
+	if set != 0 && !simReadable(set) {
+		return simFailure(simFault)
+	}
 	if set != 0 {
 		switch mask := *(*uint64)(unsafe.Pointer(set)); int32(how) {
 		case _SIG_BLOCK:
@@ -147,7 +180,7 @@ func (t *simCThread) setMask(how, set, old uintptr) uintptr {
 	return 0
 }
 
-const simInvalid = 22 // EINVAL
+const simFault, simInvalid = 14, 22 // EFAULT, EINVAL
 
 // simCRseq registers a struct rseq, which says that the thread is on the first processor, for ever.
 func simCRseq(area uintptr) uintptr {

@@ -133,6 +133,9 @@ func simMatures(sig uint32) bool {
 	if sig != simabi.ForkMatures || !simTests.young {
 		return false
 	}
+	if getg().m.incgo { // the C library cannot start a thread now, and the signal is repeated
+		return true
+	}
 	simTests.young = false
 	simDisableHugePages(0)
 	simStartMonitor()

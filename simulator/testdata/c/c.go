@@ -4,7 +4,7 @@ package c
 /*
 #include <stdlib.h>
 long long now(void);
-int files(char *name), sleeps(int ms), echo(int port), exclude(int depth), threads(void);
+int files(char *name), sleeps(int ms), echo(int port), exclude(int depth), threads(void), names(void), introspects(void);
 long swapOwn(long value);
 void panics(void), chance(void), crash(void);
 */
@@ -18,6 +18,8 @@ func sleeps(ms int) int      { return int(C.sleeps(C.int(ms))) }
 func echo(port int) int      { return int(C.echo(C.int(port))) }
 func exclude() int           { return int(C.exclude(0)) }
 func threads() int           { return int(C.threads()) }
+func names() int             { return int(C.names()) }
+func introspects() int       { return int(C.introspects()) }
 func swapOwn(value int) int  { return int(C.swapOwn(C.long(value))) }
 func panics()                { C.panics() }
 func chance()                { C.chance() }

@@ -100,6 +100,10 @@ func TestPanic(t *testing.T) {
 	check(t, exclude())
 }
 
+func TestNames(t *testing.T) { check(t, names()) }
+
+func TestIntrospection(t *testing.T) { check(t, introspects()) }
+
 func TestChance(t *testing.T) { chance() }
 
 // TestUser has the C library load modules and try a socket.

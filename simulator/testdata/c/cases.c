@@ -1,6 +1,8 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <pthread.h>
@@ -124,6 +126,35 @@ int threads(void) {
 		void *line;
 		CHECK(pthread_join(t[i], &line) == 0 && line == 0);
 	}
+	return 0;
+}
+
+int names(void) {
+	struct addrinfo *found;
+	struct ifaddrs *interfaces;
+	CHECK(getaddrinfo("localhost", "80", 0, &found) == 0 && getifaddrs(&interfaces) == 0);
+	CHECK(strcmp(interfaces->ifa_name, "lo") == 0);
+	return 0;
+}
+
+static void *hold(void *mu) { return (void *)(long)pthread_mutex_lock(mu); }
+
+// introspects does what libraries do to learn of their threads and memory.
+int introspects(void) {
+	pthread_attr_t attr;
+	char *stack;
+	size_t size;
+	CHECK(pthread_getattr_np(pthread_self(), &attr) == 0 && pthread_attr_getstack(&attr, (void **)&stack, &size) == 0);
+	CHECK(stack < (char *)&size && (char *)&size < stack + size);
+	int ends[2];
+	void *volatile nowhere = (void *)8;
+	CHECK(pipe(ends) == 0 && write(ends[1], nowhere, 1) == -1 && errno == EFAULT);
+	pthread_mutexattr_t robust;
+	pthread_mutex_t mu;
+	pthread_t t;
+	CHECK(pthread_mutexattr_init(&robust) == 0 && pthread_mutexattr_setrobust(&robust, PTHREAD_MUTEX_ROBUST) == 0);
+	CHECK(pthread_mutex_init(&mu, &robust) == 0 && pthread_create(&t, 0, hold, &mu) == 0 && pthread_join(t, 0) == 0);
+	CHECK(pthread_mutex_lock(&mu) == EOWNERDEAD && pthread_mutex_consistent(&mu) == 0 && pthread_mutex_unlock(&mu) == 0);
 	return 0;
 }
 

@@ -60,6 +60,9 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 		m.watchOutput(texts)
 	}
 	if number > 0 {
+		if name := simArguments()[0]; !strings.Contains(name, "/") {
+			m.k.files.installed = "/usr/bin/" + name
+		}
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }
 		m.k.Did = func(call string) { m.did = call }

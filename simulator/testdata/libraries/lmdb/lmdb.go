@@ -76,6 +76,7 @@ func serve(name string, flags int) {
 
 func open(dir string, flags int) (env *C.MDB_env) {
 	check(C.mdb_env_create(&env))
+	check(C.mdb_env_set_mapsize(env, 64<<20))
 	check(C.mdb_env_open(env, C.CString(dir), C.uint(flags), 0o666))
 	return env
 }
