@@ -33,11 +33,13 @@ func (p *process) ourFault(r *Run) error {
 	return crash.Full(p.binary.Scratch.Dir, leastSpace) // then neither the log nor the report can say it
 }
 
-// denial returns what the simulator says in a log that it has denied a child process, or "".
+// denial returns what the simulator says in a log that it has denied a child process or C, or "".
 func denial(log string) string {
-	before, _, found := strings.Cut(log, abi.Confined)
-	if at := strings.LastIndex(before, crash.Prefix); found && at >= 0 {
-		return before[at+len(crash.Prefix):]
+	for line := range strings.Lines(log) {
+		_, said, _ := strings.Cut(strings.TrimSpace(line), crash.Prefix)
+		if said, confined := strings.CutSuffix(said, abi.Confined); confined || strings.Contains(said, abi.CalledByC) {
+			return said
+		}
 	}
 	return ""
 }

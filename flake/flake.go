@@ -18,7 +18,7 @@ const (
 	Flaky  Kind = "FLAKY"  // it needs a delay, a preemption, a condition or another test
 	Racy   Kind = "RACY"   // it fails without injected delays, by the order of goroutines or another Choice
 	Broken Kind = "FAILS"  // it fails with every seed, and in plain go test
-	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test; or a child was confined
+	Limit  Kind = "WORLD"  // it fails with every seed, but passes in plain go test; or a call was denied
 	Loose  Kind = "UNSURE" // the seed does not reproduce the run, or a run was killed for its real time
 )
 
@@ -52,7 +52,7 @@ type Flake struct {
 	Log    string   // of the failing run with the fewest disturbances
 
 	PlainRuns int    `json:",omitempty"` // how often plain go test was run
-	Denied    string `json:",omitempty"` // of a Limit: what the simulator has denied a child process
+	Denied    string `json:",omitempty"` // of a Limit: what the simulator has denied a child process or C
 
 	funcs []string // in the stacks of Needed
 }

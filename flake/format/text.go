@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A Text writes flakes for people.
@@ -71,6 +72,9 @@ func Why(f *flake.Flake) []string {
 		}
 		return []string{"fails with every seed, and in plain go test: " + f.Plain.String()}
 	case flake.Limit:
+		if strings.Contains(f.Denied, abi.CalledByC) {
+			return []string{"fails after a call was refused: " + f.Denied}
+		}
 		if f.Denied != "" {
 			return []string{"fails after a child process was confined: " + f.Denied}
 		}
