@@ -65,28 +65,30 @@ func do(op clientv3.Op) (clientv3.OpResponse, error) {
 	return client().Do(ctx, op)
 }
 
-// put writes a key if it still has a revision, or for 0 if it does not exist.
-func put(key, value string, revision int64) error {
+// change writes or deletes a key if it still has a revision, or for 0 if it does not exist.
+func change(op clientv3.Op, revision int64) error {
+	key := string(op.KeyBytes())
 	var otherwise []clientv3.Op
 	if revision != 0 {
 		otherwise = append(otherwise, clientv3.OpGet(key))
 	}
 	unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", revision)
-	r, err := do(clientv3.OpTxn([]clientv3.Cmp{unchanged}, []clientv3.Op{clientv3.OpPut(key, value)}, otherwise))
+	r, err := do(clientv3.OpTxn([]clientv3.Cmp{unchanged}, []clientv3.Op{op}, otherwise))
 	if err == nil && !r.Txn().Succeeded {
 		return workload.Rejected(errors.New("conflict"))
 	}
 	return err
 }
 
-func create(_, name string) error { return put(pods+name, "running", 0) }
+func create(_, name string) error { return change(clientv3.OpPut(pods+name, "running"), 0) }
 
 func remove(_, name string) error {
-	r, err := do(clientv3.OpTxn(nil, []clientv3.Op{clientv3.OpGet(pods + name), clientv3.OpDelete(pods + name)}, nil))
-	if err == nil && !r.Txn().Succeeded {
-		return errors.New("conflict")
+	key := pods + name
+	r, err := do(clientv3.OpGet(key))
+	if err != nil || len(r.Get().Kvs) == 0 {
+		return err
 	}
-	return err
+	return change(clientv3.OpDelete(key), r.Get().Kvs[0].ModRevision)
 }
 
 func list(string) (names []string, _ error) {
@@ -120,5 +122,5 @@ func increment(string) error {
 	if err != nil {
 		return workload.Rejected(err)
 	}
-	return put(counter, strconv.Itoa(n+1), revision)
+	return change(clientv3.OpPut(counter, strconv.Itoa(n+1)), revision)
 }
