@@ -23,6 +23,9 @@ func TestC(t *testing.T) {
 	if r := run(t, binary, "1", "", "-test.run=TestSignals"); r.code != 0 {
 		t.Errorf("with signals:\n%s", r.out)
 	}
+	if r := run(t, "sh", "1", "", "-c", `ulimit -d 1000000 && exec "$0" -test.run=TestMany`, binary); r.code != 0 {
+		t.Errorf("with a limit on memory:\n%s", r.out)
+	}
 	t.Run("seeds", func(t *testing.T) { testCSeeds(t, binary) })
 	t.Run("ends", func(t *testing.T) { testCEnds(t, binary) })
 }
@@ -30,7 +33,7 @@ func TestC(t *testing.T) {
 // testCSeeds checks that all that C sees follows from the seed, and so does the order of its threads.
 func testCSeeds(t *testing.T, binary string) {
 	const seeds, world = 8, "switches=100000,delays=1000"
-	args := []string{"-test.skip=TestSignals", "-nap=10m"}
+	args := []string{"-test.skip=TestSignals|TestMany", "-nap=10m"}
 	seen := map[string]map[string]bool{"workers": {}, "chance": {}}
 	for seed := range seeds {
 		first, second := run(t, binary, strconv.Itoa(seed), world, args...), run(t, binary, strconv.Itoa(seed), world, args...)

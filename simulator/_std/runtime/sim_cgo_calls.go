@@ -204,13 +204,16 @@ func simCMemory(c simCRequest) uintptr {
 	switch {
 	case c[0] == simSysMmap && c[4]&(_MAP_FIXED|simMapNoReplace) == 0:
 		c[1] = simCPlace(c[2])
+		if c[4]&simMapStack != 0 { // as data, 250 stacks would use up the limit on a run's memory
+			c[4] |= simMapGrowsDown
+		}
 	case c[0] == simSysMremap && c[4] == mayMove && c[3] > c[2]:
 		return simCMove(c, file)
 	}
 	return simCMemoryCall(c, file)
 }
 
-const simMapNoReplace = 0x100000
+const simMapGrowsDown, simMapStack, simMapNoReplace = 0x100, 0x20000, 0x100000
 
 func simCMemoryCall(c simCRequest, file bool) uintptr {
 	if file {

@@ -80,6 +80,14 @@ func TestLocks(t *testing.T) {
 	wg.Wait()
 }
 
+func TestMany(t *testing.T) {
+	var wg sync.WaitGroup
+	for range 300 {
+		wg.Go(func() { check(t, sleeps(1)) })
+	}
+	wg.Wait()
+}
+
 func TestThreads(t *testing.T) {
 	check(t, threads())
 	order := []int{<-workers, <-workers, <-workers, <-workers}
