@@ -27,11 +27,6 @@ type forC struct{}
 func init() { simSetCKernel(forC{}) }
 
 func (forC) CallFromC(c [7]uintptr) uintptr {
-	for i := range c {
-		if c[i] == atCWD&(1<<32-1) { // C does not extend the sign of an int
-			c[i] = atCWD
-		}
-	}
 	r, _, e := syscall.RawSyscall6(c[0], c[1], c[2], c[3], c[4], c[5], c[6])
 	if e == 0 {
 		r, e = narrowed(Args{c[0], c[1], c[2], c[3], c[4], c[5], c[6]}, r)
