@@ -4,7 +4,6 @@ package kernel
 
 import (
 	"path"
-	"strings"
 	"syscall"
 )
 
@@ -33,7 +32,7 @@ func (c change) in(directory string) bool { return path.Dir(c.to) == directory }
 
 // of reports whether a file has the changed name, had it, or lies below it.
 func (c change) of(file string) bool {
-	return c.to == file || c.from == file || strings.HasPrefix(file, c.to+"/")
+	return c.from == file || within(file, c.to)
 }
 
 // undo takes the change back. Its calls may fail if later changes are durable, which then prevail.

@@ -86,11 +86,13 @@ func (k *Kernel) callTime(a Args) (int, error) {
 	return int(now), nil
 }
 
+// ticks is the time since the machine was booted, in hundredths of a second: sysconf(_SC_CLK_TCK) is 100.
+func (k *Kernel) ticks() int { return int(time.Duration(k.net.now()) / (10 * time.Millisecond)) }
+
 func (k *Kernel) callTimes(a Args) (int, error) {
-	const tick = 10 * time.Millisecond // sysconf(_SC_CLK_TCK) is 100
-	ticks := int64(time.Duration(k.net.now()) / tick)
-	give(a.A, syscall.Tms{Utime: ticks})
-	return int(ticks), nil
+	ticks := k.ticks()
+	give(a.A, syscall.Tms{Utime: int64(ticks)})
+	return ticks, nil
 }
 
 func (k *Kernel) callNanosleep(a Args) (int, error) {

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
-	"time"
 )
 
 // procFiles are the simulated files of /proc. The figures are those of hostcalls.go. Nothing is
@@ -146,9 +145,6 @@ func cpuinfo(*Kernel) (text string) {
 	}
 	return text
 }
-
-// ticks is the time since the machine was booted, in hundredths of a second.
-func (k *Kernel) ticks() int { return int(time.Duration(k.net.now()) / (10 * time.Millisecond)) }
 
 func procStat(k *Kernel) string {
 	idle := k.ticks()
