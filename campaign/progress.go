@@ -13,41 +13,40 @@ import (
 // Progress is the state of a campaign. Workers share their finds, so Corpus, Values,
 // Cells and Edges are the largest count of a worker and not the sum.
 type Progress struct {
-	Elapsed   time.Duration
-	Workers   int // now running
-	Runs      uint64
-	PerSec    uint64 // runs a second since the last Progress
-	Events    uint64
-	Corpus    int
-	Values    int
-	Cells     int
-	Edges     int
-	Bins      int            // covered, also by earlier campaigns in the directory
-	Wanted    int            // bins to cover
-	Before    time.Duration  `json:",omitempty"` // time of earlier campaigns in the folder
-	Groups    []Group        `json:",omitempty"` // bins covered, by covergroup
-	Best      []Best         `json:",omitempty"`
-	Length    int            // tuned length of random schedules, in events
-	Arms      []wire.Arm     `json:",omitempty"`
-	Mutators  []wire.Arm     `json:",omitempty"`
-	Checked   uint64         // candidates for the corpus that were run twice
-	Equal     uint64         // those that gave the same feedback again
-	Unstable  []string       `json:",omitempty"` // annotations and counters that differed when they did not
-	Muted     []string       `json:",omitempty"` // annotations that are new too often, so that they no longer guide
-	Skipped   []Skipped      `json:",omitempty"` // annotations whose expression panicked
-	Forgotten []string       `json:",omitempty"` // covergroups with more instances than the runtime remembers
-	Channels  []wire.Channel `json:",omitempty"`
-	Finds     []Find         `json:",omitempty"` // the last few, oldest first
-	Restarts  int            // of processes that died
-	Renewed   int            `json:",omitempty"` // processes that were replaced because they held too much memory
-	Failures  int
-	Known     uint64 `json:",omitempty"` // runs whose failure does not count
-	Costly    uint64 `json:",omitempty"` // runs that did many times the usual work
-	Steps     uint64 `json:",omitempty"` // of a cluster's scenarios that the search has drawn
-	IdleSteps uint64 `json:",omitempty"` // those that had no effect, but for windows
-	Excused   string `json:",omitempty"` // the first failure that did not count because of an outage
-	LeftOut   string `json:",omitempty"` // why the first stored scenario that was not run was not
-
+	Elapsed     time.Duration
+	Workers     int // now running
+	Runs        uint64
+	PerSec      uint64 // runs a second since the last Progress
+	Events      uint64
+	Corpus      int
+	Values      int
+	Cells       int
+	Edges       int
+	Bins        int            // covered, also by earlier campaigns in the directory
+	Wanted      int            // bins to cover
+	Before      time.Duration  `json:",omitempty"` // time of earlier campaigns in the folder
+	Groups      []Group        `json:",omitempty"` // bins covered, by covergroup
+	Best        []Best         `json:",omitempty"`
+	Length      int            // tuned length of random schedules, in events
+	Arms        []wire.Arm     `json:",omitempty"`
+	Mutators    []wire.Arm     `json:",omitempty"`
+	Checked     uint64         // candidates for the corpus that were run twice
+	Equal       uint64         // those that gave the same feedback again
+	Unstable    []string       `json:",omitempty"` // annotations and counters that differed when they did not
+	Muted       []string       `json:",omitempty"` // annotations that are new too often, so that they no longer guide
+	Skipped     []Skipped      `json:",omitempty"` // annotations whose expression panicked
+	Forgotten   []string       `json:",omitempty"` // covergroups with more instances than the runtime remembers
+	Channels    []wire.Channel `json:",omitempty"`
+	Finds       []Find         `json:",omitempty"` // the last few, oldest first
+	Restarts    int            // of processes that died
+	Renewed     int            `json:",omitempty"` // processes that were replaced because they held too much memory
+	Failures    int
+	Known       uint64         `json:",omitempty"` // runs whose failure does not count
+	Costly      uint64         `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64         `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64         `json:",omitempty"` // those that had no effect, but for windows
+	Excused     string         `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut     string         `json:",omitempty"` // why the first stored scenario that was not run was not
 	Unsimulated string         `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
 	Minimising  int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	Shrinking   string         `json:",omitempty"` // how far that has got, in words

@@ -118,30 +118,29 @@ type Description struct {
 
 // Stats is the state of a worker, sent about ten times a second and at the end.
 type Stats struct {
-	Execs     uint64 // runs of this process
-	Events    uint64 // schedule records played
-	Corpus    int    // entries
-	Edges     int    // edges ever hit
-	Values    int    // cells of set and inc ever hit
-	Cells     int    // archive cells
-	Best      []Best // best value of each max-like annotation, without by classes
-	Arms      []Arm
-	Mutators  []Arm    // ways of changing an input; a run counts for all that have made it
-	Length    int      // self-tuned length of random schedules, in events
-	Checked   uint64   // candidates for the corpus that were run a second time
-	Equal     uint64   // and of those, how many gave the same feedback again
-	Unstable  []string // annotations and counters that differed, most frequent first
-	Muted     []string // annotations that admit too much and only observe, by name
-	Skipped   []Skip   // annotations whose expression has panicked
-	Forgotten []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
-	Channels  []Channel
-	Known     uint64 `json:",omitempty"` // runs whose failure does not count
-	Costly    uint64 `json:",omitempty"` // runs that did many times the usual work
-	Steps     uint64 `json:",omitempty"` // of a cluster's scenarios that the search has drawn
-	IdleSteps uint64 `json:",omitempty"` // those that had no effect, but for windows
-	Excused   string `json:",omitempty"` // the first failure that did not count because of an outage
-	LeftOut   string `json:",omitempty"` // why the first stored scenario that was not run was not
-
+	Execs       uint64 // runs of this process
+	Events      uint64 // schedule records played
+	Corpus      int    // entries
+	Edges       int    // edges ever hit
+	Values      int    // cells of set and inc ever hit
+	Cells       int    // archive cells
+	Best        []Best // best value of each max-like annotation, without by classes
+	Arms        []Arm
+	Mutators    []Arm    // ways of changing an input; a run counts for all that have made it
+	Length      int      // self-tuned length of random schedules, in events
+	Checked     uint64   // candidates for the corpus that were run a second time
+	Equal       uint64   // and of those, how many gave the same feedback again
+	Unstable    []string // annotations and counters that differed, most frequent first
+	Muted       []string // annotations that admit too much and only observe, by name
+	Skipped     []Skip   // annotations whose expression has panicked
+	Forgotten   []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
+	Channels    []Channel
+	Known       uint64    `json:",omitempty"` // runs whose failure does not count
+	Costly      uint64    `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64    `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64    `json:",omitempty"` // those that had no effect, but for windows
+	Excused     string    `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut     string    `json:",omitempty"` // why the first stored scenario that was not run was not
 	Unsimulated string    `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
 	Untested    bool      `json:",omitempty"` // every run was skipped
 	Held        int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs

@@ -15,6 +15,7 @@ import (
 	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // A Snapshot is a cluster that has been frozen at a pause.
@@ -340,12 +341,9 @@ func kilobytes(text, key string) int64 {
 
 // Room returns how many bytes are free on the file system of a directory.
 func Room(dir string) (int64, error) {
-	var st syscall.Statfs_t
-	if err := syscall.Statfs(dir, &st); err != nil {
-		return 0, pathError("statfs", dir, err)
-	}
-	if st.Blocks == 0 { // a tmpfs without a limit
+	space, err := posix.SpaceOf(dir)
+	if err == nil && space.Size == 0 { // a tmpfs without a limit
 		return math.MaxInt64, nil
 	}
-	return int64(st.Bavail) * int64(st.Bsize), nil
+	return int64(space.Free), err
 }
