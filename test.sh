@@ -52,6 +52,7 @@ stage_windows() {
 	CGO_ENABLED=0 GOOS=windows go build -o /dev/null ./cmd/ijongo
 }
 
+# It builds for darwin/arm64 and linux/arm64.
 stage_platforms() {
 	export CGO_ENABLED=0
 	GOOS=darwin GOARCH=arm64 go build "${all[@]}"

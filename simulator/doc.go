@@ -59,9 +59,12 @@
 //	machine 0 (harness)      injects faults, starts the others, is told what they say
 //	machine 1, machine 2 ... suffer what the plan says
 //
-// The harness adds each fault to a shared plan shortly before its time. Programs
-// speak to the simulation by a system call that Linux does not have
-// (_std/internal/syscall/cluster.go); package runtime/cluster does it for them.
+// The harness adds each fault to a shared plan 120 µs before its time, so no machine knows the
+// future. Programs speak to the simulation by a system call that Linux does not have
+// (_std/internal/syscall/cluster.go); package runtime/cluster does it for them. Opcodes, fault
+// kinds, shared memory and variables are defined once, in package abi. Machines write typed
+// records, which reach package story as wire.Record. On request, the kernel also keeps a journal
+// of all bytes that they send and write (kernel/journal.go).
 //
 // A small cluster can also be in one process, which makes many runs. A machine is then a group
 // of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).

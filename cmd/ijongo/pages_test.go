@@ -181,7 +181,7 @@ func TestExcerpts(t *testing.T) {
 
 // TestManualIsShort bounds the README and docs/*.md, counting words as wc -w does.
 func TestManualIsShort(t *testing.T) {
-	const limit = 26700
+	const limit = 26000
 	words := 0
 	for name, page := range pages(t) {
 		if name == "README.md" || path.Dir(name) == "docs" {
