@@ -65,15 +65,15 @@ type transfer struct {
 
 // whenOpen returns an action that first opens the accounts, if need be.
 func (b *bank) whenOpen(do action) action {
-	return func(machine string) *op {
+	return func(at route) *op {
 		if !b.opened {
-			o := b.begin(machine, "open")
-			if !b.perform(o, func() (string, error) { return "", b.Open(machine, b.Accounts, b.Balance) }) {
+			o := b.begin(at, "open")
+			if !b.perform(o, func() (string, error) { return "", b.Open(at.machine, b.Accounts, b.Balance) }) {
 				return o
 			}
 			b.opened = true
 		}
-		return do(machine)
+		return do(at)
 	}
 }
 
@@ -83,31 +83,31 @@ const maxAmount = 5
 func (b *bank) transferring() step {
 	last := b.Accounts - 1
 	args := []cluster.Arg{cluster.Between("from", 0, last), cluster.Between("to", 0, last), cluster.Between("amount", 1, maxAmount)}
-	return step{name: "transfer", args: args, do: func(call cluster.Call, _ *client) error {
+	return step{name: "transfer", args: args, do: func(call cluster.Call, c *client) error {
 		t := transfer{from: call.Int("from"), to: call.Int("to"), amount: call.Int("amount")}
 		if t.to == t.from {
 			t.to = (t.to + 1) % b.Accounts
 		}
-		return b.at(call.Machine, b.whenOpen(func(machine string) *op { return b.transfer(machine, t) })).err
+		return b.at(route{c, call.Machine}, b.whenOpen(func(at route) *op { return b.transfer(at, t) })).err
 	}}
 }
 
-func (b *bank) anyTransfer(machine string) *op {
+func (b *bank) anyTransfer(at route) *op {
 	t := transfer{from: intn(b.Accounts), amount: 1 + intn(maxAmount)}
 	t.to = (t.from + 1 + intn(b.Accounts-1)) % b.Accounts
-	return b.transfer(machine, t)
+	return b.transfer(at, t)
 }
 
-func (b *bank) transfer(machine string, t transfer) *op {
-	t.op = b.begin(machine, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
+func (b *bank) transfer(at route, t transfer) *op {
+	t.op = b.begin(at, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
 	b.transfers = append(b.transfers, t)
-	b.perform(t.op, func() (string, error) { return "", b.Transfer(machine, t.from, t.to, t.amount) })
+	b.perform(t.op, func() (string, error) { return "", b.Transfer(at.machine, t.from, t.to, t.amount) })
 	return t.op
 }
 
 // audit is the read of a client.
-func (b *bank) audit(machine string) *op {
-	o, balances := b.read(machine)
+func (b *bank) audit(at route) *op {
+	o, balances := b.read(at)
 	if balances != nil && !b.Eventual && b.afford(len(b.transfers)) {
 		b.violated(checkBalance, b.unexplained(o, balances))
 	}
@@ -118,8 +118,8 @@ func (b *bank) audit(machine string) *op {
 }
 
 // settle is a final read.
-func (b *bank) settle(machine string) (*op, error) {
-	o, balances := b.read(machine)
+func (b *bank) settle(at route) (*op, error) {
+	o, balances := b.read(at)
 	if balances == nil {
 		return o, nil
 	}
@@ -131,11 +131,11 @@ func (b *bank) settle(machine string) (*op, error) {
 }
 
 // read returns the balances if it succeeds and they are consistent in themselves.
-func (b *bank) read(machine string) (*op, []int) {
+func (b *bank) read(at route) (*op, []int) {
 	var balances []int
-	o := b.begin(machine, "read")
+	o := b.begin(at, "read")
 	if !b.perform(o, func() (_ string, err error) {
-		balances, err = b.Read(machine)
+		balances, err = b.Read(at.machine)
 		return fmt.Sprint(balances), err
 	}) {
 		return o, nil

@@ -37,10 +37,10 @@ func (s Convergence) Attach(c Cluster) {
 func (s Convergence) compare(l *ledger) error {
 	var first *op
 	for _, machine := range l.machines() {
-		machine := machine
-		o := l.begin(machine, "read")
+		at := route{l.checker, machine}
+		o := l.begin(at, "read")
 		switch {
-		case !l.perform(o, func() (string, error) { return s.Read(machine) }):
+		case !l.perform(o, func() (string, error) { return s.Read(at.machine) }):
 			return conflictOf(machine+" does not answer", o)
 		case first == nil:
 			first = o

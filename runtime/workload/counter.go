@@ -20,8 +20,8 @@ func (s Counter) Attach(c Cluster) {
 	d := newDriver(c, "Counter", s.Options)
 	d.require(s.Increment != nil && s.Read != nil, "a function is missing (set Increment and Read)")
 	n := &counter{Counter: s, driver: d}
-	read := func(machine string) *op {
-		o, _ := n.read(machine)
+	read := func(at route) *op {
+		o, _ := n.read(at)
 		return o
 	}
 	d.writers(n.increment).offer(d.stepOf("increment", n.increment))
@@ -45,10 +45,10 @@ type bound struct {
 	by *op
 }
 
-func (c *counter) increment(machine string) *op {
-	o := c.begin(machine, "increment")
+func (c *counter) increment(at route) *op {
+	o := c.begin(at, "increment")
 	c.possible, c.latest = c.possible+1, o
-	if c.perform(o, func() (string, error) { return "", c.Increment(machine) }) {
+	if c.perform(o, func() (string, error) { return "", c.Increment(at.machine) }) {
 		c.acked = bound{c.acked.n + 1, o}
 	} else if o.rejected() {
 		c.possible--
@@ -58,12 +58,12 @@ func (c *counter) increment(machine string) *op {
 
 // read returns an error if the answer lacks an acknowledged increment. Its checks take
 // constant time, and need no budget.
-func (c *counter) read(machine string) (o *op, stale error) {
+func (c *counter) read(at route) (o *op, stale error) {
 	var n int
 	acked, highest := c.acked, c.highest
-	o = c.begin(machine, "read")
+	o = c.begin(at, "read")
 	if !c.perform(o, func() (_ string, err error) {
-		n, err = c.Read(machine)
+		n, err = c.Read(at.machine)
 		return fmt.Sprint(n), err
 	}) {
 		return o, nil

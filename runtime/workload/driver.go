@@ -24,6 +24,9 @@ type driver struct {
 	inside  *spec.Spec // nil unless it is a *cluster.Cluster
 	name    string
 
+	checker  *client // makes the operations of the final checks
+	sessions *int    // that have begun
+
 	ops, values int
 	clock       int64
 	busy        int    // clients that are in an operation
@@ -31,16 +34,23 @@ type driver struct {
 	undecided   string // the first reason
 }
 
-// An action makes one operation at a machine, and checks its result.
-type action func(machine string) *op
+// A route is a client, and the machine that it asks.
+type route struct {
+	*client
+	machine string
+}
+
+// An action makes one operation, and checks its result.
+type action func(at route) *op
 
 func newDriver(c Cluster, name string, o Options) *driver {
-	d := &driver{Options: o.withDefaults(), cluster: c, name: name}
+	d := &driver{Options: o.withDefaults(), cluster: c, name: name, checker: new(client), sessions: new(int)}
 	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
 		"an option is negative (write 0 for the default)")
 	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
 	if c, ok := c.(*cluster.Cluster); ok {
 		d.inside, _ = spec.Access(c)
+		d.sessions = &d.inside.Sessions
 	}
 	_, hasSteps := c.(mover)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
@@ -69,10 +79,10 @@ func (d *driver) newValue() string {
 	return fmt.Sprint("v", d.values)
 }
 
-func (d *driver) begin(machine, what string) *op {
+func (d *driver) begin(at route, what string) *op {
 	d.ops++
 	d.clock++
-	return &op{number: d.ops, what: what, machine: machine, began: d.cluster.Now(), call: d.clock, ack: never}
+	return &op{number: d.ops, what: what, route: at, session: d.sessionOf(at.client), began: d.cluster.Now(), call: d.clock, ack: never}
 }
 
 // perform calls f, which returns its result for people, and reports whether it has
@@ -84,13 +94,15 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 	defer timer.Stop()
 	go func() {
 		var err error
+		caller := enterSession(o.session)
 		result, err = f()
+		leaveSession(caller)
 		done <- err
 	}()
 	select {
 	case o.err = <-done:
 	case <-timer.C:
-		o.err = fmt.Errorf("no answer within %v", d.Timeout)
+		o.err, o.client.session = fmt.Errorf("no answer within %v", d.Timeout), 0
 	}
 	if o.ended = d.cluster.Now(); o.err == nil {
 		d.clock++
@@ -102,11 +114,11 @@ func (d *driver) perform(o *op, f func() (string, error)) bool {
 }
 
 // anywhere acts at a random machine, and then at the next while they reject it.
-func (d *driver) anywhere(do action) (last *op) {
+func (d *driver) anywhere(c *client, do action) (last *op) {
 	machines := d.machines()
 	first := intn(len(machines))
 	for i := range machines {
-		if last = do(machines[(first+i)%len(machines)]); !last.rejected() {
+		if last = do(route{c, machines[(first+i)%len(machines)]}); !last.rejected() {
 			break
 		}
 	}
@@ -144,7 +156,7 @@ func (d *driver) finallyWrites(write action) {
 func (d *driver) somewhere(do action) error {
 	var failed []*op
 	for _, machine := range d.machines() {
-		o := do(machine)
+		o := do(route{d.checker, machine})
 		if o.ok() {
 			return nil
 		}
@@ -154,10 +166,10 @@ func (d *driver) somewhere(do action) error {
 }
 
 // everywhere reads at each machine. read returns what is wrong with an answer.
-func (d *driver) everywhere(read func(machine string) (*op, error)) error {
+func (d *driver) everywhere(read func(at route) (*op, error)) error {
 	var rejected []*op
 	for _, machine := range d.machines() {
-		switch o, err := read(machine); {
+		switch o, err := read(route{d.checker, machine}); {
 		case o.rejected():
 			rejected = append(rejected, o)
 		case !o.ok():

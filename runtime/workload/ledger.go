@@ -27,11 +27,11 @@ func newLedger(d *driver) *ledger { return &ledger{driver: d, byValue: map[strin
 
 // writer returns the action that writes a new value.
 func (l *ledger) writer(verb string, write func(machine, value string) error) action {
-	return func(machine string) *op {
+	return func(at route) *op {
 		e := &entry{value: l.newValue()}
-		e.write = l.begin(machine, verb+" "+e.value)
+		e.write = l.begin(at, verb+" "+e.value)
 		l.entries, l.byValue[e.value] = append(l.entries, e), e
-		if l.perform(e.write, func() (string, error) { return "", write(machine, e.value) }) {
+		if l.perform(e.write, func() (string, error) { return "", write(at.machine, e.value) }) {
 			l.acked = append(l.acked, e)
 		}
 		l.violated(checkWritten, l.resurrected(e))
@@ -116,8 +116,8 @@ type collection struct {
 
 // attach adds the readers and the checks, which make a final write.
 func (c *collection) attach(write action) {
-	read := func(machine string) *op {
-		o, values := c.fetch(machine)
+	read := func(at route) *op {
+		o, values := c.fetch(at)
 		if o.ok() && c.afford(len(values)+len(c.entries)) {
 			c.check(o, values)
 		}
@@ -129,11 +129,11 @@ func (c *collection) attach(write action) {
 	c.conclude()
 }
 
-func (c *collection) fetch(machine string) (*op, []string) {
+func (c *collection) fetch(at route) (*op, []string) {
 	var values []string
-	o := c.begin(machine, "read")
+	o := c.begin(at, "read")
 	if !c.perform(o, func() (_ string, err error) {
-		values, err = c.read(machine)
+		values, err = c.read(at.machine)
 		return count(len(values), "value"), err
 	}) {
 		return o, nil
@@ -157,8 +157,8 @@ func (c *collection) check(read *op, values []string) {
 }
 
 // complete makes a final read.
-func (c *collection) complete(machine string) (*op, error) {
-	o, values := c.fetch(machine)
+func (c *collection) complete(at route) (*op, error) {
+	o, values := c.fetch(at)
 	if !o.ok() {
 		return o, nil
 	}

@@ -37,12 +37,12 @@ func (s Lock) Attach(c Cluster) {
 	contenders.offer(step{
 		name: "acquire", makes: claimed,
 		suits: func(c *client) bool { return c.claim == nil },
-		do:    func(call cluster.Call, c *client) error { return d.at(call.Machine, l.taker(c)).err },
+		do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.take).err },
 	})
 	contenders.offer(step{
 		name: "release", needs: claimed,
 		suits: func(c *client) bool { return c.claim != nil },
-		do:    func(call cluster.Call, c *client) error { return d.at(call.Machine, l.giver(c)).err },
+		do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.giver(c)).err },
 	})
 	d.finally(checkWrites, l.available)
 	d.conclude()
@@ -68,28 +68,26 @@ type claim struct {
 // contend is the turn of a client. It holds the lock from one of its turns to the next.
 func (l *lock) contend(c *client) {
 	if c.claim == nil {
-		l.anywhere(l.taker(c))
+		l.anywhere(c, l.take)
 	} else {
-		l.anywhere(l.giver(c))
+		l.anywhere(c, l.giver(c))
 	}
 }
 
-// taker returns the action by which a client gets a claim, unless it is rejected.
-func (l *lock) taker(c *client) action {
-	return func(machine string) *op {
-		claim := l.acquire(machine)
-		if !claim.rejected() {
-			c.claim = claim
-		}
-		return claim.op
+// take gets a client a claim, unless it is rejected.
+func (l *lock) take(at route) *op {
+	claim := l.acquire(at)
+	if !claim.rejected() {
+		at.claim = claim
 	}
+	return claim.op
 }
 
 // giver returns the action by which a client releases its claim. It keeps one that may still hold.
 func (l *lock) giver(c *client) action {
 	claim := c.claim
-	return func(machine string) *op {
-		o := l.releaser(claim)(machine)
+	return func(at route) *op {
+		o := l.releaser(claim)(at)
 		if o.ok() || !l.leased(claim) {
 			c.claim = nil
 		}
@@ -100,12 +98,12 @@ func (l *lock) giver(c *client) action {
 // leased reports whether a claim cannot have expired.
 func (l *lock) leased(c *claim) bool { return l.Lease == 0 || l.cluster.Now() < c.began+l.Lease }
 
-func (l *lock) acquire(machine string) *claim {
+func (l *lock) acquire(at route) *claim {
 	var token int64
 	c, highest := &claim{owner: l.newValue()}, l.highest
-	c.op = l.begin(machine, "acquire for "+c.owner)
+	c.op = l.begin(at, "acquire for "+c.owner)
 	if l.perform(c.op, func() (_ string, err error) {
-		token, err = l.Acquire(machine, c.owner)
+		token, err = l.Acquire(at.machine, c.owner)
 		return fmt.Sprint("token ", token), err
 	}) {
 		c.token = token
@@ -136,13 +134,13 @@ func (l *lock) granted(c, before *claim) {
 }
 
 func (l *lock) releaser(c *claim) action {
-	return func(machine string) *op {
+	return func(at route) *op {
 		if l.holder == c {
 			l.holder = nil
 		}
-		o := l.begin(machine, "release for "+c.owner)
+		o := l.begin(at, "release for "+c.owner)
 		// An indeterminate Acquire may still arrive after its release.
-		c.released = l.perform(o, func() (string, error) { return "", l.Release(machine, c.owner) }) && c.ok()
+		c.released = l.perform(o, func() (string, error) { return "", l.Release(at.machine, c.owner) }) && c.ok()
 		return o
 	}
 }
@@ -156,5 +154,5 @@ func (l *lock) available() error {
 			}
 		}
 	}
-	return l.somewhere(func(machine string) *op { return l.acquire(machine).op })
+	return l.somewhere(func(at route) *op { return l.acquire(at).op })
 }

@@ -13,11 +13,12 @@ import (
 
 // An op is one call of a function of the harness.
 type op struct {
-	number        int
-	what, machine string
-	result        string
-	err           error
-	began, ended  time.Duration
+	route
+	number, session int
+	what            string
+	result          string
+	err             error
+	began, ended    time.Duration
 
 	// Calls and acknowledgments are counted, as simulated instants may be equal.
 	call, ack int64

@@ -36,16 +36,16 @@ func (s Queue) Attach(c Cluster) {
 	l.require(s.Enqueue != nil && s.Dequeue != nil, "a function is missing (set Enqueue and Dequeue)")
 	q := &queue{Queue: s, ledger: l, running: map[*op]bool{}}
 	enqueue := l.writer("enqueue", s.Enqueue)
-	dequeue := func(machine string) *op {
-		o, _ := q.dequeue(machine)
+	dequeue := func(at route) *op {
+		o, _ := q.dequeue(at)
 		return o
 	}
 	l.writers(enqueue).offer(l.stepOf("enqueue", enqueue))
 	l.readers(dequeue).offer(l.stepOf("dequeue", dequeue))
-	l.finallyWrites(func(machine string) *op {
-		o := enqueue(machine)
+	l.finallyWrites(func(at route) *op {
+		o := enqueue(at)
 		if !o.ok() { // a bounded queue may be full
-			q.dequeue(machine)
+			q.dequeue(at)
 		}
 		return o
 	})
@@ -62,12 +62,12 @@ type queue struct {
 }
 
 // dequeue also reports whether it has received a value.
-func (q *queue) dequeue(machine string) (o *op, received bool) {
+func (q *queue) dequeue(at route) (o *op, received bool) {
 	var got bool
-	o = q.begin(machine, "dequeue")
+	o = q.begin(at, "dequeue")
 	ok := q.perform(o, func() (string, error) {
 		q.running[o] = true
-		value, err := q.Dequeue(machine)
+		value, err := q.Dequeue(at.machine)
 		delete(q.running, o)
 		q.returned(o, value, err) // here, as it counts even after the timeout
 		if got = value != ""; !got {
@@ -140,9 +140,10 @@ func (q *queue) runsSince(o *op) bool {
 func (q *queue) drain() error {
 	var last []*op
 	for _, machine := range q.machines() {
-		o, more := q.dequeue(machine)
+		at := route{q.checker, machine}
+		o, more := q.dequeue(at)
 		for n := 0; more && n < len(q.entries); n++ { // a queue may redeliver without end
-			o, more = q.dequeue(machine)
+			o, more = q.dequeue(at)
 		}
 		last = append(last, o)
 	}

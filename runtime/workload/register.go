@@ -56,9 +56,9 @@ func (s Register) Attach(c Cluster) {
 	if writers.offer(r.onKey("write", r.writeStep)); s.CompareAndSwap != nil {
 		writers.offer(r.onKey("swap", r.swapStep))
 	}
-	d.readers(func(machine string) *op { return r.read(machine, r.anyKey()) }).offer(r.onKey("read", r.readStep))
+	d.readers(func(at route) *op { return r.read(at, r.anyKey()) }).offer(r.onKey("read", r.readStep))
 	d.finally(checkDurable, r.readAll) // before the last write, which would hide a loss
-	d.finallyWrites(func(machine string) *op { return r.write(machine, r.anyKey()) })
+	d.finallyWrites(func(at route) *op { return r.write(at, r.anyKey()) })
 	d.finally(checkLinear, r.check)
 	d.conclude()
 }
@@ -80,33 +80,33 @@ type key struct {
 func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
 
 // onKey returns the step of an operation on one key.
-func (r *register) onKey(name string, do func(machine string, k *key) error) step {
-	return step{name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, do: func(call cluster.Call, _ *client) error {
-		return do(call.Machine, r.byName[call.Text("key")])
+func (r *register) onKey(name string, do func(at route, k *key) error) step {
+	return step{name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, do: func(call cluster.Call, c *client) error {
+		return do(route{c, call.Machine}, r.byName[call.Text("key")])
 	}}
 }
 
-func (r *register) readStep(machine string, k *key) error {
-	return r.at(machine, func(machine string) *op { return r.read(machine, k) }).err
+func (r *register) readStep(at route, k *key) error {
+	return r.at(at, func(at route) *op { return r.read(at, k) }).err
 }
 
-func (r *register) writeStep(machine string, k *key) error {
-	return r.at(machine, func(machine string) *op { return r.write(machine, k) }).err
+func (r *register) writeStep(at route, k *key) error {
+	return r.at(at, func(at route) *op { return r.write(at, k) }).err
 }
 
-func (r *register) swapStep(machine string, k *key) error {
+func (r *register) swapStep(at route, k *key) error {
 	old := k.latest
 	if old == "" {
 		return errors.New("no value of the key is known")
 	}
-	return r.at(machine, func(machine string) *op { return r.swap(machine, k, old) }).err
+	return r.at(at, func(at route) *op { return r.swap(at, k, old) }).err
 }
 
-func (r *register) read(machine string, k *key) *op {
+func (r *register) read(at route, k *key) *op {
 	var value string
-	o := r.begin(machine, "read "+k.name)
+	o := r.begin(at, "read "+k.name)
 	if r.perform(o, func() (_ string, err error) {
-		value, err = r.Read(machine, k.name)
+		value, err = r.Read(at.machine, k.name)
 		return fmt.Sprintf("%q", value), err
 	}) {
 		k.latest, k.history = value, append(k.history, &access{op: o, reads: true, old: value})
@@ -114,19 +114,19 @@ func (r *register) read(machine string, k *key) *op {
 	return o
 }
 
-func (r *register) change(machine string) *op {
+func (r *register) change(at route) *op {
 	k := r.anyKey()
 	if r.CompareAndSwap == nil || k.latest == "" || intn(2) == 0 {
-		return r.write(machine, k)
+		return r.write(at, k)
 	}
-	return r.swap(machine, k, k.latest)
+	return r.swap(at, k, k.latest)
 }
 
-func (r *register) swap(machine string, k *key, old string) *op {
+func (r *register) swap(at route, k *key, old string) *op {
 	a := &access{reads: true, old: old, value: r.newValue()}
-	a.op = r.begin(machine, fmt.Sprintf("swap %s from %s to %s", k.name, clip(a.old), a.value))
+	a.op = r.begin(at, fmt.Sprintf("swap %s from %s to %s", k.name, clip(a.old), a.value))
 	return r.store(k, a, func() error {
-		swapped, err := r.CompareAndSwap(machine, k.name, a.old, a.value)
+		swapped, err := r.CompareAndSwap(at.machine, k.name, a.old, a.value)
 		if err == nil && !swapped {
 			return ErrRejected
 		}
@@ -134,10 +134,10 @@ func (r *register) swap(machine string, k *key, old string) *op {
 	})
 }
 
-func (r *register) write(machine string, k *key) *op {
+func (r *register) write(at route, k *key) *op {
 	a := &access{value: r.newValue()}
-	a.op = r.begin(machine, fmt.Sprintf("write %s = %s", k.name, a.value))
-	return r.store(k, a, func() error { return r.Write(machine, k.name, a.value) })
+	a.op = r.begin(at, fmt.Sprintf("write %s = %s", k.name, a.value))
+	return r.store(k, a, func() error { return r.Write(at.machine, k.name, a.value) })
 }
 
 func (r *register) store(k *key, a *access, f func() error) *op {
@@ -150,7 +150,7 @@ func (r *register) store(k *key, a *access, f func() error) *op {
 
 func (r *register) readAll() error {
 	for _, k := range r.keys {
-		if err := r.everywhere(func(machine string) (*op, error) { return r.read(machine, k), nil }); err != nil {
+		if err := r.everywhere(func(at route) (*op, error) { return r.read(at, k), nil }); err != nil {
 			return err
 		}
 	}

@@ -29,11 +29,11 @@ func (s Set) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "Set", s.Options))
 	l.require(s.Add != nil && s.Read != nil, "a function is missing (set Add and Read)")
 	add := l.writer("add", s.Add)
-	change := func(machine string) *op {
+	change := func(at route) *op {
 		if s.Remove != nil && len(l.acked) > 0 && intn(2) == 0 {
-			return s.remove(l, machine, l.acked[intn(len(l.acked))])
+			return s.remove(l, at, l.acked[intn(len(l.acked))])
 		}
-		return add(machine)
+		return add(at)
 	}
 	writers, adding := l.writers(change), l.stepOf("add", add)
 	adding.makes = addedValue
@@ -48,7 +48,7 @@ const addedValue = "a value of a workload's set"
 // removal is the step "remove". It names its value by age, as the numbers of values change
 // when a scenario shrinks.
 func (s Set) removal(l *ledger) step {
-	do := func(call cluster.Call, _ *client) error {
+	do := func(call cluster.Call, c *client) error {
 		var chosen *entry
 		newest := call.Text("value") == "newest"
 		for _, e := range l.acked {
@@ -59,15 +59,15 @@ func (s Set) removal(l *ledger) step {
 		if chosen == nil {
 			return errors.New("no acknowledged value is left")
 		}
-		return l.at(call.Machine, func(machine string) *op { return s.remove(l, machine, chosen) }).err
+		return l.at(route{c, call.Machine}, func(at route) *op { return s.remove(l, at, chosen) }).err
 	}
 	return step{name: "remove", args: []cluster.Arg{cluster.OneOf("value", "newest", "oldest")}, needs: addedValue, do: do}
 }
 
-func (s Set) remove(l *ledger, machine string, e *entry) *op {
-	o := l.begin(machine, "remove "+e.value)
+func (s Set) remove(l *ledger, at route, e *entry) *op {
+	o := l.begin(at, "remove "+e.value)
 	e.removals++
-	if l.perform(o, func() (string, error) { return "", s.Remove(machine, e.value) }) && e.removed == nil {
+	if l.perform(o, func() (string, error) { return "", s.Remove(at.machine, e.value) }) && e.removed == nil {
 		e.removed = o
 	} else if o.rejected() {
 		e.removals--

@@ -62,16 +62,16 @@ func (t *team) call(s *step, call cluster.Call) error {
 
 // stepOf returns the step of an action without arguments.
 func (d *driver) stepOf(name string, do action) step {
-	return step{name: name, do: func(call cluster.Call, _ *client) error { return d.at(call.Machine, do).err }}
+	return step{name: name, do: func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, do).err }}
 }
 
 // at acts at the machine that a step names. If that does not serve the workload, it picks one
 // as a client does.
-func (d *driver) at(machine string, do action) *op {
+func (d *driver) at(named route, do action) *op {
 	for _, own := range d.machines() {
-		if own == machine {
-			return do(machine)
+		if own == named.machine {
+			return do(named)
 		}
 	}
-	return d.anywhere(do)
+	return d.anywhere(named.client, do)
 }

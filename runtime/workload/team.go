@@ -13,8 +13,9 @@ type team struct {
 
 // A client makes one operation at a time, in a turn of its own or for a step.
 type client struct {
-	taken bool   // it is in an operation, or in the pause after one
-	claim *claim // of a lock, which it has yet to release
+	session int    // 0 until its next operation
+	taken   bool   // it is in an operation, or in the pause after one
+	claim   *claim // of a lock, which it has yet to release
 }
 
 type waiter struct {
@@ -24,11 +25,11 @@ type waiter struct {
 
 // writers adds the clients that repeat an action, at any machine.
 func (d *driver) writers(do action) *team {
-	return d.newTeam("writer", d.Writers, func(*client) { d.anywhere(do) })
+	return d.newTeam("writer", d.Writers, func(c *client) { d.anywhere(c, do) })
 }
 
 func (d *driver) readers(do action) *team {
-	return d.newTeam("reader", d.Readers, func(*client) { d.anywhere(do) })
+	return d.newTeam("reader", d.Readers, func(c *client) { d.anywhere(c, do) })
 }
 
 func (d *driver) newTeam(role string, n int, turn func(*client)) *team {

@@ -162,13 +162,13 @@ func TestFinalReadsNeedNoBudget(t *testing.T) {
 func TestLateDequeue(t *testing.T) {
 	f := newFake(t, 1, "")
 	q := &queue{ledger: newLedger(newDriver(f, "Queue", patient)), running: map[*op]bool{}}
-	q.writer("enqueue", func(_, _ string) error { return nil })("a")
+	q.writer("enqueue", func(_, _ string) error { return nil })(route{q.checker, "a"})
 	entered, values := make(chan struct{}), make(chan string)
 	q.Timeout, q.Dequeue = time.Millisecond, func(string) (string, error) {
 		close(entered)
 		return <-values, nil
 	}
-	o, received := q.dequeue("a")
+	o, received := q.dequeue(route{q.checker, "a"})
 	if <-entered; received || !strings.Contains(o.String(), "indeterminate: no answer within 1ms") || !q.running[o] {
 		t.Fatalf("%v, received: %v", o, received)
 	}

@@ -45,6 +45,7 @@ type Spec struct {
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 
 	ValueMakers int // workloads that have made values, each from v1 on
+	Sessions    int // that the clients of workloads have begun
 
 	Settings []schedule.Setting // in the order of their declaration
 	Variants *Variants          // of which this is one; nil in the simulator

@@ -1,0 +1,82 @@
+package workload
+
+import (
+	"bytes"
+	"runtime"
+	"sync"
+)
+
+// Session returns the number of the session whose operation the caller performs, so that a
+// workload's functions can keep a connection, a token or a cursor for each:
+//
+//	Read: func(machine, key string) (string, error) { return connect(workload.Session()).Get(key) },
+//
+// Each client has a session of its own, and so have the final checks. The operations of a session
+// never overlap: if one times out, its client goes on in a new session, as a process of Jepsen
+// does. Sessions are numbered from 1, across the workloads of a cluster.
+//
+// Session panics unless it is called on the goroutine on which a workload has called the function.
+func Session() int {
+	id := currentGoroutine()
+	callers.Lock()
+	defer callers.Unlock()
+	for i := len(callers.all) - 1; i >= 0; i-- {
+		if callers.all[i].goroutine == id {
+			return callers.all[i].session
+		}
+	}
+	panic("workload.Session: no workload has called this function (call it in one such as Read, before starting a goroutine)")
+}
+
+// callers are the goroutines that are in a function of the harness. The signatures of those
+// functions have no room for a context.
+var callers struct {
+	sync.Mutex
+	all []caller
+}
+
+type caller struct {
+	goroutine uint64
+	session   int
+}
+
+// enterSession makes the goroutine one of a session, until it calls leaveSession.
+func enterSession(session int) (goroutine uint64) {
+	goroutine = currentGoroutine()
+	callers.Lock()
+	defer callers.Unlock()
+	callers.all = append(callers.all, caller{goroutine, session})
+	return goroutine
+}
+
+func leaveSession(goroutine uint64) {
+	callers.Lock()
+	defer callers.Unlock()
+	for i := len(callers.all) - 1; i >= 0; i-- {
+		if callers.all[i].goroutine == goroutine {
+			callers.all = append(callers.all[:i], callers.all[i+1:]...)
+			return
+		}
+	}
+}
+
+// currentGoroutine returns the number with which the caller's traceback begins.
+func currentGoroutine() (id uint64) {
+	var buf [32]byte
+	for _, digit := range bytes.TrimPrefix(buf[:runtime.Stack(buf[:], false)], []byte("goroutine ")) {
+		if digit == ' ' {
+			break
+		}
+		id = 10*id + uint64(digit-'0')
+	}
+	return id
+}
+
+// sessionOf returns the number of a client's session, and begins one if it has none.
+func (d *driver) sessionOf(c *client) int {
+	if c.session == 0 {
+		*d.sessions++
+		c.session = *d.sessions
+	}
+	return c.session
+}
