@@ -93,3 +93,21 @@ func (f *Injection) Delay() time.Duration {
 	}
 	return 0
 }
+
+// Over returns when the fault has had its last effect. What it has delayed comes later than its end.
+func (f *Injection) Over() time.Duration {
+	if f.Kind == abi.Slow || f.Kind == abi.DiskSlow || f.Kind == abi.Late {
+		return f.Until + time.Duration(f.Arg)
+	}
+	return f.Until + f.Delay()
+}
+
+// Touches reports whether the fault is on one of some machines, or on a link between two of them.
+func (f *Injection) Touches(machines spec.Set) bool {
+	from, to := f.From&machines, f.To&machines
+	if f.To == 0 || f.Window {
+		return from != 0
+	}
+	ends := from | to
+	return from != 0 && to != 0 && ends&(ends-1) != 0
+}

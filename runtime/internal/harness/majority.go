@@ -1,0 +1,109 @@
+package harness
+
+import (
+	"math/bits"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// Majority returns those of some servers that are up and connected, if they are more than half,
+// and when the latest fault began or ended. A system that tolerates the loss of a minority has
+// to make progress then.
+//
+// No fault may touch the members, the other servers, or a link among those and the clients. Each
+// server of the minority has to be down, paused, or cut off from all members in both directions:
+// a leader that is slow, or that only the clients cannot reach, need not be replaced.
+func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) {
+	now, up, leaving := Now(), spec.Set(0), spec.Set(0)
+	for m := 1; m < len(h.names); m++ {
+		l := &h.lives[m]
+		if since = later(since, later(l.began, l.ended)); l.up {
+			up |= spec.Only(m)
+		}
+		if l.leaves {
+			leaving |= spec.Only(m)
+		}
+	}
+	if since = later(since, later(h.delayedUntil(), h.changedAt(now))); since > now {
+		return 0, now
+	}
+	for rest := up; rest != 0; rest &= rest - 1 {
+		group := h.healthyGroup(bits.TrailingZeros64(uint64(rest)), up, now)
+		if others := h.names.Servers() &^ of; 2*size(group&of&^leaving) > size(of) && group&others == others {
+			return group & of, since
+		}
+	}
+	return 0, since
+}
+
+func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
+
+// delayedUntil returns when the last goroutine that a step has delayed goes on.
+func (h *Harness) delayedUntil() (until time.Duration) {
+	for i, at := range h.block.Status.Acted[:h.script.Length] {
+		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) && s.Cue < script.RareWindow {
+			until = later(until, at+time.Duration(s.Amount))
+		}
+	}
+	return until
+}
+
+// changedAt returns when a fault has last begun or ended.
+func (p *plan) changedAt(now time.Duration) (at time.Duration) {
+	for i := range p.faults {
+		switch f := &p.faults[i]; {
+		case f.Kind == abi.Reseed || f.At > now:
+		case f.Over() <= now:
+			at = later(at, f.Over())
+		default:
+			at = later(at, f.At)
+		}
+	}
+	return at
+}
+
+// healthyGroup returns the servers with which one can exchange a packet, directly or not. It returns
+// none if a fault touches them, or a link among them and the clients.
+func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Set {
+	var cut [1 + spec.MaxMachines]spec.Set // by sender
+	p.eachActive(now, func(f *script.Injection) {
+		if f.Kind == abi.Pause && now < f.Until {
+			up &^= f.From
+		}
+		for m := range p.names {
+			if f.Kind == abi.Cut && f.From.Has(m) {
+				cut[m] |= f.To
+			}
+		}
+	})
+	group := spec.Only(machine) & up
+	for grown := true; grown; {
+		before := group
+		for a := range p.names {
+			for b := range p.names {
+				if group.Has(a) && up.Has(b) && !(cut[a].Has(b) && cut[b].Has(a)) {
+					group |= spec.Only(b)
+				}
+			}
+		}
+		grown = group != before
+	}
+	healthy := true
+	p.eachActive(now, func(f *script.Injection) { healthy = healthy && !f.Touches(group|spec.Clients) })
+	if !healthy {
+		return 0
+	}
+	return group
+}
+
+func (p *plan) eachActive(now time.Duration, do func(*script.Injection)) {
+	for i := range p.faults {
+		if f := &p.faults[i]; f.Kind != abi.Reseed && f.At <= now && now < f.Over() {
+			do(f)
+		}
+	}
+}
