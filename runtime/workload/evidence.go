@@ -95,8 +95,8 @@ func wordsOf(text string) map[string]bool {
 }
 
 // about makes a conflict evidence of the values that the reads of a history have missed.
-func (r *register) about(conflict error, s *search, history accesses) error {
-	return &evidence{conflict, r.driver, r.written, func() map[string]finding { return s.missed(history) }}
+func (r *register) about(conflict error, writes map[string]*access, history accesses) error {
+	return &evidence{conflict, r.driver, r.written, func() map[string]finding { return history.missed(writes) }}
 }
 
 func (r *register) written() (all []written) {
@@ -112,10 +112,10 @@ func (r *register) written() (all []written) {
 
 // missed finds the reads of a history that return a value which had been replaced before they
 // began, or whose write was rejected.
-func (s *search) missed(history accesses) map[string]finding {
+func (all accesses) missed(writes map[string]*access) map[string]finding {
 	findings := map[string]finding{}
-	for _, read := range history {
-		old := s.writes[read.old]
+	for _, read := range all {
+		old := writes[read.old]
 		switch {
 		case !read.reads || !read.ok() || old == nil && read.old != "":
 			continue
@@ -123,7 +123,7 @@ func (s *search) missed(history accesses) map[string]finding {
 			findings[read.old] = finding{wire.Unexpected, read.op}
 			continue
 		}
-		for _, a := range history {
+		for _, a := range all {
 			newer := a.value
 			if newer == "" {
 				newer = a.old
@@ -134,7 +134,7 @@ func (s *search) missed(history accesses) map[string]finding {
 		}
 	}
 	if len(findings) == 0 {
-		return history.unread()
+		return all.unread()
 	}
 	return findings
 }

@@ -138,38 +138,3 @@ func (f *fake) reliable(effect func()) error {
 
 // has reports, now and then during the faults, that the store has a bug.
 func (f *fake) has(bug string) bool { return f.bug == bug && f.faulty && f.Intn(5) == 0 }
-
-// exhaustive is a Checker after Wing and Gong, since this module cannot require porcupine.
-func exhaustive(initial interface{}, history []Operation, steps int) (ok, decided bool) {
-	done, tried := make([]byte, len(history)), map[[2]interface{}]bool{}
-	var search func(state interface{}, left int) bool
-	search = func(state interface{}, left int) bool {
-		key, deadline := [2]interface{}{string(done), state}, int64(never)
-		if left == 0 || tried[key] {
-			return left == 0
-		}
-		tried[key] = true
-		for i, o := range history {
-			if done[i] == 0 && o.Return < deadline {
-				deadline = o.Return
-			}
-		}
-		for i, o := range history {
-			if done[i] != 0 || o.Call > deadline {
-				continue
-			}
-			if steps--; steps < 0 {
-				return false
-			}
-			if next, ok := o.Apply(state); ok {
-				if done[i] = 1; search(next, left-1) {
-					return true
-				}
-				done[i] = 0
-			}
-		}
-		return false
-	}
-	ok = search(initial, len(history))
-	return ok, steps >= 0
-}

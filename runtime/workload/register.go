@@ -9,7 +9,8 @@ import (
 
 // A Register reads and writes a few keys, and checks that the history of each is
 // linearizable: that every operation appears to take effect at one instant between its
-// call and its return. A failure lists a minimal set of operations that is not.
+// call and its return. Values are unique, so that takes no search and is always decided.
+// A failure lists the few operations that contradict each other.
 type Register struct {
 	Read  func(machine, key string) (string, error) // "" for a key that was never written
 	Write func(machine, key, value string) error
@@ -18,8 +19,9 @@ type Register struct {
 	// did. One that did not is treated as rejected.
 	CompareAndSwap func(machine, key, old, value string) (bool, error)
 
-	// Check is linearizable.Check, from module github.com/ijongo/ijongo/linearizable. That is
-	// a module of its own because it requires porcupine.
+	// Check, if not nil, is asked about a history that is not linearizable, and may accept it.
+	//
+	// Deprecated: Leave it out. The workload has its own check.
 	Check Checker
 
 	// Keys is their number. The default is 3.
@@ -45,7 +47,6 @@ type Operation = struct {
 func (s Register) Attach(c Cluster) {
 	d := newDriver(c, "Register", s.Options)
 	d.require(s.Read != nil && s.Write != nil, "a function is missing (set Read and Write)")
-	d.require(s.Check != nil, "Check is missing (go get github.com/ijongo/ijongo/linearizable, and set it to linearizable.Check)")
 	d.require(s.Keys >= 0, "Keys is negative (write 0 for the default)")
 	r := &register{Register: s, driver: d, byName: map[string]*key{}}
 	for i := 0; i < or(s.Keys, 3); i++ {
@@ -157,23 +158,55 @@ func (r *register) readAll() error {
 	return nil
 }
 
-// stepCost is what a step of a Checker takes from the budget. It keeps each state that it reaches.
-const stepCost = 100
-
-// check gives each key an equal part of the budget, and a failure as much again to shrink it.
+// check takes time n log n, and needs no budget.
 func (r *register) check() error {
-	steps := r.Budget / stepCost
 	for _, k := range r.keys {
-		s := newSearch(r.Check, k.history, steps/len(r.keys))
-		history := s.closure(k.history.acknowledged())
-		switch ok, decided := s.linearizable(history); {
-		case !decided:
-			r.cannotDecide(fmt.Sprintf("the budget of %d is too small for the %s on %s", r.Budget, count(len(history), "operation"), k.name))
-		case !ok:
-			s.steps = steps
-			history = s.shrink(history)
-			r.violated(checkLinear, r.about(conflictOf("no order explains these operations on "+k.name, s.involved(history)...), s, history))
+		history := k.history.effective()
+		if witness := history.unlinearizable(); witness != nil && !r.accepts(history) {
+			r.violated(checkLinear, r.contradiction(k, witness))
 		}
 	}
 	return nil
+}
+
+// contradiction lists some accesses with the writes that they have read, also rejected ones.
+func (r *register) contradiction(k *key, witness accesses) error {
+	var ops []*op
+	writes := k.history.writes()
+	for _, a := range witness {
+		witness = witness.with(writes[a.old])
+	}
+	for _, a := range witness {
+		ops = append(ops, a.op)
+	}
+	return r.about(conflictOf("no order explains these operations on "+k.name, ops...), writes, witness)
+}
+
+// stepCost is what a step of a Checker takes from the budget. It keeps each state that it reaches.
+const stepCost = 100
+
+// accepts reports whether a Checker of the harness's own is more lenient.
+func (r *register) accepts(history accesses) bool {
+	if r.Check == nil {
+		return false
+	}
+	ok, decided := r.Check("", history.operations(), r.Budget/stepCost/len(r.keys))
+	return ok && decided
+}
+
+func (all accesses) operations() (ops []Operation) {
+	for _, a := range all {
+		ops = append(ops, Operation{Call: a.call, Return: a.ack, Apply: a.apply})
+	}
+	return ops
+}
+
+func (a *access) apply(state interface{}) (next interface{}, ok bool) {
+	if a.reads && state != a.old {
+		return state, false
+	}
+	if a.value == "" {
+		return state, true
+	}
+	return a.value, true
 }

@@ -121,7 +121,7 @@ func registers(f *fake, o Options, _ bool) attacher {
 			})
 			return swapped, err
 		},
-		Check: exhaustive, Keys: 2, Options: o,
+		Keys: 2, Options: o,
 	}
 }
 

@@ -133,7 +133,6 @@ func TestNotDecided(t *testing.T) {
 		{"list", 50, "the budget of 50 is spent after"},
 		{"bank", 50, "the budget of 50 is spent after"},
 		{"fifo", 50, "the budget of 50 is spent after"},
-		{"register", 1000, "the budget of 1000 is too small for the"},
 		{"pop", 0, "indeterminate dequeues may have taken as many"},
 	} {
 		o := patient
@@ -231,13 +230,11 @@ func TestRejected(t *testing.T) {
 }
 
 func TestMistakes(t *testing.T) {
-	read, write := func(_, _ string) (string, error) { return "", nil }, func(_, _, _ string) error { return nil }
 	for want, w := range map[string]attacher{
 		"workload.Set: a function is missing (set Add and Read)": Set{},
 		"workload.List: an option is negative":                   List{Options: Options{Writers: -1}},
 		"workload.Set: both Readers and NoReaders are set":       Set{Options: Options{Readers: 1, NoReaders: true}},
 		"workload.Set: OnlySteps is set, but the cluster has no": Set{Options: Options{OnlySteps: true}},
-		"workload.Register: Check is missing (go get ":           Register{Read: read, Write: write},
 	} {
 		func() {
 			defer func() {
