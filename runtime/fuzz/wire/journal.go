@@ -6,9 +6,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
-// A Journal is where bytes have gone in a run of a simulated cluster whose failure is about values.
+// A Journal is where bytes have gone in a run of a simulated cluster whose failure is about values
+// or transactions.
 type Journal struct {
 	Values  []Value   // those that the failed check names, and the others that clients have written
+	Cycle   *Cycle    `json:",omitempty"` // that the failed check has found
 	Entries []Entry   // in order of time
 	Stacks  [][]Frame // outside the standard library, the innermost frame first
 

@@ -15,7 +15,13 @@ type Evidence interface {
 	Values() []wire.Value
 }
 
-// journalValues adds the values of those causes of a failure that are Evidence, if the run
+// Cyclic is an error that is a cycle of transactions.
+type Cyclic interface {
+	error
+	Cycle() *wire.Cycle
+}
+
+// journalValues adds what the causes of a failure have as Evidence or as a Cyclic, if the run
 // keeps a journal.
 func journalValues(causes []interface{}) {
 	if !journal(nil) {
@@ -23,12 +29,23 @@ func journalValues(causes []interface{}) {
 	}
 	aside(func() {
 		for _, cause := range causes {
-			var e Evidence
-			if err, ok := cause.(error); ok && errors.As(err, &e) {
-				data, err := json.Marshal(e.Values())
+			err, _ := cause.(error)
+			if part := journalOf(err); part.Values != nil || part.Cycle != nil {
+				data, err := json.Marshal(part)
 				must(err)
 				journal(&abi.Entry{Kind: abi.EntryValue, Data: data})
 			}
 		}
 	})
+}
+
+// journalOf returns the part of a journal that an error has.
+func journalOf(err error) (part wire.Journal) {
+	if e := Evidence(nil); errors.As(err, &e) {
+		part.Values = e.Values()
+	}
+	if c := Cyclic(nil); errors.As(err, &c) {
+		part.Cycle = c.Cycle()
+	}
+	return part
 }

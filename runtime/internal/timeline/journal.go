@@ -16,7 +16,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// Journal returns that of a run which has kept one, or nil if its failure is not about values.
+// Journal returns that of a run which has kept one, or nil if its failure is about neither values
+// nor a cycle.
 func Journal(dir control.Dir, names spec.Roster) (*wire.Journal, error) {
 	wd, err := syscall.Getwd() // os.Getwd may keep symbolic links
 	if err != nil {
@@ -26,7 +27,7 @@ func Journal(dir control.Dir, names spec.Roster) (*wire.Journal, error) {
 	if err := reports(dir, r.line); err != nil {
 		return nil, err
 	}
-	if r.err != nil || len(r.Values) == 0 {
+	if r.err != nil || len(r.Values) == 0 && r.Cycle == nil {
 		return nil, r.err
 	}
 	sort.SliceStable(r.Entries, func(i, j int) bool { return r.Entries[i].At < r.Entries[j].At })
@@ -80,11 +81,13 @@ func (r *journalReader) entry(f *fields) {
 	}
 	switch e.Machine = r.names[machine]; e.Kind {
 	case abi.EntryValue:
-		var values []wire.Value
-		if err := json.Unmarshal(e.Data, &values); err != nil {
+		var part wire.Journal
+		if err := json.Unmarshal(e.Data, &part); err != nil {
 			r.err = fmt.Errorf("the values of the failure: %w", err)
 		}
-		r.Values = append(r.Values, values...)
+		if r.Values = append(r.Values, part.Values...); part.Cycle != nil {
+			r.Cycle = part.Cycle
+		}
 		return
 	case wire.EntrySend, wire.EntryDrop, wire.EntryArrive, wire.EntryReceive:
 		e.Peer = r.names[peer]

@@ -38,7 +38,7 @@ func TestJournal(t *testing.T) {
 	if j := read(".a.1", server); j != nil {
 		t.Errorf("without values: %+v", j)
 	}
-	got := read("", entry("send", "", "v1", "10 0 1 9 0 0 2 0 0")+entry("value", "", `[{"Text":"v1","Fate":"lost"}]`, "40 0 0 0 0 0 0 0 0"))
+	got := read("", entry("send", "", "v1", "10 0 1 9 0 0 2 0 0")+entry("value", "", `{"Values":[{"Text":"v1","Fate":"lost"}]}`, "40 0 0 0 0 0 0 0 0"))
 	want := &wire.Journal{
 		Values: []wire.Value{{Text: "v1", Fate: wire.Lost}},
 		Stacks: [][]wire.Frame{{{Func: "kv.put", Pos: "my kv/put.go:7"}}},
@@ -50,5 +50,9 @@ func TestJournal(t *testing.T) {
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
+	}
+	got = read("", entry("value", "", `{"Cycle":{"Anomaly":"G0"}}`, "40 0 0 0 0 0 0 0 0"))
+	if got == nil || !reflect.DeepEqual(got.Cycle, &wire.Cycle{Anomaly: "G0"}) {
+		t.Errorf("with only a cycle: %+v", got)
 	}
 }
