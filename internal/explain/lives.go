@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// follow adds the lives of the values that the failure of a cluster is about. They come from a
-// further run, which should be the same as the failing one.
+// follow adds the lives of the values that the failure of a cluster is about, and its cycle. They
+// come from a further run, which should be the same as the failing one.
 func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outcome) error {
 	if failing.Oracle == wire.ExitCheck { // no check has looked at values
 		return nil
@@ -26,7 +26,11 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 		return nil
 	}
 	r.Lives = life.Of(o.Played.Journal)
-	if r.OtherLives = len(r.Lives) > 0 && (failing.Played == nil || o.Played.Hash != failing.Played.Hash); r.OtherLives {
+	other := failing.Played == nil || o.Played.Hash != failing.Played.Hash
+	if j := o.Played.Journal; j != nil && j.Cycle != nil {
+		r.Cycle, r.OtherCycle = j.Cycle, other && o.Text != failing.Text
+	}
+	if r.OtherLives = len(r.Lives) > 0 && other; r.OtherLives {
 		r.Lives[0].Doubts = append(r.Lives[0].Doubts, "Values and times are of another failing run: recording messages and files changes this one.")
 	}
 	return nil

@@ -25,6 +25,7 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 	for room := maxIssue / 4; ; room /= 2 {
 		m := &bugReport{Report: r, room: room}
 		m.writeFailure()
+		m.writePicture()
 		m.writeInput()
 		m.writeCause()
 		m.writeLines(lines)
@@ -103,6 +104,14 @@ func (m *bugReport) writeFailure() {
 	}
 	m.paragraph("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)
 	m.block(m.Text)
+}
+
+func (m *bugReport) writePicture() {
+	if p := m.Picture(); p != nil {
+		m.paragraph("## %s", quote.Sentence(m.public(p.Title, longestTitle)))
+		m.block(p.String())
+		m.sentences(p.Notes)
+	}
 }
 
 func (m *bugReport) writeInput() {

@@ -35,6 +35,9 @@ type Report struct {
 	Lives      []life.Life // of the values that a check misses or sees twice
 	OtherLives bool        // their times are not those of Records
 
+	Cycle      *wire.Cycle // of transactions, if the failure is one
+	OtherCycle bool        // it is not of the run that Text and Records are of
+
 	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
 	// a scenario differ in the seeds of its later steps. An input without events has none.
 	Chances []int

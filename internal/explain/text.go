@@ -12,6 +12,7 @@ import (
 func (r *Report) WriteText(w io.Writer, whole bool) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n%s\n\n", r.Test, quote.Line(r.Key), indent(r.Text))
+	r.writeCycle(&b)
 	for _, sentence := range r.Summary {
 		b.WriteString(quote.Line(sentence) + "\n")
 	}

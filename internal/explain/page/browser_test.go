@@ -24,7 +24,7 @@ func TestBrowser(t *testing.T) {
 		run  func(tab)
 	}{
 		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"Links", testLinks}, {"Hostile", testHostile},
-		{"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
+		{"Cycle", testCycle}, {"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			p.T = t
@@ -171,11 +171,24 @@ func testLinks(p tab) {
 	p.shows(selected, "the needle (1+1) of C")
 }
 
+func testCycle(p tab) {
+	p.open(cycleReport(p.T))
+	p.Look("cycle")
+	p.shows("#cycle h2", "G-single-realtime, a cycle of 3 transactions")
+	p.shows(".edge .kind", "wr\nrt\nrw")
+	p.shows(".involved", "append v7 to key1\nread key1 = [v2 v7]\nread key1 = [v2]")
+	p.Want(`[...document.querySelectorAll("#cycle text")].every(e => {
+		const text = e.getBoundingClientRect(), frame = (e.closest(".transaction")?.firstElementChild ?? e.closest("svg")).getBoundingClientRect();
+		return text.right <= frame.right && text.bottom <= frame.bottom})`)
+	p.choose("#cycle a", "#6")
+	p.shows(".row[aria-selected=true] .text", "#6 read at a: ok")
+}
+
 func testHostile(p tab) {
 	p.open(hostileReport(p.T))
 	p.Press("/script")
 	p.Hover(p.at(0.25, laneA))
-	for _, selector := range []string{"title", "h1", "#failure", "#summary li", "#evidence h2", "#evidence a code", ".row .text", "#tip", ".paste", "#versions dt", "[data-set=machines]"} {
+	for _, selector := range []string{"title", "h1", "#failure", "#cycle h2", ".transaction text", ".edge text", "#summary li", "#evidence h2", "#evidence a code", ".row .text", "#tip", ".paste", "#versions dt", "[data-set=machines]"} {
 		if text := p.texts(selector); !strings.Contains(text, quote.Line(hostile)) {
 			p.Errorf("%s shows %q", selector, text)
 		}

@@ -2,7 +2,8 @@
 //
 // # What is on the page
 //
-// The failure, the sentences on its cause and the rates of the steps come first. The chart has the
+// The failure, the sentences on its cause and the rates of the steps come first, and then a cycle
+// of transactions, as SVG, if the failure is one. The chart has the
 // steps, the chance of failure, a lane for each machine with its faults and states, and the
 // operations by their latency, as Jepsen plots them. Below it the findings link into the timeline,
 // which lists the lines of the range on view. A library has events in place of times, and its

@@ -88,6 +88,26 @@ func addOperation(r *explain.Report, i int, at time.Duration) {
 		wire.Record{At: s.Until, Kind: wire.Printed, Machine: "harness", Text: s.Text})
 }
 
+// cycleReport is that of a stale read in a transaction.
+func cycleReport(t *testing.T) *explain.Report {
+	r := clusterReport(t, 30)
+	r.Text += "\n#6 read at a: ok"
+	r.Cycle = &wire.Cycle{Anomaly: "G-single-realtime", Transactions: []wire.Transaction{{
+		Number: 1, Machine: "b", Result: wire.Indeterminate, Began: 300 * ms,
+		Ops:  []wire.MicroOp{{Key: "key1", Text: "read key1"}, {Key: "key1", Writes: true, Text: "append v7 to key1"}},
+		Next: wire.Dependency{Kind: "wr", Key: "key1", Why: "#2 saw v7, which #1 appended to key1"},
+	}, {
+		Number: 2, Machine: "c", Result: wire.Succeeded, Began: 600 * ms, Ended: 603 * ms,
+		Ops:  []wire.MicroOp{{Key: "key1", Text: "read key1 = [v2 v7]"}, {Key: "key2", Text: "read key2 = []"}},
+		Next: wire.Dependency{Kind: "rt", Why: "#2 ended before #6 began"},
+	}, {
+		Number: 6, Machine: "a", Result: wire.Succeeded, Began: 1800 * ms, Ended: 1807 * ms,
+		Ops:  []wire.MicroOp{{Key: "key1", Text: "read key1 = [v2]"}},
+		Next: wire.Dependency{Kind: "rw", Key: "key1", Why: "#6 did not see v7, which #1 appended to key1"},
+	}}}
+	return r
+}
+
 func libraryReport() *explain.Report {
 	return &explain.Report{Test: "FuzzRaft", Key: "violated: one leader", Text: "violated: one leader", Chances: []int{0, 10, 120, 200}, Runs: 200, Events: 3, Timeline: strings.Split(`node 1: Follower, term 0
 node 2: Follower, term 0
@@ -114,6 +134,9 @@ func hostileReport(t *testing.T) *explain.Report {
 	r.Shared[0].Text, r.Shared[0].Func, r.Shared[0].Pos = hostile, hostile, hostile
 	r.Lives[0].Value, r.Lives[0].Conclusion, r.Lives[0].Events[0].Text = hostile, hostile, hostile
 	r.Versions[0], r.Replay.Input, r.Replay.Package, r.Replay.Commands = explain.Version{Name: hostile, Version: hostile}, hostile, hostile, []string{hostile}
+	r.Cycle = &wire.Cycle{Anomaly: hostile, Summary: hostile, Transactions: []wire.Transaction{
+		{Machine: hostile, Ops: []wire.MicroOp{{Text: hostile}}, Next: wire.Dependency{Kind: hostile, Key: hostile, Why: hostile}},
+	}}
 	for i := range r.Records {
 		r.Records[i].Text = hostile
 	}
