@@ -56,4 +56,5 @@ func (s *stats) note(o *run.Outcome) {
 	if s.unsimulated == "" {
 		s.unsimulated = o.Unsimulated
 	}
+	s.workloads = s.workloads.Plus(o.Workloads)
 }

@@ -26,6 +26,7 @@ type stats struct {
 	costly                        uint64
 	steps, idle                   uint64
 	excused, leftOut, unsimulated string
+	workloads                     *wire.Workloads
 	every, until                  int // runs between two looks at the clock, and until the next
 	looked                        time.Time
 	reported, asked               time.Time
@@ -144,6 +145,7 @@ func (s *search) report() *wire.Stats {
 		Excused:     s.stats.excused,
 		LeftOut:     s.stats.leftOut,
 		Unsimulated: s.stats.unsimulated,
+		Workloads:   s.stats.workloads,
 		Untested:    !s.skips.tested && s.stats.execs > 0,
 		Mutators:    s.maker.Mixture(),
 	}

@@ -19,6 +19,8 @@ type Played struct {
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
+	Workloads *Workloads `json:",omitempty"`
+
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
 
 	Stacks [][]Frame `json:",omitempty"` // of the records of a census

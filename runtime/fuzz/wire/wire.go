@@ -135,18 +135,19 @@ type Stats struct {
 	Skipped     []Skip   // annotations whose expression has panicked
 	Forgotten   []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
 	Channels    []Channel
-	Known       uint64    `json:",omitempty"` // runs whose failure does not count
-	Costly      uint64    `json:",omitempty"` // runs that did many times the usual work
-	Steps       uint64    `json:",omitempty"` // of a cluster's scenarios that the search has drawn
-	IdleSteps   uint64    `json:",omitempty"` // those that had no effect, but for windows
-	Excused     string    `json:",omitempty"` // the first failure that did not count because of an outage
-	LeftOut     string    `json:",omitempty"` // why the first stored scenario that was not run was not
-	Unsimulated string    `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
-	Untested    bool      `json:",omitempty"` // every run was skipped
-	Held        int64     `json:",omitempty"` // the process exits because it retains this many bytes between runs
-	Why         *Why      `json:",omitempty"` // every few seconds, and at the end
-	Steering    *Steering `json:",omitempty"` // of a simulated cluster
-	Done        bool      // last message of this process: Execs used up or stopped
+	Known       uint64     `json:",omitempty"` // runs whose failure does not count
+	Costly      uint64     `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64     `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64     `json:",omitempty"` // those that had no effect, but for windows
+	Excused     string     `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut     string     `json:",omitempty"` // why the first stored scenario that was not run was not
+	Unsimulated string     `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
+	Workloads   *Workloads `json:",omitempty"` // of a simulated cluster
+	Untested    bool       `json:",omitempty"` // every run was skipped
+	Held        int64      `json:",omitempty"` // the process exits because it retains this many bytes between runs
+	Why         *Why       `json:",omitempty"` // every few seconds, and at the end
+	Steering    *Steering  `json:",omitempty"` // of a simulated cluster
+	Done        bool       // last message of this process: Execs used up or stopped
 }
 
 // A Channel is a kind of feedback and how many elements were new in it.

@@ -44,7 +44,8 @@ type status struct {
 	schedule.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
 
-	Idle int // steps that have had no effect
+	Idle  int // steps that have had no effect
+	Tally Tally
 
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time

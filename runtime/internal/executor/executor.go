@@ -50,7 +50,9 @@ type Executor struct {
 	oomKills uint64 // of the host, before the first run
 	unplayed int    // inputs since the latest run began
 
-	unsimulated string // what C has asked for in vain, in the latest run
+	// Of the latest run:
+	unsimulated string // what C has asked for in vain
+	workloads   *wire.Workloads
 
 	denial    denial  // in the latest run
 	faultless *denial // in the run without faults, once that has been made
@@ -143,13 +145,13 @@ func (e *Executor) Steerer() run.Steerer {
 // Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
 // all processes.
 func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
-	e.request, e.unstable = request, ""
+	e.request, e.unstable, e.workloads = request, "", nil
 	play := e.play
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
 	o, err = play()
-	o.Unsimulated = e.unsimulated
+	o.Unsimulated, o.Workloads = e.unsimulated, e.workloads
 	denial := e.denial // review may make another run
 	if err == nil {
 		err = e.review(&o)
@@ -196,6 +198,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	}
 	block, sum := control.BlockOf(e.head), e.head.Summary
 	played.Acted, played.Failed = block.Status.Times(), block.Status.Failed()
+	played.Workloads = e.workloads
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	if played.Hash = sum.Hash; j.Written || j.Watch.Census {

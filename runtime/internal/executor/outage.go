@@ -95,7 +95,7 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	}
 	lasted := (ended - began).Round(time.Second)
 	switch byClient := f.Check == control.HarnessCheck || status.Accused == script.Key(f.Check); {
-	case lasted <= tolerated || !byClient && !e.Declares(f.Check):
+	case lasted <= tolerated || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
 		return "", nil
 	case (byClient || cutsOffClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
 		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil

@@ -37,6 +37,7 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if e.unsimulated = unsimulatedIn(output); failure != nil && e.unsimulated != "" {
 		failure.Text += "\nin this run " + e.unsimulated
 	}
+	e.workloads = control.BlockOf(e.head).Status.Tally.Workloads(failure != nil)
 	if e.denial = denialIn(output, failure != nil); failure != nil {
 		err = e.dir.Full()
 	}

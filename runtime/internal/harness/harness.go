@@ -72,7 +72,14 @@ func New(c *spec.Spec) *Harness {
 	_, err = share(first)
 	must(err)
 	h.reporter = observe(c.OneProcess)
+	c.Run = ofWorkloads{h, &h.block.Status.Tally}
 	return h
+}
+
+// ofWorkloads is the spec.Run of a harness.
+type ofWorkloads struct {
+	*Harness
+	*control.Tally
 }
 
 // recover makes the checks that hold after the faults.
@@ -122,6 +129,9 @@ func (h *Harness) awaitChange(until time.Duration) {
 	}
 }
 
+// Deadline returns when the time to recover is over.
+func (h *Harness) Deadline() time.Duration { return h.end + h.recovery() }
+
 // retryPause is the time between two attempts of a check, or of the set-up.
 const retryPause = 200 * time.Millisecond
 
@@ -137,7 +147,7 @@ func (h *Harness) await(c spec.Check) {
 		if err == nil {
 			return
 		}
-		if Now() >= h.end+h.recovery() {
+		if Now() >= h.Deadline() {
 			Fail(h.Spec, c.Name, "", err.Error(), err)
 			return
 		}

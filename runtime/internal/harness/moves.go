@@ -143,7 +143,7 @@ func (h *Harness) finished(c *call) {
 // setsUpInTime waits for the set-up, and reports whether it is done by the end of the recovery.
 func (h *Harness) setsUpInTime() bool {
 	for len(h.Setup) > 0 && !h.begun {
-		if h.setupErr != nil && Now() >= h.end+h.recovery() {
+		if h.setupErr != nil && Now() >= h.Deadline() {
 			return false
 		}
 		time.Sleep(retryPause)

@@ -3,6 +3,7 @@ package harness
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -28,6 +29,16 @@ func (p *plan) back(machine int, at time.Duration) time.Duration {
 		}
 	}
 	return back
+}
+
+// Faultless reports whether there are none.
+func (p *plan) Faultless() bool {
+	for i := range p.faults {
+		if p.faults[i].Kind != abi.Reseed {
+			return false
+		}
+	}
+	return true
 }
 
 // held returns until when the crashes that have begun keep a machine down.

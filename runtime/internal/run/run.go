@@ -49,12 +49,13 @@ type Request struct {
 type Outcome struct {
 	Failure     *Failure
 	Played      *wire.Played
-	Timeline    []wire.Record // if the request has Trace
-	Unstable    string        // what differed when the executor repeated the run
-	Excused     string        // a failure that does not count, and why
-	LeftOut     string        // why the input, a stored scenario, was not run
-	Unsimulated string        // what C code has asked for that the simulator does not have
-	Outage      bool          // the run had a long one, so the engine is not to build on its input
+	Timeline    []wire.Record   // if the request has Trace
+	Unstable    string          // what differed when the executor repeated the run
+	Excused     string          // a failure that does not count, and why
+	LeftOut     string          // why the input, a stored scenario, was not run
+	Unsimulated string          // what C code has asked for that the simulator does not have
+	Workloads   *wire.Workloads // nil if the cluster has none
+	Outage      bool            // the run had a long one, so the engine is not to build on its input
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 

@@ -50,6 +50,8 @@ type Spec struct {
 	Settings []schedule.Setting // in the order of their declaration
 	Variants *Variants          // of which this is one; nil in the simulator
 
+	Run Run // in the process of machine 0
+
 	// Hear receives what a machine says.
 	Hear func(topic, machine string, at time.Duration, text string)
 }

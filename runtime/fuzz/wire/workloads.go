@@ -1,0 +1,91 @@
+package wire
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Workloads is what the workloads of a simulated cluster have done, in one run or in many.
+type Workloads struct {
+	Kinds     []OpKind `json:",omitempty"` // in the order of their first operations
+	Undecided uint64   `json:",omitempty"` // runs without a failure in which a check was not decided
+	Why       string   `json:",omitempty"` // in the first of them, and what to change
+}
+
+// An OpKind counts the operations of one kind by their results.
+type OpKind struct {
+	Workload, Name              string // such as "Set" and "remove"
+	Results
+	Error string `json:",omitempty"` // of the first that has not succeeded
+}
+
+// Results are numbers of operations.
+type Results struct{ OK, Rejected, Indeterminate uint64 }
+
+// Count adds an operation.
+func (k *Results) Count(r Result) {
+	switch r {
+	case Succeeded:
+		k.OK++
+	case Rejected:
+		k.Rejected++
+	default:
+		k.Indeterminate++
+	}
+}
+
+// Total returns the number of operations.
+func (k *Results) Total() uint64 { return k.OK + k.Rejected + k.Indeterminate }
+
+// Summary returns those of a workload's kinds as text: "add 20 ok, 3 indeterminate; read 19 ok".
+func (w *Workloads) Summary(workload string) string {
+	var parts []string
+	for _, k := range w.Kinds {
+		if k.Workload != workload {
+			continue
+		}
+		text := fmt.Sprintf("%s %d ok", k.Name, k.OK)
+		if k.Rejected > 0 {
+			text += fmt.Sprintf(", %d rejected", k.Rejected)
+		}
+		if k.Indeterminate > 0 {
+			text += fmt.Sprintf(", %d indeterminate", k.Indeterminate)
+		}
+		parts = append(parts, text)
+	}
+	return strings.Join(parts, "; ")
+}
+
+// Kind returns the counts of a kind, which it adds if need be. They are valid until the next call.
+func (w *Workloads) Kind(workload, name string) *OpKind {
+	for i := range w.Kinds {
+		if k := &w.Kinds[i]; k.Name == name && k.Workload == workload {
+			return k
+		}
+	}
+	w.Kinds = append(w.Kinds, OpKind{Workload: workload, Name: name})
+	return &w.Kinds[len(w.Kinds)-1]
+}
+
+// Plus returns the sum, and changes neither. Nil stands for a cluster without workloads.
+func (w *Workloads) Plus(more *Workloads) *Workloads {
+	if w == nil {
+		return more
+	} else if more == nil {
+		return w
+	}
+	sum := &Workloads{append([]OpKind(nil), w.Kinds...), w.Undecided + more.Undecided, firstOf(w.Why, more.Why)}
+	for _, m := range more.Kinds {
+		k := sum.Kind(m.Workload, m.Name)
+		k.OK, k.Rejected, k.Indeterminate = k.OK+m.OK, k.Rejected+m.Rejected, k.Indeterminate+m.Indeterminate
+		k.Error = firstOf(k.Error, m.Error)
+	}
+	return sum
+}
+
+func firstOf(a, b string) string {
+	if a != "" {
+		return a
+	}
+	return b
+}

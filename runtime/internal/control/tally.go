@@ -1,0 +1,63 @@
+package control
+
+import (
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
+)
+
+// A Tally is what the workloads of a run have done. It has no pointers, and counting does not allocate.
+type Tally struct {
+	used      int
+	kinds     [48]kindCount // all stock workloads together have fewer
+	undecided [512]byte     // the first reason
+}
+
+type kindCount struct {
+	workload, name, err         steer.Text
+	wire.Results
+}
+
+// Count adds an operation. One that has not succeeded has an error.
+func (t *Tally) Count(workload, name string, r wire.Result, err error) {
+	i := 0
+	for i < t.used && (t.kinds[i].name.View() != name || t.kinds[i].workload.View() != workload) {
+		i++
+	}
+	if i == len(t.kinds) {
+		return
+	}
+	k := &t.kinds[i]
+	if i == t.used {
+		t.used++
+		k.workload.Set(workload)
+		k.name.Set(name)
+	}
+	if err != nil && k.err.View() == "" {
+		k.err.Set(err.Error())
+	}
+	k.Count(r)
+}
+
+// CannotDecide notes why a check is not decided, unless another is not.
+func (t *Tally) CannotDecide(why string) {
+	if t.undecided[0] == 0 {
+		copy(t.undecided[:len(t.undecided)-1], why)
+	}
+}
+
+// Workloads returns the counts of a run, or nil if there are none. A run that has failed is decided.
+func (t *Tally) Workloads(failed bool) *wire.Workloads {
+	if t.used == 0 {
+		return nil
+	}
+	w := new(wire.Workloads)
+	for i := range t.kinds[:t.used] {
+		k := &t.kinds[i]
+		w.Kinds = append(w.Kinds, wire.OpKind{Workload: k.workload.String(), Name: k.name.String(), Results: k.Results, Error: k.err.String()})
+	}
+	if t.undecided[0] != 0 && !failed {
+		w.Undecided, w.Why = 1, script.TextOf(t.undecided[:])
+	}
+	return w
+}
