@@ -29,7 +29,8 @@ type Bank struct {
 	// negative.
 	Balance int
 
-	// Eventual allows a read to be of a stale snapshot, until the end.
+	// Eventual allows a read to be of a stale snapshot, until the end. That may be from before Open, or
+	// during it.
 	Eventual bool
 
 	Options Options
@@ -68,6 +69,7 @@ func (b *bank) whenOpen(do action) action {
 	return func(at route) *op {
 		if !b.opened {
 			o := b.begin(at, "open")
+			o.incidental = true
 			if !b.perform(o, func() (string, error) { return "", b.Open(at.machine, b.Accounts, b.Balance) }) {
 				return o
 			}
@@ -120,7 +122,9 @@ func (b *bank) audit(at route) *op {
 // settle is a final read.
 func (b *bank) settle(at route) (*op, error) {
 	o, balances := b.read(at)
-	if balances == nil {
+	if balances == nil && b.Eventual {
+		return o, b.blame(o, anyAccount, fmt.Sprintf("#%d lacks accounts that were opened", o.number))
+	} else if balances == nil {
 		return o, nil
 	}
 	err := b.unexplained(o, balances)
@@ -140,6 +144,9 @@ func (b *bank) read(at route) (*op, []int) {
 	}) {
 		return o, nil
 	}
+	if b.Eventual && b.Open != nil && b.unopened(balances) {
+		return o, nil
+	}
 	total := 0
 	for account, balance := range balances {
 		if total += balance; balance < 0 && b.Balance > 0 {
@@ -152,6 +159,20 @@ func (b *bank) read(at route) (*op, []int) {
 		return o, nil
 	}
 	return o, balances
+}
+
+// unopened reports whether a snapshot may be from before the end of Open: it lacks accounts, or their
+// money, and shows no transfer.
+func (b *bank) unopened(balances []int) bool {
+	opened := 0
+	for _, balance := range balances {
+		if balance == b.Balance {
+			opened++
+		} else if balance != 0 {
+			return false
+		}
+	}
+	return opened < b.Accounts && len(balances) <= b.Accounts
 }
 
 // unexplained reports a balance outside the bounds that the transfers give it.

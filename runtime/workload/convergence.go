@@ -8,6 +8,9 @@ import (
 // Convergence checks that after the faults all machines come to the same state, as those
 // of a gossip protocol or a CRDT must. It does not say which: add a [Set] to check for lost
 // writes.
+//
+// With [Options.Progress] the machines of a majority have to agree within that time of the last
+// write, also while the others are down.
 type Convergence struct {
 	// Write, if not nil, changes the state at a machine, using a unique value.
 	Write func(machine, value string) error
@@ -24,33 +27,38 @@ func (s Convergence) Attach(c Cluster) {
 	d := newDriver(c, "Convergence", s.Options)
 	d.require(s.Read != nil, "a function is missing (set Read)")
 	l := newLedger(d)
+	agreement := &demand{lacks: "the machines have not agreed"}
 	if s.Write != nil {
-		write := l.writer("write", s.Write)
+		write := agreement.postponedBy(l.writer("write", s.Write), c)
 		d.writers(write).offer(d.stepOf("write", write))
 		d.finallyWrites(write)
 	}
-	d.finally(checkConverged, func() error { return s.compare(l) })
+	if d.Progress > 0 {
+		reader := &client{demand: agreement}
+		agreement.try = func(machines []string) error { return s.compare(l, reader, machines) }
+		d.demands = append(d.demands, agreement)
+	}
+	d.finally(checkConverged, func() error { return s.compare(l, d.checker, d.machines()) })
 	d.conclude()
 }
 
-// compare reads all machines. It makes one pass over the answers, and needs no budget.
-func (s Convergence) compare(l *ledger) error {
+// compare reads some machines. It makes one pass over the answers, and needs no budget.
+func (s Convergence) compare(l *ledger, c *client, machines []string) error {
 	var first *op
-	for _, machine := range l.machines() {
-		at := route{l.checker, machine}
+	return c.everywhere(machines, func(at route) (*op, error) {
 		o := l.begin(at, "read")
+		o.incidental = true
 		switch {
 		case !l.perform(o, func() (string, error) { return s.Read(at.machine) }):
-			return conflictOf(machine+" does not answer", o)
 		case first == nil:
 			first = o
 		case o.result != first.result:
 			a, b := firstDifference(first.result, o.result)
-			summary := fmt.Sprintf("%s has %q where %s has %q", first.machine, a, machine, b)
-			return l.aboutStates(conflictOf(summary, first, o), first, o)
+			summary := fmt.Sprintf("%s has %q where %s has %q", first.machine, a, at.machine, b)
+			return o, l.aboutStates(conflictOf(summary, first, o), first, o)
 		}
-	}
-	return nil
+		return o, nil
+	})
 }
 
 // firstDifference returns the lines in which two texts first differ, or parts of them.

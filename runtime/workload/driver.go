@@ -29,9 +29,9 @@ type driver struct {
 
 	ops, values int
 	clock       int64
-	busy        int    // clients that are in an operation
-	spent       int    // of the budget
-	undecided   string // the first reason
+	busy        int // clients that are in an operation
+	verdict
+	progress
 }
 
 // A route is a client, and the machine that it asks.
@@ -45,7 +45,7 @@ type action func(at route) *op
 
 func newDriver(c Cluster, name string, o Options) *driver {
 	d := &driver{Options: o.withDefaults(), cluster: c, name: name, checker: new(client), sessions: new(int)}
-	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Budget >= 0,
+	d.require(o.Writers >= 0 && o.Readers >= 0 && o.Pause >= 0 && o.Timeout >= 0 && o.Progress >= 0 && o.Budget >= 0,
 		"an option is negative (write 0 for the default)")
 	d.require(!o.NoReaders || o.Readers == 0, "both Readers and NoReaders are set (leave out one)")
 	if c, ok := c.(*cluster.Cluster); ok {
@@ -54,7 +54,19 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	}
 	_, hasSteps := c.(mover)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
+	d.require(d.inside != nil || o.Progress == 0, "Progress is set, but the cluster does not report its faults (attach it to a *cluster.Cluster)")
+	if o.Progress > 0 {
+		d.demandProgress()
+	}
 	return d
+}
+
+// run returns the one in progress, or nil outside the simulator.
+func (d *driver) run() spec.Run {
+	if d.inside == nil {
+		return nil
+	}
+	return d.inside.Run
 }
 
 // require panics if the harness has described the workload wrongly.
@@ -90,27 +102,40 @@ func (d *driver) begin(at route, what string) *op {
 func (d *driver) perform(o *op, f func() (string, error)) bool {
 	var result string
 	invocation := harness.Invoke(o.what, o.machine)
-	done, timer := make(chan error, 1), time.NewTimer(d.Timeout)
+	done, timer := make(chan error, 1), time.NewTimer(o.demand.timeout(d.Timeout))
+	o.client.timer = timer
 	defer timer.Stop()
 	go func() {
 		var err error
 		caller := enterSession(o.session)
 		result, err = f()
-		leaveSession(caller)
+		if leaveSession(caller); err == nil && o.demand != nil && !o.incidental {
+			o.demand.met = d.cluster.Now() // even after the timeout
+		}
 		done <- err
 	}()
 	select {
 	case o.err = <-done:
 	case <-timer.C:
-		o.err, o.client.session = fmt.Errorf("no answer within %v", d.Timeout), 0
+		o.err, o.client.session = fmt.Errorf("no answer within %v", d.waited(o)), 0
 	}
+	o.client.timer = nil
 	if o.ended = d.cluster.Now(); o.err == nil {
 		d.clock++
 		o.result, o.ack = result, d.clock
 	}
 	printLine(o)
+	d.count(o)
 	invocation.Complete(o.completion())
 	return o.ok()
+}
+
+// waited returns the timeout of an operation, which a demand may have cut short.
+func (d *driver) waited(o *op) time.Duration {
+	if o.demand == nil {
+		return d.Timeout
+	}
+	return (d.cluster.Now() - o.began).Round(time.Millisecond)
 }
 
 // anywhere acts at a random machine, and then at the next while they reject it.
@@ -147,17 +172,25 @@ func (d *driver) finally(name string, holds func() error) {
 	})
 }
 
+// lastAttempt reports whether the time to recover is over, so that a final check will not be retried.
+func (d *driver) lastAttempt() bool {
+	run := d.run()
+	return run == nil || d.cluster.Now() >= run.Deadline()
+}
+
 // finallyWrites adds the check that some machine accepts a write.
 func (d *driver) finallyWrites(write action) {
 	d.finally(checkWrites, func() error { return d.somewhere(write) })
 }
 
 // somewhere acts at one machine after the other until that succeeds.
-func (d *driver) somewhere(do action) error {
+func (d *driver) somewhere(do action) error { return d.checker.somewhere(d.machines(), do) }
+
+func (c *client) somewhere(machines []string, do action) error {
 	var failed []*op
-	for _, machine := range d.machines() {
-		o := do(route{d.checker, machine})
-		if o.ok() {
+	for _, machine := range machines {
+		o := do(route{c, machine})
+		if o.ok() && !o.vain {
 			return nil
 		}
 		failed = append(failed, o)
@@ -167,9 +200,13 @@ func (d *driver) somewhere(do action) error {
 
 // everywhere reads at each machine. read returns what is wrong with an answer.
 func (d *driver) everywhere(read func(at route) (*op, error)) error {
+	return d.checker.everywhere(d.machines(), read)
+}
+
+func (c *client) everywhere(machines []string, read func(at route) (*op, error)) error {
 	var rejected []*op
-	for _, machine := range d.machines() {
-		switch o, err := read(route{d.checker, machine}); {
+	for _, machine := range machines {
+		switch o, err := read(route{c, machine}); {
 		case o.rejected():
 			rejected = append(rejected, o)
 		case !o.ok():
@@ -178,7 +215,7 @@ func (d *driver) everywhere(read func(at route) (*op, error)) error {
 			return err
 		}
 	}
-	if len(rejected) == len(d.machines()) {
+	if len(rejected) == len(machines) {
 		return conflictOf("every machine rejects the read", rejected...)
 	}
 	return nil
@@ -189,35 +226,4 @@ func (d *driver) violated(check string, err error) {
 	if err != nil {
 		d.cluster.Violated(check, "%v", err)
 	}
-}
-
-// afford takes n comparisons from the budget, if it has them.
-func (d *driver) afford(n int) bool {
-	if n > d.Budget-d.spent {
-		d.cannotDecide(fmt.Sprintf("the budget of %d is spent after %s", d.Budget, count(d.ops, "operation")))
-		return false
-	}
-	d.spent += n
-	return true
-}
-
-func (d *driver) cannotDecide(why string) {
-	if d.undecided == "" {
-		d.undecided = why
-	}
-}
-
-// conclude adds the last check, which gives the verdict on a history without a failure.
-func (d *driver) conclude() {
-	d.finally(checkDecided, func() error {
-		switch {
-		case d.undecided == "":
-			printLine(d.name + ": no contradiction in " + count(d.ops, "operation"))
-		case d.MustDecide:
-			d.cluster.Violated(checkDecided, "%s", d.undecided)
-		default:
-			printLine(d.name + ": not decided: " + d.undecided)
-		}
-		return nil
-	})
 }

@@ -64,6 +64,7 @@ func ExampleCounter() {
 	// #3 read at a: 2 (0.000s to 0.000s)
 	// #4 increment at a: ok (0.000s to 0.000s)
 	// #5 read at a: 3 (0.000s to 0.000s)
+	// Counter: increment 2 ok, 1 indeterminate; read 2 ok
 	// Counter: no contradiction in 5 operations
 }
 

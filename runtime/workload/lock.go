@@ -7,8 +7,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// A Lock acquires and releases one fenced lock. No two owners may hold it at once, and
-// each acquisition must get a token of its own, greater than those of all that ended
+// A Lock acquires and releases one lock or lease. No two owners may hold it at once, and
+// each acquisition must get a fencing token of its own, greater than those of all that ended
 // before it began. After the faults the lock must be available again.
 type Lock struct {
 	// Acquire tries to take the lock for an owner, which is unique to the call. It returns
@@ -16,12 +16,19 @@ type Lock struct {
 	Acquire func(machine, owner string) (token int64, err error)
 
 	// Release frees the lock if the owner holds it, and otherwise does nothing. It is also
-	// called after an indeterminate Acquire.
+	// called after an indeterminate Acquire, and in other sessions than that of Acquire.
 	Release func(machine, owner string) error
 
 	// Lease is how long after the call of Acquire the lock is guaranteed, or 0 if it never
 	// expires. After that only the tokens protect a resource.
 	Lease time.Duration
+
+	// Renew, if not nil, guarantees the lock for another Lease from its call on. It returns
+	// [ErrRejected] if the owner has lost the lock.
+	Renew func(machine, owner string) error
+
+	// NoTokens is for a lock without fencing. What Acquire returns for a token is ignored.
+	NoTokens bool
 
 	Options Options
 }
@@ -31,9 +38,10 @@ func (s Lock) Attach(c Cluster) {
 	d := newDriver(c, "Lock", s.Options)
 	d.require(s.Acquire != nil && s.Release != nil, "a function is missing (set Acquire and Release)")
 	d.require(s.Lease >= 0, "Lease is negative (write 0 for a lock that never expires)")
+	d.require(s.Renew == nil || s.Lease > 0, "Renew is set, but the lock never expires (set Lease)")
 	l := &lock{Lock: s, driver: d, tokens: map[int64]*op{}}
 	const claimed = "a claim of a workload's lock"
-	contenders := d.newTeam("writer", d.Writers, l.contend)
+	contenders := d.newTeam("writer", d.Writers, l.contend).demanding("no acquire has succeeded", l.probe)
 	contenders.offer(step{
 		name: "acquire", makes: claimed,
 		suits: func(c *client) bool { return c.claim == nil },
@@ -44,7 +52,15 @@ func (s Lock) Attach(c Cluster) {
 		suits: func(c *client) bool { return c.claim != nil },
 		do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.giver(c)).err },
 	})
+	if s.Renew != nil {
+		contenders.offer(step{
+			name: "renew", needs: claimed,
+			suits: func(c *client) bool { return c.claim != nil && c.claim.ok() },
+			do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.renewer(c.claim)).err },
+		})
+	}
 	d.finally(checkWrites, l.available)
+	d.finallyTries("release", func(at route) *op { return l.releaser(l.claims[len(l.claims)-1])(at) })
 	d.conclude()
 }
 
@@ -62,14 +78,20 @@ type claim struct {
 	*op
 	owner    string
 	token    int64
+	since    *op // the acquisition, or its latest renewal
+	refusal  *op // its latest release that was rejected
+	releases int // that were not rejected
 	released bool
 }
 
 // contend is the turn of a client. It holds the lock from one of its turns to the next.
 func (l *lock) contend(c *client) {
-	if c.claim == nil {
+	switch {
+	case c.claim == nil:
 		l.anywhere(c, l.take)
-	} else {
+	case l.Renew != nil && c.claim.ok() && c.claim.releases == 0 && intn(2) == 0:
+		l.anywhere(c, l.renewer(c.claim))
+	default:
 		l.anywhere(c, l.giver(c))
 	}
 }
@@ -96,18 +118,23 @@ func (l *lock) giver(c *client) action {
 }
 
 // leased reports whether a claim cannot have expired.
-func (l *lock) leased(c *claim) bool { return l.Lease == 0 || l.cluster.Now() < c.began+l.Lease }
+func (l *lock) leased(c *claim) bool { return l.Lease == 0 || l.cluster.Now() < c.since.began+l.Lease }
 
 func (l *lock) acquire(at route) *claim {
 	var token int64
 	c, highest := &claim{owner: l.newValue()}, l.highest
 	c.op = l.begin(at, "acquire for "+c.owner)
+	c.since = c.op
 	if l.perform(c.op, func() (_ string, err error) {
-		token, err = l.Acquire(at.machine, c.owner)
+		if token, err = l.Acquire(at.machine, c.owner); l.NoTokens {
+			return "", err
+		}
 		return fmt.Sprint("token ", token), err
 	}) {
-		c.token = token
-		l.granted(c, highest)
+		if l.hold(c); !l.NoTokens {
+			c.token = token
+			l.fence(c, highest)
+		}
 	}
 	if !c.rejected() {
 		l.claims = append(l.claims, c)
@@ -115,14 +142,23 @@ func (l *lock) acquire(at route) *claim {
 	return c
 }
 
-// granted checks a new claim. before had the highest token when it began.
-func (l *lock) granted(c, before *claim) {
-	if l.leased(c) { // or it may have come and gone before the holder's
-		if h := l.holder; h != nil && l.leased(h) {
-			l.violated(checkExclusive, conflictOf(c.owner+" gets it before "+h.owner+" releases it", h.op, c.op))
-		}
-		l.holder = c
+// hold makes a claim the holder, if it is certain that it has the lock now.
+func (l *lock) hold(c *claim) {
+	if !c.ok() || c.releases > 0 || !l.leased(c) { // it may have come and gone before the holder's
+		return
 	}
+	if h := l.holder; h != nil && h != c && l.leased(h) {
+		first, second := h, c
+		if c.ack < h.ack {
+			first, second = c, h
+		}
+		l.violated(checkExclusive, conflictOf(second.owner+" gets it before "+first.owner+" releases it", h.op, h.since, c.op, c.since, c.refusal))
+	}
+	l.holder = c
+}
+
+// fence checks the token of a new claim. before had the highest when it began.
+func (l *lock) fence(c, before *claim) {
 	if other := l.tokens[c.token]; other != nil {
 		l.violated(checkTokens, conflictOf(fmt.Sprintf("token %d is granted twice", c.token), other, c.op))
 	} else if before != nil && c.token < before.token {
@@ -133,19 +169,49 @@ func (l *lock) granted(c, before *claim) {
 	}
 }
 
-func (l *lock) releaser(c *claim) action {
+func (l *lock) renewer(c *claim) action {
 	return func(at route) *op {
-		if l.holder == c {
-			l.holder = nil
+		o := l.begin(at, "renew for "+c.owner)
+		o.incidental = true
+		if l.perform(o, func() (string, error) { return "", l.Renew(at.machine, c.owner) }) {
+			c.since = o
+			l.hold(c)
 		}
-		o := l.begin(at, "release for "+c.owner)
-		// An indeterminate Acquire may still arrive after its release.
-		c.released = l.perform(o, func() (string, error) { return "", l.Release(at.machine, c.owner) }) && c.ok()
 		return o
 	}
 }
 
-// available releases all that may hold the lock, and acquires it.
+func (l *lock) releaser(c *claim) action {
+	return func(at route) *op {
+		if c.releases++; l.holder == c {
+			l.holder = nil
+		}
+		o := l.begin(at, "release for "+c.owner)
+		o.incidental = true
+		if l.perform(o, func() (string, error) { return "", l.Release(at.machine, c.owner) }) {
+			c.released = c.ok() // an indeterminate Acquire may still arrive after its release
+		} else if o.rejected() {
+			c.releases, c.refusal = c.releases-1, o
+			l.hold(c)
+		}
+		return o
+	}
+}
+
+// probe releases all that may hold the lock, and takes it. A lease that seems expired may have begun late.
+func (l *lock) probe(at route) *op {
+	for _, c := range l.claims {
+		if c.released {
+			continue
+		}
+		if o := l.releaser(c)(at); !o.ok() {
+			return o
+		}
+	}
+	return l.take(at)
+}
+
+// available is the final check: a probe with each operation at any machine.
 func (l *lock) available() error {
 	for _, c := range l.claims {
 		if !c.released && l.leased(c) {

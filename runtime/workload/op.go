@@ -20,6 +20,9 @@ type op struct {
 	err             error
 	began, ended    time.Duration
 
+	incidental bool // its success is no progress
+	vain       bool // it has succeeded, but not found what it asked for
+
 	// Calls and acknowledgments are counted, as simulated instants may be equal.
 	call, ack int64
 }
@@ -42,6 +45,14 @@ func (o *op) completion() control.Completion {
 
 // precedes reports whether o was acknowledged before p began.
 func (o *op) precedes(p *op) bool { return o.ack < p.call }
+
+// kind returns the first word of what it does.
+func (o *op) kind() string {
+	if i := strings.IndexByte(o.what, ' '); i >= 0 {
+		return o.what[:i]
+	}
+	return o.what
+}
 
 func (o *op) title() string { return fmt.Sprintf("#%d %s at %s", o.number, o.what, o.machine) }
 

@@ -15,6 +15,7 @@ type Queue struct {
 
 	// Dequeue receives one value and acknowledges it. It returns "" and no error if there is
 	// none. If only the acknowledgment fails, it returns the value with the error.
+	// A call that never returns may keep one value, whose loss is then not decided.
 	Dequeue func(machine string) (string, error)
 
 	// AtMostOnce is for a queue that removes a value as it delivers it. No value may be
@@ -34,7 +35,7 @@ type Queue struct {
 func (s Queue) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "Queue", s.Options))
 	l.require(s.Enqueue != nil && s.Dequeue != nil, "a function is missing (set Enqueue and Dequeue)")
-	q := &queue{Queue: s, ledger: l, running: map[*op]bool{}}
+	q := &queue{Queue: s, ledger: l}
 	enqueue := l.writer("enqueue", s.Enqueue)
 	dequeue := func(at route) *op {
 		o, _ := q.dequeue(at)
@@ -50,26 +51,35 @@ func (s Queue) Attach(c Cluster) {
 		return o
 	})
 	l.finally(checkDelivered, q.drain)
+	if s.FIFO {
+		l.finally(checkRealTime, q.settleOrder)
+	}
 	l.conclude()
 }
 
 type queue struct {
 	Queue
 	*ledger
-	running  map[*op]bool // calls of Dequeue, also those that have timed out
-	doubtful int          // those that have failed, and may have taken a value
-	excused  int          // values that one of those may have held back
+	holders     []*holder    // in the order of their calls
+	overtakings []overtaking // that a holder may explain
+}
+
+// A holder is a dequeue that may have taken one value without returning it: it has failed, or is
+// running, perhaps beyond its timeout.
+type holder struct {
+	*op
+	running bool
 }
 
 // dequeue also reports whether it has received a value.
 func (q *queue) dequeue(at route) (o *op, received bool) {
 	var got bool
 	o = q.begin(at, "dequeue")
+	h := &holder{op: o, running: true}
+	q.holders = append(q.holders, h)
 	ok := q.perform(o, func() (string, error) {
-		q.running[o] = true
 		value, err := q.Dequeue(at.machine)
-		delete(q.running, o)
-		q.returned(o, value, err) // here, as it counts even after the timeout
+		q.returned(h, value, err) // here, as it counts even after the timeout
 		if got = value != ""; !got {
 			return "empty", err
 		}
@@ -82,58 +92,51 @@ func (q *queue) dequeue(at route) (o *op, received bool) {
 }
 
 // returned records the result of a call of Dequeue.
-func (q *queue) returned(o *op, value string, err error) {
-	if value == "" {
-		if err != nil && !errors.Is(err, ErrRejected) {
-			q.doubtful++
-		}
-		return
+func (q *queue) returned(h *holder, value string, err error) {
+	if h.running = false; value != "" || err == nil || errors.Is(err, ErrRejected) {
+		q.dismiss(h)
 	}
+	if value != "" {
+		q.delivered(h.op, value)
+	}
+}
+
+func (q *queue) dismiss(h *holder) {
+	for i := len(q.holders) - 1; i >= 0; i-- {
+		if q.holders[i] == h {
+			q.holders = append(q.holders[:i], q.holders[i+1:]...)
+			return
+		}
+	}
+}
+
+func (q *queue) delivered(o *op, value string) {
 	o.result = value
 	var before *op
 	if e := q.byValue[value]; e != nil {
 		before = e.last
 	}
 	e := q.saw(o, value)
+	q.explain(e, o)
 	switch {
 	case e == nil:
 	case before == nil:
 		if q.FIFO && q.afford(len(q.entries)) {
-			q.violated(checkRealTime, q.overtaken(e))
+			q.checkOrder(e)
 		}
 	case q.AtMostOnce && before.err == nil: // or its acknowledgment has failed
 		q.violated(checkOnce, q.about(conflictOf(value+" is delivered twice", e.write, before, o), wire.Duplicated, o, e))
 	}
 }
 
-// overtaken reports a value that was enqueued after e, and delivered before the first
-// delivery of e began.
-func (q *queue) overtaken(e *entry) error {
-	for _, later := range q.entries {
-		if later.first == nil || !e.write.precedes(later.write) || !later.first.precedes(e.first) {
-			continue
-		}
-		summary := later.value + " is delivered before " + e.value
-		if q.excused == q.doubtful && !q.runsSince(later.first) {
-			return conflictOf(summary, e.write, later.write, later.first, e.first)
-		}
-		if q.excused < q.doubtful {
-			q.excused++
-			q.cannotDecide(summary + ", but an indeterminate dequeue may have held that back")
-		}
-		break
-	}
-	return nil
-}
-
-// runsSince reports whether a dequeue that began before the end of o is still running.
-func (q *queue) runsSince(o *op) bool {
-	for other := range q.running {
-		if !o.precedes(other) {
-			return true
+// keepers returns the dequeues that may have a value which will not be delivered again.
+func (q *queue) keepers() (ops []*op) {
+	for _, h := range q.holders {
+		if h.running || q.AtMostOnce {
+			ops = append(ops, h.op)
 		}
 	}
-	return false
+	return ops
 }
 
 // drain dequeues until the machines have no more, and reports what is missing.
@@ -157,12 +160,15 @@ func (q *queue) drain() error {
 		return nil
 	}
 	summary := "no dequeue has returned " + missing[0].value + andMore(len(missing)-1)
-	if taken := q.doubtful + len(q.running); q.AtMostOnce && len(missing) <= taken && anyOK(last) {
-		q.cannotDecide(summary + ", but " + count(taken, "indeterminate dequeue") + " may have taken as many")
+	keepers := q.keepers()
+	if len(missing) <= len(keepers) && anyOK(last) && (q.AtMostOnce || q.lastAttempt()) {
+		q.cannotDecide(fmt.Sprintf("%s, but %s may have taken as many (%s)", summary, count(len(keepers), "indeterminate dequeue"), fewerIndeterminate))
 		return nil
 	}
-	return q.about(conflictOf(summary, append(last, missing[0].write)...), wire.Lost, nil, missing...)
+	return q.about(conflictOf(summary, append(append(last, keepers...), missing[0].write)...), wire.Lost, nil, missing...)
 }
+
+const fewerIndeterminate = "return workload.Rejected for an error that cannot have taken a value, or raise Options.Timeout"
 
 func anyOK(ops []*op) bool {
 	for _, o := range ops {

@@ -54,12 +54,16 @@ func (s Register) Attach(c Cluster) {
 		r.keys, r.names, r.byName[k.name] = append(r.keys, k), append(r.names, k.name), k
 	}
 	writers := d.writers(r.change)
+	writers.probe = r.replace
 	if writers.offer(r.onKey("write", r.writeStep)); s.CompareAndSwap != nil {
 		writers.offer(r.onKey("swap", r.swapStep))
 	}
 	d.readers(func(at route) *op { return r.read(at, r.anyKey()) }).offer(r.onKey("read", r.readStep))
 	d.finally(checkDurable, r.readAll) // before the last write, which would hide a loss
 	d.finallyWrites(func(at route) *op { return r.write(at, r.anyKey()) })
+	if s.CompareAndSwap != nil {
+		d.finallyTries("swap", r.uncontendedSwap)
+	}
 	d.finally(checkLinear, r.check)
 	d.conclude()
 }
@@ -103,11 +107,12 @@ func (r *register) swapStep(at route, k *key) error {
 	return r.at(at, func(at route) *op { return r.swap(at, k, old) }).err
 }
 
-func (r *register) read(at route, k *key) *op {
+func (r *register) read(at route, k *key) *op { return r.load(r.begin(at, "read "+k.name), k) }
+
+func (r *register) load(o *op, k *key) *op {
 	var value string
-	o := r.begin(at, "read "+k.name)
 	if r.perform(o, func() (_ string, err error) {
-		value, err = r.Read(at.machine, k.name)
+		value, err = r.Read(o.machine, k.name)
 		return fmt.Sprintf("%q", value), err
 	}) {
 		k.latest, k.history = value, append(k.history, &access{op: o, reads: true, old: value})
@@ -119,6 +124,24 @@ func (r *register) change(at route) *op {
 	k := r.anyKey()
 	if r.CompareAndSwap == nil || k.latest == "" || intn(2) == 0 {
 		return r.write(at, k)
+	}
+	return r.swap(at, k, k.latest)
+}
+
+// replace reads a key before it writes it, which after the faults would hide a loss.
+func (r *register) replace(at route) *op {
+	k := r.anyKey()
+	o := r.begin(at, "read "+k.name)
+	o.incidental = true
+	r.load(o, k)
+	return r.write(at, k)
+}
+
+// uncontendedSwap replaces a value that it has just written.
+func (r *register) uncontendedSwap(at route) *op {
+	k := r.keys[0]
+	if o := r.write(at, k); !o.ok() {
+		return o
 	}
 	return r.swap(at, k, k.latest)
 }

@@ -39,6 +39,7 @@ func (s Set) Attach(c Cluster) {
 	adding.makes = addedValue
 	if writers.offer(adding); s.Remove != nil {
 		writers.offer(s.removal(l))
+		l.finallyTries("remove", func(at route) *op { return s.remove(l, at, l.acked[0]) })
 	}
 	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(add)
 }

@@ -33,7 +33,7 @@ func (t *team) offer(s step) {
 		return
 	}
 	if s.suits == nil {
-		s.suits = func(*client) bool { return true }
+		s.suits = anyClient
 	}
 	m := c.Move(s.name, func(call cluster.Call) error { return t.call(&s, call) }, s.args...)
 	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
@@ -51,13 +51,8 @@ func (t *team) call(s *step, call cluster.Call) error {
 	if c == nil {
 		return fmt.Errorf("no %s is free to %s within %v", t.role, s.name, patience)
 	}
-	err := s.do(call, c)
-	if t.Pause > 0 {
-		time.AfterFunc(t.Pause, func() { t.release(c) })
-	} else {
-		t.release(c)
-	}
-	return err
+	defer t.rest(c)
+	return s.do(call, c)
 }
 
 // stepOf returns the step of an action without arguments.

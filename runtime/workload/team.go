@@ -7,15 +7,18 @@ import "time"
 type team struct {
 	*driver
 	role    string
+	probe   action // what has to succeed for progress, if it is demanded
 	clients []*client
 	waiting []*waiter // in the order of their arrival
 }
 
 // A client makes one operation at a time, in a turn of its own or for a step.
 type client struct {
-	session int    // 0 until its next operation
-	taken   bool   // it is in an operation, or in the pause after one
-	claim   *claim // of a lock, which it has yet to release
+	session int         // 0 until its next operation
+	timer   *time.Timer // of its operation
+	demand  *demand     // that its successes meet, or nil
+	taken   bool        // it is in an operation, or in the pause after one
+	claim   *claim      // of a lock, which it has yet to release
 }
 
 type waiter struct {
@@ -23,13 +26,15 @@ type waiter struct {
 	gets  chan *client
 }
 
+func anyClient(*client) bool { return true }
+
 // writers adds the clients that repeat an action, at any machine.
 func (d *driver) writers(do action) *team {
-	return d.newTeam("writer", d.Writers, func(c *client) { d.anywhere(c, do) })
+	return d.newTeam("writer", d.Writers, func(c *client) { d.anywhere(c, do) }).demanding("no write has succeeded", do)
 }
 
 func (d *driver) readers(do action) *team {
-	return d.newTeam("reader", d.Readers, func(c *client) { d.anywhere(c, do) })
+	return d.newTeam("reader", d.Readers, func(c *client) { d.anywhere(c, do) }).demanding("no read has succeeded", do)
 }
 
 func (d *driver) newTeam(role string, n int, turn func(*client)) *team {
@@ -87,6 +92,15 @@ func (t *team) release(c *client) {
 		}
 	}
 	c.taken = false
+}
+
+// rest releases a borrowed client after its pause.
+func (t *team) rest(c *client) {
+	if t.Pause > 0 {
+		time.AfterFunc(t.Pause, func() { t.release(c) })
+	} else {
+		t.release(c)
+	}
 }
 
 // serve ends the wait of w, unless it has ended.

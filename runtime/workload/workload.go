@@ -39,8 +39,11 @@ type Options struct {
 	// indeterminate, and the function keeps running. The default is 5 seconds.
 	Timeout time.Duration
 
-	// Budget bounds the work of the checks in one run, in comparisons. A step of the search
-	// for a linearization counts as 100. The default is 20 million.
+	// Progress, if not 0, is how long writes or reads may all fail while a majority of Machines is up
+	// and connected. The package documentation has the details.
+	Progress time.Duration
+
+	// Budget bounds the work of the checks in one run, in comparisons. The default is 20 million.
 	Budget int
 
 	// MustDecide fails a run whose check is not decided.
@@ -100,5 +103,12 @@ const (
 	checkDelivered = "every value is delivered"
 	checkExclusive = "the lock has one holder"
 	checkTokens    = "fencing tokens increase"
+	checkOwnWrites = "a session reads its writes"
+	checkMonotonic = "a session's reads never go back"
+	checkUnique    = "ids are unique"
+	checkRising    = "ids increase"
+	checkLeader    = "there is one leader at a time"
+	checkTerm      = "a term has one leader"
+	checkElected   = "a leader is elected"
 	checkConverged = "all replicas converge"
 )

@@ -160,7 +160,7 @@ func TestFinalReadsNeedNoBudget(t *testing.T) {
 // TestLateDequeue has a Dequeue that receives the only value after its timeout.
 func TestLateDequeue(t *testing.T) {
 	f := newFake(t, 1, "")
-	q := &queue{ledger: newLedger(newDriver(f, "Queue", patient)), running: map[*op]bool{}}
+	q := &queue{ledger: newLedger(newDriver(f, "Queue", patient))}
 	q.writer("enqueue", func(_, _ string) error { return nil })(route{q.checker, "a"})
 	entered, values := make(chan struct{}), make(chan string)
 	q.Timeout, q.Dequeue = time.Millisecond, func(string) (string, error) {
@@ -168,10 +168,10 @@ func TestLateDequeue(t *testing.T) {
 		return <-values, nil
 	}
 	o, received := q.dequeue(route{q.checker, "a"})
-	if <-entered; received || !strings.Contains(o.String(), "indeterminate: no answer within 1ms") || !q.running[o] {
+	if <-entered; received || !strings.Contains(o.String(), "indeterminate: no answer within 1ms") || !q.holders[0].running {
 		t.Fatalf("%v, received: %v", o, received)
 	}
-	q.returned(o, "v1", nil) // as its goroutine will
+	q.returned(q.holders[0], "v1", nil) // as its goroutine will
 	q.Timeout, q.Dequeue = time.Hour, func(string) (string, error) { return "", nil }
 	if err := q.drain(); err != nil {
 		t.Error(err)

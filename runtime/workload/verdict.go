@@ -1,0 +1,100 @@
+package workload
+
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A verdict is what a run without a failure has shown.
+type verdict struct {
+	done      wire.Workloads // its operations
+	spent     int            // of the budget
+	undecided string         // the first reason
+}
+
+// count adds an operation that has ended to the verdict, and to the report.
+func (d *driver) count(o *op) {
+	k := d.done.Kind(d.name, o.kind())
+	if k.Count(o.outcome()); o.err != nil && k.Error == "" {
+		k.Error = clip(o.err.Error())
+	}
+	if run := d.run(); run != nil {
+		run.Count(d.name, k.Name, o.outcome(), o.err)
+	}
+}
+
+// unproven reports whether operations of a kind were made, and none has succeeded.
+func (d *driver) unproven(kind string) bool {
+	for _, k := range d.done.Kinds {
+		if k.Name == kind {
+			return k.OK == 0
+		}
+	}
+	return false
+}
+
+// finallyTries gives a kind of operation that has never succeeded a chance without faults or
+// contention. Only the verdict depends on it.
+func (d *driver) finallyTries(kind string, do action) {
+	d.finally(checkDecided, func() error {
+		for _, machine := range d.machines() {
+			if d.unproven(kind) {
+				do(route{d.checker, machine})
+			}
+		}
+		return nil
+	})
+}
+
+// afford takes n comparisons from the budget, if it has them.
+func (d *driver) afford(n int) bool {
+	if n <= d.Budget-d.spent {
+		d.spent += n
+		return true
+	}
+	if d.undecided == "" {
+		d.cannotDecide(fmt.Sprintf("the budget of %d is spent after %s (raise Options.Budget, or lighten the load with Options.Pause)", d.Budget, count(d.ops, "operation")))
+	}
+	return false
+}
+
+// cannotDecide notes that a check may have missed a fault. The reason ends with what to change.
+func (d *driver) cannotDecide(why string) {
+	if d.undecided != "" {
+		return
+	}
+	d.undecided = why
+	if run := d.run(); run != nil {
+		run.CannotDecide(d.name + ": " + why)
+	}
+}
+
+// doubtUnproven leaves a run without faults undecided if a kind of operation has never succeeded:
+// it tests nothing, and may exempt values from the checks.
+func (d *driver) doubtUnproven() {
+	if run := d.run(); run == nil || !run.Faultless() {
+		return
+	}
+	for _, k := range d.done.Kinds {
+		if k.OK == 0 {
+			d.cannotDecide(fmt.Sprintf("no %s has succeeded in a run without faults; the first of %d failed with %q (fix that function of the harness)", k.Name, k.Total(), k.Error))
+		}
+	}
+}
+
+// conclude adds the last check, which gives the verdict on a history without a failure.
+func (d *driver) conclude() {
+	d.finally(checkDecided, func() error {
+		printLine(d.name + ": " + d.done.Summary(d.name))
+		switch d.doubtUnproven(); {
+		case d.undecided == "":
+			printLine(d.name + ": no contradiction in " + count(d.ops, "operation"))
+		case d.MustDecide:
+			d.cluster.Violated(checkDecided, "%s", d.undecided)
+		default:
+			printLine(d.name + ": not decided: " + d.undecided)
+		}
+		return nil
+	})
+}
