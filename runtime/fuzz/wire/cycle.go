@@ -5,7 +5,6 @@ import "time"
 // A Cycle is one of dependencies between transactions, which an isolation level forbids.
 type Cycle struct {
 	Anomaly      string        // such as "G-single"
-	Summary      string        // what that means
 	Transactions []Transaction // each precedes the next, and the last precedes the first
 }
 
