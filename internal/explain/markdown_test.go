@@ -26,7 +26,7 @@ func reportOf(text string, n int) *Report {
 		r.Records = append(r.Records, wire.Record{Kind: wire.Violation, Text: text})
 		r.Versions, r.Dependencies = append(r.Versions, Version{text, text}), append(r.Dependencies, Version{text, text})
 	}
-	r.Cycle = &wire.Cycle{Anomaly: text, Summary: text}
+	r.Cycle = &wire.Cycle{Anomaly: text}
 	for range n {
 		r.Cycle.Transactions = append(r.Cycle.Transactions, wire.Transaction{Machine: text, Ops: []wire.MicroOp{{Text: text}}, Next: wire.Dependency{Kind: text, Key: text, Why: text}})
 	}

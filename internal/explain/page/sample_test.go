@@ -134,7 +134,7 @@ func hostileReport(t *testing.T) *explain.Report {
 	r.Shared[0].Text, r.Shared[0].Func, r.Shared[0].Pos = hostile, hostile, hostile
 	r.Lives[0].Value, r.Lives[0].Conclusion, r.Lives[0].Events[0].Text = hostile, hostile, hostile
 	r.Versions[0], r.Replay.Input, r.Replay.Package, r.Replay.Commands = explain.Version{Name: hostile, Version: hostile}, hostile, hostile, []string{hostile}
-	r.Cycle = &wire.Cycle{Anomaly: hostile, Summary: hostile, Transactions: []wire.Transaction{
+	r.Cycle = &wire.Cycle{Anomaly: hostile, Transactions: []wire.Transaction{
 		{Machine: hostile, Ops: []wire.MicroOp{{Text: hostile}}, Next: wire.Dependency{Kind: hostile, Key: hostile, Why: hostile}},
 	}}
 	for i := range r.Records {
