@@ -1,0 +1,187 @@
+package workload
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
+// A trim is a call of Trim.
+type trim struct {
+	*op
+	before int64
+	reach  int64 // the highest before of this trim and the earlier ones that are not rejected
+}
+
+const publishedMessage = "a message of a workload's stream"
+
+var errNoMessage = errors.New("the offset of no message is known")
+
+func (s *stream) addWriters() {
+	writers := s.writers(s.change)
+	writers.probe = func(at route) *op { return s.publish(at, s.anyPartition()) }
+	publishing := s.onPartition("publish", func(_ cluster.Call, p *partition) action {
+		return func(at route) *op { return s.publish(at, p) }
+	})
+	publishing.needs, publishing.makes = "", publishedMessage
+	writers.offer(publishing)
+	if s.Delete != nil {
+		writers.offer(s.onPartition("delete", s.deleteStep, cluster.OneOf("message", "newest", "oldest")))
+	}
+	if s.Trim != nil {
+		writers.offer(s.onPartition("trim", s.trimStep, cluster.OneOf("keep", "1", "0", "10")))
+	}
+}
+
+// onPartition returns a step on one partition. choose returns nil if that has no message for it.
+func (s *stream) onPartition(name string, choose func(cluster.Call, *partition) action, args ...cluster.Arg) step {
+	last := len(s.partitions) - 1
+	if last > 0 {
+		args = append(args, cluster.Between("partition", 0, last))
+	}
+	return step{name: name, args: args, needs: publishedMessage, do: func(call cluster.Call, c *client) error {
+		p := s.partitions[0]
+		if last > 0 {
+			p = s.partitions[call.Int("partition")]
+		}
+		do := choose(call, p)
+		if do == nil {
+			return errNoMessage
+		}
+		return s.at(route{c, call.Machine}, do).err
+	}}
+}
+
+// deleteStep names its message by age, as offsets change when a scenario shrinks.
+func (s *stream) deleteStep(call cluster.Call, p *partition) action {
+	var chosen *record
+	newest := call.Text("message") == "newest"
+	for _, r := range p.untrimmed() {
+		if r.deleted == nil && (chosen == nil || newest) {
+			chosen = r
+		}
+	}
+	if chosen == nil {
+		return nil
+	}
+	return func(at route) *op { return s.delete(at, chosen) }
+}
+
+func (s *stream) trimStep(call cluster.Call, p *partition) action {
+	if len(p.records) == 0 {
+		return nil
+	}
+	before := p.records[0].offset
+	if i := len(p.records) - call.Int("keep"); i == len(p.records) {
+		before = p.end()
+	} else if i > 0 {
+		before = p.records[i].offset
+	}
+	return func(at route) *op { return s.trim(at, p, before) }
+}
+
+// change is the operation of a writer.
+func (s *stream) change(at route) *op {
+	p := s.anyPartition()
+	switch left, n := p.untrimmed(), intn(40); {
+	case len(left) == 0:
+	case n == 0 && s.Trim != nil:
+		return s.trim(at, p, left[intn(len(left))].offset+int64(intn(2)))
+	case n >= 32 && s.Delete != nil:
+		if r := left[intn(len(left))]; r.deleted == nil {
+			return s.delete(at, r)
+		}
+	}
+	return s.publish(at, p)
+}
+
+func (s *stream) publish(at route, p *partition) *op {
+	e := &entry{value: s.newValue()}
+	e.write = s.beginIn(p, at, "publish "+e.value)
+	m := &publication{entry: e, partition: p, floor: p.last()}
+	s.entries, s.byValue[e.value] = append(s.entries, e), e
+	p.published, s.publications[e] = append(p.published, m), m
+	var offset int64
+	if s.perform(e.write, func() (_ string, err error) {
+		if offset, err = s.Publish(at.machine, p.number, e.value); offset < 0 {
+			return "", err
+		}
+		return fmt.Sprint("offset ", offset), err
+	}) {
+		if m.lowest == nil {
+			p.unplaced++
+		}
+		s.place(m, offset, e.write)
+	}
+	s.violated(checkWritten, s.resurrected(e))
+	return e.write
+}
+
+// publishToAll publishes to each partition until that fails. It makes room in one that may be full.
+func (s *stream) publishToAll(at route) (o *op) {
+	for _, p := range s.partitions {
+		switch o = s.publish(at, p); {
+		case o.ok():
+			continue
+		case o.rejected() && s.Consume != nil:
+			s.consume(at, p, s.finalTerm(false), nil)
+		case o.rejected() && s.Trim != nil && len(p.records) > 0:
+			s.trim(at, p, p.end())
+		}
+		break
+	}
+	return o
+}
+
+// finallyRemoves gives the removals a chance that have never succeeded.
+func (s *stream) finallyRemoves() {
+	p := s.partitions[0]
+	s.finallyTries("delete", func(at route) *op {
+		if r := p.last(); r != nil {
+			return s.delete(at, r)
+		}
+		return nil
+	})
+	s.finallyTries("trim", func(at route) *op { return s.trim(at, p, p.end()) })
+}
+
+func (s *stream) delete(at route, r *record) *op {
+	o := s.beginIn(r.partition, at, fmt.Sprint("delete offset ", r.offset))
+	r.deletes, o.incidental = append(r.deletes, o), true
+	if s.perform(o, func() (string, error) { return "", s.Delete(at.machine, r.partition.number, r.offset) }) && r.deleted == nil {
+		r.deleted = o
+	}
+	return o
+}
+
+func (s *stream) trim(at route, p *partition, before int64) *op {
+	t, i := &trim{op: s.beginIn(p, at, fmt.Sprint("trim below offset ", before)), before: before}, len(p.trims)
+	p.trims, t.incidental = append(p.trims, t), true
+	p.updateReach(i)
+	if s.perform(t.op, func() (string, error) { return "", s.Trim(at.machine, p.number, before) }) {
+		if p.trimmed == nil || before > p.trimmed.before {
+			p.trimmed = t
+		}
+	} else if t.rejected() {
+		p.updateReach(i)
+	}
+	return t.op
+}
+
+// reach returns the offset below which the first n trims may have removed everything.
+func (p *partition) reach(n int) int64 {
+	if n == 0 {
+		return 0
+	}
+	return p.trims[n-1].reach
+}
+
+func (p *partition) updateReach(from int) {
+	for i := from; i < len(p.trims); i++ {
+		t := p.trims[i]
+		if t.reach = p.reach(i); t.before > t.reach && !t.rejected() {
+			t.reach = t.before
+		}
+	}
+}
