@@ -8,6 +8,7 @@ type class int
 const (
 	g0 class = iota
 	g1c
+	gForced // G-single whose rw edge is forced; as a ww edge, that would make it G0 or G1c
 	gSingle
 	gNonadjacent
 	g2Item
@@ -20,9 +21,10 @@ var classes = [...]struct {
 }{
 	g0:           {"G0", rule{ww | rt, false}, "the writes of these transactions took effect in contradictory orders"},
 	g1c:          {"G1c", rule{ww | wr | rt, false}, "information flows in a circle: each of these transactions comes after the one before it, and one has read another's write"},
-	gSingle:      {"G-single", rule{ww | wr | rt | rw, true}, "a transaction did not see a write of another that must come before it"},
-	gNonadjacent: {"G-nonadjacent", rule{ww | wr | rt | rw, true}, "several transactions missed writes, and no order of commits gives each of them a snapshot"},
-	g2Item:       {"G2-item", rule{ww | wr | rt | rw, false}, "several transactions missed writes, as in write skew, and no serial order explains that"},
+	gForced:      {name: "G-single", rule: rule{ww | wr | rt | forced, false}},
+	gSingle:      {"G-single", rule{ww | wr | rt | forced | rw, true}, "a transaction did not see a write of another that must come before it"},
+	gNonadjacent: {"G-nonadjacent", rule{ww | wr | rt | forced | rw, true}, "several transactions missed writes, and no order of commits gives each of them a snapshot"},
+	g2Item:       {"G2-item", rule{ww | wr | rt | forced | rw, false}, "several transactions missed writes, as in write skew, and no serial order explains that"},
 }
 
 // A step is an edge between two transactions.
@@ -35,7 +37,7 @@ type step struct {
 // A budget bounds the edges that the search for the shortest cycle of one class may follow.
 type budget struct{ fixed, perEdge int }
 
-var defaultBudget = budget{fixed: 1 << 24, perEdge: 8}
+var defaultBudget = budget{fixed: 1 << 22, perEdge: 8}
 
 // findCycle returns a shortest cycle of the most severe class from first to last, in the graph of
 // the given edges. That graph must have no cycle of a class before first.
@@ -59,7 +61,7 @@ func (c *checker) findCycle(kinds relation, first, last class) *Anomaly {
 		order := componentsBy(rule{kinds: r.kinds &^ rw}).finished
 		s := newSearch(g, cl, componentsBy(r).of, order)
 		if path := s.shortest(c.budget.fixed + c.budget.perEdge*len(g.edges)); path != nil {
-			return c.cycle(simplify(c.steps(path)), kinds&rt != 0)
+			return c.cycle(relabel(simplify(c.steps(path))), kinds&rt != 0)
 		}
 	}
 }
@@ -200,6 +202,23 @@ func simplify(steps []step) []step {
 			return steps[j:i]
 		}
 		left[s.from] = i
+	}
+	return steps
+}
+
+// relabel calls the forced edges of a cycle ww, but the first of them rw if it has no other. That
+// keeps the names G0 and G1c for what is so whatever the level.
+func relabel(steps []step) []step {
+	kind := rw
+	for _, s := range steps {
+		if s.kind == rw {
+			kind = ww
+		}
+	}
+	for i, s := range steps {
+		if s.kind == forced {
+			steps[i].kind, kind = kind, ww
+		}
 	}
 	return steps
 }

@@ -31,10 +31,9 @@ func (c *checker) cycle(steps []step, realTime bool) *Anomaly {
 // interleaved reports that the append w directly follows p, which is not its transaction's last.
 func (c *checker) interleaved(k *key, p, w write) *Anomaly {
 	a := report(classes[g0].name, []int{p.txn, w.txn, k.longest.txn}, "%s", classes[g0].meaning)
-	a.Cycle = []Edge{
-		{p.txn, w.txn, "ww", k.name, c.appendedAfter(k, w, p)},
-		{w.txn, p.txn, "ww", k.name, c.appendedAfter(k, write{p.version, p.nth + 1}, w)},
-	}
+	there, _ := c.appendedAfter(k, w, p)
+	back, _ := c.appendedAfter(k, write{p.version, p.nth + 1}, w)
+	a.Cycle = []Edge{{p.txn, w.txn, "ww", k.name, there}, {w.txn, p.txn, "ww", k.name, back}}
 	return a
 }
 
@@ -43,42 +42,48 @@ func (c *checker) explain(a *Anomaly, steps []step) *Anomaly {
 	var witnesses []int
 	for _, s := range steps {
 		e := Edge{From: s.from, To: s.to, Kind: relationNames[s.kind]}
+		var others []int
 		switch {
 		case s.kind == rt:
 			e.Why = fmt.Sprintf("%s finished before %s began", c.name(s.from), c.name(s.to))
 		case s.key.list:
-			e.Key, e.Why = s.key.name, c.whyList(s)
+			e.Key = s.key.name
+			e.Why, others = c.whyList(s)
 		default:
-			why, others := c.whyRegister(s)
-			e.Key, e.Why, witnesses = s.key.name, why, append(witnesses, others...)
+			e.Key = s.key.name
+			e.Why, others = c.whyRegister(s)
 		}
-		a.Cycle, a.Txns = append(a.Cycle, e), append(a.Txns, s.from)
+		a.Cycle, a.Txns, witnesses = append(a.Cycle, e), append(a.Txns, s.from), append(witnesses, others...)
 	}
 	a.Txns = unique(append(a.Txns, witnesses...))
 	return a
 }
 
-func (c *checker) whyList(s step) string {
+// whyList explains a step, and returns the transactions that show the order of the versions.
+func (c *checker) whyList(s step) (string, []int) {
 	k, from, to := s.key, c.name(s.from), c.name(s.to)
 	switch s.kind {
 	case wr:
-		return fmt.Sprintf("%s saw %s, which %s appended to %s", to, k.versionBy(s.from).last(), from, k.name)
+		return fmt.Sprintf("%s saw %s, which %s appended to %s", to, k.versionBy(s.from).last(), from, k.name), nil
 	case rw:
-		return fmt.Sprintf("%s did not see %s, which %s appended to %s", from, k.versionBy(s.to).first(), to, k.name)
+		return fmt.Sprintf("%s did not see %s, which %s appended to %s", from, k.versionBy(s.to).first(), to, k.name), nil
 	}
 	u, v := k.versionBy(s.from), k.versionBy(s.to)
-	why := c.appendedAfter(k, write{v, 0}, write{u, len(u.values) - 1})
-	if v.joined || v.chain != u.chain {
-		why += fmt.Sprintf(" (a read has %s, and no %s before it)", u.last(), v.first())
+	return c.appendedAfter(k, write{v, 0}, write{u, len(u.values) - 1})
+}
+
+// appendedAfter says that w follows p, and returns the transaction whose read shows it.
+func (c *checker) appendedAfter(k *key, w, p write) (string, []int) {
+	reader := k.longest.txn
+	evidence := fmt.Sprintf("read %s with no %s before it", p.value(), w.value())
+	if p.joined {
+		reader, evidence = p.txn, fmt.Sprintf("did not see %s, and no append may come between its read and its own", w.value())
 	}
-	return why
+	return fmt.Sprintf("%s appended %s to %s after %s appended %s (%s %s)",
+		c.name(w.txn), w.value(), k.name, c.name(p.txn), p.value(), c.name(reader), evidence), []int{reader}
 }
 
-func (c *checker) appendedAfter(k *key, w, p write) string {
-	return fmt.Sprintf("%s appended %s to %s after %s appended %s", c.name(w.txn), w.values[w.nth], k.name, c.name(p.txn), p.values[p.nth])
-}
-
-// whyRegister also returns the transactions that show the order of the versions.
+// whyRegister is whyList for a register.
 func (c *checker) whyRegister(s step) (string, []int) {
 	k, from, to := s.key, c.name(s.from), c.name(s.to)
 	if s.kind == wr {
@@ -138,9 +143,6 @@ func (k *key) wrote() string {
 	}
 	return "wrote"
 }
-
-func (k *key) wroteTo() string { return k.wrote() + " to" }
-func (k *key) wroteIt() string { return k.wrote() + " it" }
 
 // result formats what a read has returned.
 func (r read) result() string {

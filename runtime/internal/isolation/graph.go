@@ -10,6 +10,9 @@ const (
 	wr
 	rw
 	rt
+	// A forced edge leads from a joined version to a later chain. It is an rw edge, and also a ww
+	// edge, since no write may come between the read and the write of its transaction.
+	forced
 	// A link continues the edge that has entered an auxiliary node.
 	link relation = 0
 )
@@ -137,7 +140,7 @@ func (b *builder) readEdges(k *key) {
 	}
 }
 
-// orderEdges adds the ww and rw edges of k.
+// orderEdges adds the ww, forced and rw edges of k.
 func (b *builder) orderEdges(k *key) {
 	for _, ch := range k.chains {
 		writers := none
@@ -152,8 +155,9 @@ func (b *builder) orderEdges(k *key) {
 	b.laterChains(k)
 	for _, ch := range k.chains {
 		for _, v := range ch.versions {
-			// A joined version has rw edges instead: a ww edge would call a stale read G0 or G1c.
-			if !v.joined {
+			if v.joined {
+				b.edge(node(v.txn), ch.later, forced)
+			} else {
 				b.edge(node(v.txn), ch.later, ww)
 			}
 		}
@@ -166,8 +170,6 @@ func (b *builder) orderEdges(k *key) {
 		case r.saw == nil:
 		case r.own == nil:
 			b.edge(reader, r.saw.later, rw)
-			b.edge(reader, r.saw.chain.later, rw)
-		case r.own.joined:
 			b.edge(reader, r.saw.chain.later, rw)
 		case r.own != r.saw.next():
 			// With the ww edge back, this is a cycle of two, so other edges would shorten none.

@@ -46,6 +46,7 @@ type write struct {
 
 func (v *version) first() string { return v.values[0] }
 func (v *version) last() string  { return v.values[len(v.values)-1] }
+func (w write) value() string    { return w.values[w.nth] }
 func (w write) final() bool      { return w.nth == len(w.values)-1 }
 
 // A read is a Read or ReadList of a Committed transaction.
@@ -132,11 +133,7 @@ func (k *key) versionBy(t int) *version {
 	return k.versions[sort.Search(len(k.versions), func(i int) bool { return k.versions[i].txn >= t })]
 }
 
-// readBy returns the first read of k by transaction t that saw a version. There must be one.
+// readBy returns the first read of k by transaction t, which must have one.
 func (k *key) readBy(t int) read {
-	i := sort.Search(len(k.reads), func(i int) bool { return k.reads[i].txn >= t })
-	for k.reads[i].saw == nil {
-		i++
-	}
-	return k.reads[i]
+	return k.reads[sort.Search(len(k.reads), func(i int) bool { return k.reads[i].txn >= t })]
 }

@@ -118,9 +118,9 @@ func (c *checker) check(level Level) *Anomaly {
 		return a
 	}
 	c.joinChains()
-	if a := c.findCycle(ww|wr|rw, gSingle, levels[level].worst); a != nil || !levels[level].realTime {
+	if a := c.findCycle(ww|wr|forced|rw, gForced, levels[level].worst); a != nil || !levels[level].realTime {
 		return a
 	}
 	c.orderChains()
-	return c.findCycle(ww|wr|rw|rt, g0, levels[level].worst)
+	return c.findCycle(ww|wr|forced|rw|rt, g0, levels[level].worst)
 }

@@ -70,17 +70,16 @@ func (c *checker) elements(k *key) *Anomaly {
 
 // observe marks the writers of all that r has returned as committed.
 func (c *checker) observe(k *key, r read) *Anomaly {
-	values := r.external()
 	seen := map[string]bool{}
-	for _, value := range values {
+	for _, value := range r.external() {
 		w, ok := k.writes[value]
 		switch {
 		case !ok:
-			return report("garbage read", []int{r.txn}, "%s read %s from %s, which no transaction %s it",
-				c.name(r.txn), value, k.name, k.wroteTo())
+			return report("garbage read", []int{r.txn}, "%s read %s from %s, which no transaction %s to it",
+				c.name(r.txn), value, k.name, k.wrote())
 		case c.history[w.txn].Outcome == Aborted:
-			return report("G1a", []int{r.txn, w.txn}, "%s read %s from %s, although %s, which %s, was aborted",
-				c.name(r.txn), value, k.name, c.name(w.txn), k.wroteIt())
+			return report("G1a", []int{r.txn, w.txn}, "%s read %s from %s, although %s, which %s it, was aborted",
+				c.name(r.txn), value, k.name, c.name(w.txn), k.wrote())
 		case seen[value]:
 			return c.duplicate(k, r, value)
 		}
@@ -146,7 +145,7 @@ func (c *checker) versionsRead(k *key) *Anomaly {
 			if k.list {
 				value = r.own.first()
 			}
-			return report("internal", []int{r.txn}, "%s read %s from %s before it %s itself", c.name(r.txn), value, k.name, k.wroteIt())
+			return report("internal", []int{r.txn}, "%s read %s from %s, which it %s only later", c.name(r.txn), value, k.name, k.wrote())
 		case !w.final():
 			return report("G1b", []int{r.txn, w.txn}, "%s read %s as %s, an intermediate state of %s, which then %s %s",
 				c.name(r.txn), k.name, r.result(), c.name(w.txn), k.wrote(), w.values[w.nth+1])
@@ -179,8 +178,8 @@ func (c *checker) lostUpdate(k *key) *Anomaly {
 			continue
 		}
 		if u := successor[v.base]; u != nil {
-			a := report("lost update", nil, "%s and %s both read the same version of %s and both %s it, so one did not see the other's update",
-				c.name(u.txn), c.name(v.txn), k.name, k.wroteTo())
+			a := report("lost update", nil, "%s and %s both read the same version of %s and both %s to it, so one did not see the other's update",
+				c.name(u.txn), c.name(v.txn), k.name, k.wrote())
 			return c.explain(a, []step{{u.txn, v.txn, rw, k}, {v.txn, u.txn, rw, k}})
 		}
 		successor[v.base] = v
