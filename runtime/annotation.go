@@ -3,6 +3,7 @@ package ijon
 import (
 	"fmt"
 	"sync"
+	"time"
 )
 
 // ID identifies an annotation in one program. Injected annotations come
@@ -31,6 +32,9 @@ const (
 	VerbCover       Verb = "cover"
 	VerbAlways      Verb = "always"
 	VerbAgree       Verb = "agree"
+	VerbEventually  Verb = "eventually"
+	VerbFulfill     Verb = "fulfill" // as an annotation, a consequent whose antecedent is not in the build
+	VerbWaive       Verb = "waive"
 	VerbSometimes   Verb = "sometimes"
 	VerbMaybe       Verb = "maybe"
 	VerbReachable   Verb = "reachable"
@@ -75,6 +79,11 @@ type Annotation struct {
 	Until   bool   `json:",omitempty"` // each value is followed by a call of [Until]
 	From    Origin `json:",omitempty"` // empty for a directive and for a declared one
 	Clauses
+
+	// Of an eventually, whose Pos is that of an antecedent:
+	Within      time.Duration `json:",omitempty"`
+	Survives    Survival      `json:",omitempty"`
+	Consequents string        `json:",omitempty"` // their positions, with commas
 }
 
 // maxDeclared bounds the annotations a harness may declare: the maps are

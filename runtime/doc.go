@@ -19,8 +19,8 @@
 //
 // # Functional coverage
 //
-// Everything with bins is an [Item]: the properties (cover, always, agree, sometimes,
-// maybe, reachable, unreachable), and the points, crosses, transitions and sequences
+// Everything with bins is an [Item]: the properties (cover, always, agree, eventually,
+// sometimes, maybe, reachable, unreachable), and the points, crosses, transitions and sequences
 // of covergroups. [Items] lists them before the first run, so a bin that is never hit
 // is visible as a hole. Bins are numbered in that order, and each has one counter.
 //

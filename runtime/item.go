@@ -14,6 +14,7 @@ import "time"
 //	cover, reachable  hit
 //	always            held, false (never)
 //	agree             hit, differs (never)
+//	eventually        met, late (never), early, dropped, opened (all info)
 //	sometimes         true, evaluated (info)
 //	maybe             true, false
 //	unreachable       reached (never)

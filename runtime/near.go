@@ -11,6 +11,8 @@ import (
 // false. That takes a conjunction of conditions, which are evaluated from left to right until
 // one is not met. The distance is the margin of that one, plus Conjunct for each one after it.
 // Margins are logarithmic, so a distance improves only a few times.
+//
+// For an eventually the distance is the percentage of its time that was left when it was met.
 const (
 	Conjunct = 100
 	NoMargin = 99 // of a condition that compares no numbers
@@ -31,7 +33,9 @@ func (a *Annotation) NearName() string {
 	return "near(" + a.StateName() + ")"
 }
 
-func (v Verb) hasNearMisses() bool { return v == VerbAlways || v == VerbAgree || v == VerbSometimes }
+func (v Verb) hasNearMisses() bool {
+	return v == VerbAlways || v == VerbAgree || v == VerbSometimes || v == VerbEventually
+}
 
 // AlwaysNear is [Always] for a condition that is at some distance from being false.
 func AlwaysNear(id ID, distance uint64) {
@@ -90,9 +94,13 @@ func reportNear(a *Annotation, ord uint64) {
 	if tracing() {
 		tracef("    ijon near %s: %d", a.Name, distance)
 	}
-	if observer.Visit != nil && !a.Observe {
-		observer.Visit(Visit{Name: a.NearName(), Value: strconv.FormatUint(distance, 10), Holds: true, Rank: ord})
+	if observer.Visit != nil && !a.Observe && a.Verb != VerbEventually { // see Run.Ended
+		observer.Visit(nearVisit(a, ord))
 	}
+}
+
+func nearVisit(a *Annotation, ord uint64) Visit {
+	return Visit{Name: a.NearName(), Value: strconv.FormatUint(farthest+1-ord, 10), Holds: true, Rank: ord}
 }
 
 // The keys of two instances of an agree annotation: its latest value and key, and the number

@@ -15,6 +15,8 @@ func propertyBins(v Verb) []Bin {
 		return []Bin{{Name: "held"}, {Name: "false", Kind: Never}}
 	case VerbAgree:
 		return []Bin{{Name: "hit"}, {Name: "differs", Kind: Never}}
+	case VerbEventually:
+		return append([]Bin(nil), eventuallyBins[:]...)
 	case VerbSometimes:
 		return []Bin{{Name: "true"}, {Name: "evaluated", Kind: Info}}
 	case VerbMaybe:

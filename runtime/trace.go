@@ -229,7 +229,7 @@ func (a Annotation) Format(ord uint64) string {
 		return fmt.Sprint(64 - ord)
 	case VerbBits, VerbStrDist:
 		return fmt.Sprint(ord)
-	case VerbAlways, VerbAgree:
+	case VerbAlways, VerbAgree, VerbEventually:
 		return fmt.Sprint(farthest - ord)
 	case VerbSometimes:
 		return fmt.Sprintf("gap %d", ^ord)

@@ -8,6 +8,7 @@ type World struct {
 	Awaits   func(name string) bool // whether a fault waits for a [Visit] of this name
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
 	Aside    func(func())           // calls a function in no simulated time, with no effect on what is drawn
+	Monitor  func(Obligation)       // checks [Eventually] for all processes of the run; may be nil
 	Sites    *SiteCounters
 
 	// Deprecated: Set Sites.

@@ -47,4 +47,5 @@ const (
 	NotDown
 	OnClients
 	OwnCode
+	GoneOn
 )

@@ -14,7 +14,7 @@ type Tally struct {
 }
 
 type kindCount struct {
-	workload, name, err         steer.Text
+	workload, name, err steer.Text
 	wire.Results
 }
 
@@ -48,7 +48,7 @@ func (t *Tally) CannotDecide(why string) {
 
 // Workloads returns the counts of a run, or nil if there are none. A run that has failed is decided.
 func (t *Tally) Workloads(failed bool) *wire.Workloads {
-	if t.used == 0 {
+	if t.used == 0 && t.undecided[0] == 0 {
 		return nil
 	}
 	w := new(wire.Workloads)

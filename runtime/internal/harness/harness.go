@@ -26,6 +26,7 @@ type Harness struct {
 	script   *script.Script
 	shared   *abi.Plan
 	reporter *reporter
+	monitor  *monitor // nil until an obligation is reported
 	lives    [1 + spec.MaxMachines]life
 	changed  chan struct{} // closed when what a goroutine may wait for has changed
 	end      time.Duration // of the faults
@@ -49,12 +50,16 @@ func (h *Harness) Run() {
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)
-	time.AfterFunc(h.end-Now()+2*h.recovery()+checkTimeout, h.stuck)
+	stuck := time.AfterFunc(h.end-Now()+2*h.recovery()+checkTimeout, h.stuck)
 	sleepUntil(h.end - lead)
 	h.healAll()
 	sleepUntil(h.end)
 	lifecycle(control.FaultsOver)
 	h.recover()
+	if h.monitor != nil {
+		stuck.Stop()
+		h.awaitObligations()
+	}
 	os.Exit(0)
 }
 
@@ -190,8 +195,11 @@ func (h *Harness) listen() {
 		switch from, at := int(m.From), time.Duration(m.At); m.Kind {
 		case abi.MailGone:
 			h.ended(from, at, text)
+			h.dropObligations(from, at-abi.MinLatency)
 		case abi.MailVisit:
-			h.visited(from, at-abi.MinLatency, parseVisit(text))
+			if at -= abi.MinLatency; !h.obliged(from, at, text) {
+				h.visited(from, at, parseVisit(text))
+			}
 		case abi.MailLine:
 			h.sawLine(from, text)
 		default:

@@ -31,6 +31,8 @@ func (h *Harness) idleness(s *script.Step, at time.Duration, from, to spec.Set) 
 		return control.OnClients
 	case from == spec.Clients && move.Has(fault.OnGoroutine) && h.waiter == nil:
 		return control.OwnCode
+	case from != spec.Clients && move.Has(fault.OnGoroutine) && s.Cue == script.Triggered && s.Delay == 0 && h.stopped == 0:
+		return control.GoneOn
 	case from == 0:
 		return control.NoMachine
 	case s.Lasts == 0 && move.Kind != 0 && move.Lasts != "" && !move.Has(fault.Crashes):

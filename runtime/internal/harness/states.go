@@ -125,15 +125,33 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 	if fires && h.visits >= s.Nth {
 		h.block.Status.Trigger = *t
 		h.disarm()
-		h.it, h.site, h.stopped, h.waiter, h.came = m, v.site, m, waiter, true
+		if h.it, h.site, h.waiter, h.came = m, v.site, waiter, true; v.Stops {
+			h.stopped = m
+		}
 		giveCue()
 		return
 	}
 	if waiter != nil {
 		waiter <- abi.Resume{}
-	} else if m > 0 {
+	} else if v.Stops {
 		must(answer(m, abi.Resume{At: int64(soonest())}))
 	}
+}
+
+// visitFor is reporter.visit for a new record that only the harness sees. Its machine has gone on.
+func (h *Harness) visitFor(m int, at time.Duration, seen ijon.Visit) {
+	t, v := &h.shared.Trigger, abi.Visit{Name: script.Key(seen.Name), Value: script.Key(seen.Value), Changed: true}
+	if h.script.Watch.Census && m > 0 {
+		record(abi.Record{Kind: abi.RecordChanged, Machine: uint8(m), At: int64(at)}, seen.Name, seen.Value)
+	}
+	if moment := h.reporter.moment(m); h.block.Monitor.See(&v, &seen, moment) && h.reporter.open() {
+		h.block.Monitor.Claim(t, &v, &seen, moment)
+	}
+	s := visitReport{Visit: v, rank: seen.Rank, named: v.Value}
+	if s.asks = s.matches(t) && spec.Set(t.Machines).Has(m); s.matches(t) && m == 0 && !s.asks {
+		h.block.Status.OnClients = true
+	}
+	h.visited(m, at, &s)
 }
 
 // improves notes a record of one process, and reports whether it is one of the whole run.

@@ -187,6 +187,7 @@ func (h *Harness) act(s *script.Step, at time.Duration, from, to spec.Set) {
 		effect(h, s, at, from)
 	}
 	must(publish(at))
+	h.watchFaults()
 	if s.Verb == scenario.Wait {
 		return
 	}

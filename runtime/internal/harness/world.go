@@ -22,9 +22,10 @@ func worldOf(plan *abi.Plan) *ijon.World {
 		sites = &d.Sites
 	}
 	return &ijon.World{
-		Sites: sites,
-		Aside: aside,
-		Seed:  func() uint64 { return d.Script.Seed },
+		Sites:   sites,
+		Aside:   aside,
+		Monitor: reportObligation,
+		Seed:    func() uint64 { return d.Script.Seed },
 		Instant: func() uint64 {
 			m, _ := Machine()
 			return uint64(Now())*(1+spec.MaxMachines) + uint64(m)

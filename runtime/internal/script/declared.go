@@ -33,7 +33,9 @@ func DeclaredStates() (all []declaredState) {
 			d.Hashed = a.Goal != ijon.ChangeGoal
 			d.AnyValue, d.Holds = d.Hashed, d.Hashed
 		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
-		case ijon.VerbPlace, ijon.VerbBuggify:
+		case ijon.VerbPlace, ijon.VerbBuggify, ijon.VerbFulfill:
+		case ijon.VerbEventually:
+			all = append(all, declaredState{Name: a.AntecedentName(), Clauses: a.Clauses})
 		default:
 			d.AnyValue, d.Holds, d.Ranked = true, true, true
 		}

@@ -73,6 +73,7 @@ func (m *model) Play(s *scenario.Scenario, wants *Wants) (Stop, error) {
 		}
 		w.paused++
 		stop.Triggered = m.await(&s.Steps[w.paused], w.paused == last)
+		stop.Waits = stop.Triggered
 		stop.Claimed = stop.Triggered && s.Steps[w.paused].When == nil
 	}
 	stop.Cost, stop.Monitor, stop.Now = float64(100*w.tick), &w.monitor, time.Duration(w.tick)*tick

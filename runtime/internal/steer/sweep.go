@@ -248,7 +248,7 @@ func (t *try) fits(c *schedule.Spec, at *Stop) bool {
 	if t.move.Name == fault.Version && t.version(c, at) == "" {
 		return false
 	}
-	if t.move.Has(fault.OnGoroutine) && at.Clients {
+	if t.move.Has(fault.OnGoroutine) && (at.Clients || at.Triggered) {
 		return at.Waits
 	}
 	return !t.move.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(at.Down|t.victims(at.It, len(c.Machines))) <= c.MostDown

@@ -25,6 +25,7 @@ var idleTexts = [...]string{
 	control.NotDown:    "nothing keeps MACHINES down",
 	control.OnClients:  "it is harness, of which only the links can fail (write peer, or the name of a server)",
 	control.OwnCode:    "the goroutine runs code of the harness, which is never delayed (name a statement in a goroutine that a library has started)",
+	control.GoneOn:     "the goroutine has gone on, as only the harness sees a near miss of an eventually (wait for its name instead)",
 }
 
 // idleText puts a record of recordIdle into words.
