@@ -17,7 +17,7 @@ type clauseRule struct {
 var (
 	slotVerbs = []Verb{Max, Min, Dist, Cmp, Bits, StrDist, StackMax, StackMin}
 	cellVerbs = []Verb{Set, Inc, State}
-	binVerbs  = []Verb{Cover, Sometimes, Maybe, Reachable, Group, Point, Cross, Trans, Seq}
+	binVerbs  = []Verb{Cover, Sometimes, Maybe, Reachable, Eventually, Group, Point, Cross, Trans, Seq}
 	outVerbs  = []Verb{Point, Cross, Trans}
 )
 
@@ -34,6 +34,8 @@ var clauses = []clauseRule{
 	{"goal", "goal TAG", slices.Concat(slotVerbs, cellVerbs, binVerbs)},
 	{"pure", "pure", nil},
 	{"doc", `doc "TEXT"`, nil},
+	{"within", "within DURATION", []Verb{Eventually}},
+	{"survives", "survives partition|crash", []Verb{Eventually}},
 	{"sample", "sample exit FUNC", []Verb{Group}},
 	{"bins", "bins BINS", []Verb{Point}},
 	{"other", "other", []Verb{Point}},
@@ -107,6 +109,10 @@ func (p *parser) clauseValue(d *Directive, c *clauseRule, rest segment, off int)
 		d.Goal = p.tag(c, rest)
 	case "doc":
 		d.Doc = p.quoted(c, rest)
+	case "within":
+		d.Within = p.within(c, rest)
+	case "survives":
+		d.Survives = p.survives(c, rest)
 	case "sample":
 		d.Sample = p.sample(c, rest)
 	case "bins":

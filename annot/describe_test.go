@@ -59,6 +59,12 @@ func describe(d *annot.Directive) string {
 			b.WriteString(" " + c.word)
 		}
 	}
+	if d.Within != 0 {
+		fmt.Fprintf(&b, " within %v", d.Within)
+	}
+	if d.Survives != "" {
+		b.WriteString(" survives " + string(d.Survives))
+	}
 	if d.Goal != "" {
 		b.WriteString(" goal " + d.Goal)
 	}

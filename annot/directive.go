@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"strings"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -39,6 +40,9 @@ type Directive struct {
 	Seq    *Sequence    // of a seq
 
 	Unusual *Unusual // of a buggify
+
+	Within   time.Duration // of an eventually
+	Survives ijon.Survival // of an eventually
 
 	argOff              int // offset after the verb
 	atOff, ifOff, byOff int // offsets of clauses

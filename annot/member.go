@@ -179,6 +179,8 @@ func (p *parser) coherent(d *Directive) {
 	switch {
 	case d.Sample != nil && d.At != AtNone:
 		p.errorf(d.atOff, "leave it out: sample says where", "clauses at and sample exclude each other")
+	case d.Verb == Eventually && d.Within == 0:
+		p.errorf(d.argOff, findVerb(string(Eventually)).usage(), "eventually needs a time")
 	case d.Trans != nil && d.Ignore != nil:
 		p.ignoredPairs(d)
 	case d.Bins != nil:

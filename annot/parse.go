@@ -102,7 +102,7 @@ func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
 		if len(seg.toks) > 0 {
 			p.errorf(seg.toks[0].off, "write "+string(d.Verb), "%s stands alone", d.Verb)
 		}
-	case Cover, Reachable, Unreachable:
+	case Cover, Reachable, Unreachable, Eventually, Fulfill, Waive:
 		p.nameAlone(d, rule, seg)
 	case Buggify:
 		p.buggify(d, rule, seg)
@@ -156,11 +156,13 @@ func (p *parser) nameAlone(d *Directive, rule *verbRule, seg segment) {
 		return
 	}
 	if len(seg.toks) > 1 {
-		conditional := Sometimes
+		conditional := string(Sometimes)
 		if rule.verb == Unreachable {
-			conditional = Always
+			conditional = string(Always)
+		} else if rule.verb.Implication() {
+			conditional = "add ; if"
 		}
-		p.errorf(seg.toks[1].off, rule.usage()+"; for a condition, "+string(conditional)+" COND", "%s takes a name, not an expression", rule.verb)
+		p.errorf(seg.toks[1].off, rule.usage()+"; for a condition, "+conditional+" COND", "%s takes a name, not an expression", rule.verb)
 		return
 	}
 	d.Name = p.name(seg.toks[0])

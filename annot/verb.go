@@ -22,6 +22,9 @@ const (
 	Cover       Verb = "cover"
 	Always      Verb = "always"
 	Agree       Verb = "agree"
+	Eventually  Verb = "eventually"
+	Fulfill     Verb = "fulfill"
+	Waive       Verb = "waive"
 	Sometimes   Verb = "sometimes"
 	Maybe       Verb = "maybe"
 	Reachable   Verb = "reachable"
@@ -73,6 +76,9 @@ var verbs = []verbRule{
 	{Cover, "NAME", 0, 0, byName},
 	{Always, "[NAME =] COND", 1, 1, byName},
 	{Agree, "[NAME =] X {, Y}", 1, many, ""},
+	{Eventually, "NAME ; within DURATION", 0, 0, ""},
+	{Fulfill, "NAME", 0, 0, ""},
+	{Waive, "NAME", 0, 0, ""},
 	{Sometimes, "[NAME =] COND", 1, 1, byName},
 	{Maybe, "[NAME =] COND", 1, 1, byName},
 	{Reachable, "NAME", 0, 0, byName},

@@ -117,7 +117,8 @@ func (i *Item) Hole(b *Bin) bool {
 }
 
 func (i *Item) broken() bool {
-	return (i.Kind == string(ijon.VerbAlways) || i.Kind == string(ijon.VerbAgree)) && i.Violated() != nil
+	verb := ijon.Verb(i.Kind)
+	return (verb == ijon.VerbAlways || verb == ijon.VerbAgree || verb == ijon.VerbEventually) && i.Violated() != nil
 }
 
 // Violated returns the first never bin of the item that was hit, or nil.

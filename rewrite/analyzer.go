@@ -16,8 +16,8 @@ import (
 
 // Analyzer reports what is wrong with the directives of a package, warnings
 // too. It sees one package at a time: calls of functions of other packages
-// that are not in the standard library pass as reading, and sidecars are not
-// looked at. A strict Plan sees all.
+// that are not in the standard library pass as reading, an eventually may lack its
+// fulfill, and sidecars are not looked at. A strict Plan sees all.
 var Analyzer = &analysis.Analyzer{
 	Name: "ijon",
 	Doc:  "check //ijon: directives\n\nReports directives that ijongo would not inject: misspelt, in a wrong place, or with an expression that does not type-check.",

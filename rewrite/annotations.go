@@ -17,6 +17,8 @@ type annotations struct {
 	ordinals map[string]int          // unnamed annotations of a function so far
 	actions  []actionOf              // whose states may stand further on
 	injected map[token.Position]bool // directives that have an ID
+
+	implications []*implication
 }
 
 // annotation is one annotation of the program: what the manifest and the layout
@@ -69,11 +71,19 @@ func (at origin) Register(d *annot.Directive, k expr.Kind) (int, *annot.Error) {
 		at.injected[d.Pos] = err == nil
 		return id, err
 	}
-	if len(at.list) == maxAnnotations {
-		return 0, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("more than %d annotations", maxAnnotations)}
+	if err := at.room(d); err != nil {
+		return 0, err
 	}
 	at.injected[d.Pos] = true
 	return at.add(a), nil
+}
+
+// room returns the error for a directive whose annotation would be one too many.
+func (l *annotations) room(d *annot.Directive) *annot.Error {
+	if len(l.list) < maxAnnotations {
+		return nil
+	}
+	return &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("more than %d annotations", maxAnnotations)}
 }
 
 // annotation has what a directive says about itself or, if it is an action, about its

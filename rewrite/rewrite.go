@@ -113,6 +113,7 @@ func (prog *program) plan(ctx context.Context) error {
 	errs = append(errs, added...)
 	errs = append(errs, prog.groups.Resolve(prog.Program)...)
 	errs = append(errs, prog.annotations.checkActions()...)
+	errs = append(errs, prog.annotations.checkImplications()...)
 	errs = append(errs, prog.planWrites()...)
 	if n := len(prog.counters); n > ijon.MaxCounters {
 		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)

@@ -18,7 +18,8 @@ type caller struct {
 	level  int  // of a ctx, in its function
 	number Kind // of the annotation
 
-	observes bool // it must not guide
+	key      []string // the kinds of its values, in an implication
+	observes bool     // it must not guide
 }
 
 // call is the call for a directive; what it is when there are errors does not
@@ -28,7 +29,8 @@ func (c *caller) call(d *annot.Directive) string {
 		return c.buggify(d)
 	}
 	args := c.Operands(d.Args)
-	by := c.Key(c.Operands(d.By))
+	key := c.Operands(d.By)
+	by := c.Key(key)
 	if len(c.Errors) > 0 || c.constant(d, args) {
 		return ""
 	}
@@ -53,6 +55,8 @@ func (c *caller) call(d *annot.Directive) string {
 		return c.Invoke("maybe", idMark, c.Boolean(args[0]))
 	case annot.Agree:
 		return c.Invoke("agree", idMark, by, c.Hash(args...))
+	case annot.Eventually, annot.Fulfill, annot.Waive:
+		return c.implication(d, by, key)
 	case annot.Sometimes:
 		return c.sometimes(args[0])
 	}
@@ -97,7 +101,7 @@ func (c *caller) best(d *annot.Directive, by string, args []Operand) string {
 // is named by a constant is one.
 func (c *caller) constant(d *annot.Directive, args []Operand) bool {
 	switch d.Verb {
-	case annot.State, annot.Action, annot.Ctx, annot.Xor, annot.Cover, annot.Reachable, annot.Unreachable:
+	case annot.State, annot.Action, annot.Ctx, annot.Xor, annot.Cover, annot.Reachable, annot.Unreachable, annot.Eventually, annot.Fulfill, annot.Waive:
 		return false
 	}
 	if slices.ContainsFunc(args, func(x Operand) bool { return x.Value == nil }) {

@@ -1,11 +1,6 @@
 package expr
 
-import (
-	"strconv"
-	"strings"
-
-	"github.com/ijongo/ijongo/annot"
-)
+import "github.com/ijongo/ijongo/annot"
 
 // Statement is the Go statement of a directive that is no part of a group.
 // Level is how many contexts a ctx opens in its function, and at an exit the
@@ -21,9 +16,9 @@ func Statement(prog *Program, at Spot, ids IDs, d *annot.Directive, level int, e
 	if len(c.Errors) > 0 {
 		return "", c.Errors
 	}
-	id, err := ids.Register(d, c.number)
+	id, call, err := c.register(d, call)
 	if err != nil {
 		return "", annot.Errors{err}
 	}
-	return guard.Around(at.Package, "", id, exit, strings.ReplaceAll(call, idMark, strconv.Itoa(id))), nil
+	return guard.Around(at.Package, "", id, exit, call), nil
 }
