@@ -41,21 +41,22 @@ type Progress struct {
 	Restarts    int            // of processes that died
 	Renewed     int            `json:",omitempty"` // processes that were replaced because they held too much memory
 	Failures    int
-	Known       uint64         `json:",omitempty"` // runs whose failure does not count
-	Costly      uint64         `json:",omitempty"` // runs that did many times the usual work
-	Steps       uint64         `json:",omitempty"` // of a cluster's scenarios that the search has drawn
-	IdleSteps   uint64         `json:",omitempty"` // those that had no effect, but for windows
-	Excused     string         `json:",omitempty"` // the first failure that did not count because of an outage
-	LeftOut     string         `json:",omitempty"` // why the first stored scenario that was not run was not
-	Unsimulated string         `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
-	Minimising  int            `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
-	Shrinking   string         `json:",omitempty"` // how far that has got, in words
-	Ascribed    []Ascription   `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
-	Unexamined  uint64         `json:",omitempty"` // those whose cause has not been found
-	AFL         *Instances     `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
-	Steering    *wire.Steering `json:",omitempty"` // of a simulated cluster
-	LastFind    time.Duration  // elapsed at the last find
-	LastFail    time.Duration  // elapsed at the last failure, or 0
+	Known       uint64          `json:",omitempty"` // runs whose failure does not count
+	Costly      uint64          `json:",omitempty"` // runs that did many times the usual work
+	Steps       uint64          `json:",omitempty"` // of a cluster's scenarios that the search has drawn
+	IdleSteps   uint64          `json:",omitempty"` // those that had no effect, but for windows
+	Excused     string          `json:",omitempty"` // the first failure that did not count because of an outage
+	LeftOut     string          `json:",omitempty"` // why the first stored scenario that was not run was not
+	Unsimulated string          `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
+	Minimising  int             `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
+	Shrinking   string          `json:",omitempty"` // how far that has got, in words
+	Ascribed    []Ascription    `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
+	Unexamined  uint64          `json:",omitempty"` // those whose cause has not been found
+	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
+	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster
+	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
+	LastFind    time.Duration   // elapsed at the last find
+	LastFail    time.Duration   // elapsed at the last failure, or 0
 
 	// Deprecated: These are earlier names of Wanted and Cells.
 	Goals, Pairs int
@@ -160,6 +161,9 @@ func (p Progress) String() string {
 	if p.Known > 0 {
 		fmt.Fprintf(&b, ", known: %d", p.Known)
 	}
+	if n := p.Undecided(); n > 0 {
+		fmt.Fprintf(&b, ", not decided: %d", n)
+	}
 	if p.Costly > 0 {
 		fmt.Fprintf(&b, ", costly: %d", p.Costly)
 	}
@@ -167,6 +171,14 @@ func (p Progress) String() string {
 		fmt.Fprintf(&b, ", shrinking: %s", cmp.Or(p.Shrinking, fmt.Sprint(p.Minimising, " left")))
 	}
 	return b.String()
+}
+
+// Undecided returns the number of runs in which the check of a workload could not tell.
+func (p Progress) Undecided() uint64 {
+	if p.Workloads == nil {
+		return 0
+	}
+	return p.Workloads.Undecided
 }
 
 // Rate returns the runs a second: since the last Progress, or of the whole search if they are few.

@@ -117,7 +117,7 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
 	t.past.Steering = addSteering(t.past.Steering, last.Steering)
 	t.past.Best = t.addBest(t.past.Best, last.Best)
-	last.Skipped, last.Channels, last.Steering = nil, nil, nil
+	last.Skipped, last.Channels, last.Steering, last.Workloads = nil, nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
 	last.Steps, last.IdleSteps = 0, 0
 }
@@ -134,6 +134,7 @@ func addCounts(sum, s *wire.Stats) {
 	sum.IdleSteps += s.IdleSteps
 	sum.Excused, sum.LeftOut = cmp.Or(sum.Excused, s.Excused), cmp.Or(sum.LeftOut, s.LeftOut)
 	sum.Unsimulated = cmp.Or(sum.Unsimulated, s.Unsimulated)
+	sum.Workloads = sum.Workloads.Plus(s.Workloads)
 	sum.Channels = addChannels(sum.Channels, s.Channels)
 }
 
@@ -155,7 +156,7 @@ func (t *tally) progress() Progress {
 	addCounts(&sum, &t.past)
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
 	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
-	p.Unsimulated = sum.Unsimulated
+	p.Unsimulated, p.Workloads = sum.Unsimulated, sum.Workloads
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

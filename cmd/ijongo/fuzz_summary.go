@@ -56,6 +56,8 @@ func statusOf(fn *search.Tally) (word, detail string) {
 		return statusFail, strings.Join(fn.Failures, "; ")
 	case fn.Runs == 0:
 		return statusNotRun, ""
+	case fn.Undecided > 0:
+		return statusOK, fmt.Sprint(fn.Undecided, " not decided")
 	}
 	return statusOK, ""
 }

@@ -46,7 +46,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if they do not replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
-	if err := printOutcome(m.stdout, in, calm, shown); err != nil {
+	if err := printOutcome(m.stdout, in, calm, shown+caveatOf(calm)); err != nil {
 		return err
 	}
 	var schedules [][]byte

@@ -29,6 +29,9 @@ func (o *reporter) markdown(r *campaign.Result) error {
 	if len(r.Found) == 0 {
 		b.WriteString(" No check fails.")
 	}
+	if text := undecided(r.Workloads, r.Runs); text != "" {
+		b.WriteString("\n\n" + quote.Markdown(text))
+	}
 	b.WriteString("\n")
 	for _, f := range r.Found {
 		if err := o.markdownFailure(&b, f); err != nil {

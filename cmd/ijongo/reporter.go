@@ -350,6 +350,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 	if p.Unsimulated != "" {
 		o.target.Logf("failures may be false, or be missed: %s", quote.Line(p.Unsimulated))
 	}
+	if text := undecided(p.Workloads, p.Runs); text != "" {
+		o.target.Logf("%s", text)
+	}
 	if p.Excused != "" {
 		o.target.Logf("not counted: %s (set Cluster.LongestOutage to the longest that the harness tolerates)", quote.Line(p.Excused))
 	}
@@ -373,6 +376,9 @@ func (o *reporter) result(r *campaign.Result) error {
 		if line != unsteered || len(r.Found) == 0 {
 			o.target.Logf("%s", line)
 		}
+	}
+	for _, line := range workloadLines(r.Workloads) {
+		o.target.Logf("%s", line)
 	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
@@ -419,9 +425,14 @@ func (o *reporter) end(r *campaign.Result) error {
 		o.target.Logf("interrupted; the corpus is saved, and the same command continues")
 	case allCallsFail(r.Steering):
 		return errors.New("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
+	case neverSucceeded(r.Workloads) != nil:
+		return neverSucceeded(r.Workloads)
 	case r.Progress.Unexamined > 0:
 		o.target.Logf("undecided: runs have failed whose cause is not known (search again with more -time or -execs)")
-	case !o.inTurn:
+	case o.inTurn:
+	case r.Undecided() > 0:
+		o.target.Logf("no failure was found, but the checks could not decide %s", plural.Of(r.Undecided(), "run"))
+	default:
 		o.target.Logf("no failures")
 	}
 	return nil

@@ -103,6 +103,12 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		if p.Unexamined > 0 {
 			row("not examined", "%s, which may have another cause", plural.Of(p.Unexamined, "failing run"))
 		}
+		if text := undecided(p.Workloads, p.Runs); text != "" {
+			row("checks", "%s", text)
+		}
+		for _, line := range workloadLines(p.Workloads) {
+			row("operations", "%s", line)
+		}
 		row("covered", "%s", covered(p))
 		for _, g := range p.Groups {
 			row("", "%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))

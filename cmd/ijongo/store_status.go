@@ -83,6 +83,9 @@ func (s *storeStatus) read(ctx context.Context) error {
 // facts returns the lines of the summary, each with a name.
 func (s *storeStatus) facts(now time.Time, escape func(string) string) [][2]string {
 	runs := fmt.Sprintf("%d in %v of all shards", s.Runs, s.Elapsed.Round(time.Second))
+	if s.Undecided > 0 {
+		runs += fmt.Sprintf(", %d not decided (the shards' logs say what to change)", s.Undecided)
+	}
 	list := [][2]string{{"job", escape(cmp.Or(s.Result.Job, "unnamed"))}}
 	if !s.Ended.IsZero() {
 		list = append(list, [2]string{"ended", dateAndAge(s.Ended, now)})

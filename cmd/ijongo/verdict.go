@@ -56,6 +56,22 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 	return printOutcome(w, in, o, describeVerdict(s, v))
 }
 
+// caveat returns a line on the runs of a pass that were not decided, or "".
+func caveat(w *wire.Workloads, runs int) string {
+	if text := undecided(w, uint64(runs)); text != "" {
+		return text + "\n"
+	}
+	return ""
+}
+
+// caveatOf is the caveat of one run.
+func caveatOf(o wire.Outcome) string {
+	if o.Played == nil {
+		return ""
+	}
+	return caveat(o.Played.Workloads, 1)
+}
+
 // changes says why the run is not the one that was recorded.
 func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 	played := v.Outcome.Played
@@ -81,7 +97,7 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 func describeVerdict(s *scenario.Scenario, v *repro.Verdict) string {
 	switch {
 	case v.Result == repro.Passes:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s))
+		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + caveat(v.Workloads, v.Tried)
 	case v.Result == repro.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
 	case v.Tried > 1:

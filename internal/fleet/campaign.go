@@ -85,7 +85,7 @@ func (m *Campaign) LogUnstored() {
 }
 
 func (m *Campaign) progress(p campaign.Progress) {
-	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs}
+	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided()}
 	if p.Steering != nil {
 		counts.Adopted = p.Steering.Adopted
 	}

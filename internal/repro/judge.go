@@ -43,6 +43,8 @@ type Verdict struct {
 	Outcome wire.Outcome // of the run that has failed, or else of the first
 	Tried   int          // runs, the first included
 
+	Workloads *wire.Workloads // of those runs together, or nil
+
 	// Of a scenario:
 	Seed      uint64       // of that run
 	Exact     bool         // the run with the scenario's own seed is the recorded one
@@ -68,12 +70,13 @@ func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 	default:
 		return &Verdict{Result: FailsOtherwise, Outcome: o, Tried: 1}, nil
 	}
-	v := &Verdict{Result: Passes, Outcome: o, Tried: 1}
+	v := &Verdict{Result: Passes, Outcome: o}
+	v.count(o)
 	for o, err := range h.Similar(ctx, f.Input, n) {
 		if err != nil {
 			return nil, err
 		}
-		if v.Tried++; o.FailsWith(f.Key) { // a mutant with another key has found another bug
+		if v.count(o); o.FailsWith(f.Key) { // a mutant with another key has found another bug
 			v.Result, v.Outcome = Fails, o
 			break
 		}
@@ -94,7 +97,7 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 			return nil, err
 		}
 		seed := seeds[v.Tried]
-		if v.Tried++; v.Tried == 1 {
+		if v.count(o); v.Tried == 1 {
 			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
 		}
 		switch {
@@ -121,6 +124,12 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 		v.Result = Ineffective
 	}
 	return v, nil
+}
+
+func (v *Verdict) count(o wire.Outcome) {
+	if v.Tried++; o.Played != nil {
+		v.Workloads = v.Workloads.Plus(o.Played.Workloads)
+	}
 }
 
 func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {

@@ -20,6 +20,7 @@ type Tally struct {
 	Package, Target string
 	Runs            uint64
 	Elapsed         time.Duration
+	Undecided       uint64   `json:",omitempty"` // runs
 	Failures        []string `json:",omitempty"` // keys
 	Error           string   `json:",omitempty"` // why the search could not run or go on
 
@@ -31,6 +32,7 @@ func (t *Tally) Failed() bool { return len(t.Failures) > 0 }
 
 func (t *Tally) add(r *campaign.Result) {
 	t.Runs += r.Runs
+	t.Undecided += r.Undecided()
 	t.Elapsed += r.Elapsed
 	for _, found := range r.Found {
 		if !slices.Contains(t.Failures, found.Key) {

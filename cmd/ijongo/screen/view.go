@@ -150,6 +150,9 @@ func (m *model) runs() block {
 	if len(p.Unstable) > 0 {
 		rows = append(rows, row("unstable", "%s", strings.Join(p.Unstable, ", ")))
 	}
+	if n := p.Undecided(); n > 0 {
+		rows = append(rows, row("not decided", "%s", number(n)))
+	}
 	if len(p.Muted) > 0 {
 		rows = append(rows, row("muted", "%s", strings.Join(p.Muted, ", ")))
 	}

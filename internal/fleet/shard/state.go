@@ -66,10 +66,12 @@ type Counts struct {
 	Elapsed time.Duration
 	Runs    uint64
 	Adopted uint64 // scenarios of other queues from which the search went on
+
+	Undecided uint64 `json:",omitempty"` // runs
 }
 
 func (c Counts) plus(d Counts) Counts {
-	return Counts{c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted}
+	return Counts{c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted, c.Undecided + d.Undecided}
 }
 
 // A Finding is a failure in the store.

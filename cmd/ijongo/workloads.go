@@ -1,0 +1,51 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// workloadLines counts the operations of each workload by kind and result. w may be nil.
+func workloadLines(w *wire.Workloads) (lines []string) {
+	if w == nil {
+		return nil
+	}
+	var names []string
+	for _, k := range w.Kinds {
+		if !slices.Contains(names, k.Workload) {
+			names, lines = append(names, k.Workload), append(lines, quote.Line(k.Workload+": "+w.Summary(k.Workload)))
+		}
+	}
+	return lines
+}
+
+// undecided says how many of some runs were not decided, and what to change, or returns "".
+func undecided(w *wire.Workloads, runs uint64) string {
+	if w == nil || w.Undecided == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d of %s not decided: %s", w.Undecided, plural.Of(max(runs, w.Undecided), "run"), quote.Line(w.Why))
+}
+
+// enoughOperations cannot all have met a fault, or each other.
+const enoughOperations = 20
+
+// neverSucceeded returns an error for each kind of operation that a search has tried in vain.
+func neverSucceeded(w *wire.Workloads) error {
+	if w == nil {
+		return nil
+	}
+	var all []error
+	for _, k := range w.Kinds {
+		if k.OK == 0 && k.Total() >= enoughOperations {
+			all = append(all, fmt.Errorf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or leave it out)",
+				k.Workload, k.Total(), k.Name, quote.Line(k.Error)))
+		}
+	}
+	return errors.Join(all...)
+}
