@@ -69,7 +69,8 @@ type lock struct {
 	Lock
 	*driver
 	claims          []*claim // that were not rejected
-	holder, highest *claim
+	doubtful        []*claim // that are indeterminate
+	holder, highest *claim   // the holder may have released it since
 	tokens          map[int64]*op
 }
 
@@ -87,6 +88,8 @@ type claim struct {
 // contend is the turn of a client. It holds the lock from one of its turns to the next.
 func (l *lock) contend(c *client) {
 	switch {
+	case c.claim == nil && l.Lease == 0 && len(l.doubtful) > 0 && intn(4) == 0:
+		l.anywhere(c, l.releaser(l.doubtful[intn(len(l.doubtful))])) // or a late Acquire would end all contention
 	case c.claim == nil:
 		l.anywhere(c, l.take)
 	case l.Renew != nil && c.claim.ok() && c.claim.releases == 0 && intn(2) == 0:
@@ -139,6 +142,9 @@ func (l *lock) acquire(at route) *claim {
 	if !c.rejected() {
 		l.claims = append(l.claims, c)
 	}
+	if !c.rejected() && !c.ok() {
+		l.doubtful = append(l.doubtful, c)
+	}
 	return c
 }
 
@@ -147,7 +153,7 @@ func (l *lock) hold(c *claim) {
 	if !c.ok() || c.releases > 0 || !l.leased(c) { // it may have come and gone before the holder's
 		return
 	}
-	if h := l.holder; h != nil && h != c && l.leased(h) {
+	if h := l.holder; h != nil && h != c && (h.releases == 0 && l.leased(h) || c.ack < h.ack) {
 		first, second := h, c
 		if c.ack < h.ack {
 			first, second = c, h
@@ -183,9 +189,7 @@ func (l *lock) renewer(c *claim) action {
 
 func (l *lock) releaser(c *claim) action {
 	return func(at route) *op {
-		if c.releases++; l.holder == c {
-			l.holder = nil
-		}
+		c.releases++
 		o := l.begin(at, "release for "+c.owner)
 		o.incidental = true
 		if l.perform(o, func() (string, error) { return "", l.Release(at.machine, c.owner) }) {
