@@ -194,7 +194,7 @@ func queues(atMostOnce, fifo bool) func(*fake, Options, bool) attacher {
 	}
 }
 
-func locks(lease time.Duration) func(*fake, Options, bool) attacher {
+func locks(l Lock, renews bool) func(*fake, Options, bool) attacher {
 	return func(f *fake, o Options, _ bool) attacher {
 		var (
 			holder string
@@ -204,10 +204,10 @@ func locks(lease time.Duration) func(*fake, Options, bool) attacher {
 		acquire := func(_, owner string) (int64, error) {
 			var token int64
 			err := f.request(func() {
-				if holder != "" && (lease == 0 || f.now < since+lease) && !f.has("forgets the holder") {
+				if holder != "" && (l.Lease == 0 || f.now < since+l.Lease) && !f.has("forgets the holder") {
 					return
 				}
-				if last += 10; f.has("repeats a token") && last > 10 {
+				if last += 10; (l.NoTokens || f.has("repeats a token")) && last > 10 {
 					last -= 10
 				} else if f.has("lowers the token") && last > 30 {
 					last -= 13
@@ -220,12 +220,101 @@ func locks(lease time.Duration) func(*fake, Options, bool) attacher {
 			return token, err
 		}
 		release := func(_, owner string) error {
+			if holder == owner && f.has("denies a release") {
+				holder = ""
+				for i := 0; i < 5; i++ {
+					f.yield()
+				}
+				return ErrRejected
+			}
 			return f.request(func() {
 				if holder == owner && f.bug != "never releases" {
 					holder = ""
 				}
 			})
 		}
-		return Lock{Acquire: acquire, Release: release, Lease: lease, Options: o}
+		renew := func(_, owner string) error {
+			lost := false
+			err := f.request(func() {
+				if lost = holder != owner; !lost && f.bug != "does not renew" {
+					since = f.now
+				}
+			})
+			if err == nil && lost {
+				return ErrRejected
+			}
+			return err
+		}
+		if l.Acquire, l.Release, l.Options = acquire, release, o; renews {
+			l.Renew = renew
+		}
+		return l
+	}
+}
+
+// sessions has replicas that lag, and a token for each session.
+func sessions(f *fake, o Options, _ bool) attacher {
+	var writes [][2]string
+	tokens := map[int]int{}
+	return Sessions{
+		Write: func(_, key, value string) error {
+			session := Session()
+			return f.request(func() {
+				if writes = append(writes, [2]string{key, value}); f.bug != "ignores writes" {
+					tokens[session] = len(writes)
+				}
+			})
+		},
+		Read: func(_, key string) (value string, err error) {
+			session := Session()
+			err = f.request(func() {
+				applied := tokens[session] + f.Intn(1+len(writes)-tokens[session])
+				if f.bug != "ignores reads" {
+					tokens[session] = applied
+				}
+				for _, w := range writes[:applied] {
+					if w[0] == key || f.bug == "ignores keys" {
+						value = w[1]
+					}
+				}
+			})
+			return value, err
+		},
+		ReadYourWrites: true, MonotonicReads: true, Options: o,
+	}
+}
+
+func sequences(f *fake, o Options, _ bool) attacher {
+	last := 1000
+	return UniqueIDs{Options: o, Less: func(a, b string) bool { return a < b }, Next: func(string) (id string, err error) {
+		err = f.request(func() {
+			if !f.has("repeats") {
+				last += 2
+			}
+			if id = fmt.Sprint(last); f.has("goes back") {
+				id = fmt.Sprint(last - 9)
+			}
+		})
+		return id, err
+	}}
+}
+
+// elections has a new leader every 20 ms. Unless it is exclusive, the old one learns that late.
+func elections(e Election) func(*fake, Options, bool) attacher {
+	return func(f *fake, o Options, _ bool) attacher {
+		e.Options, e.Leads = o, func(machine string) (term int64, err error) {
+			err = f.request(func() {
+				now := int64(f.now/(20*time.Millisecond)) + 1
+				switch leads := func(term int64) bool { return f.Machines()[term%3] == machine }; {
+				case f.bug == "never elects":
+				case leads(now), f.has("splits"):
+					term = now
+				case leads(now-1) && (f.bug == "lingers" || !e.Exclusive && !e.NoTokens):
+					term = now - 1
+				}
+			})
+			return term, err
+		}
+		return e
 	}
 }

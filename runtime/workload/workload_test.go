@@ -14,7 +14,10 @@ var workloads = map[string]func(f *fake, o Options, eventual bool) attacher{
 	"set": sets, "list": lists, "counter": counters, "convergence": replicas, "register": registers, "bank": accounts,
 	"shrinking set": shrinkingSets,
 	"queue":         queues(false, false), "fifo": queues(false, true), "pop": queues(true, true),
-	"lock": locks(0), "lease": locks(8 * time.Millisecond),
+	"lock": locks(Lock{}, false), "mutex": locks(Lock{NoTokens: true}, false),
+	"lease": locks(Lock{Lease: 8 * time.Millisecond}, false), "renewed lease": locks(Lock{Lease: 12 * time.Millisecond}, true),
+	"sessions": sessions, "ids": sequences,
+	"election": elections(Election{}), "leased election": elections(Election{Exclusive: true}), "bully": elections(Election{NoTokens: true}),
 }
 
 // play runs a workload such as "set" or "eventual set".
@@ -84,6 +87,17 @@ func TestPlantedFaults(t *testing.T) {
 		{"lease", "forgets the holder", checkExclusive, `gets it before`},
 		{"lease", "repeats a token", checkTokens, `token \d+ is granted twice(\n#.*){2}$`},
 		{"lease", "lowers the token", checkTokens, `token \d+ follows \d+(\n#.*){2}$`},
+		{"mutex", "denies a release", checkExclusive, `\n#\d+ release for v\d+ at .: rejected`},
+		{"renewed lease", "does not renew", checkExclusive, `\n#\d+ renew for v\d+ at .: ok`},
+		{"sessions", "ignores writes", checkOwnWrites, `session \d+ reads ".*" after it has written v\d+\n`},
+		{"sessions", "ignores reads", checkMonotonic, `session \d+ reads ".*" after it has read v\d+\n`},
+		{"sessions", "ignores keys", checkWritten, `which is a value of key\d+(\n#.*){2}$`},
+		{"ids", "repeats", checkUnique, `"\d+" is issued twice(\n#.*){2}$`},
+		{"ids", "goes back", checkRising, `"\d+" follows "\d+"(\n#.*){2}$`},
+		{"election", "splits", checkTerm, `. and . lead in term \d+(\n#.*){2}$`},
+		{"election", "never elects", checkElected, `every machine fails(\n#\d+ ask at .: does not lead .*){3}$`},
+		{"leased election", "lingers", checkLeader, `. leads in term \d+ after . in term \d+(\n#.*){2}$`},
+		{"bully", "lingers", checkLeader, `. leads while . does(\n#.*){3}$`},
 	} {
 		found, other := 0, ""
 		for seed := int64(0); seed < 20; seed++ {
@@ -175,6 +189,79 @@ func TestLateDequeue(t *testing.T) {
 	q.Timeout, q.Dequeue = time.Hour, func(string) (string, error) { return "", nil }
 	if err := q.drain(); err != nil {
 		t.Error(err)
+	}
+}
+
+// TestHungDequeue has a first Dequeue that never returns. It excuses one value, and no more.
+func TestHungDequeue(t *testing.T) {
+	for _, c := range []struct{ delivered, failure, doubt string }{
+		{"v1 v2 v3", "", ""},
+		{"v2 v3", "", "no dequeue has returned v1, but 1 indeterminate dequeue may have taken as many"},
+		{"v3", "no dequeue has returned v1 and 1 other value\n(.*\n)*#4 dequeue at a: indeterminate: no answer", ""},
+		{"v2 v1 v3", "", "v2 is delivered before v1, but an indeterminate dequeue may have held that back"},
+		{"v3 v2 v1", "v3 is delivered before v.\n", ""},
+	} {
+		f, hung := newFake(t, 1, ""), make(chan struct{})
+		q := &queue{ledger: newLedger(newDriver(f, "Queue", patient))}
+		at, values := route{q.checker, "a"}, strings.Fields(c.delivered)
+		for i := 0; i < 3; i++ {
+			q.writer("enqueue", func(_, _ string) error { return nil })(at)
+		}
+		q.FIFO, q.Timeout, q.Dequeue = true, time.Millisecond, func(string) (string, error) {
+			close(hung)
+			select {}
+		}
+		q.dequeue(at)
+		<-hung
+		q.Timeout, q.Dequeue = time.Hour, func(string) (value string, err error) {
+			if len(values) > 0 {
+				value, values = values[0], values[1:]
+			}
+			return value, nil
+		}
+		q.violated(checkDelivered, q.drain())
+		q.violated(checkRealTime, q.settleOrder())
+		if (f.failure == "") != (c.failure == "") || !regexp.MustCompile(c.failure).MatchString(f.failure) {
+			t.Errorf("%s: failure %q, want %#q", c.delivered, f.failure, c.failure)
+		}
+		if c.failure == "" && ((q.undecided == "") != (c.doubt == "") || !strings.HasPrefix(q.undecided, c.doubt)) {
+			t.Errorf("%s: not decided: %q, want %q", c.delivered, q.undecided, c.doubt)
+		}
+	}
+}
+
+// TestSnapshotBeforeOpen has a bank whose reads lack the accounts until some time.
+func TestSnapshotBeforeOpen(t *testing.T) {
+	for until, want := range map[time.Duration]string{time.Second: "^$", time.Hour: "lacks accounts that were opened"} {
+		f := newFake(t, 1, "")
+		b, until := accounts(f, patient, true).(Bank), until
+		read := b.Read
+		b.Read = func(machine string) ([]int, error) {
+			if f.now < until {
+				return nil, nil
+			}
+			return read(machine)
+		}
+		b.Attach(f)
+		if failure := f.run(10); !regexp.MustCompile(want).MatchString(failure) {
+			t.Errorf("until %v: failure %q, want %#q", until, failure, want)
+		}
+	}
+}
+
+// TestWitness has machines without data, which reject the final read.
+func TestWitness(t *testing.T) {
+	for witnesses, want := range map[string]string{"a": "^$", "b": "^$", "abc": "every machine rejects the read"} {
+		f, witnesses := newFake(t, 1, ""), witnesses
+		Convergence{Options: patient, Read: func(machine string) (string, error) {
+			if strings.Contains(witnesses, machine) {
+				return "", ErrRejected
+			}
+			return "state", nil
+		}}.Attach(f)
+		if failure := f.run(0); !regexp.MustCompile(want).MatchString(failure) {
+			t.Errorf("witnesses %s: failure %q, want %#q", witnesses, failure, want)
+		}
 	}
 }
 
