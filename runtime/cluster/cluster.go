@@ -30,7 +30,8 @@ type Cluster struct {
 	//   - or a run also fails in which the same time passes without the outage.
 	//
 	// The search only names the first such failure. Those of the servers themselves, such as a panic,
-	// always count. Setting a limit says that the harness tolerates outages: then all failures count.
+	// always count, and so does a lack of the progress that a workload demands. Setting a limit says
+	// that the harness tolerates outages: then all failures count.
 	LongestOutage time.Duration
 
 	// MostDown is how many machines may be down, paused or without a working disk at

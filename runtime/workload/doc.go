@@ -7,10 +7,16 @@
 //		Read: func(machine string) ([]string, error) { ... },
 //	}.Attach(c)
 //
-// The workloads are [Register], [Set], [List], [Counter], [Bank], [Queue], [Lock] and
-// [Convergence]. Each picks the machines, makes values that are unique and need no
-// escaping ("v17"), and prints every operation to the timeline. A failure lists the
-// operations that contradict each other:
+// The workloads are
+//
+//   - for data: [Register], [Set], [List], [Counter], [Sessions] and [Convergence];
+//   - for transactions: [Transactions] and [Bank];
+//   - for messages: [Stream] and [Queue];
+//   - for coordination: [Lock], [Election] and [UniqueIDs].
+//
+// Each picks the machines, makes values that are unique and need no escaping ("v17"), and
+// prints every operation to the timeline. Its functions learn from [Session] which client
+// calls. A failure lists the operations that contradict each other:
 //
 //	reads never go back: #9 lacks v2
 //	#4 add v2 at a: ok (1.204s to 1.207s)
@@ -30,11 +36,15 @@
 //	Counter      increment, read
 //	Bank         transfer from=0 to=1 amount=1, read
 //	Queue        enqueue, dequeue
-//	Lock         acquire, release
+//	Lock         acquire, renew, release
 //	Convergence  write
+//	Sessions     write, reread (of the session's own key), read
+//	Election     ask
+//	UniqueIDs    next
 //
-// The arguments shown are the defaults. A name that the harness or an earlier workload has taken
-// gets a number: write2. With [Options.NoReaders] there is no read or dequeue.
+// [Transactions] and [Stream] describe theirs. The arguments shown are the defaults. A name that the
+// harness or an earlier workload has taken gets a number: write2. With [Options.NoReaders] there is
+// no read or dequeue.
 //
 // A step borrows one of the workload's writers or readers, and returns an error if none is free
 // within a second. It acts at its machine only, even if that rejects it; a machine outside
@@ -59,17 +69,31 @@
 // Reads are expected to reflect all operations that ended before they began. With
 // Eventual set, only the final reads are, and they are repeated until they do.
 //
+// # Progress
+//
+// With [Options.Progress], some write and some read has to succeed in every such period in which a
+// majority of [Options.Machines] is up and connected. The period begins anew when any fault begins or
+// ends, or a machine starts. No fault may touch the majority, other servers, or a link among
+// those and the clients. Each machine of the minority has to be down, paused or partitioned from the
+// whole majority: a leader that is merely slow, or that only clients cannot reach, need not be replaced.
+//
+// After half of the period a client tries each machine of the majority, with a timeout of a tenth
+// of it. The check "a majority makes progress" fails only for an attempt that began after the end of the
+// period. So choose a period well above the system's election timeout, and ten times its latency.
+//
 // # Not decided
 //
-// A check that exceeds [Options.Budget], or cannot tell a fault of the system from the
-// effect of an indeterminate operation, prints "not decided" and why. The run passes,
-// unless [Options.MustDecide] is set.
+// A run is not decided if a check exceeds [Options.Budget], or cannot tell a fault of the system
+// from the effect of an indeterminate operation. So is a run without faults in which some kind of
+// operation never succeeds. Such a run passes, unless [Options.MustDecide] is set. ijongo fuzz, replay
+// and status count them, and say what to change.
+//
+// They also count operations by kind and outcome. A kind that never succeeds in 20 calls or more is an
+// error of the harness, with exit code 2.
 //
 // # Limitations
 //
-// Operations are on single objects, but for a bank's transfers; there is no check of
-// general transactions. A workload relies on clients that run one at a time, as those
-// of package cluster do.
+// A workload relies on clients that run one at a time, as those of package cluster do.
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package workload
