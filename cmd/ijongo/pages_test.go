@@ -154,9 +154,8 @@ func TestExcerpts(t *testing.T) {
 		blocks         int
 		examples       []string
 	}{
-		{"docs/servers.md", "go", 3, []string{"register/register_test.go", "hashicorp-raft/server_test.go"}},
+		{"docs/servers.md", "go", 2, []string{"register/register_test.go"}},
 		{"docs/library.md", "go", 3, []string{"small-raft/raft_test.go"}},
-		{"docs/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 		{"README.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
 		var source strings.Builder

@@ -7,12 +7,10 @@ require (
 	github.com/hashicorp/raft v1.7.2
 	github.com/hashicorp/raft-boltdb/v2 v2.3.1
 	github.com/hashicorp/raft-wal v0.4.2
-	github.com/ijongo/ijongo/linearizable v0.0.0
 	github.com/ijongo/ijongo/runtime v0.0.0
 )
 
 require (
-	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/armon/go-metrics v0.4.1 // indirect
 	github.com/benbjohnson/immutable v0.4.0 // indirect
 	github.com/boltdb/bolt v1.3.1 // indirect
@@ -32,5 +30,3 @@ require (
 )
 
 replace github.com/ijongo/ijongo/runtime => ../../runtime
-
-replace github.com/ijongo/ijongo/linearizable => ../../linearizable

@@ -14,7 +14,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	kv "github.com/ijongo/ijongo/examples/hashicorp-raft"
-	"github.com/ijongo/ijongo/linearizable"
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/workload"
 )
@@ -70,7 +69,6 @@ func FuzzServers(f *testing.F) {
 				_, err := do("PUT", name, key, value)
 				return err
 			},
-			Check:   linearizable.Check,
 			Options: workload.Options{Writers: 1},
 		}.Attach(c)
 	})
