@@ -7,7 +7,7 @@ cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
 named=(extra found windows)
-extra=(buntdb kine memberlist mochi-mqtt prometheus) # examples that by default are only formatted
+extra=(badger buntdb kine memberlist mochi-mqtt prometheus) # examples that by default are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
