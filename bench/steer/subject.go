@@ -181,9 +181,8 @@ var Subjects = []Subject{
 		{Name: "buntdb 72", Failure: "open: invalid database", Evidence: "no space left", Absent: "power cut (loses|tears)"},
 		{Name: "buntdb, unsynced shrink", Failure: lostWrite, Evidence: lostShrink},
 	}},
-	// Short restarts fail the check long before a search has the outage that memberlist 311 needs.
 	{Name: "memberlist", Set: Extra, Build: example("memberlist"), Test: "FuzzSeed", Bugs: []Bug{
-		{Name: "memberlist, unseen member", Failure: "all see all"},
+		{Name: "memberlist, unseen member", Failure: "the machines have not agreed", Evidence: `Marking \w as failed`},
 	}},
 
 	recentNATS,

@@ -2,7 +2,7 @@
 package memberlist
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -28,22 +28,31 @@ func FuzzCluster(f *testing.F) {
 	})
 }
 
-// FuzzSeed has nodes join through one seed. They must see each other within 5 seconds.
+// FuzzSeed has nodes join through one seed, which joins all others. While the seed is up, those
+// that run must see each other within 5 seconds.
 func FuzzSeed(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
-		c.Program("a", "github.com/ijongo/ijongo/examples/memberlist/server", "-id", "a", "-peers", "c")
+		c.Program("a", "github.com/ijongo/ijongo/examples/memberlist/server", "-id", "a", "-peers", "b,c,d,e")
 		for _, name := range []string{"b", "c", "d", "e"} {
 			c.Program(name, "github.com/ijongo/ijongo/examples/memberlist/server", "-id", name, "-peers", "a")
 		}
 		c.Ready("listening on")
-		c.Faults, c.Recovery = cluster.Kill, 5*time.Second
-		c.Finally("all see all", func() error {
-			for _, m := range c.Machines() {
-				if l, err := do("GET", m, ""); len(l) != 5 {
-					return fmt.Errorf("%s sees %v (%v)", m, l, err)
+		c.Faults, c.MostDown, c.LongestOutage = cluster.Kill, 2, 30*time.Second
+		workload.Convergence{
+			Read: func(m string) (string, error) {
+				members, err := do("GET", m, "")
+				down := c.Crashed()
+				if slices.Contains(down, "a") {
+					return "", err // no node can join
 				}
-			}
-			return nil
-		})
+				// Nodes may take much longer to agree that one has failed.
+				members = slices.DeleteFunc(members, func(member string) bool {
+					name, _, _ := strings.Cut(member, "=")
+					return slices.Contains(down, name)
+				})
+				return strings.Join(members, "\n"), err
+			},
+			Options: workload.Options{Progress: 5 * time.Second},
+		}.Attach(c)
 	})
 }

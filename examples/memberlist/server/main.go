@@ -33,10 +33,14 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	go func() { // until one other node answers, and again when alone
+	go func() {
+		rounds := 0
 		for ; ; time.Sleep(time.Second) {
-			if m.NumMembers() == 1 {
-				m.Join(strings.Split(*peers, ","))
+			// The second round tells each peer what the first has learned from the others.
+			if rounds++; rounds <= 2 || m.NumMembers() == 1 {
+				for _, peer := range strings.Split(*peers, ",") {
+					go m.Join([]string{peer}) // one that is down must not delay the others
+				}
 			}
 		}
 	}()
