@@ -216,6 +216,12 @@ func (l *Log) Publish(machine string, partition int) error {
 	return l.s.publish(route{new(client), machine}, l.partition(partition)).err
 }
 
+// Consume receives for a moment, beside the partition's consumer.
+func (l *Log) Consume(machine string, partition int) error {
+	l.s.require(l.s.Consume != nil, "Log.Consume is called without the function (set Consume)")
+	return l.s.consume(route{new(client), machine}, l.partition(partition), term{l.s.faults, terms[0], false}, nil).err
+}
+
 // Delete removes a message that was acknowledged or received.
 func (l *Log) Delete(machine string, partition int, offset int64) error {
 	l.s.require(l.s.Delete != nil, "Log.Delete is called without the function (set Delete)")

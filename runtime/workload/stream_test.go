@@ -133,6 +133,35 @@ func TestEvictedBeforeLastWrite(t *testing.T) {
 	}
 }
 
+func TestLogConsume(t *testing.T) {
+	f := newFake(t, 1, "")
+	w := newBroker(f, styles["kafka group"])
+	w.Options.NoReaders = true
+	w.Consume = func(_ context.Context, _ string, _ int, deliver func(Message)) error {
+		deliver(Message{Offset: NoOffset, Value: "x"})
+		return nil
+	}
+	if err := w.Attach(f).Consume("a", 1); err != nil || !strings.HasPrefix(f.failure, checkWritten) {
+		t.Errorf("error %v, failure %q", err, f.failure)
+	}
+}
+
+// TestLastRemovals has a run without a removal. The final trim has to leave a message to delete.
+func TestLastRemovals(t *testing.T) {
+	f := newFake(t, 1, "")
+	w := newBroker(f, style{ExactlyOnce, "poll delete trim", 1, 1, 0})
+	var trimmed, deleted []int64
+	w.Trim = func(_ string, _ int, before int64) error { trimmed = append(trimmed, before); return nil }
+	w.Delete = func(_ string, _ int, offset int64) error { deleted = append(deleted, offset); return nil }
+	s := w.Attach(f).s
+	for _, kind := range []string{"trim below offset 0", "delete offset 0"} {
+		s.perform(s.begin(route{new(client), "a"}, kind), func() (string, error) { return "", ErrRejected })
+	}
+	if failure := f.run(0); failure != "" || len(trimmed) != 1 || len(deleted) != 1 || deleted[0] < trimmed[0] {
+		t.Errorf("trims below %v, deletions at %v, failure %q", trimmed, deleted, failure)
+	}
+}
+
 // TestHungWatch has a watch that ignores its context, and delivers an invented value after its timeout.
 func TestHungWatch(t *testing.T) {
 	f := newFake(t, 1, "")

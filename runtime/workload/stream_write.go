@@ -136,14 +136,16 @@ func (s *stream) publishToAll(at route) (o *op) {
 
 // finallyRemoves gives the removals a chance that have never succeeded.
 func (s *stream) finallyRemoves() {
-	p := s.partitions[0]
-	s.finallyTries("delete", func(at route) *op {
-		if r := p.last(); r != nil {
-			return s.delete(at, r)
+	atLast := func(remove func(route, *record) *op) action {
+		return func(at route) *op {
+			if r := s.partitions[0].last(); r != nil {
+				return remove(at, r)
+			}
+			return nil
 		}
-		return nil
-	})
-	s.finallyTries("trim", func(at route) *op { return s.trim(at, p, p.end()) })
+	}
+	s.finallyTries("trim", atLast(func(at route, r *record) *op { return s.trim(at, r.partition, r.offset) }))
+	s.finallyTries("delete", atLast(s.delete))
 }
 
 func (s *stream) delete(at route, r *record) *op {
