@@ -93,9 +93,10 @@ func oldEtcd(version, set string) Subject {
 		Name: "etcd-" + version, Dir: "examples/etcd/v3.5", Sidecars: []string{"etcd-v3.5.ijon"},
 		With: []string{"go.etcd.io/etcd/server/v3@" + version, "go.etcd.io/etcd/client/v3@" + version},
 	}
-	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Env: lightLoad, Known: "watch|revoked|back", Bugs: []Bug{
+	const common = "watch|revoked|offset|tokens|holder|linearizable" // wrong watches, and revisions that go back
+	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzEtcd", Env: lightLoad, Known: common, Bugs: []Bug{
 		{Name: "etcd 13505", Failure: `mvcc\.kvsToEvents`},
-		{Name: "etcd 13766", Failure: "the members agree: .*(the hashes of|is a future revision)", Ambiguous: true},
+		{Name: "etcd 13766", Failure: `(?s)all replicas converge: .*(where . has "hash|is a future revision)`, Ambiguous: true},
 	}}
 }
 
@@ -110,7 +111,7 @@ func natsAt(version, sidecar string) Build {
 // nats is a release of nats-server, searched for the bug of v2.11.8.
 func nats(version, set string) Subject {
 	b := natsAt(version, "nats.ijon")
-	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzStream", Known: "is back", Bugs: []Bug{
+	return Subject{Name: b.Name, Set: set, Build: b, Test: "FuzzStream", Known: "which was removed", Bugs: []Bug{
 		{Name: "nats-server 7297", Failure: "agree sender"},
 	}}
 }

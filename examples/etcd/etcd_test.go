@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,7 +13,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/history"
+	"github.com/ijongo/ijongo/runtime/workload"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/etcdmain"
 	"go.uber.org/zap"
@@ -33,9 +35,9 @@ func FuzzEtcd(f *testing.F) { fuzz(f, nil) }
 // describe adds the members, their clients, and what has to hold in the end. The README explains
 // the settings.
 func describe(c *cluster.Cluster, p preset, settings ...string) {
-	clients, snapshots := 2, often
+	writers, snapshots := 1, often
 	if p.get(c.Choose, "load", "light", "crowd") == "crowd" {
-		clients, snapshots = 10, "snapshot-count: 2"
+		writers, snapshots = 5, "snapshot-count: 2"
 	}
 	settings = append(settings, snapshots)
 	if p.get(c.Option, "fsync", "on", "off") == "off" {
@@ -49,53 +51,32 @@ func describe(c *cluster.Cluster, p preset, settings ...string) {
 	for _, name := range members {
 		c.Machine(name, func() { serve(name, members, append(settings, fast...)...) })
 	}
-	s := &store{Cluster: c, History: history.New(1, c.Violated), compacted: 2, leases: map[string]time.Time{}}
+	s := &store{Cluster: c, clients: map[string]*clientv3.Client{}, leases: map[string]clientv3.LeaseID{}}
 	s.keeps, s.past = p.get(c.Choose, "compaction", "on", "off") == "off", readsThePast(c)
-	c.Setup(func() error { s.etcd = connect(members...); return nil })
-	for range clients {
-		c.Client(s.operate)
-	}
-	c.Client(func() {
-		for { // this watch learns the history, also when all faults are over
-			s.watch(s.etcd, s.Complete()+1, time.Hour)
-			time.Sleep(50 * time.Millisecond)
-		}
-	})
-	c.Client(func() { // each member can tell everybody what has happened
-		member := connect(members[rand.IntN(len(members))])
-		defer member.Close()
-		from := s.compacted + rand.Int64N(s.Complete()-s.compacted+2)
-		if rand.IntN(3) == 0 { // or what has not happened yet
-			from = s.Complete() + 1 + rand.Int64N(20)
-		}
-		s.watch(member, from, 200*time.Millisecond)
-	})
-	s.addMoves()
-	c.Finally("the members agree", s.agree)
-	c.Finally("keys end with their leases", s.noLeases)
-	c.Finally("the history explains every answer", s.Explain)
-}
+	c.Setup(func() error { s.etcd = connect(members...); s.clients["etcd"] = s.etcd; return nil })
 
-// addMoves adds the operations that the search times at states.
-func (s *store) addMoves() {
+	options := func(writers, readers int, pause time.Duration) workload.Options {
+		return workload.Options{Machines: []string{"etcd"}, Writers: writers, Readers: readers, Pause: pause}
+	}
+	changes := workload.Stream{Publish: s.change, Watch: watch, Delivery: workload.ExactlyOnce, Eventual: true, Ahead: 20, Options: options(writers, 2, 0)}
+	if !s.keeps {
+		changes.Trim = s.compact
+	}
+	workload.Convergence{Read: s.hash}.Attach(c)
+	workload.Register{Read: s.get, Write: s.put, CompareAndSwap: s.swap, Options: options(writers, 1, 20*time.Millisecond)}.Attach(c)
+	workload.Lock{Acquire: s.lock, Release: s.unlock, Lease: ttl * time.Second, Options: options(2, 0, 50*time.Millisecond)}.Attach(c)
+	s.log = changes.Attach(c)
+	for range writers {
+		c.Client(s.maintain)
+	}
 	s.Move("burst", func(call cluster.Call) error { return s.load(call.Machine, 20, 0) })
 	s.Move("trickle", func(call cluster.Call) error { return s.load(call.Machine, 10, 100*time.Millisecond) })
-	usual := func(name string, do func(ctx context.Context, member string) error) {
-		s.Move(name, func(call cluster.Call) error {
-			ctx, cancel := context.WithTimeout(context.Background(), patience)
-			defer cancel()
-			return do(ctx, call.Machine)
-		}).Background = true
-	}
-	usual("transfer", s.transfer)
-	usual("defragment", s.defragment)
+	s.Move("transfer", func(call cluster.Call) error { return s.transfer(call.Machine) }).Background = true
+	s.Move("defragment", func(call cluster.Call) error { return s.defragment(call.Machine) }).Background = true
 	if !s.keeps {
-		usual("compact", func(ctx context.Context, _ string) error { return s.compact(ctx) })
+		s.Move("compact", func(cluster.Call) error { return s.log.Trim("etcd", 0, s.newest) }).Background = true
 	}
 }
-
-// patience is how long a client waits for an operation.
-const patience = 500 * time.Millisecond
 
 // serve is main of a machine: etcd as its command runs it.
 func serve(name string, members []string, settings ...string) {
@@ -132,243 +113,252 @@ func connect(members ...string) *clientv3.Client {
 	return client
 }
 
-// A store is what clients know of etcd. They tell the history each answer, and that checks it.
+// A store has the operations of the workloads.
 type store struct {
 	*cluster.Cluster
-	*history.History
-	etcd      *clientv3.Client
-	compacted int64                // changes before this revision may be gone
-	keeps     bool                 // nothing is compacted, so that a watch can see everything twice
-	past      bool                 // transactions read old values
-	values    int                  // how many were used; each write has its own
-	leases    map[string]time.Time // until when a key has to be there
-	rest      time.Time            // until then no client begins anything
+	etcd    *clientv3.Client            // of all members
+	clients map[string]*clientv3.Client // of one, or of "etcd"
+	log     *workload.Log
+	leases  map[string]clientv3.LeaseID // by owner
+	keeps   bool                        // nothing is compacted, so that a watch can see everything twice
+	past    bool                        // transactions read old values
+	written workload.Message            // the last value of the key "log/", and its revision
+	newest  int64                       // the revision of the last change
+	hashed  int64                       // the revision at which members are compared
+	rest    time.Time                   // until then no client begins anything
 }
 
-// watch watches all keys for a while, from a revision on.
-func (s *store) watch(etcd *clientv3.Client, from int64, lasts time.Duration) {
-	ctx, cancel := context.WithTimeout(context.Background(), lasts)
-	defer cancel()
-	w, responses := s.Watch(from), etcd.Watch(ctx, "", clientv3.WithPrefix(), clientv3.WithRev(from), clientv3.WithProgressNotify())
-	etcd.RequestProgress(ctx)
-	for r := range responses { // one with an error has no events, and is the last
-		var changes []history.Change
-		for _, e := range r.Events {
-			if ends, ok := s.leases[string(e.Kv.Key)]; ok && len(e.Kv.Value) == 0 && time.Now().Before(ends) {
-				s.Violated("a lease lasts as long as it says", "%s is gone %v before its lease ends", e.Kv.Key, time.Until(ends))
-			}
-			changes = append(changes, history.Change{Revision: e.Kv.ModRevision, Key: string(e.Kv.Key), Value: string(e.Kv.Value)})
-		}
-		w.Got(changes...)
-		if r.Err() == nil && r.IsProgressNotify() {
-			w.Progress(r.Header.Revision)
-		}
-	}
-}
+// patience is how long a client waits for an operation.
+const patience = 500 * time.Millisecond
 
-// operate does something at random. Without an answer it may have happened, or may still happen.
-func (s *store) operate() {
+// begin returns the context of an operation.
+func (s *store) begin() (context.Context, context.CancelFunc) {
 	time.Sleep(time.Until(s.rest))
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	return context.WithTimeout(context.Background(), patience)
+}
+
+// change makes an event for the watches: it writes the value, or deletes a key that is named after it.
+func (s *store) change(member string, _ int, value string) (int64, error) {
+	ctx, cancel := s.begin()
 	defer cancel()
-	s.values++
-	key, value := fmt.Sprint("key", rand.IntN(5)), fmt.Sprint(s.values)
-	switch n := rand.IntN(41); {
-	case n < 14:
-		s.put(ctx, key, value)
-	case n < 20:
-		s.delete(ctx, key)
-	case n < 26:
-		s.get(ctx, key)
-	case n < 32:
-		s.swap(ctx, key, value)
-	case n < 34:
-		s.lease(ctx, "leased/"+value, value)
-	case n < 36:
-		s.compact(ctx)
-	case n < 37:
-		all := s.Machines()
-		s.transfer(ctx, all[rand.IntN(len(all))])
-	case n < 39: // a deletion is the last change, and for a while there is no other
-		s.rest = time.Now().Add(100 * time.Millisecond)
-		s.delete(ctx, key)
-		time.Sleep(5 * time.Millisecond) // until the watch has seen it
-		s.compact(ctx)
-		fallthrough
-	default:
-		s.defragment(ctx, members[rand.IntN(len(members))])
-	}
-}
-
-// transfer asks any member to let one lead. All but the leader refuse.
-func (s *store) transfer(ctx context.Context, to string) error {
-	r, err := s.etcd.MemberList(ctx)
-	if err != nil {
-		return err
-	}
-	for _, m := range r.Members {
-		if m.Name == to {
-			_, err := s.etcd.MoveLeader(ctx, m.ID)
-			fmt.Println("let", to, "lead:", err)
-			return err
-		}
-	}
-	return errors.New("no such member")
-}
-
-func (s *store) defragment(ctx context.Context, member string) error {
-	fmt.Println("defragment", member)
-	_, err := s.etcd.Defragment(ctx, member+":2379")
-	return err
-}
-
-func (s *store) put(ctx context.Context, key, value string, options ...clientv3.OpOption) {
-	op := s.Begin()
-	if r, err := s.etcd.Put(ctx, key, value, options...); err == nil {
-		op.Wrote(r.Header.Revision, key, value)
-	}
-}
-
-// load sends n writes to one member, a gap apart, without waiting for responses in between.
-// It returns an error if none succeeds.
-func (s *store) load(member string, n int, gap time.Duration) error {
-	result := errors.New("no write is acknowledged")
-	etcd := connect(member)
-	defer etcd.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(n)*gap+patience)
-	defer cancel()
-	for range n {
-		time.Sleep(gap)
-		s.values++
-		op, value := s.Begin(), fmt.Sprint(s.values)
-		go func() {
-			if r, err := etcd.Put(ctx, "load", value); err == nil {
-				op.Wrote(r.Header.Revision, "load", value)
-				result = nil
-			}
-		}()
-	}
-	<-ctx.Done()
-	return result
-}
-
-func (s *store) delete(ctx context.Context, key string) {
-	op := s.Begin()
-	if r, err := s.etcd.Delete(ctx, key); err == nil && r.Deleted > 0 {
-		op.Wrote(r.Header.Revision, key, "")
-	} else if err == nil {
-		op.Read(r.Header.Revision, key, "")
-	}
-}
-
-func (s *store) get(ctx context.Context, key string) (value string) {
-	op := s.Begin()
-	if r, err := s.etcd.Get(ctx, key); err == nil {
-		value = valueOf(r)
-		op.Read(r.Header.Revision, key, value)
-	}
-	return value
-}
-
-func valueOf(r *clientv3.GetResponse) string {
-	if len(r.Kvs) == 0 {
-		return ""
-	}
-	return string(r.Kvs[0].Value)
-}
-
-// swap is a transaction. Unless another client was faster it writes two keys, and reads an old value.
-func (s *store) swap(ctx context.Context, key, value string) {
-	old := s.get(ctx, key)
-	if old == "" {
-		return
-	}
-	op, past := s.Begin(), max(1, s.Complete()-rand.Int64N(5))
-	do := []clientv3.Op{clientv3.OpPut(key, value), clientv3.OpPut("swapped", value)}
-	if s.past {
-		do = append(do, clientv3.OpGet(key, clientv3.WithRev(past)))
-	}
-	r, err := s.etcd.Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(do...).Commit()
-	if err != nil || !r.Succeeded {
-		return
-	}
-	s.Was(r.Header.Revision-1, key, old)
-	op.Wrote(r.Header.Revision, key, value)
-	op.Wrote(r.Header.Revision, "swapped", value)
-	if s.past {
-		s.Was(past, key, valueOf((*clientv3.GetResponse)(r.Responses[2].GetResponseRange())))
-	}
-}
-
-// lease makes a key that goes after two seconds, or when its lease is revoked.
-func (s *store) lease(ctx context.Context, key, value string) {
-	s.leases[key] = time.Now().Add(2 * time.Second)
-	lease, err := s.etcd.Grant(ctx, 2)
-	if err != nil {
-		return
-	}
-	s.put(ctx, key, value, clientv3.WithLease(lease.ID))
-	if rand.IntN(2) == 0 {
-		return
-	}
-	delete(s.leases, key)
-	go s.etcd.KeepAliveOnce(ctx, lease.ID) // another client still wants it
-	if _, err := s.etcd.Revoke(ctx, lease.ID); err == nil {
-		fmt.Println("the lease of", key, "is revoked")
-		if _, err := s.etcd.KeepAliveOnce(ctx, lease.ID); err == nil {
-			s.Violated("a lease that was revoked is gone", "it is renewed")
-		}
-	}
-}
-
-// compact removes old changes, but none that watches have not seen.
-func (s *store) compact(ctx context.Context) error {
-	revision := s.Complete() - rand.Int64N(5)/2
-	if s.keeps || revision <= s.compacted {
-		return errors.New("nothing to compact")
-	}
-	s.compacted = revision
-	fmt.Println("compact up to revision", revision)
-	_, err := s.etcd.Compact(ctx, revision)
-	return err
-}
-
-// agree compares the data of all voters, at a new revision: of a compacted one they keep an old hash.
-func (s *store) agree() error {
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
-	defer cancel()
-	now, err := s.etcd.Put(ctx, "last", "")
-	if err != nil {
-		return err
-	}
-	all, err := s.etcd.MemberList(ctx)
-	if err != nil {
-		return err
-	}
-	who := map[string][]string{}
-	for _, m := range all.Members {
-		if m.IsLearner {
-			continue // it answers no questions
-		}
-		h, err := s.etcd.HashKV(ctx, m.Name+":2379", now.Header.Revision)
+	etcd := s.clients[member]
+	if rand.IntN(3) > 0 {
+		r, err := etcd.Put(ctx, "log/", value)
 		if err != nil {
-			return fmt.Errorf("%s at revision %d: %w", m.Name, now.Header.Revision, err)
+			return 0, err
 		}
-		hash := fmt.Sprintf("%08x from revision %d on", h.Hash, h.CompactRevision)
-		if who[hash] = append(who[hash], m.Name); len(who) > 1 {
-			return fmt.Errorf("at revision %d the hashes of members differ: %v", now.Header.Revision, who)
+		s.newest, s.written = r.Header.Revision, workload.Message{Offset: r.Header.Revision, Value: value}
+		return s.newest, nil
+	}
+	if _, err := etcd.Put(ctx, "log/"+value, ""); err != nil {
+		return 0, err
+	}
+	r, err := etcd.Delete(ctx, "log/"+value)
+	if err != nil {
+		return 0, err
+	}
+	s.newest = r.Header.Revision
+	return s.newest, nil
+}
+
+// watch asks one member, or all in turn. It has a connection of its own, as progress is notified to all of its watches.
+func watch(ctx context.Context, _ string, _ int, from int64, deliver func(workload.Message)) error {
+	etcd := connect([][]string{members, members[:1], members[1:2], members[2:]}[rand.IntN(4)]...)
+	defer etcd.Close()
+	responses := etcd.Watch(ctx, "log/", clientv3.WithPrefix(), clientv3.WithRev(max(1, from)), clientv3.WithProgressNotify())
+	etcd.RequestProgress(ctx)
+	for r := range responses {
+		for _, e := range r.Events {
+			if e.Type == clientv3.EventTypeDelete {
+				deliver(workload.Message{Offset: e.Kv.ModRevision, Value: strings.TrimPrefix(string(e.Kv.Key), "log/")})
+			} else if len(e.Kv.Value) > 0 {
+				deliver(workload.Message{Offset: e.Kv.ModRevision, Value: string(e.Kv.Value)})
+			}
+		}
+		switch {
+		case r.CompactRevision > 0:
+			return watch(ctx, "", 0, r.CompactRevision, deliver)
+		case r.Err() != nil:
+			return r.Err()
+		case r.IsProgressNotify():
+			deliver(workload.Message{Offset: r.Header.Revision})
 		}
 	}
 	return nil
 }
 
-// noLeases checks that no key with a lease is left.
-func (s *store) noLeases() error {
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+func (s *store) compact(_ string, _ int, revision int64) error {
+	ctx, cancel := context.WithTimeout(context.Background(), patience) // also during a rest
 	defer cancel()
-	left, err := s.etcd.Get(ctx, "leased/", clientv3.WithPrefix())
-	if err == nil && len(left.Kvs) > 0 {
-		err = fmt.Errorf("%s is still there", left.Kvs[0].Key)
+	if _, err := s.etcd.Compact(ctx, revision); !errors.Is(err, rpctypes.ErrCompacted) {
+		return err
+	}
+	return nil
+}
+
+// load sends n changes to one member, a gap apart, without waiting for responses in between.
+// It returns an error if none succeeds.
+func (s *store) load(member string, n int, gap time.Duration) error {
+	if s.clients[member] == nil {
+		s.clients[member] = connect(member)
+	}
+	result := errors.New("no write is acknowledged")
+	for range n {
+		time.Sleep(gap)
+		go func() {
+			if s.log.Publish(member, 0) == nil {
+				result = nil
+			}
+		}()
+	}
+	time.Sleep(patience)
+	return result
+}
+
+func (s *store) put(_, key, value string) error {
+	ctx, cancel := s.begin()
+	defer cancel()
+	_, err := s.etcd.Put(ctx, key, value)
+	return err
+}
+
+func (s *store) get(_, key string) (string, error) {
+	ctx, cancel := s.begin()
+	defer cancel()
+	r, err := s.etcd.Get(ctx, key)
+	if err != nil || len(r.Kvs) == 0 {
+		return "", err
+	}
+	return string(r.Kvs[0].Value), nil
+}
+
+// swap is a transaction. Unless another client was faster it writes two keys, and reads an old value.
+func (s *store) swap(_, key, old, value string) (bool, error) {
+	ctx, cancel := s.begin()
+	defer cancel()
+	do, was := []clientv3.Op{clientv3.OpPut(key, value), clientv3.OpPut("swapped", value)}, s.written
+	if s.past && was.Value != "" {
+		do = append(do, clientv3.OpGet("log/", clientv3.WithRev(was.Offset)))
+	}
+	r, err := s.etcd.Txn(ctx).If(clientv3.Compare(clientv3.Value(key), "=", old)).Then(do...).Commit()
+	if err == nil && len(r.Responses) == 3 {
+		if kvs := r.Responses[2].GetResponseRange().Kvs; len(kvs) == 0 || string(kvs[0].Value) != was.Value {
+			s.Violated("the past stays as it was", "revision %d had %s, and now has %v", was.Offset, was.Value, kvs)
+		}
+	}
+	return err == nil && r.Succeeded, err
+}
+
+// ttl is that of a lease, in seconds.
+const ttl = 2
+
+// lock creates a key that goes with its lease.
+func (s *store) lock(_, owner string) (int64, error) {
+	if holder, err := s.get("", "lock"); err != nil || holder != "" {
+		return 0, workload.Rejected(cmp.Or(err, errors.New(holder+" has it")))
+	}
+	ctx, cancel := s.begin()
+	defer cancel()
+	lease, err := s.etcd.Grant(ctx, ttl)
+	if err != nil {
+		return 0, workload.Rejected(err)
+	}
+	s.leases[owner] = lease.ID
+	free := clientv3.Compare(clientv3.CreateRevision("lock"), "=", 0)
+	r, err := s.etcd.Txn(ctx).If(free).Then(clientv3.OpPut("lock", owner, clientv3.WithLease(lease.ID))).Commit()
+	if err != nil || !r.Succeeded {
+		return 0, cmp.Or(err, workload.ErrRejected)
+	}
+	return r.Header.Revision, nil
+}
+
+func (s *store) unlock(_, owner string) error {
+	ctx, cancel := s.begin()
+	defer cancel()
+	lease := s.leases[owner]
+	if lease%16 == 0 {
+		return workload.Rejected(errors.New("it is left to expire"))
+	}
+	go s.etcd.KeepAliveOnce(ctx, lease) // another client still wants it
+	if _, err := s.etcd.Revoke(ctx, lease); errors.Is(err, rpctypes.ErrLeaseNotFound) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if _, err := s.etcd.KeepAliveOnce(ctx, lease); err == nil {
+		s.Violated("a lease that was revoked is gone", "it is renewed")
+	}
+	return nil
+}
+
+// maintain does now and then what an operator does.
+func (s *store) maintain() {
+	switch n, all := rand.IntN(40), s.Machines(); {
+	case n == 0:
+		s.transfer(all[rand.IntN(len(all))])
+	case n < 5 && !s.keeps:
+		if n < 3 { // for a while no change follows the compacted one
+			s.rest = time.Now().Add(100 * time.Millisecond)
+			time.Sleep(5 * time.Millisecond)
+		}
+		s.log.Trim("etcd", 0, s.newest)
+	}
+	if rand.IntN(20) == 0 {
+		s.defragment(members[rand.IntN(len(members))])
+	}
+}
+
+// transfer asks any member to let one lead. All but the leader refuse.
+func (s *store) transfer(to string) error {
+	ctx, cancel := s.begin()
+	defer cancel()
+	id, err := s.voter(ctx, to)
+	if err == nil {
+		_, err = s.etcd.MoveLeader(ctx, id)
+		fmt.Println("let", to, "lead:", err)
 	}
 	return err
+}
+
+// voter returns the id of a member, or a rejection if it is a learner or none.
+func (s *store) voter(ctx context.Context, name string) (uint64, error) {
+	r, err := s.etcd.MemberList(ctx)
+	if err != nil {
+		return 0, err
+	}
+	for _, m := range r.Members {
+		if m.Name == name && !m.IsLearner {
+			return m.ID, nil
+		}
+	}
+	return 0, workload.Rejected(errors.New("no such voter"))
+}
+
+func (s *store) defragment(member string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), patience) // also during a rest
+	defer cancel()
+	fmt.Println("defragment", member)
+	_, err := s.etcd.Defragment(ctx, member+":2379")
+	return err
+}
+
+// hash returns that of a voter's data, at a new revision: of a compacted one it keeps an old hash.
+func (s *store) hash(member string) (string, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	defer cancel()
+	if member == members[0] { // it is read first
+		r, err := s.etcd.Put(ctx, "last", "")
+		if err != nil {
+			return "", err
+		}
+		s.hashed = r.Header.Revision
+	}
+	if _, err := s.voter(ctx, member); err != nil {
+		return "", err
+	}
+	h, err := s.etcd.HashKV(ctx, member+":2379", s.hashed)
+	if err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("hash %08x of revisions %d to %d", h.Hash, h.CompactRevision, s.hashed), nil
 }
