@@ -64,6 +64,11 @@ func (s Convergence) compare(l *ledger, c *client, machines []string) error {
 // firstDifference returns the lines in which two texts first differ, or parts of them.
 func firstDifference(a, b string) (string, string) {
 	const context = 60
+	if strings.HasPrefix(a, b+"\n") && len(a) > len(b)+1 {
+		a, b = a[len(b)+1:], ""
+	} else if strings.HasPrefix(b, a+"\n") && len(b) > len(a)+1 {
+		a, b = "", b[len(a)+1:]
+	}
 	at := 0
 	for at < len(a) && at < len(b) && a[at] == b[at] {
 		at++

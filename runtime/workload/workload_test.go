@@ -67,7 +67,7 @@ func TestPlantedFaults(t *testing.T) {
 		{"counter", "stale", checkFresh, `read \d+ after \d+\n#\d+ read .*\n#\d+ read`},
 		{"counter", "applies twice", checkWritten, `read \d+ after at most \d+ increments`},
 		{"eventual counter", "c stays behind", checkDurable, `acknowledged increments\n.*\n#\d+ read at c`},
-		{"convergence", "c stays behind", checkConverged, `a has "v\d+\\n" where c has "v\d+"\n#\d+ read at a.*\n#\d+ read at c`},
+		{"convergence", "c stays behind", checkConverged, `a has "v\d+\\n" where c has ""\n#\d+ read at a.*\n#\d+ read at c`},
 		{"register", "stale", checkLinear, `no order explains these operations on key.(\n#.*){2,4}$`},
 		{"register", "loses", checkLinear, `on key.(\n#.*){2,4}$`},
 		{"register", "always swaps", checkLinear, `\n#\d+ swap key. from v\d+ to v\d+`},

@@ -14,7 +14,7 @@ type Workloads struct {
 
 // An OpKind counts the operations of one kind by their results.
 type OpKind struct {
-	Workload, Name              string // such as "Set" and "remove"
+	Workload, Name string // such as "Set" and "remove"
 	Results
 	Error string `json:",omitempty"` // of the first that has not succeeded
 }
