@@ -52,7 +52,7 @@ var anomalies = []struct {
 	{"x+1 y+1; x+2 y+2; x[1,2] y[2]", ReadCommitted, "1 2 3",
 		`G0: the writes of these transactions took effect in contradictory orders
 		ww: #2 appended 2 to x after #1 appended 1 (#3 read 1 with no 2 before it)
-		ww: #1 appended 1 to y after #2 appended 2 (#3 read 2 with no 1 before it)`},
+		ww: #1 appended 1 to y after #2 appended 2 (#3 read 2 with no 1 before it), or else 1 is lost`},
 	{"x+1 y[1]; y+1 x[1]", ReadCommitted, "1 2",
 		`G1c: information flows in a circle: each of these transactions comes after the one before it, and one has read another's write
 		wr: #2 saw 1, which #1 appended to x

@@ -74,13 +74,25 @@ func (c *checker) whyList(s step) (string, []int) {
 
 // appendedAfter says that w follows p, and returns the transaction whose read shows it.
 func (c *checker) appendedAfter(k *key, w, p write) (string, []int) {
-	reader := k.longest.txn
+	reader, unless := k.longest.txn, ""
 	evidence := fmt.Sprintf("read %s with no %s before it", p.value(), w.value())
 	if p.joined {
 		reader, evidence = p.txn, fmt.Sprintf("did not see %s, and no append may come between its read and its own", w.value())
+	} else if !k.shows(w.value()) {
+		unless = ", or else " + w.value() + " is lost"
 	}
-	return fmt.Sprintf("%s appended %s to %s after %s appended %s (%s %s)",
-		c.name(w.txn), w.value(), k.name, c.name(p.txn), p.value(), c.name(reader), evidence), []int{reader}
+	return fmt.Sprintf("%s appended %s to %s after %s appended %s (%s %s)%s",
+		c.name(w.txn), w.value(), k.name, c.name(p.txn), p.value(), c.name(reader), evidence, unless), []int{reader}
+}
+
+// shows reports whether a read of a list has a value.
+func (k *key) shows(value string) bool {
+	for _, v := range k.longest.op.List {
+		if v == value {
+			return true
+		}
+	}
+	return false
 }
 
 // whyRegister is whyList for a register.
