@@ -93,7 +93,7 @@ type Survival string
 
 // The survivals. The clients are in every majority.
 const (
-	// SurvivesNothing drops it as soon as its machine is not in a majority, or there is none.
+	// SurvivesNothing drops it as soon as every majority with its machine has a fault or a machine that is down.
 	SurvivesNothing Survival = ""
 	// SurvivesPartition drops it when its process ends. Its time counts only while that is in the majority.
 	SurvivesPartition Survival = "partition"

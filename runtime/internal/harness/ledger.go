@@ -46,6 +46,7 @@ type outcome struct {
 type condition struct {
 	members spec.Set
 	since   time.Duration
+	spared  spec.Set // without members: the machines that have a majority among which there is no fault
 }
 
 // counts reports whether the time of an obligation runs.
@@ -55,7 +56,7 @@ func (c condition) counts(o *obligation) bool {
 
 // excuses reports whether an obligation is to be dropped.
 func (c condition) excuses(o *obligation) bool {
-	return !c.counts(o) && o.Survives == ijon.SurvivesNothing
+	return !c.counts(o) && !c.spared.Has(o.machine) && o.Survives == ijon.SurvivesNothing
 }
 
 // elapsed returns how much of its time an obligation has used at an instant.

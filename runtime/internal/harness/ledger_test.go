@@ -15,6 +15,7 @@ import (
 //
 //	a?1  a!1   an antecedent or a consequent on machine a, with key 1; h is the clients'
 //	=ab  =     the majority is now a and b, or there is none
+//	~ab        there is none, but the faults spare a and b
 func playLedger(survives ijon.Survival, events string) string {
 	const machines = "habc"
 	var outcomes []string
@@ -28,6 +29,12 @@ func playLedger(survives ijon.Survival, events string) string {
 			c = condition{since: at}
 			for _, name := range e[1:] {
 				c.members |= spec.Clients | spec.Only(strings.IndexRune(machines, name))
+			}
+		}
+		if e[0] == '~' {
+			c = condition{}
+			for _, name := range e[1:] {
+				c.spared |= spec.Only(strings.IndexRune(machines, name))
 			}
 		}
 		l.review(at, c)
@@ -61,6 +68,7 @@ func TestLedger(t *testing.T) {
 		{"a cut-off leader appends", nothing, "=bc a?1 =abc . . . .", "a1 dropped 0s"},
 		{"a leader is cut off", nothing, "a?1 =bc =abc . . . .", "a1 dropped 0s"},
 		{"no majority", nothing, "a?1 h?2 = . . . .", "a1 dropped 0s, h2 dropped 0s"},
+		{"another machine is slow", nothing, "a?1 b?2 ~ac . . . . =abc . . . .", "b2 dropped 0s, a1 late 4s"},
 		{"the clients are in the majority", nothing, "h?1 =bc . . . .", "h1 late 4s"},
 		{"it waits for its machine", partition, "a?1 =bc . . . . =abc . b!1", "a1 met 2s"},
 		{"and is late then", partition, "=bc a?1 =abc . . . .", "a1 late 4s"},

@@ -18,13 +18,10 @@ import (
 // server of the minority has to be down, paused, or cut off from all members in both directions:
 // a leader that is slow, or that only the clients cannot reach, need not be replaced.
 func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) {
-	now, up, leaving := Now(), spec.Set(0), spec.Set(0)
+	now, up, leaving := Now(), h.upServers(), spec.Set(0)
 	for m := 1; m < len(h.names); m++ {
 		l := &h.lives[m]
-		if since = later(since, later(l.began, l.ended)); l.up {
-			up |= spec.Only(m)
-		}
-		if l.leaves {
+		if since = later(since, later(l.began, l.ended)); l.leaves {
 			leaving |= spec.Only(m)
 		}
 	}
@@ -38,6 +35,15 @@ func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) 
 		}
 	}
 	return 0, since
+}
+
+func (h *Harness) upServers() (up spec.Set) {
+	for m := 1; m < len(h.names); m++ {
+		if h.lives[m].up {
+			up |= spec.Only(m)
+		}
+	}
+	return up
 }
 
 func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
@@ -92,12 +98,33 @@ func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Se
 		}
 		grown = group != before
 	}
-	healthy := true
-	p.eachActive(now, func(f *script.Injection) { healthy = healthy && !f.Touches(group|spec.Clients) })
-	if !healthy {
+	if p.touches(group|spec.Clients, now) {
 		return 0
 	}
 	return group
+}
+
+// spared returns the machines that form, with the clients, some majority on and among which there is
+// no fault. The others may be slow or half connected. The search is greedy, and may miss one.
+func (p *plan) spared(up spec.Set, now time.Duration) (all spec.Set) {
+	for first := range p.names {
+		group := spec.Clients
+		for i := range p.names {
+			grown := group | spec.Only((first+i)%len(p.names))&up
+			if !p.touches(grown, now) {
+				group = grown
+			}
+		}
+		if 2*size(group&up) > size(p.names.Servers()) {
+			all |= group
+		}
+	}
+	return all
+}
+
+func (p *plan) touches(machines spec.Set, now time.Duration) (some bool) {
+	p.eachActive(now, func(f *script.Injection) { some = some || f.Touches(machines) })
+	return some
 }
 
 func (p *plan) eachActive(now time.Duration, do func(*script.Injection)) {

@@ -32,6 +32,20 @@ func TestHealthyGroup(t *testing.T) {
 	}
 }
 
+func TestSpared(t *testing.T) {
+	for text, want := range map[string]string{
+		"at 10ms: slowdisk b by 1ms for 5s":                          "harness a c",
+		"at 10ms: slow b to c by 1ms for 5s":                         "harness a b c",
+		"at 10ms: block a to b c for 5s":                             "harness b c",
+		"at 10ms: slowdisk b by 1ms for 5s\nat 10ms: pause c for 5s": "",
+	} {
+		p := planOf(three(), steps(text))
+		if got := strings.Join(p.names.Of(p.spared(p.names.Servers(), time.Second)), " "); got != want {
+			t.Errorf("%q spares %q, want %q", text, got, want)
+		}
+	}
+}
+
 func TestChangedAt(t *testing.T) {
 	const ms = time.Millisecond
 	p := planOf(three(), steps("at 10ms: pause a for 20ms\nat 20ms: pause b for 1s"))

@@ -135,10 +135,10 @@ func (h *Harness) openObligation(o obligation) {
 func (h *Harness) condition() condition {
 	for _, servers := range h.monitor.programs {
 		if members, since := h.Majority(servers); members != 0 {
-			return condition{members | h.names.Servers()&^servers | spec.Clients, since}
+			return condition{members: members | h.names.Servers()&^servers | spec.Clients, since: since}
 		}
 	}
-	return condition{}
+	return condition{spared: h.spared(h.upServers(), Now())}
 }
 
 // reviewObligations judges those that are open, and sets the timer for the next time.
