@@ -88,8 +88,9 @@
 // operation never succeeds. Such a run passes, unless [Options.MustDecide] is set. ijongo fuzz, replay
 // and status count them, and say what to change.
 //
-// They also count operations by kind and outcome. A kind that never succeeds in 20 calls or more is an
-// error of the harness, with exit code 2.
+// They also count operations by kind and outcome. In a search without a failure, a kind that never
+// succeeds in 20 calls or more is an error of the harness, with exit code 2. A write or read that never does
+// fails the checks after the faults instead.
 //
 // # Limitations
 //

@@ -42,6 +42,12 @@ func (s Sessions) Attach(c Cluster) {
 	l.finally(checkOwnWrites, func() error {
 		return l.everywhere(func(at route) (*op, error) { return g.reread(at), nil })
 	})
+	l.finally(checkDecided, func() error {
+		if !l.anyReceived() {
+			l.cannotDecide("no read has returned a value, which MonotonicReads allows (check Read, or set ReadYourWrites)")
+		}
+		return nil
+	})
 	l.conclude()
 }
 

@@ -165,3 +165,13 @@ func (c *collection) complete(at route) (*op, error) {
 	c.check(o, values)
 	return o, c.stale(o, false)
 }
+
+// anyReceived reports whether any operation has returned a value that was written.
+func (l *ledger) anyReceived() bool {
+	for _, e := range l.entries {
+		if e.first != nil {
+			return true
+		}
+	}
+	return false
+}

@@ -113,7 +113,8 @@ type Message struct {
 	// Ack, if not nil, acknowledges a message of Consume. The workload calls it within deliver, or
 	// now and then ends the subscription instead. Until it is called, a broker that loses nothing
 	// has to deliver the message again. Once it has succeeded, one that repeats nothing must not
-	// deliver it to a later call of Consume.
+	// deliver it to a later call of Consume. An earlier call may have it on its way, so only offsets
+	// tell that from a duplicate; without them the run is not decided.
 	Ack func() error
 }
 

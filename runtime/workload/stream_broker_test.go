@@ -23,6 +23,8 @@ var styles = map[string]style{
 	"limited":         {ExactlyOnce, "poll consume acks delete trim", 1, 1, 5},
 	"limited, blind":  {ExactlyOnce, "poll blind", 1, 1, 5},
 	"bounded":         {ExactlyOnce, "poll trim full", 1, 1, 0},
+	"bounded queue":   {ExactlyOnce, "consume acks trim full", 1, 1, 0},
+	"limited queue":   {ExactlyOnce, "consume acks", 1, 1, 20},
 	"replicas":        {ExactlyOnce, "poll commit delete trim eventual", 1, 1, 0},
 	"mqtt":            {AtLeastOnce, "consume retries offsetless fifo", 0, 1, 0},
 	"mqtt, qos 2":     {ExactlyOnce, "consume offsetless fifo", 0, 1, 0},

@@ -12,6 +12,7 @@ type consumption struct {
 	handled  bool  // it needs no acknowledgment, or Ack was called
 	settled  *op   // the delivery that needs none, or the first Ack that has succeeded
 	since    int64 // the clock at that time
+	passed   bool  // the next message was delivered first, while this one could not be removed
 
 	overtaken   *publication // by this later one
 	overtakenIn *op
@@ -94,10 +95,10 @@ func (s *stream) deliver(sub *subscription, message Message) {
 	} else if m.overtaken != nil && sub.call < m.overtakenIn.call {
 		m.overtaken = nil // that was a repetition, of what a closed subscription had yet to deliver
 	}
-	// A subscription that was open when the value was settled may have had it on its way.
-	again := m.settled != nil && m.since < sub.call || message.Ack == nil && m.delivery == sub.op
-	if again && !s.Delivery.mayRepeat() {
-		s.violated(checkOnce, s.about(conflictOf(m.value+" is delivered twice", m.write, m.delivery, m.settled, sub.op), wire.Duplicated, sub.op, m.entry))
+	if m.delivery == nil {
+		s.notePassed(m)
+	} else if !s.Delivery.mayRepeat() {
+		s.checkRepetition(sub, m, message)
 	}
 	m.delivery = sub.op
 	switch {
@@ -112,6 +113,28 @@ func (s *stream) deliver(sub *subscription, message Message) {
 		if s.perform(o, func() (string, error) { return "", message.Ack() }) {
 			s.settle(m, o)
 		}
+	}
+}
+
+// checkRepetition is called when a value is delivered again. A subscription that was open when it was
+// settled may have had it on its way.
+func (s *stream) checkRepetition(sub *subscription, m *publication, message Message) {
+	switch {
+	case m.settled != nil && m.since < sub.call, message.Ack == nil && m.delivery == sub.op:
+		s.violated(checkOnce, s.about(conflictOf(m.value+" is delivered twice", m.write, m.delivery, m.settled, sub.op), wire.Duplicated, sub.op, m.entry))
+	case m.settled != nil && message.Ack != nil && message.Offset < 0:
+		s.cannotDecide(m.value + " is delivered again after its acknowledgment, but may have been on its way (give each message its offset, which tells a redelivery from a duplicate)")
+	}
+}
+
+// notePassed is called at the first delivery of a value.
+func (s *stream) notePassed(m *publication) {
+	if m.lowest == nil {
+		return
+	}
+	if i := m.partition.search(m.lowest.offset); i > 0 {
+		before := m.partition.records[i-1]
+		before.passed = before.passed || before.delivery == nil && !s.mayBeRemoved(before.publication)
 	}
 }
 
@@ -160,6 +183,11 @@ func (s *stream) drain(p *partition) error {
 			summary, last = summary+" again after it was left unacknowledged", append(last, d)
 		}
 		return s.about(conflictOf(summary+andMore(len(missing)-1), append(last, missing[0].write)...), wire.Lost, nil, missing...)
+	}
+	for _, m := range p.published {
+		if m.passed && m.first == nil && !s.Delivery.mayLose() {
+			s.cannotDecide(m.value + " was skipped by the consumer, and may have been removed before its redelivery (set Poll or Watch, or raise Retain)")
+		}
 	}
 	if s.doubt(doubtful); !p.delivered {
 		s.cannotDecide("Consume has delivered nothing, which AtMostOnce allows (check that it subscribes, and leave out NoReaders)")

@@ -6,14 +6,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// readToEnd reads from an offset on until it gets no further.
+// mostRetries is how often a failed read is repeated at a machine that has answered.
+const mostRetries = 3
+
+// readToEnd reads from an offset on until it gets no further. Beginning again after each error would
+// never get to the end of a long partition.
 func (s *stream) readToEnd(at route, from source, p *partition, offset int64) *cursor {
+	retries := 0
 	for left := 4*len(p.published) + 16; ; left-- { // a partition may grow without end
 		c := s.read(at, from, p, offset, s.finalTerm(!p.endsAt(offset)))
-		if !c.ok() || c.stale != nil || c.position() == offset || left == 0 {
+		switch {
+		case c.stale != nil || left == 0:
 			return c
+		case c.position() > offset:
+			offset, retries = c.position(), mostRetries
+		case c.ok() || retries == 0:
+			return c
+		default:
+			retries--
 		}
-		offset = c.position()
 	}
 }
 
@@ -48,7 +59,9 @@ func (s *stream) incomplete(c *cursor) error {
 	}
 	missing, doubtful := s.unseen(c.partition, func(m *publication) bool { return m.lowest != nil })
 	if len(missing) == 0 {
-		s.doubt(doubtful)
+		if s.doubt(doubtful); s.Delivery.mayLose() && !s.anyReceived() {
+			s.cannotDecide("no read has returned a message, which AtMostOnce allows (check Poll and Watch)")
+		}
 		return nil
 	}
 	summary := fmt.Sprintf("#%d lacks %s%s", c.op.number, missing[0].value, andMore(len(missing)-1))

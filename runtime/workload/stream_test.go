@@ -25,7 +25,7 @@ func TestCorrectBrokers(t *testing.T) {
 			if f.failure != "" {
 				t.Fatalf("%s, seed %d: %s", name, seed, f.failure)
 			}
-			if name != "limited, blind" && !strings.Contains(f.log.String(), ": no contradiction in ") {
+			if name != "limited, blind" && name != "limited queue" && !strings.Contains(f.log.String(), ": no contradiction in ") {
 				t.Fatalf("%s, seed %d, is not decided:\n%s", name, seed, &f.log)
 			}
 		}
@@ -96,12 +96,34 @@ func TestStreamNotDecided(t *testing.T) {
 	silent := func(w *Stream) {
 		w.Consume = func(context.Context, string, int, func(Message)) error { return nil }
 	}
+	empty := func(w *Stream) { w.Poll = func(string, int, int64) ([]Message, error) { return nil, nil } }
+	delivering := func(change func(m Message, deliver func(Message))) func(*Stream) {
+		return func(w *Stream) {
+			consume := w.Consume
+			w.Consume = func(ctx context.Context, machine string, p int, deliver func(Message)) error {
+				return consume(ctx, machine, p, func(m Message) { change(m, deliver) })
+			}
+		}
+	}
+	twice := delivering(func(m Message, deliver func(Message)) {
+		m.Offset = NoOffset
+		deliver(m)
+		deliver(m)
+	})
+	skipping := delivering(func(m Message, deliver func(Message)) {
+		if m.Offset != 3 {
+			deliver(m)
+		}
+	})
 	for _, c := range []struct {
 		style  string
 		change func(*Stream)
 		why    string
 	}{
 		{"redis", silent, "Consume has delivered nothing"},
+		{"lossy log", empty, "no read has returned a message"},
+		{"limited queue", twice, "is delivered again after its acknowledgment"},
+		{"limited queue", skipping, "was skipped by the consumer"},
 		{"limited, blind", func(w *Stream) { w.Options.NoReaders = true }, "may have removed it (return its offset from Publish)"},
 	} {
 		f := newFake(t, 1, "")
@@ -111,6 +133,33 @@ func TestStreamNotDecided(t *testing.T) {
 		if w.Attach(f); !strings.HasPrefix(f.run(30), checkDecided) || !strings.Contains(f.failure, c.why) {
 			t.Errorf("%s: failure %q", c.style, f.failure)
 		}
+	}
+}
+
+// TestFlakyFinalReads has a long partition, of whose polls every fifth fails.
+func TestFlakyFinalReads(t *testing.T) {
+	f := newFake(t, 1, "")
+	w, polls := newBroker(f, style{ExactlyOnce, "poll", 0, 1, 0}), 0
+	poll := w.Poll
+	w.Poll = func(machine string, p int, from int64) ([]Message, error) {
+		if polls++; polls%5 == 0 {
+			return nil, errTimeout
+		}
+		return poll(machine, p, from)
+	}
+	if w.Attach(f); f.run(60) != "" {
+		t.Error(f.failure)
+	}
+}
+
+// TestProbeOfFullStream wants the probe for progress to make room.
+func TestProbeOfFullStream(t *testing.T) {
+	f := newFake(t, 1, "")
+	log := newBroker(f, styles["bounded"]).Attach(f)
+	for log.Publish("a", 0) == nil {
+	}
+	if at := (route{new(client), "a"}); log.s.publishOrTrim(at).ok() || !log.s.publishOrTrim(at).ok() {
+		t.Errorf("want a rejection, a trim and a success:\n%s", &f.log)
 	}
 }
 

@@ -20,7 +20,7 @@ var errNoMessage = errors.New("the offset of no message is known")
 
 func (s *stream) addWriters() {
 	writers := s.writers(s.change)
-	writers.probe = func(at route) *op { return s.publish(at, s.anyPartition()) }
+	writers.probe = s.publishOrTrim
 	publishing := s.onPartition("publish", func(_ cluster.Call, p *partition) action {
 		return func(at route) *op { return s.publish(at, p) }
 	})
@@ -118,20 +118,48 @@ func (s *stream) publish(at route, p *partition) *op {
 	return e.write
 }
 
+// publishOrTrim is the probe for progress. It trims one message of a partition that may be full.
+func (s *stream) publishOrTrim(at route) *op {
+	p := s.anyPartition()
+	o := s.publish(at, p)
+	if o.rejected() && s.Trim != nil && len(p.records) > 0 {
+		before := p.end()
+		if left := p.untrimmed(); len(left) > 0 {
+			before = left[0].next()
+		}
+		s.trim(at, p, before)
+	}
+	return o
+}
+
 // publishToAll publishes to each partition until that fails. It makes room in one that may be full.
 func (s *stream) publishToAll(at route) (o *op) {
 	for _, p := range s.partitions {
-		switch o = s.publish(at, p); {
-		case o.ok():
-			continue
-		case o.rejected() && s.Consume != nil:
-			s.consume(at, p, s.finalTerm(false), nil)
-		case o.rejected() && s.Trim != nil && len(p.records) > 0:
-			s.trim(at, p, p.end())
+		if o = s.publish(at, p); o.rejected() {
+			s.makeRoom(at, p)
 		}
-		break
+		if !o.ok() {
+			break
+		}
 	}
 	return o
+}
+
+// makeRoom consumes, and trims what no consumer has yet to get.
+func (s *stream) makeRoom(at route, p *partition) {
+	before := p.end()
+	if s.Consume != nil {
+		s.consume(at, p, s.finalTerm(false), nil)
+		for _, r := range p.untrimmed() {
+			if !r.handled && !s.Delivery.mayLose() && !s.mayBeRemoved(r.publication) {
+				before = r.offset
+				break
+			}
+		}
+	}
+	if s.Trim != nil && len(p.records) > 0 {
+		s.trim(at, p, before)
+	}
 }
 
 // finallyRemoves gives the removals a chance that have never succeeded.

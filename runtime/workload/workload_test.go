@@ -162,6 +162,15 @@ func TestNotDecided(t *testing.T) {
 	}
 }
 
+func TestSessionsThatReadNothing(t *testing.T) {
+	f := newFake(t, 1, "")
+	s := sessions(f, patient, false).(Sessions)
+	s.ReadYourWrites, s.Read = false, func(_, _ string) (string, error) { return "", nil }
+	if s.Attach(f); f.run(10) != "" || !strings.Contains(f.log.String(), "not decided: no read has returned a value") {
+		t.Errorf("failure %q, timeline\n%s", f.failure, &f.log)
+	}
+}
+
 // TestFinalReadsNeedNoBudget loses writes after the budget is spent.
 func TestFinalReadsNeedNoBudget(t *testing.T) {
 	o := patient
