@@ -43,7 +43,7 @@ func neverSucceeded(w *wire.Workloads) error {
 	var all []error
 	for _, k := range w.Kinds {
 		if k.OK == 0 && k.Total() >= enoughOperations {
-			all = append(all, fmt.Errorf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or leave it out)",
+			all = append(all, fmt.Errorf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or set it to nil if it is optional)",
 				k.Workload, k.Total(), k.Name, quote.Line(k.Error)))
 		}
 	}
