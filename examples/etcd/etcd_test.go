@@ -153,6 +153,10 @@ func (s *store) change(member string, _ int, value string) (int64, error) {
 	if _, err := etcd.Put(ctx, "log/"+value, ""); err != nil {
 		return 0, err
 	}
+	if !s.keeps && rand.IntN(4) == 0 { // the deletion is compacted, and for a while no change follows it
+		s.rest = time.Now().Add(100 * time.Millisecond)
+		time.AfterFunc(15*time.Millisecond, func() { s.log.Trim("etcd", 0, s.newest) })
+	}
 	r, err := etcd.Delete(ctx, "log/"+value)
 	if err != nil {
 		return 0, err
@@ -296,11 +300,7 @@ func (s *store) maintain() {
 	switch n, all := rand.IntN(40), s.Machines(); {
 	case n == 0:
 		s.transfer(all[rand.IntN(len(all))])
-	case n < 5 && !s.keeps:
-		if n < 3 { // for a while no change follows the compacted one
-			s.rest = time.Now().Add(100 * time.Millisecond)
-			time.Sleep(5 * time.Millisecond)
-		}
+	case n < 3 && !s.keeps:
 		s.log.Trim("etcd", 0, s.newest)
 	}
 	if rand.IntN(20) == 0 {
