@@ -116,6 +116,9 @@ func execute(txn *Txn, cells []*cell, start int) bool {
 			}
 			continue
 		}
+		if op.Kind == Read && len(values) > 1 {
+			values = values[len(values)-1:] // append would copy all of a register's past
+		}
 		values = append(values, written(Txn{Ops: txn.Ops[:i]}, op.Key)...)
 		*op = reading(op.Kind, op.Key, values)
 	}
