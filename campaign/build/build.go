@@ -73,6 +73,9 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 
 // Current returns the target in dir if it is up to date, or nil.
 func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
+	if _, err := os.Stat(filepath.Join(dir, keyFile)); errors.Is(err, os.ErrNotExist) {
+		return nil, nil // without the cost of a fingerprint
+	}
 	b, _, err := current(p.context(ctx), p, &o, dir)
 	return b, err
 }

@@ -6,10 +6,12 @@ import (
 	"encoding/hex"
 	"fmt"
 	"hash"
+	"hash/crc32"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 
 	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/source"
@@ -30,9 +32,11 @@ func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 		return "", err
 	}
 	h.Write(env)
-	if err := addSelf(h); err != nil {
+	program, err := self()
+	if err != nil {
 		return "", err
 	}
+	fmt.Fprintln(h, program)
 	for _, path := range slices.Concat(o.Annotations, o.More) {
 		addSidecar(h, path)
 	}
@@ -91,17 +95,19 @@ func addFile(h hash.Hash, path string) {
 	fmt.Fprintf(h, "%s %d %d\n", path, info.Size(), info.ModTime().UnixNano())
 }
 
-// addSelf adds this program, because its rewriter makes the copy.
-func addSelf(h hash.Hash) error {
+// self identifies this program, whose rewriter makes the copy. Its time will not do, as go run
+// links it anew, and SHA-256 of so large a file takes longer than all else in a fingerprint.
+var self = sync.OnceValues(func() (string, error) {
 	path, err := os.Executable()
 	if err != nil {
-		return err
+		return "", err
 	}
 	f, err := os.Open(path)
 	if err != nil {
-		return err
+		return "", err
 	}
 	defer f.Close()
-	_, err = io.Copy(h, f)
-	return err
-}
+	sum := crc32.NewIEEE()
+	size, err := io.Copy(sum, f)
+	return fmt.Sprint(size, sum.Sum32()), err
+})
