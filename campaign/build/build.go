@@ -60,9 +60,12 @@ const (
 // Build makes the target in dir, unless the one there is up to date.
 func Build(ctx context.Context, p *Package, o Options, dir string, logf func(string, ...any)) (*Binary, error) {
 	ctx = p.context(ctx)
-	old, key, err := current(ctx, p, &o, dir)
-	if old != nil || err != nil {
-		return old, err
+	key, err := o.key(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	if b, old := lastBuild(dir); b != nil && old == key {
+		return b, nil
 	}
 	m, err := construct(ctx, p, o, dir, logf)
 	if err != nil {
@@ -73,30 +76,36 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 
 // Current returns the target in dir if it is up to date, or nil.
 func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
-	if _, err := os.Stat(filepath.Join(dir, keyFile)); errors.Is(err, os.ErrNotExist) {
-		return nil, nil // without the cost of a fingerprint
+	b, old := lastBuild(dir)
+	if b == nil {
+		return nil, nil
 	}
-	b, _, err := current(p.context(ctx), p, &o, dir)
-	return b, err
+	if key, err := o.key(p.context(ctx), p); err != nil || key != old {
+		return nil, err
+	}
+	return b, nil
 }
 
-func current(ctx context.Context, p *Package, o *Options, dir string) (b *Binary, key string, err error) {
-	if err := o.complete(p); err != nil {
-		return nil, "", err
-	}
-	if key, err = fingerprint(ctx, p, *o); err != nil {
-		return nil, "", err
-	}
-	old, err := os.ReadFile(filepath.Join(dir, keyFile))
-	if err != nil || string(old) != key {
-		return nil, key, nil
+// lastBuild returns the target in dir and its key, or nil if a part of it is missing.
+func lastBuild(dir string) (b *Binary, key string) {
+	text, err := os.ReadFile(filepath.Join(dir, keyFile))
+	if err != nil {
+		return nil, ""
 	}
 	m, err := rewrite.ReadManifest(filepath.Join(dir, copyDir))
 	path := filepath.Join(dir, binary)
 	if _, missing := os.Stat(path); err != nil || missing != nil {
-		return nil, key, nil // build it again
+		return nil, ""
 	}
-	return &Binary{path, m}, key, nil
+	return &Binary{path, m}, string(text)
+}
+
+// key completes the options, and returns the fingerprint of a build with them.
+func (o *Options) key(ctx context.Context, p *Package) (string, error) {
+	if err := o.complete(p); err != nil {
+		return "", err
+	}
+	return fingerprint(ctx, p, *o)
 }
 
 func (o *Options) complete(p *Package) (err error) {

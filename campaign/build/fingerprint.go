@@ -95,8 +95,8 @@ func addFile(h hash.Hash, path string) {
 	fmt.Fprintf(h, "%s %d %d\n", path, info.Size(), info.ModTime().UnixNano())
 }
 
-// self identifies this program, whose rewriter makes the copy. Its time will not do, as go run
-// links it anew, and SHA-256 of so large a file takes longer than all else in a fingerprint.
+// self identifies this program, whose rewriter makes the copy. Its modification time will not do, as
+// go run links it again, and SHA-256 of so large a file takes longer than all else in a fingerprint.
 var self = sync.OnceValues(func() (string, error) {
 	path, err := os.Executable()
 	if err != nil {
