@@ -56,11 +56,4 @@ func (h *Harness) Use(machine, version string) {
 }
 
 // Crashed returns the machines that are down.
-func (h *Harness) Crashed() (machines []string) {
-	for _, m := range h.names.Servers().Numbers() {
-		if !h.lives[m].up {
-			machines = append(machines, h.names[m])
-		}
-	}
-	return machines
-}
+func (h *Harness) Crashed() []string { return h.names.Of(h.names.Servers() &^ h.upServers()) }
