@@ -109,11 +109,10 @@ stage_std() {
 
 # racy lists the packages that are tested with the race detector: those that use
 # package sync. All others are one goroutine, and so are the rewriter, the engine and
-# the command, whose tests start programs that the detector would not see. The clients of
-# workloads run one at a time.
+# the command, whose tests start programs that the detector would not see.
 racy() {
 	go list -f '{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.ImportPath}}{{"\n"}}{{end}}{{end}}' "${all[@]}" |
-		grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' -e '/workload$' | sort -u
+		grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' | sort -u
 }
 
 stage_race() {
