@@ -27,6 +27,14 @@ func message(err error) string {
 	return err.Error()
 }
 
+// plainMistake reduces an error that is due to a mistake in the harness to that mistake.
+func plainMistake(err error) error {
+	if e, ok := errors.AsType[*crash.Error](crash.Explain(err)); ok && e.Lack == crash.Harness {
+		return errors.New(e.Detail)
+	}
+	return err
+}
+
 // hostLack returns a plain message for an error that is due to a lack of the host's resources
 // and does not say so. Otherwise it returns nil.
 func hostLack(err error) error {

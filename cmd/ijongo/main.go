@@ -134,6 +134,7 @@ func exitCode(ctx context.Context, err error, stdout, stderr io.Writer) int {
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 		err = errors.New("ijongo: interrupted")
 	}
+	err = plainMistake(err)
 	if msg := message(err); msg != "" {
 		fmt.Fprintln(stderr, shortPaths(msg))
 	}

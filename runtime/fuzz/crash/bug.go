@@ -5,9 +5,8 @@ import "strings"
 // Prefix begins the message of a panic by which ijongo gives up, whoever has called it.
 const Prefix = "ijongo: "
 
-// misuses begin the messages of the panics by which ijongo reports a violated annotation or a
-// wrong use of its API.
-var misuses = [...]string{"panic: ijon: ", "panic: cluster: ", "panic: cluster.Fuzz: ", "panic: workload."}
+// violation begins the report of a violated annotation.
+const violation = "panic: ijon: "
 
 // local begin the reports that are caused by the goroutine which they show first. A deadlock, a
 // lack of memory and a signal from outside may show any.
@@ -36,7 +35,7 @@ func isBug(report string) bool {
 		return true
 	}
 	stacks := Stacks(report)
-	if len(stacks) == 0 || hasPrefix(report, misuses[:]...) {
+	if len(stacks) == 0 || hasPrefix(report, violation) {
 		return false
 	}
 	if strings.HasPrefix(report, "fatal error: stack overflow") { // the innermost call is only the last of many

@@ -56,9 +56,10 @@ func TestWhoseFault(t *testing.T) {
 		{"below our deferred call", traceback("panic: torn", "~/fuzz.(*runner).leave", "panic", "m.load"), theirs},
 		{"started by us", traceback("panic: sync: negative WaitGroup counter", "sync.(*WaitGroup).Done", "created by ~/internal/harness.(*Harness).act in goroutine 1"), theirs},
 		{"a violation", traceback("panic: ijon: violated: always short", "~/internal/harness.stop", "~.fail", "m.step"), theirs},
-		{"a misuse", traceback("panic: cluster: Kill is for a run", "~/cluster.(*Cluster).harness", "m.serve"), theirs},
+		{"a misuse", traceback("panic: cluster: Kill is for a run", "~/cluster.(*Cluster).harness", "m.serve"), Harness},
+		{"their package cluster", traceback("panic: cluster: no peers", "m/cluster.Join", "~/internal/harness.Serve"), theirs},
 		{"a nil cluster", traceback(invalid, "~/cluster.(*Cluster).Violated", "m.serve"), theirs},
-		{"a misused workload", traceback("panic: workload.Register: no Read", "~/workload.(*driver).check", "~/internal/harness.(*Harness).work"), theirs},
+		{"a misused workload", traceback("panic: workload.Register: no Read", "~/workload.(*driver).check", "~/internal/harness.(*Harness).work"), Harness},
 		{"a wrong fuzz function", traceback("panic: testing: unsupported type", "testing.(*F).Fuzz", "~/fuzz.hosted.func1"), theirs},
 		{"their recursion", traceback("fatal error: stack overflow", "internal/syscall.call", "syscall.Write", "m.walk", "m.walk"), theirs},
 		{"their memory", traceback("fatal error: runtime: out of memory", "runtime.mallocgc", "internal/syscall.cstring", "m.grow"), theirs},
@@ -87,6 +88,13 @@ func TestWhoseFault(t *testing.T) {
 		if mode, _ := os.ReadFile("/proc/sys/vm/overcommit_memory"); got != c.want && !(got == Memory && string(mode) == "2\n") {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
+	}
+}
+
+func TestMisuse(t *testing.T) {
+	report := traceback("panic: workload.Set: no Read [recovered, repanicked]", "testing.fRunner.func1", "panic", "~/workload.Set.Attach", "m.FuzzKV")
+	if got, want := misuse(report), "x.go:12: workload.Set: no Read"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

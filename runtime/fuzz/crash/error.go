@@ -20,9 +20,12 @@ const (
 
 	// Permissions are those that the simulator denies child processes.
 	Permissions Resource = "permissions"
+
+	// Harness is lacking if the one that there is uses ijongo's API wrongly.
+	Harness Resource = "harness"
 )
 
-// An Error is a fault of ijongo or of its host.
+// An Error is a fault of ijongo, of its host, or of how the harness calls it.
 type Error struct {
 	Lack   Resource // "" for a bug of ijongo
 	Detail string   // what has shown it, such as an error or a traceback
@@ -42,6 +45,8 @@ func (r Resource) heading() string {
 		return Prefix + "internal error, not a failure of the code under test (please report it)"
 	case Permissions:
 		return Prefix + "the simulator has confined a child process, so this is not a failure of the code under test"
+	case Harness:
+		return Prefix + "a mistake in the harness"
 	case Unknown:
 		return Prefix + "a process was killed from outside (is the host's memory low?)"
 	}
@@ -50,7 +55,7 @@ func (r Resource) heading() string {
 
 // printedIn returns the [Error] that another process has printed, or nil.
 func printedIn(text string) error {
-	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions} {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, Harness} {
 		heading := lack.heading() + ": "
 		if i := strings.Index(text, heading); i >= 0 {
 			detail := strings.TrimSpace(text[i+len(heading):])
@@ -118,7 +123,7 @@ type Process struct {
 	OOMKills uint64             // what [OOMKills] returned before it started
 }
 
-// Err returns an [Error] if the process has failed because of ijongo or the host, and else nil.
+// Err returns an [Error] if the process has failed because of ijongo, its misuse or the host, and else nil.
 func (p Process) Err() error {
 	if p.Killed() && OOMKills() > p.OOMKills {
 		return &Error{Lack: Memory, Detail: "the kernel's OOM killer has ended a process"}
@@ -132,6 +137,9 @@ func (p Process) Err() error {
 	}
 	if lack, detail := p.lack(report); lack != "" {
 		return &Error{Lack: lack, Detail: detail}
+	}
+	if mistake := misuse(report); mistake != "" {
+		return &Error{Lack: Harness, Detail: mistake}
 	}
 	if isBug(report) {
 		return &Error{Detail: Brief(report)}
