@@ -67,7 +67,8 @@ type MicroOp struct {
 	Key  string // "list7" or "reg7"
 
 	// Value is what is appended or written. For a read, Transact sets it to that of the key, or to "" if
-	// the key was never written. A list is its values with spaces or commas between them.
+	// the key was never written. A list is a JSON array, or its values with white space, commas,
+	// semicolons or bars between them.
 	Value string
 }
 

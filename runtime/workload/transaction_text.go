@@ -22,7 +22,7 @@ func (t *transactor) parseOps(ops []MicroOp) []isolation.Op {
 		case t.Registers:
 			o.Kind, o.Value = isolation.Read, printable(m.Value)
 		default:
-			o.Kind, o.List = isolation.ReadList, strings.FieldsFunc(m.Value, func(r rune) bool { return r == ' ' || r == ',' })
+			o.Kind, o.List = isolation.ReadList, strings.FieldsFunc(m.Value, separates)
 			for j, value := range o.List {
 				o.List[j] = printable(value)
 			}
@@ -30,6 +30,9 @@ func (t *transactor) parseOps(ops []MicroOp) []isolation.Op {
 	}
 	return parsed
 }
+
+// separates reports whether r may stand between the values of a list. Any other is corruption.
+func separates(r rune) bool { return strings.ContainsRune(" \t\r\n,;|[]\"", r) }
 
 // printable returns a value that was read, in quotes unless it is a short word.
 func printable(value string) string {
