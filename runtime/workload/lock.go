@@ -24,8 +24,13 @@ type Lock struct {
 	Lease time.Duration
 
 	// Renew, if not nil, guarantees the lock for another Lease from its call on. It returns
-	// [ErrRejected] if the owner has lost the lock.
+	// [ErrRejected] if the owner has lost the lock, even if it could take it again. It may be called
+	// after the lease is over, but after Release only if that was rejected.
 	Renew func(machine, owner string) error
+
+	// Validity, if not nil, is for a system that says how long it guarantees the lock. It is called when
+	// Acquire or Renew has succeeded, and returns the time that is left. That counts in place of Lease.
+	Validity func(owner string) time.Duration
 
 	// NoTokens is for a lock without fencing. What Acquire returns for a token is ignored.
 	NoTokens bool
@@ -39,6 +44,7 @@ func (s Lock) Attach(c Cluster) {
 	d.require(s.Acquire != nil && s.Release != nil, "a function is missing (set Acquire and Release)")
 	d.require(s.Lease >= 0, "Lease is negative (write 0 for a lock that never expires)")
 	d.require(s.Renew == nil || s.Lease > 0, "Renew is set, but the lock never expires (set Lease)")
+	d.require(s.Validity == nil || s.Lease > 0, "Validity is set, but the lock never expires (set Lease)")
 	l := &lock{Lock: s, driver: d, tokens: map[int64]*op{}}
 	const claimed = "a claim of a workload's lock"
 	contenders := d.newTeam("writer", d.Writers, l.contend).demanding("no acquire has succeeded", l.probe)
@@ -55,7 +61,7 @@ func (s Lock) Attach(c Cluster) {
 	if s.Renew != nil {
 		contenders.offer(step{
 			name: "renew", needs: claimed,
-			suits: func(c *client) bool { return c.claim != nil && c.claim.ok() },
+			suits: func(c *client) bool { return c.claim != nil && c.claim.renewable() },
 			do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.renewer(c.claim)).err },
 		})
 	}
@@ -83,7 +89,10 @@ type claim struct {
 	refusal  *op // its latest release that was rejected
 	releases int // that were not rejected
 	released bool
+	expires  time.Duration
 }
+
+func (c *claim) renewable() bool { return c.ok() && c.releases == 0 }
 
 // contend is the turn of a client. It holds the lock from one of its turns to the next.
 func (l *lock) contend(c *client) {
@@ -92,7 +101,7 @@ func (l *lock) contend(c *client) {
 		l.anywhere(c, l.releaser(l.doubtful[intn(len(l.doubtful))])) // or a late Acquire would end all contention
 	case c.claim == nil:
 		l.anywhere(c, l.take)
-	case l.Renew != nil && c.claim.ok() && c.claim.releases == 0 && intn(2) == 0:
+	case l.Renew != nil && c.claim.renewable() && intn(2) == 0:
 		l.anywhere(c, l.renewer(c.claim))
 	default:
 		l.anywhere(c, l.giver(c))
@@ -121,19 +130,27 @@ func (l *lock) giver(c *client) action {
 }
 
 // leased reports whether a claim cannot have expired.
-func (l *lock) leased(c *claim) bool { return l.Lease == 0 || l.cluster.Now() < c.since.began+l.Lease }
+func (l *lock) leased(c *claim) bool { return l.Lease == 0 || l.cluster.Now() < c.expires }
+
+// lease begins that of a claim, with an acquisition or renewal that has returned.
+func (l *lock) lease(c *claim, o *op) {
+	c.since, c.expires = o, o.began+l.Lease
+	if l.Validity != nil && o.ok() {
+		c.expires = l.cluster.Now() + l.Validity(c.owner)
+	}
+}
 
 func (l *lock) acquire(at route) *claim {
 	var token int64
 	c, highest := &claim{owner: l.newValue()}, l.highest
 	c.op = l.begin(at, "acquire for "+c.owner)
-	c.since = c.op
-	if l.perform(c.op, func() (_ string, err error) {
+	acquired := l.perform(c.op, func() (_ string, err error) {
 		if token, err = l.Acquire(at.machine, c.owner); l.NoTokens {
 			return "", err
 		}
 		return fmt.Sprint("token ", token), err
-	}) {
+	})
+	if l.lease(c, c.op); acquired {
 		if l.hold(c); !l.NoTokens {
 			c.token = token
 			l.fence(c, highest)
@@ -154,11 +171,14 @@ func (l *lock) hold(c *claim) {
 		return
 	}
 	if h := l.holder; h != nil && h != c && (h.releases == 0 && l.leased(h) || c.ack < h.ack) {
-		first, second := h, c
+		what := c.owner + " gets it before " + h.owner + " releases it"
 		if c.ack < h.ack {
-			first, second = c, h
+			what = h.owner + " gets it before " + c.owner + " releases it"
+			if c.since.ack > h.ack {
+				what += ", and " + c.owner + " still renews it"
+			}
 		}
-		l.violated(checkExclusive, conflictOf(second.owner+" gets it before "+first.owner+" releases it", h.op, h.since, c.op, c.since, c.refusal))
+		l.violated(checkExclusive, conflictOf(what, h.op, h.since, c.op, c.since, c.refusal))
 	}
 	l.holder = c
 }
@@ -180,7 +200,7 @@ func (l *lock) renewer(c *claim) action {
 		o := l.begin(at, "renew for "+c.owner)
 		o.incidental = true
 		if l.perform(o, func() (string, error) { return "", l.Renew(at.machine, c.owner) }) {
-			c.since = o
+			l.lease(c, o)
 			l.hold(c)
 		}
 		return o

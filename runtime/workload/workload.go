@@ -24,7 +24,7 @@ type Options struct {
 	// A queue's readers dequeue. [Lock] and [Convergence] have only writers.
 	Writers, Readers int
 
-	// NoReaders leaves out the readers, so that nothing is read until the faults are over.
+	// NoReaders leaves out the readers, so that nothing is read until the faults are over. Readers must be 0.
 	NoReaders bool
 
 	// OnlySteps lets the clients do nothing but the steps of the scenario, until the final checks.
