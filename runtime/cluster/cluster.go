@@ -38,6 +38,11 @@ type Cluster struct {
 	// the same time. 0 is any number.
 	MostDown int
 
+	// Grace is the least time that the search leaves between SIGTERM and the kill of a Stop: at most
+	// a minute. By default the kill comes within a second, and interrupts many shutdowns. Set it for a
+	// server whose promises hold only after a clean one.
+	Grace time.Duration
+
 	// Startup is how long the servers need until they work, such as to find each other. In most
 	// runs nothing fails before.
 	Startup time.Duration
@@ -49,7 +54,7 @@ type Cluster struct {
 	// MayExit lets machines panic or exit by themselves. They are then started again
 	// after a second. Otherwise that fails the run, unless the disk was broken. Such
 	// failures are grouped by the panic, or by the last message that the machine printed.
-	// A violated annotation always ends the run.
+	// A violated annotation always ends the run. See also [Cluster.MayExitOn].
 	MayExit bool
 
 	// Disks is what the disks of all machines are like. The default is as on ext4 and

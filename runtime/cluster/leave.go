@@ -5,9 +5,23 @@ import "fmt"
 // MayLeave lets a machine exit, and not get ready, for the rest of the run. Call it before a request
 // that removes the machine from its cluster. Unlike [Cluster.MayExit] it excuses no panic.
 func (c *Cluster) MayLeave(machine string) {
+	m := c.server("MayLeave", machine)
+	c.harness("MayLeave").MayLeave(m)
+}
+
+// MayExitOn lets some machines exit by themselves, as a controller does that has lost its lease. They
+// are started again after a second. Unlike [Cluster.MayExit] it excuses no panic.
+func (c *Cluster) MayExitOn(machines ...string) {
+	for _, machine := range machines {
+		c.spec.Exiting |= 1 << uint(c.server("MayExitOn", machine))
+	}
+}
+
+// server returns the number of the machine that a call names.
+func (c *Cluster) server(call, machine string) int {
 	m := c.spec.Roster().Number(machine)
 	if m < 1 {
-		misused(fmt.Errorf("MayLeave of machine %q, which is not there (name one that was added)", machine))
+		misused(fmt.Errorf("%s of machine %q, which is not there (name one that was added before)", call, machine))
 	}
-	c.harness("MayLeave").MayLeave(m)
+	return m
 }

@@ -9,10 +9,15 @@ import (
 
 // Kill ends the process of a machine at once, and returns when it is down.
 //
-// Kill, Stop, Start, Use, Partition, Heal and Crashed are what an operator does. Clients, checks
+// Kill, PowerCut, Stop, Start, Use, Partition, Heal and Crashed are what an operator does. Clients, checks
 // and operations may call them during a run. What they break stays broken until they repair it,
 // or until the last step of the run is over. They do not count towards [Cluster.MostDown].
 func (c *Cluster) Kill(machine string) { c.harness("kill").TakeDown(scenario.Kill, machine) }
+
+// PowerCut is like [Cluster.Kill], and unsynced writes may be lost, also if the machine is down already.
+func (c *Cluster) PowerCut(machine string) {
+	c.harness("powercut").TakeDown(scenario.PowerCut, machine)
+}
 
 // Stop sends SIGTERM to a machine, kills it if it still runs ten seconds later, and returns
 // when it is down. See [Cluster.Kill].

@@ -35,13 +35,19 @@ func newCluster(describe func(c *Cluster), chosen func() scenario.Choices) (*Clu
 	return c, c.complete()
 }
 
-const maxName = abi.NameSize - 1
+const (
+	maxName  = abi.NameSize - 1
+	maxGrace = time.Minute
+)
 
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
 	c.spec.DefaultFaults, c.Faults = c.Faults == 0, c.Faults.meant()
 	s := &c.spec
 	s.Faults, s.MostDown, s.Startup, s.OneProcess = fault.Class(c.Faults), c.MostDown, c.Startup, c.OneProcess
+	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {
+		return fmt.Errorf("a Grace of %v (write 0 to %v)", c.Grace, maxGrace)
+	}
 	s.Recovery, s.MayExit, s.Hear = &c.Recovery, &c.MayExit, c.hear
 	if c.Recovery == 0 {
 		c.Recovery = 30 * time.Second
@@ -218,6 +224,9 @@ func misused(err error) {
 
 // orMisuse returns f, or for nil a function that panics in the name of the method that got it.
 // A call of nil would look like a bug of this package.
+// Inlined, the function would be named after the harness, and taken for its call.
+//
+//go:noinline
 func orMisuse(method string, f func()) func() {
 	if f == nil {
 		return func() { misused(errors.New(method + " of nil (pass a function)")) }

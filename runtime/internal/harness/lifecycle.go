@@ -123,7 +123,8 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		h.recordOf(m, " is down: "+cause)
 	default:
 		h.recordOf(m, " has ended: "+cause)
-		if !*h.MayExit && !(l.leaves && how == "exit") && !h.had(m, l.began, at, fault.OnDisk) {
+		intended := how == "exit" && (l.leaves || h.Exiting.Has(m))
+		if !*h.MayExit && !intended && !h.had(m, l.began, at, fault.OnDisk) {
 			var last logline.Message
 			if how == "exit" { // a panic speaks for itself
 				last = h.lastMessage(m)

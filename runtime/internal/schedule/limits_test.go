@@ -2,7 +2,9 @@ package schedule
 
 import (
 	"testing"
+	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -36,6 +38,26 @@ func TestExceeds(t *testing.T) {
 		}
 		if got := c.Exceeds(steps, injected); got != test.want {
 			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+func TestGrace(t *testing.T) {
+	c := &Spec{Machines: []string{"a"}, Faults: fault.Stop, Grace: 20 * time.Second}
+	r, stops := mutate.NewRNG(1, 0, 0), 0
+	for i := 0; i < 50; i++ {
+		if s := c.Draw(r, 1, State{Now: time.Second}); s.Verb == scenario.Stop {
+			if stops++; s.By != c.Grace {
+				t.Errorf("drawn: %v", s)
+			}
+		}
+	}
+	if stops == 0 {
+		t.Error("no stop was drawn")
+	}
+	for within, want := range map[time.Duration]bool{0: true, time.Second: true, c.Grace: false} {
+		if got := c.Exceeds([]scenario.Step{{Action: scenario.Action{Verb: scenario.Stop, By: within}}}, nil); got != want {
+			t.Errorf("a stop within %v exceeds the limits: %v", within, got)
 		}
 	}
 }

@@ -20,6 +20,7 @@ type Spec struct {
 	Own        map[string]fault.Class // in place of Faults, by the name of a machine
 	MostDown   int
 	Startup    time.Duration
+	Grace      time.Duration
 	WithoutOne bool // it has such checks
 	Aimed      bool // the search is aimed at some code
 

@@ -85,9 +85,12 @@ func (c *Spec) anyFaults() fault.Class {
 
 // Restrict leaves out of an action the machines that must not have it, and reports whether any
 // are left. A link can fail unless the own faults of an end forbid that, if those of the other
-// end or of the cluster allow it.
+// end or of the cluster allow it. A shutdown gets the cluster's grace period.
 func (c *Spec) Restrict(a *scenario.Action, it int) bool {
 	m := &fault.Moves[a.Verb]
+	if c.hurries(a) {
+		a.By = c.Grace
+	}
 	if len(c.Own) == 0 || m.Bare || m.Name == fault.Operation {
 		return true
 	}

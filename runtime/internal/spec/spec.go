@@ -28,7 +28,9 @@ type Spec struct {
 	DefaultOutage bool                   // the harness names no limit
 	MostDown      int
 	Startup       time.Duration
+	Grace         time.Duration
 	OneProcess    bool
+	Exiting       Set // the machines that may exit, but not panic
 
 	// These point into the user's Cluster, which a client may change during a run.
 	Recovery *time.Duration
@@ -155,7 +157,7 @@ func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.M
 // Schedules returns what the searches have to know of the cluster.
 func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
-		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, LongestOutage: c.LongestOutage,
+		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0,
 	}
 	for i := range c.Machines {
