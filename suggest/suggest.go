@@ -14,6 +14,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/deps"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/rewrite"
 )
@@ -45,11 +46,12 @@ func Find(ctx context.Context, dir string, patterns []string, n int) ([]Suggesti
 // Find is like the function [Find], with options.
 func (o Options) Find(ctx context.Context, dir string, patterns []string, n int) (_ []Suggestion, err error) {
 	o.Compiler.ImportsOnly = true
-	var own map[string]bool
+	var system deps.System
 	if o.Dependencies {
-		if patterns, own, err = withDependencies(ctx, dir, patterns); err != nil || len(patterns) == 0 {
+		if system, err = deps.Find(ctx, dir, patterns); err != nil || len(system.Packages) == 0 {
 			return nil, err
 		}
+		patterns = system.Packages
 	}
 	loaded, err := o.Compiler.Load(ctx, dir, patterns)
 	if err != nil {
@@ -57,7 +59,7 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 	}
 	all := ranked(loaded.Packages)
 	if o.Dependencies {
-		all = interleave(all, own)
+		all = interleave(all, system.Own)
 		// The others need not be planned.
 		patterns = nil
 		for _, p := range loaded.Packages {

@@ -82,6 +82,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io
 	t, manifest, c := opened.Target, opened.Binary.Manifest, &opened.Config
 	defer c.Folder.Close() // it only releases the lock
 	describeBinary(t, opened.Binary, stderr)
+	adviseInstrumenting(ctx, t, opened.Binary)
 	describeAim(t, opened.Aim)
 	var member *fleet.Campaign
 	if f.shard.URL != "" {

@@ -47,11 +47,23 @@ func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, t
 	if err := times.Drop(ctx, in.Census, in.Binary, nil, list, suggestions); err != nil {
 		return err
 	}
+	if m.Client == nil {
+		keepIfIdle(list)
+	}
 	done, err := m.SetSuggestions(list)
 	if done {
 		in.Target.Logf("%s in %s%s", plural.Of(len(kept(list)), "suggestion"), near(filepath.Join(m.Dir, scaffold.SidecarFile)), dropped(list))
 	}
 	return err
+}
+
+// keepIfIdle restores the best suggestions if none was visited: the server may only wait for clients.
+func keepIfIdle(list []suggest.Suggestion) {
+	if !slices.ContainsFunc(list, func(s suggest.Suggestion) bool { return s.Dropped != suggest.Unvisited }) {
+		for i := range min(len(list), suggestions) {
+			list[i].Dropped = ""
+		}
+	}
 }
 
 // kept returns the suggestions that are not dropped.

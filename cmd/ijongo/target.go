@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/deps"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
@@ -64,7 +66,7 @@ func takePackage(s *target.Spec, args []string) error {
 func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 	m := b.Manifest
 	printWarnings(stderr, m.Warnings)
-	t.Logf("%s of %s: %s, %s in %s", t.Name, t.Package.ImportPath, plural.Of(len(m.Counters), "counter"), plural.Of(m.Annotated(), "annotation"), first(m.Packages, 4))
+	t.Logf("%s of %s: %s, %s in %s", t.Name, t.Package.ImportPath, plural.Of(len(m.Counters), "counter"), plural.Of(m.Annotated(), "annotation"), first(m.Packages, "packages"))
 	if m.StandIns == nil {
 		return
 	}
@@ -73,15 +75,32 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 		parts = append(parts, "the rarest of "+plural.Of(n, "function"))
 	}
 	if suggested := m.StandIns.Suggested; len(suggested) > 0 {
-		parts = append(parts, first(suggested, 4)+" from ijongo suggest")
+		parts = append(parts, first(suggested, "states")+" from ijongo suggest")
 	}
 	t.Logf("in place of annotations: %s", strings.Join(parts, ", and "))
 }
 
-// first names the first n packages, and says how many others there are.
-func first(packages []string, n int) string {
-	if len(packages) <= n+1 {
-		return strings.Join(packages, ", ")
+// adviseInstrumenting names the libraries behind a cluster's programs, if none guides the search.
+func adviseInstrumenting(ctx context.Context, t *target.Target, b *build.Binary) {
+	programs := t.Package.RequiredPrograms()
+	if t.Info.Instrument != "" || len(programs) == 0 {
+		return
 	}
-	return fmt.Sprintf("%s and %d other packages", strings.Join(packages[:n], ", "), len(packages)-n)
+	system, err := deps.Find(t.Context(ctx), t.Package.Dir, programs)
+	if err != nil { // a bundle runs without Go, and has been built anyway
+		return
+	}
+	instrumented := func(path string) bool { return slices.Contains(b.Manifest.Packages, path) }
+	if len(system.Wrapped) > 0 && !slices.ContainsFunc(system.Wrapped, instrumented) {
+		t.Logf("the server's libraries have no counters or delays (to test them, add -instrument %s)", strings.Join(system.Wrapped, ","))
+	}
+}
+
+// first lists the first few names, and says how many other things there are.
+func first(names []string, things string) string {
+	const n = 4
+	if len(names) <= n+1 {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d other %s", strings.Join(names[:n], ", "), len(names)-n, things)
 }
