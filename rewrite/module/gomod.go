@@ -2,6 +2,7 @@ package module
 
 import (
 	"errors"
+	"go/version"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -100,7 +101,17 @@ func (c *Copy) mainGoMod() (*modfile.File, error) {
 	return f, c.putModFile("go.mod", f)
 }
 
+// leastGo is the first language version with type aliases, which injected code has. Older code means the same in it.
+const leastGo = "1.9"
+
+func tooOld(goVersion string) bool { return version.Compare("go"+goVersion, "go"+leastGo) < 0 }
+
 func (c *Copy) putModFile(name string, f *modfile.File) error {
+	if f.Go != nil && tooOld(f.Go.Version) {
+		if err := f.AddGoStmt(leastGo); err != nil {
+			return err
+		}
+	}
 	f.Cleanup()
 	data, err := f.Format()
 	c.Put(name, data)

@@ -56,7 +56,7 @@ func (c *Copy) vendorPackages(module string, files []Source) []string {
 }
 
 // keptModules is modules.txt without what it says of the runtime, and with
-// replacements as go.mod has them in the copy.
+// replacements and language versions as go.mod has them in the copy.
 func keptModules(text string, moved map[string]string) string {
 	var b strings.Builder
 	drop := false
@@ -69,6 +69,9 @@ func keptModules(text string, moved map[string]string) string {
 					line = left + " => " + now + "\n"
 				}
 			}
+		}
+		if marks, v, ok := strings.Cut(line, " go "); ok && strings.HasPrefix(marks, "##") && tooOld(strings.TrimSpace(v)) {
+			line = marks + " go " + leastGo + "\n"
 		}
 		if !drop {
 			b.WriteString(line)
