@@ -18,6 +18,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -85,7 +86,7 @@ func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests
 
 // loadPackages calls packages.Load. Faults of the packages themselves are left in them.
 func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, error) {
-	c.Env = module.Command(c.Context, c.Dir).Env
+	c.Env = module.Command(goenv.From(c.Context).WithoutToolchain().Context(c.Context), c.Dir).Env
 	loaded, err := packages.Load(c, patterns...)
 	if c.Context.Err() != nil {
 		return nil, c.Context.Err() // else the fault is that the go command was killed

@@ -101,6 +101,18 @@ func (e Env) Flag(name string) (value string) {
 // List returns the whole environment, as [exec.Cmd] takes it.
 func (e Env) List() []string { return append(os.Environ(), e...) }
 
+// WithoutToolchain returns e for code that can only run the go command in this process's PATH, as
+// go/packages does. That command must not get another's GOROOT; it switches toolchains by itself.
+func (e Env) WithoutToolchain() Env {
+	if _, ok := e.own("GOROOT"); !ok {
+		return e
+	}
+	return slices.DeleteFunc(slices.Clone(e), func(v string) bool {
+		name, _, _ := strings.Cut(v, "=")
+		return name == "GOROOT" || name == "GOTOOLCHAIN" || name == "PATH"
+	})
+}
+
 // Command returns a go command that runs in dir; "" is the current directory. If e itself sets
 // GOROOT, it is the go command of that directory: package exec searches only this process's PATH.
 func (e Env) Command(ctx context.Context, dir string, args ...string) *exec.Cmd {

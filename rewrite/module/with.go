@@ -14,6 +14,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
 // With returns a context in which the module around dir is built with other versions of its
@@ -134,7 +135,7 @@ func (b *Build) follow(ctx context.Context, f *modfile.WorkFile, dir string) err
 	if err := replaceAll(m, f); err != nil {
 		return err
 	}
-	if m, err = complete(ctx, m, dir); err != nil {
+	if m, err = b.complete(ctx, m, dir); err != nil {
 		return err
 	}
 	for _, r := range m.Require {
@@ -172,7 +173,7 @@ func replaceAll(m *modfile.File, f *modfile.WorkFile) error {
 
 // complete lets the go command add what the package in dir requires indirectly to a copy of
 // go.mod.
-func complete(ctx context.Context, m *modfile.File, dir string) (completed *modfile.File, err error) {
+func (b *Build) complete(ctx context.Context, m *modfile.File, dir string) (completed *modfile.File, err error) {
 	folder, err := os.MkdirTemp("", "ijongo-with-")
 	if err != nil {
 		return nil, err
@@ -181,6 +182,11 @@ func complete(ctx context.Context, m *modfile.File, dir string) (completed *modf
 	m.Cleanup()
 	name := filepath.Join(folder, "go.mod")
 	if err := os.WriteFile(name, modfile.Format(m.Syntax), 0o600); err != nil {
+		return nil, err
+	}
+	// Without the module's checksums, the go command would look up each of them again.
+	err = wholefile.Copy(filepath.Join(folder, "go.sum"), filepath.Join(b.Main.Dir, "go.sum"), 0o600)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
 	if _, err := goenv.From(ctx).With("GOWORK=off").Go(ctx, dir, "list", "-e", "-mod=mod", "-modfile="+name, "-deps", "-test", "."); err != nil {
