@@ -64,7 +64,7 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)
 	}
 	s.Seed = v.Seed
-	c.logf("measuring what the known %s needs, before the search", k.Path)
+	c.logf("measuring what the known %s needs, before the search; that takes dozens of runs, and -known REGEXP none", k.Path)
 	same := (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same()
 	found, err := cause.Of(ctx, h, s, v.Outcome.Key, same)
 	if err == nil && !found.Known() && !c.Unminimized {

@@ -100,6 +100,9 @@ func (t *triage) taken(name string) bool {
 // or itself under a free name. It also returns what has to be compared with that.
 func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job, _ error) {
 	earlier, err := t.namesakes(f)
+	if err == nil {
+		earlier, err = t.withinSettings(ctx, f, earlier)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
@@ -126,6 +129,29 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 		t.Logf("%s stays as it is, and this failure of %s is %s", first, quote.Line(f.Key), f.Name)
 	}
 	return f, jobsFor(earlier), nil
+}
+
+// withinSettings leaves out the earlier failures that the campaign's fixed settings exclude. It compares
+// them with its own failure f, since a scenario does not name first values.
+func (t *triage) withinSettings(ctx context.Context, f *Failure, earlier []*Failure) (_ []*Failure, err error) {
+	if len(f.Set) == 0 || len(earlier) == 0 {
+		return earlier, nil
+	}
+	own := repro.ScenarioOf(f.Input, t.desc)
+	if own == nil {
+		if own, _, err = repro.Convert(ctx, t.runner, f.Input); err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(earlier, func(old *Failure) bool {
+		s := repro.ScenarioOf([]byte(old.Scenario), t.desc)
+		return s != nil && slices.ContainsFunc(f.Set, func(fixed string) bool {
+			name, value, _ := strings.Cut(fixed, "=")
+			was, named := s.Set.Lookup(name)
+			_, notFirst := own.Set.Lookup(name)
+			return named && was != value || !named && notFirst
+		})
+	}), nil
 }
 
 func jobsFor(stored []*Failure) (jobs []job) {

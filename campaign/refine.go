@@ -122,10 +122,12 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 // refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause.
 // Shrinking stops after [Config.Shrink], all work that takes many runs with limited, and the rest with ctx.
 func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause, error) {
-	r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	shrinking, stop := r.runner.target.pace.limit(limited, r.Shrink)
 	defer stop()
 	found, asFound := *f, r.leavesAsFound(f)
+	if !asFound {
+		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
+	}
 	for _, stage := range []struct {
 		ctx  context.Context
 		do   func(context.Context, *Failure) error

@@ -215,25 +215,45 @@ func (o *reporter) show(f *campaign.Failure) {
 		fmt.Fprintf(o.stdout, "    why:      %s\n", selfCommand("explain", pathArg(file)))
 	}
 	if s, err := scenario.Parse([]byte(f.Scenario)); err == nil { // or there is none
-		fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
-		for i := range s.Set {
-			fmt.Fprintf(o.stdout, "        set %v\n", s.Set[i:i+1])
-		}
-		reseeds := 0
-		for i, step := range s.Steps {
-			if step.Verb != scenario.Wait || step.When != nil || step.Relative {
-				fmt.Fprintf(o.stdout, "        %v%s\n", step, position(f, i))
-			} else {
-				reseeds++
-			}
-		}
-		if reseeds > 0 {
-			fmt.Fprintf(o.stdout, "        (and %s)\n", plural.Of(reseeds, "wait"))
-		}
-		if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
-			fmt.Fprintf(o.stdout, "    note:     it rests on one seed; the input before shrinking may fail more reliably: %s\n", near(filepath.Join(f.Dir, "original")))
+		o.showScenario(f, s)
+	}
+}
+
+func (o *reporter) showScenario(f *campaign.Failure, s *scenario.Scenario) {
+	fmt.Fprintf(o.stdout, "    scenario: %s, %s\n", near(f.ScenarioPath()), summary(s))
+	for i := range s.Set {
+		fmt.Fprintf(o.stdout, "        set %v\n", s.Set[i:i+1])
+	}
+	reseeds, played := 0, stepsPlayed(f, s)
+	for i, step := range s.Steps[:played] {
+		if step.Verb != scenario.Wait || step.When != nil || step.Relative {
+			fmt.Fprintf(o.stdout, "        %v%s\n", step, position(f, i))
+		} else {
+			reseeds++
 		}
 	}
+	if reseeds > 0 {
+		fmt.Fprintf(o.stdout, "        (and %s)\n", plural.Of(reseeds, "wait"))
+	}
+	if n := len(s.Steps) - played; n > 0 {
+		fmt.Fprintf(o.stdout, "        (and %s after the failure)\n", plural.Of(n, "step"))
+	}
+	if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
+		fmt.Fprintf(o.stdout, "    note:     it rests on one seed; the input before shrinking may fail more reliably: %s\n", near(filepath.Join(f.Dir, "original")))
+	}
+}
+
+// stepsPlayed returns how many steps precede the first that is due after the run has ended.
+func stepsPlayed(f *campaign.Failure, s *scenario.Scenario) int {
+	var end time.Duration
+	for _, r := range f.Records {
+		end = max(end, r.At)
+	}
+	late := slices.IndexFunc(s.Steps, func(step scenario.Step) bool { return !step.Relative && step.At > end })
+	if late < 0 || end == 0 {
+		return len(s.Steps)
+	}
+	return late
 }
 
 // A remark qualifies the report of a failure.
@@ -379,6 +399,9 @@ func (o *reporter) result(r *campaign.Result) error {
 	}
 	for _, line := range workloadLines(r.Workloads) {
 		o.target.Logf("%s", line)
+	}
+	if o.unshrunk && o.atOnce && slices.ContainsFunc(r.Found, func(f *campaign.Failure) bool { return f.Scenario != "" }) {
+		o.target.Logf("without shrinking, only the first failure of each check is reported (others may have other causes)")
 	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
@@ -43,5 +44,17 @@ func TestRestsOnOneSeed(t *testing.T) {
 		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(b.String()); got != want {
 			t.Errorf("with %q the report is\n%s", rate, &b)
 		}
+	}
+}
+
+func TestStepsAfterTheFailure(t *testing.T) {
+	var b strings.Builder
+	o := &reporter{target: &target.Target{Function: target.Function{Package: &build.Package{}}}, stdout: &b}
+	o.show(&campaign.Failure{
+		Records:  []wire.Record{{At: 2 * time.Second}},
+		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
+	})
+	if want := "kill a for 1s\n        (and 2 steps after the failure)\n"; !strings.HasSuffix(b.String(), want) {
+		t.Errorf("the report is\n%s", &b)
 	}
 }
