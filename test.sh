@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Builds, vets and tests every module of the repository, and prints how long each
 # stage takes. With arguments it runs only those stages: ./test.sh api platforms
-# The stages extra and found build further servers. They and windows run only by name.
+# The stages extra and found build the real servers of the examples. They and cross run only by name.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std race tests)
-named=(extra found windows)
-extra=(badger buntdb kine memberlist mochi-mqtt prometheus) # examples that by default are only formatted
+named=(extra found cross)
+small=(etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
@@ -16,6 +16,9 @@ staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GOROOT=$(go env GOROOT)
 GOFLAGS="$(go env GOFLAGS) -trimpath"
 export GOROOT GOFLAGS
+
+# Much of the time goes to compilers, linkers and analyzers, which are faster with a larger heap.
+export GOGC=${GOGC:-400}
 
 # By default the race detector keeps every process for a second at its end, and
 # tests of campaigns start hundreds.
@@ -47,19 +50,23 @@ stage_api() {
 	done
 }
 
-# The command is built for Windows only to name a container. That takes another standard library.
+# The command is built for Windows only to name a container.
 stage_windows() {
 	CGO_ENABLED=0 GOOS=windows go build -o /dev/null ./cmd/ijongo
 }
 
-# It builds for darwin/arm64 and linux/arm64.
+# This compiles what TestPlatforms type-checks.
+stage_cross() {
+	stage_windows
+	for os in darwin linux; do
+		CGO_ENABLED=0 GOOS=$os GOARCH=arm64 go build "${all[@]}"
+	done
+}
+
+# What runs inside the user's program builds for linux/arm64, with simulator/_std.
 stage_platforms() {
-	export CGO_ENABLED=0
-	GOOS=darwin GOARCH=arm64 go build "${all[@]}"
-	# The overlay only adds to the standard library, so one build checks both our
-	# packages and simulator/_std.
 	overlay=$(go run -exec 'env GOOS=linux GOARCH=arm64' ./cmd/ijongo overlay)
-	GOOS=linux GOARCH=arm64 go build -overlay="$overlay" "${all[@]}" crypto/rand net/http os/signal
+	CGO_ENABLED=0 GOOS=linux GOARCH=arm64 go build -overlay="$overlay" ./runtime/... crypto/rand net/http os/signal
 }
 
 check_example() (
@@ -73,21 +80,24 @@ check_example() (
 	fi
 )
 
+# EXTRA is a regular expression that selects among the examples: EXTRA='nsq|serf' ./test.sh extra
 stage_extra() {
-	for name in "${extra[@]}"; do
+	names=$(ls examples/*/go.mod | cut -d/ -f2 | grep -vxF "${small[@]/#/-e}" | grep -E -e "${EXTRA:-}") || {
+		echo "test.sh: EXTRA=$EXTRA matches no example of this stage" >&2
+		exit 2
+	}
+	for name in $names; do
 		check_example "$name"
+		if [ "$name" = etcd ]; then # its harness has to compile with both releases
+			go -C examples/etcd/v3.5 vet ./...
+		fi
 	done
 }
 
 stage_examples() {
-	for module in examples/*/go.mod; do
-		name=$(basename "$(dirname "$module")")
-		if [[ " ${extra[*]} " != *" $name "* ]]; then
-			check_example "$name"
-		fi
+	for name in "${small[@]}"; do
+		check_example "$name"
 	done
-	# It shares the harness of examples/etcd, which has to compile with both releases.
-	go -C examples/etcd/v3.5 vet ./...
 	# Kubernetes' types are large, so they are neither optimized nor analyzed.
 	go -C examples/fleet/check test -vet=off -gcflags='k8s.io/...=-N -l'
 }
