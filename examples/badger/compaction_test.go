@@ -21,22 +21,16 @@ func TestFailedCompaction(t *testing.T) {
 
 // readAfterCompaction commits a key, creates a file, compacts, and returns the error of reading the key.
 func readAfterCompaction(t *testing.T, file string) error {
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	key := []byte("key")
 	options := badger.DefaultOptions(t.TempDir()).WithSyncWrites(true).WithCompactL0OnClose(true).WithLogger(nil)
 	db, err := badger.Open(options)
-	must(err)
-	must(db.Update(func(txn *badger.Txn) error { return txn.Set(key, []byte("value")) }))
-	must(os.WriteFile(filepath.Join(options.Dir, file), nil, 0o666))
-	must(db.Close())
+	must(t, err)
+	must(t, db.Update(func(txn *badger.Txn) error { return txn.Set(key, []byte("value")) }))
+	must(t, os.WriteFile(filepath.Join(options.Dir, file), nil, 0o666))
+	must(t, db.Close())
 
 	db, err = badger.Open(options)
-	must(err)
-	defer func() { must(db.Close()) }()
+	must(t, err)
+	defer func() { must(t, db.Close()) }()
 	return db.View(func(txn *badger.Txn) error { _, err := txn.Get(key); return err })
 }
