@@ -17,6 +17,9 @@ func TestVoterIsNotAsked(t *testing.T) {
 	if err := r.AddVoter("b", "nowhere", 0, 0).Error(); err != nil {
 		t.Errorf("b was added after all: %v", err)
 	}
+	if err := r.Barrier(0).Error(); err == nil {
+		t.Error("the next entry is committed without b too")
+	}
 }
 
 // leadAlone starts server a as the only voter, and waits until it leads.

@@ -37,3 +37,17 @@ func TestFullFile(t *testing.T) {
 		t.Errorf("entry %d: %v, and then %v", index, err, again)
 	}
 }
+
+// TestRotation is the control of TestFullFile: a log that stays open goes on to its next file.
+func TestRotation(t *testing.T) {
+	log, err := wal.Open(t.TempDir(), wal.WithSegmentSize(4<<10))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	for i := range uint64(50) {
+		if err := log.StoreLog(&raft.Log{Index: i + 1, Data: make([]byte, 100)}); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

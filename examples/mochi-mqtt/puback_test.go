@@ -53,6 +53,16 @@ func TestAcknowledgedButNotDelivered(t *testing.T) {
 		must(err)
 	})
 	if string(answer) != puback || len(delivered) > 0 {
-		t.Errorf("the next connection gets % x, and %d messages were delivered", answer, len(delivered))
+		t.Fatalf("the next connection gets % x, and %d messages were delivered", answer, len(delivered))
+	}
+
+	session(func(c net.Conn) {
+		_, err := io.WriteString(c, publish)
+		must(err)
+		_, err = io.ReadFull(c, answer)
+		must(err)
+	})
+	if len(delivered) == 0 {
+		t.Error("a message whose PUBACK is written is not delivered either")
 	}
 }

@@ -2,6 +2,7 @@ package serf
 
 import (
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -17,9 +18,15 @@ import (
 func TestEmptyTagsFile(t *testing.T) {
 	config := agent.DefaultConfig()
 	config.TagsFile = filepath.Join(t.TempDir(), "tags.json")
+	if err := os.WriteFile(config.TagsFile, []byte(`{"role": "db"}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	first, err := agent.Create(config, serf.DefaultConfig(), io.Discard)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if role := first.SerfConfig().Tags["role"]; role != "db" {
+		t.Fatalf("the first start loads the role %q", role)
 	}
 	withoutSpace(t, func() { err = first.SetTags(map[string]string{"role": "web"}) })
 	if err == nil {
