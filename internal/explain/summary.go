@@ -180,7 +180,7 @@ func (r *Report) difference() []string {
 	if r.Alike {
 		sentences = append(sentences, "As the failing runs begin alike, they may share that by chance (ijongo minimize looks for a scenario that fails with more seeds).")
 	} else if !r.Shared[i].Significant() {
-		sentences = append(sentences, "With so few runs that may be chance (-n makes more).")
+		sentences = append(sentences, "With so few runs that may be chance (a larger -n makes more).")
 	}
 	if s := r.Shared[i]; s.Common() {
 		sentences = append(sentences, "As passing runs have that too, it is at most part of the cause, and may be correct code that the failure only passes through.")

@@ -19,6 +19,7 @@ func Markdown(s string) string {
 var prose = regexp.MustCompile(`^\pL(?:_*[\pL\pN]|[ .,:;/()'"=%+?-]+[\pL\pN])*[.:)'"?]*$`)
 
 // Sentence is like [Markdown] for a long text: only the words that could be markup become code spans.
+// Words in backquotes stay one span.
 func Sentence(s string) string {
 	var parts, code []string
 	flush := func() {
@@ -26,7 +27,13 @@ func Sentence(s string) string {
 			parts, code = append(parts, Code(strings.Join(code, " "))), nil
 		}
 	}
-	for i, w := range strings.Fields(Line(s)) {
+	for i, w := range field.FindAllString(Line(s)+" ", -1) {
+		w = strings.TrimSuffix(w, " ")
+		if m := backquoted.FindStringSubmatch(w); m != nil {
+			flush()
+			parts = append(parts, Code(m[1])+m[2])
+			continue
+		}
 		if !word.MatchString(w) || linked.MatchString(w) || i == 0 && listMarker.MatchString(w) {
 			code = append(code, w)
 			continue
@@ -42,7 +49,11 @@ func Sentence(s string) string {
 	return strings.Join(parts, " ") + stop
 }
 
+const span = "`([^`]+)`([.,:;)]*)"
+
 var (
+	field      = regexp.MustCompile(span + " |[^ ]+ ")
+	backquoted = regexp.MustCompile("^" + span + "$")
 	word       = regexp.MustCompile(`^(?:[("']*[\pL\pN](?:_*[\pL\pN]|[.,/'=%+-]+[\pL\pN])*%?[.,:;)'"?]*|[=%])$`)
 	linked     = regexp.MustCompile(`(?i)www\.|gh-[0-9]`)
 	ended      = regexp.MustCompile(`[^.]\.$`)
