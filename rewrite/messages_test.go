@@ -33,6 +33,8 @@ var unreached = map[string]bool{
 	"not an expression: %v":                                 true, // go/parser gives a list
 	"not one statement":                                     true, // the message says what is none
 	"without its directives the file would mean something else, from %q at byte %d on": true,
+
+	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // needs two toolchains
 }
 
 // TestEveryMessage looks for every message of these packages and of annot in the

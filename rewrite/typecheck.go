@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/scanner"
@@ -309,7 +310,11 @@ func readExport(name string, fset *token.FileSet, imported map[string]*types.Pac
 	if err != nil {
 		return nil, err
 	}
-	return gcexportdata.Read(r, fset, imported, path)
+	p, err := gcexportdata.Read(r, fset, imported, path)
+	if err != nil {
+		return nil, fmt.Errorf("%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)", err, runtime.Version())
+	}
+	return p, nil
 }
 
 // checkAll type-checks packages, each after its imports.
