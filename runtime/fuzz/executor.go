@@ -50,6 +50,9 @@ func (s *stats) note(o *run.Outcome) {
 	if s.steps, s.idle = s.steps+uint64(o.Steps), s.idle+uint64(o.Idle); s.excused == "" {
 		s.excused = o.Excused
 	}
+	if o.Known && o.Failure == nil {
+		s.known++
+	}
 	if s.leftOut == "" {
 		s.leftOut = o.LeftOut
 	}

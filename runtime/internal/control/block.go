@@ -43,6 +43,7 @@ type status struct {
 
 	schedule.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
+	Known    bool     // the run has gone past a known failure
 
 	Idle  int // steps that have had no effect
 	Tally Tally

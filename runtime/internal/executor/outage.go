@@ -46,7 +46,7 @@ func (e *Executor) review(o *run.Outcome) error {
 		return nil
 	}
 	status := &control.BlockOf(e.head).Status
-	o.Steps, o.Idle = status.Step, status.Idle
+	o.Steps, o.Idle, o.Known = status.Step, status.Idle, status.Known
 	e.windows.learn(e.head)
 	for i := range e.head.State {
 		e.outages.Timers |= e.head.State[i].Timers

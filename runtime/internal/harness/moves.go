@@ -31,10 +31,13 @@ type call struct {
 }
 
 // Chosen returns the settings of the current run.
-func Chosen() scenario.Choices {
+func Chosen() scenario.Choices { return ownBlock().Script.Chosen.Unpack() }
+
+// ownBlock returns that of the current run, in any of its processes.
+func ownBlock() *control.Block {
 	plan, err := share(nil)
 	must(err)
-	return control.BlockOf(control.HeadOf(plan)).Script.Chosen.Unpack()
+	return control.BlockOf(control.HeadOf(plan))
 }
 
 // setUp calls each function of Setup until it succeeds.

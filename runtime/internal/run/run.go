@@ -51,6 +51,7 @@ type Outcome struct {
 	Played      *wire.Played
 	Timeline    []wire.Record   // if the request has Trace
 	Unstable    string          // what differed when the executor repeated the run
+	Known       bool            // it has gone past a known failure
 	Excused     string          // a failure that does not count, and why
 	LeftOut     string          // why the input, a stored scenario, was not run
 	Unsimulated string          // what C code has asked for that the simulator does not have
