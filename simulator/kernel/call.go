@@ -83,6 +83,7 @@ func (k *Kernel) Call(a Args) (r uintptr, errno syscall.Errno, done bool) {
 func (k *Kernel) callLocked(call handler, a Args) (int, error) {
 	k.files.Lock()
 	n, err := call(k, a)
+	k.files.disk.throttle(err)
 	did := k.files.disk.takeUntold()
 	k.files.Unlock()
 	if did != "" && k.Did != nil {

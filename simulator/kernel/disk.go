@@ -22,6 +22,9 @@ type disk struct {
 	synced  instant  // the latest sync
 	rare    bool     // an operation was one after which faults do more harm than after others
 
+	failed   instant // the latest call with EIO or ENOSPC
+	failures int     // such calls in quick succession
+
 	latest, latestRare Operation
 	untold             string // the Call of latest, until Kernel.Did has heard of it
 
@@ -82,6 +85,22 @@ func (d *disk) suffers(kind FaultKind) *Fault {
 		}
 	}
 	return nil
+}
+
+// throttle makes a failing call take time if many have just failed. A server that retries without
+// a pause would otherwise take a minute of CPU time for each second of a fault.
+func (d *disk) throttle(err error) {
+	const many, quick, takes = 100, instant(time.Millisecond), 10 * time.Millisecond
+	if d == nil || err != syscall.EIO && err != syscall.ENOSPC {
+		return
+	}
+	if d.f.k.net.now()-d.failed > quick {
+		d.failures = 0
+	}
+	if d.failures++; d.failures > many {
+		d.f.sleep(takes)
+	}
+	d.failed = d.f.k.net.now()
 }
 
 // room reports an error if there is none for a new file.

@@ -124,6 +124,7 @@ func (m *member) know() {
 			m.k.net.Remote(i, m.name(i), machineAddr(i))
 		}
 	}
+	m.born = time.Duration(simNow()) // the program may exit before suffer gets a turn
 	simGoKeeper(m.suffer)
 }
 
