@@ -110,6 +110,7 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, stdout io.Writ
 	if rate.Hits > 0 {
 		return printFound(stdout, "fails %d of %d\n", rate.Hits, rate.Runs)
 	}
+	in.Target.Logf("it fails as it expects with none of %d other seeds", rate.Runs)
 	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
 	if err != nil {
 		return err

@@ -150,7 +150,7 @@ func (r *Report) nearness() string {
 	if !slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Near }) {
 		return ""
 	}
-	return "As it is rare, the runs with and without an event keep the failing seed until then."
+	return "The runs with and without an event keep the failing seed until then."
 }
 
 // length is the sentence on a scenario that has not been shrunk.

@@ -34,7 +34,7 @@ func TestSummary(t *testing.T) {
 		{"rare", kill, cause.Study{Rate: rate(1), Others: map[string]int{"x": 2}, Needs: []cause.Need{{With: rate(9), Without: rate(0), Near: true, Needed: true}}},
 			"It fails with 1 of 10 other seeds, and in another way with 2.\n" +
 				"It needs event 0 (after 1s: kill a): 9 of 10 runs fail with it, and 0 of 10 without.\n" +
-				"As it is rare, the runs with and without an event keep the failing seed until then."},
+				"The runs with and without an event keep the failing seed until then."},
 		{"a setting", "set sync = off\n" + kill, cause.Study{Rate: rate(9), Faultless: rate(8), Needs: []cause.Need{
 			{Without: rate(8)}, {Step: -1, Setting: scenario.Choice{Name: "sync", Value: "off"}, Without: rate(1), Needed: true}}},
 			"It fails with 9 of 10 other seeds.\nNo fault is needed: without any, 8 of 10 runs fail.\n" +

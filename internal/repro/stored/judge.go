@@ -83,6 +83,9 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	if err != nil {
 		return wire.Outcome{}, err
 	}
+	if v.Result == repro.FailsOtherwise {
+		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
+	}
 	if v.Result != repro.Fails {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", in.Path, v.Tried))
 	}
