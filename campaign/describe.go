@@ -77,6 +77,9 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 // refusal matches what package cluster says of a wrong -set.
 var refusal = regexp.MustCompile(`cluster\.Fuzz: (-set: .*)`)
 
+// mistake matches what it says of a wrong harness.
+var mistake = regexp.MustCompile(`\S+\.go:\d+: cluster\.Fuzz: .*(\n {8}.*)*`)
+
 // undescribed returns the reason why a target ended without a description.
 func undescribed(t Target, p *process) error {
 	printed := p.output.String()
@@ -92,6 +95,8 @@ func undescribed(t Target, p *process) error {
 		return &TargetError{"the target panicked " + before, printed}
 	case refusal.MatchString(printed):
 		return &TargetError{What: t.Name + " refuses " + refusal.FindStringSubmatch(printed)[1]}
+	case mistake.MatchString(printed):
+		return &TargetError{What: mistake.FindString(printed)}
 	case !p.cmd.ProcessState.Success():
 		return &TargetError{fmt.Sprintf("the target ended %s (%v)", before, p.cmd.ProcessState), printed}
 	default:

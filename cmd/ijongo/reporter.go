@@ -364,6 +364,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 		}
 	}
 	o.ascriptions(p)
+	if 2*p.Known > p.Runs {
+		o.target.Logf("%d of %s had a failure that does not count, which may hide others", p.Known, plural.Of(p.Runs, "run"))
+	}
 	if p.LeftOut != "" {
 		o.target.Logf("not run: a stored scenario %s", quote.Line(p.LeftOut))
 	}
@@ -374,7 +377,7 @@ func (o *reporter) doubts(p campaign.Progress) {
 		o.target.Logf("%s", text)
 	}
 	if p.Excused != "" {
-		o.target.Logf("not counted: %s (set Cluster.LongestOutage to the longest that the harness tolerates)", quote.Line(p.Excused))
+		o.target.Logf("not counted: %s", quote.Line(p.Excused))
 	}
 }
 

@@ -40,7 +40,8 @@ type Cluster struct {
 
 	// Grace is the least time that the search leaves between SIGTERM and the kill of a Stop: at most
 	// a minute. By default the kill comes within a second, and interrupts many shutdowns. Set it for a
-	// server whose promises hold only after a clean one.
+	// server whose promises hold only after a clean one. If a pause makes a shutdown miss that deadline,
+	// the search does not count the run's failure.
 	Grace time.Duration
 
 	// Startup is how long the servers need until they work, such as to find each other. In most

@@ -1,6 +1,10 @@
 package cluster
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
 
 // MayLeave lets a machine exit, and not get ready, for the rest of the run. Call it before a request
 // that removes the machine from its cluster. Unlike [Cluster.MayExit] it excuses no panic.
@@ -9,9 +13,12 @@ func (c *Cluster) MayLeave(machine string) {
 	c.harness("MayLeave").MayLeave(m)
 }
 
-// MayExitOn lets some machines exit by themselves, as a controller does that has lost its lease. They
-// are started again after a second. Unlike [Cluster.MayExit] it excuses no panic.
+// MayExitOn lets the named machines, or all, exit by themselves, as a controller does that has lost
+// its lease. They are started again after a second. Unlike [Cluster.MayExit] it excuses no panic.
 func (c *Cluster) MayExitOn(machines ...string) {
+	if len(machines) == 0 {
+		c.spec.Exiting = ^spec.Set(0)
+	}
 	for _, machine := range machines {
 		c.spec.Exiting |= 1 << uint(c.server("MayExitOn", machine))
 	}

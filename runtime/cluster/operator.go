@@ -19,8 +19,8 @@ func (c *Cluster) PowerCut(machine string) {
 	c.harness("powercut").TakeDown(scenario.PowerCut, machine)
 }
 
-// Stop sends SIGTERM to a machine, kills it if it still runs ten seconds later, and returns
-// when it is down. See [Cluster.Kill].
+// Stop sends SIGTERM to a machine, kills it if it still runs after ten seconds or a longer
+// [Cluster.Grace], and returns when it is down. See [Cluster.Kill].
 func (c *Cluster) Stop(machine string) { c.harness("stop").TakeDown(scenario.Stop, machine) }
 
 // Start starts a machine that is down, whatever has ended it. It returns when the process

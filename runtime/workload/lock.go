@@ -67,6 +67,12 @@ func (s Lock) Attach(c Cluster) {
 	}
 	d.finally(checkWrites, l.available)
 	d.finallyTries("release", func(at route) *op { return l.releaser(l.claims[len(l.claims)-1])(at) })
+	d.finally(checkDecided, func() error {
+		if s.Validity != nil && l.holder == nil {
+			d.cannotDecide("nobody was sure to hold the lock (let Validity return the time that is left)")
+		}
+		return nil
+	})
 	d.conclude()
 }
 

@@ -22,5 +22,8 @@ func TestValidity(t *testing.T) {
 		if failure := f.run(20); strings.HasPrefix(failure, checkExclusive) != c.fails {
 			t.Errorf("%+v: the failure is %q", c, failure)
 		}
+		if !c.fails && !strings.Contains(f.log.String(), "nobody was sure to hold the lock") {
+			t.Errorf("%+v is decided:\n%s", c, &f.log)
+		}
 	}
 }

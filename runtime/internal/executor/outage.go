@@ -39,14 +39,15 @@ func (x *execution) noteProgress() {
 }
 
 // review learns from a run whose input the search has chosen, and withdraws a failure that its
-// outage excuses.
+// outage or a paused shutdown excuses.
 func (e *Executor) review(o *run.Outcome) error {
 	input, revised := o.Input, e.revised
+	o.Known = e.head != nil && control.BlockOf(e.head).Status.Known
 	if e.revised = false; e.head == nil || !revised && !e.request.Steered {
 		return nil
 	}
 	status := &control.BlockOf(e.head).Status
-	o.Steps, o.Idle, o.Known = status.Step, status.Idle, status.Known
+	o.Steps, o.Idle = status.Step, status.Idle
 	e.windows.learn(e.head)
 	for i := range e.head.State {
 		e.outages.Timers |= e.head.State[i].Timers
@@ -59,12 +60,15 @@ func (e *Executor) review(o *run.Outcome) error {
 		input, o.Outage = e.request.Input, long > 0
 		e.outages.Ran(costOf(e.head, false), long)
 	}
+	if o.Failure != nil && status.Hurried {
+		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed after a pause had shortened a shutdown (raise Cluster.Grace)", o.Failure.Check)
+	}
 	if o.Failure == nil || !e.DefaultOutage {
 		return nil
 	}
 	why, err := e.excuse(o.Failure, input)
 	if why != "" {
-		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed %s", o.Failure.Check, why)
+		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed %s (set Cluster.LongestOutage to the longest that the harness tolerates)", o.Failure.Check, why)
 	}
 	return err
 }

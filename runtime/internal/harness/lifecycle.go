@@ -119,6 +119,9 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
 	case how == "kill" || how == "power":
 		h.recordOf(m, " is down")
+		if h.Grace > 0 && h.pausedShutdown(m, l.began, at) {
+			h.block.Status.Hurried = true
+		}
 	case how == "exit" && h.had(m, at, at, fault.Graceful):
 		h.recordOf(m, " is down: "+cause)
 	default:
@@ -138,6 +141,22 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	h.notify()
 	go h.restart(m)
+}
+
+// pausedShutdown reports whether a process that ran between two instants was paused after a SIGTERM,
+// and has reached the deadline of that.
+func (h *Harness) pausedShutdown(m int, began, ended time.Duration) bool {
+	for _, stop := range h.faults {
+		if !stop.From.Has(m) || !stop.Has(fault.Graceful) || stop.At < began || ended < stop.At+time.Duration(stop.Arg) {
+			continue
+		}
+		for _, f := range h.on(m, stop.At, ended) {
+			if f.Kind == abi.Pause {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // MayLeave lets a machine exit, and not get ready, from now on.

@@ -2,6 +2,7 @@ package harness
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -27,7 +28,11 @@ func (h *Harness) stepOf(a scenario.Action) *script.Step {
 
 // TakeDown kills or stops a machine, and returns when it is down.
 func (h *Harness) TakeDown(verb scenario.Verb, machine string) {
-	h.Operate(scenario.Action{Verb: verb, Target: scenario.Machines(machine)})
+	a := scenario.Action{Verb: verb, Target: scenario.Machines(machine)}
+	if verb == scenario.Stop && h.Grace > fault.Moves[verb].Deadline {
+		a.By = h.Grace
+	}
+	h.Operate(a)
 	for l, asked := &h.lives[h.names.Number(machine)], Now(); l.up && l.began <= asked; {
 		h.awaitChange(script.Forever)
 	}
