@@ -14,7 +14,6 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
-	"time"
 
 	"github.com/blevesearch/bleve/v2"
 	"github.com/blevesearch/bleve/v2/index/scorch"
@@ -25,10 +24,7 @@ func main() {
 	flag.Func("config", "options of scorch, as JSON", func(text string) error { return json.Unmarshal([]byte(text), &config) })
 	syncNew := flag.Bool("sync-new", false, "sync the disk after creating the index")
 	flag.Parse()
-	scorch.RegistryAsyncErrorCallbacks["log"] = func(err error, _ string) {
-		log.Print(err)
-		time.Sleep(50 * time.Millisecond) // scorch retries without a pause
-	}
+	scorch.RegistryAsyncErrorCallbacks["log"] = func(err error, _ string) { log.Print(err) }
 	// bleve does not say that New is atomic, so the index gets its name afterwards.
 	if _, err := os.Stat("data"); errors.Is(err, os.ErrNotExist) {
 		check("create", os.RemoveAll("new"))

@@ -14,7 +14,6 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/objstorage/objstorageprovider"
@@ -24,10 +23,7 @@ import (
 
 func main() {
 	options := &pebble.Options{MemTableSize: 32 << 10, L0CompactionThreshold: 2, LBaseMaxBytes: 4 << 10, MaxManifestFileSize: 1 << 10}
-	options.EventListener = &pebble.EventListener{BackgroundError: func(err error) {
-		log.Print("background error: ", err)
-		time.Sleep(50 * time.Millisecond) // pebble retries without a pause
-	}}
+	options.EventListener = &pebble.EventListener{BackgroundError: func(err error) { log.Print("background error: ", err) }}
 	options.EnsureDefaults()
 	flag.Func("options", "in the format of an OPTIONS file", func(text string) error { return options.Parse(text, nil) })
 	flag.Parse()
