@@ -301,7 +301,8 @@ func (s streamDetail) counts(messages []*storedMessage) error {
 func (s streamDetail) limits(messages []*storedMessage) error {
 	c, bySubject := s.Config, map[string]uint64{}
 	exceeds := func(n uint64, limit int64) bool { return limit > 0 && n > uint64(limit) }
-	if exceeds(s.State.Msgs, c.MaxMsgs) || exceeds(s.State.Bytes, c.MaxBytes) {
+	// With DiscardNew a stream keeps its messages when an update lowers these limits.
+	if c.Discard != jetstream.DiscardNew && (exceeds(s.State.Msgs, c.MaxMsgs) || exceeds(s.State.Bytes, c.MaxBytes)) {
 		return fmt.Errorf("%d messages in %d bytes exceed its limits", s.State.Msgs, s.State.Bytes)
 	}
 	for _, m := range messages {
