@@ -191,7 +191,7 @@ func (s *steering) build(ctx context.Context, j *steer.Job, file string) (err er
 	if err != nil {
 		return err
 	}
-	o := build.Options{Annotations: b.Annotations()}
+	o := build.Options{Annotations: b.Annotations(), Instrument: b.Instrument}
 	dir, err := filepath.Abs(filepath.Join(s.dir, b.Name))
 	if err != nil {
 		return err

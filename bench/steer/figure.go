@@ -28,6 +28,7 @@ var Figures = map[string]Figure{
 	"goals":  {[]string{Goals}, []string{Default, goalArm + "election", goalArm + "recovery", goalArm + "membership"}, 5 * time.Minute, (*report).goals},
 	"bins":   {[]string{Goals}, []string{Random, Default}, 5 * time.Minute, (*report).bins},
 	"api":    {[]string{API}, []string{Random, Default}, 5 * time.Minute, (*report).bugs},
+	"field":  {[]string{Field}, []string{Random, Default}, 2 * time.Minute, (*report).bugs},
 	"recent": {[]string{Recent}, []string{Faults, Default}, 15 * time.Minute, (*report).bugs},
 }
 
@@ -123,6 +124,7 @@ var groups = []struct {
 	{"further", []string{Further}},
 	{"of the client API", []string{API}},
 	{"recent", []string{Recent}},
+	{"of the field trial", []string{Field}},
 }
 
 func (r *report) bugs() {

@@ -2,8 +2,8 @@ package steer
 
 import "strings"
 
-// recentEtcd has the bugs that the scenarios in examples/etcd/everything/found show. v3.6.1 has them
-// all, and v3.7.5 none.
+// recentEtcd has the bugs that the scenarios in examples/etcd/everything/found show in v3.6.1.
+// v3.7.5 has none of them.
 var recentEtcd = Subject{
 	Name: "etcd-recent", Set: Recent, Test: "FuzzEverything",
 	Build: Build{

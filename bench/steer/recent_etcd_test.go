@@ -16,9 +16,10 @@ import (
 // failure that no other bug has.
 func TestRecentEtcdScenarios(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(root, recentEtcd.Build.Dir, "found/*.scenario"))
-	if err != nil || len(files) != len(recentEtcd.Bugs) {
-		t.Fatalf("%d scenarios for %d bugs (error: %v)", len(files), len(recentEtcd.Bugs), err)
+	if err != nil {
+		t.Fatal(err)
 	}
+	recent := 0
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
@@ -28,7 +29,10 @@ func TestRecentEtcdScenarios(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !slices.Equal(s.Build.With, recentEtcd.Build.With) {
+		if slices.Equal(s.Build.With, newestEtcd.With) {
+			continue
+		}
+		if recent++; !slices.Equal(s.Build.With, recentEtcd.Build.With) {
 			t.Errorf("%s is with %v, want %v", file, s.Build.With, recentEtcd.Build.With)
 		}
 		for _, b := range recentEtcd.Bugs {
@@ -37,6 +41,9 @@ func TestRecentEtcdScenarios(t *testing.T) {
 				t.Errorf("%s is %s: %v, want %v", file, b.Name, got, want)
 			}
 		}
+	}
+	if recent != len(recentEtcd.Bugs) {
+		t.Errorf("%d scenarios for %d bugs", recent, len(recentEtcd.Bugs))
 	}
 }
 

@@ -1,10 +1,6 @@
 package steer
 
-import (
-	"path/filepath"
-
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-)
+import "path/filepath"
 
 // A Subject is a harness with its settings. Paths are relative to the root of the repository.
 type Subject struct {
@@ -24,6 +20,8 @@ type Build struct {
 	Dir      string
 	With     []string `json:",omitempty"` // MODULE@VERSION
 	Sidecars []string `json:",omitempty"` // in FrozenDir; without any, those in Dir
+
+	Instrument []string `json:",omitempty"` // further packages
 }
 
 // Annotations returns the paths of the sidecars, or nil for those in Dir.
@@ -59,6 +57,7 @@ const (
 	API     = "api"     // failures that calls of a whole client API show
 	Recent  = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
 	Extra   = "extra"   // bugs that only the benchmark of shrinking searches for
+	Field   = "field"   // bugs without an upstream report, in the newest releases
 	Depth   = "depth"
 	Goals   = "goals"
 )
@@ -73,7 +72,9 @@ var (
 )
 
 // example is a harness with the annotations that lie beside it.
-func example(name string) Build { return Build{Name: name, Dir: "examples/" + name} }
+func example(name string, instrument ...string) Build {
+	return Build{Name: name, Dir: "examples/" + name, Instrument: instrument}
+}
 
 // lostWrite matches the checks of workload.Set that miss an acknowledged value.
 const lostWrite = "reads never go back|what was written is there"
@@ -85,7 +86,7 @@ const lostBytes = "LOST"
 const lostShrink = `power cut (loses|tears) (write|\d+ writes to) data\.db: \d{4,} bytes`
 
 // lightLoad fixes the load with which the subjects of FuzzEtcd were chosen.
-var lightLoad = []string{wire.EnvSet + "=load=light"}
+var lightLoad = fixing("load=light")
 
 // oldEtcd is a release of etcd 3.5, searched for the bugs of v3.5.1.
 func oldEtcd(version, set string) Subject {
@@ -123,7 +124,7 @@ const (
 )
 
 // Subjects are all that is measured.
-var Subjects = []Subject{
+var Subjects = append([]Subject{
 	{Name: "lock", Set: Toy, Build: lock, Test: "FuzzLock", Env: []string{"STEPS=12"}, Bugs: []Bug{
 		{Name: lockOpens, Failure: "the lock stays shut"},
 	}},
@@ -191,4 +192,4 @@ var Subjects = []Subject{
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Env: lightLoad, Known: "revoked"},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers"},
-}
+}, field...)

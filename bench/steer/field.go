@@ -1,0 +1,86 @@
+package steer
+
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// fixing returns the environment that fixes settings, each NAME=VALUE.
+func fixing(settings ...string) []string {
+	return []string{wire.EnvSet + "=" + strings.Join(settings, "\n")}
+}
+
+var (
+	alertmanager = example("alertmanager", "github.com/prometheus/alertmanager/silence")
+	bleve        = example("bleve", "github.com/blevesearch/bleve/v2/index/scorch")
+	nsq          = example("nsq", "github.com/nsqio/nsq/nsqd", "github.com/nsqio/go-diskqueue")
+	paho         = example("paho", "github.com/eclipse/paho.golang/...")
+	pebble       = example("pebble", "github.com/cockroachdb/pebble/v2", "github.com/cockroachdb/pebble/v2/wal")
+	pogreb       = example("pogreb", "github.com/akrylysov/pogreb")
+	redsync      = example("redsync", "github.com/go-redsync/redsync/v4")
+	versitygw    = example("versitygw", "github.com/versity/versitygw/backend/posix")
+
+	newestEtcd = Build{
+		Name: "etcd-v3.7.5", Dir: "examples/etcd/everything",
+		With: []string{"go.etcd.io/etcd/server/v3@v3.7.5", "go.etcd.io/etcd/client/v3@v3.7.5", "go.etcd.io/etcd/api/v3@v3.7.5"},
+	}
+)
+
+// field has the bugs that the field trial has found, named as their folders in docs/found. Where two
+// bugs fail one check, fixed settings keep them apart, in all arms alike.
+var field = []Subject{
+	{Name: "alertmanager", Set: Field, Build: alertmanager, Test: "FuzzSilences", Bugs: []Bug{
+		{Name: "alertmanager-late-extension", Failure: "an active silence does not mute"},
+	}},
+	{Name: "badger", Set: Field, Build: example("badger"), Test: "FuzzAllFaults", Env: fixing("registers=true"), Bugs: []Bug{
+		{Name: "badger-log-hole", Failure: "anomaly|lacks", Evidence: "curlf sync"},
+	}},
+	{Name: "bleve", Set: Field, Build: bleve, Test: "FuzzBleve", Bugs: []Bug{
+		{Name: "bleve-closed-segment", Failure: "assignment to entry in nil map"},
+		{Name: "bleve-unsynced-metadata", Failure: "metadata corrupt"},
+		{Name: "bleve-removed-segment", Failure: "error parsing mapping JSON"},
+	}},
+	{Name: "etcd-newest", Set: Field, Build: newestEtcd, Test: "FuzzEverything", Bugs: []Bug{
+		{Name: "etcd-cached-hash or etcd-empty-keyspace", Failure: "reported as corrupt|corrupt cluster"},
+		{Name: "etcd-early-progress", Failure: "a progress notification follows"},
+	}},
+	{Name: "kubernetes", Set: Field, Build: example("kubernetes"), Test: "FuzzClient", Env: fixing("finalizer=false", "unstructured=false"), Bugs: []Bug{
+		{Name: "kubernetes-crd-not-established", Failure: "no matches for"},
+		{Name: "kubernetes-missed-delete", Failure: "waiting to observe deletes"},
+		{Name: "kubernetes-second-delete", Failure: "which was removed"},
+	}},
+	{Name: "kubernetes-unstructured", Set: Field, Build: example("kubernetes"), Test: "FuzzClient", Bugs: []Bug{
+		{Name: "kubernetes-unstructured", Failure: `never go back: #\d+ lacks`},
+	}},
+	{Name: "nsq-kills", Set: Field, Build: nsq, Test: "FuzzNSQ", Env: fixing("kills=true", "power=false", "first=finish"), Apart: "what was written", Bugs: []Bug{
+		{Name: "nsq-no-metadata", Failure: "what was written is there", Evidence: `(?m)^[01]\.\d+ .*a is down$`}, // it first syncs after 2s
+	}},
+	{Name: "nsq-clean", Set: Field, Build: nsq, Test: "FuzzNSQ", Env: fixing("kills=false", "power=false"), Apart: "what was written", Bugs: []Bug{
+		{Name: "nsq-created-during-exit", Failure: "restarts keep each|WaitGroup is reused"},
+		{Name: "nsq-stalled-consumer", Failure: "what was written is there", Evidence: "backoff timeout expired"},
+		{Name: "nsq-dead-connection", Failure: "what was written is there", Evidence: `when func \S*ConnectToNSQD`},
+	}},
+	{Name: "paho", Set: Field, Build: paho, Test: "FuzzPaho", Bugs: []Bug{
+		{Name: "paho-queued-twice", Failure: "no value appears twice"},
+		{Name: "paho-handled-twice", Failure: "handled twice"},
+	}},
+	{Name: "pebble", Set: Field, Build: pebble, Test: "FuzzPebble", Bugs: []Bug{
+		{Name: "pebble-stuck-failover", Failure: "writes succeed after the faults"},
+	}},
+	{Name: "pogreb", Set: Field, Build: pogreb, Test: "FuzzPogreb", Apart: "reads never go back", Bugs: []Bug{
+		{Name: "pogreb-duplicate-key", Failure: "keys are unique"},
+		{Name: "pogreb-unsynced-close", Failure: "opening index|db meta"},
+		{Name: "pogreb-unsynced-compaction", Failure: lostWrite, Evidence: `power fails after unlink \S+\.psg`},
+	}},
+	{Name: "prometheus-operations", Set: Field, Build: example("prometheus"), Test: "FuzzOperations", Bugs: []Bug{
+		{Name: "prometheus-undeleted-samples", Failure: "which was removed"},
+	}},
+	{Name: "redsync", Set: Field, Build: redsync, Test: "FuzzRedsync", Bugs: []Bug{
+		{Name: "redsync-late-release", Failure: "the lock has one holder"},
+	}},
+	{Name: "versitygw", Set: Field, Build: versitygw, Test: "FuzzObjects", Bugs: []Bug{
+		{Name: "versitygw-missing-tags", Failure: "an object has its tags"},
+		{Name: "versitygw-temporary-name", Failure: "only objects are listed"},
+	}},
+}
