@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"os"
 	"path"
@@ -18,7 +19,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "docs/*.md", "bench/README.md", "examples/*/README.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "bench/README.md", "examples/README.md", "examples/*/README.md"} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -156,7 +157,7 @@ func TestExcerpts(t *testing.T) {
 	}{
 		{"docs/servers.md", "go", 2, []string{"register/register_test.go"}},
 		{"docs/library.md", "go", 3, []string{"small-raft/raft_test.go"}},
-		{"README.md", "text", 1, []string{"etcd-raft/story.txt"}},
+		{"docs/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {
@@ -174,6 +175,26 @@ func TestExcerpts(t *testing.T) {
 		}
 		if len(blocks) < c.blocks {
 			t.Errorf("%s: %d blocks, want at least %d", c.page, len(blocks), c.blocks)
+		}
+	}
+}
+
+// TestFoundBugs checks that each report in docs/found is listed once, and that the pages have the number of those that count.
+func TestFoundBugs(t *testing.T) {
+	all := pages(t)
+	reports, err := fs.Glob(os.DirFS("../../docs"), "found/*/report.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, report := range reports {
+		if n := strings.Count(all["docs/found.md"]+all["examples/README.md"], report); n != 1 {
+			t.Errorf("%s is listed %d times", report, n)
+		}
+	}
+	count := fmt.Sprint(strings.Count(all["docs/found.md"], "/report.md)"), " bugs")
+	for _, name := range []string{"README.md", "docs/found.md"} {
+		if !strings.Contains(all[name], count) {
+			t.Errorf("%s does not say %q", name, count)
 		}
 	}
 }

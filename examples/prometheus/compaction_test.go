@@ -51,7 +51,7 @@ func survivors(t *testing.T, compacting bool) (times []int64) {
 	return times
 }
 
-// TestKilledDuringCompaction shows in plain Go, with the default options, what FuzzSamples finds.
+// TestKilledDuringCompaction shows in plain Go what FuzzSamples finds.
 // If this fails, Prometheus was fixed.
 func TestKilledDuringCompaction(t *testing.T) {
 	if got, want := survivors(t, false), []int64{1000, 2000, 9000}; !slices.Equal(got, want) {
