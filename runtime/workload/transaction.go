@@ -67,7 +67,7 @@ type MicroOp struct {
 	Key  string // "list7" or "reg7"
 
 	// Value is what is appended or written. For a read, Transact sets it to that of the key, or to "" if
-	// the key was never written. A list is a JSON array, or its values with white space, commas,
+	// the key was never written. A list is a JSON array, or its values with spaces, commas,
 	// semicolons or bars between them.
 	Value string
 }

@@ -265,7 +265,7 @@ func Seed(seed int64) { intn = rand.New(rand.NewSource(seed)).Intn }
 
 func TestListSeparators(t *testing.T) {
 	for text, want := range map[string]string{
-		"v1 v2": "[v1 v2]", ";v1;v2": "[v1 v2]", "v1\r\nv2\r\n": "[v1 v2]", `["v1", "v2"]`: "[v1 v2]", "[]": "[]",
+		"v1 v2": "[v1 v2]", ";v1;v2": "[v1 v2]", "v1|v2": "[v1 v2]", `["v1", "v2"]`: "[v1 v2]", "[]": "[]",
 		"v1\x00v2": `["v1\x00v2"]`,
 	} {
 		if got := fmt.Sprint(new(transactor).parseOps([]MicroOp{{OpRead, "list0", text}})[0].List); got != want {

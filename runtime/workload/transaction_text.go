@@ -32,7 +32,7 @@ func (t *transactor) parseOps(ops []MicroOp) []isolation.Op {
 }
 
 // separates reports whether r may stand between the values of a list. Any other is corruption.
-func separates(r rune) bool { return strings.ContainsRune(" \t\r\n,;|[]\"", r) }
+func separates(r rune) bool { return strings.ContainsRune(` ,;|[]"`, r) }
 
 // printable returns a value that was read, in quotes unless it is a short word.
 func printable(value string) string {
