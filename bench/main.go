@@ -28,6 +28,7 @@
 //	go run ./bench traffic      the requests and bytes of a shard, in simulated fleets of up to 256
 //	go run ./bench systems      how soon random and guided search find bugs of released versions of servers
 //	go run ./bench long         what a random and a guided campaign find in a server within an hour
+//	go run ./bench field        search the systems of the field trial past their known failures
 //	go run ./bench steer FIGURE the search that states steer against random search, on whole servers: see README.md
 //	go run ./bench stages FILE  the chance of a search to time each step of a failing scenario
 //
@@ -66,7 +67,7 @@ type action func(ctx context.Context, dir string) error
 // commands declare their flags. The flags of steer depend on its figure, so it parses them itself.
 var commands = map[string]func(*flag.FlagSet) action{
 	"afl mutator": aflMutator, "afl speed": aflSpeed, "afl stress": aflStress,
-	"branches": branches, "clusters": clusters, "cost": runCosts, "coverage": coverage, "disks": disks, "find": find, "finds": finds,
+	"branches": branches, "clusters": clusters, "cost": runCosts, "coverage": coverage, "disks": disks, "field": field, "find": find, "finds": finds,
 	"init": firstRun, "instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
 	"shards": shards, "shrink": shrinking, "soak": soak, "speed": speed, "stages": stages, "std": std,
 	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,
