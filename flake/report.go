@@ -25,6 +25,8 @@ type Report struct {
 	Simulated time.Duration
 	Drawn     int // disturbances drawn, also those that were left out
 	Points    int // preemption points passed
+
+	changesFiles bool // outside its temporary directory
 }
 
 // A Disturbance is an injected delay or preemption of a goroutine.
@@ -84,6 +86,8 @@ func (r *Report) add(fields []string) (err error) {
 		r.Spots = append(r.Spots, Spot{Name: uint32(number(fields[1])), Visits: uint32(number(fields[2])), Changed: len(fields) > 3})
 	case fields[0] == "children":
 		r.Children = true
+	case fields[0] == "leak" && len(fields) == 2 && fields[1] == changesFiles:
+		r.changesFiles = true
 	case fields[0] == "leak" && len(fields) == 2:
 		r.Leaks = append(r.Leaks, fields[1])
 	case fields[0] == "end" && len(fields) >= 7:

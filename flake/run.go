@@ -65,7 +65,7 @@ type job struct {
 	fresh bool   // in a new process, even if a fork would do
 }
 
-func (b *Binary) run(ctx context.Context, j job) (r *Run, err error) {
+func (b *Binary) runOnce(ctx context.Context, j job) (r *Run, err error) {
 	r = &Run{Test: j.test}
 	if j.world != nil {
 		r.World = *j.world

@@ -23,6 +23,8 @@ type Scratch struct {
 	servers servers
 	lent    sync.Map // name of a directory → a channel that is closed when it is free
 
+	exclusions sync.Map // directory of a package → *exclusion
+
 	oomKills uint64 // on the host, before the first run
 }
 

@@ -173,6 +173,9 @@ func loose(f *flake.Flake) string {
 		return strings.Join(f.Leaks, ", ")
 	}
 	if s := f.Split; s != nil && s.One != nil && s.Other != nil {
+		if s.One.Where == s.Other.Where {
+			return fmt.Sprintf("two runs diverged before scheduling step %d, which resumes %s", s.One.Number, s.One.Where)
+		}
 		return fmt.Sprintf("scheduling step %d ran %s the first time and %s the second", s.One.Number, s.One.Where, s.Other.Where)
 	}
 	return "later runs were identical"

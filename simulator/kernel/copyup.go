@@ -21,6 +21,7 @@ func (f *files) claim(p *place) error {
 	case p.readOnly && t.whole():
 		return syscall.EROFS
 	case p.outside:
+		f.changesReal(*p)
 		return nil
 	case !t.whole():
 		t.used = true
