@@ -187,20 +187,23 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 }
 
 func compile(ctx context.Context, c rewrite.Compiler, p *Package, ldflags, out, path string) error {
-	return goBuild(ctx, c, out, p.ImportPath, path, "test", "-c", "-vet=off", ldflags)
+	return goBuild(ctx, c, out, p.ImportPath, path, "", "test", "-c", "-vet=off", ldflags)
 }
 
 // goBuild lets the go command build a package of the module in out, in place of the file that is there.
-func goBuild(ctx context.Context, c rewrite.Compiler, out, pkg, path string, args ...string) error {
+// See [relink] for earlier.
+func goBuild(ctx context.Context, c rewrite.Compiler, out, pkg, path, earlier string, args ...string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return err
 	}
-	cmd := module.Command(ctx, out, slices.Concat(args, c.Flags, []string{"-v", "-o", path + ".new", pkg})...)
-	if _, err := goenv.Compile(ctx, cmd, c.Progress); err != nil {
-		return notBuilt(ctx, pkg, absolute(out, err))
-	}
-	return os.Rename(path+".new", path) // a process that runs the old one keeps it
+	return relink(path, earlier, func(output string) error {
+		cmd := module.Command(ctx, out, slices.Concat(args, c.Flags, []string{"-v", "-o", output, pkg})...)
+		if _, err := goenv.Compile(ctx, cmd, c.Progress); err != nil {
+			return notBuilt(ctx, pkg, absolute(out, err))
+		}
+		return nil
+	})
 }
 
 // relativeFile matches a position at the start of a line that the go command has shortened.

@@ -77,12 +77,13 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 // compilePrograms builds the programs of the clusters into a folder beside the target.
 func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, copied, dir string) error {
 	for _, path := range p.Programs {
-		file := filepath.Join(dir, "programs", filepath.FromSlash(path))
+		name := filepath.Join("programs", filepath.FromSlash(path))
+		file := filepath.Join(dir, name)
 		if isVersioned(path) {
 			if err := compileVersion(ctx, c, path, file); err != nil {
 				return err
 			}
-		} else if err := goBuild(ctx, c, copied, path, file, "build"); err != nil {
+		} else if err := goBuild(ctx, c, copied, path, file, p.lastLinked(dir, name), "build"); err != nil {
 			return p.blame(ctx, err)
 		}
 	}

@@ -59,5 +59,5 @@ func compileVersion(ctx context.Context, c rewrite.Compiler, program, file strin
 		return err
 	}
 	env = env.With("CGO_ENABLED="+os.Getenv("CGO_ENABLED")).ChooseCgo(ctx, dir, "-mod=mod", path) // whatever the harness has
-	return goBuild(env.Context(ctx), c, dir, path, file, "build", "-mod=mod", "-buildmode=exe")
+	return goBuild(env.Context(ctx), c, dir, path, file, file, "build", "-mod=mod", "-buildmode=exe")
 }
