@@ -24,6 +24,9 @@ const (
 	confirmFirst = 3
 )
 
+// costlyTurns are the scheduling steps of a run that takes seconds. Failing once more confirms it.
+const costlyTurns = 200_000
+
 // A suspect is a failing run of the search.
 type suspect struct {
 	wire.Outcome
@@ -222,6 +225,8 @@ func (t *triage) enough(s *suspect, c *confirmation) bool {
 	case s.pending && t.found[c.Key]:
 		return true
 	case t.ConfirmOnce && c.Hits > 0, c.Runs == confirmFirst && c.exact == c.Runs-1:
+		return true
+	case c.Hits == c.Runs && c.Key == s.Key && c.Played != nil && c.Played.Digest.Turns >= costlyTurns:
 		return true
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout
