@@ -192,3 +192,20 @@ func (k *shrinker) repeat() {
 		k.take(fallback.tally)
 	}
 }
+
+// needsRepetitions reports whether the input repeats a few steps that need luck, and no edit makes it likely.
+// It is not shortened then: each removal would cost too little for its test to notice, and all of them the
+// whole chance.
+func (k *shrinker) needsRepetitions() bool {
+	distinct := map[string]bool{}
+	for _, s := range k.input.Steps {
+		s.Seed = 0
+		distinct[s.String()] = true
+	}
+	if n := len(k.input.Steps); Drawn(k.input) || n <= mostSteps || n > 4*mostSteps || 3*len(distinct) > n {
+		return false
+	}
+	k.measure()
+	k.amplify()
+	return k.chance < likely
+}

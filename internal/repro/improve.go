@@ -40,7 +40,6 @@ const spareSeeds = 48
 // improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
 // says no more than it has to.
 func (k *shrinker) improve() {
-	k.patience = 1
 	k.measure()
 	if k.chance < rare {
 		k.amplify()

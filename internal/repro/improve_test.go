@@ -260,3 +260,20 @@ func TestTidy(t *testing.T) {
 		}
 	}
 }
+
+// Shrinking may be stopped at any time, so no result on the way may give up the chances of the input.
+func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
+	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(20) == 0 })
+	s := parse("ijongo scenario 1\n" + strings.Repeat("after 300ms: powercut a for 100ms\n", 12))
+	for i := range s.Steps {
+		s.Steps[i].Seed = uint64(i)
+	}
+	for m.run(s).Fault == wire.OK {
+		s.Seed++
+	}
+	fewest := len(s.Steps)
+	goal := Goal{Same: withKey("lost"), Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
+	if got, err := Shrink(t.Context(), m.harness(), s.Format(), goal); err != nil || fewest < len(s.Steps)/2 || got.Scenario.Fails < 5 {
+		t.Errorf("%v, by way of %d steps:\n%s", err, fewest, got.Input)
+	}
+}

@@ -48,8 +48,12 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 	if !k.begin(s.Clone()) {
 		return k.err
 	}
-	k.reduce()
-	k.improve()
+	if k.patience = 1; k.needsRepetitions() {
+		k.simplify()
+	} else {
+		k.reduce()
+		k.improve()
+	}
 	if k.err != nil && searching.Err() == nil {
 		return k.err
 	}
