@@ -81,10 +81,13 @@ type sample struct {
 	err              error
 }
 
+// significantRuns is how many runs of either sort it takes for any difference to be significant.
+const significantRuns = 4
+
 // compare sets what failing runs share and the nearest passing ones lack. Beside the runs of the
 // study it draws on the continuations of the run that is drawn.
 func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome, continuations []wire.Outcome) error {
-	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, 1), tried: map[string]bool{}}
+	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, min(r.Runs, significantRuns)), tried: map[string]bool{}}
 	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
 	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.latest.Hash != drawn.Played.Hash
 	r.NearRun = r.OtherRun && len(s.failing) > 0 && drawn.Played != nil && slices.EqualFunc(s.latest.Acted, drawn.Played.Acted, withinDrift)

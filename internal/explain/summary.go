@@ -78,7 +78,11 @@ func (r *Report) needs() (sentences []string) {
 		}
 	}
 	for _, n := range spare {
-		sentences = append(sentences, fmt.Sprintf("It does not need %s: %s.", r.name(n), r.rates(n)))
+		format := "It does not need %s: %s."
+		if 2*n.Without.Hits*n.With.Runs <= n.With.Hits*n.Without.Runs && n.With.Hits > 0 {
+			format = "It may be likelier with %s: %s."
+		}
+		sentences = append(sentences, fmt.Sprintf(format, r.name(n), r.rates(n)))
 	}
 	return sentences
 }

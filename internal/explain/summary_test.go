@@ -40,6 +40,9 @@ func TestSummary(t *testing.T) {
 			"It fails with 9 of 10 other seeds.\nNo fault is needed: without any, 8 of 10 runs fail.\n" +
 				"It is much likelier with the setting sync=off: without it, 1 of 10 runs fail.\n" +
 				"It does not need event 0 (after 1s: kill a): without it, 8 of 10 runs fail."},
+		{"helps", kill, cause.Study{Rate: rate(10), Faultless: rate(4), Needs: []cause.Need{{With: rate(10), Without: rate(4)}}},
+			"It fails with 10 of 10 other seeds.\nNo fault is needed: without any, 4 of 10 runs fail.\n" +
+				"It may be likelier with event 0 (after 1s: kill a): without it, 4 of 10 runs fail."},
 		{"repeated", kill + kill + kill, cause.Study{Rate: rate(9), Faultless: rate(0), Needs: []cause.Need{{Repeats: []int{1, 2}, Without: rate(0), Needed: true}}},
 			"It fails with 9 of 10 other seeds.\nIt needs event 0 (after 1s: kill a) or its 2 repetitions: without any, 0 of 10 runs fail."},
 		{"not shrunk", strings.Repeat(kill, 7), cause.Study{Rate: rate(9), Faultless: rate(0), Skipped: 3, Needs: []cause.Need{

@@ -29,6 +29,7 @@ func Of(census wire.Outcome) Run {
 			r.last = rec
 		}
 	}
+	r.forbidden = forbiddenLine(r.played.Records)
 	for i, rec := range r.played.Records {
 		r.record(i, rec)
 	}
@@ -46,7 +47,22 @@ type reader struct {
 	restart   time.Duration // the latest
 	checking  bool
 	last      wire.Record // the end of the machine that has ended the run, if any
+	forbidden wire.Record // the line that has, if any
 }
+
+// forbiddenLine returns the line of output that the run's violation quotes, or the zero record.
+func forbiddenLine(records []wire.Record) wire.Record {
+	i := slices.IndexFunc(records, func(rec wire.Record) bool { return rec.Kind == wire.Violation })
+	for _, rec := range records[:max(i, 0)] {
+		if rec.Kind == wire.Logged && strings.HasSuffix(records[i].Text, rec.Machine+": "+strings.TrimSpace(rec.Text)) {
+			return rec
+		}
+	}
+	return wire.Record{}
+}
+
+// printing is how long before its line a log call is taken to begin.
+const printing = 20 * time.Microsecond
 
 // dying is how long before its exit or panic a machine is taken to be on its way there.
 const dying = 5 * time.Millisecond
@@ -70,6 +86,9 @@ func (r *reader) record(i int, rec wire.Record) {
 	}
 	for _, s := range sightings(r.played, i) {
 		s.order, s.since, s.moot = i, r.phase, r.checking || rec.Kind == wire.Capped
+		if s.Machine == r.forbidden.Machine && s.At >= r.forbidden.At-printing && s.Kind != Error { // that is the failure itself
+			s.moot = true
+		}
 		s.age, s.recovered = since(r.restart, s.At), since(r.recovering, s.At)
 		s.fatal = s.Machine == r.last.Machine && r.last.At-s.At < dying
 		r.add(s, Always)

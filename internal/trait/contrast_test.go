@@ -36,6 +36,9 @@ func run(words string) Run {
 			}
 			p.Stacks = append(p.Stacks, stack)
 			r.Kind, r.Stack = wire.Interrupted, len(p.Stacks)
+		case name == "forbidden":
+			p.Records = append(p.Records, wire.Record{At: at, Kind: wire.Logged, Machine: "a", Name: name, Text: name})
+			r.Kind, r.Text = wire.Violation, "no such line: a: "+name
 		case name[0] == '!':
 			r.Kind, r.Name, r.Text, r.Site = wire.Reached, name[1:], "if err != nil {", ijon.SiteError
 		default:
@@ -64,6 +67,7 @@ func TestContrast(t *testing.T) {
 		{"an error path in the same burst", "g +!h x", "x x x", "g >h"},
 		{"needed, but not enough", "!f x", "!f x|x x|x x", ">f"},
 		{"in most passing runs", "!f x", "!f x|!f x|!f x|x x", ""},
+		{"a forbidden line", "g x log +forbidden", "x x x", ">g"},
 		{"a final check", "over check g checked h", "over check x checked x", ">h"},
 		{"a check of the passing runs", "x over g x x", "x over check g checked", ""},
 		{"a longer recovery", "over x x x timer", "over x x", ""},
