@@ -180,7 +180,11 @@ func (d *driver) lastAttempt() bool {
 
 // finallyWrites adds the check that some machine accepts a write.
 func (d *driver) finallyWrites(write action) {
-	d.finally(checkWrites, func() error { return d.somewhere(write) })
+	d.finalWrite = write
+	d.finally(checkWrites, func() error {
+		d.finalWrite = nil
+		return d.somewhere(write)
+	})
 }
 
 // somewhere acts at one machine after the other until that succeeds.

@@ -11,6 +11,8 @@ type verdict struct {
 	done      wire.Workloads // its operations
 	spent     int            // of the budget
 	undecided string         // the first reason
+
+	finalWrite action // until its check is made, which a cluster leaves out if it is known to fail
 }
 
 // count adds an operation that has ended to the verdict, and to the report.
@@ -86,6 +88,12 @@ func (d *driver) doubtUnproven() {
 // conclude adds the last check, which gives the verdict on a history without a failure.
 func (d *driver) conclude() {
 	d.finally(checkDecided, func() error {
+		for _, k := range d.done.Kinds {
+			if write := d.finalWrite; write != nil && k.OK == 0 {
+				d.finalWrite = nil
+				_ = d.somewhere(write) // it is counted, as those of finallyTries are
+			}
+		}
 		printLine(d.name + ": " + d.done.Summary(d.name))
 		switch d.doubtUnproven(); {
 		case d.undecided == "":
