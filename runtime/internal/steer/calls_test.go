@@ -69,17 +69,23 @@ func searchService(t *testing.T, c Config, runs int) (*Search, *service, []Find)
 	m := &service{model: *newLock(1000, false)}
 	c.Spec, _ = serviceSpec(func(s schedule.Setting) string { return s.Values[0] })
 	c.Sites, c.OnlyFaults = make([]ijon.Site, operations), true
-	c.Variant, c.RNG, c.Parts = serviceSpec, mutate.NewRNG(1, 0, 0), 1
+	c.Variant, c.RNG, c.Parts = serviceSpec, mutate.NewRNG(1+c.Order, 0, 0), 1
 	s := New(m, c)
 	_, finds := drive(t, s, &m.model, runs)
 	return s, m, finds
 }
 
 func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
-	_, kept, finds := searchService(t, Config{}, 600)
-	_, fresh, _ := searchService(t, Config{Blind: true}, 600)
-	if kept.deepest < fresh.deepest+3 {
-		t.Errorf("%d calls in order with sequences, and %d without", kept.deepest, fresh.deepest)
+	const seeds = 4 // the depth varies threefold with them
+	var finds []Find
+	with, without := 0, 0
+	for seed := uint64(0); seed < seeds; seed++ {
+		_, kept, found := searchService(t, Config{Order: seed}, 600)
+		_, fresh, _ := searchService(t, Config{Order: seed, Blind: true}, 600)
+		with, without, finds = with+kept.deepest, without+fresh.deepest, found
+	}
+	if with < without+3*seeds {
+		t.Errorf("%d calls in order with sequences, and %d without", with, without)
 	}
 	next, _, _ := searchService(t, Config{}, 0)
 	for _, f := range finds {
@@ -113,5 +119,18 @@ func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
 	goalSetting, goalCalls := shares(Config{Goal: true, Topics: []Topic{{Name: "compacts", Weight: 1}}})
 	if goalSetting < 1.5*setting || goalSetting < 0.6 || goalCalls < 2*calls {
 		t.Errorf("the setting has %.2f of the runs and the operation %.3f of the calls; with the goal %.2f and %.3f", setting, calls, goalSetting, goalCalls)
+	}
+}
+
+func TestAValueThatFindsNothingKeepsAShare(t *testing.T) {
+	s, _, _ := searchService(t, Config{}, 0)
+	queue, runs := schedule.Setting{Name: "queue", Values: []string{"off", "on"}}, map[string]int{}
+	for i := 0; i < 200; i++ {
+		value := s.drawSetting(queue)
+		runs[value]++
+		s.yields.add([]feature{{queue.Name, value, true}}, map[string]float64{"on": 1}[value])
+	}
+	if runs["off"] < 45 || runs["off"] > 80 {
+		t.Errorf("runs: %v, want about a quarter with off", runs)
 	}
 }

@@ -66,6 +66,20 @@ func (y *yields) favor(f feature) float64 {
 	return math.Max(leastFavor, math.Min(mostFavor, math.Pow(ratio, favorPower)))
 }
 
+// neglects reports whether a value has had less than half of an equal share of its setting's runs. One
+// that enables more code finds more for a long time, and yet a bug may need the other.
+func (y *yields) neglects(setting schedule.Setting, value string) bool {
+	var own, all uint64
+	for _, v := range setting.Values {
+		if f := y.features[feature{setting.Name, v, true}]; f != nil {
+			if all += f.runs; v == value {
+				own = f.runs
+			}
+		}
+	}
+	return 2*(own+1)*uint64(len(setting.Values)) <= all
+}
+
 func (y *yields) describe() (all []wire.Setting) {
 	for _, f := range y.settings {
 		all = append(all, wire.Setting{Name: f.name, Value: f.value, Runs: y.features[f].runs})
@@ -78,6 +92,9 @@ func (s *Search) drawSetting(setting schedule.Setting) (chosen string) {
 	sum := 0.0
 	for _, value := range setting.Values {
 		weight := s.yields.favor(feature{setting.Name, value, true})
+		if !s.Goal && s.yields.neglects(setting, value) {
+			weight = mostFavor * mostFavor
+		}
 		if sum += weight; s.RNG.Float64()*sum < weight {
 			chosen = value
 		}
