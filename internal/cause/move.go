@@ -49,7 +49,8 @@ var crashes = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, s
 
 // families has the first of each group of verbs that stand for each other.
 var families = map[scenario.Verb]scenario.Verb{
-	scenario.Block: scenario.Partition, scenario.Drop: scenario.Partition, scenario.FillDisk: scenario.FailDisk,
+	scenario.Block: scenario.Partition, scenario.Drop: scenario.Partition,
+	scenario.FillDisk: scenario.FailDisk, scenario.FillBlocks: scenario.FailDisk,
 }
 
 func familyOf(v scenario.Verb) scenario.Verb {

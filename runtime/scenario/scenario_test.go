@@ -179,7 +179,7 @@ func TestVerbsHaveTheirRows(t *testing.T) {
 	for verb, word := range map[Verb]string{
 		Wait: "wait", Kill: "kill", PowerCut: "powercut", Stop: "stop", Wipe: "wipe", Corrupt: "corrupt", Upgrade: "upgrade",
 		Start: "start", Join: "join", Pause: "pause", Delay: "delay", Partition: "partition", Block: "block", Drop: "drop",
-		Slow: "slow", Reset: "reset", Skew: "skew", FailDisk: "faildisk", FillDisk: "filldisk", SlowDisk: "slowdisk",
+		Slow: "slow", Reset: "reset", Skew: "skew", FailDisk: "faildisk", FillDisk: "filldisk", FillBlocks: "fillblocks", SlowDisk: "slowdisk",
 		Heal: "heal", Do: "do",
 	} {
 		if verb.String() != word {

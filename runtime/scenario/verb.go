@@ -7,28 +7,29 @@ type Verb int
 
 // The verbs.
 const (
-	Wait      Verb = iota // nothing happens, but the cluster is seeded again
-	Kill                  // the process ends at once; its files stay
-	PowerCut              // the machine loses power, and may lose unsynced writes
-	Stop                  // SIGTERM, and Kill after the deadline By
-	Wipe                  // Kill, and the disk is erased
-	Corrupt               // Kill, and a block of a file is overwritten
-	Upgrade               // Stop, and the machine starts another version
-	Start                 // a machine that is down starts
-	Join                  // the machine starts for the first time, For later
-	Pause                 // the process does not run
-	Delay                 // the goroutine of the trigger is delayed By
-	Partition             // packets are lost both ways
-	Block                 // packets are lost one way
-	Drop                  // some packets are lost one way
-	Slow                  // packets are delayed By
-	Reset                 // connections are reset
-	Skew                  // the wall clock is off By
-	FailDisk              // writes and fsync fail with EIO
-	FillDisk              // writes fail with ENOSPC
-	SlowDisk              // fsync is delayed By
-	Heal                  // all faults end, but machines that are down stay so
-	Do                    // an operation of the harness is called
+	Wait       Verb = iota // nothing happens, but the cluster is seeded again
+	Kill                   // the process ends at once; its files stay
+	PowerCut               // the machine loses power, and may lose unsynced writes
+	Stop                   // SIGTERM, and Kill after the deadline By
+	Wipe                   // Kill, and the disk is erased
+	Corrupt                // Kill, and a block of a file is overwritten
+	Upgrade                // Stop, and the machine starts another version
+	Start                  // a machine that is down starts
+	Join                   // the machine starts for the first time, For later
+	Pause                  // the process does not run
+	Delay                  // the goroutine of the trigger is delayed By
+	Partition              // packets are lost both ways
+	Block                  // packets are lost one way
+	Drop                   // some packets are lost one way
+	Slow                   // packets are delayed By
+	Reset                  // connections are reset
+	Skew                   // the wall clock is off By
+	FailDisk               // writes and fsync fail with EIO
+	FillDisk               // writes and creates fail with ENOSPC
+	SlowDisk               // fsync is delayed By
+	Heal                   // all faults end, but machines that are down stay so
+	Do                     // an operation of the harness is called
+	FillBlocks             // FillDisk, but inodes are left: empty files can be created
 )
 
 // move returns the verb's row in the table of moves.

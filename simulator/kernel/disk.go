@@ -103,9 +103,13 @@ func (d *disk) throttle(err error) {
 	d.failed = d.f.k.net.now()
 }
 
-// room reports an error if there is none for a new file.
-func (d *disk) room(p place) error {
-	if d != nil && !p.outside && (d.suffers(DiskFull) != nil || !d.f.fits(d.f.volumeOf(p.name), blockSize)) {
+// room reports an error if there is none for a new file. A DiskFull with an Arg leaves inodes free,
+// and of new files only a directory needs a block.
+func (d *disk) room(p place, directory bool) error {
+	if d == nil || p.outside {
+		return nil
+	}
+	if full := d.suffers(DiskFull); full != nil && (directory || full.Arg == 0) || !d.f.fits(d.f.volumeOf(p.name), blockSize) {
 		return syscall.ENOSPC
 	}
 	return nil

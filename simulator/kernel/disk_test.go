@@ -283,6 +283,13 @@ func TestDiskFaults(t *testing.T) {
 		check(t, "in the file", err, nil)
 		_, err = call(k, syscall.SYS_MKDIRAT, cwd, dir+"/dir", 0o700)
 		check(t, "new folder", err, syscall.ENOSPC)
+		empty, err := call(k, syscall.SYS_OPENAT, cwd, dir+"/empty", syscall.O_CREAT|syscall.O_WRONLY, 0o600)
+		check(t, "new file, with inodes left", err, nil)
+		_, err = call(k, syscall.SYS_WRITE, empty, []byte("x"), 1)
+		check(t, "its first write", err, syscall.ENOSPC)
+		k.net.Faults[0].Arg = 0
+		_, err = call(k, syscall.SYS_OPENAT, cwd, dir+"/other", syscall.O_CREAT|syscall.O_WRONLY, 0o600)
+		check(t, "new file, with none left", err, syscall.ENOSPC)
 		time.Sleep(time.Minute)
 		must[int](t)(call(k, syscall.SYS_MKDIRAT, cwd, dir+"/dir", 0o700))
 	})

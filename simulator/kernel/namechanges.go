@@ -18,7 +18,7 @@ func (k *Kernel) callMkdirat(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return k.files.make(p, func() (int, error) { return p.call(a.Trap, a.C, a.D, 0) })
+	return k.files.make(p, a.Trap == syscall.SYS_MKDIRAT, func() (int, error) { return p.call(a.Trap, a.C, a.D, 0) })
 }
 
 // callMknodat makes a file of any kind. A device would give a machine a way out.
@@ -30,14 +30,15 @@ func (k *Kernel) callMknodat(a Args) (int, error) {
 }
 
 // make makes a new name by a call.
-func (f *files) make(p place, call func() (int, error)) (int, error) {
+func (f *files) make(p place, directory bool, call func() (int, error)) (int, error) {
 	if p.mode != 0 && (p.dots == "" || p.is(syscall.S_IFDIR)) {
+		f.changesReal(p) // another process may just have made it
 		return 0, syscall.EEXIST
 	}
 	if err := f.claim(&p); err != nil {
 		return 0, err
 	}
-	if err := f.disk.room(p); err != nil {
+	if err := f.disk.room(p, directory); err != nil {
 		return 0, err
 	}
 	n, err := call()
@@ -107,7 +108,7 @@ func (k *Kernel) callSymlinkat(a Args) (int, error) {
 	if !f.tree.whole() && strings.HasPrefix(target, f.tree.top+"/") {
 		target = f.tree.translate(target) // for who follows it without us
 	}
-	return f.make(p, func() (int, error) { return symlink(target, p.dir, p.path()) })
+	return f.make(p, false, func() (int, error) { return symlink(target, p.dir, p.path()) })
 }
 
 func (k *Kernel) callLinkat(a Args) (int, error) {
@@ -129,7 +130,7 @@ func (k *Kernel) callLinkat(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return f.make(to, func() (int, error) {
+	return f.make(to, false, func() (int, error) {
 		if f.tree.whole() && f.crosses(from, to) {
 			return 0, syscall.EXDEV
 		}
@@ -221,6 +222,7 @@ func (f *files) doom(p *place) (v victim, err error) {
 	}
 	switch {
 	case !f.tree.whole():
+		f.changesReal(*p)
 	case p.name == "":
 		err = syscall.EBUSY
 	case p.own || p.outside || v.inode != nil && v.inode.opened > 0: // later there is no name to copy it by

@@ -67,7 +67,7 @@ func (f *files) openAt(p place, flags, mode uintptr) (fd int, err error) {
 	}
 	call := func() (int, error) { return p.call(syscall.SYS_OPENAT, real, mode, 0) }
 	if creates {
-		fd, err = f.make(p, call)
+		fd, err = f.make(p, false, call)
 		p.own = !p.outside
 	} else {
 		fd, err = call()

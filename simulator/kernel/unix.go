@@ -17,7 +17,7 @@ func (f *files) create(a *Addr) (hold int, err error) {
 		return 0, err
 	}
 	name := or(p.real, a.Path)
-	if _, err := f.make(p, func() (int, error) { return rawPath(syscall.SYS_MKNODAT, name, syscall.S_IFSOCK|0o755, 0, 0) }); err != nil {
+	if _, err := f.make(p, false, func() (int, error) { return rawPath(syscall.SYS_MKNODAT, name, syscall.S_IFSOCK|0o755, 0, 0) }); err != nil {
 		if err == syscall.EEXIST {
 			err = syscall.EADDRINUSE
 		}

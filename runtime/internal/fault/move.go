@@ -17,6 +17,7 @@ type Move struct {
 	Traits
 
 	Kind     abi.FaultKind // what the kernel injects; 0: the harness does all
+	Arg      int64         // of that fault, if the move has no amount
 	InWindow abi.FaultKind // the same after a rare operation; 0: it cannot wait for one
 	Deadline time.Duration // of a Graceful move whose step names none
 	Errno    syscall.Errno // with which it makes writes fail

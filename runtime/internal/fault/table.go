@@ -71,7 +71,7 @@ var Moves = [...]Move{{
 	Sweep:  Sweep{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "upgrade", Alias: "downgrade", Named: "to", Name: Version, Lasts: "for", Example: "upgrade a to v1.2.3 for 1s"},
-	Effect: "`stop` within 1s, then [another version](servers.md#operations-and-upgrades) starts",
+	Effect: "`stop` within 1s or `Grace`, then [another version](servers.md#operations-and-upgrades) starts",
 	Class:  Upgrade | Downgrade, Kind: abi.Terminate, Deadline: time.Second, Traits: Stops | Crashes | Graceful,
 	Events: []Event{{Position: 21, Weight: 4}},
 	Sweep:  Sweep{Weight: 2},
@@ -143,7 +143,7 @@ var Moves = [...]Move{{
 	Sweep:  Sweep{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "filldisk", Lasts: "for", Example: "filldisk a for 1s"},
-	Effect: "writes fail with ENOSPC",
+	Effect: "writes and creates fail with ENOSPC",
 	Class:  Disk, Kind: abi.DiskFull, Errno: syscall.ENOSPC, Traits: Stops | OnDisk,
 	Events: []Event{{Position: 15, Weight: 1}},
 	Sweep:  Sweep{Weight: 1},
@@ -162,4 +162,10 @@ var Moves = [...]Move{{
 	Class:  Any,
 	Events: []Event{{Position: 30, Weight: 16}},
 	Sweep:  Sweep{Weight: 8},
+}, {
+	Syntax: Syntax{Verb: "fillblocks", Lasts: "for", Example: "fillblocks a for 1s"},
+	Effect: "`filldisk`, but empty files can be created",
+	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk,
+	Events: []Event{{Position: 31, Weight: 1}},
+	Sweep:  Sweep{Weight: 1},
 }}

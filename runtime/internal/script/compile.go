@@ -140,6 +140,10 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	out.Verb, out.Lasts, out.Amount = a.Verb, a.For, int64(or(a.By, m.Deadline))
 	if m.Unit == fault.Share {
 		out.Amount = int64(a.Loss)
+	} else if m.Arg != 0 {
+		out.Amount = m.Arg
+	} else if a.Verb == scenario.Upgrade && c.Grace > m.Deadline { // its step cannot name a deadline
+		out.Amount = int64(c.Grace)
 	}
 	if a.Other.Kind == scenario.None {
 		out.Target = c.servers(a.Target)
