@@ -404,7 +404,7 @@ func (o *reporter) result(r *campaign.Result) error {
 		o.target.Logf("%s", line)
 	}
 	if o.unshrunk && o.atOnce && slices.ContainsFunc(r.Found, func(f *campaign.Failure) bool { return f.Scenario != "" }) {
-		o.target.Logf("without shrinking, only the first failure of each check is reported (others may have other causes)")
+		o.target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}
 	o.doubts(r.Progress)
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {

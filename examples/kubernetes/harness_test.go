@@ -37,8 +37,9 @@ func FuzzController(f *testing.F) {
 			}
 		})
 		app := cluster.OneOf("app", apps...)
-		c.Move("deploy", func(call cluster.Call) error { return u.deploy(call.Text("app")) }, app).Background = true
-		c.Move("evict", func(call cluster.Call) error { return u.evict(call.Text("app")) }, app)
+		deploy := c.Move("deploy", func(call cluster.Call) error { return u.deploy(call.Text("app")) }, app)
+		deploy.Background, deploy.Machines = true, []string{"api"}
+		c.Move("evict", func(call cluster.Call) error { return u.evict(call.Text("app")) }, app).Machines = deploy.Machines
 		c.Finally("every app has a worker of its version", u.converged)
 	})
 }

@@ -73,7 +73,7 @@ func FuzzRedsync(f *testing.F) {
 			},
 			Validity: func(owner string) time.Duration { return time.Until(held[owner].Until()) },
 			Renew: func(_, owner string) error {
-				until := held[owner].Until() // after that, WithSetNXOnExtend may take the lock anew
+				until := held[owner].Until() // after that, WithSetNXOnExtend may take the lock again
 				ok, err := held[owner].Extend()
 				if lapsed[owner] = lapsed[owner] || time.Now().After(until); !ok || lapsed[owner] {
 					return errors.Join(redsync.ErrExtendFailed, err)

@@ -38,10 +38,10 @@ type Cluster struct {
 	// the same time. 0 is any number.
 	MostDown int
 
-	// Grace is the least time that the search leaves between SIGTERM and the kill of a Stop: at most
-	// a minute. By default the kill comes within a second, and interrupts many shutdowns. Set it for a
-	// server whose promises hold only after a clean one. If a pause makes a shutdown miss that deadline,
-	// the search does not count the run's failure.
+	// Grace is the least time that the search leaves between SIGTERM and the kill of a Stop or an
+	// Upgrade: at most a minute. By default the kill comes within a second, and interrupts many shutdowns.
+	// Set it for a server whose promises hold only after a clean one. If a pause makes a shutdown miss
+	// that deadline, the search does not count the run's failure, unless it may kill that machine anyway.
 	Grace time.Duration
 
 	// Startup is how long the servers need until they work, such as to find each other. In most

@@ -20,7 +20,7 @@ func (c *Cluster) MayExitOn(machines ...string) {
 		c.spec.Exiting = ^spec.Set(0)
 	}
 	for _, machine := range machines {
-		c.spec.Exiting |= 1 << uint(c.server("MayExitOn", machine))
+		c.spec.Exiting |= spec.Only(c.server("MayExitOn", machine))
 	}
 }
 

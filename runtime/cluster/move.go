@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sort"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/harness"
@@ -41,6 +42,9 @@ type Move struct {
 	// after one that Makes it has returned nil in the same run. It waits for those that are still running.
 	Needs string
 	Makes []string
+
+	// Machines are the servers for which it is called. The default is all.
+	Machines []string
 
 	// Weight is its share of the calls. The default is 1.
 	Weight float64
@@ -190,7 +194,7 @@ func (c *Cluster) addMoves() error {
 		for n, stem := 2, m.name; m.Numbered && taken[m.name]; n++ {
 			m.name = stem + strconv.Itoa(n)
 		}
-		err := m.check()
+		err := m.check(c.spec.Roster()[1:])
 		switch {
 		case taken[m.name]:
 			err = errors.New("the name is taken (give each operation its own)")
@@ -205,7 +209,12 @@ func (c *Cluster) addMoves() error {
 	return nil
 }
 
-func (m *Move) check() error {
+func (m *Move) check(servers []string) error {
+	for _, machine := range m.Machines {
+		if spec.Index(servers, machine) < 0 {
+			return fmt.Errorf("there is no server %q (write one of %s in its Machines)", machine, strings.Join(servers, ", "))
+		}
+	}
 	switch {
 	case m.name == "" || len(m.name) > spec.MaxText:
 		return fmt.Errorf("a name of %d bytes (write 1 to %d)", len(m.name), spec.MaxText)
@@ -232,7 +241,7 @@ func (m *Move) check() error {
 }
 
 func (m *Move) operation() spec.Operation {
-	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Weight: m.Weight, Background: m.Background}
+	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background}
 	if o.Weight == 0 {
 		o.Weight = 1
 	}

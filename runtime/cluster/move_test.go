@@ -18,6 +18,7 @@ func TestWrongMovesAndSettings(t *testing.T) {
 		`argument "k" (give each its own`:   func(c *Cluster) { c.Move("x", do, OneOf("k", "a"), OneOf("k", "b")) },
 		`has a value of 600 bytes`:          func(c *Cluster) { c.Move("x", do, OneOf("k", strings.Repeat("v", 600))) },
 		`no move makes "table"`:             func(c *Cluster) { c.Move("x", do).Needs = "table" },
+		`there is no server "z"`:            func(c *Cluster) { c.Move("x", do).Machines = []string{"z"} },
 		`the weight -1`:                     func(c *Cluster) { c.Move("x", do).Weight = -1 },
 		`setting "s" with 0 values`:         func(c *Cluster) { c.ChooseInt("s") },
 		`setting "s" is declared twice`:     func(c *Cluster) { c.Choose("s", "a", "b"); c.Choose("s", "b", "a") },

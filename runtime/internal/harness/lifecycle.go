@@ -119,7 +119,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
 	case how == "kill" || how == "power":
 		h.recordOf(m, " is down")
-		if h.Grace > 0 && h.pausedShutdown(m, l.began, at) {
+		if h.Grace > 0 && h.pausedShutdown(m, l.began, at) && !h.Schedules().MayKill(m-1) {
 			h.block.Status.Hurried = true
 		}
 	case how == "exit" && h.had(m, at, at, fault.Graceful):

@@ -101,9 +101,12 @@ func (h *Harness) call(c *call) {
 	h.check(h.Always)
 }
 
-// attempt calls the function of a move, unless nothing has made what it needs. Neither a variation
-// nor shrinking can know which earlier calls will succeed.
+// attempt calls the function of a move, unless it is for other machines or nothing has made what it
+// needs. Neither a variation nor shrinking can know who will have a role, or which calls will succeed.
 func (h *Harness) attempt(c *call) (called bool, err error) {
+	if !c.IsFor(c.machine) {
+		return false, fmt.Errorf("not called, as %s is not among its Machines", c.machine)
+	}
 	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
 		return false, fmt.Errorf("not called, as no move has made its %s", c.Needs)
 	}

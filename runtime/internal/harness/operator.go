@@ -2,7 +2,7 @@ package harness
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -29,7 +29,7 @@ func (h *Harness) stepOf(a scenario.Action) *script.Step {
 // TakeDown kills or stops a machine, and returns when it is down.
 func (h *Harness) TakeDown(verb scenario.Verb, machine string) {
 	a := scenario.Action{Verb: verb, Target: scenario.Machines(machine)}
-	if verb == scenario.Stop && h.Grace > fault.Moves[verb].Deadline {
+	if schedule.Hurries(&a, h.Grace) {
 		a.By = h.Grace
 	}
 	h.Operate(a)

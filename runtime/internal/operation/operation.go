@@ -12,6 +12,7 @@ type Operation struct {
 	Args       []Arg
 	Needs      string
 	Makes      []string
+	Machines   []string
 	Weight     float64
 	Background bool
 }
@@ -43,6 +44,11 @@ func Named(all []*Operation, name string) *Operation {
 		}
 	}
 	return nil
+}
+
+// IsFor reports whether the operation may be called for a server.
+func (o *Operation) IsFor(machine string) bool {
+	return len(o.Machines) == 0 || contains(o.Machines, machine)
 }
 
 // touches reports whether the operation needs or makes a resource, which is not "".

@@ -1,6 +1,8 @@
 package schedule
 
 import (
+	"math/bits"
+
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -39,5 +41,18 @@ func (c *converter) call(e event) scenario.Action {
 	}
 	call := k.swarm.Next(k.before, machine, k.last)
 	k.before, k.last = append(k.before, call), machine
-	return call.Action()
+	a := call.Action()
+	c.redirect(&a, e.machine)
+	return a
+}
+
+// redirect gives a call another server, if its operation is not for the one that was drawn.
+func (c *Spec) redirect(a *scenario.Action, it int) {
+	o := operation.Named(c.Operations, a.Name)
+	if o == nil || len(o.Machines) == 0 {
+		return
+	}
+	if near, _ := c.ends(a, it); near&^c.named(o.IsFor) != 0 {
+		a.Target = scenario.Machines(o.Machines[bits.TrailingZeros64(near)%len(o.Machines)])
+	}
 }

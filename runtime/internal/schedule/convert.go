@@ -142,8 +142,8 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 	if exiting == 0 {
 		exiting = e.move.Deadline
 	}
-	if s.By > exiting && c.MostDown > 0 { // only to keep that limit: most exit long before the grace period ends
-		exiting = s.By
+	if e.move.Has(fault.Graceful) && c.Grace > exiting && c.MostDown > 0 { // only to keep that limit: most exit much sooner
+		exiting = c.Grace
 	}
 	c.up[e.machine] = e.at + e.lasts + exiting
 	switch lost := c.downAt(never-1) != 0; {

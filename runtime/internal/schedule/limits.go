@@ -13,7 +13,7 @@ import (
 // choose: by their kind, their machines, or the number of machines that are down together.
 func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 	for _, s := range steps { // a delay is no fault of the kernel's
-		if s.Verb == scenario.Delay && s.By > time.Millisecond && c.anyFaults()&fault.Pause == 0 || c.hurries(&s.Action) {
+		if s.Verb == scenario.Delay && s.By > time.Millisecond && c.anyFaults()&fault.Pause == 0 || Hurries(&s.Action, c.Grace) {
 			return true
 		}
 	}
@@ -42,13 +42,13 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 	return false
 }
 
-// hurries reports whether an action is a stop whose deadline is within the grace period.
-func (c *Spec) hurries(a *scenario.Action) bool {
+// Hurries reports whether an action is a stop whose deadline is within a grace period.
+func Hurries(a *scenario.Action, grace time.Duration) bool {
 	deadline := a.By
 	if deadline == 0 {
 		deadline = fault.Moves[a.Verb].Deadline
 	}
-	return a.Verb == scenario.Stop && deadline < c.Grace
+	return a.Verb == scenario.Stop && deadline < grace
 }
 
 // linkEnd returns the far end of a fault, if its move has a link.

@@ -74,6 +74,9 @@ func (c *Spec) faultsOf(machine int) fault.Class {
 	return c.Faults
 }
 
+// MayKill reports whether a search may end a server's process without a warning.
+func (c *Spec) MayKill(machine int) bool { return c.faultsOf(machine)&(fault.Kill|fault.Power) != 0 }
+
 // anyFaults returns those that some machine may have.
 func (c *Spec) anyFaults() fault.Class {
 	all := c.Faults
@@ -85,13 +88,18 @@ func (c *Spec) anyFaults() fault.Class {
 
 // Restrict leaves out of an action the machines that must not have it, and reports whether any
 // are left. A link can fail unless the own faults of an end forbid that, if those of the other
-// end or of the cluster allow it. A shutdown gets the cluster's grace period.
+// end or of the cluster allow it. A shutdown gets the cluster's grace period, and a call one of its
+// operation's machines.
 func (c *Spec) Restrict(a *scenario.Action, it int) bool {
 	m := &fault.Moves[a.Verb]
-	if c.hurries(a) {
+	if Hurries(a, c.Grace) {
 		a.By = c.Grace
 	}
-	if len(c.Own) == 0 || m.Bare || m.Name == fault.Operation {
+	if m.Name == fault.Operation {
+		c.redirect(a, it)
+		return true
+	}
+	if len(c.Own) == 0 || m.Bare {
 		return true
 	}
 	allow := c.named(func(name string) bool { return c.Own[name]&m.Class != 0 })

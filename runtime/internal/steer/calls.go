@@ -155,6 +155,7 @@ func (r *run) call() (phase, time.Duration) {
 		}
 	}
 	r.last().Action, r.tried = c.Action(), nil
+	r.Restrict(&r.last().Action, r.at.It)
 	wait := r.waitAfter(c, planned)
 	if r.callsLeft() > 0 && r.injectsAmongCalls(1) || r.callsLeft() == 0 && r.left > 0 && !r.callsNow() {
 		return seeking, wait
