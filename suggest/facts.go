@@ -289,7 +289,7 @@ func (f *facts) compares(x ast.Expr, op token.Token, y ast.Expr) {
 			to.compared("nil", "nil")
 		} else if v.Value != nil {
 			to.compared(v.Value.ExactString(), types.ExprString(y))
-		} else if beside := f.of(y); beside != nil && beside.owner == to.owner && root(x) == root(y) && root(x) != "" {
+		} else if beside := f.of(y); beside != nil && beside != to && beside.owner == to.owner && root(x) == root(y) && root(x) != "" {
 			to.compared(beside.Name(), beside.Name())
 		}
 	}

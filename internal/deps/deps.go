@@ -10,11 +10,13 @@ import (
 )
 
 // utility matches the import paths of libraries whose states are not those of a server's protocol:
-// formats, transports, telemetry, command lines, and the clients of clouds. Each has states in plenty.
+// formats, transports, telemetry, errors, geometry, command lines, and the clients of clouds.
+// Each has states in plenty.
 var utility = regexp.MustCompile(`(?i)^(golang\.org/x|google\.golang\.org|cloud\.google\.com|go\.opentelemetry\.io|modernc\.org)/|` +
 	`json|yaml|toml|xml|protobuf|msgpack|codec|encoding|compress|crypto|pars(e|er|ing)\b|template|regexp|openapi|` +
 	`grpc|http2|httprouter|gorilla/mux|go-chi|websocket|logr|zerolog|logging|hclog|metrics|telemetry|tracing|client_golang|sdk|azure|` +
-	`\b(hcl|cbor|csv|msgp|zstd|lz4|snappy|brotli|jwt|dns|zap|p?flags?|cli|cobra|viper|kingpin|term|aws)\b`)
+	`sentry|redact|` +
+	`\b(hcl|cbor|csv|msgp|zstd|lz4|snappy|brotli|jwt|dns|zap|p?flags?|cli|cobra|viper|kingpin|term|aws|errors|geo)\b`)
 
 // A System is the code of some servers, without utilities.
 type System struct {

@@ -14,6 +14,8 @@ func TestUtility(t *testing.T) {
 		"example.com/protocol": false, "go.etcd.io/etcd/client/v3": false,
 		"gopkg.in/yaml.v3": true, "google.golang.org/grpc": true, "golang.org/x/net/http2": true, "go.uber.org/zap": true,
 		"github.com/klauspost/compress/s2": true, "github.com/aws/aws-sdk-go-v2": true,
+		"github.com/cockroachdb/errors/errbase": true, "github.com/cockroachdb/redact": true, "github.com/getsentry/sentry-go": true,
+		"github.com/blevesearch/geo/s2": true,
 	} {
 		if utility.MatchString(path) != want {
 			t.Errorf("%s: utility is %t", path, !want)
