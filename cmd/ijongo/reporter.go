@@ -279,6 +279,9 @@ func remarks(f *campaign.Failure) (list []remark) {
 	if f.FirstMessage != "" {
 		list = append(list, remark{"changed", "before shrinking, the message was: " + f.FirstMessage})
 	}
+	if known := firstKnown(f); known != "" {
+		list = append(list, remark{"note", "it may follow from a known failure earlier in its run: " + known})
+	}
 	if kinds := optionalFaults(f); len(kinds) > 0 {
 		list = append(list, remark{"note", fmt.Sprintf("the default faults include %s (if the system need not survive that, write c.Faults = cluster.DefaultFaults &^ cluster.%s)",
 			strings.Join(kinds, " and "), strings.Join(kinds, " &^ cluster."))})
@@ -286,11 +289,22 @@ func remarks(f *campaign.Failure) (list []remark) {
 	return list
 }
 
+// firstKnown returns the first failure that a run has gone past, or "".
+func firstKnown(f *campaign.Failure) string {
+	for _, r := range f.Records {
+		if text, ok := strings.CutPrefix(r.Text, "known: "); ok && r.Kind == wire.Said {
+			text, _, _ = strings.Cut(text, "\n")
+			return text
+		}
+	}
+	return ""
+}
+
 // optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
-// named, and that a correct system may not be built for.
+// named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.
 func optionalFaults(f *campaign.Failure) (kinds []string) {
 	s, err := scenario.Parse([]byte(f.Scenario))
-	if !f.DefaultFaults || err != nil { // or there is none
+	if !f.DefaultFaults || f.Unfinished || err != nil { // or there is none
 		return nil
 	}
 	for _, k := range []struct {
