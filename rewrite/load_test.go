@@ -1,6 +1,12 @@
 package rewrite
 
 import (
+	"fmt"
+	"go/token"
+	"go/types"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"golang.org/x/tools/go/packages"
@@ -14,5 +20,16 @@ func TestLoadWithOtherToolchain(t *testing.T) {
 	loaded, err := loadPackages(&packages.Config{Mode: packages.NeedFiles, Context: ctx}, []string{"errors"})
 	if err != nil || len(loaded) != 1 || len(loaded[0].GoFiles) == 0 {
 		t.Errorf("loaded %v (error: %v)", loaded, err)
+	}
+}
+
+func TestExportDataOfANewerGo(t *testing.T) {
+	const data = "go object linux amd64 go1.99\n$$B\nu\xff\x00\x00\x00\n$$\n" // the unified format, version 255
+	name := filepath.Join(t.TempDir(), "p.a")
+	if err := os.WriteFile(name, fmt.Appendf(nil, "!<arch>\n%-48s%-10d`\n%s", "__.PKGDEF", len(data), data), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := readExport(name, token.NewFileSet(), map[string]*types.Package{}, "p"); err == nil || !strings.Contains(err.Error(), "reinstall ijongo") {
+		t.Errorf("got %v", err)
 	}
 }

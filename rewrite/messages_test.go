@@ -34,7 +34,7 @@ var unreached = map[string]bool{
 	"not one statement":                                     true, // the message says what is none
 	"without its directives the file would mean something else, from %q at byte %d on": true,
 
-	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // needs two toolchains
+	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // see TestExportDataOfANewerGo
 }
 
 // TestEveryMessage looks for every message of these packages and of annot in the

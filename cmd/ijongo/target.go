@@ -83,11 +83,12 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 // adviseInstrumenting names the libraries behind a cluster's programs, if none guides the search.
 func adviseInstrumenting(ctx context.Context, t *target.Target, b *build.Binary) {
 	programs := t.Package.RequiredPrograms()
-	if t.Info.Instrument != "" || len(programs) == 0 {
+	if bundled, _ := ownBundle(); bundled != nil || t.Info.Instrument != "" || len(programs) == 0 {
 		return
 	}
 	system, err := deps.Find(t.Context(ctx), t.Package.Dir, programs)
-	if err != nil { // a bundle runs without Go, and has been built anyway
+	if err != nil { // the search can do without
+		t.Logf("cannot list the server's libraries: %v", err)
 		return
 	}
 	instrumented := func(path string) bool { return slices.Contains(b.Manifest.Packages, path) }
