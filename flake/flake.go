@@ -54,6 +54,8 @@ type Flake struct {
 	PlainRuns int    `json:",omitempty"` // how often plain go test was run
 	Denied    string `json:",omitempty"` // of a Limit: what the simulator has denied a child process or C
 
+	ChangesFiles bool `json:",omitempty"` // outside the temporary directory, where they outlast the run
+
 	funcs []string // in the stacks of Needed
 }
 
@@ -91,7 +93,7 @@ func (f *Flake) Place() (file string, line int) {
 // flake returns what is known of a failing run before it is shrunk.
 func (t *Test) flake(kind Kind, r *Run) *Flake {
 	f := &Flake{Kind: kind, Package: t.Binary.Package, Dir: t.Binary.Dir, Test: t.Name, Run: t.pattern(),
-		Seed: r.World.Seed, Recipe: r.World.Recipe, Date: r.World.Date, Leaks: r.Leaks}
+		Seed: r.World.Seed, Recipe: r.World.Recipe, Date: r.World.Date, Leaks: r.Leaks, ChangesFiles: r.changesFiles}
 	t.show(f, r)
 	return f
 }

@@ -55,6 +55,9 @@ func label(f *flake.Flake) string {
 // explanation is what follows the first line of a flake.
 func explanation(f *flake.Flake, again func(*flake.Flake) string) []string {
 	lines := Why(f)
+	if f.ChangesFiles {
+		lines = append(lines, "it changes files outside TMPDIR, and may fail on what an earlier run has left there (use t.TempDir)")
+	}
 	if f.Note != "" {
 		lines = append(lines, "note: "+f.Note)
 	}
