@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/ijongo/ijongo/internal/revision"
@@ -20,7 +21,6 @@ import (
 )
 
 // fingerprint returns a text that changes when anything changes that goes into the binary.
-// Of a source file it has the name, size and time.
 func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %q %q\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target)
@@ -85,7 +85,8 @@ func addDictionary(h hash.Hash, name string) {
 	}
 }
 
-// addFile adds a file, or that it is missing.
+// addFile adds a file, or that it is missing. Its time will not do, as some tools preserve or fix that;
+// but the module cache never changes, and is not read.
 func addFile(h hash.Hash, path string) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -93,6 +94,10 @@ func addFile(h hash.Hash, path string) {
 		return
 	}
 	fmt.Fprintf(h, "%s %d %d\n", path, info.Size(), info.ModTime().UnixNano())
+	if cached := info.Mode()&0o200 == 0 && strings.Contains(path, "@v"); !cached && info.Mode().IsRegular() {
+		sum, err := checksum(path)
+		fmt.Fprintln(h, sum, err) // the build reports the error
+	}
 }
 
 // self identifies this program, whose rewriter makes the copy. Its modification time will not do, as
@@ -102,6 +107,10 @@ var self = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return checksum(path)
+})
+
+func checksum(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return "", err
@@ -110,4 +119,4 @@ var self = sync.OnceValues(func() (string, error) {
 	sum := crc32.NewIEEE()
 	size, err := io.Copy(sum, f)
 	return fmt.Sprint(size, sum.Sum32()), err
-})
+}
