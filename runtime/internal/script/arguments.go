@@ -1,6 +1,8 @@
 package script
 
 import (
+	"strings"
+
 	"encoding/binary"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -57,8 +59,14 @@ func (c *Compiler) call(out *Step, a *scenario.Action, at scenario.Pos) {
 		c.fail(at, "no operation %q (%s; Cluster.Move adds one)", a.Name, Choices(a.Name, "the harness has", c.OperationNames()))
 		return
 	}
+	o := &c.Operations[i].Operation
+	for _, machine := range a.Target.Names {
+		if !o.IsFor(machine) {
+			c.fail(a.Target.Pos, "%s is not for machine %s (its Machines are %s)", o.Name, machine, strings.Join(o.Machines, ", "))
+		}
+	}
 	for _, given := range a.Args {
-		c.argument(&c.Operations[i].Operation, given)
+		c.argument(o, given)
 	}
 	c.choices(&out.Args, a.Args, "arguments")
 }
