@@ -31,6 +31,8 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
 	case *diff && *rate:
 		return errors.New("ijongo replay: -diff and -rate (write one of them)")
+	case *seeds == 0 && givenFlags(flags)["seeds"]:
+		logTo(stderr, "-seeds 0 means the default (the fewest is -seeds 1)")
 	case *diff && (*n > 1 || *seeds > 0):
 		logTo(stderr, "-diff makes two runs, whatever -n and -seeds say")
 	case *rate && *n > 1:
