@@ -371,6 +371,9 @@ func (s *system) forceNewCluster(machine string) error {
 	if err := s.at(machine, s.learnID(machine)); err != nil { // it has applied all earlier procedures
 		return err
 	}
+	if err := s.at(machine, persistCommit); err != nil {
+		return err
+	}
 	m := s.members[machine]
 	s.members = map[string]*member{machine: m}
 	s.model.end()
@@ -388,6 +391,13 @@ func (s *system) forceNewCluster(machine string) error {
 	s.model = s.newModel()
 	go s.record(s.model)
 	return nil
+}
+
+// persistCommit logs an entry that changes nothing. etcd syncs its commit index only with a later entry,
+// and a forced cluster discards what follows that index, even a change of membership.
+func persistCommit(ctx context.Context, c *clientv3.Client) error {
+	_, err := c.Delete(ctx, "absent")
+	return err
 }
 
 // moveLeader makes a voter the leader. Only the leader accepts the request.
