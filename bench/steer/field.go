@@ -13,12 +13,14 @@ func fixing(settings ...string) []string {
 
 var (
 	alertmanager = example("alertmanager", "github.com/prometheus/alertmanager/silence")
+	badger       = example("badger", "github.com/dgraph-io/badger/v4")
 	bleve        = example("bleve", "github.com/blevesearch/bleve/v2/index/scorch")
 	nsq          = example("nsq", "github.com/nsqio/nsq/nsqd", "github.com/nsqio/go-diskqueue")
 	paho         = example("paho", "github.com/eclipse/paho.golang/...")
 	pebble       = example("pebble", "github.com/cockroachdb/pebble/v2", "github.com/cockroachdb/pebble/v2/wal")
 	pogreb       = example("pogreb", "github.com/akrylysov/pogreb")
 	redsync      = example("redsync", "github.com/go-redsync/redsync/v4")
+	seaweedRaft  = example("seaweedfs-raft", "github.com/seaweedfs/raft")
 	versitygw    = example("versitygw", "github.com/versity/versitygw/backend/posix")
 
 	newestEtcd = Build{
@@ -32,6 +34,7 @@ var (
 var field = []Subject{
 	{Name: "alertmanager", Set: Field, Build: alertmanager, Test: "FuzzSilences", Bugs: []Bug{
 		{Name: "alertmanager-late-extension", Failure: "an active silence does not mute"},
+		{Name: "alertmanager-failed-snapshot", Failure: "what was written is there", Evidence: "write silences.*no space"},
 	}},
 	{Name: "badger", Set: Field, Build: example("badger"), Test: "FuzzAllFaults", Env: fixing("registers=true"), Bugs: []Bug{
 		{Name: "badger-log-hole", Failure: "anomaly|lacks", Evidence: "curlf sync"},
@@ -78,6 +81,12 @@ var field = []Subject{
 	}},
 	{Name: "redsync", Set: Field, Build: redsync, Test: "FuzzRedsync", Bugs: []Bug{
 		{Name: "redsync-late-release", Failure: "the lock has one holder"},
+	}},
+	{Name: "seaweedfs-raft", Set: Field, Build: seaweedRaft, Test: "FuzzList", Bugs: []Bug{
+		{Name: "seaweedfs-raft-refused-votes", Failure: "a majority makes progress"},
+	}},
+	{Name: "seaweedfs-raft-alone", Set: Field, Build: seaweedRaft, Test: "FuzzList", Env: fixing("servers=1"), Bugs: []Bug{
+		{Name: "seaweedfs-raft-unsynced-commit", Failure: lostWrite, Evidence: "the power cut loses"},
 	}},
 	{Name: "versitygw", Set: Field, Build: versitygw, Test: "FuzzObjects", Bugs: []Bug{
 		{Name: "versitygw-missing-tags", Failure: "an object has its tags"},

@@ -17,8 +17,9 @@ type Search struct {
 // PastKnown has the long searches of the field trial.
 var PastKnown = []Search{
 	{Name: "alertmanager", Build: alertmanager, Test: "FuzzSilences", Known: "does not mute"},
-	{Name: "badger", Build: example("badger", "github.com/dgraph-io/badger/v4"), Test: "FuzzAllFaults",
+	{Name: "badger", Build: badger, Test: "FuzzAllFaults",
 		Known: "Create a new file|incompatible order|writes succeed|Assert failed"},
+	{Name: "badger-crashes", Build: badger, Test: "FuzzBadger"},
 	{Name: "bleve", Build: bleve, Test: "FuzzBleve", Set: []string{"syncnew=true"}, Known: "nil map|mapping JSON"},
 	{Name: "etcd", Build: newestEtcd, Test: "FuzzEverything", Known: "corrupt|v3compactor|a progress notification|consistent_index"},
 	{Name: "kubernetes-client", Build: example("kubernetes"), Test: "FuzzClient", Known: "never go back|waiting to observe|no matches for"},
@@ -32,6 +33,7 @@ var PastKnown = []Search{
 	{Name: "pogreb", Build: pogreb, Test: "FuzzPogreb", Set: []string{"keys=3", "compact=0s"}, Known: "opening index|db meta"},
 	{Name: "prometheus", Build: example("prometheus"), Test: "FuzzOperations", Set: []string{"writes=deletes"}, Known: "which was removed"},
 	{Name: "redsync", Build: redsync, Test: "FuzzRedsync", Set: []string{"trylock=true"}},
+	{Name: "seaweedfs-raft", Build: seaweedRaft, Test: "FuzzList", Set: []string{"servers=3"}, Known: "all replicas converge"},
 	{Name: "versitygw", Build: versitygw, Test: "FuzzObjects", Known: "its tags|sgwtmp|without ETag|twice|lacks|was removed"},
 }
 
