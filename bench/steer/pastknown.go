@@ -12,6 +12,7 @@ type Search struct {
 	Test  string
 	Set   []string // settings that avoid a known bug
 	Known string   // a regular expression
+	Slow  bool     // a run may take minutes
 }
 
 // PastKnown has the long searches of the field trial.
@@ -21,10 +22,10 @@ var PastKnown = []Search{
 		Known: "Create a new file|incompatible order|writes succeed|Assert failed"},
 	{Name: "badger-crashes", Build: badger, Test: "FuzzBadger"},
 	{Name: "bleve", Build: bleve, Test: "FuzzBleve", Set: []string{"syncnew=true"}, Known: "nil map|mapping JSON"},
-	{Name: "etcd", Build: newestEtcd, Test: "FuzzEverything", Known: "corrupt|v3compactor|a progress notification|consistent_index"},
-	{Name: "kubernetes-client", Build: example("kubernetes"), Test: "FuzzClient", Known: "never go back|waiting to observe|no matches for"},
-	{Name: "kubernetes-controller", Build: example("kubernetes"), Test: "FuzzController", Set: []string{"names=fixed"}, Known: "no matches for"},
-	{Name: "nats", Build: newestNATS, Test: "FuzzEverything", Known: "is still there"},
+	{Name: "etcd", Slow: true, Build: newestEtcd, Test: "FuzzEverything", Known: "corrupt|v3compactor|a progress notification|consistent_index"},
+	{Name: "kubernetes-client", Slow: true, Build: example("kubernetes"), Test: "FuzzClient", Known: "never go back|waiting to observe|no matches for"},
+	{Name: "kubernetes-controller", Slow: true, Build: example("kubernetes"), Test: "FuzzController", Set: []string{"names=fixed"}, Known: "no matches for"},
+	{Name: "nats", Slow: true, Build: newestNATS, Test: "FuzzEverything", Known: "is still there"},
 	{Name: "nsq", Build: nsq, Test: "FuzzNSQ", Set: []string{"kills=false", "power=false", "first=finish"},
 		Known: `restarts keep|WaitGroup|and \d\d+ other values`},
 	{Name: "paho", Build: paho, Test: "FuzzPaho", Set: []string{"queue=false", "maximum=65535", "subscriber=b"},
@@ -53,7 +54,11 @@ func (s Search) Share(budget time.Duration) time.Duration {
 
 // Args returns the arguments of ijongo, for a campaign in dir.
 func (s Search) Args(dir string) []string {
-	args := []string{"fuzz", "-workers=1", "-timeout=3m", "-keep-going", "-shrink=off", "-dir=" + dir, "-run=^" + s.Test + "$"}
+	timeout := "20s"
+	if s.Slow {
+		timeout = "3m"
+	}
+	args := []string{"fuzz", "-workers=1", "-timeout=" + timeout, "-keep-going", "-shrink=off", "-dir=" + dir, "-run=^" + s.Test + "$"}
 	add := func(flag string, values ...string) {
 		for _, v := range values {
 			if v != "" {
