@@ -54,7 +54,7 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 			m.inject(f)
 		}
 	}
-	if m.deadline == 0 {
+	if m.deadline == 0 || m.ending {
 		return next
 	}
 	if m.deadline <= now {
@@ -195,10 +195,10 @@ func (m *member) die(cause string, how func()) {
 		m.dieAlone(cause, 0, how)
 		return
 	}
-	simStands(isDying)
-	if m.ending {
+	if m.ending { // perhaps by its exit, which must not stand still
 		return
 	}
+	simStands(isDying)
 	last := m.end()
 	if how != nil {
 		how()
