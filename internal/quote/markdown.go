@@ -24,7 +24,11 @@ func Sentence(s string) string {
 	var parts, code []string
 	flush := func() {
 		if len(code) > 0 {
-			parts, code = append(parts, Code(strings.Join(code, " "))), nil
+			text, mark := strings.Join(code, " "), ""
+			if clause.MatchString(text) { // the mark is the sentence's
+				text, mark = text[:len(text)-1], text[len(text)-1:]
+			}
+			parts, code = append(parts, Code(text)+mark), nil
 		}
 	}
 	for i, w := range field.FindAllString(Line(s)+" ", -1) {
@@ -57,6 +61,7 @@ var (
 	word       = regexp.MustCompile(`^(?:[("']*[\pL\pN](?:_*[\pL\pN]|[.,/'=%+-]+[\pL\pN])*%?[.,:;)'"?]*|[=%])$`)
 	linked     = regexp.MustCompile(`(?i)www\.|gh-[0-9]`)
 	ended      = regexp.MustCompile(`[^.]\.$`)
+	clause     = regexp.MustCompile(`[\pL\pN)][,:]$`)
 	listMarker = regexp.MustCompile(`^[0-9]+[.)]$`)
 )
 
