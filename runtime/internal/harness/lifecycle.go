@@ -105,7 +105,8 @@ func (h *Harness) release(machines spec.Set, at time.Duration) {
 // ended starts a machine again, if it may have ended. The cause is a word and the exit code.
 func (h *Harness) ended(m int, at time.Duration, cause string) {
 	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
-	l.up, l.ended, l.back = false, at, h.back(m, at)
+	own := h.plan.since(l.began)
+	l.up, l.ended, l.back = false, at, own.back(m, at)
 	h.forget(m)
 	h.countEnd(m)
 	h.reporter.machines[m], history.states[m] = visitLog{}, nil
@@ -122,7 +123,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		if h.Grace > 0 && h.pausedShutdown(m, l.began, at) && !h.Schedules().MayKill(m-1) {
 			h.block.Status.Hurried = true
 		}
-	case how == "exit" && h.had(m, at, at, fault.Graceful):
+	case how == "exit" && own.had(m, at, at, fault.Graceful):
 		h.recordOf(m, " is down: "+cause)
 	default:
 		h.recordOf(m, " has ended: "+cause)

@@ -15,6 +15,18 @@ type plan struct {
 	faults []script.Injection
 }
 
+// since returns the plan of a process that has begun at some time. An earlier shutdown was that of
+// another process, although its deadline may be yet to come.
+func (p *plan) since(began time.Duration) *plan {
+	own := &plan{names: p.names}
+	for _, f := range p.faults {
+		if !f.Has(fault.Graceful) || f.At >= began {
+			own.faults = append(own.faults, f)
+		}
+	}
+	return own
+}
+
 // back returns when a machine that has ended at some time may start again: when what has
 // ended it is over. Faults without a duration are left to [plan.held].
 func (p *plan) back(machine int, at time.Duration) time.Duration {
