@@ -70,11 +70,15 @@ var field = []Subject{
 	}},
 	{Name: "pebble", Set: Field, Build: pebble, Test: "FuzzPebble", Bugs: []Bug{
 		{Name: "pebble-stuck-failover", Failure: "writes succeed after the faults"},
+		{Name: "pebble-empty-manifest", Failure: "malformed manifest file"},
 	}},
 	{Name: "pogreb", Set: Field, Build: pogreb, Test: "FuzzPogreb", Apart: "reads never go back", Bugs: []Bug{
 		{Name: "pogreb-duplicate-key", Failure: "keys are unique"},
 		{Name: "pogreb-unsynced-close", Failure: "opening index|db meta"},
 		{Name: "pogreb-unsynced-compaction", Failure: lostWrite, Evidence: `power fails after unlink \S+\.psg`},
+	}},
+	{Name: "pogreb-padded", Set: Field, Build: pogreb, Test: "FuzzPogreb", Env: fixing("keys=3", "compact=0s"), Bugs: []Bug{
+		{Name: "pogreb-torn-record", Failure: lostWrite + "|linearizable", Evidence: "truncated segment"},
 	}},
 	{Name: "prometheus-operations", Set: Field, Build: example("prometheus"), Test: "FuzzOperations", Bugs: []Bug{
 		{Name: "prometheus-undeleted-samples", Failure: "which was removed"},
