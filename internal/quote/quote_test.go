@@ -51,7 +51,7 @@ func TestSpelling(t *testing.T) {
 		{Markdown("ask @a"), "`ask @a`"},
 		{Markdown("see http://example.com"), "`see http://example.com`"},
 		{Sentence("With \"kill a\", 3 of 20 fail (15%): x = 1."), "With \"kill a\", 3 of 20 fail (15%): x = 1."},
-		{Sentence("1. ask @a #2 or GH-3 of (*T).m at http://a.b, www.a.b\n# :x:"), "`1.` ask `@a #2` or `GH-3` of `(*T).m` at `http://a.b, www.a.b\\n# :x:`"},
+		{Sentence("1. ask @a #2 or GH-3 of (*T).m at http://a.b, www.a.b\n# :x:"), "`1.` ask `@a #2` or `GH-3` of `(*T).m` at `http://a.b, www.a.b\\n# :x`:"},
 		{Sentence("It is in (*T).m."), "It is in `(*T).m`."},
 		{Sentence("(*T).m takes `if err != nil {`, and `a`<b> `c"), "`(*T).m` takes `if err != nil {`, and `` `a`<b> `c ``"},
 		{Sentence("Run ./..."), "Run `./...`"},

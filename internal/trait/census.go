@@ -29,7 +29,7 @@ func Of(census wire.Outcome) Run {
 			r.last = rec
 		}
 	}
-	r.forbidden = forbiddenLine(r.played.Records)
+	r.forbidden = forbiddenLine(census)
 	for i, rec := range r.played.Records {
 		r.record(i, rec)
 	}
@@ -51,10 +51,9 @@ type reader struct {
 }
 
 // forbiddenLine returns the line of output that the run's violation quotes, or the zero record.
-func forbiddenLine(records []wire.Record) wire.Record {
-	i := slices.IndexFunc(records, func(rec wire.Record) bool { return rec.Kind == wire.Violation })
-	for _, rec := range records[:max(i, 0)] {
-		if rec.Kind == wire.Logged && strings.HasSuffix(records[i].Text, rec.Machine+": "+strings.TrimSpace(rec.Text)) {
+func forbiddenLine(census wire.Outcome) wire.Record {
+	for _, rec := range census.Played.Records {
+		if rec.Kind == wire.Logged && strings.Contains(census.Text, ": "+rec.Machine+": "+strings.TrimSpace(rec.Text)+"\n") {
 			return rec
 		}
 	}

@@ -216,8 +216,13 @@ func observed(s Shared) bool {
 // markLikeliest marks the first of the strongest traits, or a more telling or stronger one of its burst.
 // It reports false if all are what the harness has observed.
 func markLikeliest(all []Shared) bool {
-	least := bestOf(slices.DeleteFunc(slices.Clone(all), observed)) - alike
-	strong := func(s Shared) bool { return !observed(s) && s.strength() >= least }
+	unfit := observed
+	if slices.ContainsFunc(all, func(s Shared) bool { return !observed(s) && s.OfPassing > 1 && s.Significant() }) {
+		// That one passing run lacks a trait says little, but a lost write speaks for itself.
+		unfit = func(s Shared) bool { return observed(s) || s.OfPassing == 1 && s.Kind != Loss }
+	}
+	least := bestOf(slices.DeleteFunc(slices.Clone(all), unfit)) - alike
+	strong := func(s Shared) bool { return !unfit(s) && s.strength() >= least }
 	first := slices.IndexFunc(all, strong)
 	if first < 0 {
 		return false

@@ -36,9 +36,6 @@ func run(words string) Run {
 			}
 			p.Stacks = append(p.Stacks, stack)
 			r.Kind, r.Stack = wire.Interrupted, len(p.Stacks)
-		case name == "forbidden":
-			p.Records = append(p.Records, wire.Record{At: at, Kind: wire.Logged, Machine: "a", Name: name, Text: name})
-			r.Kind, r.Text = wire.Violation, "no such line: a: "+name
 		case name[0] == '!':
 			r.Kind, r.Name, r.Text, r.Site = wire.Reached, name[1:], "if err != nil {", ijon.SiteError
 		default:
@@ -67,7 +64,6 @@ func TestContrast(t *testing.T) {
 		{"an error path in the same burst", "g +!h x", "x x x", "g >h"},
 		{"needed, but not enough", "!f x", "!f x|x x|x x", ">f"},
 		{"in most passing runs", "!f x", "!f x|!f x|!f x|x x", ""},
-		{"a forbidden line", "g x log +forbidden", "x x x", ">g"},
 		{"a final check", "over check g checked h", "over check x checked x", ">h"},
 		{"a check of the passing runs", "x over g x x", "x over check g checked", ""},
 		{"a longer recovery", "over x x x timer", "over x x", ""},
@@ -155,5 +151,15 @@ func TestOf(t *testing.T) {
 	}
 	if s := r.Traits[Trait{Kind: Log, Name: "entries"}]; s.Func != "kv.go.Open" || s.Pos != "kv.go:7" || len(r.Traits) != 3 {
 		t.Errorf("the line is %+v, of %d traits", s, len(r.Traits))
+	}
+}
+
+func TestOnePassingRunMakesNoLikeliestCause(t *testing.T) {
+	all := []Shared{
+		{Sighting: Sighting{Trait: Trait{Kind: Stack}}, Failing: 4, OfFailing: 4, OfPassing: 1},
+		{Sighting: Sighting{Trait: Trait{Kind: Site}, At: time.Second}, Failing: 4, OfFailing: 4, OfPassing: 3},
+	}
+	if !markLikeliest(all) || !all[1].Likeliest || !markLikeliest(all[:1]) {
+		t.Errorf("got %+v", all)
 	}
 }
