@@ -56,6 +56,10 @@ var field = []Subject{
 	{Name: "kubernetes-unstructured", Set: Field, Build: example("kubernetes"), Test: "FuzzClient", Bugs: []Bug{
 		{Name: "kubernetes-unstructured", Failure: `never go back: #\d+ lacks`},
 	}},
+	{Name: "nats-everything", Set: Field, Build: example("nats"), Test: "FuzzEverything", Bugs: []Bug{
+		{Name: "nats-wrong-last-id", Failure: "last msgid mismatch"},
+		{Name: "nats-removed-filter", Failure: "messages pending, and", Evidence: "UpdateConsumer"},
+	}},
 	{Name: "nsq-kills", Set: Field, Build: nsq, Test: "FuzzNSQ", Env: fixing("kills=true", "power=false", "first=finish"), Apart: "what was written", Bugs: []Bug{
 		{Name: "nsq-no-metadata", Failure: "what was written is there", Evidence: `(?m)^[01]\.\d+ .*a is down$`}, // it first syncs after 2s
 	}},

@@ -132,6 +132,10 @@ func begin(t *testing.T, dir string) (*server.Server, nats.JetStreamContext) {
 		t.Fatal(err)
 	}
 	s.Start()
+	return s, connectTo(t, s)
+}
+
+func connectTo(t *testing.T, s *server.Server) nats.JetStreamContext {
 	if !s.ReadyForConnections(10 * time.Second) {
 		t.Fatal("the server does not begin")
 	}
@@ -143,7 +147,7 @@ func begin(t *testing.T, dir string) (*server.Server, nats.JetStreamContext) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s, js
+	return js
 }
 
 func end(s *server.Server) {
