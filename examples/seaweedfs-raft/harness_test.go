@@ -29,6 +29,14 @@ func FuzzList(f *testing.F) {
 				return err
 			})
 		}
+		c.Setup(func() (err error) { // until a first commit, only the founder may lead
+			for _, name := range members {
+				if _, err = ask(name, "do/"); err == nil {
+					break
+				}
+			}
+			return err
+		})
 		workload.List{
 			Append: func(machine, value string) error {
 				_, err := ask(machine, "do/"+value)
