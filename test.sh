@@ -76,7 +76,7 @@ check_example() (
 	# Not the fuzz functions: a search leaves what it has found in raft beside it,
 	# where plain go test fails with it.
 	if grep -q '^func Test' ./*_test.go; then
-		go test -vet=off -run '^Test' ./...
+		go test -vet=off -count=1 -run '^Test' ./... # some limit the size of files, also of the cache's log
 	fi
 )
 

@@ -14,6 +14,7 @@ import (
 )
 
 // TestRemovedSegment shows found/removed-segment.scenario without ijongo. It fails once the bug is fixed.
+// Run it with -count=1: its limit on the size of files also applies to the log that go test keeps for its cache.
 func TestRemovedSegment(t *testing.T) {
 	must(t, openAfterFailedCommit(t, 1000))
 	if err := openAfterFailedCommit(t, 1); err == nil || !strings.Contains(err.Error(), "error parsing mapping JSON") {
