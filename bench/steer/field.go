@@ -91,7 +91,7 @@ var field = []Subject{
 		{Name: "redsync-late-release", Failure: "the lock has one holder"},
 	}},
 	{Name: "seaweedfs-raft", Set: Field, Build: seaweedRaft, Test: "FuzzList", Bugs: []Bug{
-		{Name: "seaweedfs-raft-refused-votes", Failure: "a majority makes progress"},
+		{Name: "seaweedfs-raft-refused-votes", Failure: "a majority makes progress", Evidence: `requestVote.*\n(.*\n){0,40}.*\| violated: `},
 	}},
 	{Name: "seaweedfs-raft-alone", Set: Field, Build: seaweedRaft, Test: "FuzzList", Env: fixing("servers=1"), Bugs: []Bug{
 		{Name: "seaweedfs-raft-unsynced-commit", Failure: lostWrite, Evidence: "the power cut loses"},
