@@ -171,6 +171,9 @@ func TestBranches(t *testing.T) {
 		defer p.release()
 		var last wire.Message
 		for m := range p.messages {
+			if m.Failure != nil {
+				t.Errorf("the search ends early: %s\n%s", m.Failure.Text, m.Failure.Input)
+			}
 			if m.Stats != nil {
 				last = m
 			}

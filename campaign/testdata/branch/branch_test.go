@@ -164,17 +164,19 @@ var habits = []func() func() any{
 	},
 	func() func() any { // a volume that fills up
 		f := must(os.OpenFile("/volume/log", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600))
+		holes := must(f.Stat()).Size() // at most: a power cut may leave any block one, and stat counts those of an earlier process
 		return func() any {
 			var st syscall.Statfs_t
 			_, err := f.Write(make([]byte, rand.N(volumeSize/2)))
 			check(syscall.Statfs("/volume", &st))
 			used := must(f.Stat()).Sys().(*syscall.Stat_t).Blocks * 512
 			free := int64(st.Bavail) * st.Bsize
-			if off := volumeSize - used - free; off > 0 || off < -st.Bsize || err != nil && free > 0 { // a power cut may leave the last block a hole
+			if off := volumeSize - used - free; off > 0 || off < -holes-st.Bsize || err != nil && free > 0 {
 				panic(fmt.Sprint(used, " bytes are used and ", free, " free: ", err))
 			}
 			if err != nil {
 				check(f.Truncate(0))
+				holes = 0
 			}
 			return st.Bavail
 		}
