@@ -37,14 +37,13 @@ func commands(root, prefix string) (list []string) {
 // localCommands returns the directories of the main packages in the module around dir, which
 // need not exist.
 func localCommands(dir string) []string {
-	root, err := filepath.Abs(dir)
+	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil
 	}
-	for ; !module.IsRoot(root); root = filepath.Dir(root) {
-		if root == filepath.Dir(root) {
-			return nil
-		}
+	root, ok := module.Root(dir)
+	if !ok {
+		return nil
 	}
 	wd, err := os.Getwd()
 	if err != nil {

@@ -54,7 +54,7 @@ func (f *Scenario) home() (pkg, importPath, name string) {
 		if info, err := campaign.ReadInfo(dir); err == nil {
 			return info.PackageDir(dir), info.Package, info.Target
 		}
-		if hasTests(dir) {
+		if _, ok := module.Root(dir); ok && hasTests(dir) {
 			return dir, "", ""
 		}
 		if module.IsRoot(dir) {

@@ -248,3 +248,26 @@ func TestBundledTests(t *testing.T) {
 		t.Errorf("Open: %v", err)
 	}
 }
+
+// People leave test files in their home directory, and in the temporary one.
+func TestScenarioOutsideAModule(t *testing.T) {
+	src, root := checkout(t)
+	t.Chdir(filepath.Join(root, "plain"))
+	outside := t.TempDir()
+	if err := os.WriteFile(filepath.Join(outside, "stray_test.go"), []byte("package p\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"a.scenario", "below/a.scenario"} {
+		f, err := ParseScenario(filepath.Join(outside, name), []byte("ijongo scenario 1\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := src.OpenScenario(t.Context(), f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Info.Package != "m/plain" {
+			t.Errorf("%s belongs to %s, want m/plain", name, got.Info.Package)
+		}
+	}
+}

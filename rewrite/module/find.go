@@ -70,6 +70,12 @@ func IsRoot(dir string) bool {
 	return err == nil
 }
 
+// Root returns the directory of the module around dir, which is absolute and need not exist.
+func Root(dir string) (root string, ok bool) {
+	name := above(dir, "go.mod")
+	return filepath.Dir(name), name != ""
+}
+
 func findGoMod(dir string) (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", err
