@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -51,7 +52,7 @@ func (e *Executor) explainHang() {
 	if e.OneProcess { // which machine that is cannot be seen from outside
 		who = "this goroutine has the turn"
 	}
-	syscall.Kill(pid, syscall.SIGQUIT) // an error means that it has ended: it says nothing then
+	syscall.Kill(busyThread(pid), syscall.SIGQUIT) // an error means that it has ended: it says nothing then
 	fmt.Fprintf(os.Stderr, "%s:\n%s\n", who, stackIn(output))
 	os.Exit(2)
 }
@@ -70,12 +71,39 @@ func (e *Executor) ownHang(machine, pid int) error {
 	return e.dir.Full()
 }
 
+// Indexes into the result of statOf: the fields 3 and 52 of proc_pid_stat(5).
+const statState, statExitCode = 0, 49
+
+// statOf returns the fields of a process or thread from its state on, or none if it is gone.
+func statOf(id int) []string {
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", id))
+	return strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
+}
+
 // wasKilled reports whether a process has died of SIGKILL, and has not been reaped.
 func wasKilled(pid int) bool {
-	const state, exitCode = 0, 49 // fields 3 and 52 in proc_pid_stat(5)
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
-	return len(fields) > exitCode && fields[state] == "Z" && fields[exitCode] == strconv.Itoa(int(syscall.SIGKILL))
+	fields := statOf(pid)
+	return len(fields) > statExitCode && fields[statState] == "Z" && fields[statExitCode] == strconv.Itoa(int(syscall.SIGKILL))
+}
+
+// busyThread returns the thread of a process that is most often runnable. Linux gives a signal to the
+// thread whose ID it is sent to, and Go prints no stack of a goroutine that runs on another.
+func busyThread(pid int) int {
+	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid)) // none if it has ended
+	busiest, runnable := pid, map[int]int{}
+	for sample := 0; sample < 20; sample++ {
+		for _, thread := range threads {
+			id, _ := strconv.Atoi(thread.Name())
+			if fields := statOf(id); len(fields) > 0 && fields[statState] == "R" {
+				runnable[id]++
+			}
+			if runnable[id] > runnable[busiest] {
+				busiest = id
+			}
+		}
+		time.Sleep(2 * time.Millisecond)
+	}
+	return busiest
 }
 
 // stackIn waits until a process has printed the stack of its running goroutine.
@@ -87,8 +115,8 @@ func stackIn(output *os.File) string {
 			return err.Error()
 		}
 		if i := strings.LastIndex(string(text), "SIGQUIT: quit\n"); i >= 0 {
-			if parts := strings.SplitN(string(text[i:]), "\n\n", 3); len(parts) == 3 {
-				return parts[1]
+			if stacks := crash.Stacks(string(text[i:])); len(stacks) > 1 { // the first is complete
+				return stacks[0]
 			}
 		}
 	}
