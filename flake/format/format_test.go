@@ -135,3 +135,15 @@ func TestOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestLoose(t *testing.T) {
+	for other, want := range map[flake.Frame]string{
+		send: "scheduling step 4 ran (*conn).read (conn.go:12) the first time and send (send.go:3) the second",
+		read: "two runs diverged before scheduling step 4, which resumes (*conn).read (conn.go:12)",
+	} {
+		split := &flake.Split{One: &flake.Turn{Number: 4, Where: read}, Other: &flake.Turn{Number: 4, Where: other}}
+		if got := loose(&flake.Flake{Split: split}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
