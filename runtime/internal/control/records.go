@@ -19,6 +19,10 @@ const (
 	RecordUntracked              // its further changes in this process are not recorded
 )
 
+// RecordWaiters is a kind of record. The text is the traceback of a machine's goroutines that wait for
+// locks, at the end of a run that fails after its faults.
+const RecordWaiters = 144
+
 // A Completion is how an operation has ended.
 type Completion uint32
 

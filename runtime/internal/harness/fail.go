@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
@@ -77,6 +78,16 @@ func stacksIn(functions ...interface{}) string {
 		}
 	}
 	return strings.TrimSpace(strings.Join(found, "\n\n"))
+}
+
+// recordWaiters records which goroutines of an ending server wait for locks, if the run has failed.
+// A deadlock has no other sign than that the server does not answer.
+func recordWaiters(dir control.Dir) {
+	aside(func() {
+		if m, _ := Machine(); m > 0 && dir.Failed() {
+			record(abi.Record{Kind: control.RecordWaiters}, "", locks.Own().String())
+		}
+	})
 }
 
 // must ends a run that cannot go on because of the simulation itself.

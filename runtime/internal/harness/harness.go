@@ -33,7 +33,6 @@ type Harness struct {
 
 	checking    sync.Mutex // a check may wait, though it should not
 	doing       string     // the check in hand
-	healed      bool       // clients do no more
 	returned    bool       // some client has done something
 	readyWaived bool       // clients no longer wait for machines to be ready
 }
@@ -89,7 +88,7 @@ type ofWorkloads struct {
 
 // recover makes the checks that hold after the faults.
 func (h *Harness) recover() {
-	h.healed = true
+	h.block.Status.Healed = true
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
 	h.checkReady()
 	if lost := h.lost(); lost != 0 && !h.setsUpInTime() { // the set-up may need every machine
@@ -165,7 +164,7 @@ func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
 // work is a client.
 func (h *Harness) work(do func(), pause time.Duration) {
 	h.awaitSetup()
-	for first := true; first || !h.healed; first = false {
+	for first := true; first || !h.block.Status.Healed; first = false {
 		do()
 		h.returned = true
 		h.check(h.Always)

@@ -64,6 +64,9 @@ func observe(oneProcess bool) *reporter {
 			if plan.Watch.Census {
 				recordGoroutines(plan, began)
 			}
+			if control.BlockOf(control.HeadOf(plan)).Status.Healed {
+				recordWaiters(dir)
+			}
 			must(dir.WriteFeedback(all))
 		}
 	}))

@@ -25,8 +25,8 @@ func Parse(stacks string) (all Waiters) {
 	return all
 }
 
-// own returns the waiters of this process.
-func own() Waiters {
+// Own returns the waiters of this process.
+func Own() Waiters {
 	for size := 1 << 18; ; size *= 4 {
 		buf := make([]byte, size)
 		if n := runtime.Stack(buf, true); n < size {

@@ -28,10 +28,10 @@ func TestOwn(t *testing.T) {
 	mu.Lock()
 	defer mu.Unlock()
 	go waitFor(&mu)
-	for len(own()) == 0 {
+	for len(Own()) == 0 {
 		runtime.Gosched()
 	}
-	if got := own().Culprit(); got != "locks.waitFor" {
+	if got := Own().Culprit(); got != "locks.waitFor" {
 		t.Errorf("the culprit is %s", got)
 	}
 }

@@ -21,7 +21,7 @@ func Serve() {
 			if err != nil {
 				return // the harness finds nobody there, and says so
 			}
-			answer(conn, []byte(own().String()))
+			answer(conn, []byte(Own().String()))
 		}
 	}()
 }

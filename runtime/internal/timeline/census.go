@@ -69,7 +69,17 @@ func (t *transcript) censusFrame(f *abi.Record, r wire.Record) {
 func (c *census) number(traceback string) int { return c.numberOf(crash.Frames(traceback)) }
 
 func (c *census) numberOf(frames []crash.Frame) int {
-	var stack []wire.Frame
+	stack := c.ofSystem(frames)
+	text := fmt.Sprint(stack)
+	if len(stack) > 0 && c.numbers[text] == 0 {
+		c.stacks = append(c.stacks, stack)
+		c.numbers[text] = len(c.stacks)
+	}
+	return c.numbers[text]
+}
+
+// ofSystem returns the calls that are outside the standard library and this module.
+func (c *census) ofSystem(frames []crash.Frame) (stack []wire.Frame) {
 	for _, f := range frames {
 		if f.Creator || f.Own() && len(stack) > 0 { // below the main of a machine is the fuzz test
 			break
@@ -78,12 +88,7 @@ func (c *census) numberOf(frames []crash.Frame) int {
 			stack = append(stack, wire.Frame{Func: f.Func, Pos: c.shown(f)})
 		}
 	}
-	text := fmt.Sprint(stack)
-	if len(stack) > 0 && c.numbers[text] == 0 {
-		c.stacks = append(c.stacks, stack)
-		c.numbers[text] = len(c.stacks)
-	}
-	return c.numbers[text]
+	return stack
 }
 
 // shown returns the position of a frame as a site would have it, whatever paths the build has kept.

@@ -113,6 +113,9 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		return
 	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked:
 		return
+	case control.RecordWaiters:
+		t.waiters(r)
+		return
 	case abi.RecordOverflow:
 		t.gaps, t.open[f.Machine] = true, line{}
 		r.Kind, r.Text = wire.Remark, fmt.Sprintf("(%s has printed too much: of the rest only the end is kept)", r.Machine)
