@@ -55,6 +55,9 @@ func (p *pace) limit(ctx context.Context, d time.Duration) (context.Context, con
 		return ctx, cancel
 	}
 	end := time.Now().Add(d - p.held())
+	if time.Until(end)+p.held() <= 0 { // or the first runs would race with the timer
+		cancel()
+	}
 	go func() {
 		defer cancel()
 		for left := d; left > 0 && ctx.Err() == nil; left = time.Until(end) + p.held() {
