@@ -193,10 +193,14 @@ func (r *refiner) examine(ctx, limited context.Context, o wire.Outcome) error {
 }
 
 // recall compares an earlier failure that still fails, so that another cause is reported under its name.
-func (r *refiner) recall(ctx, limited context.Context, old *Failure) error {
+// own is an input of this campaign.
+func (r *refiner) recall(ctx, limited context.Context, old *Failure, own []byte) error {
 	ways, _ := r.waysTo(old.Key)
 	if len(ways) == 0 || len(old.Damaged) > 0 || r.reported[old.Name] {
 		return nil
+	}
+	if within, err := r.withinSettings(limited, r.runner, own, []*Failure{old}); len(within) == 0 {
+		return err
 	}
 	f, err := r.revive(limited, r.runner, old, func(o wire.Outcome) bool { return o.FailsWith(old.Key) && !repro.Fatal(o.Fault) })
 	if f == nil {

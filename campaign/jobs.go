@@ -16,7 +16,7 @@ type job struct {
 	failure *Failure
 	run     wire.Outcome
 	size    int      // of the run's input
-	stored  *Failure // an earlier failure, which is to run first; run has only its key
+	stored  *Failure // an earlier failure, which is to run first; run has only its key, and an input of this campaign
 }
 
 // A result of a job. Apart from err and last, one field is set.
@@ -66,7 +66,7 @@ func (s *search) addRepeat(j job) {
 	if n == 0 && !s.seen[key] { // no failure of the key has looked for earlier ones
 		earlier, err := s.triage.namesakes(&Failure{Name: nameOf(key, key), Key: key, former: j.run.Former})
 		s.fail(err)
-		s.addOthers(j.order, jobsFor(earlier))
+		s.addOthers(j.order, jobsFor(earlier, j.run.Input))
 	}
 	room := n%(1<<bits.Len(uint(n/unthinned))) == 0
 	if !s.byRuns() {

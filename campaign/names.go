@@ -101,7 +101,7 @@ func (t *triage) taken(name string) bool {
 func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job, _ error) {
 	earlier, err := t.namesakes(f)
 	if err == nil {
-		earlier, err = t.withinSettings(ctx, f, earlier)
+		earlier, err = t.withinSettings(ctx, t.runner, f.Input, earlier)
 	}
 	if err != nil {
 		return nil, nil, err
@@ -109,14 +109,14 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 	for i, old := range earlier {
 		if len(old.Damaged) > 0 { // what it was cannot be told
 			f.Name, f.Known = old.Name, true
-			return f, jobsFor(earlier[i+1:]), nil
+			return f, jobsFor(earlier[i+1:], f.Input), nil
 		}
 		again, err := t.revive(ctx, t.runner, old, f.counting(t.counts(f)))
 		if err != nil {
 			return nil, nil, err
 		}
 		if again != nil {
-			others = jobsFor(slices.Delete(earlier, i, i+1))
+			others = jobsFor(slices.Delete(earlier, i, i+1), f.Input)
 			if !bytes.Equal(old.Input, f.Original) {
 				others = append(others, job{run: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}})
 			}
@@ -128,24 +128,25 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 		f.Name = t.freeName(f.Key, Message(f.Key, f.Text))
 		t.Logf("%s stays as it is, and this failure of %s is %s", first, quote.Line(f.Key), f.Name)
 	}
-	return f, jobsFor(earlier), nil
+	return f, jobsFor(earlier, f.Input), nil
 }
 
 // withinSettings leaves out the earlier failures that the campaign's fixed settings exclude. It compares
-// them with its own failure f, since a scenario does not name first values.
-func (t *triage) withinSettings(ctx context.Context, f *Failure, earlier []*Failure) (_ []*Failure, err error) {
-	if len(f.Set) == 0 || len(earlier) == 0 {
+// them with an input of its own, since a scenario does not name first values.
+func (t *triage) withinSettings(ctx context.Context, r *Runner, input []byte, earlier []*Failure) (_ []*Failure, err error) {
+	set := t.Folder.info.Set
+	if len(set) == 0 || len(earlier) == 0 {
 		return earlier, nil
 	}
-	own := repro.ScenarioOf(f.Input, t.desc)
+	own := repro.ScenarioOf(input, t.desc)
 	if own == nil {
-		if own, _, err = repro.Convert(ctx, t.runner, f.Input); err != nil {
+		if own, _, err = repro.Convert(ctx, r, input); err != nil {
 			return nil, err
 		}
 	}
 	return slices.DeleteFunc(earlier, func(old *Failure) bool {
 		s := repro.ScenarioOf([]byte(old.Scenario), t.desc)
-		return s != nil && slices.ContainsFunc(f.Set, func(fixed string) bool {
+		return s != nil && slices.ContainsFunc(set, func(fixed string) bool {
 			name, value, _ := strings.Cut(fixed, "=")
 			was, named := s.Set.Lookup(name)
 			_, notFirst := own.Set.Lookup(name)
@@ -154,9 +155,10 @@ func (t *triage) withinSettings(ctx context.Context, f *Failure, earlier []*Fail
 	}), nil
 }
 
-func jobsFor(stored []*Failure) (jobs []job) {
+// jobsFor returns the jobs for the earlier failures of the key with which an input has failed.
+func jobsFor(stored []*Failure, input []byte) (jobs []job) {
 	for _, f := range stored {
-		jobs = append(jobs, job{run: wire.Outcome{Key: f.Key}, stored: f})
+		jobs = append(jobs, job{run: wire.Outcome{Key: f.Key, Input: input}, stored: f})
 	}
 	return jobs
 }

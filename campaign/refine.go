@@ -66,7 +66,7 @@ func (r *refiner) work(ctx context.Context) {
 		case j.failure != nil:
 			err = r.first(ctx, limited, j.failure)
 		case j.stored != nil:
-			err = r.recall(ctx, limited, j.stored)
+			err = r.recall(ctx, limited, j.stored, j.run.Input)
 		default:
 			err = r.examine(ctx, limited, j.run)
 		}

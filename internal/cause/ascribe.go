@@ -78,14 +78,13 @@ func (c *Cause) madeIn(r *run) bool {
 // false for a cause without states.
 func (c *Cause) NamedBy(s *scenario.Scenario) bool {
 	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil }) &&
-		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool {
-			return m.madeBy(moveOf(s.Steps[i])) && (m.When == nil || m.awaitedBy(s.Steps[i]))
-		})
+		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool { return m.namedBy(s.Steps[i]) })
 }
 
-// avoid returns the scenario of a run without that move of c which the fewest of its steps make. The
-// other steps stay, as another cause may need them.
+// avoid returns the scenario of a run without that move of c which the fewest of its steps make, also after
+// its failure: they would only repeat it. The other steps stay, as another cause may need them.
 func (c *Cause) avoid(r *run) *scenario.Scenario {
+	var rarest Move
 	var fewest []int
 	for i, m := range c.Moves {
 		var steps []int
@@ -95,8 +94,8 @@ func (c *Cause) avoid(r *run) *scenario.Scenario {
 			}
 		}
 		if i == 0 || len(steps) < len(fewest) {
-			fewest = steps
+			rarest, fewest = m, steps
 		}
 	}
-	return without(r.scenario, func(i int, _ scenario.Step) bool { return slices.Contains(fewest, i) })
+	return without(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
 }

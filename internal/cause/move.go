@@ -67,6 +67,11 @@ func (m Move) madeBy(other Move) bool {
 	return familyOf(m.Verb) == familyOf(other.Verb) && m.Operation == other.Operation || m.Verb == scenario.Kill && other.isCrash()
 }
 
+// namedBy reports whether a step makes m in any run in which it acts.
+func (m Move) namedBy(s scenario.Step) bool {
+	return m.madeBy(moveOf(s)) && (m.When == nil || m.awaitedBy(s))
+}
+
 // reaction is how long after its trigger a step without a delay acts at most.
 const reaction = 250 * time.Microsecond
 
