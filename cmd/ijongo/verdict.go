@@ -24,7 +24,7 @@ func printFound(w io.Writer, format string, args ...any) error {
 
 // printOutcome prints the timeline of a run, how it has ended, and what else there is to say.
 func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, more string) error {
-	timeline, again := strings.Join(append(o.Timeline, ""), "\n"), ""
+	timeline, again := asLines(o.Timeline), ""
 	if o.Fault != wire.OK {
 		return printFound(w, "%s--- FAIL: %s: %s\n%s\n%s", timeline, in.Target.Name, quote.Line(o.Key), indent(o.Text), more)
 	}
@@ -35,14 +35,17 @@ func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, more string) er
 	return err
 }
 
+func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n") }
+
 // printVerdict prints the verdict on a scenario, after the timeline of the run that it is about.
 func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []string) error {
 	s, o := in.Scenario.Scenario, v.Outcome
 	for _, change := range changes(s, v) {
 		in.Target.Logf("%s", change)
 	}
-	if err := in.Inconclusive(v); err != nil {
-		return err
+	if err := in.Inconclusive(v); err != nil { // the timeline shows why, such as a server that has exited
+		_, unwritten := io.WriteString(w, asLines(timeline))
+		return cmp.Or(unwritten, err)
 	}
 	if !repro.Drawn(s) { // of which the timeline says it
 		for _, idle := range in.IdleSteps(v) {

@@ -84,7 +84,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 		return nil, err
 	}
 	r := &Replay{Outcome: v.Outcome, Verdict: v}
-	if !timeline || r.Fault == wire.Hang || in.Inconclusive(v) != nil {
+	if !timeline || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
 	traced, err := in.Run(ctx, r.Input, true)
