@@ -193,7 +193,7 @@ func (r *Report) difference() []string {
 		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
 	}
 	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i && r.Shared[j].Significant() {
-		sentences = append(sentences, "Where the crash comes matters too: "+describe(r.Shared[j]))
+		sentences = append(sentences, "Where the process ends matters too: "+describe(r.Shared[j]))
 	}
 	return sentences
 }
@@ -211,7 +211,7 @@ func describe(s trait.Shared) string {
 	case s.Func == "":
 		text += ", it " + what
 	case s.Kind == trait.Stack:
-		text += ", the crash interrupts " + place
+		text += ", " + strings.TrimSuffix(what, "a goroutine") + place
 		for _, f := range s.Callers[:s.Within] {
 			text += ", from " + f.Func
 		}

@@ -147,6 +147,7 @@ func sightings(p *wire.Played, i int) []Sighting {
 		}
 		s.Kind, s.Name, s.Text = Loss, lossName(rec.Text), rec.Text
 	case wire.Interrupted:
+		s.Text = "the " + ending(p.Records[i:]) + " interrupts a goroutine"
 		return interrupted(s, stack)
 	default:
 		return nil
@@ -162,9 +163,19 @@ func (s *Sighting) place(stack []wire.Frame) {
 	}
 }
 
+// ending returns how the process of the first record ends. A system promises more of an exit than of a crash.
+func ending(records []wire.Record) string {
+	for _, r := range records {
+		if r.Kind == wire.Ended && r.Machine == records[0].Machine {
+			return cmp.Or(r.Name, "crash")
+		}
+	}
+	return "crash"
+}
+
 // interrupted returns two traits for each frame of a goroutine: its function, and its line.
 func interrupted(s Sighting, stack []wire.Frame) (all []Sighting) {
-	s.Kind, s.Text = Stack, "the crash interrupts a goroutine"
+	s.Kind = Stack
 	for i, f := range stack {
 		s.place(stack[i:])
 		for _, s.Name = range []string{f.Func, f.Func + " " + f.Pos} {

@@ -29,6 +29,8 @@ func run(words string) Run {
 		case r.Kind == wire.Injected:
 			steps++
 		case r.Kind != "":
+		case name == "exit":
+			r.Kind, r.Name = wire.Ended, name
 		case name[0] == '^':
 			var stack []wire.Frame
 			for f := range strings.SplitSeq(name[1:], "<") {
@@ -161,5 +163,14 @@ func TestOnePassingRunMakesNoLikeliestCause(t *testing.T) {
 	}
 	if !markLikeliest(all) || !all[1].Likeliest || !markLikeliest(all[:1]) {
 		t.Errorf("got %+v", all)
+	}
+}
+
+func TestExitIsNoCrash(t *testing.T) {
+	for end, want := range map[string]string{"end": "the crash interrupts a goroutine", "exit": "the exit interrupts a goroutine"} {
+		shared := Contrast(runs("step ^send "+end+" restart exit"), runs("step ^idle "+end+" restart exit"))
+		if len(shared) != 1 || shared[0].Text != want {
+			t.Errorf("got %+v, want %q", shared, want)
+		}
 	}
 }

@@ -17,7 +17,7 @@ const (
 	LastCall RecordKind = "last call"
 
 	Interrupted RecordKind = "interrupted" // a goroutine had Stack when Machine crashed, if that has a process of its own
-	Ended       RecordKind = "ended"       // the process of Machine has
+	Ended       RecordKind = "ended"       // the process of Machine has; Name is "exit" if it has exited
 	Restarted   RecordKind = "restarted"   // Machine has a new one
 	Recovering  RecordKind = "recovering"  // the faults are over
 	Checking    RecordKind = "checking"    // an attempt of the final check Name begins

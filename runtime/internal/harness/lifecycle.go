@@ -119,10 +119,8 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		h.recordOf(m, " has ended: it violates an annotation")
 		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
 	case how == "kill" || how == "power":
+		h.noteDeadline(m, l.began, at)
 		h.recordOf(m, " is down")
-		if h.Grace > 0 && h.pausedShutdown(m, l.began, at) && !h.Schedules().MayKill(m-1) {
-			h.block.Status.Hurried = true
-		}
 	case how == "exit" && own.had(m, at, at, fault.Graceful):
 		h.recordOf(m, " is down: "+cause)
 	default:
@@ -144,20 +142,21 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	go h.restart(m)
 }
 
-// pausedShutdown reports whether a process that ran between two instants was paused after a SIGTERM,
-// and has reached the deadline of that.
-func (h *Harness) pausedShutdown(m int, began, ended time.Duration) bool {
+// noteDeadline records if a process that ran between two instants has reached the deadline of a SIGTERM,
+// and whether a pause has shortened the cluster's Grace.
+func (h *Harness) noteDeadline(m int, began, ended time.Duration) {
 	for _, stop := range h.faults {
-		if !stop.From.Has(m) || !stop.Has(fault.Graceful) || stop.At < began || ended < stop.At+time.Duration(stop.Arg) {
+		within := time.Duration(stop.Arg)
+		if !stop.From.Has(m) || !stop.Has(fault.Graceful) || stop.At < began || ended < stop.At+within {
 			continue
 		}
+		lifecycle(h.names[m] + " is killed " + within.String() + " after SIGTERM")
 		for _, f := range h.on(m, stop.At, ended) {
-			if f.Kind == abi.Pause {
-				return true
+			if f.Kind == abi.Pause && h.Grace > 0 && !h.Schedules().MayKill(m-1) {
+				h.block.Status.Hurried = true
 			}
 		}
 	}
-	return false
 }
 
 // MayLeave lets a machine exit, and not get ready, from now on.
