@@ -219,3 +219,27 @@ func TestClosedConnectionIsRegistered(t *testing.T) {
 		consumer.Stop()
 	}
 }
+
+// TestTakenMessage shuts nsqd down when a consumer's pump has taken a message and not yet registered it. The code has
+// no hook there, so the test holds the mutex of the messages in flight. In the control the pump gets to run before the flush.
+func TestTakenMessage(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // the goroutine that unlocks goes on first
+	for lead, want := range map[time.Duration]string{0: "", 200 * time.Millisecond: "a"} {
+		var release func()
+		dir := t.TempDir()
+		n := start(t, dir, 100, hook{"CHANNEL(c): closing": func() { release(); time.Sleep(lead) }}, anyPort)
+		channel := n.GetTopic("t").GetChannel("c")
+		mutex := (*sync.Mutex)(reflect.ValueOf(channel).Elem().FieldByName("inFlightMutex").Addr().UnsafePointer())
+		mutex.Lock()
+		release = sync.OnceFunc(mutex.Unlock)
+		time.AfterFunc(4*time.Second, release) // later, the scan for timeouts would block Exit
+		before := subscribe(t, n, nsq.NewConfig(), nil)
+		request(t, n, "pub?topic=t", "a")
+		time.Sleep(500 * time.Millisecond)
+		n.Exit()
+		after := subscribe(t, start(t, dir, 100, nil, anyPort), nsq.NewConfig(), nil)
+		if got := before(100*time.Millisecond) + after(time.Second); got != want {
+			t.Errorf("the pump leads by %v: %q is delivered, want %q", lead, got, want)
+		}
+	}
+}
