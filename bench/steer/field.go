@@ -68,6 +68,9 @@ var field = []Subject{
 		{Name: "nsq-stalled-consumer", Failure: "what was written is there", Evidence: "backoff timeout expired"},
 		{Name: "nsq-dead-connection", Failure: "what was written is there", Evidence: `when func \S*ConnectToNSQD`},
 	}},
+	{Name: "nsq-finishing", Set: Field, Build: nsq, Test: "FuzzNSQ", Env: fixing("kills=false", "power=false", "first=finish"), Apart: "what was written", Bugs: []Bug{
+		{Name: "nsq-taken-message", Failure: `(?m)what was written is there: #\d+ lacks v\d+$`},
+	}},
 	{Name: "paho", Set: Field, Build: paho, Test: "FuzzPaho", Bugs: []Bug{
 		{Name: "paho-queued-twice", Failure: "no value appears twice"},
 		{Name: "paho-handled-twice", Failure: "handled twice"},
