@@ -194,7 +194,7 @@ func TestEnds(t *testing.T) {
 func TestSpinning(t *testing.T) {
 	t.Setenv("FOREVER", "1")
 	r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForeverSpins")
-	if r.code != 0 || !strings.HasPrefix(r.report, "leak\ta goroutine ran for three seconds without blocking") {
+	if r.code != 0 || !strings.HasPrefix(r.report, "leak\tcomputes for three seconds without blocking") || strings.Count(r.report, "leak\t") != 1 {
 		t.Errorf("exit code %d\n%s\n%s", r.code, r.report, r.out)
 	}
 }

@@ -47,7 +47,8 @@ func simPatient() bool {
 
 // simPreempted is called when the ordinary scheduler has preempted the holder of the
 // turn. It goes on, and nobody notices. But one that spins until another
-// goroutine does something would spin for ever.
+// goroutine does something would spin for ever. It is delayed, so that the others run and
+// their timers fire on time, as if it had a processor of its own.
 func simPreempted(gp *g) {
 	t := &simTurn
 	if !simWatch.spins {
@@ -55,9 +56,8 @@ func simPreempted(gp *g) {
 		return
 	}
 	simWatch.seen = 0
-	simLeak("a goroutine ran for three seconds without blocking, and lost its turn")
-	simClock.now += 1e9
-	t.holder = 0
+	simLeak("computes for three seconds without blocking, which delays that goroutine by a second")
+	t.holder, t.away = 0, 1e9
 	t.yielded.set(gp)
 }
 

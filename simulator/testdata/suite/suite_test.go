@@ -111,7 +111,16 @@ func TestForeverSpins(t *testing.T) {
 		t.Fatal(err)
 	}
 	var done atomic.Bool
-	go done.Store(true)
+	begin := time.Now()
+	go func() {
+		for range 5 {
+			time.Sleep(10 * time.Millisecond)
+		}
+		if d := time.Since(begin); d > 100*time.Millisecond {
+			t.Errorf("50ms of sleep took %v", d)
+		}
+		done.Store(true)
+	}()
 	for !done.Load() {
 	}
 }
