@@ -43,7 +43,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
 	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
-		shown += "the machines never talked to each other (give them their peers' names, or keep one if they do not replicate)\n"
+		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
 	if err := printOutcome(m.stdout, in, calm, shown+caveatOf(calm)); err != nil {
@@ -81,7 +81,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) {
 	switch {
 	case t.Action == "":
-		fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or c.Recovery is too short\n%s\n", indent(headline(t.Outcome)))
+		fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", indent(headline(t.Outcome)))
 		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
 		if err := saveScenario(ctx, in, t.Input, file); err != nil {
 			in.Target.Logf("the run is not saved: %v", err)
@@ -89,7 +89,7 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) {
 			fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
 		}
 	case t.Fault != wire.OK:
-		fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or c.Recovery is too short\n%s\n", t.Action, indent(headline(t.Outcome)))
+		fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", t.Action, indent(headline(t.Outcome)))
 	default:
 		fmt.Fprintf(m.stdout, "after %q all checks hold within %v\n", t.Action, scaffold.Recovery(t.Records()).Round(time.Millisecond))
 	}

@@ -48,7 +48,7 @@ func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, t
 		return err
 	}
 	if m.Client == nil {
-		keepIfIdle(list)
+		keepUnvisited(list)
 	}
 	done, err := m.SetSuggestions(list)
 	if done {
@@ -57,11 +57,13 @@ func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, t
 	return err
 }
 
-// keepIfIdle restores the best suggestions if none was visited: the server may only wait for clients.
-func keepIfIdle(list []suggest.Suggestion) {
-	if !slices.ContainsFunc(list, func(s suggest.Suggestion) bool { return s.Dropped != suggest.Unvisited }) {
-		for i := range min(len(list), suggestions) {
+// keepUnvisited fills up the suggestions with the best that no run has visited: a workload may.
+func keepUnvisited(list []suggest.Suggestion) {
+	room := suggestions - len(kept(list))
+	for i := range list {
+		if room > 0 && list[i].Dropped == suggest.Unvisited {
 			list[i].Dropped = ""
+			room--
 		}
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/ijongo/ijongo/suggest"
 )
 
-func TestKeepIfIdle(t *testing.T) {
-	for last, want := range map[string]int{suggest.Unvisited: suggestions, "": 1, suggest.Rising: 0} {
+func TestKeepUnvisited(t *testing.T) {
+	for last, best := range map[string]int{suggest.Unvisited: suggestions, "": suggestions - 1, suggest.Rising: suggestions} {
 		list := slices.Repeat([]suggest.Suggestion{{Dropped: suggest.Unvisited}}, 2*suggestions)
 		list[len(list)-1].Dropped = last
-		if keepIfIdle(list); len(kept(list)) != want {
-			t.Errorf("the last is %q: %d are kept, want %d", last, len(kept(list)), want)
+		if keepUnvisited(list); len(kept(list)) != suggestions || len(kept(list[:best])) != best || list[len(list)-1].Dropped != last {
+			t.Errorf("the last is %q: got %+v, want the first %d restored", last, list, best)
 		}
 	}
 }
