@@ -31,7 +31,7 @@ const (
 	failureRank rank = iota // the violation, or the beginning of a panic
 	stepRank                // a step that the failure needs
 	causeRank               // its likeliest cause, or the end of a value
-	accusedRank             // an operation that the failure names
+	accusedRank             // an operation that the failure names, or a goroutine that waits for a lock
 	diskRank                // what a power cut has lost
 	sharedRank              // what failing runs share, or what a value went through
 	spareRank               // a step that the failure may not need
@@ -148,7 +148,7 @@ func (r *Report) rankRecords(lines []Line) {
 			l.rank = stepRank
 		case l.Kind == wire.Injected:
 			l.rank = spareRank
-		case l.Kind == wire.Printed && named[l.Text]:
+		case l.Kind == wire.Printed && named[l.Text], l.Kind == wire.Remark && l.Name == wire.RemarkWaiters:
 			l.rank = accusedRank
 		case l.Kind == wire.Disk:
 			l.rank = diskRank

@@ -27,10 +27,11 @@ type Harness struct {
 }
 
 // Trace runs input for its outcome and its timeline. If the process dies, its timeline is lost.
-// Trace then returns that of the longest prefix of the schedule that the target survives.
+// Trace then returns that of the longest prefix of the schedule that the target survives. It does not
+// for a cluster, in which a prefix recovers and passes.
 func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) {
 	o, err := h.Run(ctx, input, true)
-	if err != nil || !Fatal(o.Fault) || h.Record == 0 || ScenarioOf(input, h.Description) != nil {
+	if err != nil || !Fatal(o.Fault) || h.Record == 0 || h.IsCluster() {
 		return o, err
 	}
 	survived := o

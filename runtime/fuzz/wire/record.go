@@ -96,6 +96,9 @@ const (
 	End        RecordKind = "end"        // the last record, with the hash
 )
 
+// RemarkWaiters is the Name of a Remark on goroutines that wait for a lock at the end of a run.
+const RemarkWaiters = "waiters"
+
 // The kinds of record that only a census has.
 const (
 	Visited RecordKind = "visited" // Machine visits the state Name with the value Text

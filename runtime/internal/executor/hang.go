@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/timeline"
 )
 
 // explainHang waits until a campaign asks for the goroutines of this process, as a run takes
@@ -52,9 +54,34 @@ func (e *Executor) explainHang() {
 	if e.OneProcess { // which machine that is cannot be seen from outside
 		who = "this goroutine has the turn"
 	}
+	events := e.lastEvents()
 	syscall.Kill(busyThread(pid), syscall.SIGQUIT) // an error means that it has ended: it says nothing then
-	fmt.Fprintf(os.Stderr, "%s:\n%s\n", who, stackIn(output))
+	fmt.Fprintf(os.Stderr, "%s:\n%s\n%s", who, stackIn(output), events)
 	os.Exit(2)
+}
+
+// hangEvents is how many faults the report of a hang lists, and how many starts and ends of machines.
+const hangEvents = 8
+
+// lastEvents returns those of the current run, which will have no timeline. A steered run has no
+// scenario yet, but its hang is confirmed by one that does.
+func (e *Executor) lastEvents() string {
+	output, err := os.ReadFile(e.dir.Output())
+	if err != nil || e.request.Steered || e.played == nil {
+		return ""
+	}
+	records := timeline.InOrder(timeline.Read(output, e.Roster(), e.played).Records)
+	text, room := "", map[wire.RecordKind]int{wire.Injected: hangEvents, wire.Lifecycle: hangEvents}
+	for i := len(records) - 1; i >= 0; i-- {
+		if r := records[i]; room[r.Kind] > 0 {
+			room[r.Kind]--
+			text = r.String() + "\n" + text
+		}
+	}
+	if text == "" {
+		return ""
+	}
+	return "\nthe last faults and restarts:\n" + text
 }
 
 // ownHang returns an error if ijongo or the host is why a run does not go on: a process that

@@ -13,7 +13,7 @@ import (
 // How many stacks of a machine's waiters a timeline shows, and how many calls of each.
 const (
 	waiterStacks = 6
-	waiterCalls  = 3
+	waiterCalls  = 8
 )
 
 // waiters adds a remark for each stack in a control.RecordWaiters. Those of the fewest goroutines come
@@ -22,7 +22,7 @@ func (t *transcript) waiters(r wire.Record) {
 	var stacks []string
 	count := map[string]int{}
 	for _, traceback := range crash.Stacks(r.Text) {
-		stack := innermost(t.census.ofSystem(crash.Frames(traceback)))
+		stack := t.waiting(traceback)
 		if count[stack]++; count[stack] == 1 && stack != "" {
 			stacks = append(stacks, stack)
 		}
@@ -30,7 +30,7 @@ func (t *transcript) waiters(r wire.Record) {
 	sort.Strings(stacks)
 	sort.SliceStable(stacks, func(i, j int) bool { return count[stacks[i]] < count[stacks[j]] })
 	remark := func(format string, args ...interface{}) {
-		t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Text: fmt.Sprintf(format, args...)})
+		t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Text: fmt.Sprintf(format, args...)})
 	}
 	for i, stack := range stacks {
 		switch {
@@ -38,18 +38,26 @@ func (t *transcript) waiters(r wire.Record) {
 			remark("(more goroutines of %s wait for locks)", r.Machine)
 			return
 		case count[stack] == 1:
-			remark("(a goroutine of %s waits for a lock in %s)", r.Machine, stack)
+			remark("(a goroutine of %s waits for %s)", r.Machine, stack)
 		default:
-			remark("(%d goroutines of %s wait for a lock in %s)", count[stack], r.Machine, stack)
+			remark("(%d goroutines of %s wait for %s)", count[stack], r.Machine, stack)
 		}
 	}
 }
 
-// innermost returns the first calls of a stack as one line.
-func innermost(stack []wire.Frame) string {
+// waiting returns for what and where a goroutine waits, or "" if it runs no code of the system.
+func (t *transcript) waiting(traceback string) string {
+	stack := t.census.ofSystem(crash.Frames(traceback))
+	if len(stack) == 0 {
+		return ""
+	}
+	lock := "a lock"
+	if strings.Contains(traceback, " [sync.RWMutex.RLock") {
+		lock = "a read lock"
+	}
 	var calls []string
 	for i := 0; i < len(stack) && i < waiterCalls; i++ {
-		calls = append(calls, path.Base(stack[i].Func)+" at "+path.Base(stack[i].Pos))
+		calls = append(calls, path.Base(stack[i].Func))
 	}
-	return strings.Join(calls, ", from ")
+	return fmt.Sprintf("%s at %s, in %s", lock, path.Base(stack[0].Pos), strings.Join(calls, " from "))
 }
