@@ -45,7 +45,7 @@ var field = []Subject{
 		{Name: "bleve-removed-segment", Failure: "error parsing mapping JSON"},
 	}},
 	{Name: "etcd-newest", Set: Field, Build: newestEtcd, Test: "FuzzEverything", Bugs: []Bug{
-		{Name: "etcd-cached-hash or etcd-empty-keyspace", Failure: "reported as corrupt|corrupt cluster"},
+		{Name: "etcd-cached-hash", Failure: "reported as corrupt|corrupt cluster", Evidence: `hashkv HTTP/1.1 \{\}`}, // revision 0
 		{Name: "etcd-early-progress", Failure: "a progress notification follows"},
 	}},
 	{Name: "kubernetes", Set: Field, Build: example("kubernetes"), Test: "FuzzClient", Env: fixing("finalizer=false", "unstructured=false"), Bugs: []Bug{
