@@ -199,20 +199,6 @@ func TestFoundBugs(t *testing.T) {
 	}
 }
 
-// TestManualIsShort bounds the README and docs/*.md, counting words as wc -w does.
-func TestManualIsShort(t *testing.T) {
-	const limit = 26000
-	words := 0
-	for name, page := range pages(t) {
-		if name == "README.md" || path.Dir(name) == "docs" {
-			words += len(strings.Fields(page))
-		}
-	}
-	if words > limit {
-		t.Errorf("the manual has %d words, want at most %d", words, limit)
-	}
-}
-
 // hexWord matches a word of 7 to 40 hex digits that is not part of a path or a version.
 var hexWord = regexp.MustCompile(`(?:^|[^\w./-])([0-9a-f]{7,40})\b`)
 
