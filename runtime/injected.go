@@ -1,6 +1,10 @@
 package ijon
 
-import _ "unsafe" // for go:linkname
+import (
+	_ "unsafe" // for go:linkname
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+)
 
 // MaxCounters is the maximum number of edge counters. Unused ones are never touched
 // and cost no memory.
@@ -24,6 +28,8 @@ type Injected struct {
 
 	// Deprecated: The entries of functions are among Sites.
 	Functions []string
+
+	Runtime string // the version of this module that the main module requires, which selects the defaults
 }
 
 // injected is empty here. An instrumented copy has a package that defines this
@@ -36,6 +42,8 @@ type Injected struct {
 //
 //go:linkname injected
 var injected Injected
+
+func init() { defaults.Required = injected.Runtime }
 
 // ChangedCounters lists the edge counters that belong to [ChangeGoal].
 func ChangedCounters() []int { return append([]int(nil), injected.Changed...) }

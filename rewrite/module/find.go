@@ -61,7 +61,23 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 	if isCopy(m.Dir) {
 		return nil, fmt.Errorf("%s is an instrumented copy already (instrument the original)", m.Dir)
 	}
-	return &Module{Path: m.Path, Dir: m.Dir, goVersion: m.GoVersion}, nil
+	runtime, err := requiredRuntime(gomod)
+	return &Module{Path: m.Path, Dir: m.Dir, Runtime: runtime, goVersion: m.GoVersion}, err
+}
+
+// requiredRuntime returns the version of the runtime that a go.mod requires, or "". The go command may
+// select another one, because of a replacement, a workspace or another module.
+func requiredRuntime(gomod string) (string, error) {
+	f, err := parseGoMod(gomod)
+	if err != nil {
+		return "", err
+	}
+	for _, r := range f.Require {
+		if r.Mod.Path == Runtime {
+			return r.Mod.Version, nil
+		}
+	}
+	return "", nil
 }
 
 // IsRoot reports whether dir has a go.mod.

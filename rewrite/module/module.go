@@ -27,6 +27,7 @@ type Module struct {
 	Path, Version string // no version for the main module
 	Built         string // version that is built, which may replace the one that is required
 	Dir           string // where the original is
+	Runtime       string // of the main module: the version of the runtime that its go.mod requires, or ""
 	at            string // the directory in the copy, slash-separated; empty for the main module, and a whole path if it is elsewhere
 	goVersion     string
 }

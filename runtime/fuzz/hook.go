@@ -11,6 +11,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
@@ -139,6 +140,7 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 		Annotations: ijon.Annotations(),
 		Items:       ijon.Items(),
 		Layout:      layoutOf(ijon.Declared()),
+		Defaults:    defaults.Names(),
 	}
 	d.Module, d.Manifest = ijon.Program()
 	var failed error

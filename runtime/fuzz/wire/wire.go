@@ -114,6 +114,8 @@ type Description struct {
 	Items            []ijon.Item       // what has bins, in the order of the bins
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Layout
+
+	Defaults []string `json:",omitempty"` // see Has
 }
 
 // Stats is the state of a worker, sent about ten times a second and at the end.

@@ -1,0 +1,21 @@
+package wire
+
+import "github.com/ijongo/ijongo/runtime/internal/defaults"
+
+// The defaults on which the command acts. See [Description.Has].
+const (
+	FailingOperations  = string(defaults.FailingOperations)  // an operation of a workload that never succeeds is an error
+	InconclusiveOutage = string(defaults.InconclusiveOutage) // a failure that an outage may explain makes a search inconclusive
+	UndecidedSearches  = string(defaults.UndecidedSearches)  // a search in which no run is decided is inconclusive
+)
+
+// Has reports whether the target has a default. That depends on the version of the runtime that its
+// go.mod requires. A target that an earlier release has built has none.
+func (d *Description) Has(name string) bool {
+	for _, has := range d.Defaults {
+		if has == name {
+			return true
+		}
+	}
+	return false
+}

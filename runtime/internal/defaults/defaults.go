@@ -1,0 +1,105 @@
+// Package defaults lists the faults and checks that releases have turned on by default, and says
+// which of them this program has.
+//
+// A new fault or check can fail a harness that passed before. So a harness gets the defaults of the
+// version of the runtime that its go.mod requires, as a Go program gets the GODEBUG defaults of its go
+// line. The code is always that of the ijongo command. What a harness sets itself, and what a scenario
+// says, applies with every version.
+//
+// To add a default, give it a constant, a row in the table and a row in docs/compatibility.md, and
+// let the code ask [Default.On].
+package defaults
+
+import "strings"
+
+// A Default is a fault or a check that not every version has. Its value is sent to the command, which
+// may be of a later version, so it never changes.
+type Default string
+
+const (
+	StopAndJoin Default = "stop and join"
+
+	Outages           Default = "outages"
+	ClientLinks       Default = "client links"
+	Preemptions       Default = "preemptions"
+	FullBlocks        Default = "full blocks"
+	FailingOperations Default = "failing operations"
+	SkippedSearches   Default = "skipped searches"
+
+	DeviceSync         Default = "device sync"
+	FailedSync         Default = "failed sync"
+	InconclusiveOutage Default = "inconclusive outage"
+	UndecidedSearches  Default = "undecided searches"
+)
+
+// Each release has the highest version by which a go.mod can require it. Without a tag that is the
+// pseudo-version of its own commit: the runtime that it pins is of an earlier commit.
+const (
+	releaseB4a9dbf = "v0.0.0-20261226010804-b4a9dbfd38e3"
+	release1b1ab79 = "v0.0.0-20261226182442-1b1ab7983c0a"
+	release3756d54 = "v0.0.0-20261229212339-3756d54b606f"
+)
+
+// A row describes a default.
+type row struct {
+	Default
+	after     string // the last release that lacks it
+	words     string // for the user, after "adds"
+	anyTarget bool   // it does not only concern clusters
+}
+
+var table = []row{
+	{Default: StopAndJoin, after: releaseB4a9dbf, words: "the faults Stop and Join"},
+
+	{Default: Outages, after: release1b1ab79, words: "long outages"},
+	{Default: ClientLinks, after: release1b1ab79, words: "slow and lossy links to clients"},
+	{Default: Preemptions, after: release1b1ab79, words: "delays between statements"},
+	{Default: FullBlocks, after: release1b1ab79, words: "the fault fillblocks"},
+	{Default: FailingOperations, after: release1b1ab79, words: "an error if an operation never succeeds"},
+	{Default: SkippedSearches, after: release1b1ab79, words: "an error if every run is skipped", anyTarget: true},
+
+	{Default: DeviceSync, after: release3756d54, words: "an fsync that reaches only its own device"},
+	{Default: FailedSync, after: release3756d54, words: "data that is readable but not durable after a failed fsync"},
+	{Default: InconclusiveOutage, after: release3756d54, words: "an error if an outage may explain a failure"},
+	{Default: UndecidedSearches, after: release3756d54, words: "an error if no run is decided"},
+}
+
+// Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
+// it when it is initialized, and tests may change it.
+var Required string
+
+// On reports whether the program has the default. It does not allocate.
+func (d Default) On() bool {
+	for i := range table {
+		if table[i].Default == d {
+			return isAfter(Required, table[i].after)
+		}
+	}
+	panic("defaults: no row for " + string(d))
+}
+
+// Names returns those of the defaults that the program has.
+func Names() (names []string) {
+	for _, r := range table {
+		if r.On() {
+			names = append(names, string(r.Default))
+		}
+	}
+	return names
+}
+
+// Advice returns a line that says what a newer version would add to a target, and how to get it. It
+// returns "" if there is nothing. It leaves out the defaults that the harness has overridden.
+func Advice(isCluster bool, overridden map[Default]bool) string {
+	var lacking []string
+	for _, r := range table {
+		if !r.On() && !overridden[r.Default] && (isCluster || r.anyTarget) {
+			lacking = append(lacking, r.words)
+		}
+	}
+	if len(lacking) == 0 {
+		return ""
+	}
+	return "go.mod requires runtime " + Required + ", whose defaults apply; a newer version adds " + strings.Join(lacking, ", ") +
+		" (run go get github.com/ijongo/ijongo/runtime@latest)"
+}

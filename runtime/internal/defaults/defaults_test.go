@@ -1,0 +1,73 @@
+package defaults
+
+import (
+	"strings"
+	"testing"
+)
+
+func require(t *testing.T, version string) {
+	before := Required
+	Required = version
+	t.Cleanup(func() { Required = before })
+}
+
+func TestOrder(t *testing.T) {
+	ascending := []string{
+		releaseB4a9dbf, "v0.0.0-20261226160128-e4f03505021a", release1b1ab79, "v0.0.0-20261229163240-39ab377dae75", release3756d54,
+		"v0.0.1", "v0.1.0-rc.1", "v0.1.0", "v0.1.1-0.20270101000000-0123456789ab", "v0.1.1", "v0.9.0", "v0.10.0", "v1.0.0",
+	}
+	for i, a := range ascending {
+		for j, b := range ascending {
+			if got := isAfter(a, b); got != (i > j) {
+				t.Errorf("isAfter(%s, %s) = %v", a, b, got)
+			}
+		}
+	}
+}
+
+func TestOn(t *testing.T) {
+	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync}
+	for version, has := range map[string]int{
+		"v0.0.0-20261226010804-b4a9dbfd38e3": 0,
+		"v0.0.0-20261226160128-e4f03505021a": 1, // what 1b1ab79 pins
+		"v0.0.0-20261226182442-1b1ab7983c0a": 1,
+		"v0.0.0-20261229163240-39ab377dae75": 2, // what 3756d54 pins
+		"v0.0.0-20261229212339-3756d54b606f": 2,
+		"v0.0.0-20261230010000-0123456789ab": 3,
+		"v0.1.0":                             3,
+		"v0.0.0-00010101000000-000000000000": 3,
+		"v0.0.0":                             3,
+		"":                                   3,
+	} {
+		require(t, version)
+		for i, d := range oneOfEachRelease {
+			if d.On() != (i < has) {
+				t.Errorf("with %q, %q is on: %v", version, d, d.On())
+			}
+		}
+	}
+}
+
+func TestOnDoesNotAllocate(t *testing.T) {
+	require(t, release1b1ab79)
+	if n := testing.AllocsPerRun(10, func() { DeviceSync.On() }); n > 0 {
+		t.Errorf("%v allocations", n)
+	}
+}
+
+func TestAdvice(t *testing.T) {
+	require(t, "v0.0.0")
+	if got := Advice(true, nil); got != "" || len(Names()) != len(table) {
+		t.Errorf("the newest version has %q, and the advice %q", Names(), got)
+	}
+	require(t, release1b1ab79)
+	if got := Advice(true, nil); !strings.Contains(got, "adds long outages, ") || strings.Contains(got, "Stop") {
+		t.Errorf("for a cluster: %s", got)
+	}
+	if got := Advice(true, map[Default]bool{Outages: true}); strings.Contains(got, "long outages") {
+		t.Errorf("for a cluster with its own outages: %s", got)
+	}
+	if got := Advice(false, nil); !strings.Contains(got, "adds an error if every run is skipped (run go get ") {
+		t.Errorf("for another target: %s", got)
+	}
+}
