@@ -19,6 +19,7 @@ import (
 type explainFile struct {
 	flag, usage string
 	write       func(io.Writer, *explain.Report) error
+	prose       bool   // people read it as it is, so on standard output it is escaped like any text
 	path        string // where to; empty is not at all
 }
 
@@ -27,7 +28,7 @@ type explainFiles []*explainFile
 func explainFileFlags(fs *flag.FlagSet) explainFiles {
 	files := explainFiles{
 		{flag: "html", usage: "write a page with a chart and the whole timeline", write: page.Write},
-		{flag: "markdown", usage: "write a bug report", write: func(w io.Writer, r *explain.Report) error { return r.WriteMarkdown(w) }},
+		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return r.WriteMarkdown(w) }},
 	}
 	for _, f := range files {
 		fs.StringVar(&f.path, f.flag, "", f.usage+" to `FILE`; - is standard output")
@@ -77,9 +78,17 @@ func (files explainFiles) write(r *explain.Report, stdout io.Writer) error {
 		if err := f.write(&text, r); err != nil {
 			return err
 		}
-		if err := writeOutput(f.path, text.Bytes(), stdout); err != nil {
+		if err := f.save(text.Bytes(), stdout); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (f *explainFile) save(data []byte, stdout io.Writer) error {
+	if f.prose && f.path == "-" {
+		_, err := stdout.Write(data)
+		return err
+	}
+	return writeOutput(f.path, data, stdout)
 }
