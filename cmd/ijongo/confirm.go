@@ -31,7 +31,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	case err != nil:
 		return err
 	case ofScenario:
-		return printVerdict(stdout, in, v, nil)
+		return printVerdict(stdout, in, v, nil, "")
 	case v.Result == repro.Passes:
 		_, err := io.WriteString(stdout, describeFix(repro.Rate(in.Recorded.Near), v.Tried-1))
 		return err

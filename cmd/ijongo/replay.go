@@ -64,7 +64,11 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
 			arg.command(in.Path, "replay", "-diff")))
 	}
-	if err := printVerdict(stdout, in, r.Verdict, r.Timeline); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
+	var more string
+	if r.Repeated != nil {
+		more = "with its own seed it " + repeated(r.Repeated, *n)
+	}
+	if err := printVerdict(stdout, in, r.Verdict, r.Timeline, more); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
 		return err
 	}
 	logTo(stderr, "that proves little: a byte input does not record its aims and machines "+
@@ -117,7 +121,7 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, stdout io.Writ
 	if err != nil {
 		return err
 	}
-	return printVerdict(stdout, in, v, nil)
+	return printVerdict(stdout, in, v, nil, "")
 }
 
 // replayDiff prints the first decision in which two runs differ.

@@ -37,14 +37,15 @@ func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, more string) er
 
 func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n") }
 
-// printVerdict prints the verdict on a scenario, after the timeline of the run that it is about.
-func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []string) error {
+// printVerdict prints the verdict on a scenario, after the timeline of the run that it is about,
+// and then what else there is to say.
+func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []string, more string) error {
 	s, o := in.Scenario.Scenario, v.Outcome
 	for _, change := range changes(s, v) {
 		in.Target.Logf("%s", change)
 	}
 	if err := in.Inconclusive(v); err != nil { // the timeline shows why, such as a server that has exited
-		_, unwritten := io.WriteString(w, asLines(timeline))
+		_, unwritten := io.WriteString(w, asLines(timeline)+more)
 		return cmp.Or(unwritten, err)
 	}
 	if !repro.Drawn(s) { // of which the timeline says it
@@ -56,7 +57,7 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
 	o.Timeline = timeline
-	return printOutcome(w, in, o, describeVerdict(s, v))
+	return printOutcome(w, in, o, describeVerdict(s, v)+more)
 }
 
 // caveat returns a line on the runs of a pass that were not decided, or "".

@@ -34,13 +34,6 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	if err != nil {
 		return nil, err
 	}
-	_, _, inTestdata := target.InTestdata(filepath.Dir(in.Path), "fuzz")
-	if o.Fault == wire.OK && (in.IsScenario() || n == 1 && in.IsCluster() && (in.InFailure || inTestdata)) {
-		return in.replayPassed(ctx, seeds, timeline)
-	}
-	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
-		in.Target.Logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
-	}
 	r := &Replay{Outcome: o}
 	if n > 1 {
 		all, err := campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, true)
@@ -50,6 +43,17 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		if r.Repeated = &all; o.Fault == wire.OK && all.Hits > 0 {
 			r.Outcome = all.First
 		}
+	}
+	_, _, inTestdata := target.InTestdata(filepath.Dir(in.Path), "fuzz")
+	if r.Fault == wire.OK && (in.IsScenario() || in.IsCluster() && (in.InFailure || inTestdata)) {
+		judged, err := in.replayPassed(ctx, seeds, timeline)
+		if err == nil {
+			judged.Repeated = r.Repeated
+		}
+		return judged, err
+	}
+	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
+		in.Target.Logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
 	}
 	if !timeline {
 		r.Timeline = nil
