@@ -132,24 +132,23 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 }
 
 // withinSettings leaves out the earlier failures that the campaign's fixed settings exclude. It compares
-// them with an input of its own, since a scenario does not name first values.
-func (t *triage) withinSettings(ctx context.Context, r *Runner, input []byte, earlier []*Failure) (_ []*Failure, err error) {
+// them with a run of its own, since a scenario need not name first values.
+func (t *triage) withinSettings(ctx context.Context, r *Runner, input []byte, earlier []*Failure) ([]*Failure, error) {
 	set := t.Folder.info.Set
 	if len(set) == 0 || len(earlier) == 0 {
 		return earlier, nil
 	}
-	own := repro.ScenarioOf(input, t.desc)
-	if own == nil {
-		if own, _, err = repro.Convert(ctx, r, input); err != nil {
-			return nil, err
-		}
+	o, err := r.Run(ctx, input, false)
+	if err != nil {
+		return nil, err
 	}
+	changed := repro.ChangedSettings(o.Played)
 	return slices.DeleteFunc(earlier, func(old *Failure) bool {
 		s := repro.ScenarioOf([]byte(old.Scenario), t.desc)
 		return s != nil && slices.ContainsFunc(set, func(fixed string) bool {
 			name, value, _ := strings.Cut(fixed, "=")
 			was, named := s.Set.Lookup(name)
-			_, notFirst := own.Set.Lookup(name)
+			_, notFirst := changed.Lookup(name)
 			return named && was != value || !named && notFirst
 		})
 	}), nil

@@ -47,7 +47,8 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 	return s, o, nil
 }
 
-// Stamp writes into s how the target that i describes is built, and what came of the run o.
+// Stamp writes into s how the target that i describes is built, and what came of its run o. That
+// includes the settings and arguments that s has left out.
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
 	b := i.buildFlags(pkgDir)
@@ -61,6 +62,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	if o.Played == nil {
 		return
 	}
+	repro.Complete(s, o.Played)
 	s.Machines, s.Go, s.Tool = o.Played.Machines, o.Played.Go, Version()
 	if o.Fault != wire.OK {
 		s.Run = o.Played.Hash

@@ -132,7 +132,7 @@ func (m *measurement) study(steps []int) (*Study, error) {
 		m.Needs = append(m.Needs, m.step(i))
 	}
 	m.joinRepeats()
-	for _, setting := range s.Set {
+	for _, setting := range m.changed {
 		m.Needs = append(m.Needs, m.setting(setting))
 	}
 	m.Faultless = m.faultless()
@@ -185,11 +185,12 @@ type measurement struct {
 	latest   time.Duration // until which a failing run has waited for a step
 	passing  [byAll + 1][][]byte
 	others   map[string]int
+	changed  scenario.Choices // the settings of the scenario that do not have their first value
 	err      error
 }
 
 func newMeasurement(ctx context.Context, r repro.Runner, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) *measurement {
-	return &measurement{ctx: ctx, runner: r, scenario: s, same: same, seeds: seeds, others: map[string]int{}}
+	return &measurement{ctx: ctx, runner: r, scenario: s, same: same, seeds: seeds, changed: s.Set, others: map[string]int{}}
 }
 
 // A series returns the scenario of its nth run.
@@ -249,7 +250,7 @@ func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) tally {
 
 func (m *measurement) setting(c scenario.Choice) Need {
 	rest := m.scenario.Clone()
-	rest.Set = rest.Set.Without(c.Name)
+	rest.Set = m.changed.Without(c.Name)
 	n, t := Need{Step: -1, Setting: c, With: m.Rate, with: m.base}, m.rate(byStep, m.seeds, m.fresh(rest), 0)
 	n.Without, n.Needed = t.own, m.lowers(t, n)
 	return n
@@ -293,6 +294,9 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally
 			m.passing[byAll] = append(m.passing[byAll], o.Input)
 		default:
 			m.passing[d] = append(m.passing[d], o.Input)
+		}
+		if d == bySeed && o.Played != nil && o.Played.Settings != nil {
+			m.changed = repro.ChangedSettings(o.Played)
 		}
 		t.own.Runs++
 		if t.any.Runs++; o.Fault != wire.OK {

@@ -113,7 +113,7 @@ func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.O
 		r.Scenario.Expect = r.Key
 	}
 	runs.doing = "measuring what the failure needs"
-	if r.Study, err = cause.MeasureSteps(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds(), r.worthRemoving()); err != nil {
+	if r.Study, err = cause.MeasureSteps(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds(failing), r.worthRemoving()); err != nil {
 		return err
 	}
 	runs.doing = "comparing failing and passing runs"

@@ -22,9 +22,9 @@ func (r *Report) isFailure(o wire.Outcome) bool {
 }
 
 // seeds returns how many runs each rate of the study gets: fewer if there are many rates.
-func (r *Report) seeds() int {
+func (r *Report) seeds(failing wire.Outcome) int {
 	const few, clear = 2, 8 // see cause.Measure
-	if len(cause.Acting(r.Scenario))+len(r.Scenario.Set) <= few {
+	if len(cause.Acting(r.Scenario))+len(repro.ChangedSettings(failing.Played)) <= few {
 		return r.Runs
 	}
 	return max(r.Runs/2, min(r.Runs, clear))

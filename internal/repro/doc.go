@@ -16,6 +16,8 @@
 //	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
 //	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
 //
+// The edits leave out first values, and the results write them all out; values.go has both forms.
+//
 // Every result has failed in a run of its own, so the search can stop at any time. It keeps to
 // the faults that the harness lets a search choose, unless the input does not. Its runs are bounded
 // and have fixed seeds: without a deadline the result depends only on the input and the number of lanes.

@@ -16,13 +16,16 @@ type witness struct {
 	length time.Duration
 	missed bool   // a step has waited in vain
 	text   string // of the failure
+
+	choices *wire.Played // only its Settings and Args
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 	if s.Run = o.Played.Hash; len(s.Machines) > 0 { // a setting may have changed them
 		s.Machines = o.Played.Machines
 	}
-	return witness{s, o.Played.Acted, o.Played.Failed, time.Duration(o.Played.Digest.Length), o.Played.Missed != nil, o.Text}
+	p := o.Played
+	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args}}
 }
 
 // reached returns how many steps have acted.

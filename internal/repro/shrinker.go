@@ -44,7 +44,7 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		defer stop()
 	}
 	m.best.Scenario = s
-	k := &shrinker{minimizer: m, ctx: searching, input: s, trials: trials{tallies: map[string]*tally{}}}
+	k := &shrinker{minimizer: m, ctx: searching, trials: trials{tallies: map[string]*tally{}}}
 	if !k.begin(s.Clone()) {
 		return k.err
 	}
@@ -80,7 +80,7 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 	return err
 }
 
-// begin makes s the best, and reports whether it fails.
+// begin makes the brief form of s the input and the best, and reports whether it fails.
 func (k *shrinker) begin(s *scenario.Scenario) bool {
 	k.status.Doing = "recording the states of the run"
 	o, err := k.Census(k.ctx, s.Format())
@@ -94,6 +94,8 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 	if k.err = err; !fails {
 		return false
 	}
+	abbreviate(s, o.Played)
+	k.input = s.Clone()
 	k.best, k.unlimited = witnessOf(s, o), o.Played.BeyondLimits
 	k.timeout = max(leastTimeout, round(k.best.length/time.Duration(o.Played.Digest.Turns+1)*cheapTurns))
 	for i := range k.best.reached() {
@@ -153,7 +155,7 @@ func (k *shrinker) adopt(w witness) {
 	}
 }
 
-// show makes w the result.
+// show makes the complete form of w the result.
 func (k *shrinker) show(w witness) {
 	s := w.Clone()
 	if s.Fails, s.Seeds = 0, 0; !w.missed { // the timeout has played no part in the run
@@ -162,6 +164,7 @@ func (k *shrinker) show(w witness) {
 	if same(s, k.input) { // there may be no time to measure it again
 		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
+	Complete(s, w.choices)
 	k.publish(Shrunk{s.Format(), s, w.text})
 }
 

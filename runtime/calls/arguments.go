@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 )
 
 // An input makes a value from the arguments of a call. That of an optional one is invalid if the
@@ -14,14 +15,16 @@ import (
 type input func(*call) reflect.Value
 
 // A span is the arguments of a move from one index to before another.
-type span struct{ from, to int }
+type span = operation.Span
 
 // A signature flattens the parameters of one move into arguments.
 type signature struct {
 	*catalog
 	*move
 	args     []cluster.Arg
+	implied  []operation.Implication // those without a condition get that of the enclosing place
 	names    map[string]bool
+	members  []int         // the arguments that come with the latest group
 	within   []interface{} // the structs and constructors around the current place
 	maxDepth int           // of those
 }
@@ -46,7 +49,7 @@ func (c *catalog) addArguments(m *move) {
 	for depth := maxDepth; ; depth-- {
 		s := &signature{catalog: c, move: m, names: map[string]bool{}, maxDepth: depth}
 		if s.addChain(); len(s.args) <= maxArgs || depth == 0 {
-			m.args = s.args
+			m.args, m.implications = s.args, s.implied
 			break
 		}
 	}
@@ -75,9 +78,9 @@ func (s *signature) addChain() {
 			l.inputs = s.parameters(l.function, l.params, place{})
 			continue
 		}
-		l.span.from = len(s.args)
+		from := len(s.args)
 		l.inputs = s.parameters(l.function, l.params, place{path: l.name, optional: true})
-		l.span.to = s.atLeastOne(l.span.from, l.name)
+		l.span = s.group(from, l.name)
 	}
 	if p := (place{path: "ctx", name: "ctx", optional: true}); hasContext && !s.skips(p) {
 		s.deadline = s.scalar(durationType, p, s.givenValues(durationType, p, deadlines))
@@ -93,13 +96,25 @@ func (s *signature) add(a cluster.Arg) int {
 	return len(s.args) - 1
 }
 
-// atLeastOne adds an argument that only says that something is there, unless there are others
-// since some index. It returns the index after them.
-func (s *signature) atLeastOne(from int, path string) (to int) {
+// group returns the arguments since some index, which are those of something that is there if a
+// call gives one of them. If there are none, it adds one that only says that.
+func (s *signature) group(from int, path string) span {
 	if len(s.args) == from {
-		s.add(cluster.Arg{Name: path, Values: []string{"true"}, Optional: true})
+		s.imply(s.add(cluster.Arg{Name: path, Values: []string{"true"}, Optional: true}))
 	}
-	return len(s.args)
+	own := span{From: from, To: len(s.args)}
+	s.members = nil
+	for i := range s.implied {
+		if rule := &s.implied[i]; rule.Arg >= from && rule.If == (span{}) {
+			rule.If, s.members = own, append(s.members, rule.Arg)
+		}
+	}
+	return own
+}
+
+// imply notes that an optional argument has a value whenever the group around it is there.
+func (s *signature) imply(arg int) {
+	s.implied = append(s.implied, operation.Implication{Arg: arg})
 }
 
 // parameters returns what makes the arguments of a method or a constructor at a place.
@@ -174,7 +189,7 @@ func (s *signature) ifGiven(from int, path string, in input) input {
 	if in == nil {
 		return nil
 	}
-	own := span{from, s.atLeastOne(from, path)}
+	own := s.group(from, path)
 	return func(c *call) reflect.Value {
 		if !c.gives(own) {
 			return reflect.Value{}
@@ -195,7 +210,7 @@ func (s *signature) value(t reflect.Type, p place) input {
 		return in
 	}
 	if makers := s.constructorsOf(t); len(makers) > 0 {
-		return choice(s.alternatives(makers, p))
+		return s.choice(makers, p)
 	}
 	switch t.Kind() {
 	case reflect.Ptr:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A call is one execution of a move. It lasts as long as its streams and callbacks do.
@@ -50,12 +51,7 @@ func (a *arguments) gives(s span) bool {
 		a.forced = false
 		return true
 	}
-	for _, given := range a.given[s.from:s.to] {
-		if given {
-			return true
-		}
-	}
-	return false
+	return s.HasAny(a.given)
 }
 
 // selector returns the argument with some index, which selects a handle.
@@ -71,7 +67,7 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 	c := &call{session: s, arguments: argumentsOf(m.args, lookup), machine: machine, settled: make(chan struct{}, 1)}
 	receiver, err := c.receiverOf(m)
 	if err != nil {
-		return err
+		return spec.NotCalled{Err: err}
 	}
 	c.connection, c.label = receiver.connection, receiver.label
 	if m.label >= 0 {
@@ -137,20 +133,20 @@ func (c *call) run(m *move, receiver reflect.Value) error {
 func (c *call) invoke(m *move, receiver reflect.Value) error {
 	for _, i := range m.fields {
 		if receiver = reflect.Indirect(receiver).Field(i); isNil(receiver) {
-			return errors.New("the field of the client is nil")
+			return spec.NotCalled{Err: errors.New("the field of the client is nil")}
 		}
 	}
 	var results []reflect.Value
 	for _, l := range m.chain {
-		if l.span.to > 0 && !c.gives(l.span) {
+		if l.span.To > 0 && !c.gives(l.span) {
 			continue
 		}
 		if results != nil {
 			receiver = results[0]
 		}
 		args := l.inputs(c)
-		if _, err := c.progress(); err != nil {
-			return err
+		if _, err := c.progress(); err != nil { // such as a handle that no call has returned
+			return spec.NotCalled{Err: err}
 		}
 		results = l.call(receiver.MethodByName(l.name), args)
 	}

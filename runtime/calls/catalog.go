@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 )
 
 // A catalog is all that can be called with a client. It follows from types alone.
@@ -46,6 +47,8 @@ type move struct {
 	label    int // that of the argument that names what the call is about, or -1
 	deadline int // that of the argument for the deadline, or -1
 	lasting  bool
+
+	implications []operation.Implication // which optional arguments come with which others
 
 	needs   string
 	makes   []string

@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 )
 
 // This file has the inputs with alternatives: options, constructors and oneofs. An alternative
@@ -68,9 +69,22 @@ func (s *signature) construct(maker *constructor, p place) input {
 
 // choice returns the input for the first alternative that is there. If none is, it takes the
 // first with the first values of its arguments.
-func choice(alternatives []input) input {
+func (s *signature) choice(makers []*constructor, at place) input {
+	from := len(s.args)
+	var alternatives []input
+	var fallback []int // the arguments that come with the first alternative
+	for i := range makers {
+		more := s.alternatives(makers[i:i+1], at)
+		if len(alternatives) == 0 {
+			fallback = s.members
+		}
+		alternatives = append(alternatives, more...)
+	}
 	if len(alternatives) == 0 {
 		return nil
+	}
+	for _, arg := range fallback {
+		s.implied = append(s.implied, operation.Implication{Arg: arg, Unless: span{From: from, To: len(s.args)}})
 	}
 	return func(c *call) reflect.Value {
 		if v := firstGiven(c, alternatives); v.IsValid() {

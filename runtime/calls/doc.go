@@ -52,10 +52,14 @@
 // the build, if it sees the type of the function that is assigned to [Client.Connect]. Otherwise
 // parameters are arg1, arg2 and so on, enums are numbers, and options are those of [Client.Funcs].
 //
+// A stored scenario has every argument that its calls use. Only an option within a constructor
+// has no arguments in the step: it gets the first values.
+//
 // # Failures
 //
 // An error of a call is feedback, and so is a panic of the client or a call that does not return. After
-// Close, and when a connection seems broken, the next call connects again.
+// Close, and when a connection seems broken, the next call connects again. A step whose method is not
+// called, for lack of a connection or a handle, has no effect: its scenario does not pass.
 //
 // A run fails if a server panics, exits or violates an assertion. So it does if a server logs a panic that
 // it has recovered from: a handler's in net/http, or an error of Go's runtime such as a nil dereference.

@@ -48,6 +48,9 @@ func (s *signature) leaf(t reflect.Type, p place) input {
 		return nil
 	}
 	i := s.scalar(t, p, values)
+	if p.optional {
+		s.imply(i)
+	}
 	if r, err := s.referenceIn(values[0]); !p.optional && err == nil && r.pool != nil {
 		if !r.pool.counter && !contains(s.makes, r.pool.name) {
 			s.needs = r.pool.name

@@ -5,12 +5,14 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/locks"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // This is what package calls needs: a cluster's inside, and an answer from the machines that run
 // other programs, which do not import it.
 func init() {
+	spec.Imply = func(move interface{}, rules []operation.Implication) { move.(*Move).implications = rules }
 	spec.Access = func(cluster interface{}) (*spec.Spec, func(error)) {
 		c := cluster.(*Cluster)
 		return &c.spec, c.refuse

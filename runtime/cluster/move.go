@@ -40,6 +40,7 @@ func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 type Move struct {
 	// Needs names a kind of resource, such as "table". The move's function is called only
 	// after one that Makes it has returned nil in the same run. It waits for those that are still running.
+	// If none has, its step has no effect, and a scenario with such a step does not pass.
 	Needs string
 	Makes []string
 
@@ -57,9 +58,10 @@ type Move struct {
 	// operation has its name, the move appends the first free number from 2 on: write2.
 	Numbered bool
 
-	name string
-	do   func(Call) error
-	args []Arg
+	name         string
+	do           func(Call) error
+	args         []Arg
+	implications []operation.Implication
 }
 
 // An Arg is an argument of a move.
@@ -67,7 +69,8 @@ type Arg struct {
 	Name string
 
 	// Values are those that the search draws. Calls meet if there are few, and if arguments
-	// that name the same objects have the same ones. A step that leaves out the argument means the first.
+	// that name the same objects have the same ones. A step that leaves out the argument means the first,
+	// but the scenarios that ijongo stores write it out.
 	Values []string
 
 	// Optional lets a call have no value for it. Each run uses a few of these arguments.
@@ -241,7 +244,7 @@ func (m *Move) check(servers []string) error {
 }
 
 func (m *Move) operation() spec.Operation {
-	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background}
+	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background, Implications: m.implications}
 	if o.Weight == 0 {
 		o.Weight = 1
 	}

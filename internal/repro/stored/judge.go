@@ -77,7 +77,8 @@ func (in *Input) IdleSteps(v *repro.Verdict) (errs []error) {
 	return errs
 }
 
-// Reseed gives a scenario a seed with which it fails as it expects, and returns that outcome.
+// Reseed gives a scenario a seed with which it fails as it expects, and the values that it has left
+// out. It returns that outcome.
 func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	v, err := in.JudgeScenario(ctx, in.failure().Runs(repro.ReplayRule, in.Description))
 	if err != nil {
@@ -90,6 +91,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", in.Path, v.Tried))
 	}
 	in.Scenario.Seed = v.Seed
+	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)
 	in.Data = in.Scenario.Format()
 	return v.Outcome, nil
 }

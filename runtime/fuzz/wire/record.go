@@ -19,6 +19,9 @@ type Played struct {
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
+	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
+	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step
+
 	Workloads *Workloads `json:",omitempty"`
 
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
@@ -42,6 +45,12 @@ type Played struct {
 
 	// Idle has the steps of a scenario that have had no effect, or not the one that they name.
 	Idle []Idle `json:",omitempty"`
+}
+
+// A Choice is the value of a setting, or of an argument of a call.
+type Choice struct {
+	Name, Value string
+	Implied     bool `json:",omitempty"` // the run is the same if its scenario leaves this out
 }
 
 // An Idle is a step that has not acted as written.

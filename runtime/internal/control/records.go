@@ -52,4 +52,5 @@ const (
 	OnClients
 	OwnCode
 	GoneOn
+	NotCalled
 )

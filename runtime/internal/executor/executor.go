@@ -188,6 +188,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	if o.LeftOut, err = e.foreign(j); o.LeftOut != "" || err != nil {
 		return o, err
 	}
+	played.Settings, played.Args = choicesOf(j)
 	e.played, j.Watch.Census = j.Scenario, e.request.Census
 	var output []byte
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {

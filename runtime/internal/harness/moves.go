@@ -28,6 +28,7 @@ type call struct {
 	*spec.Operation
 	step    *script.Step
 	machine string
+	pending *int // how many calls of the step have not turned out to be NotCalled
 }
 
 // Chosen returns the settings of the current run.
@@ -65,14 +66,15 @@ func (h *Harness) awaitSetup() {
 
 // do is the effect of a step that calls an operation.
 func (h *Harness) do(s *script.Step, at time.Duration, on spec.Set) {
-	o := &h.Operations[s.Amount]
-	for _, machine := range h.names.Of(on) {
+	o, machines := &h.Operations[s.Amount], h.names.Of(on)
+	pending := len(machines)
+	for _, machine := range machines {
 		machine := machine
 		if !o.Searched {
 			time.AfterFunc(at-Now(), func() { o.Do(machine, nil) })
 			continue
 		}
-		c := &call{o, s, machine}
+		c := &call{o, s, machine, &pending}
 		h.running = append(h.running, c)
 		time.AfterFunc(at-Now(), func() { h.call(c) })
 	}
@@ -86,16 +88,21 @@ func (h *Harness) call(c *call) {
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
 	began, how := Now(), control.Succeeded
 	invocation := Invoke(c.Name, c.machine)
-	if called, err := h.attempt(c); err != nil {
+	switch err := h.attempt(c).(type) {
+	case nil:
+		result.Succeed(Now() - began)
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
+	case spec.NotCalled:
+		result.Fail(err.Error())
+		how = control.Rejected
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": not called, as "+err.Error())
+		h.noteNotCalled(c, err)
+	default:
 		message := err.Error()
 		result.Fail(message)
-		if text, how = text+": "+message, control.Indeterminate; !called {
-			how = control.Rejected
-		}
-	} else {
-		result.Succeed(Now() - began)
+		how = control.Indeterminate
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": "+message)
 	}
-	record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
 	invocation.Complete(how)
 	h.finished(c)
 	h.check(h.Always)
@@ -103,20 +110,28 @@ func (h *Harness) call(c *call) {
 
 // attempt calls the function of a move, unless it is for other machines or nothing has made what it
 // needs. Neither a variation nor shrinking can know who will have a role, or which calls will succeed.
-func (h *Harness) attempt(c *call) (called bool, err error) {
+func (h *Harness) attempt(c *call) error {
 	if !c.IsFor(c.machine) {
-		return false, fmt.Errorf("not called, as %s is not among its Machines", c.machine)
+		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
 	}
 	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
-		return false, fmt.Errorf("not called, as no move has made its %s", c.Needs)
+		return spec.NotCalled{Err: fmt.Errorf("no move has made its %s", c.Needs)}
 	}
-	err = c.Do(c.machine, c.step.Args.Unpack())
+	err := c.Do(c.machine, c.step.Args.Unpack())
 	for _, resource := range c.Makes {
 		if err == nil && spec.Index(h.made, resource) < 0 {
 			h.made = append(h.made, resource)
 		}
 	}
-	return true, err
+	return err
+}
+
+// noteNotCalled records that a step has had no effect, once that is so on all its machines.
+func (h *Harness) noteNotCalled(c *call, why error) {
+	if *c.pending--; *c.pending == 0 {
+		h.block.Status.Idle++
+		recordIdle(c.step, control.NotCalled, c.machine, why.Error())
+	}
 }
 
 // followsMaker reports whether an earlier call is still making what one needs. That waits for it, so

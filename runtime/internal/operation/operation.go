@@ -15,6 +15,8 @@ type Operation struct {
 	Machines   []string
 	Weight     float64
 	Background bool
+
+	Implications []Implication // only package calls has these
 }
 
 // An Arg is a cluster.Arg.

@@ -15,12 +15,10 @@ type Setting struct {
 	Manual bool   // only users choose it
 }
 
-// Chosen returns the settings that do not have their first value, as a scenario records them.
+// Chosen returns all settings with their values, as a scenario records them.
 func (c *Spec) Chosen() (all scenario.Choices) {
 	for _, s := range c.Settings {
-		if s.Value != s.Values[0] {
-			all = append(all, scenario.Choice{Name: s.Name, Value: s.Value})
-		}
+		all = append(all, scenario.Choice{Name: s.Name, Value: s.Value})
 	}
 	return all
 }

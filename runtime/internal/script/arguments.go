@@ -41,7 +41,8 @@ func (p *Packed) Unpack() (all scenario.Choices) {
 	return all
 }
 
-// choices packs some choices, or refuses the first for which there is no room.
+// choices packs some choices, or refuses the first for which there is no room. They are in their
+// brief form, so that first values take no room, and the run is the same whether they are written or not.
 func (c *Compiler) choices(out *Packed, all scenario.Choices, what string) {
 	for i := range all {
 		if operation.Size(all[:i+1]) > operation.MaxArgs {
@@ -68,7 +69,7 @@ func (c *Compiler) call(out *Step, a *scenario.Action, at scenario.Pos) {
 	for _, given := range a.Args {
 		c.argument(o, given)
 	}
-	c.choices(&out.Args, a.Args, "arguments")
+	c.choices(&out.Args, o.Brief(a.Args), "arguments")
 }
 
 func (c *Compiler) argument(o *operation.Operation, given scenario.Choice) {

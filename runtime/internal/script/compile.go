@@ -39,7 +39,7 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch,
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}
-	k.choices(&k.out.Chosen, s.Set, "settings")
+	k.choices(&k.out.Chosen, c.BriefSettings(s.Set), "settings")
 	k.steps(s.Steps, 0)
 	k.checkRoom(s.Steps)
 	return k.out, k.err

@@ -1,5 +1,17 @@
 package spec
 
+import "github.com/ijongo/ijongo/runtime/internal/operation"
+
 // Access is what other packages of this module may do with a *cluster.Cluster, beyond its API.
 // Package cluster sets it.
 var Access func(cluster interface{}) (s *Spec, refuse func(mistake error))
+
+// Imply gives a *cluster.Move its implications. Package cluster sets it.
+var Imply func(move interface{}, rules []operation.Implication)
+
+// NotCalled is the error of a move that has not got as far as the call that it stands for. Its step
+// has had no effect.
+type NotCalled struct{ Err error }
+
+func (e NotCalled) Error() string { return e.Err.Error() }
+func (e NotCalled) Unwrap() error { return e.Err }

@@ -18,8 +18,9 @@ type Variants struct {
 	known map[string]*Spec // by the text of their choices
 }
 
-// maxVariants bounds those that are kept. The combinations of a few settings are many more.
-const maxVariants = 256
+// maxVariants bounds the keys that are kept, two for each variant. The combinations of a few settings
+// are many more.
+const maxVariants = 512
 
 // With returns the cluster that has some choices.
 func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
@@ -33,10 +34,11 @@ func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	if v.known == nil || len(v.known) == maxVariants {
+	if v.known == nil || len(v.known) >= maxVariants {
 		v.known = map[string]*Spec{}
 	}
 	s.Variants, v.known[key] = v, s
+	v.known[s.Schedules().Chosen().String()] = s // as the scenarios of its runs name it
 	return s, nil
 }
 
@@ -71,6 +73,19 @@ func (s *Spec) Setting(name string) *schedule.Setting {
 		}
 	}
 	return nil
+}
+
+// BriefSettings returns those of a scenario's settings that do not have their first value, in the
+// order of their declaration.
+func (s *Spec) BriefSettings(set scenario.Choices) (brief scenario.Choices) {
+	for _, declared := range s.Settings {
+		for _, c := range set {
+			if c.Name == declared.Name && c.Value != declared.Values[0] {
+				brief = append(brief, c)
+			}
+		}
+	}
+	return brief
 }
 
 // ParseChoices reads lines of NAME=VALUE.

@@ -325,7 +325,15 @@ func (s *Search) canContinue(p *scenario.Scenario) bool {
 	if len(c.Settings) > 0 {
 		c, err = s.Variant(schedule.SettingsIn(p.Set))
 	}
-	return err == nil && strings.Join(p.Machines, " ") == strings.Join(c.Machines, " ") && p.Set.String() == c.Chosen().String()
+	if err != nil || strings.Join(p.Machines, " ") != strings.Join(c.Machines, " ") {
+		return false
+	}
+	for _, setting := range c.Settings {
+		if schedule.SettingsIn(p.Set)(setting) != setting.Value { // -set has fixed another value, or it is an option
+			return false
+		}
+	}
+	return true
 }
 
 // Describe adds the state of the search to a report.

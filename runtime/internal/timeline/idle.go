@@ -30,6 +30,9 @@ var idleTexts = [...]string{
 
 // idleText puts a record of recordIdle into words.
 func idleText(s *scenario.Step, why control.Idleness, machines, text string) string {
+	if why == control.NotCalled {
+		return fmt.Sprintf("%s was not called on %s: %s (see what the steps above return, in the timeline)", s.Name, machines, text)
+	}
 	if why != control.NoFile || s.Name == "" {
 		return strings.Replace(idleTexts[why], "MACHINES", machines, 1)
 	}
