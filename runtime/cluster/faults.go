@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"sort"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Faults is a set of kinds of fault.
@@ -48,6 +50,8 @@ const inComplement = Kill | Power | Pause | Cut | Slow | Disk | Clock | Upgrade
 // complement. Such bits stay, so that the result is never the default.
 func (f Faults) meant() Faults {
 	switch {
+	case f == 0 && !defaults.StopAndJoin.On():
+		return DefaultFaults &^ (Stop | Join)
 	case f == 0:
 		return DefaultFaults
 	case f&^everything != 0:
@@ -88,10 +92,21 @@ func (c *Cluster) limitFaults() error {
 	switch d := c.LongestOutage; {
 	case d > schedule.MaxOutage:
 		return fmt.Errorf("LongestOutage is %v (write at most %v)", d, schedule.MaxOutage)
-	case d == 0:
+	case d == 0 && defaults.Outages.On():
 		s.LongestOutage, s.DefaultOutage = schedule.DefaultOutage, true
 	case d > 0:
 		s.LongestOutage = d
 	}
 	return nil
+}
+
+// overridden returns the defaults of which the harness has made its own choice.
+func (c *Cluster) overridden() map[defaults.Default]bool {
+	_, ownLinks := c.spec.OwnFaults[scenario.Clients]
+	return map[defaults.Default]bool{
+		defaults.StopAndJoin:        !c.spec.DefaultFaults,
+		defaults.Outages:            c.LongestOutage != 0,
+		defaults.InconclusiveOutage: c.LongestOutage != 0,
+		defaults.ClientLinks:        ownLinks,
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/executor"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -100,6 +101,7 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 		if layout.Note, err = e.Note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)
 		}
+		layout.Note = defaults.Advise(layout.Note, true, c.overridden())
 	}
 	if config.Target == f.Name() { // not for AFL++, which maps its memory over the program's counters
 		ijon.Remote()

@@ -7,6 +7,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 // ownFault returns an error if the run that has just been settled has failed because of ijongo
@@ -61,7 +62,7 @@ func (s *skipping) count(o *wire.Outcome, corpus int) error {
 	if corpus != s.corpus {
 		s.corpus, s.runs = corpus, 0
 	}
-	if s.runs++; s.runs < maxSkipped {
+	if s.runs++; s.runs < maxSkipped || !defaults.SkippedSearches.On() {
 		return nil
 	}
 	return fmt.Errorf("the fuzz function has skipped every run, the last %d without new coverage (add an input that it accepts with f.Add)", s.runs)

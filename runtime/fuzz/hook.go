@@ -143,6 +143,9 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 		Defaults:    defaults.Names(),
 	}
 	d.Module, d.Manifest = ijon.Program()
+	if !d.IsCluster() { // package cluster knows what its harness has overridden
+		d.Note = defaults.Advise(d.Note, false, nil)
+	}
 	var failed error
 	f.Fuzz(like(fn, func(t *testing.T, values []reflect.Value) {
 		seed, err := signature.Flat(values)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 // A verdict is what a run without a failure has shown.
@@ -75,7 +76,7 @@ func (d *driver) cannotDecide(why string) {
 // doubtUnproven leaves a run without faults undecided if a kind of operation has never succeeded:
 // it tests nothing, and may exempt values from the checks.
 func (d *driver) doubtUnproven() {
-	if run := d.run(); run == nil || !run.Faultless() {
+	if run := d.run(); run == nil || !run.Faultless() || !defaults.FailingOperations.On() {
 		return
 	}
 	for _, k := range d.done.Kinds {

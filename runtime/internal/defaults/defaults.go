@@ -88,9 +88,9 @@ func Names() (names []string) {
 	return names
 }
 
-// Advice returns a line that says what a newer version would add to a target, and how to get it. It
-// returns "" if there is nothing. It leaves out the defaults that the harness has overridden.
-func Advice(isCluster bool, overridden map[Default]bool) string {
+// Advise adds a line to the note with which a search begins, if a newer version would add defaults to
+// the target. It leaves out those that the harness has overridden.
+func Advise(note string, isCluster bool, overridden map[Default]bool) string {
 	var lacking []string
 	for _, r := range table {
 		if !r.On() && !overridden[r.Default] && (isCluster || r.anyTarget) {
@@ -98,8 +98,11 @@ func Advice(isCluster bool, overridden map[Default]bool) string {
 		}
 	}
 	if len(lacking) == 0 {
-		return ""
+		return note
 	}
-	return "go.mod requires runtime " + Required + ", whose defaults apply; a newer version adds " + strings.Join(lacking, ", ") +
+	if note != "" {
+		note += "\n"
+	}
+	return note + "go.mod requires runtime " + Required + ", whose defaults apply; a newer version adds " + strings.Join(lacking, ", ") +
 		" (run go get github.com/ijongo/ijongo/runtime@latest)"
 }

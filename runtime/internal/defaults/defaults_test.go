@@ -55,19 +55,19 @@ func TestOnDoesNotAllocate(t *testing.T) {
 	}
 }
 
-func TestAdvice(t *testing.T) {
+func TestAdvise(t *testing.T) {
 	require(t, "v0.0.0")
-	if got := Advice(true, nil); got != "" || len(Names()) != len(table) {
+	if got := Advise("", true, nil); got != "" || len(Names()) != len(table) {
 		t.Errorf("the newest version has %q, and the advice %q", Names(), got)
 	}
 	require(t, release1b1ab79)
-	if got := Advice(true, nil); !strings.Contains(got, "adds long outages, ") || strings.Contains(got, "Stop") {
+	if got := Advise("", true, nil); !strings.Contains(got, "adds long outages, ") || strings.Contains(got, "Stop") {
 		t.Errorf("for a cluster: %s", got)
 	}
-	if got := Advice(true, map[Default]bool{Outages: true}); strings.Contains(got, "long outages") {
+	if got := Advise("", true, map[Default]bool{Outages: true}); strings.Contains(got, "long outages") {
 		t.Errorf("for a cluster with its own outages: %s", got)
 	}
-	if got := Advice(false, nil); !strings.Contains(got, "adds an error if every run is skipped (run go get ") {
+	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped (run go get ") {
 		t.Errorf("for another target: %s", got)
 	}
 }

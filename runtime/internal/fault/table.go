@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 const ms = time.Millisecond
@@ -165,7 +166,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "fillblocks", Lasts: "for", Example: "fillblocks a for 1s"},
 	Effect: "`filldisk`, but empty files can be created",
-	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk,
+	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk, Default: defaults.FullBlocks,
 	Events: []Event{{Position: 31, Weight: 1}},
 	Sweep:  Sweep{Weight: 1},
 }}

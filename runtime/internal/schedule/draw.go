@@ -63,7 +63,7 @@ func (c *Spec) drawEvent(r *mutate.RNG, at time.Duration) event {
 func (c *Spec) drawKind(r *mutate.RNG, span fault.Span) (chosen *kind) {
 	sum := 0
 	for i := range kinds {
-		if k := &kinds[i]; k.Span == span && c.Allows(k.move) && k.verb != scenario.Do {
+		if k := &kinds[i]; k.Span == span && c.allowsKind(k) && k.verb != scenario.Do {
 			if sum += k.Weight; r.Intn(sum) < k.Weight {
 				chosen = k
 			}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -36,7 +37,7 @@ func (c *Spec) Allows(m *fault.Move) bool {
 	if m.Name == fault.Operation {
 		return len(c.Operations) > 0
 	}
-	allowed := c.anyFaults()&m.Class != 0
+	allowed := c.anyFaults()&m.Class != 0 && (m.Default == "" || m.Default.On())
 	if m.Name != fault.Version {
 		return allowed
 	}
@@ -46,6 +47,18 @@ func (c *Spec) Allows(m *fault.Move) bool {
 		}
 	}
 	return false
+}
+
+// DegradesClientLinks reports whether a search may make the links of the clients slow or lossy. A
+// harness that names the faults of their machine has decided that itself: see [Spec.Restrict].
+func (c *Spec) DegradesClientLinks() bool {
+	_, own := c.Own[scenario.Clients]
+	return own || defaults.ClientLinks.On()
+}
+
+// allowsKind reports whether a search may choose a kind of event.
+func (c *Spec) allowsKind(k *kind) bool {
+	return c.Allows(k.move) && (k.Shape != fault.ToClients || c.DegradesClientLinks())
 }
 
 // NextVersion returns the index of the version that a machine may change to, and reports whether
@@ -130,5 +143,5 @@ func (k *kind) describe() ijon.Kind {
 
 // generates reports whether the engine is to put a kind of event in its inputs. Revise makes the outages.
 func (c *Spec) generates(k *kind) bool {
-	return c.Allows(k.move) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
+	return c.allowsKind(k) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
 }

@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -125,7 +126,8 @@ var (
 )
 
 func newSiteTable(c *Config) *siteTable {
-	t := &siteTable{sites: make([]siteRecord, len(c.Sites)), reached: map[cause]*reach{}, choosers: newChoosers(), standIns: c.StandIns, symptoms: !c.Goal}
+	t := &siteTable{sites: make([]siteRecord, len(c.Sites)), reached: map[cause]*reach{}, choosers: newChoosers(), standIns: c.StandIns}
+	t.symptoms = !c.Goal && defaults.Preemptions.On() // the sweep delays goroutines at each state
 	t.delay = row{verb: scenario.Delay, move: &fault.Moves[scenario.Delay], target: scenario.It, atSite: true, delay: &delays[0]}
 	for i, s := range c.Sites {
 		if t.sites[i].Site = s; s.Kind == ijon.SiteGap {
@@ -223,7 +225,7 @@ type preempting struct {
 // planPreempting decides whether a round, or a run that scatters, preempts. A goal has its own states.
 func (s *Search) planPreempting(r *run) {
 	switch {
-	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults:
+	case len(s.sites.sites) == 0 || s.Goal || s.OnlyFaults || !defaults.Preemptions.On():
 	case r.arm == armCalls && len(s.sites.gaps) > 0 && s.RNG.Intn(sweepingOneIn) == 0:
 		r.preempts = true
 		s.planSweep(r)

@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -63,7 +64,9 @@ func rowsFor(c *schedule.Spec) (rows []row) {
 				r.weight *= backgroundWeight
 			}
 			for _, r := range r.links(len(c.Machines), c.Clients || len(c.Operations) > 0) {
-				rows = append(rows, r.delayed()...)
+				if !r.clients || !m.Sweep.Clients || c.DegradesClientLinks() {
+					rows = append(rows, r.delayed()...)
+				}
 			}
 		}
 	}
@@ -249,7 +252,7 @@ func (t *try) fits(c *schedule.Spec, at *Stop) bool {
 		return false
 	}
 	if t.move.Has(fault.OnGoroutine) && (at.Clients || at.Triggered) {
-		return at.Waits
+		return at.Waits && (!at.Clients || defaults.Preemptions.On())
 	}
 	return !t.move.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(at.Down|t.victims(at.It, len(c.Machines))) <= c.MostDown
 }
