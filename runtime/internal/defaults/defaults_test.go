@@ -1,6 +1,8 @@
 package defaults
 
 import (
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -69,5 +71,24 @@ func TestAdvise(t *testing.T) {
 	}
 	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped (run go get ") {
 		t.Errorf("for another target: %s", got)
+	}
+}
+
+func TestTheManualHasEveryRow(t *testing.T) {
+	manual, err := os.ReadFile("../../../docs/compatibility.md")
+	if os.IsNotExist(err) {
+		t.Skip("this module is not in its repository")
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	text := regexp.MustCompile("[`[]|\\]\\(.*?\\)").ReplaceAllString(string(manual), "") // without markup
+	for _, r := range table {
+		commit := r.after[strings.LastIndexByte(r.after, '-')+1:]
+		if len(commit) == 12 {
+			commit = commit[:7]
+		}
+		if want := "| " + commit + " | " + r.words; !strings.Contains(text, want) {
+			t.Errorf("docs/compatibility.md has no row that begins with %q", want)
+		}
 	}
 }

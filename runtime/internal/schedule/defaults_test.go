@@ -1,0 +1,45 @@
+package schedule
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// newFaults counts the steps that fill blocks, and those that degrade a link of the clients, among
+// drawn steps and those of arbitrary bytes.
+func newFaults(c *Spec) (fills, links int) {
+	all := drawn(c)
+	for seed := 0; seed < 50; seed++ {
+		all["noise"] = append(all["noise"], c.Decode(noise(seed, 200)).Scenario().Steps...)
+	}
+	for _, steps := range all {
+		for _, s := range steps {
+			near, far := c.ends(&s.Action, 0)
+			if m := &fault.Moves[s.Verb]; m.Verb == "fillblocks" {
+				fills++
+			} else if m.Sweep.Clients && (near|far)&clientsBit != 0 {
+				links++
+			}
+		}
+	}
+	return fills, links
+}
+
+func TestFaultsFollowTheRequiredVersion(t *testing.T) {
+	c := &Spec{Machines: []string{"a", "b"}, Faults: fault.Slow | fault.Cut | fault.Disk}
+	if fills, links := newFaults(c); fills == 0 || links == 0 {
+		t.Errorf("the newest version fills blocks %d times, and degrades the clients' links %d times", fills, links)
+	}
+	defaults.Required = "v0.0.0-20261226160128-e4f03505021a"
+	defer func() { defaults.Required = "" }()
+	if fills, links := newFaults(c); fills > 0 || links > 0 {
+		t.Errorf("1b1ab79 fills blocks %d times, and degrades the clients' links %d times", fills, links)
+	}
+	c.Own = map[string]fault.Class{scenario.Clients: fault.Slow}
+	if _, links := newFaults(c); links == 0 {
+		t.Error("the faults that the harness names for its clients do not apply")
+	}
+}
