@@ -6,12 +6,14 @@ import (
 	"path"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 )
 
 // Volume gives a machine a further file system of size bytes, mounted at the absolute name dir. It is
 // a device of its own, and empty at first and after a [Wipe]. Its free space follows the files on
-// it, and a write that does not fit fails with ENOSPC. Faults of the disk affect all volumes.
+// it, and a write that does not fit fails with ENOSPC. An fsync reaches only the volume of its file.
+// Faults of the disk affect all volumes.
 func (c *Cluster) Volume(machine, dir string, size int64) {
 	if c.described {
 		panic("cluster: Volume during a run (call it in the function for Fuzz)")
@@ -74,6 +76,12 @@ func (v volume) problem(earlier map[string]bool) string {
 // diskWords describes the disk of a machine to its kernel.
 func (c *Cluster) diskWords(machine string) string {
 	var words []string
+	if defaults.DeviceSync.On() {
+		words = append(words, "sync=volume")
+	}
+	if defaults.FailedSync.On() {
+		words = append(words, "failed=cached")
+	}
 	if c.Disks != "" {
 		words = append(words, string(c.Disks))
 	}

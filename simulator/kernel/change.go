@@ -10,6 +10,7 @@ import (
 // A change is one of names that is not on the disk yet, with all that it takes to undo it.
 type change struct {
 	number           int
+	device           int // see disk.device
 	kind             changeKind
 	from, to         string // from is "" if nothing was renamed
 	realFrom, realTo string

@@ -31,10 +31,10 @@ type disk struct {
 	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
 	idle  bool   // a sync does nothing
 	cutAt int    // the operation at which the power fails, or 0
-}
 
-// quiet is how long nothing was synced before a sync is rare.
-const quiet = instant(time.Second)
+	separate     bool // a sync reaches only the volume of its file
+	cachesFailed bool // a failed sync may leave its data readable, and all open files hear of it
+}
 
 // Root gives the machine a directory of its own. Whatever the program makes or changes
 // lies there, also for the next process of this machine. All else it sees as it is.
@@ -46,7 +46,9 @@ func (k *Kernel) Root(dir string, real ...string) error {
 	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
 	t.readHidden()
-	d.losePageCache()
+	if !d.losePageCache() {
+		d.inheritUnwritten()
+	}
 	removeAll(d.lost)
 	for _, dir := range []string{dir, t.own, d.lost} {
 		if err := mkdir(dir, 0o700); err != nil && err != syscall.EEXIST {
@@ -120,7 +122,7 @@ func (d *disk) renamed(p place, c change) {
 	if d == nil || p.outside {
 		return
 	}
-	c.number, c.to, c.realTo = d.count+1, p.name, p.real
+	c.number, c.to, c.realTo, c.device = d.count+1, p.name, p.real, d.device(nil, p.name)
 	d.changes = append(d.changes, c)
 	d.next()
 	if c.kind != created { // files.make knows the file
@@ -141,66 +143,6 @@ func (d *disk) last(upto int, some func(change) bool) {
 		}
 		return durable
 	})
-}
-
-// sync waits until a file or directory is on the disk. Others run meanwhile.
-func (d *disk) sync(o *file) error { return d.syncPart(o, everything) }
-
-// syncPart is sync for a part of a mapped file, or for everything.
-func (d *disk) syncPart(o *file, part span) error {
-	upto := d.next()
-	o.inode.capture(part, upto)
-	takes := d.f.latency()
-	if f := d.suffers(DiskSlow); f != nil {
-		takes += time.Duration(f.Arg)
-	}
-	d.f.sleep(takes)
-	now := d.f.k.net.now()
-	d.did(Operation{Call: "fsync", Name: or(o.name, "/")}, o.is(syscall.S_IFDIR) || now-d.synced > quiet)
-	d.synced = now
-	if d.suffers(DiskError) != nil {
-		unsure := o.inode.unsure()
-		o.inode.drop(&d.f.k.random)
-		if d.journalSync(o.inode, part, upto, syscall.EIO); unsure {
-			d.journalContents(o.inode, syscall.EIO)
-		}
-		return syscall.EIO
-	}
-	if d.journalSync(o.inode, part, upto, 0); d.idle {
-		return nil
-	}
-	if part == everything {
-		o.inode.last(upto)
-	} else {
-		o.inode.pin(upto)
-	}
-	name := or(o.name, "/")
-	switch d.names {
-	case "":
-		d.last(upto, nil)
-	case "btrfs":
-		d.last(upto, func(c change) bool { return c.in(name) || c.of(name) })
-	case "strict":
-		d.last(upto, func(c change) bool { return c.in(name) })
-	}
-	return nil
-}
-
-// syncAll is sync for all files and directories.
-func (d *disk) syncAll() {
-	upto := d.next()
-	for _, i := range d.dirty {
-		i.capture(everything, upto)
-	}
-	d.f.sleep(d.f.latency())
-	d.did(Operation{Call: "sync"}, false)
-	if d.journalSync(nil, everything, upto, 0); d.idle {
-		return
-	}
-	for _, i := range d.dirty {
-		i.last(upto)
-	}
-	d.last(upto, nil)
 }
 
 // PowerCut leaves in the directory of the machine what a disk may have kept: of what
@@ -225,26 +167,29 @@ func (d *disk) powerCut(seed uint64) {
 			d.journalContents(i, 0)
 		}
 	}
-	kept := len(d.changes) // names may last before what is in the files
-	if draw(&seed)%2 == 0 {
-		kept = int(draw(&seed) % uint64(len(d.changes)+1))
-	}
-	for n := len(d.changes) - 1; n >= kept; n-- {
-		// If later changes are durable, a link may be where a directory was.
-		if c, t := d.changes[n], k.files.tree; t.reaches(c.to) && t.reaches(c.from) {
-			c.undo(t)
-			d.journalChange(&d.changes[n], true)
-			k.report("lost", c.operation())
-		}
+	for rest := slices.Clone(d.changes); len(rest) > 0; { // each device has a journal of its own
+		device := rest[0].device
+		d.loseNames(slices.DeleteFunc(slices.Clone(rest), func(c change) bool { return c.device != device }), &seed)
+		rest = slices.DeleteFunc(rest, func(c change) bool { return c.device == device })
 	}
 	for _, i := range d.dirty { // only now it is known which files there are
 		k.reportLosses(i)
-		i.writes = nil
+		i.writes, i.unwritten = nil, nil
 	}
 }
 
-// latency draws how long it takes until data is on the disk: mostly less than a
-// millisecond, now and then some.
-func (f *files) latency() time.Duration {
-	return 100*time.Microsecond + time.Duration(draw(&f.k.random)%uint64(400*time.Microsecond))<<(draw(&f.k.random)%4)
+// loseNames undoes the last ones of the changes of one device, or none.
+func (d *disk) loseNames(changes []change, seed *uint64) {
+	kept := len(changes) // names may last before what is in the files
+	if draw(seed)%2 == 0 {
+		kept = int(draw(seed) % uint64(len(changes)+1))
+	}
+	for n := len(changes) - 1; n >= kept; n-- {
+		// If later changes are durable, a link may be where a directory was.
+		if c, t := &changes[n], d.f.tree; t.reaches(c.to) && t.reaches(c.from) {
+			c.undo(t)
+			d.journalChange(c, true)
+			d.f.k.report("lost", c.operation())
+		}
+	}
 }

@@ -17,6 +17,8 @@ import (
 //	names=strict   a name lasts once its folder was synced
 //	sync=never     a sync does nothing
 //	volume=N:DIR   DIR is the mount point of a volume of N bytes
+//	sync=volume    a sync reaches only the volume of its file; else all volumes
+//	failed=cached  the data of a failed sync may stay readable, though it is not on the disk
 func (k *Kernel) Disk(words string) error {
 	for _, word := range strings.Split(words, ",") {
 		key, value, _ := strings.Cut(word, "=")
@@ -47,8 +49,12 @@ func (k *Kernel) Disk(words string) error {
 			d.names = value
 		case word == "sync=never":
 			d.idle = true
+		case word == "sync=volume":
+			d.separate = true
+		case word == "failed=cached":
+			d.cachesFailed = true
 		default:
-			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never and volume=N:DIR)")
+			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, sync=volume, failed=cached and volume=N:DIR)")
 		}
 	}
 	return nil

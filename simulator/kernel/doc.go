@@ -41,9 +41,10 @@
 // A machine of a cluster has all that it changes in a directory of its own
 // ([Kernel.Root]): each name is resolved to a place (place.go), and a real file is
 // copied there before it changes (copyup.go). A power cut ([Kernel.PowerCut]) undoes
-// what was not synced: writes, any part of them, and names. An fsync of any file makes
-// earlier names durable, as on ext4 and xfs. That holds while the machine is down, too
-// (pagecache.go).
+// what was not synced: writes, sector by sector (survival.go), and names. That holds while
+// the machine is down, too (pagecache.go). An fsync of any file makes earlier names on its
+// volume durable, as on ext4 and xfs (sync.go). One that fails may leave data that can be read
+// and is not on the disk (unwritten.go).
 //
 // A child process is real. The simulation stands still while it computes, and so sees
 // the same each time if the child does the same; while it sleeps, simulated time

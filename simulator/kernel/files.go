@@ -44,6 +44,8 @@ type file struct {
 	refs   int      // descriptors
 	status int      // what the real F_GETFL has said, or 0
 
+	failures int // those of inode.failures that it need not report any more
+
 	output bool // it is that of a run: see stdio.go
 }
 

@@ -229,23 +229,3 @@ func (d *disk) truncateAt(p place, to int64) error {
 	defer i.release()
 	return d.truncate(i, fd, to)
 }
-
-// callSync takes as long as a disk does. Others run meanwhile.
-func (k *Kernel) callSync(a Args) (int, error) {
-	f := k.files
-	o := f.open[int(int32(a.A))]
-	if f.disk == nil || o == nil || o.outside || o.flags&pathOnly != 0 {
-		f.sleep(f.latency())
-		return 0, errPass
-	}
-	return 0, f.disk.sync(o)
-}
-
-func (k *Kernel) callSyncAll(Args) (int, error) {
-	if k.files.disk == nil {
-		k.files.sleep(k.files.latency())
-		return 0, nil
-	}
-	k.files.disk.syncAll()
-	return 0, nil
-}

@@ -37,6 +37,11 @@ type inode struct {
 	mapped    bool     // the program writes to it through memory
 	image     []extent // if so, its contents after the last of writes
 	observer  *disk    // and who compares it with them
+
+	// After a failed sync:
+	unwritten []extent // what the disk has where the page cache has other data that no sync will write
+	failures  int      // of writebacks
+	reported  int      // of these, those that a sync has reported
 }
 
 // An identity is what the real kernel knows a file by.

@@ -117,7 +117,16 @@ func (d *disk) journalSync(i *inode, part span, upto int, errno syscall.Errno) {
 	if i == nil {
 		d.f.k.journal(&e)
 	} else {
+		d.journalUnwritten(i)
 		d.journal(i, &e)
+	}
+}
+
+// journalUnwritten notes the parts of a file that the next entry of a sync does not cover.
+func (d *disk) journalUnwritten(i *inode) {
+	for n := 0; d.journals() && n < len(i.unwritten); n++ {
+		e := i.unwritten[n]
+		d.journal(i, &abi.Entry{Kind: abi.EntryUnwritten, Offset: e.at, Size: int64(len(e.data))})
 	}
 }
 

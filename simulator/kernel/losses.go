@@ -4,7 +4,7 @@ package kernel
 
 // An Operation is a change of a disk, or a sync.
 type Operation struct {
-	Call     string // write, truncate, fsync, sync, create, rename or unlink
+	Call     string // write, truncate, fsync, sync, create, rename or unlink; or unwritten, for the data of a failed sync
 	Name, To string // To is the new name of a rename
 	At, Size int64  // of a write; At is also the length of a truncate
 }
@@ -52,11 +52,11 @@ func (k *Kernel) report(fate string, op Operation) {
 
 // reportLosses reports what [inode.lose] has left out of a file, if that still has a name.
 func (k *Kernel) reportLosses(i *inode) {
-	if len(i.writes) == 0 {
+	if len(i.writes)+len(i.unwritten) == 0 || !k.files.hasName(i) {
 		return
 	}
-	if st, err := k.files.fstat(i.held); err != nil || int(st.Nlink) <= i.saved {
-		return
+	for _, e := range i.unwritten {
+		k.report("lost", Operation{Call: "unwritten", Name: i.name, At: e.at, Size: int64(len(e.data))})
 	}
 	for n := range i.writes {
 		switch w := &i.writes[n]; {
@@ -66,4 +66,10 @@ func (k *Kernel) reportLosses(i *inode) {
 			k.report("lost", w.operation(i))
 		}
 	}
+}
+
+// hasName reports whether the program has a name for a file that the disk holds.
+func (f *files) hasName(i *inode) bool {
+	st, err := f.fstat(i.held)
+	return err == nil && int(st.Nlink) > i.saved
 }

@@ -15,7 +15,8 @@ type mapping struct {
 	from, to uintptr
 	offset   int64 // in the file
 	inode    *inode
-	shared   bool // writes to it would reach a file on the disk
+	file     *file // by which it was mapped
+	shared   bool  // writes to it would reach a file on the disk
 }
 
 // An extent is a part of a file that has data. The rest of a long file is empty.
@@ -55,7 +56,7 @@ func (k *Kernel) callMmap(a Args) (int, error) {
 	if o == nil || a.D&syscall.MAP_ANON != 0 {
 		return at, nil
 	}
-	m.inode, m.shared = o.inode, f.onDisk(o) && o.writable() && a.D&syscall.MAP_SHARED != 0
+	m.inode, m.file, m.shared = o.inode, o, f.onDisk(o) && o.writable() && a.D&syscall.MAP_SHARED != 0
 	f.addMapping(m)
 	if f.onDisk(o) {
 		f.disk.journal(m.inode, &abi.Entry{Kind: abi.EntryMap, Name: o.name, Offset: m.offset, Size: int64(a.B)})
@@ -113,8 +114,8 @@ func (f *files) unmap(from, to uintptr) {
 			continue
 		}
 		f.mappings = slices.Delete(f.mappings, n, n+1)
-		f.addMapping(mapping{m.from, from, m.offset, m.inode, m.shared})
-		f.addMapping(mapping{to, m.to, m.offset + int64(to-m.from), m.inode, m.shared})
+		f.addMapping(mapping{m.from, from, m.offset, m.inode, m.file, m.shared})
+		f.addMapping(mapping{to, m.to, m.offset + int64(to-m.from), m.inode, m.file, m.shared})
 		if i := m.inode; m.shared {
 			if i.mappings--; i.mappings == 0 {
 				i.capture(everything, f.disk.count)
@@ -164,7 +165,7 @@ func (k *Kernel) callMsync(a Args) (int, error) {
 		} else {
 			f.disk.observe(m.inode)
 		}
-		if err := f.disk.syncPart(&file{inode: m.inode}, part); err != nil {
+		if err := f.disk.syncPart(m.file, part); err != nil {
 			return 0, err
 		}
 	}
@@ -208,14 +209,19 @@ func (i *inode) capture(s span, number int) {
 		i.observer.journalStores(i, e, old, number)
 		i.allocated.add(blocks(e.at, int64(len(e.data))))
 	}
-	for _, e := range i.image {
+	i.image = appendOutside(now, i.image, s)
+}
+
+// appendOutside appends to list the parts of some extents that lie outside a span.
+func appendOutside(list, some []extent, s span) []extent {
+	for _, e := range some {
 		for _, rest := range [...]extent{e.part(span{0, s.from}), e.part(span{s.to, everything.to})} {
 			if rest.data != nil {
-				now = append(now, rest)
+				list = append(list, rest)
 			}
 		}
 	}
-	i.image = now
+	return list
 }
 
 // imageOf is what the image has where an extent is.

@@ -135,7 +135,7 @@ func (f *files) opened(fd int, p place, flags uintptr) (*file, error) {
 	i.opened++
 	i.name = or(p.name, i.name)
 	p.mode = st.Mode
-	o := &file{place: p, flags: flags, inode: i, refs: 1}
+	o := &file{place: p, flags: flags, inode: i, refs: 1, failures: i.reported}
 	if f.setOpen(fd, o); f.onDisk(o) {
 		f.account(i, st, p.name)
 	}

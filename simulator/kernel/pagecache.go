@@ -11,12 +11,18 @@ import (
 
 // The page cache outlives a process, and not the power. A process that ends leaves a record of
 // what is not on the disk yet in disk.lost. If the power fails while the machine is down, the next
-// process undoes it before its program runs. Otherwise it counts as written back.
+// process undoes it before its program runs. Otherwise it counts as written back, but for the
+// unwritten data of failed syncs, which the next process inherits from a second record.
 
-// pageCacheFile is that record. Beside it is a link to each dirty file, which may get other names.
-const pageCacheFile = "/pagecache"
+// A cacheRecord is the name of such a record. Beside it is a link to each of its files, which may get other names.
+type cacheRecord string
 
-func (d *disk) dirtyLink(n int) string { return d.lost + "/dirty" + decimal(n) }
+const (
+	dirtyRecord     cacheRecord = "/dirty"
+	unwrittenRecord cacheRecord = "/unwritten"
+)
+
+func (d *disk) recordLink(r cacheRecord, n int) string { return d.lost + string(r) + decimal(n) }
 
 // SavePageCache is for the end of a process that began at some time, unless a power cut has ended
 // it. Nothing of the program may run after it.
@@ -25,12 +31,27 @@ func (k *Kernel) SavePageCache(began time.Duration) {
 	if d == nil {
 		return
 	}
-	c := &pageCache{began: began, latest: d.latest, changes: d.changes}
+	var dirty, unwritten []*inode
 	for _, i := range d.dirty {
-		if i.capture(everything, 0); len(i.writes) == 0 {
-			continue
+		if i.capture(everything, 0); len(i.writes)+len(i.unwritten) > 0 {
+			dirty = append(dirty, i)
 		}
-		_, err := rawTwo(Args{Trap: syscall.SYS_LINKAT, A: atCWD, C: atCWD, E: atSymlinkFollow}, procFD(i.held), d.dirtyLink(len(c.dirty)))
+		left := inode{name: i.name, held: i.held, unwritten: i.unwritten}
+		for n := range i.writes {
+			left.wrote(&i.writes[n])
+		}
+		if len(left.unwritten) > 0 && k.files.hasName(i) {
+			unwritten = append(unwritten, &left)
+		}
+	}
+	d.writeRecord(dirtyRecord, &pageCache{began: began, latest: d.latest, changes: d.changes}, dirty)
+	d.writeRecord(unwrittenRecord, new(pageCache), unwritten)
+}
+
+// writeRecord adds files to c and writes it, unless it is empty.
+func (d *disk) writeRecord(r cacheRecord, c *pageCache, files []*inode) {
+	for _, i := range files {
+		_, err := rawTwo(Args{Trap: syscall.SYS_LINKAT, A: atCWD, C: atCWD, E: atSymlinkFollow}, procFD(i.held), d.recordLink(r, len(c.dirty)))
 		if err != syscall.ENOENT { // or it has no name, and will get none
 			sure(0, err)
 			c.dirty = append(c.dirty, i)
@@ -39,12 +60,33 @@ func (k *Kernel) SavePageCache(began time.Duration) {
 	if len(c.dirty)+len(c.changes) > 0 {
 		var out codec
 		c.code(&out)
-		sure(0, writeFile(d.lost+pageCacheFile, string(out.b)))
+		sure(0, writeFile(d.lost+string(r), string(out.b)))
 	}
 }
 
-// losePageCache applies a power cut that came after the process before had ended.
-func (d *disk) losePageCache() {
+// readRecord returns a record of the process before, or nil. Its files are not held yet.
+func (d *disk) readRecord(r cacheRecord) *pageCache {
+	text := readFile(d.lost + string(r))
+	if text == "" {
+		return nil
+	}
+	c := new(pageCache)
+	c.code(&codec{b: []byte(text), reads: true})
+	return c
+}
+
+// holdRecord holds the files of a record.
+func (d *disk) holdRecord(r cacheRecord, c *pageCache) {
+	for n, i := range c.dirty {
+		fd := sure(open(d.recordLink(r, n), pathOnly, 0))
+		i.hold(fd)
+		closeRaw(fd)
+	}
+}
+
+// losePageCache applies a power cut that came after the process before had ended, and reports
+// whether it has.
+func (d *disk) losePageCache() bool {
 	n := d.f.k.net
 	cutSince := func(began time.Duration) int {
 		return slices.IndexFunc(n.Faults, func(f Fault) bool {
@@ -52,28 +94,42 @@ func (d *disk) losePageCache() {
 		})
 	}
 	if cutSince(0) < 0 {
-		return
+		return false
 	}
-	text := readFile(d.lost + pageCacheFile)
-	if text == "" {
-		return
+	c := d.readRecord(dirtyRecord)
+	if c == nil {
+		return false
 	}
-	var c pageCache
-	c.code(&codec{b: []byte(text), reads: true})
 	cut := cutSince(c.began) // had it come sooner, it would have ended that process
 	if cut < 0 {
-		return
+		return false
 	}
+	d.holdRecord(dirtyRecord, c)
 	for n, i := range c.dirty {
-		fd := sure(open(d.dirtyLink(n), pathOnly, 0))
-		i.hold(fd)
-		closeRaw(fd)
 		i.saved++
+		remove(d.recordLink(unwrittenRecord, n), 0) // it would count as a name; that record has no more files than c
 	}
 	old := disk{f: d.f, latest: c.latest, dirty: c.dirty, changes: c.changes}
 	old.powerCut(n.Faults[cut].Arg)
 	for _, i := range c.dirty {
 		closeRaw(i.held)
+	}
+	return true
+}
+
+// inheritUnwritten takes over the unwritten data of the process before.
+func (d *disk) inheritUnwritten() {
+	c := d.readRecord(unwrittenRecord)
+	if c == nil {
+		return
+	}
+	d.holdRecord(unwrittenRecord, c)
+	for _, i := range c.dirty {
+		st, err := d.f.fstat(i.held)
+		sure(0, err)
+		i.id, i.length = identify(st), st.Size
+		d.f.inodes.put(i.id, i)
+		d.note(i)
 	}
 }
 
@@ -107,6 +163,7 @@ func (p *pageCache) code(c *codec) {
 	}
 	codeList(c, &p.changes, func(ch *change) {
 		codeInt(c, &ch.kind)
+		codeInt(c, &ch.device)
 		c.texts(&ch.from, &ch.to, &ch.realFrom, &ch.realTo, &ch.replaced.link)
 		codeInt(c, &ch.replaced.mode)
 		file(&ch.moved)
@@ -124,6 +181,10 @@ func (i *inode) code(c *codec) {
 		codeInt(c, &w.at, &w.size, &w.from, &w.to)
 		c.bytes(&w.old)
 		c.flag(&w.pinned)
+	})
+	codeList(c, &i.unwritten, func(e *extent) {
+		codeInt(c, &e.at)
+		c.bytes(&e.data)
 	})
 }
 

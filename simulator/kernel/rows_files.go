@@ -65,7 +65,7 @@ var fileRows = []row{
 	{name: "fsync", support: simulated, cost: 1000, call: (*Kernel).callSync, socket: fails(syscall.EINVAL)},
 	{name: "fdatasync", support: simulated, cost: 1000, call: (*Kernel).callSync, socket: fails(syscall.EINVAL)},
 	{name: "sync", support: simulated, cost: 1000, call: (*Kernel).callSyncAll},
-	{name: "syncfs", support: simulated, cost: 1000, call: (*Kernel).callSyncAll},
+	{name: "syncfs", support: simulated, cost: 1000, call: (*Kernel).callSyncfs, socket: fails(nil)},
 	{name: "msync", support: simulated, cost: 1000, call: (*Kernel).callMsync},
 
 	{name: "mmap", support: simulated, cost: 2000, call: (*Kernel).callMmap},

@@ -76,6 +76,9 @@ func (l spans) missing(s span) int64 {
 	return n
 }
 
+// overlaps reports whether any byte of s is covered.
+func (l spans) overlaps(s span) bool { return l.missing(s) < s.to-s.from }
+
 func (l spans) size() (n int64) {
 	for _, s := range l {
 		n += s.to - s.from

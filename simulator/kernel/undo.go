@@ -16,7 +16,7 @@ type write struct {
 	from, to int64  // length of the file
 	pinned   bool   // msync has made it durable, but not those before it
 
-	dropped, redone bool // some of it, by lose
+	dropped, redone bool // some of it, by inode.redo
 }
 
 // Linux writes by itself what has waited for long or is much.
@@ -24,6 +24,9 @@ const (
 	mostUnsynced = 16 << 20 // bytes of a file that are kept, to take writes back
 	mostDirty    = 200      // files that have such
 )
+
+// mostUnwritten is how many of the oldest dirty files keep their unwritten data. Each takes a descriptor.
+const mostUnwritten = mostDirty / 4
 
 // before is called before a change of a file: a write of size bytes, or another length,
 // if that is 0. Fd is a descriptor of the file.
@@ -40,6 +43,7 @@ func (d *disk) before(i *inode, fd int, at, size, to int64) {
 	if i.unsynced += max(0, end-at) + 100; i.unsynced > mostUnsynced {
 		i.capture(everything, w.number)
 		i.last(w.number)
+		i.wrote(&w)
 		i.length = to
 		return
 	}
@@ -70,6 +74,10 @@ func (d *disk) note(i *inode) {
 		if n < mostDirty/2 {
 			i.capture(everything, d.count)
 			i.last(d.count)
+			if len(left) >= mostUnwritten {
+				i.unwritten = nil
+				i.release()
+			}
 		}
 		if i.dirty = i.unsure(); i.dirty {
 			left = append(left, i)
@@ -79,11 +87,17 @@ func (d *disk) note(i *inode) {
 }
 
 // unsure reports whether a power cut could change the file.
-func (i *inode) unsure() bool { return len(i.writes) > 0 || i.mapped }
+func (i *inode) unsure() bool { return i.pending() || len(i.unwritten) > 0 }
+
+// pending reports whether a sync may have something to write.
+func (i *inode) pending() bool { return len(i.writes) > 0 || i.mapped }
 
 // last is called when the writes up to an operation are on the disk.
 func (i *inode) last(upto int) {
 	n := sort.Search(len(i.writes), func(n int) bool { return i.writes[n].number > upto })
+	for k := 0; k < n && len(i.unwritten) > 0; k++ {
+		i.wrote(&i.writes[k])
+	}
 	if n < len(i.writes) {
 		i.writes = i.writes[n:]
 		return
@@ -97,6 +111,7 @@ func (i *inode) pin(number int) {
 	for n := range i.writes {
 		if w := &i.writes[n]; w.number == number {
 			w.pinned = true
+			i.wrote(w)
 		}
 	}
 	for len(i.writes) > 0 && i.writes[0].pinned {
@@ -130,79 +145,4 @@ func (i *inode) release() {
 		closeRaw(i.held)
 		i.held, i.writes = 0, nil
 	}
-}
-
-// lose is what a power cut does to a file: its writes are undone, and all of them, the
-// first ones, or any are done again, some only in part.
-func (i *inode) lose(seed *uint64) {
-	i.capture(everything, 0)
-	if len(i.writes) == 0 {
-		return
-	}
-	done := make([][]byte, len(i.writes))
-	for n := len(i.writes) - 1; n >= 0; n-- {
-		w := &i.writes[n]
-		done[n] = make([]byte, w.size)
-		done[n] = done[n][:readAt(i.held, done[n], w.at)]
-		writeAt(i.held, w.old, w.at)
-		resize(i.held, w.from)
-	}
-	how, count := fate(draw(seed)%4), int(draw(seed)%uint64(len(i.writes)))
-	for n := range i.writes {
-		each := how
-		switch {
-		case i.writes[n].pinned:
-			each = whole
-		case how == mixed:
-			each = fate(draw(seed) % 3)
-		case how == first && n < count:
-			each = whole
-		case how == first && n > count:
-			each = missing
-		}
-		i.writes[n].redo(i.held, done[n], each, seed)
-	}
-}
-
-// A fate is how much of a write, or of all writes of a file, gets to the disk.
-type fate int
-
-const (
-	missing fate = iota
-	whole
-	torn         // of a write: some of its sectors
-	mixed        // of a file: each write has a fate of its own
-	first = torn // of a file: the first ones, and of the next one a part
-)
-
-// redo does a write again.
-func (w *write) redo(fd int, b []byte, how fate, seed *uint64) {
-	gets := func() bool {
-		got := how == whole || how != missing && draw(seed)&1 == 0
-		w.dropped, w.redone = w.dropped || !got, w.redone || got
-		return got
-	}
-	if w.size == 0 && gets() {
-		resize(fd, w.to)
-	}
-	for at := w.at; len(b) > 0; {
-		n := min(len(b), sectorSize-int(at%sectorSize))
-		if gets() {
-			writeAt(fd, b[:n], at)
-		}
-		b, at = b[n:], at+int64(n)
-	}
-}
-
-// drop is what a sync does that fails: Linux forgets what it could not write, and the
-// next sync does not try again.
-func (i *inode) drop(seed *uint64) {
-	if !i.unsure() {
-		return
-	}
-	i.lose(seed)
-	i.writes = nil
-	resize(i.held, i.length)
-	i.reimage()
-	i.last(0)
 }

@@ -33,6 +33,14 @@ type stored struct {
 	name   string
 	number int // of the operation that has written it
 	synced bool
+
+	cached  bool // a failed fsync has left it only in the page cache
+	skipped bool // the next sync does not write it, for that reason
+}
+
+// overlaps reports whether the copy has bytes in a part of a file.
+func (c *stored) overlaps(f *file, at, size int64) bool {
+	return c.file == f && c.end > at && c.at-at < size
 }
 
 func (h *host) learn(s *step) {
@@ -56,7 +64,7 @@ func (h *host) durable() bool {
 // in returns the first copy with bytes in a part of a file, or nil.
 func (h *host) in(f *file, at, size int64) *stored {
 	for _, c := range h.copies {
-		if c.file == f && c.end > at && c.at-at < size {
+		if c.overlaps(f, at, size) {
 			return c
 		}
 	}
@@ -66,10 +74,15 @@ func (h *host) in(f *file, at, size int64) *stored {
 func (t *trail) sync(h *host, s *step) {
 	told := map[*file]bool{}
 	for _, c := range h.live() {
-		if c.synced || s.file != nil && c.file != s.file || c.number > s.Number || c.at < s.Offset || c.end-s.Offset > s.Size {
+		if s.file != nil && c.file != s.file {
 			continue
 		}
-		if c.synced = s.Kind == wire.EntrySync && s.Err == ""; told[c.file] {
+		skipped := c.skipped
+		if c.skipped = false; c.synced || c.number > s.Number || c.at < s.Offset || c.end-s.Offset > s.Size {
+			continue
+		}
+		c.synced = s.Kind == wire.EntrySync && s.Err == "" && !skipped
+		if c.cached = skipped; told[c.file] {
 			continue
 		}
 		switch told[c.file] = true; {
@@ -78,6 +91,8 @@ func (t *trail) sync(h *host, s *step) {
 			h.unsynced = nil
 		case s.Err != "":
 			t.add(s, Synced, "fails to sync %s: %s", c.name, s.Err)
+		case skipped:
+			t.add(s, Synced, "syncs %s, but not the copy that the failed fsync has left in the page cache", c.name)
 		default:
 			t.add(s, Synced, "syncs %s, which this disk ignores", c.name)
 		}
@@ -118,6 +133,10 @@ func (t *trail) access(h *host, s *step, spots []*spot) {
 		t.destroy(h, s, s.Offset, s.Size, nil, "loses the copy in %s to a corruption", s.name)
 	case wire.EntryRevert:
 		t.revert(h, s, spots)
+	case wire.EntryUnwritten:
+		for _, c := range h.copies {
+			c.skipped = c.skipped || c.overlaps(s.file, s.Offset, s.Size)
+		}
 	case wire.EntryRead:
 		if c := h.in(s.file, s.Offset, s.Size); c != nil {
 			t.add(s, Read, "reads it from %s", s.name).Unsure = c.unsure
@@ -136,7 +155,7 @@ func (h *host) store(s *step, o *spot, synced bool) bool {
 	if slices.ContainsFunc(h.copies, func(c *stored) bool { return c.file == s.file && c.at == o.at }) {
 		return false
 	}
-	h.copies = append(h.copies, &stored{o, s.file, s.name, s.Number, synced})
+	h.copies = append(h.copies, &stored{spot: o, file: s.file, name: s.name, number: s.Number, synced: synced})
 	h.held[s.file] = true
 	return true
 }
@@ -158,7 +177,7 @@ func (t *trail) write(h *host, s *step, spots []*spot) {
 func (t *trail) destroy(h *host, s *step, at, size int64, kept []*spot, format string, args ...any) {
 	before := len(h.copies)
 	h.copies = slices.DeleteFunc(h.copies, func(c *stored) bool {
-		return c.file == s.file && c.end > at && c.at-at < size && !slices.ContainsFunc(kept, func(o *spot) bool { return o.at == c.at })
+		return c.overlaps(s.file, at, size) && !slices.ContainsFunc(kept, func(o *spot) bool { return o.at == c.at })
 	})
 	if len(h.copies) < before && !h.unlinked[s.file] {
 		t.add(s, Destroyed, format, args...)
@@ -167,14 +186,15 @@ func (t *trail) destroy(h *host, s *step, at, size int64, kept []*spot, format s
 
 // revert plays the loss of what was not synced. What is left is on the disk.
 func (t *trail) revert(h *host, s *step, spots []*spot) {
-	cause, synced := "the power cut", false
+	cause, synced, cached := "the power cut", false, false
 	if s.Err != "" {
 		cause = "the failed fsync"
 	}
 	for _, c := range h.copies {
 		if c.file == s.file {
-			synced = synced || c.synced && !slices.ContainsFunc(spots, func(o *spot) bool { return o.at == c.at })
-			c.synced = true
+			gone := !slices.ContainsFunc(spots, func(o *spot) bool { return o.at == c.at })
+			synced, cached = synced || gone && c.synced, cached || gone && c.cached
+			c.synced, c.cached = true, false
 		}
 	}
 	for _, o := range spots {
@@ -182,11 +202,13 @@ func (t *trail) revert(h *host, s *step, spots []*spot) {
 			t.add(s, Restored, "has it in %s again, as %s undoes a change", s.name, cause).Unsure = o.unsure
 		}
 	}
+	format := "loses the unsynced copy in %s to %s"
 	if synced { // a truncation that is undone in part may take it along
-		t.destroy(h, s, 0, math.MaxInt64, spots, "loses the copy in %s to %s", s.name, cause)
-	} else {
-		t.destroy(h, s, 0, math.MaxInt64, spots, "loses the unsynced copy in %s to %s", s.name, cause)
+		format = "loses the copy in %s to %s"
+	} else if cached && s.Err == "" {
+		format = "loses the copy in %s to %s, as a failed fsync had left it only in the page cache"
 	}
+	t.destroy(h, s, 0, math.MaxInt64, spots, format, s.name, cause)
 }
 
 // rename plays a change of names.

@@ -51,6 +51,29 @@ a| fails to sync log: input/output error
 a| loses the unsynced copy in log to the failed fsync
 Its last copy in a file was destroyed at 105: a loses the unsynced copy in log to the failed fsync. It was last seen in the memory of a, with no crash since.`},
 
+		"a failed fsync that leaves it readable": {func(r *run) {
+			for _, err := range []string{"input/output error", ""} {
+				r.on("log", wire.Entry{Kind: wire.EntryUnwritten, Size: 99})
+				r.on("log", wire.Entry{Kind: wire.EntrySync, Size: 99, Err: err})
+			}
+			r.revert("log", "", "")
+			r.end("power")
+		}, `
+a| fails to sync log: input/output error
+a| syncs log, but not the copy that the failed fsync has left in the page cache
+a| loses power
+a| loses the copy in log to the power cut, as a failed fsync had left it only in the page cache
+Its last copy in a file was destroyed at 108: a loses the copy in log to the power cut, as a failed fsync had left it only in the page cache.`},
+
+		"a later sync that writes its block": {func(r *run) {
+			r.on("log", wire.Entry{Kind: wire.EntryUnwritten, Size: 99})
+			r.on("log", wire.Entry{Kind: wire.EntrySync, Size: 99, Err: "input/output error"})
+			r.sync("log")
+		}, `
+a| fails to sync log: input/output error
+a| syncs log
+In the end it was in log on a.`},
+
 		"a sync that began before the write": {func(r *run) {
 			r.on("log", wire.Entry{Kind: wire.EntrySync, Size: 99, Number: 1})
 			r.end("kill")

@@ -171,7 +171,7 @@ func (t *trail) end(h *host, s *step) {
 		return
 	}
 	switch live := h.live(); {
-	case len(live) > 0 && !h.durable():
+	case len(live) > 0 && !h.durable() && !live[0].cached:
 		t.add(s, Crashed, ending[0]+" before it has synced %s", live[0].name)
 	case len(live) > 0:
 		t.add(s, Crashed, "%s", ending[0])

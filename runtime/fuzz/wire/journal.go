@@ -87,6 +87,10 @@ const (
 	EntryContents EntryKind = abi.EntryContents // Data at Offset is part of what the next EntryRevert leaves
 	EntryRevert   EntryKind = abi.EntryRevert   // a power cut, or the Err of a sync, leaves the length Offset
 	EntryCorrupt  EntryKind = abi.EntryCorrupt  // a fault overwrites Size bytes at Offset; there is no ID
+
+	// EntryUnwritten says that the next EntrySync of the file leaves out Size bytes at Offset: a
+	// failed sync has left them in the page cache, where they can be read, and not on the disk.
+	EntryUnwritten EntryKind = abi.EntryUnwritten
 )
 
 // The kinds of entry for names.

@@ -273,6 +273,8 @@ const (
 	EntryEnd      = "end"
 	EntryOverflow = "overflow"
 	EntryValue    = "value" // of a failed check, as JSON in Data
+
+	EntryUnwritten = "unwritten"
 )
 
 // JournalLimit is about how many bytes of entries a process writes before an EntryOverflow.

@@ -102,7 +102,7 @@ func (x *loss) rank() int {
 	switch {
 	case x.fate == wire.DiskRare || x.fate == wire.DiskLast:
 		return 0
-	case x.call == "write" || x.call == "truncate":
+	case x.call == "write" || x.call == "truncate" || x.call == "unwritten":
 		return 1
 	}
 	return 2
@@ -116,6 +116,8 @@ func (x *loss) String() string {
 		return fmt.Sprintf("%d writes to %s: %d bytes between %d and %d", x.count, x.name, x.bytes, x.first, x.limit)
 	case x.call == "write":
 		return fmt.Sprintf("write %s: %s at %d", x.name, bytesText(x.bytes), x.first)
+	case x.call == "unwritten":
+		return fmt.Sprintf("what a failed fsync left in the page cache of %s: %s between %d and %d", x.name, bytesText(x.bytes), x.first, x.limit)
 	case x.call == "truncate" && x.count == 1:
 		text += " to " + bytesText(x.first)
 	case x.to != "":

@@ -81,10 +81,12 @@ func TestLosses(t *testing.T) {
 		line("lost", "write", "/wal", "", 100, 10),
 		line("torn", "write", "/wal", "", 110, 900),
 		line("lost", "write", "/wal", "", 1010, 20),
+		line("lost", "unwritten", "/wal", "", 40, 60),
 	}
 	want := `5 a> the power fails after rename next to MANIFEST
 5 a> the power cut loses 2 writes to /wal: 30 bytes between 100 and 1030
 5 a> the power cut tears write /wal: 900 bytes at 110
+5 a> the power cut loses what a failed fsync left in the page cache of /wal: 60 bytes between 40 and 100
 5 a> the power cut loses create "/a\tb"`
 	if got := timelineOf(t, nil, lines...); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -92,7 +94,7 @@ func TestLosses(t *testing.T) {
 	for n := 0; n < 30; n++ {
 		lines = append(lines, line("lost", "unlink", fmt.Sprint("/", n), "", 0, 0))
 	}
-	if got := timelineOf(t, nil, lines...); strings.Count(got, "\n") != maxLosses-1 || !strings.HasSuffix(got, "loses 15 more") {
-		t.Errorf("got\n%s\nwant %d lines, the last for 15 more", got, maxLosses)
+	if got := timelineOf(t, nil, lines...); strings.Count(got, "\n") != maxLosses-1 || !strings.HasSuffix(got, "loses 16 more") {
+		t.Errorf("got\n%s\nwant %d lines, the last for 16 more", got, maxLosses)
 	}
 }
