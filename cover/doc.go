@@ -21,5 +21,5 @@
 // percentage of a group, of a package and of the whole program is the weighted
 // mean over its items, as for covergroups in IEEE 1800, so that a cross of a
 // thousand bins does not drown a coverpoint of three. Items without wanted bins
-// are left out.
+// are left out. Without any wanted bin nothing is measured, and the percentage is 0.
 package cover

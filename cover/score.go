@@ -49,21 +49,22 @@ func (s *Score) Add(i *Item) {
 }
 
 // Percent returns the weighted mean of the items' percentages. It is 100 only if
-// every wanted bin is covered, or there is none.
-func (s *Score) Percent() float64 {
-	if s.Covered == s.Wanted {
-		return 100
-	}
-	return 100 * s.mean / s.weight
-}
+// every wanted bin is covered, and 0 if there is none: then nothing was measured.
+func (s *Score) Percent() float64 { return s.percent(s.Covered, s.mean) }
 
 // Demand returns the percentage that -fail-under compares: rare items count as
 // covered.
-func (s *Score) Demand() float64 {
-	if s.Covered+s.Excused == s.Wanted {
-		return 100
+func (s *Score) Demand() float64 { return s.percent(s.Covered+s.Excused, s.demand) }
+
+// percent returns the percentage for so many bins, whose items have a weighted sum of shares.
+func (s *Score) percent(bins int, sum float64) float64 {
+	switch {
+	case s.Wanted == 0:
+		return 0
+	case bins == s.Wanted:
+		return 100 // whatever the rounding of the sum
 	}
-	return 100 * s.demand / s.weight
+	return 100 * sum / s.weight
 }
 
 // Holes returns how many wanted bins are not covered.

@@ -32,8 +32,8 @@ func TestScoreIsFullWhenAllIsMet(t *testing.T) {
 		items           []*Item
 		percent, demand float64
 	}{
-		{nil, 100, 100},
-		{[]*Item{none}, 100, 100},
+		{nil, 0, 0},
+		{[]*Item{none}, 0, 0},
 		{[]*Item{third, none}, 100, 100},
 		{[]*Item{third, rare}, 75, 100},
 	} {

@@ -54,9 +54,14 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err != nil {
 		return err
 	}
+	if len(p.Items)+len(p.Edges) == 0 && !*funcs && g.under == 0 { // those say it in their errors
+		logTo(stderr, "nothing was measured, as the program has no counters and no bins (%s)", howToMeasure)
+	}
 	switch {
 	case *asJSON:
 		err = printJSON(stdout, table.NewReport(p))
+	case *funcs && len(p.Edges) == 0:
+		err = noEdges("ijongo cover: -func")
 	case *funcs:
 		err = table.Funcs(stdout, p)
 	default:
@@ -68,6 +73,11 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return err
 	}
 	return g.pass(p, stderr)
+}
+
+// noEdges is the error of a command and its flag that report edges, if the profile has none.
+func noEdges(what string) error {
+	return fmt.Errorf("%s: no edge was measured, as the program has no counters (%s)", what, howToMeasure)
 }
 
 // printHoles prints the number of holes, and the command that lists them.

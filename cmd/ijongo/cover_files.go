@@ -51,6 +51,7 @@ func writeOutput(path string, data []byte, stdout io.Writer) error {
 type exportFormat struct {
 	name, usage string
 	write       func(w io.Writer, p *cover.Profile, paths []string) error
+	onlyEdges   bool   // other tools take such a file without edges for full coverage
 	path        string // where to; empty is not at all
 }
 
@@ -59,10 +60,10 @@ func exportFormats(ctx context.Context) []*exportFormat {
 		{name: "html", usage: "write a report to `FILE`, one page with all", write: func(w io.Writer, p *cover.Profile, paths []string) error {
 			return writeHTML(ctx, w, p, paths)
 		}},
-		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", write: func(w io.Writer, p *cover.Profile, _ []string) error {
+		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, _ []string) error {
 			return lines.WriteLCOV(w, p, sources{cache: moduleCache(ctx)}.path)
 		}},
-		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", write: func(w io.Writer, p *cover.Profile, _ []string) error {
+		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, _ []string) error {
 			return lines.WriteCobertura(w, p, ".", sources{cache: moduleCache(ctx)}.path)
 		}},
 		{name: "json", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return p.WriteJSON(w) }},
@@ -91,6 +92,9 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		return err
 	}
 	for _, f := range formats {
+		if f.onlyEdges && len(p.Edges) == 0 {
+			return noEdges("ijongo cover export: -" + f.name)
+		}
 		var text bytes.Buffer
 		if err := f.write(&text, p, fs.Args()); err != nil {
 			return err

@@ -72,6 +72,9 @@ func WriteCobertura(w io.Writer, p *cover.Profile, root string, where func(name 
 	}
 	all := tallyOf(linesIn(list))
 	c := xmlCoverage{xmlRates: all.rates(), Version: "ijongo", Sources: []string{root}}
+	if all.lines == 0 {
+		c.xmlRates = xmlRates{"0", "0"} // nothing was measured
+	}
 	c.LinesCovered, c.LinesValid, c.BranchesCovered, c.BranchesValid = all.linesHit, all.lines, all.branchesHit, all.branches
 	for _, pkg := range ordered.Groups(list, func(f *file) string { return f.pkg }) {
 		c.Packages = append(c.Packages, packageOf(pkg))
@@ -119,7 +122,7 @@ func (t tally) rates() xmlRates {
 	return xmlRates{rate(t.linesHit, t.lines), rate(t.branchesHit, t.branches)}
 }
 
-// rate returns 1 if there is nothing to cover, as Cobertura does.
+// rate returns 1 if measured code has nothing to cover, such as a function without branches. So does Cobertura.
 func rate(part, of int) string {
 	if of == 0 {
 		return "1"

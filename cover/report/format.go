@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/cover"
 )
 
 // count returns n with commas between the thousands.
@@ -73,6 +75,14 @@ func percent(x float64) string {
 		return "0.1"
 	}
 	return strconv.FormatFloat(x, 'f', 1, 64)
+}
+
+// coveredShare returns the percentage of a score with its sign, or a dash if nothing was measured.
+func coveredShare(s cover.Score) string {
+	if s.Wanted == 0 {
+		return "–"
+	}
+	return percent(s.Percent()) + "%"
 }
 
 // levels is the number of shades for bins that were hit.

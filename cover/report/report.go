@@ -73,6 +73,7 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"hits":     hits,
 	"duration": duration,
 	"percent":  percent,
+	"covered":  coveredShare,
 }).ParseFS(assets, "assets/*.html"))
 
 // A bundle has the style and the scripts of a page.

@@ -25,7 +25,7 @@ func Diff(w io.Writer, from, to *cover.Profile) error {
 	was, is := from.Score(), to.Score()
 	wasEdges, isEdges := cover.EdgeScore(from.Edges), cover.EdgeScore(to.Edges)
 	_, err := fmt.Fprintf(w, "%stotal %s -> %s, edges %s -> %s\n", &g,
-		Percent(was.Percent()), Percent(is.Percent()), Percent(wasEdges.Percent()), Percent(isEdges.Percent()))
+		share(&was), share(&is), share(&wasEdges), share(&isEdges))
 	return err
 }
 

@@ -12,7 +12,7 @@ type Report struct {
 
 // A Part says how much of a part of the program is covered.
 type Part struct {
-	Percent                           float64
+	Percent                           float64 // of the bins; 0 if none is wanted
 	Wanted, Covered, Excused, Vacuous int
 	Edges, EdgesTaken                 int
 

@@ -22,30 +22,26 @@ func Summary(w io.Writer, p *cover.Profile) error {
 			continue
 		}
 		total := cover.ScoreOf(pkg.Items())
-		g.row(PackageName(pkg.Path), "", bins(&total), Percent(total.Percent()), "")
+		g.row(PackageName(pkg.Path), "", bins(&total), share(&total), "")
 		for _, group := range pkg.Groups {
 			addGroup(&g, &group)
 		}
 	}
 	if total := p.Score(); len(p.Items) > 0 {
-		g.row("total", "", bins(&total), Percent(total.Percent()), excused(&total))
+		g.row("total", "", bins(&total), share(&total), excused(&total))
 	}
 	if edges := cover.EdgeScore(p.Edges); edges.Wanted > 0 {
-		g.row("edges", "", bins(&edges), Percent(edges.Percent()), "")
+		g.row("edges", "", bins(&edges), share(&edges), "")
 	}
 	return g.write(w)
 }
 
 func addGroup(g *grid, group *cover.Group) {
 	s := cover.ScoreOf(group.Items)
-	g.row("  "+cmp.Or(group.Name, "properties"), "", bins(&s), Percent(s.Percent()), "")
+	g.row("  "+cmp.Or(group.Name, "properties"), "", bins(&s), share(&s), "")
 	for _, i := range group.Items {
 		s := cover.ScoreOf([]*cover.Item{i})
-		percent := Percent(s.Percent())
-		if s.Wanted == 0 {
-			percent = "-"
-		}
-		g.row("    "+i.Name, i.Kind, bins(&s), percent, strings.Join(remarks(i), ", "))
+		g.row("    "+i.Name, i.Kind, bins(&s), share(&s), strings.Join(remarks(i), ", "))
 	}
 }
 
@@ -57,6 +53,14 @@ func bins(s *cover.Score) string {
 		return "-"
 	}
 	return fmt.Sprintf("%d/%d", s.Covered, s.Wanted)
+}
+
+// share returns the percentage of a score, or a dash if nothing was measured.
+func share(s *cover.Score) string {
+	if s.Wanted == 0 {
+		return "-"
+	}
+	return Percent(s.Percent())
 }
 
 // Percent formats a percentage. Only 100 becomes 100.0%, and only 0 becomes 0.0%.
@@ -130,10 +134,10 @@ func Funcs(w io.Writer, p *cover.Profile) error {
 	g := grid{right: map[int]bool{2: true}}
 	for _, f := range functions(p) {
 		s := cover.EdgeScore(f)
-		addFunction(&g, f, Percent(s.Percent()))
+		addFunction(&g, f, share(&s))
 	}
 	total := cover.EdgeScore(p.Edges)
-	g.row("total:", "(edges)", Percent(total.Percent()))
+	g.row("total:", "(edges)", share(&total))
 	return g.write(w)
 }
 

@@ -146,7 +146,11 @@ func (m *model) runs() block {
 	if p.AFL != nil {
 		return block{title: "runs", rows: append(rows, instances(p.AFL)...)}
 	}
-	rows = append(rows, row("second runs", "%.1f %% the same", 100*p.Steady()))
+	if p.Checked > 0 {
+		rows = append(rows, row("second runs", "%.1f %% the same", 100*p.Steady()))
+	} else {
+		rows = append(rows, row("second runs", "none"))
+	}
 	if len(p.Unstable) > 0 {
 		rows = append(rows, row("unstable", "%s", strings.Join(p.Unstable, ", ")))
 	}
