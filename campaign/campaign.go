@@ -29,6 +29,7 @@ type Config struct {
 	Feedback  []string      // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/afl, nil for the default
 	Goal      string        // only annotations with it guide; "" for all
 	Edges     []*cover.Edge // of the target's counters; nil to leave them out of the coverage
+	Code      string        // a hash of the target's source, which tells whether earlier violations still count; may be ""
 	Timeout   time.Duration // of one run; 0 is none
 	KeepGoing bool          // go on after a failure
 	Which     wire.Which    // failures count; the search skips the others

@@ -69,18 +69,22 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 		}
 	}
 	v.past = past{bins: make([]uint64, len(v.bins)), edges: make([]uint64, len(c.Edges)), stale: make([]bool, len(v.bins))}
-	if err := v.resume(c.Logf); err != nil {
+	code := cover.Code{Sum: c.Code, Began: time.Now().UTC()}
+	if err := v.resume(code, c.Logf); err != nil {
 		return nil, err
 	}
 	if err := v.prepare(); err != nil {
+		return nil, err
+	}
+	if err := cover.WriteCode(v.folder.home(), code); err != nil { // after the profile, which no longer has the violations of other code
 		return nil, err
 	}
 	return v, v.share()
 }
 
 // resume reads what earlier campaigns in the directory covered. If the program has
-// changed since, it keeps the items and bins that still exist.
-func (v *coverage) resume(logf func(string, ...any)) error {
+// changed since, it keeps the items and bins that still exist, without their violations.
+func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 	old, err := cover.Read(cover.ProfileIn(v.folder.home()))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -92,6 +96,15 @@ func (v *coverage) resume(logf func(string, ...any)) error {
 	if !same {
 		logf("the target has changed: all inputs run again, and coverage is kept where keys and names are the same")
 		v.markStale()
+	}
+	before, err := cover.ReadCode(v.folder.home())
+	if err != nil {
+		return fmt.Errorf("%w (delete it; the campaign writes a new one)", err)
+	}
+	if before.Differs(code) || !same && (before.Sum == "" || code.Sum == "") {
+		for _, i := range old.ForgetViolations() {
+			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())
+		}
 	}
 	sum, notes := cover.Merge(cover.Side{Name: "this program", Profile: v.profile}, cover.Side{Name: "the one before", Profile: old})
 	for _, note := range notes {

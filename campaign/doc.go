@@ -78,6 +78,7 @@
 //	suspects/              inputs that ended a process, until they are confirmed; for good if they do not fail alone
 //	build/                 instrumented copy and binary; a cache
 //	coverage.json          what all campaigns here covered, see package cover
+//	coverage/code.json     a hash of the source that the latest campaign ran
 //	coverage/inputs/       the first input of each bin
 //	coverage/inputs.json   the bins of each input in the queues and in coverage/inputs/
 //	stats.jsonl            progress and failures, one JSON object a line

@@ -124,7 +124,14 @@ func (f *Folder) mergeCoverage(from string, m *Merged) error {
 			return err
 		}
 	}
-	return p.WriteFile(f.coverage())
+	code, err := cover.ReadCode(homes...)
+	if err != nil {
+		return err
+	}
+	if err := p.WriteFile(f.coverage()); err != nil {
+		return err
+	}
+	return cover.WriteCode(f.home(), code)
 }
 
 // copyCovering copies the list of inputs of the campaign in home, whose profile is p, and

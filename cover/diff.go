@@ -21,6 +21,7 @@ const (
 	Lost     = "lost"     // was covered, and is a hole
 	Gained   = "gained"   // was a hole, and is covered
 	Violated = "violated" // is a never bin that was not hit, and now is
+	Fixed    = "fixed"    // is a never bin that was hit, and now is not
 	Gone     = "gone"     // no longer exists
 	New      = "new"      // did not exist
 )
@@ -61,6 +62,8 @@ func change(wasOf *Item, was *Bin, isOf *Item, is *Bin) string {
 		return Gained
 	case is.Kind == ijon.Never && is.Hits > 0 && was.Hits == 0:
 		return Violated
+	case is.Kind == ijon.Never && is.Hits == 0 && was.Hits > 0 && (!isOf.Vacuous() || len(isOf.Bins) == 1): // unreachable has no other bin
+		return Fixed
 	}
 	return ""
 }

@@ -19,6 +19,9 @@ import (
 // campaigns, whose profiles are merged, that of ijongo test, or one to which
 // programs wrote their coverage because IJONGO_COVERDIR named it. The latter needs
 // the manifest.json of the instrumented copy to have edges.
+//
+// Of several campaigns in one directory, those that ran other code than the latest one
+// contribute no violations; see [Profile.ForgetViolations].
 func Read(path string) (*Profile, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -32,12 +35,7 @@ func Read(path string) (*Profile, error) {
 		return nil, err
 	}
 	if len(homes) > 0 && (len(homes) > 1 || homes[0] != path) {
-		var paths []string
-		for _, home := range homes {
-			paths = append(paths, ProfileIn(home))
-		}
-		p, _, err := ReadAll(paths...)
-		return p, err
+		return readHomes(homes)
 	}
 	p, err := readFile(ProfileIn(path))
 	if !errors.Is(err, fs.ErrNotExist) {
@@ -103,7 +101,10 @@ func (p *Profile) WriteFile(path string) error {
 }
 
 // ReadAll reads and merges profiles. Only a few of them are in memory at once.
-func ReadAll(paths ...string) (p *Profile, notes []string, err error) {
+func ReadAll(paths ...string) (p *Profile, notes []string, err error) { return readAll(paths, nil) }
+
+// readAll is ReadAll without the violations of the paths that are outdated.
+func readAll(paths []string, outdated map[string]bool) (p *Profile, notes []string, err error) {
 	m := newMerger()
 	for some := range slices.Chunk(paths, runtime.GOMAXPROCS(0)) {
 		sides, err := ReadSides(some...)
@@ -111,6 +112,9 @@ func ReadAll(paths ...string) (p *Profile, notes []string, err error) {
 			return nil, nil, err
 		}
 		for _, s := range sides {
+			if outdated[s.Name] {
+				s.ForgetViolations()
+			}
 			m.add(s)
 		}
 	}

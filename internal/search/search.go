@@ -100,6 +100,9 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	}
 	c := s.Config
 	c.Known = known
+	if c.Code, err = t.Sum(ctx); err != nil {
+		return nil, errors.Join(err, folder.Close())
+	}
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
 	if c.Target.SnapshotMemory = s.SnapshotMemory; s.SnapshotMemory == 0 || !s.Snapshots {
 		c.Target.SnapshotMemory = -1
