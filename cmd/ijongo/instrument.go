@@ -28,7 +28,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	verbose := fs.Bool("v", false, "print what is done")
 	var all allErrors
 	all.flag(fs)
-	if err := parsePackages(fs, &c, args); err != nil {
+	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {
 		return err
 	}
 	root := "" // of the module, if the copy goes to the default directory
@@ -121,6 +121,14 @@ func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string) error {
 	}
 	c.Patterns = fs.Args()
 	return nil
+}
+
+// parseOneModule is parsePackages for a command that works on one module.
+func parseOneModule(ctx context.Context, fs *flag.FlagSet, c *rewrite.Config, args []string, stderr io.Writer) (err error) {
+	if err = parsePackages(fs, c, args); err == nil {
+		c.Patterns, err = checkoutSource(stderr).OneModule(ctx, c.Patterns)
+	}
+	return err
 }
 
 func skipFlag(fs *flag.FlagSet, patterns *list) {

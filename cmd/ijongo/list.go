@@ -55,7 +55,7 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	var all allErrors
 	all.flag(fs)
-	if err := parsePackages(fs, &c, args); err != nil {
+	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {
 		return err
 	}
 	p, err := target.NewPlan(ctx, c)

@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/fleet"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/seeds"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
@@ -44,6 +45,7 @@ type seeding struct {
 	set            map[string]bool // the flags that were given
 	source         target.Source
 	args           *gotest.Args
+	stored         *regressions
 	build, test    []string // flags for the go command and for the test binary
 	stdout, stderr io.Writer
 	alerts         io.Writer // standard error, for what gotestsum is to count as an error
@@ -96,12 +98,17 @@ func (s *seeding) wanted(fs *flag.FlagSet) (wanted bool, err error) {
 	return wanted, err
 }
 
-// run runs the tests.
-func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) (err error) {
-	s.args, s.stdout, s.stderr, s.alerts, s.began = a, stdout, stderr, stderr, time.Now()
+// useOutput sets the writers of the command.
+func (s *seeding) useOutput(stdout, stderr io.Writer) {
+	s.stdout, s.stderr, s.alerts = stdout, stderr, stderr
 	if s.events {
 		s.stderr = prefixer{stderr, notAnError}
 	}
+}
+
+// run replays the stored failures, and runs the tests. Its result is that of the tests.
+func (s *seeding) run(ctx context.Context, a *gotest.Args, stored *regressions) (err error) {
+	s.args, s.stored = a, stored
 	if err := s.check(ctx); err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
@@ -113,10 +120,26 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stdout, stderr io.Wri
 	}
 	s.search.Gate, s.search.Budget, s.search.Workers, s.search.Together = s.gate.Gate, s.gate.budget, s.workers(), s.meeting()
 	s.search.Found, s.search.Logf = s.found, logger(s.stderr)
+	if err := s.replayStored(ctx); err != nil {
+		return err
+	}
+	s.began = time.Now()
 	if s.shard.URL != "" {
 		return s.runShard(ctx)
 	}
 	return withCode(s.searchAll(ctx))
+}
+
+// replayStored replays the stored failures, unless the command is about one seed or about slack.
+func (s *seeding) replayStored(ctx context.Context) error {
+	switch n := len(s.stored.tests); {
+	case n > 0 && (s.seed != "" || s.slack):
+		logTo(s.stderr, "-seed and -slack leave out %s (ijongo test without them replays those)", plural.Of(n, "stored failure"))
+		return nil
+	case s.args.JSON || s.events:
+		return s.stored.replay(ctx, io.Discard)
+	}
+	return s.stored.replay(ctx, s.stdout)
 }
 
 // check checks the flags, opens the store, and chooses the seeds.
@@ -124,6 +147,8 @@ func (s *seeding) check(ctx context.Context) error {
 	switch {
 	case s.shard.URL != "" && (s.seed != "" || s.slack || s.gate.update):
 		return errors.New("-store is for a search, without -seed, -slack and -update-baseline")
+	case s.shard.URL != "" && len(s.args.Packages) == 0:
+		return errors.New("-store is for a search, and another module has only its stored failures replayed (run the command there)")
 	case s.events && s.args.JSON:
 		return errors.New("-json and -test2json both write to standard output (choose one)")
 	}
@@ -164,11 +189,18 @@ func (s *seeding) searchAll(ctx context.Context) (code int, err error) {
 	switch {
 	case err != nil:
 		return 0, err
-	case len(packages) == 0:
+	case len(packages) == 0 && len(s.stored.replays) == 0:
 		fmt.Fprintln(s.stderr, "ijongo: no tests to run")
 		return 0, nil
+	case len(packages) == 0:
+		return 0, s.report(new(seeds.Result), nil)
 	case s.slack:
 		return 0, seeds.WhileBuilding(ctx, c, packages, func(tests <-chan []*flake.Test) error { return s.slacks(ctx, tests) })
+	}
+	for _, p := range packages {
+		if p.Clusters {
+			logTo(s.stderr, "the fuzz functions of %s are clusters, and do not run with seeds (ijongo fuzz searches them)", p.ImportPath)
+		}
 	}
 	r, stopped := s.search.Run(ctx, c, packages)
 	if s.member != nil {
@@ -202,6 +234,9 @@ func (s *seeding) packages(ctx context.Context, scratch *flake.Scratch) (c *suit
 		Patterns: s.args.Packages, Flags: s.build, Changed: s.changed,
 		Run: s.args.Value("run"), Skip: s.args.Value("skip"),
 		Args: slices.Concat(s.test, s.args.Rest[min(len(s.args.Rest), 1):]), Wall: s.wall, Leaks: s.leaks, Date: s.date, Scratch: scratch,
+	}
+	if len(c.Patterns) == 0 {
+		return c, nil, nil
 	}
 	list, err = s.source.Tests(ctx, c)
 	s.build, s.changed = c.Flags, c.Changed // those of a bundle, so that the commands printed also work in a checkout

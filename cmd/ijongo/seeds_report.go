@@ -21,16 +21,17 @@ import (
 
 // totals are what a search has done, as the last line of -json.
 type totals struct {
-	Tests, Runs, Flakes int
-	Simulated           time.Duration
-	CPU                 time.Duration
-	Elapsed             time.Duration
-	Notes               int `json:",omitempty"` // among Flakes
-	Together            int `json:",omitempty"` // runs of several tests in one process, besides Runs
+	Tests, Runs, Flakes    int
+	Simulated              time.Duration
+	CPU                    time.Duration
+	Elapsed                time.Duration
+	Notes                  int `json:",omitempty"` // among Flakes
+	Together               int `json:",omitempty"` // runs of several tests in one process, besides Runs
+	Replays, ReplaysFailed int `json:",omitempty"` // stored failures, and those of them that do not pass
 }
 
 func (s *seeding) totals(r *seeds.Result) totals {
-	t := totals{Tests: len(r.Trials), Elapsed: time.Since(s.began)}
+	t := totals{Tests: len(r.Trials), Elapsed: time.Since(s.began), Replays: len(s.stored.replays), ReplaysFailed: len(s.stored.failed())}
 	for _, trial := range r.Trials {
 		t.Runs += trial.Runs
 		t.Flakes += len(trial.Flakes)
@@ -89,7 +90,14 @@ func (s *seeding) print(r *seeds.Result, stopped bool) error {
 		return s.printJSON(r.Trials, total)
 	}
 	if s.events {
-		return format.Test2JSON(s.stdout, r.Trials, s.again)
+		return errors.Join(format.Test2JSON(s.stdout, r.Trials, s.again), s.stored.replays.Test2JSON(s.stdout))
+	}
+	return errors.Join(s.printText(r, total, stopped), s.stored.summarize(s.stdout))
+}
+
+func (s *seeding) printText(r *seeds.Result, total totals, stopped bool) error {
+	if total.Tests == 0 && len(s.stored.replays) > 0 {
+		return nil
 	}
 	text, list := format.Text{W: s.stdout, Again: s.again}, r.Flakes()
 	if s.seed != "" && !r.Neighbor || s.args.Has("v") {
@@ -155,7 +163,7 @@ func (s *seeding) annotate(list []*flake.Flake) error {
 	case s.args.JSON:
 		w = unescaped(s.stderr)
 	}
-	return format.GitHub(w, list, root, s.again)
+	return errors.Join(format.GitHub(w, list, root, s.again), s.stored.replays.GitHub(w, root))
 }
 
 // tested is what -json says of a test.
@@ -171,6 +179,9 @@ func (s *seeding) printJSON(trials []*flake.Trial, total totals) error {
 	for _, t := range trials {
 		s.said = errors.Join(s.said, j.Line("test", tested{t.Binary.Package, t.Name, t.Skipped, t.Runs, t.Failed, t.Simulated, t.CPU, t.Wall}))
 	}
+	for _, r := range s.stored.replays {
+		s.said = errors.Join(s.said, j.Line("replay", r))
+	}
 	return errors.Join(s.said, j.Line("end", total))
 }
 
@@ -179,7 +190,7 @@ func (s *seeding) writeJUnit(trials []*flake.Trial) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(format.JUnit(f, trials, s.again), f.Close())
+	return errors.Join(s.stored.replays.JUnit(f, trials, s.again), f.Close())
 }
 
 // again is the command that runs a flake again from the current directory.

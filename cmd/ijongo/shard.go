@@ -112,5 +112,8 @@ func (s *seeding) runShard(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("ijongo test: %w", err)
 	}
-	return s.shard.verdict(s.member.Member, withCode(s.member.Run(ctx, s.searchAll)))
+	return s.shard.verdict(s.member.Member, withCode(s.member.Run(ctx, func(ctx context.Context) (int, error) {
+		code, err := s.searchAll(ctx)
+		return code, cmp.Or(err, s.stored.err()) // so that the job does not pass in the store
+	})))
 }

@@ -17,7 +17,7 @@ func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	fs := flag.NewFlagSet("strip", flag.ContinueOnError)
 	write := fs.Bool("w", false, "write the files instead of printing a diff")
 	dry := fs.Bool("n", false, "print how many directives each file would lose, and write nothing")
-	if err := parsePackages(fs, &c, args); err != nil {
+	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {
 		return err
 	}
 	files, warnings, err := rewrite.Strip(ctx, c.Dir, c.Patterns)

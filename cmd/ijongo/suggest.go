@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/patterns"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/scaffold"
@@ -54,7 +55,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	var err error
 	if *cluster {
 		list, err = suggestByRuns(ctx, c.Patterns[0], *run, *n, *timeout, stderr)
-	} else {
+	} else if c.Patterns, err = patterns.Resolve(ctx, c.Patterns...); err == nil {
 		list, err = suggest.Options{Dependencies: *deps}.Find(ctx, ".", c.Patterns, *n)
 	}
 	if err != nil {

@@ -26,6 +26,9 @@ func ownSource(stderr io.Writer) target.Source {
 	return target.Source{Bundle: b, Logf: logger(stderr)}
 }
 
+// checkoutSource is for the commands that always read the source, also if they are part of a bundle.
+func checkoutSource(stderr io.Writer) target.Source { return target.Source{Logf: logger(stderr)} }
+
 // targetFlags are the flags that say what is built.
 func targetFlags(fs *flag.FlagSet, s *target.Spec) {
 	i := &s.Info

@@ -14,8 +14,9 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -49,7 +50,8 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	s := &f.seeding
-	s.source = ownSource(stderr)
+	s.useOutput(stdout, stderr)
+	s.source = ownSource(s.stderr)
 	seeds, err := s.wanted(fs)
 	if err != nil {
 		return err
@@ -57,32 +59,59 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if err := s.checkBundle(seeds); err != nil {
 		return err
 	}
-	replayCtx := goenv.From(ctx).WithTags(a.Tags).Context(ctx) // a replay applies -with itself
-	if ctx, err = s.source.TestContext(ctx, a.Packages, campaign.Info{Tags: a.Tags, With: f.with, Setting: campaign.Setting{Changed: s.changed}}); err != nil {
-		return fmt.Errorf("ijongo test: %w", err)
-	}
-	if s.source.Bundle != nil {
-		return s.run(ctx, a, stdout, stderr)
-	}
-	stored, err := storedFailures(ctx, a, stderr)
+	ctx = goenv.From(ctx).WithTags(a.Tags).Context(ctx)
+	regressions, err := findRegressions(ctx, s.source, a, f.with)
 	if err != nil {
 		return err
 	}
-	if seeds {
-		if len(stored) > 0 {
-			logTo(stderr, "tests with seeds leave out %s of clusters (ijongo test without seeds replays them)", plural.Of(len(stored), "stored failure"))
+	if len(a.Packages) > 0 {
+		info := campaign.Info{With: f.with, Setting: campaign.Setting{Changed: s.changed}}
+		if ctx, err = s.source.TestContext(ctx, a.Packages, info); err != nil {
+			return fmt.Errorf("ijongo test: %w", err)
 		}
-		return s.run(ctx, a, stdout, stderr)
 	}
-	tested := f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, stdout, stderr)
-	if exit := new(exitError); tested != nil && !(errors.As(tested, &exit) && exit.Code == 1) {
+	var tested error
+	if seeds {
+		tested = s.run(ctx, a, regressions)
+	} else {
+		tested = f.coverAndReplay(ctx, a, regressions, stdout, stderr)
+	}
+	return testVerdict(tested, regressions.replays)
+}
+
+// testVerdict decides the exit code of ijongo test: it is the highest of the tests and of the
+// replays. tested is the result of the tests, which is nil or has the code 1 if they all have a verdict.
+func testVerdict(tested error, replays format.Replays) error {
+	code := 0
+	for _, r := range replays {
+		code = max(code, r.Code)
+	}
+	if code == 0 || tested != nil && !isFailure(tested) {
+		return tested
+	}
+	return errors.Join(&exitError{Code: code}, tested)
+}
+
+// isFailure reports whether err says that the code under test has failed.
+func isFailure(err error) bool {
+	exit, ok := errors.AsType[*exitError](err)
+	return ok && exit.Code == 1
+}
+
+// coverAndReplay runs the tests for their coverage, and then replays the stored failures.
+func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regressions, stdout, stderr io.Writer) (tested error) {
+	if len(a.Packages) > 0 {
+		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, stdout, stderr)
+	} else if f.gates != (gates{}) {
+		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")
+	}
+	if tested != nil && !isFailure(tested) {
 		return tested
 	}
 	if a.JSON {
-		stdout = stderr // standard output is JSON
+		return cmp.Or(r.replay(ctx, io.Discard), r.replays.Test2JSON(stdout), tested)
 	}
-	code, err := replayStored(replayCtx, stored, f.with, stdout)
-	return cmp.Or(err, withCode(code, nil), tested)
+	return cmp.Or(r.replay(ctx, stdout), r.summarize(stdout), tested)
 }
 
 // checkBundle refuses what a bundle cannot do.
@@ -105,6 +134,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		Logf: logger(stderr),
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}
+	c.Programs = target.Programs(ctx, rewrite.Config{Patterns: a.Packages, Sidecars: f.annotations})
 	r, err := gotest.Run(ctx, c)
 	if err != nil {
 		return err

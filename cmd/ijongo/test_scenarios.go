@@ -6,46 +6,147 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover/gotest"
+	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/patterns"
+	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/simulator"
 )
 
-// storedFailures returns the failures that ijongo test replays, and names the files that it skips.
-func storedFailures(ctx context.Context, a *gotest.Args, stderr io.Writer) ([]string, error) {
-	files, strays, err := stored.List(ctx, a.Packages, a.Value("run"), a.Value("skip"))
-	for _, file := range strays {
-		logTo(stderr, "skipped %s: only testdata/scenarios/FuzzXxx/NAME%s is replayed (move it there, or run %s)",
-			quote.Line(near(file)), campaign.ScenarioExt, selfCommand("replay", pathArg(file)))
-	}
-	return files, err
+// regressions are the stored failures that ijongo test replays.
+type regressions struct {
+	tests   []stored.Test
+	env     goenv.Env // without -with, which a replay applies itself
+	with    []string
+	logf    func(format string, args ...any)
+	replays format.Replays // the verdicts so far
 }
 
-// replayStored replays stored failures as regression tests, and returns the worst exit code.
-func replayStored(ctx context.Context, files, with []string, stdout io.Writer) (worst int, err error) {
+// findRegressions finds the stored failures of the packages, and of the harness modules below them.
+// It leaves in a.Packages the patterns whose tests are to run, which may be none.
+func findRegressions(ctx context.Context, source target.Source, a *gotest.Args, with []string) (*regressions, error) {
+	r := &regressions{env: goenv.From(ctx), with: with, logf: source.Logf}
+	if source.Bundle != nil {
+		return r, nil
+	}
+	selected, err := source.Select(ctx, a.Packages)
+	if err != nil {
+		return nil, err
+	}
+	run, skip := a.Value("run"), a.Value("skip")
+	if a.Packages = selected.Own; len(a.Packages) > 0 {
+		if err := r.add(stored.List(ctx, a.Packages, run, skip)); err != nil {
+			return nil, err
+		}
+	}
+	for _, m := range selected.Modules {
+		if err := r.addModule(ctx, m, run, skip); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+// addModule adds the stored failures of another module, and says what else it has.
+func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, skip string) error {
+	there := "cd " + quote.Shell(pathArg(m.Dir)) + " && " + selfCommand("test", "./...")
+	if m.Named && m.HasTests {
+		return fmt.Errorf("ijongo test: the tests in %s belong to another module (write %s)", m, there)
+	}
+	tests, strays, err := stored.ListModule(ctx, m, run, skip)
+	if err != nil {
+		return fmt.Errorf("ijongo test: the module in %s: %w", m, err)
+	}
+	r.logf("the module in %s has %s to replay", m, plural.Of(len(tests), "stored failure"))
+	if m.HasTests {
+		r.logf("its other tests are left out (write %s)", there)
+	}
+	return r.add(tests, strays, nil)
+}
+
+// add takes the results of [stored.List], and names the files that are skipped.
+func (r *regressions) add(tests []stored.Test, strays []string, err error) error {
+	for _, file := range strays {
+		r.logf("skipped %s: only testdata/scenarios/FuzzXxx/NAME%s is replayed (move it there, or run %s)",
+			quote.Line(near(file)), campaign.ScenarioExt, selfCommand("replay", pathArg(file)))
+	}
+	for _, t := range tests {
+		if !slices.Contains(r.tests, t) {
+			r.tests = append(r.tests, t)
+		}
+	}
+	return err
+}
+
+// replay replays the stored failures, and prints each verdict as text.
+func (r *regressions) replay(ctx context.Context, w io.Writer) error {
+	ctx = r.env.Context(ctx)
 	args := []string{"-q"}
-	for _, version := range with {
+	for _, version := range r.with {
 		args = append(args, "-with", version)
 	}
-	for _, file := range files {
+	for _, t := range r.tests {
 		var printed bytes.Buffer
-		err := runReplay(ctx, append(args, file), &printed, &printed)
+		began := time.Now()
+		err := runReplay(ctx, append(args, t.File), &printed, &printed)
 		if errors.Is(err, simulator.ErrPlatform) {
-			return 0, err
+			return err
 		}
 		code, word := exitCode(ctx, err, &printed, &printed), "ok  "
 		if ctx.Err() != nil {
-			return 0, ctx.Err()
+			return ctx.Err()
 		}
 		if code != 0 {
-			worst, word = max(worst, code), "FAIL"
+			word = "FAIL"
 		}
-		if _, err := fmt.Fprintf(stdout, "%s\t%s\n%s\n", word, near(file), indent(printed.String())); err != nil {
-			return 0, err
+		r.replays = append(r.replays, format.Replay{Package: t.Package, Test: t.Name, File: t.File, Code: code, Output: printed.String(), Wall: time.Since(began)})
+		if _, err := fmt.Fprintf(w, "%s\t%s\n%s\n", word, near(t.File), indent(printed.String())); err != nil {
+			return err
 		}
 	}
-	return worst, nil
+	return nil
+}
+
+// failed returns the names of the replays that have not passed.
+func (r *regressions) failed() (names []string) {
+	for _, replay := range r.replays {
+		if replay.Code != 0 {
+			names = append(names, quote.Line(replay.Test))
+		}
+	}
+	return names
+}
+
+// summary counts the replays, and names those that have not passed.
+func (r *regressions) summary() string {
+	text := plural.Of(len(r.replays), "stored failure") + " replayed"
+	if failed := r.failed(); len(failed) > 0 {
+		return fmt.Sprintf("%s, %d not passing: %s", text, len(failed), strings.Join(failed, ", "))
+	}
+	return text + ", all passing"
+}
+
+// summarize prints the summary, if anything has been replayed.
+func (r *regressions) summarize(w io.Writer) (err error) {
+	if len(r.replays) > 0 {
+		_, err = fmt.Fprintln(w, r.summary())
+	}
+	return err
+}
+
+// err returns the summary as a failure, or nil if all replays have passed.
+func (r *regressions) err() error {
+	if len(r.failed()) == 0 {
+		return nil
+	}
+	return &exitError{1, "ijongo test: " + r.summary()}
 }

@@ -6,7 +6,6 @@ import (
 	"io"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -21,7 +20,7 @@ func runVet(ctx context.Context, args []string, stdout, stderr io.Writer) error 
 	if err := parsePackages(fs, &c, args); err != nil {
 		return err
 	}
-	return all.wrap(target.Vet(ctx, c))
+	return all.wrap(checkoutSource(stderr).Vet(ctx, c))
 }
 
 // isVetTool reports whether go vet runs this program as its tool. It asks for the version

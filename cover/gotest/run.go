@@ -27,6 +27,7 @@ type Config struct {
 	Args
 	Dir         string   // the folder; empty is .ijongo/test in the root of the module
 	Annotations []string // sidecar files; nil is every *.ijon file in the folders of the packages
+	Programs    []string // main packages that the clusters of the tests run; sidecars may annotate what they import
 	Buggify     uint64   // the seed of the buggify annotations; with 0 none fires
 
 	Stdout, Stderr io.Writer // of go test
@@ -107,7 +108,7 @@ func (r *runner) instrument(ctx context.Context) error {
 	}
 	r.Logf("instrumenting %s", strings.Join(r.Packages, " "))
 	m, err := rewrite.Instrument(ctx, rewrite.Config{
-		Dir: r.wd, Patterns: r.Packages, Modules: []string{r.module.Path}, Sidecars: sidecars,
+		Dir: r.wd, Patterns: r.Packages, Modules: []string{r.module.Path}, Sidecars: sidecars, Programs: r.Programs,
 		Out: r.copy, Tests: true, Counts: true, Share: true, Target: ijon.Files,
 	})
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/ordered"
 )
 
 type suites struct {
@@ -24,6 +23,8 @@ type suite struct {
 	Skipped  int        `xml:"skipped,attr"`
 	Time     string     `xml:"time,attr"`
 	Cases    []testcase `xml:"testcase"`
+
+	wall time.Duration
 }
 
 type testcase struct {
@@ -45,10 +46,10 @@ type failure struct {
 // JUnit writes a suite for each package and a case for each test. The text of a
 // failure says why the test fails and how to run it again.
 func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) error {
-	var all suites
-	for _, pkg := range ordered.Groups(trials, func(t *flake.Trial) string { return t.Binary.Package }) {
-		all.Suites = append(all.Suites, suiteOf(pkg, again))
-	}
+	return Replays(nil).JUnit(w, trials, again)
+}
+
+func (all suites) write(w io.Writer) error {
 	text, err := xml.MarshalIndent(all, "", "\t")
 	if err != nil {
 		return err
@@ -60,9 +61,8 @@ func JUnit(w io.Writer, trials []*flake.Trial, again func(*flake.Flake) string) 
 // suiteOf returns the suite for the trials of one package.
 func suiteOf(trials []*flake.Trial, again func(*flake.Flake) string) suite {
 	s := suite{Name: trials[0].Binary.Package, Tests: len(trials)}
-	var wall time.Duration
 	for _, t := range trials {
-		wall += t.Wall
+		s.wall += t.Wall
 		c := testcase{Class: s.Name, Name: t.Name, Time: seconds(t.Wall)}
 		if t.Skipped {
 			c.Skipped = new(struct{})
@@ -88,7 +88,7 @@ func suiteOf(trials []*flake.Trial, again func(*flake.Flake) string) suite {
 		}
 		s.Cases = append(s.Cases, c)
 	}
-	s.Time = seconds(wall)
+	s.Time = seconds(s.wall)
 	return s
 }
 

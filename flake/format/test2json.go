@@ -62,15 +62,33 @@ func (e *events) print(test, text string) {
 
 func (e *events) writePackage(trials []*flake.Trial) {
 	e.write(event{Action: "start"})
-	action, summary, elapsed := "pass", "ok  ", 0.0
+	outcome, elapsed := flake.Pass, 0.0
 	for _, t := range trials {
 		if e.writeTest(t, t.Name, outcomes(t)) == flake.Fail {
-			action, summary = "fail", "FAIL"
+			outcome = flake.Fail
 		}
 		elapsed += t.Wall.Seconds()
 	}
-	e.print("", fmt.Sprintf("%s\n%s\t%s\t%.3fs\n", strings.ToUpper(action), summary, e.pkg, elapsed))
-	e.write(event{Action: action, Elapsed: &elapsed})
+	e.endPackage(outcome, elapsed)
+}
+
+func (e *events) endPackage(outcome flake.Outcome, elapsed float64) {
+	summary := "ok  "
+	if outcome == flake.Fail {
+		summary = "FAIL"
+	}
+	e.print("", fmt.Sprintf("%s\n%s\t%s\t%.3fs\n", strings.ToUpper(string(outcome)), summary, e.pkg, elapsed))
+	e.write(event{Action: string(outcome), Elapsed: &elapsed})
+}
+
+func (e *events) begin(test string) {
+	e.write(event{Action: "run", Test: test})
+	e.print(test, "=== RUN   "+test+"\n")
+}
+
+func (e *events) end(test string, outcome flake.Outcome, elapsed float64) {
+	e.print(test, fmt.Sprintf("--- %s: %s (%.2fs)\n", strings.ToUpper(string(outcome)), test, elapsed))
+	e.write(event{Action: string(outcome), Test: test, Elapsed: &elapsed})
 }
 
 // outcomes returns the test and its subtests, each with its outcome over all seeds.
@@ -106,8 +124,7 @@ func outcomes(t *flake.Trial) []flake.Result {
 
 // writeTest writes the first of list, which is name, and its subtests. It returns the outcome.
 func (e *events) writeTest(t *flake.Trial, name string, list []flake.Result) flake.Outcome {
-	e.write(event{Action: "run", Test: name})
-	e.print(name, "=== RUN   "+name+"\n")
+	e.begin(name)
 	outcome := list[0].Outcome
 	for rest := list[1:]; len(rest) > 0; {
 		sub := rest[0].Test
@@ -136,8 +153,7 @@ func (e *events) writeTest(t *flake.Trial, name string, list []flake.Result) fla
 	if t.Untested {
 		e.print(name, "    "+neverRan+"\n")
 	}
-	e.print(name, fmt.Sprintf("--- %s: %s (%.2fs)\n", strings.ToUpper(string(outcome)), name, elapsed))
-	e.write(event{Action: string(outcome), Test: name, Elapsed: &elapsed})
+	e.end(name, outcome, elapsed)
 	return outcome
 }
 

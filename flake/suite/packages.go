@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // A Package is one with tests.
@@ -15,6 +16,7 @@ type Package struct {
 	ImportPath string
 	Dir        string
 	Binary     string   // its test binary, if that is built already
+	Clusters   bool     // its fuzz functions are harnesses of clusters, which cannot run inside a test's simulation
 	Done       bool     // Build has built it, or failed to
 	deps       []string // what the tests are built of
 }
@@ -28,6 +30,7 @@ type listed struct {
 	Standard                           bool
 	Module                             *struct{ Main bool }
 	GoFiles, TestGoFiles, XTestGoFiles []string
+	TestImports, XTestImports          []string
 }
 
 // listing are the packages with tests, and the folders of all packages that
@@ -40,20 +43,22 @@ type listing struct {
 
 // list asks the go command for the packages that patterns name.
 func (c *Config) list(ctx context.Context) (*listing, error) {
-	args := append([]string{"list", "-test", "-deps", "-json=ImportPath,Dir,ForTest,Deps,Standard,Module,GoFiles,TestGoFiles,XTestGoFiles"}, c.Flags...)
+	args := append([]string{"list", "-test", "-deps", "-json=ImportPath,Dir,ForTest,Deps,Standard,Module,GoFiles,TestGoFiles,XTestGoFiles,TestImports,XTestImports"}, c.Flags...)
 	all, err := goenv.Decode[listed](c.goCommand(ctx, append(append(args, "--"), c.Patterns...)...))
 	if err != nil {
 		return nil, err
 	}
 	l := &listing{folders: make(map[string]string)}
-	folder := make(map[string]string)
+	byPath := make(map[string]listed)
 	for _, p := range all {
-		switch path, isTest := strings.CutSuffix(p.ImportPath, ".test"); {
+		path, isTest := strings.CutSuffix(p.ImportPath, ".test")
+		switch tested, known := byPath[path]; {
 		case p.Standard || p.ForTest != "":
-		case isTest && folder[path] != "":
-			l.tested = append(l.tested, Package{ImportPath: path, Dir: folder[path], deps: p.Deps})
+		case isTest && known:
+			clusters := slices.Contains(slices.Concat(tested.TestImports, tested.XTestImports), module.Runtime+"/cluster")
+			l.tested = append(l.tested, Package{ImportPath: path, Dir: tested.Dir, Clusters: clusters, deps: p.Deps})
 		default:
-			folder[p.ImportPath], l.folders[p.Dir] = p.Dir, p.ImportPath
+			byPath[p.ImportPath], l.folders[p.Dir] = p, p.ImportPath
 			if p.Module != nil && p.Module.Main {
 				for _, name := range slices.Concat(p.GoFiles, p.TestGoFiles, p.XTestGoFiles) {
 					l.sources = append(l.sources, filepath.Join(p.Dir, name))

@@ -113,6 +113,9 @@ func (c *Config) build(ctx context.Context, p Package, tests chan<- []*flake.Tes
 	if err != nil {
 		return err
 	}
+	if p.Clusters {
+		list = slices.DeleteFunc(list, func(t *flake.Test) bool { return strings.HasPrefix(t.Name, "Fuzz") })
+	}
 	select {
 	case tests <- list:
 		return nil

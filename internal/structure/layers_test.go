@@ -16,7 +16,7 @@ var layers = [][]string{
 	{"internal/target"},
 	{"campaign"},
 	{"internal/cause"},
-	{"internal/repro", "flake", "internal/baseline", "suggest", "internal/deps", "cover/gotest", "internal/source", "internal/untrusted"},
+	{"internal/repro", "flake", "internal/baseline", "suggest", "internal/deps", "cover/gotest", "internal/source", "internal/patterns", "internal/untrusted"},
 	{"rewrite"},
 	{"annot", "cover", "story", "simulator", "linearizable", "internal"},
 	{"runtime"}, // in the user's program

@@ -150,6 +150,9 @@ func (p *packer) addTarget(ctx context.Context, fn Function) error {
 
 // addTests builds the tests as ijongo test -seeds does, and adds them.
 func (p *packer) addTests(ctx context.Context) (err error) {
+	if p.Patterns, err = p.source.OneModule(ctx, p.Patterns); err != nil {
+		return err
+	}
 	tests := p.w.Tests
 	if p.Race {
 		tests.Flags = append(tests.Flags, "-race")
@@ -183,7 +186,7 @@ func (p *packer) addTests(ctx context.Context) (err error) {
 	for _, pkg := range packages { // in their order, not that of the builds
 		if b := binaries[pkg.ImportPath]; b != nil {
 			tests.GOROOT = b.GOROOT
-			err = errors.Join(err, p.w.Add(&bundle.Package{ImportPath: pkg.ImportPath, Local: fromHere(pkg.Dir)}, pkg.Dir, b.Path))
+			err = errors.Join(err, p.w.Add(&bundle.Package{ImportPath: pkg.ImportPath, Local: fromHere(pkg.Dir), Clusters: pkg.Clusters}, pkg.Dir, b.Path))
 		}
 	}
 	if len(binaries) == 0 && tests.Changed == "" {

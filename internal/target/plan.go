@@ -70,12 +70,60 @@ func NewPlan(ctx context.Context, c rewrite.Config) (*rewrite.Plan, error) {
 	return p, cmp.Or(err, listErr) // for a bad pattern NewPlan has the better message
 }
 
-// Vet plans the copies that fuzz would make of the packages, and returns the faults of their annotations.
-func Vet(ctx context.Context, c rewrite.Config) error {
-	s, listErr := selectPackages(ctx, c)
+// Programs returns the programs of those harnesses among the packages of c that have sidecars, or
+// of all if c names sidecars. The sidecars may annotate what only a program imports.
+func Programs(ctx context.Context, c rewrite.Config) (programs []string) {
+	packages, _ := build.List(ctx, c.Patterns...) // the build has the better message
+	for _, p := range packages {
+		beside, _ := source.Sidecars(p.Dir)
+		if p.InMainModule() && len(c.Sidecars)+len(beside) > 0 && p.Scan() == nil {
+			programs = append(programs, p.RequiredPrograms()...)
+		}
+	}
+	return programs
+}
+
+// Vet plans the copies that fuzz would make of the packages, also in the harness modules below them,
+// and returns the faults of their annotations.
+func (s Source) Vet(ctx context.Context, c rewrite.Config) error {
+	configs, err := s.perModule(ctx, c)
+	if err != nil {
+		return err
+	}
+	var builds []rewrite.Config
+	var listErr error
+	for _, c := range configs {
+		selected, err := selectPackages(ctx, c)
+		builds, listErr = append(builds, selected.builds(c)...), cmp.Or(listErr, err)
+	}
+	return cmp.Or(vet(ctx, builds), listErr)
+}
+
+// perModule splits c into one configuration for each module that its patterns reach.
+func (s Source) perModule(ctx context.Context, c rewrite.Config) (list []rewrite.Config, err error) {
+	if len(c.Sidecars)+len(c.Modules)+len(c.Skip) > 0 { // these must match in every build
+		c.Patterns, err = s.OneModule(ctx, c.Patterns)
+		return []rewrite.Config{c}, err
+	}
+	selected, err := s.Select(ctx, c.Patterns)
+	if err != nil {
+		return nil, err
+	}
+	if c.Patterns = selected.Own; len(c.Patterns) > 0 {
+		list = append(list, c)
+	}
+	for _, m := range selected.Modules {
+		c.Dir, c.Patterns = m.Dir, []string{m.Pattern()}
+		list = append(list, c)
+	}
+	return list, nil
+}
+
+// vet returns the faults of some builds, each once.
+func vet(ctx context.Context, builds []rewrite.Config) error {
 	var faults annot.Errors
 	seen := map[annot.Error]bool{}
-	for _, c := range s.builds(c) {
+	for _, c := range builds {
 		p, err := rewrite.NewPlan(ctx, c)
 		if err != nil {
 			return err
@@ -92,7 +140,7 @@ func Vet(ctx context.Context, c rewrite.Config) error {
 	if len(faults) > 0 {
 		return faults
 	}
-	return listErr
+	return nil
 }
 
 // builds splits c so that each harness is checked with its own sidecars, as
@@ -102,10 +150,11 @@ func (s selection) builds(c rewrite.Config) (list []rewrite.Config) {
 		return []rewrite.Config{withSidecars(c, s.harnesses...)}
 	}
 	for _, h := range s.harnesses {
-		c.Dir, c.Patterns = h.Dir, []string{"."}
-		list = append(list, withSidecars(c, h))
+		one := c
+		one.Dir, one.Patterns = h.Dir, []string{"."}
+		list = append(list, withSidecars(one, h))
 	}
-	c.Dir, c.Patterns = ".", nil
+	c.Patterns = nil
 	for _, p := range s.others {
 		c.Patterns = append(c.Patterns, p.ImportPath)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/patterns"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/results"
@@ -25,6 +26,9 @@ type Source struct {
 // Find returns the one package that arg names, as [build.Find] does.
 func (s Source) Find(ctx context.Context, arg string) (*build.Package, error) {
 	if s.Bundle == nil {
+		if _, err := patterns.Resolve(ctx, arg); err != nil {
+			return nil, err
+		}
 		return build.Find(ctx, arg)
 	}
 	found, err := s.bundled(arg)
@@ -35,6 +39,36 @@ func (s Source) Find(ctx context.Context, arg string) (*build.Package, error) {
 		return nil, fmt.Errorf("%s: %d packages in the bundle (name one, such as %s)", arg, len(found), found[0].ImportPath)
 	}
 	return found[0], nil
+}
+
+// Select returns what the arguments of a command name, and logs what is left out.
+func (s Source) Select(ctx context.Context, args []string) (*patterns.Selection, error) {
+	if s.Bundle != nil {
+		return &patterns.Selection{Own: args}, nil
+	}
+	selected, err := patterns.Select(ctx, args)
+	if err != nil {
+		return nil, err
+	}
+	for _, note := range selected.Notes {
+		s.Logf("%s", note)
+	}
+	return selected, nil
+}
+
+// OneModule returns the patterns for a command that works on one module, and logs the harnesses in
+// other modules that it leaves out.
+func (s Source) OneModule(ctx context.Context, args []string) ([]string, error) {
+	selected, err := s.Select(ctx, args)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range selected.Modules {
+		if !m.Named {
+			s.Logf("%s", m.LeftOut("this works on one module at a time"))
+		}
+	}
+	return patterns.Resolve(ctx, args...)
 }
 
 // IsPackage reports whether path names a package with tests.
@@ -82,13 +116,13 @@ type Function struct {
 }
 
 // Functions returns the fuzz functions that spec.Run selects in the user's packages among
-// patterns. It is an error if there is none.
-func (s Source) Functions(ctx context.Context, spec Spec, patterns []string) (list []Function, err error) {
+// args, and in the harness modules below them. It is an error if there is none.
+func (s Source) Functions(ctx context.Context, spec Spec, args []string) (list []Function, err error) {
 	run, err := regexp.Compile(spec.Run)
 	if err != nil {
 		return nil, fmt.Errorf("-run %s: %w", spec.Run, err)
 	}
-	packages, err := s.list(withTags(ctx, spec.Info.Tags), patterns)
+	packages, err := s.list(withTags(ctx, spec.Info.Tags), args)
 	if err != nil {
 		return nil, err
 	}
@@ -99,22 +133,26 @@ func (s Source) Functions(ctx context.Context, spec Spec, patterns []string) (li
 			}
 		}
 	}
-	switch patterns := strings.Join(patterns, " "); {
+	switch args := strings.Join(args, " "); {
 	case len(list) > 0:
 		return list, nil
 	case spec.Run != "":
-		return nil, fmt.Errorf("%s: no fuzz function matches -run %s (go test -list Fuzz lists them)", patterns, spec.Run)
+		return nil, fmt.Errorf("%s: no fuzz function matches -run %s (go test -list Fuzz lists them)", args, spec.Run)
 	default:
-		return nil, fmt.Errorf("%s: no fuzz function in %s (write func FuzzName(f *testing.F) in a _test.go file)", patterns, plural.Of(len(packages), "package"))
+		return nil, fmt.Errorf("%s: no fuzz function in %s (write func FuzzName(f *testing.F) in a _test.go file)", args, plural.Of(len(packages), "package"))
 	}
 }
 
-// list returns the packages that patterns name. Only the user's have their fuzz functions.
-func (s Source) list(ctx context.Context, patterns []string) ([]*build.Package, error) {
+// list returns the packages that args name. Only the user's have their fuzz functions.
+func (s Source) list(ctx context.Context, args []string) ([]*build.Package, error) {
 	if s.Bundle != nil {
-		return s.bundled(patterns...)
+		return s.bundled(args...)
 	}
-	packages, err := build.List(ctx, patterns...)
+	selected, err := s.Select(ctx, args)
+	if err != nil {
+		return nil, err
+	}
+	packages, err := build.List(ctx, selected.All()...)
 	for i := 0; err == nil && i < len(packages); i++ {
 		if packages[i].InMainModule() {
 			err = packages[i].Scan()

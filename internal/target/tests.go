@@ -61,7 +61,7 @@ func (s Source) Tests(ctx context.Context, c *suite.Config) (packages []suite.Pa
 	}
 	found, err := s.Bundle.Match(c.Patterns...)
 	for _, p := range found {
-		packages = append(packages, suite.Package{ImportPath: p.ImportPath, Dir: p.Dir, Binary: p.Path()})
+		packages = append(packages, suite.Package{ImportPath: p.ImportPath, Dir: p.Dir, Binary: p.Path(), Clusters: p.Clusters})
 	}
 	return packages, err
 }

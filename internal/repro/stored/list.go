@@ -10,6 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/patterns"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/testpattern"
 	"github.com/ijongo/ijongo/internal/textfile"
@@ -17,45 +19,84 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// List returns the scenarios in the testdata of the packages, and those byte inputs of cluster
-// harnesses that have none. The patterns run and skip of go test select them as FuzzXxx/NAME.
-// strays are the files that look like scenarios, but lie elsewhere.
-func List(ctx context.Context, packages []string, run, skip string) (files, strays []string, err error) {
-	dirs, err := module.Go(ctx, ".", append([]string{"list", "-e", "-f", "{{.Dir}}"}, packages...)...)
+// A Test is a stored failure as a regression test.
+type Test struct {
+	Package string // import path
+	Name    string // FuzzXxx/NAME
+	File    string
+}
+
+// List returns the scenarios in the testdata of the packages that patterns name, and those byte
+// inputs of cluster harnesses that have none. The patterns run and skip of go test select them by
+// name. strays are the files that look like scenarios, but lie elsewhere.
+func List(ctx context.Context, patterns []string, run, skip string) (tests []Test, strays []string, err error) {
+	return lister{dir: ".", run: run, skip: skip}.list(ctx, patterns...)
+}
+
+// ListModule is like [List] for another module. As go test does not run there, it also returns the
+// inputs of the fuzz functions that are no clusters.
+func ListModule(ctx context.Context, m *patterns.Module, run, skip string) (tests []Test, strays []string, err error) {
+	return lister{dir: m.Dir, run: run, skip: skip, libraries: true}.list(ctx, m.Pattern())
+}
+
+type lister struct {
+	dir       string // where the go command runs
+	run, skip string
+	libraries bool // list the inputs of all fuzz functions
+}
+
+func (l lister) list(ctx context.Context, patterns ...string) (tests []Test, strays []string, err error) {
+	args := append([]string{"list", "-e", "-json=ImportPath,Dir", "--"}, patterns...)
+	packages, err := goenv.Decode[struct{ ImportPath, Dir string }](module.Go(ctx, l.dir, args...))
 	if err != nil {
 		return nil, nil, err
 	}
-	for dir := range strings.FieldsFuncSeq(string(dirs), func(r rune) bool { return r == '\n' }) {
-		found := storedIn(ctx, dir)
-		others, err := strayScenarios(dir, found)
+	for _, p := range packages {
+		if p.Dir == "" { // go test reports that it is missing
+			continue
+		}
+		files, err := l.storedIn(ctx, p.Dir)
 		if err != nil {
 			return nil, nil, err
 		}
-		files, strays = append(files, found...), append(strays, others...)
+		others, err := strayScenarios(p.Dir, files)
+		if err != nil {
+			return nil, nil, err
+		}
+		strays = append(strays, others...)
+		for _, file := range files {
+			name := []string{filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
+			if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
+				tests = append(tests, Test{p.ImportPath, strings.Join(name, "/"), file})
+			}
+		}
 	}
-	return slices.DeleteFunc(files, func(file string) bool {
-		name := []string{filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
-		return !selects(run, name) || skip != "" && selects(skip, name)
-	}), strays, nil
+	return tests, strays, nil
 }
 
-func storedIn(ctx context.Context, dir string) (files []string) {
+func (l lister) storedIn(ctx context.Context, dir string) (files []string, err error) {
 	files, _ = filepath.Glob(filepath.Join(campaign.ScenarioDir(quote.Glob(dir), "*"), "*"+campaign.ScenarioExt)) // the patterns are right
 	inputs, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "testdata", "fuzz", "*", "*"))
 	if len(inputs) == 0 {
-		return files
+		return files, nil
 	}
-	pkg, err := build.Find(ctx, dir)
-	if err != nil || !pkg.Simulated { // go test says what is wrong with the package
-		return files
+	found, err := build.List(ctx, dir)
+	if err == nil {
+		err = found[0].Scan()
+	}
+	switch {
+	case err != nil && l.libraries:
+		return nil, err
+	case err != nil || !found[0].Simulated && !l.libraries: // go test runs them, or says what is wrong
+		return files, nil
 	}
 	for _, input := range inputs {
 		name := filepath.Base(filepath.Dir(input))
-		if slices.Contains(pkg.Targets, name) && !slices.Contains(files, scenarioBeside(dir, name, input)) {
+		if slices.Contains(found[0].Targets, name) && !slices.Contains(files, scenarioBeside(dir, name, input)) {
 			files = append(files, input)
 		}
 	}
-	return files
+	return files, nil
 }
 
 // strayScenarios returns the files in a package's directory and below its testdata that look like

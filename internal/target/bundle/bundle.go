@@ -54,6 +54,7 @@ type Package struct {
 	ImportPath string
 	Local      string // its directory as seen from where the bundle was made, such as ./raft
 	Fuzz       *Fuzz  `json:",omitempty"`
+	Clusters   bool   `json:",omitempty"` // in a bundle of tests: its fuzz functions do not run with seeds
 
 	Dir string `json:"-"` // the working directory of its binary
 	bin string
