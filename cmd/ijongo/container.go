@@ -1,7 +1,7 @@
 package main
 
 import (
-	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -13,8 +13,8 @@ import (
 	"github.com/ijongo/ijongo/simulator"
 )
 
-// hostOS is a variable for tests.
-var hostOS = runtime.GOOS
+// hostOS and hostArch are variables for tests.
+var hostOS, hostArch = runtime.GOOS, runtime.GOARCH
 
 // checkPlatform refuses the commands that cannot work on this host, before they have any effect.
 // The others find out when they build a target.
@@ -29,7 +29,7 @@ func checkPlatform(name string) error {
 }
 
 // withContainer adds the command that does the same in a container to an error for lack of Linux.
-func withContainer(err error, args []string) error {
+func withContainer(ctx context.Context, err error, args []string) error {
 	if hostOS == "linux" || !errors.Is(err, simulator.ErrPlatform) {
 		return err
 	}
@@ -44,8 +44,9 @@ func withContainer(err error, args []string) error {
 	if hostOS == "windows" {
 		what += " from PowerShell"
 	}
+	mounts, git := containerMounts(ctx, dir, args)
 	return &containerError{err, what, container.Invocation{
-		GOOS: hostOS, Root: cmp.Or(nearest(dir, "go.work"), nearest(dir, "go.mod"), dir), Dir: dir,
+		GOOS: hostOS, Mounts: mounts, Git: git, Dir: dir,
 		Version: version, Go: strings.TrimPrefix(simulator.NewestGo, "go"), Args: args, Exists: exists,
 	}.Command()}
 }
@@ -59,7 +60,12 @@ type containerError struct {
 func (e *containerError) Unwrap() error { return e.error }
 
 func (e *containerError) hint() string {
-	return fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
+	text := fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
+	if hostArch == "arm64" {
+		text += "\nOn arm64, which Apple silicon is, C code is not simulated: it uses the container's files and clock.\n" +
+			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"
+	}
+	return text
 }
 
 // installable returns the version of this command if go install can get it, or "".

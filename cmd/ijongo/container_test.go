@@ -1,11 +1,15 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // TestContainerCommand pretends that this is another system, for the command and for the go command.
@@ -31,6 +35,45 @@ func TestContainerCommand(t *testing.T) {
 		var out strings.Builder
 		if code := run(t.Context(), strings.Fields(c.args), &out, &out); code != 2 || !strings.Contains(out.String(), c.want) {
 			t.Errorf("%s on %s: exit code %d, want 2 and %q in\n%s", c.args, c.goos, code, c.want, &out)
+		}
+	}
+}
+
+// TestContainerMounts has the layout that ijongo init writes, with a library beside the repository.
+func TestContainerMounts(t *testing.T) {
+	root := t.TempDir()
+	harness := "module h\nrequire github.com/ijongo/ijongo/runtime v0.0.0\nreplace kv => ..\nreplace lib => ../../../lib\n"
+	if err := os.CopyFS(root, fstest.MapFS{
+		"repo/.git/HEAD":         {},
+		"repo/kv/go.mod":         {Data: []byte("module kv\n")},
+		"repo/kv/harness/go.mod": {Data: []byte(harness)},
+		"lib/go.mod":             {Data: []byte("module lib\n")},
+		"work/go.work":           {Data: []byte("use ../lib\n")},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("GOWORK", "off")
+	defer func(goos, arch string) { hostOS, hostArch = goos, arch }(hostOS, hostArch)
+	for _, c := range []struct{ dir, args, arch, want string }{
+		{"repo/kv/harness", "fuzz .", "amd64", "/lib /repo"},
+		{"repo/kv", "test ./...", "arm64", "/lib /repo"},
+		{"repo/kv", "fuzz harness", "amd64", "/lib /repo"},
+		{"repo/kv", "init . -data /tmp -root /", "amd64", "/repo"},
+		{"lib", "init -o=../work/new .", "amd64", "/lib /work"},
+		{"work", "overlay", "amd64", "/lib /work"},
+	} {
+		t.Chdir(filepath.Join(root, c.dir))
+		hostOS, hostArch = "darwin", c.arch
+		e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, strings.Fields(c.args)))
+		var mounts []string
+		for _, m := range regexp.MustCompile(` -v (/\S*):`).FindAllStringSubmatch(e.command, -1) {
+			mounts = append(mounts, strings.TrimPrefix(m[1], root))
+		}
+		if got := strings.Join(mounts, " "); got != c.want || strings.Contains(e.command, "safe.directory") != strings.Contains(got, "/repo") {
+			t.Errorf("%s in %s: %s\nwant the mounts %s, and safe.directory for a repository", c.args, c.dir, e.command, c.want)
+		}
+		if strings.Contains(e.hint(), "C code is not simulated") != (c.arch == "arm64") {
+			t.Errorf("on %s: %s", c.arch, e.hint())
 		}
 	}
 }

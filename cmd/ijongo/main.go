@@ -115,7 +115,7 @@ func main() {
 }
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	return exitCode(ctx, withContainer(dispatch(ctx, args, stdout, stderr), args), stdout, stderr)
+	return exitCode(ctx, withContainer(ctx, dispatch(ctx, args, stdout, stderr), args), stdout, stderr)
 }
 
 // exitCode prints the error of a command, which may be nil, and returns its exit code.

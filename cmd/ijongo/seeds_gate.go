@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/baseline"
+	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/internal/seeds"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
@@ -81,10 +81,8 @@ func repositoryRoot() (string, error) {
 		return dir, nil
 	}
 	wd, err := os.Getwd()
-	for dir := wd; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
-			return dir, nil
-		}
+	if top, ok := revision.Top(wd); err == nil && ok {
+		return top, nil
 	}
 	return wd, err
 }

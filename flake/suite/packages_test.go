@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// module writes a module whose packages a, b and c have tests, of which b
+// writeModule writes a module whose packages a, b and c have tests, of which b
 // imports a, and commits it.
-func module(t *testing.T) {
+func writeModule(t *testing.T) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	write(t, "go.mod", "module example.com/m\n\ngo 1.26\n")
@@ -53,7 +53,7 @@ func packages(t *testing.T, changed string) string {
 }
 
 func TestPackages(t *testing.T) {
-	module(t)
+	writeModule(t)
 	if got := packages(t, ""); got != "a b c" {
 		t.Errorf("got %s", got)
 	}
@@ -61,7 +61,7 @@ func TestPackages(t *testing.T) {
 
 // A change reaches the tests of its package, and of those that import it.
 func TestChanged(t *testing.T) {
-	module(t)
+	writeModule(t)
 	if got := packages(t, "HEAD"); got != "" {
 		t.Errorf("nothing has changed, but got %s", got)
 	}

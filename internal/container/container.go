@@ -5,6 +5,7 @@ package container
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -14,8 +15,9 @@ import (
 // An Invocation is a command of ijongo on a host.
 type Invocation struct {
 	GOOS    string
-	Root    string   // of the workspace or module, which is mounted
-	Dir     string   // the working directory, in Root
+	Mounts  []string // absolute directories that the command needs; some may be in others
+	Git     bool     // one of them is a git repository
+	Dir     string   // the working directory, in one of them
 	Version string   // of ijongo, as go install takes it
 	Go      string   // the tag of the golang image, such as 1.27
 	Args    []string // after "ijongo"
@@ -28,25 +30,55 @@ func (in Invocation) Command() string {
 	install := "go install github.com/ijongo/ijongo/cmd/ijongo@" + in.Version + " && exec ijongo "
 	if in.GOOS != "windows" {
 		// Under the same name, so that the paths in arguments and in the output hold on both sides.
-		return quote.Shell(append(append(in.docker(in.Root, in.Dir), install+`"$@"`, "ijongo"), in.Args...)...)
+		return quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
 	}
 	args := make([]string, len(in.Args))
 	for i, arg := range in.Args {
 		args[i] = in.translate(arg)
 	}
 	// Windows PowerShell drops double quotes from arguments, so these are part of the script.
-	return powerShell(append(in.docker(mountPoint, in.translate(in.Dir)), install+quote.Shell(args...)))
+	return powerShell(append(in.docker(in.translate), install+quote.Shell(args...)))
 }
 
-// docker returns the words before the script. Two volumes keep the caches of Go.
-func (in Invocation) docker(root, dir string) []string {
-	return []string{
-		"docker", "run", "--rm", "--init", "--shm-size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache",
-		"-v", in.Root + ":" + root, "-w", dir, "golang:" + in.Go, "sh", "-c",
+// docker returns the words before the script. Two volumes keep the caches of Go. inside returns the
+// name of a directory in the container.
+func (in Invocation) docker(inside func(dir string) string) []string {
+	words := []string{"docker", "run", "--rm", "--init", "--shm-size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
+	for _, dir := range in.outermost() {
+		words = append(words, "-v", dir+":"+inside(dir))
 	}
+	if in.Git { // git refuses a repository that belongs to another user, as a mounted one may
+		words = append(words, "-e", "GIT_CONFIG_COUNT=1", "-e", "GIT_CONFIG_KEY_0=safe.directory", "-e", "GIT_CONFIG_VALUE_0=*")
+	}
+	return append(words, "-w", inside(in.Dir), "golang:"+in.Go, "sh", "-c")
 }
 
-// mountPoint is where a directory of Windows is in the container.
+// outermost returns the mounts that are in no other, sorted.
+func (in Invocation) outermost() (dirs []string) {
+	for _, dir := range slices.Sorted(slices.Values(in.Mounts)) {
+		if !slices.ContainsFunc(dirs, func(outer string) bool { return in.shared(outer, dir) == len(in.elements(outer)) }) {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
+}
+
+// elements splits a path of the host.
+func (in Invocation) elements(name string) []string {
+	return strings.FieldsFunc(name, func(r rune) bool { return r == '/' || r == '\\' && in.GOOS == "windows" })
+}
+
+// shared returns how many elements two paths have in common at their beginning.
+func (in Invocation) shared(a, b string) (n int) {
+	x, y := in.elements(a), in.elements(b)
+	for n < min(len(x), len(y)) && (x[n] == y[n] || in.GOOS == "windows" && strings.EqualFold(x[n], y[n])) {
+		n++
+	}
+	return n
+}
+
+// mountPoint is where the directory of Windows that has all mounts below it is in the container. The
+// mounts keep their places below it, so that relative paths between them hold.
 const mountPoint = "/src"
 
 // translate returns an argument as Linux needs it, if it or the value of its flag is a path.
@@ -55,12 +87,16 @@ func (in Invocation) translate(arg string) string {
 	if flag, value, ok := strings.Cut(arg, "="); ok && strings.HasPrefix(flag, "-") {
 		return flag + "=" + in.translate(value)
 	}
-	slashed, root := strings.ReplaceAll(arg, `\`, "/"), strings.TrimSuffix(strings.ReplaceAll(in.Root, `\`, "/"), "/")
+	common, mounted := len(in.elements(in.Dir)), false
+	for _, dir := range in.Mounts {
+		common = min(common, in.shared(in.Dir, dir))
+		mounted = mounted || in.shared(arg, dir) == len(in.elements(dir))
+	}
 	switch {
-	case len(slashed) >= len(root) && strings.EqualFold((slashed + "/")[:len(root)+1], root+"/"):
-		return path.Join(mountPoint, slashed[len(root):])
+	case mounted:
+		return strings.ReplaceAll(path.Join(mountPoint, path.Join(in.elements(arg)[common:]...)), ":", "") // of a drive
 	case strings.HasPrefix(arg, `.\`), strings.HasPrefix(arg, `..\`), in.Exists(arg):
-		return slashed
+		return strings.ReplaceAll(arg, `\`, "/")
 	}
 	return arg
 }

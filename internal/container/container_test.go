@@ -29,8 +29,25 @@ func TestCommand(t *testing.T) {
 		{"windows", `D:\`, `D:\`, []string{"test"}, `D:\:/src -w /src` + install + `test'`},
 	} {
 		exists := func(name string) bool { return strings.HasPrefix(name, "testdata") }
-		if got := (Invocation{c.goos, c.root, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != docker+c.want {
+		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != docker+c.want {
 			t.Errorf("got  %s\nwant %s", got, docker+c.want)
+		}
+	}
+}
+
+func TestSeveralMounts(t *testing.T) {
+	for _, c := range []struct {
+		goos   string
+		mounts []string // the first is the working directory
+		want   string
+	}{
+		{"darwin", []string{"/src/kv/harness", "/src/kv", "/src/kv-lib", "/src/kv"}, "-v /src/kv:/src/kv -v /src/kv-lib:/src/kv-lib -w /src/kv/harness "},
+		{"windows", []string{`C:\kv\harness`, `C:\kv`}, `-v C:\kv:/src -w /src/harness `},
+		{"windows", []string{`C:\a\harness`, `C:\a\kv`}, `-v C:\a\harness:/src/harness -v C:\a\kv:/src/kv -w /src/harness `},
+		{"windows", []string{`C:\kv`, `D:\lib`}, `-v C:\kv:/src/C/kv -v D:\lib:/src/D/lib -w /src/C/kv `},
+	} {
+		if got := (Invocation{GOOS: c.goos, Mounts: c.mounts, Dir: c.mounts[0]}).Command(); !strings.Contains(got, ".cache "+c.want) {
+			t.Errorf("got %s\nwant in it %s", got, c.want)
 		}
 	}
 }
@@ -49,7 +66,7 @@ func TestArgumentsArrive(t *testing.T) {
 	}
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	args := []string{"fuzz", "", "a b", `it's "so"`, "$(echo x)", "*", "a\nb", "\x1b"}
-	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Root: dir, Dir: dir, Version: "latest", Go: "1.27", Args: args}.Command())
+	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Mounts: []string{dir}, Git: true, Dir: dir, Version: "latest", Go: "1.27", Args: args}.Command())
 	out, err := cmd.CombinedOutput()
 	if want := "[" + strings.Join(args, "][") + "]"; string(out) != want || cmd.ProcessState.ExitCode() != 7 {
 		t.Errorf("got %q and %v, want %q and exit status 7", out, err, want)

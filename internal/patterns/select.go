@@ -124,6 +124,18 @@ func mainModules(ctx context.Context, pattern string) ([]string, error) {
 	return strings.Fields(string(out)), err
 }
 
+// ModuleDirs returns the directories of the modules with harnesses that a pattern reaches, as far
+// as they can be read. It does not run the go command.
+func ModuleDirs(pattern string) (dirs []string) {
+	found, _ := modulesOf(pattern)
+	for _, m := range found {
+		if m.runtime && !m.skipped {
+			dirs = append(dirs, m.Dir)
+		}
+	}
+	return dirs
+}
+
 // modulesOf returns the modules that a pattern reaches, but for that of the current directory.
 func modulesOf(pattern string) ([]*Module, error) {
 	wd, err := filepath.Abs(".")
