@@ -27,18 +27,24 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
 	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
 	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
+	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, only that, for the harness in the directory of -o (default harness, or the current one)")
 	timeout := timeoutFlag(fs)
 	if err := parseInOrder(fs, args); err != nil { // flags after PROGRAM are the server's
 		return err
 	}
 	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
+	describes := fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(files)+len(variables) > 0
 	switch {
-	case *again && (fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(files)+len(variables) > 0):
+	case *again && *workflow:
+		return errors.New("ijongo init: -measure and -workflow (write one of them)")
+	case *again && describes:
 		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -client, -env, -file, -machines and -ready; -o names its directory)")
 	case *again:
 		return m.report(ctx, cmp.Or(*dir, "."), *run, nil)
 	case *run != "":
 		return errors.New("ijongo init: -run is for -measure")
+	case *workflow && !describes:
+		return addWorkflow(ctx, *dir, stderr)
 	case *machines < 1 || *machines > scaffold.MaxMachines:
 		return fmt.Errorf("ijongo init: -machines %d is out of range (write 1 to %d)", *machines, scaffold.MaxMachines)
 	case *dir == "" && scaffold.IsHarness("."):
@@ -58,21 +64,46 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 			return fmt.Errorf("ijongo init: -env %s: %w", arg, err)
 		}
 	}
-	mod, err := writeHarness(ctx, c, *client, fs.Args(), stderr)
+	return m.create(ctx, c, *client, fs.Args(), *workflow)
+}
+
+// create writes a new harness, and runs it.
+func (m *meter) create(ctx context.Context, c scaffold.Config, client string, command []string, withWorkflow bool) (err error) {
+	if c.Dir, err = harnessDir(c.Dir); err != nil {
+		return err
+	}
+	var workflow *scaffold.Workflow
+	if withWorkflow {
+		if workflow, err = planWorkflow(c.Dir); err != nil {
+			return err
+		}
+	}
+	mod, err := writeHarness(ctx, c, client, command, m.stderr)
 	if errors.As(err, new(annot.Errors)) { // they begin with their positions
 		return err
 	} else if err != nil {
 		return fmt.Errorf("ijongo init: %w", err)
 	}
-	if err = writeCandidates(ctx, mod, stderr); err == nil {
+	if err = writeCandidates(ctx, mod, m.stderr); err == nil {
 		err = m.report(ctx, mod.Dir, "", mod)
 	}
-	if err != nil {
-		fmt.Fprintf(stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
+	if err = errors.Join(err, prepareForCI(ctx, mod.Dir, workflow, m.stderr)); err != nil {
+		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
-	_, err = fmt.Fprintf(stdout, "\n%s:\n\n    %s\n    %s\n", nextStep(mod), measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir)))
+	_, err = fmt.Fprintf(m.stdout, "\n%s:\n\n    %s\n    %s\n", nextStep(mod), measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir)))
+	if err == nil && !withWorkflow {
+		_, err = fmt.Fprintf(m.stdout, "\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
+	}
 	return err
+}
+
+// harnessDir returns the absolute directory of a new harness, given the value of -o.
+func harnessDir(dir string) (string, error) {
+	if vacant, _ := scaffold.Vacant("."); dir == "" && !vacant { // Write reports what is unreadable
+		dir = scaffold.DefaultDir
+	}
+	return filepath.Abs(dir)
 }
 
 // nextStep says what is left to do in a new harness.
@@ -97,15 +128,6 @@ func measureCommand(dir string) string {
 // writeHarness completes c from the client, if there is one, and from the server's command line. It
 // writes the module.
 func writeHarness(ctx context.Context, c scaffold.Config, client string, command []string, stderr io.Writer) (m *scaffold.Module, err error) {
-	if c.Dir == "" {
-		c.Dir = "harness"
-		if vacant, _ := scaffold.Vacant("."); vacant { // Write reports what is unreadable
-			c.Dir = "."
-		}
-	}
-	if c.Dir, err = filepath.Abs(c.Dir); err != nil {
-		return nil, err
-	}
 	if info, ok := debug.ReadBuildInfo(); ok {
 		if _, library := versions(info); library != devel {
 			c.Runtime = library

@@ -143,6 +143,9 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		if r.Code != 0 {
 			return &exitError{Code: 2} // nothing ran; go test has said why
 		}
+		if f.gates != (gates{}) {
+			return errors.New("ijongo test: no tests ran, so there is no coverage for -fail-under or -fail-lost to check (name packages with tests)")
+		}
 		c.Logf("no tests ran: there is no coverage")
 		return nil
 	}
@@ -151,6 +154,9 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 	}
 	if err := f.report(r, stdout); err != nil {
 		return err
+	}
+	if len(c.Programs) > 0 {
+		c.Logf("this is the coverage of go test, which runs no cluster (ijongo cover reports that of a search)")
 	}
 	if err := f.gates.pass(r.Profile, stderr); err != nil {
 		return err

@@ -1,5 +1,6 @@
 # Copy to .github/workflows. It looks for races in the tests that a pull request can affect,
-# and aims the fuzz functions at its changes.
+# replays the committed scenarios, and aims the fuzz functions at its changes. ./... includes the
+# harness modules that ijongo init writes.
 name: ijongo
 on: pull_request
 
@@ -44,9 +45,14 @@ jobs:
           go-version: "1.26"
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo fuzz -changed "$BASE" -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
-      - if: failure()
+      - if: failure() || cancelled()
         uses: actions/upload-artifact@v6
         with:
-          name: failures
-          path: "**/.ijongo/*/failures"
+          name: failures-${{ github.run_attempt }} # unpack it in the root of the repository
+          path: |
+            **/testdata/scenarios
+            **/testdata/fuzz
+            **/.ijongo/*/campaign.json
+            **/.ijongo/*/failures
+            !**/.ijongo/*/build
           include-hidden-files: true

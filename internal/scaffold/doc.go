@@ -11,5 +11,8 @@
 // the most methods, and of those the one that needs nothing but an address. What cannot be found,
 // such as the port, is marked TODO, and the workload is then not attached.
 //
+// A [Workflow] runs the harness in GitHub Actions, and [MissingInClone] says what would keep it from
+// building there.
+//
 // Nothing that exists is overwritten: the directory must be new, or have only hidden files.
 package scaffold

@@ -108,7 +108,7 @@ func (m *Module) fill(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if err := requireRuntime(ctx, m.Dir, m.Runtime); err != nil {
+	if err := requireRuntime(ctx, m.Dir, m.Runtime, checkout()); err != nil {
 		return err
 	}
 	if m.source, err = m.harness(unmeasured); err != nil {

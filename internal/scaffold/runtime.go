@@ -7,22 +7,24 @@ import (
 	"reflect"
 	"runtime"
 
+	"github.com/ijongo/ijongo/internal/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// runtimeCopy is where the runtime goes if it can be neither downloaded nor found.
+// runtimeCopy is where the runtime goes if it has no version, and no checkout that a clone would have.
 const runtimeCopy = "_ijongo"
 
-// requireRuntime makes the go.mod in dir use the runtime of this command: the release with
-// that version if there is one, or else the checkout in which the command was built, or
-// else a copy of the sources in the command.
-func requireRuntime(ctx context.Context, dir, version string) error {
+// requireRuntime makes the go.mod in dir use the runtime of this command: the release with that
+// version if there is one, or else source, the checkout in which the command was built. A copy of
+// the sources in the command stands in for a checkout that is gone, or outside the repository of dir.
+func requireRuntime(ctx context.Context, dir, version, source string) error {
 	edit := []string{"mod", "edit", "-require=" + module.Runtime + "@v0.0.0"}
-	switch source := checkout(); {
+	top, inRepository := revision.Top(dir)
+	switch {
 	case version != "":
 		edit[2] = "-require=" + module.Runtime + "@" + version
-	case source != "":
+	case source != "" && (!inRepository || within(top, source)):
 		edit = append(edit, "-replace="+module.Runtime+"="+module.Relative(dir, source),
 			"-replace="+linearizable+"="+module.Relative(dir, filepath.Join(source, "..", "linearizable")))
 	default:
@@ -30,6 +32,13 @@ func requireRuntime(ctx context.Context, dir, version string) error {
 			return err
 		}
 		edit = append(edit, "-replace="+module.Runtime+"=./"+runtimeCopy)
+		if source == "" {
+			break
+		}
+		if err := os.CopyFS(filepath.Join(dir, runtimeCopy, "linearizable"), os.DirFS(filepath.Join(source, "..", "linearizable"))); err != nil {
+			return err
+		}
+		edit = append(edit, "-replace="+linearizable+"=./"+runtimeCopy+"/linearizable")
 	}
 	_, err := module.Go(ctx, dir, edit...)
 	return err

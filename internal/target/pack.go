@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/baseline"
+	"github.com/ijongo/ijongo/internal/patterns"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/target/bundle"
@@ -115,6 +116,9 @@ func (p *packer) addFile(ctx context.Context, name string) error {
 
 // addTargets adds the fuzz functions, with one binary for those of a package.
 func (p *packer) addTargets(ctx context.Context) error {
+	if _, err := patterns.Resolve(ctx, p.Patterns...); err != nil { // -tests would not help
+		return err
+	}
 	all, err := p.source.Functions(ctx, p.Spec, p.Patterns)
 	if err != nil {
 		return fmt.Errorf("%w\nTo bundle tests for ijongo test -seeds, add -tests", err)

@@ -20,6 +20,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
+var workflows = []string{"harness.yml", "pull-request.yml", "nightly.yml"}
+
 func read(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", name))
@@ -43,7 +45,7 @@ func lint(t *testing.T, name, workflow string) []*actionlint.Error {
 }
 
 func TestWorkflows(t *testing.T) {
-	for _, name := range []string{"pull-request.yml", "nightly.yml"} {
+	for _, name := range workflows {
 		workflow := read(t, name)
 		for _, err := range lint(t, name, workflow) {
 			t.Error(err)
@@ -102,7 +104,7 @@ func excess(workflow string) (err error) {
 }
 
 func TestPermissions(t *testing.T) {
-	for _, name := range []string{"pull-request.yml", "nightly.yml"} {
+	for _, name := range workflows {
 		workflow := read(t, name)
 		if err := excess(workflow); err != nil {
 			t.Errorf("%s: %v", name, err)

@@ -1,0 +1,68 @@
+# Written by ijongo init -workflow. One job replays the committed scenarios as regression tests.
+# The other searches for new failures, and keeps them as an artifact.
+name: ijongo-harness
+on:
+  pull_request:
+  push:
+    branches: [main, master]
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions: {} # each job asks for its own
+
+concurrency:
+  group: ijongo-harness-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: true
+
+defaults:
+  run:
+    working-directory: "harness"
+
+jobs:
+  replay:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # a scenario that was found with -changed names a commit
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache-dependency-path: "harness/go.*"
+      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - run: go mod tidy -e # the server's go.mod may have changed since that of the harness
+      - run: ijongo test ./...
+
+  search:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # a scenario that was found with -changed names a commit
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache-dependency-path: "harness/go.*"
+      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - run: go mod tidy -e # the server's go.mod may have changed since that of the harness
+      - run: ijongo fuzz -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@v6
+        with:
+          name: failures-${{ github.run_attempt }} # unpack it in harness
+          path: |
+            harness/**/testdata/scenarios
+            harness/**/testdata/fuzz
+            harness/**/.ijongo/*/campaign.json
+            harness/**/.ijongo/*/failures
+            !harness/**/.ijongo/*/build
+          include-hidden-files: true
