@@ -33,7 +33,7 @@ func Resolve(ctx context.Context, args ...string) ([]string, error) {
 			if !isPath(arg) {
 				list[i] = "./" + arg
 			}
-		case strings.Contains(dir, "...") || err == nil && strings.HasSuffix(arg, ".go"):
+		case strings.Contains(dir, "...") || strings.HasSuffix(arg, ".go"):
 		case !isPath(arg) && (strings.Contains(first, ".") && err != nil || isImportPath(ctx, arg)):
 		case err == nil:
 			return nil, fmt.Errorf("%s is a file (write the directory of a package, such as . or ./...)", quote.Line(dir))

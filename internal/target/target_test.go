@@ -82,7 +82,7 @@ func TestOpen(t *testing.T) {
 		{Spec{Package: "./plain", Suffix: "+shard-1", Dir: "out"}, "FuzzA out []"},
 		{Spec{Package: "./plain", Run: "B"}, "m/plain: no fuzz function matches -run B"},
 		{Spec{Package: "./plain", Info: campaign.Info{With: []string{"x"}}}, "-with x: no version"},
-		{Spec{Package: "./none"}, "./none: no such directory"},
+		{Spec{Package: "./none"}, "there is no directory ./none"},
 	} {
 		if got := describe(s.Open(t.Context(), c.spec)); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%+v:\ngot  %s\nwant %s", c.spec, got, c.want)
