@@ -35,30 +35,46 @@ func (s Convergence) Attach(c Cluster) {
 	}
 	if d.Progress > 0 {
 		reader := &client{demand: agreement}
-		agreement.try = func(machines []string) error { return s.compare(l, reader, machines) }
+		agreement.try = func(machines []string) error {
+			_, err := s.compare(l, reader, machines)
+			return err
+		}
 		d.demands = append(d.demands, agreement)
 	}
-	d.finally(checkConverged, func() error { return s.compare(l, d.checker, d.machines()) })
+	d.finally(checkConverged, func() error { return s.settle(l) })
 	d.conclude()
 }
 
-// compare reads some machines. It makes one pass over the answers, and needs no budget.
-func (s Convergence) compare(l *ledger, c *client, machines []string) error {
-	var first *op
-	return c.everywhere(machines, func(at route) (*op, error) {
+// settle is the final check. Equal states show nothing if there is only one, or if all are empty
+// after a write.
+func (s Convergence) settle(l *ledger) error {
+	answers, err := s.compare(l, l.checker, l.machines())
+	if err != nil {
+		return err
+	}
+	if l.needTwo(len(answers)); len(l.acked) > 0 && answers[0].result == "" {
+		l.cannotDecide("every machine has an empty state after " + count(len(l.acked), "write") + " (let Read return what Write changes)")
+	}
+	return nil
+}
+
+// compare reads some machines, and returns their equal answers. It makes one pass over them, and needs no budget.
+func (s Convergence) compare(l *ledger, c *client, machines []string) (answers []*op, err error) {
+	err = c.everywhere(machines, func(at route) (*op, error) {
 		o := l.begin(at, "read")
 		o.incidental = true
-		switch {
-		case !l.perform(o, func() (string, error) { return s.Read(at.machine) }):
-		case first == nil:
-			first = o
-		case o.result != first.result:
+		if !l.perform(o, func() (string, error) { return s.Read(at.machine) }) {
+			return o, nil
+		}
+		if answers = append(answers, o); o.result != answers[0].result {
+			first := answers[0]
 			a, b := firstDifference(first.result, o.result)
 			summary := fmt.Sprintf("%s has %q where %s has %q", first.machine, a, at.machine, b)
 			return o, l.aboutStates(conflictOf(summary, first, o), first, o)
 		}
 		return o, nil
 	})
+	return answers, err
 }
 
 // firstDifference returns the lines in which two texts first differ, or parts of them.

@@ -11,7 +11,7 @@ import (
 // lead. For a lease that clients hold, see [Lock].
 //
 // It sees only what machines answer, and so misses a term that lasts less than a round trip.
-// The annotation agree sees every one.
+// The annotation agree sees every one. A run in which only one of several machines answers is not decided.
 type Election struct {
 	// Leads returns the term in which a machine considers itself the leader, or 0 if it does not.
 	Leads func(machine string) (term int64, err error)
@@ -32,10 +32,11 @@ type Election struct {
 func (s Election) Attach(c Cluster) {
 	d := newDriver(c, "Election", s.Options)
 	d.require(s.Leads != nil, "a function is missing (set Leads)")
-	e := &election{Election: s, driver: d, first: map[tenure]*op{}}
+	e := &election{Election: s, driver: d, first: map[tenure]*op{}, answered: map[string]bool{}}
 	askers := d.newTeam("reader", d.Readers, func(c *client) { d.anywhere(c, e.ask) })
 	askers.demanding("no leader has answered", e.ask).offer(d.stepOf("ask", e.ask))
 	d.finally(checkElected, func() error { return d.somewhere(e.ask) })
+	d.finally(checkDecided, e.decide)
 	d.conclude()
 }
 
@@ -45,6 +46,8 @@ type election struct {
 	*driver
 	first  map[tenure]*op // answer
 	latest []leadership   // one of each machine: with its highest term, or without tokens its last call
+
+	answered map[string]bool // by machine
 }
 
 // A tenure is one time as the leader. Its machine is "" if terms are common to all.
@@ -69,11 +72,29 @@ func (e *election) ask(at route) *op {
 			return "does not lead", err
 		}
 		return fmt.Sprint("leads in term ", term), err
-	}) && term != 0 {
+	}) {
+		e.answered[at.machine] = true
+	}
+	if o.ok() && term != 0 {
 		e.check(leadership{o, term}, before)
 		e.note(leadership{o, term})
 	}
 	return o
+}
+
+// decide asks the machines that have not answered yet: without readers, all after the leader.
+// It leaves the run undecided if there were no answers to compare.
+func (e *election) decide() error {
+	for _, machine := range e.machines() {
+		if !e.answered[machine] {
+			e.ask(route{e.checker, machine})
+		}
+	}
+	if len(e.latest) == 0 {
+		e.cannotDecide("no machine has said that it leads (check Leads)")
+	}
+	e.needTwo(len(e.answered))
+	return nil
 }
 
 // inMinority reports whether progress is demanded of other machines.

@@ -9,7 +9,8 @@ import (
 
 // A Lock acquires and releases one lock or lease. No two owners may hold it at once, and
 // each acquisition must get a fencing token of its own, greater than those of all that ended
-// before it began. After the faults the lock must be available again.
+// before it began. After the faults the lock must be available again. A run in which no
+// owner was ever sure to hold the lock, because its lease was over, is not decided.
 type Lock struct {
 	// Acquire tries to take the lock for an owner, which is unique to the call. It returns
 	// the fencing token, or [ErrRejected] if the lock is taken.
@@ -68,8 +69,14 @@ func (s Lock) Attach(c Cluster) {
 	d.finally(checkWrites, l.available)
 	d.finallyTries("release", func(at route) *op { return l.releaser(l.claims[len(l.claims)-1])(at) })
 	d.finally(checkDecided, func() error {
-		if s.Validity != nil && l.holder == nil {
+		switch {
+		case l.holder != nil:
+		case s.Validity != nil:
 			d.cannotDecide("nobody was sure to hold the lock (let Validity return the time that is left)")
+		case s.Lease > 0:
+			d.cannotDecide(fmt.Sprintf("nobody was sure to hold the lock: no Acquire has succeeded within the Lease of %v (write how long the system guarantees it, such as 30*time.Second)", s.Lease))
+		default:
+			d.cannotDecide("nobody was sure to hold the lock (check Acquire)")
 		}
 		return nil
 	})

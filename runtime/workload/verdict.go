@@ -73,6 +73,14 @@ func (d *driver) cannotDecide(why string) {
 	}
 }
 
+// needTwo leaves the run undecided if a check that compares machines has had the answers of fewer
+// than two, unless the cluster has no more.
+func (d *driver) needTwo(answered int) {
+	if answered < 2 && len(d.cluster.Machines()) > 1 {
+		d.cannotDecide("fewer than two machines have answered, so none were compared (name each in Options.Machines, and return Rejected only for one that takes no part)")
+	}
+}
+
 // doubtUnproven leaves a run without faults undecided if a kind of operation has never succeeded:
 // it tests nothing, and may exempt values from the checks.
 func (d *driver) doubtUnproven() {
