@@ -49,7 +49,8 @@ type Cluster struct {
 	// runs nothing fails before.
 	Startup time.Duration
 
-	// Recovery is how long after the last fault the checks of Finally may take to hold.
+	// Recovery is how long after the last fault the checks of Finally may take to hold. A Stop or an
+	// Upgrade is over when the machine has started again, however much of its Grace it has used.
 	// The default is 30 seconds. An outage adds three times its length, as retries have backed off.
 	Recovery time.Duration
 

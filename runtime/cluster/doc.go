@@ -32,7 +32,9 @@
 //
 // All machines start. Clients work, and faults happen, as the input says. A machine that
 // died starts again, with the files that it had. Then everything heals, clients stop,
-// and the cluster recovers until the checks of Finally hold.
+// and the cluster recovers until the checks of Finally hold. The recovery begins when the last
+// fault is really over: a stopped or upgraded machine has exited and started again, and no
+// packet, fsync or goroutine is delayed any more.
 //
 // # The input
 //

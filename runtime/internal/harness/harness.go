@@ -49,10 +49,16 @@ func (h *Harness) Run() {
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)
-	stuck := time.AfterFunc(h.end-Now()+2*h.recovery()+checkTimeout, h.stuck)
+	stuck := time.AfterFunc(h.untilStuck(), h.stuck)
 	sleepUntil(h.end - lead)
 	h.healAll()
 	sleepUntil(h.end)
+	h.block.Status.Healed = true
+	if h.lingersUntil() > Now() {
+		stuck.Stop()
+		h.outwait()
+		stuck.Reset(h.untilStuck())
+	}
 	lifecycle(control.FaultsOver)
 	h.recover()
 	if h.monitor != nil {
@@ -61,6 +67,9 @@ func (h *Harness) Run() {
 	}
 	os.Exit(0)
 }
+
+// untilStuck returns the time from now after which a run that has not ended is stuck.
+func (h *Harness) untilStuck() time.Duration { return h.end - Now() + 2*h.recovery() + checkTimeout }
 
 // New joins the run that the executor has prepared, as machine 0.
 func New(c *spec.Spec) *Harness {
@@ -88,7 +97,6 @@ type ofWorkloads struct {
 
 // recover makes the checks that hold after the faults.
 func (h *Harness) recover() {
-	h.block.Status.Healed = true
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too
 	h.checkReady()
 	if lost := h.lost(); lost != 0 && !h.setsUpInTime() { // the set-up may need every machine

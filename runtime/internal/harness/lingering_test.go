@@ -1,0 +1,42 @@
+package harness
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+func TestLingersUntil(t *testing.T) {
+	const s = time.Second
+	// Each fault is on machine a from 1s to 2s, and has an amount of a minute.
+	stop := script.Injection{Kind: abi.Terminate, Traits: fault.Stops | fault.Crashes | fault.Graceful}
+	window := script.Injection{Kind: abi.RareKill, Traits: fault.Stops | fault.Crashes, Window: true}
+	for _, c := range []struct {
+		name string
+		f    script.Injection
+		a    life
+		want time.Duration
+	}{
+		{"a process that shuts down", stop, life{up: true}, 61*s + settling},
+		{"it has exited", stop, life{ended: 41 * s, back: 42 * s}, 42 * s},
+		{"the next process", stop, life{up: true, began: 1500 * time.Millisecond}, 0},
+		{"a crash that may yet come", window, life{up: true, began: 1500 * time.Millisecond}, 62*s + settling},
+		{"it has come", window, life{ended: 2 * s, back: 90 * s}, 90 * s},
+		{"a machine that has not joined", stop, life{back: script.Open}, 0},
+		{"slow packets", script.Injection{Kind: abi.Slow}, life{up: true}, 62 * s},
+		{"a slow fsync", script.Injection{Kind: abi.DiskSlow}, life{up: true}, 62 * s},
+		{"a pause", script.Injection{Kind: abi.Pause, Traits: fault.Stops}, life{up: true}, 2 * s},
+	} {
+		c.f.From, c.f.At, c.f.Until, c.f.Arg = spec.Only(1), s, 2*s, uint64(time.Minute)
+		h := &Harness{plan: plan{spec.Roster{"harness", "a"}, []script.Injection{c.f}}, block: new(control.Block)}
+		h.script, h.lives[1] = &h.block.Script, c.a
+		if got := h.lingersUntil(); got != c.want {
+			t.Errorf("%s: until %v, want %v", c.name, got, c.want)
+		}
+	}
+}
