@@ -9,6 +9,9 @@ import (
 // such as the leader of a term or the entry at an index. A different value fails the
 // run, as [Always] does. Values are compared only under an engine, because each test
 // of a package may have its own cluster.
+//
+// A run may have any number of keys. Only a simulated cluster has a limit, of about 60,000, and a run
+// that exceeds it is not decided.
 func Agree(id ID, by, hash uint64) {
 	if counting {
 		hitBin(propertyBin[id])
@@ -32,25 +35,37 @@ func Agree(id ID, by, hash uint64) {
 // differs notes the first value of a key. It returns where another one was, or "", and
 // whether this process has had the key before.
 func differs(id ID, by, value uint64) (where string, again bool) {
+	first, fresh := agreed(id, by, value)
+	if fresh && tracing() {
+		traceAgreed(id, by, value)
+	}
+	switch {
+	case !fresh && first.value == value:
+		return "", true
+	case elsewhere != nil:
+		return elsewhere(keyOf(id, by), value), false
+	case fresh:
+		return "", false
+	case first.event > 0:
+		return fmt.Sprintf("in event %d", first.event), true
+	}
+	return "before", true
+}
+
+// agreed returns what this process has had first for a key. If it has had nothing, the value
+// becomes that, and fresh is true.
+func agreed(id ID, by, value uint64) (first agreement, fresh bool) {
 	switch i := insts.find(id, by); {
+	case i < 0 && elsewhere != nil: // which remembers all keys of the run
+		return agreement{}, false
 	case i < 0:
+		return overflow.note(keyOf(id, by), value)
 	case atomic.CompareAndSwapUint64(&insts.now[i], 0, value):
 		atomic.StoreUint64(&insts.action[i], uint64(Event()))
-		if tracing() {
-			traceAgreed(id, by, value)
-		}
-	case atomic.LoadUint64(&insts.now[i]) == value:
-		return "", true
-	case elsewhere == nil:
-		if event := atomic.LoadUint64(&insts.action[i]); event > 0 {
-			return fmt.Sprintf("in event %d", event), true
-		}
-		return "before", true
+		return agreement{value, uint64(Event())}, true
+	default:
+		return agreement{atomic.LoadUint64(&insts.now[i]), atomic.LoadUint64(&insts.action[i])}, false
 	}
-	if elsewhere == nil {
-		return "", false
-	}
-	return elsewhere(keyOf(id, by), value), false
 }
 
 // elsewhere compares the value of a key with what all processes of the run have.

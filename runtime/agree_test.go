@@ -79,3 +79,25 @@ func BenchmarkAgree(b *testing.B) {
 		}
 	})
 }
+
+// TestAgreeOnManyKeys has more keys than the table of instances has room for.
+func TestAgreeOnManyKeys(t *testing.T) {
+	const keys = numInstances + 100
+	entry := Declare(VerbAgree, "entry of many")
+	for _, value := range []uint64{7, 8} { // the second run has forgotten the first
+		observed(t, func() {
+			for key := uint64(0); key < keys; key++ {
+				Agree(entry, key, value)
+			}
+			saved := overflow.save(nil)
+			overflow.clear()
+			overflow.load(saved)
+			for key := uint64(keys - 200); key < keys; key++ {
+				Agree(entry, key, value)
+				if violation(func() { Agree(entry, key, 9) }) == "" {
+					t.Fatalf("key %d may have two values", key)
+				}
+			}
+		})
+	}
+}

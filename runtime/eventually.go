@@ -25,6 +25,12 @@ import (
 // that machine before. That counts as early, and not as met: if most are, add to the key what
 // tells one occasion from the next.
 //
+// Without a key, that consequent may belong to an earlier occasion, as the election of a leader does
+// that has died since. So it counts only while its process runs and is in the majority, and only for
+// as long as the other machine may be behind: for Within after it, or after the latest fault. If
+// that process is cut off, the obligation stays open until it is back. These limits apply if go.mod
+// requires a later runtime than that of release 3756d54.
+//
 // When its checks are done, a run goes on until the obligations that are open then have ended.
 //
 // Only a simulated cluster has the clock for all this. Anywhere else an obligation never fails, and

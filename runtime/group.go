@@ -13,6 +13,7 @@ type Group struct {
 	crosses []cross
 
 	instanced []int // indices in Items of what depends on instances
+	forbids   bool  // one of those has a bin that must never be hit
 
 	mu       sync.Mutex // of all that follows
 	tally    tally

@@ -6,10 +6,13 @@ func (g *Group) sampleInstance(by uint64, object interface{}, events uint64, bin
 	if g.spec.By == "" {
 		by, object = 0, nil
 	}
-	forgot := g.live.forgot
+	forgot, forgotInRun := g.live.forgot, g.live.forgotInRun
 	i := g.live.find(by, object)
 	if g.live.forgot && !forgot {
 		g.noteForgotten()
+	}
+	if g.live.forgotInRun && !forgotInRun {
+		g.noteUnchecked()
 	}
 	words := g.live.of(i)
 	for k := range g.trans {

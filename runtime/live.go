@@ -18,7 +18,8 @@ type live struct {
 	again  []bool        // whether it was sampled again since the hand was there
 	hand   int           // goes round the instances when there are maxLive
 	n      int
-	forgot bool // one of them, at some time
+
+	forgot, forgotInRun bool // one of them, in the life of the process and since clear
 }
 
 func (l *live) make(words int) {
@@ -51,7 +52,7 @@ func (l *live) find(key uint64, object interface{}) int {
 	} else {
 		i = l.oldest()
 		l.unlink(i)
-		l.forgot = true
+		l.forgot, l.forgotInRun = true, true
 	}
 	l.again[i] = false
 	l.key[i], l.object[i] = key, object
@@ -94,5 +95,5 @@ func (l *live) clear() {
 		l.head[headOf(l.key[i])] = 0
 		l.object[i] = nil
 	}
-	l.n, l.hand = 0, 0
+	l.n, l.hand, l.forgotInRun = 0, 0, false
 }

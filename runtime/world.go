@@ -11,6 +11,9 @@ type World struct {
 	Monitor  func(Obligation)       // checks [Eventually] for all processes of the run; may be nil
 	Sites    *SiteCounters
 
+	// Unchecked is told why a check of the run may miss a violation, and what to change. It may be nil.
+	Unchecked func(why string)
+
 	// Deprecated: Set Sites.
 	Entries *Entries
 }

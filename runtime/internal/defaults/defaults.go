@@ -30,6 +30,7 @@ const (
 	FailedSync         Default = "failed sync"
 	InconclusiveOutage Default = "inconclusive outage"
 	UndecidedSearches  Default = "undecided searches"
+	StaleConsequents   Default = "stale consequents"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -62,6 +63,7 @@ var table = []row{
 	{Default: FailedSync, after: release3756d54, words: "data that is readable but not durable after a failed fsync"},
 	{Default: InconclusiveOutage, after: release3756d54, words: "an error if an outage may explain a failure"},
 	{Default: UndecidedSearches, after: release3756d54, words: "an error if no run is decided"},
+	{Default: StaleConsequents, after: release3756d54, words: "obligations that an outdated fulfill does not meet"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -161,6 +161,9 @@ func Now() time.Duration {
 func agree(key, value uint64) string {
 	pair, where := [2]uint64{key, value}, [abi.WhereSize]byte{}
 	n, _, err := syscall.Syscall(abi.Trap, abi.OpAgree, uintptr(unsafe.Pointer(&pair)), uintptr(unsafe.Pointer(&where)))
+	if err == syscall.ENOSPC {
+		cannotDecide("agree: the run has more than about 60,000 keys, and later ones are not compared (add an if clause that leaves out some, or lighten the load)")
+	}
 	if err != 0 {
 		return ""
 	}

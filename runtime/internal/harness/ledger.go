@@ -4,6 +4,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -13,6 +14,8 @@ type ledger struct {
 	open  []obligation // the oldest first
 	keys  map[obligationKey]keyState
 	ended func(*obligation, outcome)
+
+	deaths [1 + spec.MaxMachines]int // how many processes of each machine have ended
 }
 
 type obligationKey struct {
@@ -20,10 +23,17 @@ type obligationKey struct {
 	by uint64
 }
 
-// A keyState is two sets of machines.
+// A keyState is what the ledger knows of a key.
 type keyState struct {
-	open  spec.Set // that have an obligation
-	ahead spec.Set // whose next one the latest consequent meets
+	open   spec.Set // the machines that have an obligation
+	ahead  spec.Set // those whose next one the latest consequent may meet
+	latest consequent
+}
+
+// A consequent says which process has fulfilled a key, and when.
+type consequent struct {
+	machine, deaths int
+	at              time.Duration
 }
 
 // An obligation is the oldest open one of a key on a machine.
@@ -33,7 +43,15 @@ type obligation struct {
 	machine   int
 	opened    time.Duration
 	site, key string // the position of the antecedent, and the key as text
+
+	// If behind is set, the machine may not have heard of the latest consequent, whose process is away.
+	// That meets the obligation by returning to the majority.
+	behind bool
 }
+
+// recurs reports whether the obligation has no key that tells one occasion from the next. Then a
+// consequent from before it may belong to an earlier occasion, such as the election of a dead leader.
+func (o *obligation) recurs() bool { return o.by == 0 && o.key == "" && defaults.StaleConsequents.On() }
 
 // An outcome is the end of an obligation.
 type outcome struct {
@@ -81,13 +99,16 @@ func (l *ledger) oblige(o obligation, c condition) *obligation {
 	l.open = append(l.open, o)
 	added := &l.open[len(l.open)-1]
 	end := outcome{machine: o.machine, at: o.opened}
+	ahead, stands := s.ahead&own != 0, l.stands(s.latest, c)
+	s.ahead &^= own
+	l.keys[o.obligationKey] = s
 	switch {
-	case s.ahead&own != 0:
-		s.ahead, end.how = s.ahead&^own, ijon.Early
-		l.keys[o.obligationKey] = s
+	case ahead && (!o.recurs() || stands && o.opened-later(s.latest.at, c.since) <= o.Within):
+		end.how = ijon.Early
 	case c.excuses(added):
 		end.how = ijon.Dropped
 	default:
+		added.behind = ahead && !stands
 		s.open |= own
 		l.keys[o.obligationKey] = s
 		return added
@@ -95,6 +116,11 @@ func (l *ledger) oblige(o obligation, c condition) *obligation {
 	l.ended(added, end)
 	l.open = l.open[:len(l.open)-1]
 	return nil
+}
+
+// stands reports whether the process of a consequent is still running, and in the majority.
+func (l *ledger) stands(f consequent, c condition) bool {
+	return f.deaths == l.deaths[f.machine] && c.members.Has(f.machine)
 }
 
 // fulfill takes a consequent. It asks for the condition only if that matters.
@@ -106,7 +132,7 @@ func (l *ledger) fulfill(k obligationKey, machine int, at time.Duration, now fun
 			return outcome{ijon.Met, machine, at, c.elapsed(o, at)}, o.obligationKey == k
 		})
 	}
-	l.keys[k] = keyState{ahead: ^(met | spec.Only(machine))}
+	l.keys[k] = keyState{ahead: ^(met | spec.Only(machine)), latest: consequent{machine, l.deaths[machine], at}}
 }
 
 // drop ends some obligations without a verdict.
@@ -114,9 +140,12 @@ func (l *ledger) drop(at time.Duration, which func(*obligation) bool) {
 	l.settle(func(o *obligation) (outcome, bool) { return outcome{ijon.Dropped, o.machine, at, 0}, which(o) })
 }
 
-// review ends the obligations that are late or excused.
+// review ends the obligations that are late or excused, or that an earlier consequent now meets.
 func (l *ledger) review(at time.Duration, c condition) {
 	l.settle(func(o *obligation) (outcome, bool) {
+		if o.behind && l.stands(l.keys[o.obligationKey].latest, c) {
+			return outcome{ijon.Early, o.machine, at, 0}, true
+		}
 		if took := c.elapsed(o, at); took > o.Within {
 			return outcome{ijon.Late, o.machine, at, took}, true
 		}

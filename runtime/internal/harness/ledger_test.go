@@ -7,6 +7,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -16,6 +17,7 @@ import (
 //	a?1  a!1   an antecedent or a consequent on machine a, with key 1; h is the clients'
 //	=ab  =     the majority is now a and b, or there is none
 //	~ab        there is none, but the faults spare a and b
+//	+a         the process of machine a ends
 func playLedger(survives ijon.Survival, events string) string {
 	const machines = "habc"
 	var outcomes []string
@@ -36,6 +38,9 @@ func playLedger(survives ijon.Survival, events string) string {
 			for _, name := range e[1:] {
 				c.spared |= spec.Only(strings.IndexRune(machines, name))
 			}
+		}
+		if e[0] == '+' {
+			l.deaths[strings.IndexByte(machines, e[1])]++
 		}
 		l.review(at, c)
 		switch m := strings.IndexByte(machines, e[0]); {
@@ -80,10 +85,27 @@ func TestLedger(t *testing.T) {
 		{"the latest leader steps down", crash, "a!0 b!0 b?0 . . . .", "b0 late 4s"},
 		{"early only once", crash, "b!0 a?0 a?0 . . . .", "a0 early 0s, a0 late 4s"},
 		{"early on each machine", crash, "b?0 c!0 a?0 h?0", "b0 met 1s, a0 early 0s, h0 early 0s"},
+
+		{"the leader has died", crash, "a!0 +a =bc b?0 c?0 . . . .", "b0 late 4s, c0 late 4s"},
+		{"and has started again", crash, "a!0 +a =abc b?0 . . . .", "b0 late 4s"},
+		{"and is replaced", crash, "a!0 +a =bc b?0 c!0", "b0 met 1s"},
+		{"the leader is cut off", crash, "a!0 =bc b?0 . . . .", "b0 late 4s"},
+		{"and is back in time", crash, "a!0 =bc . . . . b?0 . =abc . . . .", "b0 early 0s"},
+		{"the election was long ago", crash, "a!0 . . . b?0 . . . .", "b0 late 4s"},
+		{"but the machine was away", crash, "a!0 =ac . . . . =abc b?0", "b0 early 0s"},
+		{"a key names its occasion", crash, "a!1 +a =bc . . . . b?1", "b1 early 0s"},
 	} {
 		if got := playLedger(c.survives, c.events); got != c.want {
 			t.Errorf("%s: %s gives %q, want %q", c.name, c.events, got, c.want)
 		}
+	}
+}
+
+func TestAnyEarlierConsequentCountsUpTo3756d54(t *testing.T) {
+	defaults.Required = "v0.0.0-20261229163240-39ab377dae75"
+	defer func() { defaults.Required = "" }()
+	if got := playLedger(ijon.SurvivesCrash, "a!0 +a =bc b?0 . . . ."); got != "b0 early 0s" {
+		t.Errorf("after the leader has died: %s", got)
 	}
 }
 

@@ -89,14 +89,15 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	if at >= x.due {
 		h.reviewObligations(at)
 	}
-	if int(r.id) >= len(x.annotations) { // only that process has declared it
+	if r.event != timeIsUp && int(r.id) >= len(x.annotations) {
+		cannotDecide("eventually: only a machine has declared the annotation, so it is not checked (call ijon.DeclareEventually in the initializer of a package variable)")
 		return true
 	}
 	switch r.event {
 	case opens:
 		end := len(message) - len(pos)
 		key := strings.TrimRight(message[end-len(r.key):end], "\x00")
-		h.openObligation(obligation{k, &x.annotations[r.id], m, at, pos, key})
+		h.openObligation(obligation{obligationKey: k, Annotation: &x.annotations[r.id], machine: m, opened: at, site: pos, key: key})
 	case fulfills:
 		x.fulfill(k, m, at, h.condition)
 	case waivesKey, waivesAll:
@@ -208,6 +209,7 @@ func (h *Harness) missesConsequents() bool {
 // dropObligations is called when the process of a machine has ended.
 func (h *Harness) dropObligations(m int, at time.Duration) {
 	if h.monitor != nil {
+		h.monitor.deaths[m]++
 		h.monitor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != ijon.SurvivesCrash })
 		h.reviewObligations(at)
 	}

@@ -22,10 +22,11 @@ func worldOf(plan *abi.Plan) *ijon.World {
 		sites = &d.Sites
 	}
 	return &ijon.World{
-		Sites:   sites,
-		Aside:   aside,
-		Monitor: reportObligation,
-		Seed:    func() uint64 { return d.Script.Seed },
+		Sites:     sites,
+		Aside:     aside,
+		Monitor:   reportObligation,
+		Unchecked: cannotDecide,
+		Seed:      func() uint64 { return d.Script.Seed },
 		Instant: func() uint64 {
 			m, _ := Machine()
 			return uint64(Now())*(1+spec.MaxMachines) + uint64(m)
@@ -37,6 +38,10 @@ func worldOf(plan *abi.Plan) *ijon.World {
 		},
 	}
 }
+
+// cannotDecide notes that a check of the run may miss a violation. The reason ends with what to
+// change. Any process of the run may call it.
+func cannotDecide(why string) { ownBlock().Status.Tally.CannotDecide(why) }
 
 // injected reports whether details mention the error of a disk fault that a machine has had
 // until some time. A server may remember an error long after the fault.

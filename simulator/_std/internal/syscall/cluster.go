@@ -200,7 +200,7 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	case abi.OpAgree:
 		pair := (*[2]uint64)(pointer(a.B))
-		return m.agree(pair[0], pair[1], memory(a.C, abi.WhereSize)), nil
+		return m.agree(pair[0], pair[1], memory(a.C, abi.WhereSize))
 	}
 	return 0, syscall.EINVAL
 }
@@ -223,19 +223,20 @@ func (m *member) share(plan *abi.Plan, where **abi.Plan) error {
 }
 
 // agree notes the first value of a key, which is not 0. If there is another one already, it writes to b
-// where and when that came, and returns the length of the text.
-func (m *member) agree(key, value uint64, b []byte) int {
+// where and when that came, and returns the length of the text. ENOSPC says that the table has no room for the key.
+func (m *member) agree(key, value uint64, b []byte) (int, error) {
 	if m.run != nil {
 		m.run.agreed = true
 	}
 	switch e := findAgreed(simAgreed(), key); {
-	case e == nil: // there are so many that this one is not remembered
+	case e == nil:
+		return 0, syscall.ENOSPC
 	case e.Key == 0:
 		*e = abi.Agreed{Key: key, Value: value, Machine: uint64(m.number), At: simNow()}
 	case e.Value != value:
-		return copy(b, "on "+m.name(int(e.Machine))+" at "+time.Duration(e.At).Round(time.Microsecond).String())
+		return copy(b, "on "+m.name(int(e.Machine))+" at "+time.Duration(e.At).Round(time.Microsecond).String()), nil
 	}
-	return 0
+	return 0, nil
 }
 
 // findAgreed returns the entry of a key, a free one for it, or nil. It probes ever longer prefixes
