@@ -34,6 +34,11 @@ var sources = map[string]string{
 		func (*Request_Sort) is() {}
 		type Order int32
 		const Ascend Order = 0
+		type Hiding struct{ xxx_hidden_Codec Codec }
+		func (*Hiding) ProtoMessage() {}
+		func (*Hiding) SetCodec(Codec) {}
+		type Codec int32
+		const Snappy Codec = 1
 		type Color int
 		const Red Color = 0`,
 
@@ -48,7 +53,7 @@ var sources = map[string]string{
 		type Txn interface {
 			If(cmp Cmp) Txn
 			Else() Txn
-			Commit() error
+			Commit(*pb.Hiding) error
 		}
 		type Cmp struct{ key string }
 		func Version(key string) (Cmp, error) { return Cmp{}, nil }
@@ -107,8 +112,8 @@ func TestSource(t *testing.T) {
 	c.check("example.com/harness", nil, harness, "package harness\n"+got)
 	for _, want := range []string{
 		`"x.io/kv.Client": {"Txn", "Get key _ m opts", "Watch _"}`,
-		`"x.io/kv.Txn": {"If cmp", "Else", "Commit"}`,
-		`"Low"`, `"High"`, `"Ascend"`, `"Red"`, `"Version key"`, `"WithRev rev"`, `"Limit v"`,
+		`"x.io/kv.Txn": {"If cmp", "Else", "Commit _"}`,
+		`"Low"`, `"High"`, `"Ascend"`, `"Snappy"`, `"Red"`, `"Version key"`, `"WithRev rev"`, `"Limit v"`,
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %s in\n%s", want, got)

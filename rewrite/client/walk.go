@@ -133,6 +133,7 @@ func (w *walker) walkNamed(t *types.Named, d direction) {
 		if own {
 			w.addMakers(t, home)
 		}
+		w.walkSetters(t)
 	}
 	w.walk(t.Underlying(), d)
 }
@@ -150,9 +151,25 @@ func methodsOf(t types.Type) (methods []*types.Func) {
 	return methods
 }
 
+// areOfMessage reports whether some methods are those of a message of protobuf.
+func areOfMessage(methods []*types.Func) bool {
+	return slices.ContainsFunc(methods, func(m *types.Func) bool { return m.Name() == "ProtoMessage" })
+}
+
+// walkSetters walks the fields that a message of protobuf's Opaque API hides.
+func (w *walker) walkSetters(t types.Type) {
+	if methods := methodsOf(t); areOfMessage(methods) {
+		for _, m := range methods {
+			if strings.HasPrefix(m.Name(), "Set") {
+				w.walkParams(m.Signature())
+			}
+		}
+	}
+}
+
 func (w *walker) addMethods(t types.Type) {
 	methods := methodsOf(t)
-	if len(methods) == 0 || slices.ContainsFunc(methods, func(m *types.Func) bool { return m.Name() == "ProtoMessage" }) {
+	if len(methods) == 0 || areOfMessage(methods) {
 		return
 	}
 	w.receivers = append(w.receivers, t)

@@ -21,12 +21,18 @@ type span = operation.Span
 type signature struct {
 	*catalog
 	*move
-	args     []cluster.Arg
-	implied  []operation.Implication // those without a condition get that of the enclosing place
-	names    map[string]bool
-	members  []int         // the arguments that come with the latest group
-	within   []interface{} // the structs and constructors around the current place
-	maxDepth int           // of those
+	args  []cluster.Arg
+	names map[string]bool
+
+	within     []interface{} // the structs and constructors around the current place
+	maxDepth   int           // of those
+	containers []container   // all types around it
+
+	implied []operation.Implication // those without a condition get that of the enclosing group
+	grouped []int                   // the arguments that come with the latest group
+
+	skipped  int      // how many places the patterns have left out
+	unfilled []string // the parameters of which nothing can be made
 }
 
 // Bounds of a signature. If it has too many arguments, it loses the deepest.
@@ -49,7 +55,7 @@ func (c *catalog) addArguments(m *move) {
 	for depth := maxDepth; ; depth-- {
 		s := &signature{catalog: c, move: m, names: map[string]bool{}, maxDepth: depth}
 		if s.addChain(); len(s.args) <= maxArgs || depth == 0 {
-			m.args, m.implications = s.args, s.implied
+			m.args, m.details = s.args, operation.Details{Implications: s.implied, Unfilled: s.unfilled}
 			break
 		}
 	}
@@ -103,10 +109,10 @@ func (s *signature) group(from int, path string) span {
 		s.imply(s.add(cluster.Arg{Name: path, Values: []string{"true"}, Optional: true}))
 	}
 	own := span{From: from, To: len(s.args)}
-	s.members = nil
+	s.grouped = nil
 	for i := range s.implied {
 		if rule := &s.implied[i]; rule.Arg >= from && rule.If == (span{}) {
-			rule.If, s.members = own, append(s.members, rule.Arg)
+			rule.If, s.grouped = own, append(s.grouped, rule.Arg)
 		}
 	}
 	return own
@@ -133,7 +139,7 @@ func (s *signature) parameters(f function, names []string, at place) func(*call)
 		case f.variadic && i == len(f.in)-1:
 			inputs[i] = s.optional(t, p)
 		default:
-			inputs[i] = s.value(t, p)
+			inputs[i] = s.parameter(t, p)
 		}
 	}
 	return func(c *call) []reflect.Value {
@@ -143,6 +149,33 @@ func (s *signature) parameters(f function, names []string, at place) func(*call)
 		}
 		return values
 	}
+}
+
+// parameter returns the input for a parameter that is not variadic. If every call gets the same empty
+// value for it, and the harness has not asked for that, it notes so.
+func (s *signature) parameter(t reflect.Type, p place) input {
+	args, skipped := len(s.args), s.skipped
+	in := s.value(t, p)
+	if !p.optional && !p.nested && len(s.args) == args && s.skipped == skipped && s.carriesData(t) {
+		s.unfilled = append(s.unfilled, fmt.Sprintf("%s.%s (%v)", s.move.name, p.path, t))
+	}
+	return in
+}
+
+// carriesData reports whether a value of a type can say something to a server.
+func (s *signature) carriesData(t reflect.Type) bool {
+	switch inner := indirect(t); {
+	case t == contextType, t == writerType, t == s.client, inner.Kind() == reflect.Func, inner.Kind() == reflect.Chan:
+		return false
+	case inner.Kind() == reflect.Struct:
+		for i := 0; i < inner.NumField(); i++ {
+			if !isBookkeeping(inner, inner.Field(i)) {
+				return true
+			}
+		}
+		return false
+	}
+	return true
 }
 
 // parameterName returns the name of a parameter in the source, or else one from its type.
@@ -175,7 +208,13 @@ func (s *signature) matching(ps *patterns, p place) *pattern {
 	return ps.match(s.move.name+"."+p.path, join(p.owner, p.name))
 }
 
-func (s *signature) skips(p place) bool { return s.matching(&s.skip, p) != nil }
+func (s *signature) skips(p place) bool {
+	if s.matching(&s.skip, p) == nil {
+		return false
+	}
+	s.skipped++
+	return true
+}
 
 // optional is value for a place that is there only if a call has one of its arguments.
 func (s *signature) optional(t reflect.Type, p place) input {
@@ -212,6 +251,10 @@ func (s *signature) value(t reflect.Type, p place) input {
 	if makers := s.constructorsOf(t); len(makers) > 0 {
 		return s.choice(makers, p)
 	}
+	if !s.enterContainer(t) {
+		return nil
+	}
+	defer s.leaveContainer()
 	switch t.Kind() {
 	case reflect.Ptr:
 		p.nonzero = false
@@ -267,6 +310,27 @@ func (s *signature) enter(what interface{}) bool {
 
 func (s *signature) leave() { s.within = s.within[:len(s.within)-1] }
 
+// A container is a type around the current place, at a depth of structs and constructors.
+type container struct {
+	t     reflect.Type
+	depth int
+}
+
+// enterContainer is like enter for a type such as "type Tree []Tree", which contains itself with no
+// struct between. It does not count for the depth.
+func (s *signature) enterContainer(t reflect.Type) bool {
+	own := container{t, len(s.within)}
+	for _, outer := range s.containers {
+		if outer == own {
+			return false
+		}
+	}
+	s.containers = append(s.containers, own)
+	return true
+}
+
+func (s *signature) leaveContainer() { s.containers = s.containers[:len(s.containers)-1] }
+
 func pointerTo(t reflect.Type, in input) input {
 	if in == nil {
 		return nil
@@ -279,36 +343,51 @@ func pointerTo(t reflect.Type, in input) input {
 }
 
 func (s *signature) structure(t reflect.Type, at place) input {
-	fields := fieldsOf(t)
-	if len(fields) == 0 && at.optional && !isMessage(t) || !s.enter(t) {
+	members := membersOf(t)
+	if len(members) == 0 && at.optional && !isMessage(t) || !s.enter(t) {
 		return nil
 	}
 	defer s.leave()
-	inputs := make([]input, len(fields))
-	for i, f := range fields {
-		p := place{path: join(at.path, f.Name), name: f.Name, owner: nameOf(t), optional: at.optional, nested: at.nested}
-		if f.Anonymous && f.Type.Kind() == reflect.Struct {
-			p.path = at.path
-		}
-		switch variants := variantsOf(t, f); {
-		case s.skips(p), s.kindOf(f.Type) != nil && len(fieldsOf(f.Type)) > 0:
-		case variants != nil:
-			inputs[i] = s.oneof(variants, at)
-		case s.isRequired(f, p), len(fields) == 1 && isInteger(f.Type):
-			inputs[i] = s.value(f.Type, p)
-		default:
-			inputs[i] = s.optional(f.Type, p)
-		}
+	inputs := make([]input, len(members))
+	for i := range members {
+		inputs[i] = s.member(t, members[i], len(members) == 1, at)
 	}
 	return func(c *call) reflect.Value {
 		v := reflect.New(t).Elem()
 		for i, in := range inputs {
-			if in != nil {
-				v.Field(fields[i].Index[0]).Set(in.orZero(c, fields[i].Type))
+			if in == nil {
+				continue
+			}
+			if value := in(c); value.IsValid() {
+				members[i].set(v, value)
 			}
 		}
 		return v
 	}
+}
+
+// member returns the input for a member of the struct at a place.
+func (s *signature) member(of reflect.Type, m member, alone bool, at place) input {
+	p := place{path: join(at.path, m.Name), name: m.Name, owner: nameOf(of), optional: at.optional, nested: at.nested}
+	if m.Anonymous && m.Type.Kind() == reflect.Struct {
+		p.path = at.path
+	}
+	switch variants := variantsOf(of, m.StructField); {
+	case s.skips(p), s.kindOf(m.Type) != nil && len(fieldsOf(m.Type)) > 0:
+		return nil
+	case variants != nil:
+		return s.oneof(variants, at)
+	case isTimestamp(of) && m.Name == "Seconds":
+		return converted(s.optional(unixTimeType, p), m.Type)
+	case !m.oneof && (s.isRequired(m.StructField, p) || alone && isInteger(m.Type)):
+		return s.value(m.Type, p)
+	}
+	return s.optional(m.Type, p)
+}
+
+// converted returns the input for the values of another one, as a type.
+func converted(in input, t reflect.Type) input {
+	return func(c *call) reflect.Value { return in.orZero(c, t).Convert(t) }
 }
 
 // isRequired reports whether a struct is of little use without a field.

@@ -74,9 +74,9 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 		c.label = c.texts[m.label]
 	}
 	s.allowLeaving(m)
-	err = c.run(m, receiver.value)
+	err = c.run(m, receiver)
 	s.noteReshaping(m, err)
-	switch ends := m.last().ends(); {
+	switch ends := m.last().ends() && !errors.As(err, new(spec.NotCalled)); {
 	case m.kind != nil && (ends || isClosed(err)):
 		s.dropHandles(func(h *handle) bool { return h == receiver })
 	case ends:
@@ -104,7 +104,7 @@ const (
 )
 
 // run calls the methods of a move, and waits a little for the first value of its streams.
-func (c *call) run(m *move, receiver reflect.Value) error {
+func (c *call) run(m *move, receiver *handle) error {
 	deadline, patience := c.timeout, abandonAfter*c.timeout
 	if m.lasting {
 		deadline *= streamsLast
@@ -114,7 +114,7 @@ func (c *call) run(m *move, receiver reflect.Value) error {
 		patience = deadline + c.timeout
 	}
 	c.ctx, c.cancel = context.WithTimeout(context.Background(), deadline) // a handle may keep it until then
-	if err := within(patience, func() error { return c.invoke(m, receiver) }); err != nil {
+	if err := within(patience, func() error { return c.invokeInTurn(m, receiver) }); err != nil {
 		c.cancel()
 		return err
 	}
@@ -128,6 +128,20 @@ func (c *call) run(m *move, receiver reflect.Value) error {
 	}
 	_, err := c.progress()
 	return err
+}
+
+// invokeInTurn waits for the earlier calls of a handle that takes one at a time. A call that has been
+// abandoned keeps its turn until it really returns.
+func (c *call) invokeInTurn(m *move, receiver *handle) error {
+	if receiver.turn != nil {
+		select {
+		case receiver.turn <- struct{}{}:
+			defer func() { <-receiver.turn }()
+		case <-c.ctx.Done():
+			return spec.NotCalled{Err: errors.New("an earlier call of the stream has not returned")}
+		}
+	}
+	return c.invoke(m, receiver.value)
 }
 
 func (c *call) invoke(m *move, receiver reflect.Value) error {
@@ -192,7 +206,11 @@ func (c *call) settle() {
 }
 
 func (c *call) keepHandle(k *kind, v reflect.Value) {
-	c.addHandle(k, &handle{value: v, label: c.label, connection: c.connection})
+	h := &handle{value: v, label: c.label, connection: c.connection}
+	if isStream(k.t) { // grpc-go forbids two calls of Send at once, and CloseSend during one
+		h.turn = make(chan struct{}, 1)
+	}
+	c.addHandle(k, h)
 }
 
 var (

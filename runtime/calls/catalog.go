@@ -47,8 +47,7 @@ type move struct {
 	label    int // that of the argument that names what the call is about, or -1
 	deadline int // that of the argument for the deadline, or -1
 	lasting  bool
-
-	implications []operation.Implication // which optional arguments come with which others
+	details  operation.Details
 
 	needs   string
 	makes   []string

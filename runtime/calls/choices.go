@@ -76,7 +76,7 @@ func (s *signature) choice(makers []*constructor, at place) input {
 	for i := range makers {
 		more := s.alternatives(makers[i:i+1], at)
 		if len(alternatives) == 0 {
-			fallback = s.members
+			fallback = s.grouped
 		}
 		alternatives = append(alternatives, more...)
 	}

@@ -73,7 +73,7 @@ func (w Client) Attach(c *cluster.Cluster) {
 		m := m
 		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
 		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
-		spec.Imply(move, m.implications)
+		spec.Detail(move, m.details)
 		inside.Hints = union(inside.Hints, m.needs)
 	}
 	for _, text := range recoveredPanics {

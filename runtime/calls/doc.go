@@ -25,10 +25,12 @@
 //
 // A builder is one step: "do Txn.Commit If.Version=n0 Then.OpPut.key=n1". Channels, iterators, readers
 // and the streams of gRPC are read until they end. A stream that can send is a handle ("WatchStream.Send").
+// Its calls take turns, as grpc-go requires.
 //
 // # Arguments
 //
-// A struct is an argument for each exported field. Fields for names, keys, values and replicas are
+// A struct is an argument for each exported field, and a message of protobuf's Opaque API for each
+// field that has a setter. Fields for names, keys, values and replicas are
 // required; the others are optional, and each run uses a few. So are variadic options, by the
 // name of their function. A pointer, an element of a slice, an option or a oneof is there if a step
 // has one of its arguments. The search draws a few values for each type and name, and a scenario may
@@ -38,6 +40,7 @@
 //	integers, floats, bools   as in Go
 //	enums                     the name of a constant, or its value
 //	durations, times          1.5s; +1s or -1s from now, or as in RFC 3339
+//	protobuf's Timestamp      expiry.Seconds=+1s, like a time, or as a number
 //	slices of these           "n0,n1", as in CSV
 //	maps                      m.key=n0 m.value=v0
 //	slices of structs         list.Name=n0 list.2.Name=n1
@@ -46,7 +49,8 @@
 //	                          before; @revision-1, one less; zero if there is none
 //
 // Identifiers are the results whose names or types end in ID or Token, and counters such as revision,
-// sequence, index and offset. Callbacks return zero values.
+// sequence, index and offset, also in a oneof. Callbacks return zero values. A search begins by naming the
+// parameters of which nothing can be filled, such as a struct without exported fields or a constructor.
 //
 // Reflection has no names of parameters, and knows no constants or functions. So ijongo adds them to
 // the build, if it sees the type of the function that is assigned to [Client.Connect]. Otherwise

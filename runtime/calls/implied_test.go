@@ -52,7 +52,7 @@ func TestImpliedArguments(t *testing.T) {
 	} {
 		words := strings.Fields(tt.step)
 		m := tt.f.move(words[0])
-		o := operation.Operation{Implications: m.implications}
+		o := operation.Operation{Details: m.details}
 		for _, a := range m.args {
 			o.Args = append(o.Args, operation.Arg(a))
 		}
@@ -79,16 +79,18 @@ func TestImpliedArguments(t *testing.T) {
 }
 
 func TestMethodsThatAreNotCalled(t *testing.T) {
-	f := newFixture(t, Client{Timeout: 50 * time.Millisecond}, storeSource)
+	f := newFixture(t, Client{}, storeSource)
 	f.refusals = 1
 	for _, tt := range []struct {
-		move   string
-		called bool
+		move    string
+		timeout time.Duration
+		called  bool
 	}{
-		{"Put", false},         // no connection
-		{"queue.Purge", false}, // no handle
-		{"Admin.Panic", true},
+		{"Put", time.Hour, false},                // no connection
+		{"queue.Purge", time.Millisecond, false}, // no handle
+		{"Admin.Panic", time.Hour, true},
 	} {
+		f.timeout = tt.timeout
 		err := f.do(f.move(tt.move), "a", scenario.Choices{}.Lookup)
 		if err == nil || errors.As(err, new(spec.NotCalled)) == tt.called {
 			t.Errorf("%s returns %#v; want an error that says called = %v", tt.move, err, tt.called)

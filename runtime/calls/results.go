@@ -4,6 +4,8 @@ import (
 	"errors"
 	"io"
 	"reflect"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 // An output takes handles and identifiers from the values of a type, and reads their streams.
@@ -98,7 +100,7 @@ func (c *catalog) outputOf(t reflect.Type, name, owner string) *output {
 	if isScalar(t) {
 		return pooled(c.poolFor(t, name, owner))
 	}
-	if nameOf(t) == "" {
+	if nameOf(t) == "" && t.Name() == "" {
 		return c.newOutput(t, name, owner)
 	}
 	o, known := c.outputs[t]
@@ -161,10 +163,29 @@ func (c *catalog) addHandle(o *output, t reflect.Type, name string) {
 }
 
 func (c *catalog) addFields(o *output, t reflect.Type) {
-	for _, f := range fieldsOf(t) {
-		index, inner := f.Index[0], c.outputOf(f.Type, f.Name, nameOf(t))
-		o.with(inner, func(c *call, v reflect.Value) { inner.take(c, reflect.Indirect(v).Field(index)) })
+	for _, m := range membersOf(t) {
+		m, inner := m, c.outputOf(m.result(), m.Name, nameOf(t))
+		if variants := variantsOf(indirect(t), m.StructField); variants != nil && defaults.ProtobufFields.On() {
+			inner = c.oneofOutput(variants, nameOf(t))
+		}
+		o.with(inner, func(c *call, v reflect.Value) { inner.take(c, m.get(v)) })
 	}
+}
+
+// oneofOutput returns the output for a oneof field of a message with a name. Each variant is a
+// pointer to a struct with one field.
+func (c *catalog) oneofOutput(variants []reflect.Type, message string) *output {
+	o := &output{}
+	for _, t := range variants {
+		t, f := t, t.Elem().Field(0)
+		inner := c.outputOf(f.Type, f.Name, message)
+		o.with(inner, func(c *call, v reflect.Value) {
+			if v = v.Elem(); v.Type() == t {
+				inner.take(c, v.Elem().Field(0))
+			}
+		})
+	}
+	return o.orNil()
 }
 
 // addGetters reads what the methods of a value give without a request: identifiers, channels, and

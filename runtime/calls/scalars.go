@@ -148,6 +148,8 @@ func (c *catalog) literalsFor(t reflect.Type, words []string) []string {
 		return values
 	case t == timeType:
 		return times
+	case t == unixTimeType:
+		return union(times, "1", "-1")
 	case t.Kind() == reflect.Bool:
 		return booleans
 	case isAny(t):
@@ -210,6 +212,8 @@ func (c *catalog) parse(t reflect.Type, text string, resolve func(reference) str
 		return v, err
 	case (k == reflect.Slice || k == reflect.Array) && isScalar(t.Elem()) && !isText(t):
 		return c.parseList(t, text, resolve)
+	case t == unixTimeType:
+		return v, parseUnixTime(v, text)
 	case isInteger(t):
 		return v, c.parseInteger(v, text)
 	}

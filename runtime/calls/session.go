@@ -40,6 +40,7 @@ type handle struct {
 	value      reflect.Value
 	label      string // the name of what it stands for
 	connection *connection
+	turn       chan struct{} // full during a call; nil if calls may overlap
 }
 
 // Bounds of what a session keeps.

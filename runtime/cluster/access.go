@@ -12,7 +12,7 @@ import (
 // This is what package calls needs: a cluster's inside, and an answer from the machines that run
 // other programs, which do not import it.
 func init() {
-	spec.Imply = func(move interface{}, rules []operation.Implication) { move.(*Move).implications = rules }
+	spec.Detail = func(move interface{}, d operation.Details) { move.(*Move).details = d }
 	spec.Access = func(cluster interface{}) (*spec.Spec, func(error)) {
 		c := cluster.(*Cluster)
 		return &c.spec, c.refuse

@@ -58,10 +58,10 @@ type Move struct {
 	// operation has its name, the move appends the first free number from 2 on: write2.
 	Numbered bool
 
-	name         string
-	do           func(Call) error
-	args         []Arg
-	implications []operation.Implication
+	name    string
+	do      func(Call) error
+	args    []Arg
+	details operation.Details
 }
 
 // An Arg is an argument of a move.
@@ -244,7 +244,7 @@ func (m *Move) check(servers []string) error {
 }
 
 func (m *Move) operation() spec.Operation {
-	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background, Implications: m.implications}
+	o := operation.Operation{Name: m.name, Needs: m.Needs, Makes: m.Makes, Machines: m.Machines, Weight: m.Weight, Background: m.Background, Details: m.details}
 	if o.Weight == 0 {
 		o.Weight = 1
 	}

@@ -31,6 +31,7 @@ const (
 	InconclusiveOutage Default = "inconclusive outage"
 	UndecidedSearches  Default = "undecided searches"
 	StaleConsequents   Default = "stale consequents"
+	ProtobufFields     Default = "protobuf fields"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -64,6 +65,7 @@ var table = []row{
 	{Default: InconclusiveOutage, after: release3756d54, words: "an error if an outage may explain a failure"},
 	{Default: UndecidedSearches, after: release3756d54, words: "an error if no run is decided"},
 	{Default: StaleConsequents, after: release3756d54, words: "obligations that an outdated fulfill does not meet"},
+	{Default: ProtobufFields, after: release3756d54, words: "the hidden fields and the oneof results of protobuf messages in package calls"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -105,8 +105,9 @@ func (e *Executor) Close() error {
 
 // Note returns the lines that a search begins with: how runs are made, and what it leaves out.
 func (e *Executor) Note() (string, error) {
-	var uncalled []string
+	var uncalled, unfilled []string
 	for _, o := range e.Operations {
+		unfilled = append(unfilled, o.Unfilled...)
 		if !o.Searched {
 			uncalled = append(uncalled, strconv.Quote(o.Name))
 		}
@@ -115,6 +116,10 @@ func (e *Executor) Note() (string, error) {
 	if len(uncalled) > 0 {
 		note += fmt.Sprintf("\nthe search never calls %s: an Operation is for scenarios only (if the checks hold whenever it is called, "+
 			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
+	}
+	if len(unfilled) > 0 {
+		note += "\n" + script.Listed("package calls can fill nothing of these parameters, so they are empty in every call:", unfilled) +
+			" (add functions that make them to the Funcs of calls.Client, or add them to its Skip)"
 	}
 	return note, err
 }

@@ -15,8 +15,13 @@ type Operation struct {
 	Machines   []string
 	Weight     float64
 	Background bool
+	Details
+}
 
-	Implications []Implication // only package calls has these
+// Details are what package calls knows of its moves, beyond the fields of a cluster.Move.
+type Details struct {
+	Implications []Implication
+	Unfilled     []string // the parameters for which every call has an empty value, each with its type
 }
 
 // An Arg is a cluster.Arg.

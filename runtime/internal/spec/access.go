@@ -6,8 +6,8 @@ import "github.com/ijongo/ijongo/runtime/internal/operation"
 // Package cluster sets it.
 var Access func(cluster interface{}) (s *Spec, refuse func(mistake error))
 
-// Imply gives a *cluster.Move its implications. Package cluster sets it.
-var Imply func(move interface{}, rules []operation.Implication)
+// Detail gives a *cluster.Move its details. Package cluster sets it.
+var Detail func(move interface{}, d operation.Details)
 
 // NotCalled is the error of a move that has not got as far as the call that it stands for. Its step
 // has had no effect.
