@@ -60,6 +60,8 @@ func testCEnds(t *testing.T, binary string) {
 		{"exit", "", 7, `^$`, "end\texit\t7\t"},
 		{"abort", "", 2, `^fatal error: SIGABRT: abort in C\n\ngoroutine \d+ \[running\]:\nc._Cfunc_abort`, "end\tpanic\t"},
 		{"crash", "", 2, `^SIGSEGV: (?s:.*)signal arrived during cgo execution\n(?s:.*)\nc._Cfunc_crash`, "end\tpanic\t"},
+		{"chain", "", 2, `^SIGSEGV: (?s:.*)signal arrived during cgo execution\n(?s:.*)\nc._Cfunc_crash`, "end\tpanic\t"},
+		{"twice", "", 2, `^SIGSEGV: (?s:.*)signal arrived during cgo execution\n(?s:.*)\nc._Cfunc_faultTwice`, "end\tpanic\t"},
 		{"system", "", 0, `^ijongo: the simulation has no system call clone \(called by C.system at .*c.go:\d+\)\nsystem: false\n`, "end\texit\t0\t"},
 		{"system", "real", 0, `^system: true\n`, "leak\tcalls C, which is not simulated: IJONGO_C=real is set\n"},
 	} {

@@ -46,6 +46,8 @@
 // On amd64, C code runs on simulated threads, whose system calls trap and go to the same kernel
 // (_std/runtime/sim_cgo.go). A thread runs until its next system call or call of Go. What C does
 // before the first call from Go, in constructors, is real, and so are instructions such as RDTSC.
+// A handler of C runs on the simulated thread that has faulted or has raised the signal. For any
+// other signal it runs on a real thread, outside the simulation.
 //
 // # Clusters
 //

@@ -223,6 +223,12 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "the real thread traps system calls meanwhile"},
 	{file: "runtime/cgo_sigaction.go", in: "func sigaction(", replace: "\tif _cgo_sigaction == nil ||", with: "\tif new != nil && simKeepsHandler(sig) {\n\t\treturn\n\t}\n\tif sim.asked || _cgo_sigaction == nil ||",
 		why: "Go's handlers must not return through the C library, which would trap with all signals blocked"},
+	{file: "runtime/signal_unix.go", in: "func sigtrampgo(", replace: "\tif sigfwdgo(sig, info, ctx) {", with: "\tif simTakesSignal(&sig, info, ctx) || sigfwdgo(sig, info, ctx) {",
+		why: "a handler of C runs on the simulated thread"},
+	{file: "runtime/signal_unix.go", in: "func sigfwdgo(", replace: "\tif fwdFn != _SIG_IGN {\n\t\tsigfwd(fwdFn, sig, info, ctx)\n", with: "\tif fwdFn != _SIG_IGN {\n\t\treturn simForward(fwdFn, sig, info, ctx)\n",
+		why: "also one that was there before Go's"},
+	{file: "runtime/signal_unix.go", in: "func adjustSignalStack(", before: "\tvar st stackt\n", add: "\tif simAdjustSignalStack(mp, sp, gsigStack) {\n\t\treturn true\n\t}\n\n",
+		why: "and may call Go's from there"},
 	{file: "runtime/vdso_linux_amd64.go", after: "var vdsoSymbolKeys = []vdsoSymbolKey{\n",
 		add: "\t{\"__vdso_time\", 0xa33c485, 0x821e8e0d, &simVDSO.time},\n\t{\"__vdso_getcpu\", 0xb01045, 0x6562b026, &simVDSO.getcpu},\n" +
 			"\t{\"__vdso_clock_getres\", 0x4d35c83, 0x68308f53, &simVDSO.clockGetres},\n",

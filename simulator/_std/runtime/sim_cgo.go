@@ -13,7 +13,8 @@ import (
 // is asked like any other member, and may block meanwhile. So only a thread that runs needs a real
 // one, and a fork has all that wait.
 //
-// sim_cgo_amd64.go and sim_cgo_amd64.s switch and trap; sim_cgo_calls.go has the system calls.
+// sim_cgo_amd64.go and sim_cgo_amd64.s switch and trap; sim_cgo_calls.go has the system calls, and
+// sim_cgo_signals_amd64.go the signal handlers.
 var simC struct {
 	kernel   simCKernel
 	prepared bool
@@ -54,6 +55,7 @@ type simCThread struct {
 	clearID uintptr // the address that CLONE_CHILD_CLEARTID has named
 	robust  uintptr // the struct robust_list_head of its mutexes
 	mask    uint64  // of signals, which only the thread itself sees
+	signals simCSignals
 }
 
 // Why a simulated thread has stopped, and what its value is then.

@@ -24,7 +24,6 @@ func simCCall()
 func simCIdle()
 func simCTrap()
 func simCCallback()
-func simCSigreturn()
 
 func simCCallPC() uintptr { return abi.FuncPCABI0(simCCall) }
 func simCIdlePC() uintptr { return abi.FuncPCABI0(simCIdle) }
@@ -49,10 +48,9 @@ func simTrapC() string {
 	}
 	// The handler runs on the stack of the simulated thread, and leaves the mask alone: it may
 	// return much later.
-	const noDefer = 0x40000000
 	sysSigaction(_SIGSYS, &sigactiont{
 		sa_handler: abi.FuncPCABI0(simCTrap), sa_restorer: abi.FuncPCABI0(sigreturn__sigaction),
-		sa_flags: _SA_SIGINFO | _SA_RESTORER | noDefer,
+		sa_flags: _SA_SIGINFO | _SA_RESTORER | simNoDefer,
 	}, nil)
 	return ""
 }
@@ -148,9 +146,7 @@ func (t *simCThread) enter(mp *m) {
 // context is that of a thread that has trapped.
 func (t *simCThread) context() *ucontext { return (*ucontext)(unsafe.Pointer(t.value)) }
 
-func (t *simCThread) registers() *sigcontext {
-	return (*sigcontext)(unsafe.Pointer(&t.context().uc_mcontext))
-}
+func (t *simCThread) registers() *sigcontext { return simRegisters(t.context()) }
 
 func (t *simCThread) request() simCRequest {
 	r := t.registers()
@@ -159,14 +155,10 @@ func (t *simCThread) request() simCRequest {
 
 func (t *simCThread) reply(result uintptr) { t.registers().rax = uint64(result) }
 
-// returnFromSignal ends a handler that C has installed, from code whose calls do not trap.
-func (t *simCThread) returnFromSignal() { t.registers().rip = uint64(abi.FuncPCABI0(simCSigreturn)) }
-
 // copyContext makes t return from the clone of its parent.
 func (t *simCThread) copyContext(parent *simCThread) {
-	const redZone = 128
 	top, size := t.sp, unsafe.Offsetof(ucontext{}.__fpregs_mem)
-	t.sp = alignDown(top-redZone-size, 16)
+	t.sp = alignDown(top-simRedZone-size, 16)
 	t.value = t.sp
 	memmove(unsafe.Pointer(t.value), unsafe.Pointer(parent.value), size)
 	t.push(abi.FuncPCABI0(sigreturn__sigaction))

@@ -79,8 +79,10 @@ TEXT runtime·simCCallback(SB),NOSPLIT|NOFRAME,$0
 real:
 	RET
 
-TEXT runtime·simCSigreturn(SB),NOSPLIT|NOFRAME,$0
-	JMP	runtime·sigreturn__sigaction(SB)
+// simCSignal is the real handler of the signals that C handles.
+TEXT runtime·simCSignal(SB),NOSPLIT|NOFRAME,$0
+	ORL	$const_simForC, DI
+	JMP	runtime·sigtramp(SB)
 
 // func simHostTLS() uintptr
 TEXT runtime·simHostTLS(SB),NOSPLIT,$0-8

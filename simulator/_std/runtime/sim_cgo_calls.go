@@ -22,6 +22,7 @@ const (
 	simSysMremap        = 25
 	simSysMadvise       = 28
 	simSysExit          = 60
+	simSysKill          = 62
 	simSysSigaltstack   = 131
 	simSysGettid        = 186
 	simSysFutex         = 202
@@ -46,6 +47,7 @@ func (t *simCThread) systemCall() (exited bool) {
 	default:
 		t.reply(t.answer(c))
 	}
+	t.handlePending()
 	return false
 }
 
@@ -68,8 +70,8 @@ func (t *simCThread) answer(c simCRequest) uintptr {
 	case simSysSetRobustList:
 		t.robust = c[1]
 		return 0
-	case simSysSigaltstack: // it would be that of the real thread
-		return 0
+	case simSysSigaltstack:
+		return t.setAltStack(c[1], c[2])
 	case simSysWrite: // libraries probe addresses with it
 		if c[3] > 0 && !simReadable(c[2]) {
 			return simFailure(simFault)
@@ -80,12 +82,14 @@ func (t *simCThread) answer(c simCRequest) uintptr {
 		return 0
 	case simSysTgkill:
 		if c[2] == uintptr(t.id) {
-			return simCRaise(c[3])
+			return t.raise(c[3])
+		}
+	case simSysKill:
+		if c[1] == simProcessID && simHandledByC(c[2]) {
+			return t.raise(c[2])
 		}
 	case simSysSigaction:
-		if simKeepsHandler(uint32(c[1])) {
-			return 0
-		}
+		return t.setAction(c)
 	case simSysExitGroup:
 		runExitHooks(int(int32(c[1])))
 		exit(int32(c[1]))
@@ -188,7 +192,7 @@ func simCRseq(area uintptr) uintptr {
 	return 0
 }
 
-// simCRaise is a signal of a thread to itself. Go treats SIGABRT in C as a crash.
+// simCRaise is a signal of a thread to itself that has no handler in C. Go treats SIGABRT in C as a crash.
 func simCRaise(sig uintptr) uintptr {
 	if sig == _SIGABRT {
 		fatal("SIGABRT: abort in C")

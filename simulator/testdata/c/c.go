@@ -5,6 +5,8 @@ package c
 #include <stdlib.h>
 long long now(void);
 int files(char *name), sleeps(int ms), echo(int port), exclude(int depth), threads(void), names(void), introspects(void);
+int unprotects(void), jumps(void), overflows(void), raises(void), early(void);
+void handleFaults(void), restoreFaults(void), faultTwice(void);
 long swapOwn(long value);
 void panics(void), chance(void), crash(void);
 */
@@ -20,6 +22,13 @@ func exclude() int           { return int(C.exclude(0)) }
 func threads() int           { return int(C.threads()) }
 func names() int             { return int(C.names()) }
 func introspects() int       { return int(C.introspects()) }
+func unprotects() int        { return int(C.unprotects()) }
+func jumps() int             { return int(C.jumps()) }
+func overflows() int         { return int(C.overflows()) }
+func raises() int            { return int(C.raises()) }
+func early() int             { return int(C.early()) }
+func handleFaults()          { C.handleFaults() }
+func restoreFaults()         { C.restoreFaults() }
 func swapOwn(value int) int  { return int(C.swapOwn(C.long(value))) }
 func panics()                { C.panics() }
 func chance()                { C.chance() }
@@ -29,6 +38,8 @@ var ends = map[string]func(){
 	"abort": func() { C.abort() },
 	"exit":  func() { C.exit(7) },
 	"crash": func() { C.crash() },
+	"chain": func() { C.handleFaults(); C.crash() },
+	"twice": func() { C.faultTwice() },
 }
 
 //export again

@@ -135,6 +135,33 @@ func TestSignals(t *testing.T) {
 	}
 }
 
+// TestHandlers has several threads wait in handlers of faults at once.
+func TestHandlers(t *testing.T) {
+	handleFaults()
+	defer restoreFaults()
+	var wg sync.WaitGroup
+	for range 4 {
+		wg.Go(func() {
+			check(t, unprotects())
+			check(t, jumps())
+		})
+	}
+	wg.Wait()
+	check(t, overflows())
+	defer func() {
+		if _, ok := recover().(runtime.Error); !ok {
+			t.Error("the handler has not passed a fault of Go on")
+		}
+	}()
+	*nowhere = 1
+}
+
+var nowhere *int
+
+func TestRaise(t *testing.T) { check(t, raises()) }
+
+func TestEarlyHandler(t *testing.T) { check(t, early()) }
+
 func TestEnd(t *testing.T) {
 	if *end == "system" {
 		fmt.Println("system:", system("true") == 0)
