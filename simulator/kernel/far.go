@@ -144,8 +144,15 @@ func (s *socket) setBuffers(sizes uint64) {
 // act does with a stream what its far end has done.
 func (o *socket) act(p packet, at instant) bool {
 	s := o.other
-	if p.kind == packetReset {
+	switch p.kind {
+	case packetReset:
 		o.gone(at)
+		return true
+	case packetAskWindow:
+		o.far.tell(packetWindow, s.fullSince(), at)
+		return true
+	case packetWindow:
+		s.windowClosed(instant(p.n), at)
 		return true
 	}
 	if o.far.heard = max(o.far.heard, at); p.kind == packetProbe {

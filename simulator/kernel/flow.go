@@ -19,6 +19,9 @@ type flow struct {
 	told  bool    // and that a call has reported it
 	late  bool    // because nothing has arrived at the other end for too long
 	deaf  bool    // nobody will read
+
+	lastRead     instant // when the reader last made room
+	stopWatching func()  // cancels the writer's timer for a closed window, or is nil
 }
 
 type segment struct {
@@ -75,7 +78,7 @@ func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
 	if peek {
 		return n, nil
 	}
-	f.size -= n
+	f.size, f.lastRead = f.size-n, now
 	if done == len(f.segments) {
 		f.segments = f.segments[:0] // the next ones use the same memory
 	} else {

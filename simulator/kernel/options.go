@@ -201,6 +201,7 @@ func (s *socket) change(o option, value int) error {
 	}
 	s.setOption(o, value)
 	s.watch()
+	s.watchWindow()
 	return nil
 }
 

@@ -35,9 +35,12 @@ type packet struct {
 //	off          it has lost power                    when it did
 //	probe        is the stream still known?                                reset
 //	buffers      their sizes have changed             sizes of buffers
+//	askWindow    is your receive buffer full?
+//	window       the answer                           since when, or 0
 //
 // Up, down and off are bookkeeping, and no fault affects them: with their help a machine
-// acts for the kernel of another one that has no process.
+// acts for the kernel of another one that has no process. So are askWindow and window, which
+// make up for the acknowledgments that are not sent.
 //
 // A listener without room does not answer, and neither does a machine that is
 // off: who wants to connect asks again.
@@ -58,6 +61,8 @@ const (
 	packetOff
 	packetProbe
 	packetBuffers
+	packetAskWindow
+	packetWindow
 )
 
 // answers are what a kernel says if nobody is there for a packet.
@@ -67,8 +72,8 @@ var answers = [...]packetKind{
 	packetData:     packetReset,
 	packetFinish:   packetReset,
 	packetDatagram: packetUnreachable,
-	packetBuffers:  0, // the last one
 	packetProbe:    packetReset,
+	packetWindow:   0, // the last one
 }
 
 // answer is what a kernel says if nobody is there for p. Its kind may be 0.

@@ -95,6 +95,7 @@ func (s *socket) writeTCP(p []byte, now instant) (int, error) {
 		return 0, syscall.EAGAIN
 	}
 	s.other.wake(Read, s.out.next())
+	s.watchWindow()
 	return n, nil
 }
 
