@@ -84,6 +84,7 @@ func (k *Kernel) callLocked(call handler, a Args) (int, error) {
 	k.files.Lock()
 	n, err := call(k, a)
 	k.files.disk.throttle(err)
+	k.noteNoexec(a, err)
 	did := k.files.disk.takeUntold()
 	k.files.Unlock()
 	if did != "" && k.Did != nil {

@@ -16,6 +16,12 @@ import (
 // and its session. Its children have the numbers after it, and none is used twice.
 const PID = 1000
 
+// The ancestors of the program are a shell and init, which only wait. The parent is not init, as
+// programs take that for a sign that their parent has died.
+const initPID, parentPID = 1, 999
+
+func isAncestor(pid int) bool { return pid == initPID || pid == parentPID }
+
 // A family is the real processes that a program has started. The lock of the files protects it.
 type family struct {
 	children []*child  // all that there have been, by number
@@ -41,6 +47,7 @@ func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start
 	if k.files.watching() {
 		k.net.refuse("inotify events for what a child process does, such as " + name)
 	}
+	k.files.disk.writeBackPrograms()
 	c := &child{family: f, name: name, patience: childPatience}
 	ends, err := c.connect(k, real.Files)
 	if err == nil {
@@ -50,6 +57,9 @@ func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start
 	}
 	for _, fd := range ends {
 		closeRaw(fd)
+	}
+	if err == syscall.EACCES {
+		k.noteNotRun(name)
 	}
 	if err != nil {
 		for _, b := range c.bridges {
@@ -92,6 +102,11 @@ func (k *Kernel) realAttr(attr *syscall.ProcAttr) (*syscall.ProcAttr, error) {
 	}
 	t := k.files.tree
 	real := &syscall.ProcAttr{Dir: t.translate(attr.Dir), Env: t.translateAll(environment(attr.Env)), Files: slices.Clone(attr.Files)}
+	for _, fd := range real.Files { // the reads of a child do not come here
+		if err := k.generate(Args{Trap: syscall.SYS_READ, A: fd}); err != nil {
+			return nil, err
+		}
+	}
 	if t.whole() {
 		temp, err := t.ownTemp()
 		if err != nil {

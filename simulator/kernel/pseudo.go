@@ -18,7 +18,7 @@ import (
 type pseudoFile struct {
 	name     string
 	text     string               // its contents, or the target of a link
-	generate func(*Kernel) string // replaces text, each time that the file is opened
+	generate func(*Kernel) string // replaces text, each time that the file is read from its start
 	kind     uint32               // S_IFDIR or S_IFLNK, unless it is a regular file
 	real     bool                 // the host's file is right, with all below it
 }
@@ -82,7 +82,7 @@ func (f *files) find(dir uintptr, name string, end ending) (place, error) {
 	}
 	if pseudoMountOf(name) != nil {
 		name = unalias(name)
-		if pid, rest := processOf(name); pid != 0 {
+		if pid, rest := processOf(name); pid != 0 && !isAncestor(pid) {
 			return f.findInChild(pid, rest, end)
 		}
 		if p, err := f.k.pseudoPlace(name, end); p.pseudo || err != nil {
@@ -113,7 +113,8 @@ func processOf(name string) (pid int, rest string) {
 	return pid, rest
 }
 
-// findInChild is find for /proc/PID. A program sees only the processes that it has started.
+// findInChild is find for /proc/PID. Beside its ancestors, a program sees only the processes
+// that it has started.
 func (f *files) findInChild(pid int, rest string, end ending) (place, error) {
 	real := f.k.family.realProcess(pid)
 	if real == 0 {
@@ -131,8 +132,9 @@ func (k *Kernel) pseudoPlace(name string, end ending) (place, error) {
 	clean := path.Clean(name)
 	directory := strings.HasSuffix(name, "/") || strings.HasSuffix(name, "/.")
 	r, found := k.pseudoFile(clean)
+	pid, _ := processOf(clean)
 	switch {
-	case !found && within(clean, "/sys"):
+	case !found && (within(clean, "/sys") || isAncestor(pid)):
 		return place{}, syscall.ENOENT
 	case !found || r.real:
 		return place{}, nil
@@ -191,12 +193,9 @@ func (k *Kernel) linkText(fd int) string {
 	return "anon_inode:[" + decimal(int(d.inode)) + "]"
 }
 
-// pseudoText is the contents of a pseudo file, or the target of a link.
+// pseudoText is the target of a link.
 func (k *Kernel) pseudoText(p place) string {
 	r, _ := k.pseudoFile(p.name)
-	if r.generate != nil {
-		return r.generate(k)
-	}
 	return r.text
 }
 
@@ -217,7 +216,8 @@ func (k *Kernel) openPseudo(p place, flags uintptr) (fd int, err error) {
 	case isDir:
 		fd, err = open("/proc", syscall.O_DIRECTORY, 0)
 	default:
-		fd, err = memfd(p.name, k.pseudoText(p))
+		r, _ := k.pseudoFile(p.name)
+		fd, err = memfd(p.name, r.text)
 	}
 	if err != nil {
 		return 0, err
@@ -229,6 +229,32 @@ func (k *Kernel) openPseudo(p place, flags uintptr) (fd int, err error) {
 	}
 	o.mode, o.inode.unlinked = p.mode, !isDir
 	return fd, nil
+}
+
+// callRead is for all calls that read from a real descriptor. As on Linux, the text of a pseudo
+// file is made when it is read from its start, so a program can keep it open to poll it.
+func (k *Kernel) callRead(a Args) (int, error) {
+	if err := k.generate(a); err != nil {
+		return 0, err
+	}
+	return k.callReadFile(a)
+}
+
+// generate writes the text of a pseudo file anew, if a call is about to read one from its start.
+func (k *Kernel) generate(read Args) error {
+	fd := int(int32(read.A))
+	o := k.files.open[fd]
+	if o == nil || !o.pseudo || o.position(read, Read) != 0 {
+		return nil
+	}
+	r, _ := k.pseudoFile(o.name)
+	if r.generate == nil {
+		return nil
+	}
+	if err := resize(fd, 0); err != nil {
+		return err
+	}
+	return writeAt(fd, []byte(r.generate(k)), 0)
 }
 
 // denyWrite is why a pseudo file cannot be written.

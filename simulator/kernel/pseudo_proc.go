@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -11,7 +12,7 @@ import (
 
 // procFiles are the simulated files of /proc. The figures are those of hostcalls.go. Nothing is
 // measured: the machine is idle, and its counters are zero. Programs shed load by such figures.
-var procFiles = []pseudoFile{
+var procFiles = slices.Concat(ancestorFiles(initPID, 0, "init"), ancestorFiles(parentPID, initPID, "sh"), []pseudoFile{
 	{name: "/proc/sys/net/core/somaxconn", text: "4096\n"}, // the longest backlog
 
 	{name: "/proc/1000", kind: syscall.S_IFDIR},
@@ -89,6 +90,19 @@ var procFiles = []pseudoFile{
 	{name: "/proc/sys/vm/max_map_count", text: "1048576\n"},
 	{name: "/proc/sys/vm/overcommit_memory", text: "0\n"},
 	{name: "/proc/sys/vm/swappiness", text: "60\n"},
+})
+
+// ancestorFiles are the files of an ancestor of the program. It has no others.
+func ancestorFiles(pid, parent int, name string) []pseudoFile {
+	id, dir := decimal(pid), "/proc/"+decimal(pid)
+	return []pseudoFile{
+		{name: dir + "/cgroup", text: "0::/\n"},
+		{name: dir + "/cmdline", text: name + "\x00"},
+		{name: dir + "/comm", text: name + "\n"},
+		{name: dir + "/stat", text: id + " (" + name + ") S " + decimal(parent) + " " + id + " " + id + " 0 -1" + zeros(9) + " 20 0 1" + zeros(32) + "\n"},
+		{name: dir + "/statm", text: "0" + zeros(6) + "\n"},
+		{name: dir + "/status", generate: func(*Kernel) string { return statusHead(pid, parent, name, "S (sleeping)") + "Threads:\t1\n" }},
+	}
 }
 
 const noPressure = "some avg10=0.00 avg60=0.00 avg300=0.00 total=0\nfull avg10=0.00 avg60=0.00 avg300=0.00 total=0\n"
@@ -163,7 +177,7 @@ func uptime(k *Kernel) string {
 }
 
 func selfStat(*Kernel) string {
-	return "1000 (program) R 1 1000 1000 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 1 0 1 " +
+	return "1000 (program) R 999 1000 1000 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 1 0 1 " +
 		decimal(virtualSize) + " " + decimal(residentSize/syscall.Getpagesize()) + zeros(28) + "\n"
 }
 
@@ -172,12 +186,18 @@ func statm(*Kernel) string {
 	return size + " " + resident + " 0 0 0 " + size + " 0\n"
 }
 
-func selfStatus(*Kernel) string {
+// statusHead is the beginning of /proc/PID/status. All processes are those of one user.
+func statusHead(pid, parent int, name, state string) string {
 	ids := func(real, effective uintptr) string {
 		return decimal(sure(raw(Args{Trap: real}))) + strings.Repeat("\t"+decimal(sure(raw(Args{Trap: effective}))), 3)
 	}
-	return "Name:\tprogram\nState:\tR (running)\nTgid:\t1000\nPid:\t1000\nPPid:\t1\nTracerPid:\t0\nUid:\t" +
-		ids(syscall.SYS_GETUID, syscall.SYS_GETEUID) + "\nGid:\t" + ids(syscall.SYS_GETGID, syscall.SYS_GETEGID) + "\nNSpid:\t1000\n" +
+	id := decimal(pid)
+	return "Name:\t" + name + "\nState:\t" + state + "\nTgid:\t" + id + "\nPid:\t" + id + "\nPPid:\t" + decimal(parent) + "\nTracerPid:\t0\nUid:\t" +
+		ids(syscall.SYS_GETUID, syscall.SYS_GETEUID) + "\nGid:\t" + ids(syscall.SYS_GETGID, syscall.SYS_GETEGID) + "\nNSpid:\t" + id + "\n"
+}
+
+func selfStatus(*Kernel) string {
+	return statusHead(PID, parentPID, "program", "R (running)") +
 		strings.ReplaceAll(kilobytes([]quantity{
 			{"VmPeak", virtualSize}, {"VmSize", virtualSize}, {"VmLck", 0}, {"VmHWM", residentSize}, {"VmRSS", residentSize},
 			{"RssAnon", residentSize}, {"RssFile", 0}, {"RssShmem", 0}, {"VmData", virtualSize}, {"VmSwap", 0},
@@ -242,12 +262,6 @@ func partitions(k *Kernel) string {
 		text += " " + decimal(diskMajor) + " " + decimal(v.minor) + " " + decimal(int(v.size>>10)) + " " + v.name() + "\n"
 	}
 	return text
-}
-
-// bootID is another in each process of a machine.
-func bootID(k *Kernel) string {
-	x := k.net.seed
-	return uuid(draw(&x), draw(&x))
 }
 
 // uuid is one of version 4.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 )
 
 // bothTrees runs a test in a single process and on a machine. It returns what they report as leaks.
@@ -37,7 +38,7 @@ func linkAt(k *Kernel, name string) string {
 func TestPseudoFiles(t *testing.T) {
 	leaks := bothTrees(t, func(t *testing.T, k *Kernel) {
 		for _, r := range append(k.sysFiles(), procFiles...) {
-			if r.kind == 0 && (!strings.HasSuffix(contents(k, r.name), "\n") && r.name != "/proc/self/cmdline" || stat(t, k, r.name).Mode != r.mode()) {
+			if r.kind == 0 && (!strings.HasSuffix(contents(k, r.name), "\n") && !strings.HasSuffix(r.name, "/cmdline") || stat(t, k, r.name).Mode != r.mode()) {
 				t.Errorf("%s: %q", r.name, contents(k, r.name))
 			}
 		}
@@ -47,7 +48,7 @@ func TestPseudoFiles(t *testing.T) {
 			check(t, name, contents(k, name), "program\n")
 		}
 		for name, want := range map[string]error{
-			"/sys/kernel/notes": syscall.ENOENT, "/proc/1/status": syscall.ENOENT, "/proc/" + decimal(os.Getpid()+PID) + "/stat": syscall.ENOENT,
+			"/sys/kernel/notes": syscall.ENOENT, "/proc/1/environ": syscall.ENOENT, "/proc/2/status": syscall.ENOENT, "/proc/" + decimal(os.Getpid()+PID) + "/stat": syscall.ENOENT,
 			"/proc/meminfo/": syscall.ENOTDIR, "/proc/self": syscall.EISDIR,
 		} {
 			check(t, name, contents(k, name), want)
@@ -100,4 +101,41 @@ func TestPseudoFilesAgreeWithCalls(t *testing.T) {
 		check(t, "release", contents(k, "/proc/sys/kernel/osrelease"), strings.TrimRight(string(bytesAt(&names.Release)), "\x00")+"\n")
 		check(t, "fields of stat", len(strings.Fields(contents(k, "/proc/self/stat"))), 52)
 	})
+}
+
+func TestOpenPseudoFileIsMadeAgain(t *testing.T) {
+	bothTrees(t, func(t *testing.T, k *Kernel) {
+		fd, b := must[int](t)(call(k, syscall.SYS_OPENAT, cwd, "/proc/uptime", 0, 0)), make([]byte, 100)
+		readLater := func(trap uintptr, size, offset int) string {
+			time.Sleep(time.Second)
+			return string(b[:must[int](t)(call(k, trap, fd, b, size, offset))])
+		}
+		check(t, "the first bytes", readLater(syscall.SYS_READ, 2, 0), "1.")
+		check(t, "the rest of that text", readLater(syscall.SYS_READ, len(b), 0), "00 4.00\n")
+		must[int](t)(call(k, syscall.SYS_LSEEK, fd, 0, seekStart))
+		check(t, "after a seek", readLater(syscall.SYS_READ, len(b), 0), "3.00 12.00\n")
+		check(t, "at the offset 0", readLater(syscall.SYS_PREAD64, len(b), 0), "4.00 16.00\n")
+		time.Sleep(time.Second)
+		check(t, "by its descriptor", contents(k, procFD(fd)), "5.00 20.00\n")
+	})
+}
+
+func TestAncestorsExist(t *testing.T) {
+	leaks := bothTrees(t, func(t *testing.T, k *Kernel) {
+		var names []string
+		for pid := must[int](t)(call(k, syscall.SYS_GETPPID)); pid != 0; {
+			check(t, "signal 0", errorOf(call(k, syscall.SYS_KILL, pid, 0)), nil)
+			check(t, "SIGCONT", errorOf(call(k, syscall.SYS_KILL, pid, int(syscall.SIGCONT))), syscall.EPERM)
+			check(t, "group", must[int](t)(call(k, syscall.SYS_GETPGID, pid)), pid)
+			fields := strings.Fields(contents(k, "/proc/"+decimal(pid)+"/stat"))
+			if len(fields) != 52 {
+				t.Fatalf("stat of %d: %q", pid, fields)
+			}
+			check(t, "status", strings.Contains(contents(k, "/proc/"+decimal(pid)+"/status"), "\nPPid:\t"+fields[3]+"\n"), true)
+			names, pid = append(names, fields[1]), must[int](t)(strconv.Atoi(fields[3]))
+		}
+		check(t, "ancestors", names, "[(sh) (init)]")
+		check(t, "parent in stat", strings.Fields(contents(k, "/proc/self/stat"))[3], parentPID)
+	})
+	check(t, "leaks", leaks, "[]")
 }

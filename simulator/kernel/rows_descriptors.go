@@ -6,13 +6,13 @@ import "syscall"
 
 // descriptorRows are the calls for descriptors of any kind.
 var descriptorRows = []row{
-	{name: "read", support: simulated, cost: 500, call: (*Kernel).callReadFile, socket: (*Kernel).callReadSocket},
+	{name: "read", support: simulated, cost: 500, call: (*Kernel).callRead, socket: (*Kernel).callReadSocket},
 	{name: "write", support: simulated, cost: 1500, call: (*Kernel).callWriteFile, socket: (*Kernel).callWriteSocket},
-	{name: "readv", support: simulated, cost: 600, call: (*Kernel).callReadFile, socket: (*Kernel).callReadv},
+	{name: "readv", support: simulated, cost: 600, call: (*Kernel).callRead, socket: (*Kernel).callReadv},
 	{name: "writev", support: simulated, cost: 1800, call: (*Kernel).callChange, socket: (*Kernel).callWritev},
-	{name: "pread64", support: simulated, cost: 500, call: (*Kernel).callReadFile, socket: fails(syscall.ESPIPE)},
+	{name: "pread64", support: simulated, cost: 500, call: (*Kernel).callRead, socket: fails(syscall.ESPIPE)},
 	{name: "pwrite64", support: simulated, cost: 1500, call: (*Kernel).callChange, socket: fails(syscall.ESPIPE)},
-	{name: "preadv", support: simulated, cost: 600, call: (*Kernel).callReadFile, socket: fails(syscall.ESPIPE)},
+	{name: "preadv", support: simulated, cost: 600, call: (*Kernel).callRead, socket: fails(syscall.ESPIPE)},
 	{name: "pwritev", support: simulated, cost: 1800, call: (*Kernel).callChange, socket: fails(syscall.ESPIPE)},
 	{name: "preadv2", support: simulated, cost: 600, call: withFlags(syscall.SYS_READV, syscall.SYS_PREADV)},
 	{name: "pwritev2", support: simulated, cost: 1800, call: withFlags(syscall.SYS_WRITEV, syscall.SYS_PWRITEV)},

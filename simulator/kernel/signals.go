@@ -8,7 +8,8 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// signalRows are the calls that name a process. A program sees only itself and what it has started.
+// signalRows are the calls that name a process. A program sees only itself, its ancestors and
+// what it has started.
 var signalRows = []row{
 	{name: "kill", support: simulated, cost: 1000, call: (*Kernel).callKill},
 	{name: "tkill", support: simulated, cost: 1000, call: (*Kernel).callTkill},
@@ -20,7 +21,7 @@ var signalRows = []row{
 	{name: "getpid", support: simulated, call: returns(PID)},
 	{name: "gettid", support: simulated, call: returns(PID)},
 	{name: "getpgrp", support: simulated, call: returns(PID)},
-	{name: "getppid", support: simulated, call: returns(1)},
+	{name: "getppid", support: simulated, call: returns(parentPID)},
 	{name: "getpgid", support: simulated, call: (*Kernel).callGetID},
 	{name: "getsid", support: simulated, call: (*Kernel).callGetID},
 	{name: "setpgid", support: simulated, call: (*Kernel).callSetpgid},
@@ -45,6 +46,9 @@ func (k *Kernel) process(arg uintptr) (int, error) {
 	}
 	if real := k.family.realProcess(pid); real != 0 {
 		return real, nil
+	}
+	if isAncestor(pid) {
+		return 0, syscall.EPERM
 	}
 	return 0, syscall.ESRCH
 }
@@ -74,6 +78,9 @@ func (k *Kernel) callGetaffinity(a Args) (int, error) {
 
 // callGetID is getpgid and getsid.
 func (k *Kernel) callGetID(a Args) (int, error) {
+	if pid := int(int32(a.A)); isAncestor(pid) {
+		return pid, nil
+	}
 	pid, err := k.process(a.A)
 	if err != nil {
 		return 0, err
@@ -107,6 +114,10 @@ func (k *Kernel) callKill(a Args) (int, error) {
 	case pid == 0 || pid == -PID:
 		f.signalGroup(k, f.realGroup(PID), sig)
 		return 0, k.raise(sig)
+	case isAncestor(pid) && sig == 0:
+		return 0, nil
+	case isAncestor(pid):
+		err = syscall.EPERM
 	case pid == -1:
 		err = f.signalGroup(k, anyGroup, sig)
 	case pid < 0:
@@ -119,7 +130,7 @@ func (k *Kernel) callKill(a Args) (int, error) {
 			f.signaled(k, sig)
 		}
 	}
-	if err == syscall.ESRCH && sig != 0 && f.child(pid) == nil {
+	if (err == syscall.ESRCH || isAncestor(pid)) && sig != 0 && f.child(pid) == nil {
 		k.net.refuse("process " + decimal(max(pid, -pid)) + ": a program can signal only what it has started" + caller())
 	}
 	return 0, err

@@ -93,6 +93,8 @@ func (k *Kernel) reopen(p place, fd int, flags, mode uintptr) (int, error) {
 			dup.B = syscall.F_DUPFD_CLOEXEC
 		}
 		return k.callDup(dup)
+	case f.open[to] != nil && f.open[to].pseudo:
+		return k.openPseudo(f.open[to].place, flags)
 	case to != fd:
 		var err error
 		if p, err = f.descriptor(to); err != nil {

@@ -248,8 +248,9 @@ func (k *Kernel) CloseAll() {
 	n.farewell(packetDown, instant(n.Latency)) // after the last packets of streams
 }
 
-// powerOff is what the network sees of a power cut: what has not left is lost.
+// powerOff is a power cut, apart from the files: the boot ends, and what has not left is lost.
 func (n *Network) powerOff() {
+	n.machines[0].endBoot()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for len(n.wire.waiting) > 0 {

@@ -69,7 +69,8 @@ func TestGopsutil(t *testing.T) {
 	self := must(process.NewProcess(1000))
 	equal(t, "resident", must(self.MemoryInfo()).RSS, 50<<20)
 	equal(t, "threads", must(self.NumThreads()), 1)
-	equal(t, "parent", must(self.Ppid()), 1)
+	equal(t, "parent", must(self.Ppid()), 999)
+	equal(t, "its name", must(must(self.Parent()).Name()), "sh")
 	defer must(net.Listen("tcp6", "[::1]:80")).Close()
 	equal(t, "listener", must(self.Connections())[0].Laddr, psnet.Addr{IP: "::1", Port: 80})
 }
