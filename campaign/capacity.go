@@ -75,6 +75,10 @@ func (c *Config) fit(ctx context.Context, d *wire.Description) (err error) {
 			return err
 		}
 	}
+	if cluster && crash.AvoidsNoexec() {
+		c.Logf("/dev/shm is mounted noexec: runs keep their files in %s, which is slower (mount it with exec, or set %s=/dev/shm if no server runs a program that it has written)",
+			crash.SharedMemory(), crash.EnvShared)
+	}
 	// One confirms a failure while the workers still run.
 	if most := max(1, n-1); c.Workers > most {
 		c.Logf("the host's limits leave %v: %s instead of %d", free, plural.Of(most, "worker"), c.Workers)

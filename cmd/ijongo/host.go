@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 )
 
@@ -22,6 +23,9 @@ func adapt(ctx context.Context, bundled bool, stderr io.Writer) (context.Context
 	env := goenv.From(ctx).With(fitCPUs(stderr)...)
 	if runtime.GOOS != "linux" || bundled { // a bundle needs no caches
 		return env.Context(ctx), nil
+	}
+	if temp := os.TempDir(); crash.Noexec(temp) {
+		logTo(stderr, "the temporary directory %s is mounted noexec, so tests that are built there cannot run (TMPDIR names another)", temp)
 	}
 	caches, err := spareCaches(ctx, stderr)
 	return env.With(caches...).Context(ctx), err

@@ -21,6 +21,9 @@ const (
 	// Permissions are those that the simulator denies child processes.
 	Permissions Resource = "permissions"
 
+	// Execution is lacking if a program that ijongo has built lies where none may run.
+	Execution Resource = "execution"
+
 	// Harness is lacking if the one that there is uses ijongo's API wrongly.
 	Harness Resource = "harness"
 )
@@ -45,6 +48,8 @@ func (r Resource) heading() string {
 		return Prefix + "internal error, not a failure of the code under test (please report it)"
 	case Permissions:
 		return Prefix + "the simulator has confined a child process, so this is not a failure of the code under test"
+	case Execution:
+		return Prefix + "a program lies in a directory that is mounted noexec (choose another with TMPDIR, XDG_CACHE_HOME or -dir)"
 	case Harness:
 		return Prefix + "a mistake in the harness"
 	case Unknown:
@@ -55,7 +60,7 @@ func (r Resource) heading() string {
 
 // printedIn returns the [Error] that another process has printed, or nil.
 func printedIn(text string) error {
-	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, Harness} {
+	for _, lack := range [...]Resource{"", Memory, Space, Processes, Descriptors, Unknown, Permissions, Execution, Harness} {
 		heading := lack.heading() + ": "
 		if i := strings.Index(text, heading); i >= 0 {
 			detail := strings.TrimSpace(text[i+len(heading):])
@@ -110,6 +115,9 @@ func Explain(err error) error {
 	}
 	if lack := lackIn(err.Error()); lack != "" {
 		return &Error{Lack: lack, Detail: err.Error(), Err: err}
+	}
+	if notExecuted(err.Error()) {
+		return &Error{Lack: Execution, Detail: err.Error(), Err: err}
 	}
 	return err
 }

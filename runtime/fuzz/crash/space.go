@@ -25,8 +25,8 @@ var shared struct {
 }
 
 // SharedMemory returns the directory for the files that ijongo's processes share, such as the disks
-// of machines. That is /dev/shm if it has some room, and else the temporary directory. Only
-// [Error.Spill] changes the answer.
+// of machines. That is /dev/shm if it has some room and programs can run from it, and else the
+// temporary directory, unless that is no better. Only [Error.Spill] changes the answer.
 func SharedMemory() string {
 	shared.Lock()
 	defer shared.Unlock()
@@ -35,12 +35,35 @@ func SharedMemory() string {
 	}
 	if dir := os.Getenv(EnvShared); dir != "" {
 		shared.dir = absolute(dir)
-	} else if n := room(shm); n >= leastShared || n > 0 && n >= room(os.TempDir()) {
+	} else if n := room(shm); (n >= leastShared || n > 0 && n >= room(os.TempDir())) && !AvoidsNoexec() {
 		shared.dir = shm
 	} else {
 		shared.dir = absolute(os.TempDir())
 	}
 	return shared.dir
+}
+
+// AvoidsNoexec reports whether [SharedMemory] is the temporary directory because /dev/shm is mounted
+// noexec, as it is in Docker. A server may run a program or load a library that it has written.
+func AvoidsNoexec() bool {
+	return os.Getenv(EnvShared) == "" && Noexec(shm) && !Noexec(os.TempDir()) && room(os.TempDir()) >= leastShared
+}
+
+// Noexec reports whether a file is, or was, on a file system that is mounted noexec.
+func Noexec(name string) bool {
+	space, err := posix.SpaceOf(name)
+	if parent := filepath.Dir(name); os.IsNotExist(err) && parent != name {
+		return Noexec(parent)
+	}
+	return err == nil && space.Noexec
+}
+
+// notExecuted reports whether the text of an error says that a program on such a file system has not started.
+func notExecuted(text string) bool {
+	const call, refusal = "fork/exec ", ": permission denied"
+	line := firstLine(text[len(before(text, call)):])
+	name := strings.TrimPrefix(before(line, refusal), call)
+	return strings.Contains(line, refusal) && filepath.IsAbs(name) && Noexec(name)
 }
 
 // Spill makes the temporary directory that of [SharedMemory], if e says that /dev/shm is full and

@@ -9,4 +9,5 @@ const NoLimit = 1 << 62
 type Space struct {
 	Size, Free uint64 // in bytes; Size is 0 if it has no limit or does not say
 	NoInodes   bool   // all are in use
+	Noexec     bool   // it is mounted so that no program runs from it
 }

@@ -65,7 +65,14 @@ func SpaceOf(dir string) (Space, error) {
 		return Space{}, &os.PathError{Op: "statfs", Path: dir, Err: err}
 	}
 	block := uint64(fs.Bsize)
-	return Space{uint64(fs.Blocks) * block, uint64(fs.Bavail) * block, fs.Files > 0 && fs.Ffree == 0}, nil
+	noexec := uint64(8) // ST_NOEXEC
+	if runtime.GOOS != "linux" {
+		noexec = 4 // MNT_NOEXEC
+	}
+	return Space{
+		Size: uint64(fs.Blocks) * block, Free: uint64(fs.Bavail) * block,
+		NoInodes: fs.Files > 0 && fs.Ffree == 0, Noexec: uint64(fs.Flags)&noexec != 0,
+	}, nil
 }
 
 // Writable reports whether this user can make files in a directory.
