@@ -75,7 +75,11 @@ func (Run) State() string {
 	return failure.state
 }
 
+// fail panics, unless the engine knows of the violation.
 func fail(v *Violation) {
+	if known := passing; known != nil && known(v) {
+		return
+	}
 	if f := failing; f != nil {
 		f(v)
 	}
@@ -83,7 +87,14 @@ func fail(v *Violation) {
 	panic(v)
 }
 
-var failing func(v *Violation)
+var (
+	passing func(v *Violation) bool
+	failing func(v *Violation)
+)
+
+// OnViolation registers a function that reports whether a violation is known. The annotation
+// then returns as if it held, so that the rest of the run is still checked.
+func (Run) OnViolation(known func(v *Violation) bool) { passing = known }
 
 // OnFail registers a function that is called before a violated annotation panics. The
 // program might otherwise recover from the panic, or deadlock in a deferred call.

@@ -25,6 +25,9 @@ type Layout struct {
 	// Scenarios is set by a harness that also plays the text of a scenario as its input.
 	Scenarios bool
 
+	// Unchecked is set by a cluster that has no clients and no checks.
+	Unchecked bool
+
 	// Nodes is the number of nodes in a run with this header, for the fields
 	// that pick one. Without it the fields mean nothing.
 	Nodes func(header []byte) int

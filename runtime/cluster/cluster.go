@@ -57,7 +57,7 @@ type Cluster struct {
 	// MayExit lets machines panic or exit by themselves. They are then started again
 	// after a second. Otherwise that fails the run, unless the disk was broken. Such
 	// failures are grouped by the panic, or by the last message that the machine printed.
-	// A violated annotation always ends the run. See also [Cluster.MayExitOn].
+	// A violated annotation ends the run all the same. See also [Cluster.MayExitOn].
 	MayExit bool
 
 	// Disks is what the disks of all machines are like. The default is as on ext4 and
@@ -148,7 +148,7 @@ func (c *Cluster) add(list *[]spec.Check, name string, holds func() error) {
 	if holds == nil {
 		holds = func() error { orMisuse("the check "+name, nil)(); return nil }
 	}
-	if !c.spec.IsKnown(name) {
+	if !c.spec.TurnsOff(name) {
 		*list = append(*list, spec.Check{Name: name, Holds: holds})
 	}
 }

@@ -83,6 +83,7 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 			r.use(e)
 		} else {
 			r.serveLegacy()
+			r.known.start()
 		}
 		d, err := newDriver(r, config, link)
 		if err == nil {

@@ -9,7 +9,7 @@ import (
 // layoutOf is a layout as data, for programs that make inputs outside of the target.
 func layoutOf(l ijon.Layout) wire.Layout {
 	return wire.Layout{
-		Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most, Random: l.Random, Note: l.Note, Scenarios: l.Scenarios,
+		Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most, Random: l.Random, Note: l.Note, Scenarios: l.Scenarios, Unchecked: l.Unchecked,
 		Nodes: nodesOf(l), Words: vocabulary().Words,
 	}
 }

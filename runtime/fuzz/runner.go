@@ -42,13 +42,15 @@ type runner struct {
 	last   bool      // the driver has no more
 	exit   exit
 	res    wire.Outcome
+	known  passing
 
 	// Of a target that has an executor:
-	steerer run.Steerer // or nil
-	reviser run.Reviser // or nil
-	request run.Request // of the run in progress; the driver fills it in
-	outcome run.Outcome
-	aborted error // why that run could not be made
+	executor run.Executor
+	steerer  run.Steerer // or nil
+	reviser  run.Reviser // or nil
+	request  run.Request // of the run in progress; the driver fills it in
+	outcome  run.Outcome
+	aborted  error // why that run could not be made
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
@@ -148,7 +150,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	ijon.End()
 	r.shared.Finish()
 	r.open = false
-	r.res = wire.Outcome{}
+	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
 	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:

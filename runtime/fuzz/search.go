@@ -37,7 +37,7 @@ type search struct {
 
 	total, checking float64 // cost of all runs after the opening, and of second ones
 	usual           usualWork
-	counts          func(*wire.Outcome) bool
+	class           func(*wire.Outcome) wire.Class
 	keys            map[string]bool // of failures that have been reported
 	violated        map[string]int  // states of each oracle
 
@@ -103,7 +103,7 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	if guides[channelMax] && layout.Record > 0 {
 		s.repeater = &repeater{of: make(map[uint64]*records), longest: s.sizes[len(s.sizes)-1]}
 	}
-	if s.counts, err = config.Which.Selects(); err != nil {
+	if s.class, err = config.Which.Classes(); err != nil {
 		return nil, err
 	}
 	if s.pool, err = newPool(config); err != nil {
@@ -185,6 +185,7 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	again := c.again
 	c.again = false
 	cost := s.account(c, again)
+	s.classify(c, o)
 	if err := s.skips.count(o, len(s.pool.all)); err != nil {
 		s.failed, s.ended = err, true
 	}
@@ -425,12 +426,16 @@ func (s *search) charge(c *candidate, cost float64, found finds) {
 // run that went on from a saved state is made again from the beginning: the
 // harness may save or load too little.
 func (s *search) fail(c *candidate, o *wire.Outcome) {
-	if !s.counts(o) {
-		s.stats.known++
-		return
-	}
 	repeated := s.keys[o.Key]
-	if repeated && !s.config.Which.Repeats(o.Text) || !repeated && s.tooFine(o) {
+	switch class := s.class(o); {
+	case class != "":
+		s.stats.known++
+		s.endsAside(class, "", c, o)
+		return
+	case repeated && !s.config.Which.Repeats(o.Text):
+		return
+	case !repeated && s.tooFine(o):
+		s.endsAside(wire.Unexamined, "its check has failed in too many states to tell them apart", c, o)
 		return
 	}
 	if c.resumed > 0 {
@@ -445,8 +450,7 @@ func (s *search) fail(c *candidate, o *wire.Outcome) {
 		s.notes.creditFailure()
 		s.notes.reach(&s.feedback)
 	}
-	found := *o
-	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
+	found := s.reported(c, o)
 	s.link.send(&wire.Message{Spent: s.stats.spent(), Failure: &found})
 	s.ended = !s.config.KeepOn
 }

@@ -23,6 +23,8 @@ type stats struct {
 	execs, events                 uint64
 	checked, equal                uint64
 	known                         uint64 // runs whose failure does not count
+	silent                        uint64 // runs that have told nothing
+	aside                         wire.Asides
 	costly                        uint64
 	steps, idle                   uint64
 	excused, leftOut, unsimulated string
@@ -35,9 +37,15 @@ type stats struct {
 	memory                        gauge
 }
 
-// tick reports every reportEvery.
+// heldFor is the time between two looks at whether the campaign lets the search go on.
+const heldFor = 5 * time.Millisecond
+
+// tick reports every reportEvery. It waits while the campaign has too many failing runs to examine.
 func (s *search) tick() {
 	st := &s.stats
+	for s.run.shared.Held() && !s.link.stopped() {
+		time.Sleep(heldFor)
+	}
 	if st.until--; st.until > 0 {
 		return
 	}
@@ -57,7 +65,7 @@ func (s *search) tick() {
 			st.explained = now
 			report.Why = s.notes.why()
 		}
-		s.link.send(&wire.Message{Stats: report, Spent: st.spent()})
+		s.sendStats(report)
 	}
 	if s.pool.queue != nil && len(s.queue) == 0 {
 		s.fetch(now)
@@ -109,6 +117,14 @@ func (s *search) finish() {
 	if s.leaves {
 		report.Held = s.stats.memory.held()
 	}
+	s.sendStats(report)
+}
+
+// sendStats sends a report, after the runs that have been set aside since the last.
+func (s *search) sendStats(report *wire.Stats) {
+	for i := range s.stats.aside {
+		s.sendAside(&s.stats.aside[i])
+	}
 	s.link.send(&wire.Message{Stats: report, Spent: s.stats.spent()})
 }
 
@@ -139,6 +155,7 @@ func (s *search) report() *wire.Stats {
 		Skipped:     s.notes.skipped(),
 		Forgotten:   ijon.Run{}.Forgotten(nil),
 		Known:       s.stats.known,
+		Silent:      s.stats.silent,
 		Costly:      s.stats.costly,
 		Steps:       s.stats.steps,
 		IdleSteps:   s.stats.idle,

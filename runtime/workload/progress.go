@@ -55,7 +55,7 @@ const (
 // demandProgress adds the client that watches the demands, and the checks that wait for them. Those
 // come before all others, which must not meet its operations.
 func (d *driver) demandProgress() {
-	if d.inside.IsKnown(spec.ProgressCheck) {
+	if d.inside.TurnsOff(spec.ProgressCheck) {
 		return
 	}
 	d.cluster.Client(func() { d.watchDemands(); sleep(time.Second) })

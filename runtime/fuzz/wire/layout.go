@@ -14,6 +14,7 @@ type Layout struct {
 	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
 
 	Scenarios bool `json:",omitempty"` // see ijon.Layout
+	Unchecked bool `json:",omitempty"` // likewise
 }
 
 // IsCluster reports whether the target is a simulated cluster, as its harness has declared with

@@ -24,6 +24,7 @@ const (
 	offLen     = 16 // length of the input
 	offCount   = 24 // of the causes
 	offBeats   = 32 // signs of progress within runs, atomic
+	offHeld    = 40 // 1 while the campaign wants no further run to begin, atomic
 	offInput   = 64
 	offCauses  = offInput + MaxInput
 	sharedSize = offCauses + 4*MaxCauses
@@ -116,6 +117,18 @@ func (s *Shared) Finish() {
 		atomic.StoreUint64(s.word(offRunning), 0)
 	}
 }
+
+// Hold asks the target to begin no further run of its search, or lets it go on.
+func (s *Shared) Hold(held bool) {
+	var word uint64
+	if held {
+		word = 1
+	}
+	atomic.StoreUint64(s.word(offHeld), word)
+}
+
+// Held reports whether the target is to wait.
+func (s *Shared) Held() bool { return s != nil && atomic.LoadUint64(s.word(offHeld)) == 1 }
 
 // Execs returns the number of runs started. If it and Beats stop increasing while
 // Running reports true, the target hangs.

@@ -6,7 +6,7 @@ import (
 )
 
 // Which selects the failures that count, by regular expressions on their text. The
-// search ignores the others.
+// search sets the others aside.
 type Which struct {
 	Known  string `json:",omitempty"` // not those that match
 	Sought string `json:",omitempty"` // only those that match
@@ -34,6 +34,15 @@ func (w Which) Counts() (func(text string) bool, error) {
 // Selects returns a function that reports whether a failure counts. The patterns match its text
 // with either of its keys.
 func (w Which) Selects() (func(*Outcome) bool, error) {
+	class, err := w.Classes()
+	if err != nil {
+		return nil, err
+	}
+	return func(o *Outcome) bool { return class(o) == "" }, nil
+}
+
+// Classes returns a function that says why a failure does not count, or returns "" if it does.
+func (w Which) Classes() (func(*Outcome) Class, error) {
 	known, err := regexp.Compile(w.Known)
 	if err != nil {
 		return nil, err
@@ -42,7 +51,15 @@ func (w Which) Selects() (func(*Outcome) bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	return func(o *Outcome) bool { return (w.Known == "" || !o.matches(known)) && o.matches(sought) }, nil
+	return func(o *Outcome) Class {
+		switch {
+		case w.Known != "" && o.matches(known):
+			return Known
+		case !o.matches(sought):
+			return Unsought
+		}
+		return ""
+	}, nil
 }
 
 func (o *Outcome) matches(pattern *regexp.Regexp) bool {

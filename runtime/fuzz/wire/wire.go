@@ -26,7 +26,7 @@ import (
 const EnvConfig = "IJONGO_CONFIG"
 
 // EnvKnown names the environment variable with a regular expression for failures that are
-// known. They do not end the run of a simulated cluster.
+// known. Those of annotations and of a simulated cluster do not end the run.
 const EnvKnown = "IJONGO_KNOWN"
 
 // EnvSet names the environment variable with the settings of a cluster that no search is to
@@ -92,6 +92,7 @@ type Message struct {
 	Find        *Find        `json:",omitempty"`
 	Covered     *Covered     `json:",omitempty"`
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
+	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
@@ -138,6 +139,7 @@ type Stats struct {
 	Forgotten   []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
 	Channels    []Channel
 	Known       uint64     `json:",omitempty"` // runs whose failure does not count
+	Silent      uint64     `json:",omitempty"` // runs that have told nothing: skipped, not decided, or ended by a failure that is set aside
 	Costly      uint64     `json:",omitempty"` // runs that did many times the usual work
 	Steps       uint64     `json:",omitempty"` // of a cluster's scenarios that the search has drawn
 	IdleSteps   uint64     `json:",omitempty"` // those that had no effect, but for windows
@@ -284,7 +286,7 @@ type Outcome struct {
 	Timeline []string `json:",omitempty"`
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
 	Skipped  bool     // t.Skip
-	Played   *Played  `json:",omitempty"` // of a simulated cluster, in answer to a Request
+	Played   *Played  `json:",omitempty"` // of a simulated cluster; in a search, only what does not depend on the run
 }
 
 // FailsWith reports whether the run has failed, and with this key.

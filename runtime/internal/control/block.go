@@ -43,9 +43,9 @@ type status struct {
 
 	schedule.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
-	Known    bool     // the run has gone past a known failure
-	Healed   bool     // all faults are over, and clients do no more
-	Hurried  bool     // a shutdown was paused, and then killed at the end of the cluster's Grace
+	Passed   Passed
+	Healed   bool // all faults are over, and clients do no more
+	Hurried  bool // a shutdown was paused, and then killed at the end of the cluster's Grace
 
 	Idle  int // steps that have had no effect
 	Tally Tally

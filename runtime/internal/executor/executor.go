@@ -41,6 +41,8 @@ type Executor struct {
 	played   *scenario.Scenario // of the latest request that was not steered
 	unstable string             // for its outcome
 
+	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
+
 	// What a search has learnt of the cluster:
 	outages schedule.Outages
 	windows windows
@@ -53,6 +55,7 @@ type Executor struct {
 	// Of the latest run:
 	unsimulated string // what C has asked for in vain
 	workloads   *wire.Workloads
+	passed      []run.Failure
 
 	denial    denial  // in the latest run
 	faultless *denial // in the run without faults, once that has been made
@@ -113,6 +116,12 @@ func (e *Executor) Note() (string, error) {
 		}
 	}
 	note, err := e.processNote()
+	if len(e.Patterns) > 0 {
+		e.TurnsOff(spec.ReadyCheck) // the harness makes this check without declaring it
+	}
+	for _, check := range e.TurnedOff {
+		note += fmt.Sprintf("\n-known turns off the check %q, since it matches its name (to keep the check, match words of the failure's message)", check)
+	}
 	if len(uncalled) > 0 {
 		note += fmt.Sprintf("\nthe search never calls %s: an Operation is for scenarios only (if the checks hold whenever it is called, "+
 			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
@@ -125,7 +134,11 @@ func (e *Executor) Note() (string, error) {
 }
 
 // Layout returns how an engine is to see the inputs.
-func (e *Executor) Layout() ijon.Layout { return e.searched(e.Spec).Layout() }
+func (e *Executor) Layout() ijon.Layout {
+	l := e.searched(e.Spec).Layout()
+	l.Unchecked = len(e.Clients)+len(e.Operations)+len(e.Setup)+len(e.Always)+len(e.Finally)+len(e.WithoutOne) == 0
+	return l
+}
 
 // searched returns what a search may choose from in a cluster.
 func (e *Executor) searched(c *spec.Spec) *schedule.Spec {
@@ -150,13 +163,13 @@ func (e *Executor) Steerer() run.Steerer {
 // Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
 // all processes.
 func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
-	e.request, e.unstable, e.workloads = request, "", nil
+	e.request, e.unstable, e.unrepeated, e.workloads, e.passed = request, "", nil, nil, nil
 	play := e.play
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
 	o, err = play()
-	o.Unsimulated, o.Workloads = e.unsimulated, e.workloads
+	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	denial := e.denial // review may make another run
 	if err == nil {
 		err = e.review(&o)
@@ -174,6 +187,17 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
 	}
 	return o, nil
+}
+
+// Read returns what is known of an input without a run, or nil if it does not apply.
+func (e *Executor) Read(input []byte) *wire.Played {
+	j, refused := script.Prepare(e.Variants, input)
+	if refused != nil {
+		return nil
+	}
+	p := &wire.Played{Scenario: string(j.Scenario.Format()), Machines: j.Cluster.Roster()[1:], Go: runtime.Version(), DefaultFaults: j.Cluster.DefaultFaults}
+	p.Settings, p.Args = choicesOf(j)
+	return p
 }
 
 // play makes the run of the request's input.

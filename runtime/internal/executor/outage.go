@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -42,7 +43,6 @@ func (x *execution) noteProgress() {
 // outage or a paused shutdown excuses.
 func (e *Executor) review(o *run.Outcome) error {
 	input, revised := o.Input, e.revised
-	o.Known = e.head != nil && control.BlockOf(e.head).Status.Known
 	if e.revised = false; e.head == nil || !revised && !e.request.Steered {
 		return nil
 	}
@@ -61,16 +61,20 @@ func (e *Executor) review(o *run.Outcome) error {
 		e.outages.Ran(costOf(e.head, false), long)
 	}
 	if o.Failure != nil && status.Hurried {
-		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed after a pause had shortened a shutdown (raise Cluster.Grace)", o.Failure.Check)
+		withdraw(o, wire.Dismissed, "after a pause had shortened a shutdown (raise Cluster.Grace)")
 	}
 	if o.Failure == nil || !e.DefaultOutage {
 		return nil
 	}
 	why, err := e.excuse(o.Failure, input)
 	if why != "" {
-		o.Failure, o.Excused = nil, fmt.Sprintf("%q failed %s (set Cluster.LongestOutage to the longest that the harness tolerates)", o.Failure.Check, why)
+		withdraw(o, wire.Excused, why+" (set Cluster.LongestOutage to the longest that the harness tolerates)")
 	}
 	return err
+}
+
+func withdraw(o *run.Outcome, class wire.Class, why string) {
+	o.Failure, o.Withdrawn = nil, &run.Withdrawal{Failure: *o.Failure, Class: class, Why: why}
 }
 
 // outageOf returns the step of a script that is an outage, or nil. A search makes at most one.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fork"
 	"github.com/ijongo/ijongo/runtime/internal/run"
@@ -104,6 +105,7 @@ func (e *Executor) inNewProcess(j *script.Job, first *run.Failure) (f *run.Failu
 	t, err := e.settle(j, 1<<63)
 	if f, output, err = e.verdict(t.ended, err); first != nil && f == nil {
 		e.unstable = fmt.Sprintf("the failure %q, which came only after other runs in its process", first.Check)
+		e.unrepeated = &run.Withdrawal{Failure: *first, Class: wire.Dismissed, Why: "only after other runs in its process (look for package variables that outlive a run)"}
 	}
 	return f, output, err
 }

@@ -37,7 +37,11 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if e.unsimulated = unsimulatedIn(output); failure != nil && e.unsimulated != "" {
 		failure.Text += "\nin this run " + e.unsimulated
 	}
-	e.workloads = control.BlockOf(e.head).Status.Tally.Workloads(failure != nil)
+	status := &control.BlockOf(e.head).Status
+	e.workloads, e.passed = status.Tally.Workloads(failure != nil), nil
+	for _, f := range status.Passed.All() {
+		e.passed = append(e.passed, run.Failure{Check: f.Check, State: f.State, Text: describe(&f, "")})
+	}
 	if e.denial = denialIn(output, failure != nil); failure != nil {
 		err = e.dir.Full()
 	}

@@ -26,7 +26,7 @@ const checkTimeout = time.Minute
 func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
 	if text := check + ": " + detail; c.IsKnown(text) || state != "" && knownIn(c, check, state) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
-		ownBlock().Status.Known = true
+		ownBlock().Status.Passed.Add(control.Failure{Check: check, State: state, Detail: detail})
 		return
 	}
 	journalValues(causes)

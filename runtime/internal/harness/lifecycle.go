@@ -115,7 +115,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	switch {
 	case h.block.Status.Violator.Has(m):
-		// Nothing excuses this. Even a known violation ends the run, as it would hide any later failure.
+		// Nothing excuses this. A known violation would not have ended the process.
 		h.recordOf(m, " has ended: it violates an annotation")
 		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
 	case how == "kill" || how == "power":

@@ -11,7 +11,6 @@ import (
 )
 
 const (
-	readyCheck     = "every machine gets ready"
 	forbiddenCheck = "no machine prints a forbidden line"
 	recoveredCheck = "no machine recovers from a panic"
 )
@@ -78,8 +77,8 @@ func (h *Harness) checkReady() {
 	if len(h.Patterns) == 0 {
 		return
 	}
-	if !h.IsKnown(readyCheck) {
-		h.await(spec.Check{Name: readyCheck, Holds: h.unready})
+	if !h.IsKnown(spec.ReadyCheck) {
+		h.await(spec.Check{Name: spec.ReadyCheck, Holds: h.unready})
 	}
 	h.readyWaived = true
 	h.notify()

@@ -9,6 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -47,6 +48,12 @@ func observe(oneProcess bool) *reporter {
 	seen, err := watchOrders()
 	must(err)
 	ending := false
+	run.PassKnownAnnotations(func(v *ijon.Violation) {
+		// Only the first is recorded, as an annotation in a loop would fill the timeline.
+		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(control.Failure{Check: v.Oracle, Detail: v.Error()}) {
+			record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+v.Error())
+		}
+	})
 	ijon.OnFail(func(v *ijon.Violation) {
 		if ending {
 			select {} // what happens on a dying machine does not count

@@ -14,6 +14,8 @@ type Executor interface {
 	Run(*Request) (Outcome, error)
 	// Steerer returns the executor's own search, or nil.
 	Steerer() Steerer
+	// Read returns the scenario of an input, its machines and its values, without a run. It may return nil.
+	Read(input []byte) *wire.Played
 	// CPU returns the time used by child processes that have not been reaped.
 	CPU() time.Duration
 }
@@ -51,8 +53,8 @@ type Outcome struct {
 	Played      *wire.Played
 	Timeline    []wire.Record   // if the request has Trace
 	Unstable    string          // what differed when the executor repeated the run
-	Known       bool            // it has gone past a known failure
-	Excused     string          // a failure that does not count, and why
+	Passed      []Failure       // the known ones that it has gone past, one of each key
+	Withdrawn   *Withdrawal     // it has ended with a failure that does not count
 	LeftOut     string          // why the input, a stored scenario, was not run
 	Unsimulated string          // what C code has asked for that the simulator does not have
 	Workloads   *wire.Workloads // nil if the cluster has none
@@ -70,6 +72,13 @@ type Failure struct {
 	Check, State string // group failures
 	Former       string // the key that earlier releases gave it, if that is another
 	Text         string
+}
+
+// A Withdrawal is a failure that a correct system may have too.
+type Withdrawal struct {
+	Failure
+	Class wire.Class
+	Why   string // and what to change
 }
 
 // A Prefix is an input that leads to a state.

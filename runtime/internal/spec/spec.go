@@ -45,6 +45,7 @@ type Spec struct {
 	Hints                       []string // resources that may exist though no move has made them
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
+	TurnedOff                   []string       // the checks that are left out because Known matches their names
 
 	ValueMakers int // workloads that have made values, each from v1 on
 	Sessions    int // that the clients of workloads have begun
@@ -149,6 +150,24 @@ func (s *Spec) Declares(check string) bool {
 		}
 	}
 	return false
+}
+
+// ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
+const ReadyCheck = "every machine gets ready"
+
+// TurnsOff reports whether the name of a check is known, so that all its failures would be. The caller
+// then leaves the check out, which saves waiting for it in every run.
+func (s *Spec) TurnsOff(check string) bool {
+	if !s.IsKnown(check) {
+		return false
+	}
+	for _, off := range s.TurnedOff {
+		if off == check {
+			return true
+		}
+	}
+	s.TurnedOff = append(s.TurnedOff, check)
+	return true
 }
 
 // IsKnown reports whether a failure is known, and does not end the run.
