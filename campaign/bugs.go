@@ -5,15 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/cause"
-	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/trait"
-	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -44,12 +40,12 @@ func describe(c *cause.Cause) *Cause {
 		d.Settings = append(d.Settings, c.Settings[i:i+1].String())
 	}
 	for _, t := range c.Traits {
-		d.Traits = append(d.Traits, traitText(t))
+		d.Traits = append(d.Traits, traitText(t.Sighting))
 	}
 	return d
 }
 
-func traitText(t trait.Shared) string {
+func traitText(t trait.Sighting) string {
 	if t.Pos == "" {
 		return t.Text
 	}
@@ -133,7 +129,8 @@ func (r *refiner) recognize(ctx context.Context, f *Failure) (changed *Failure, 
 	if len(ways) == 0 || f.Known || !r.hasCause(f) {
 		return nil, nil
 	}
-	way, _, err := cause.Ascribe(ctx, r.harness(), ways, f.Input, f.Key)
+	a, err := cause.Ascribe(ctx, r.harness(), ways, f.Input, f.Key)
+	way := a.Cause
 	if way == nil {
 		if errors.Is(err, context.Canceled) {
 			err = nil
@@ -161,35 +158,63 @@ func (b *backoff) due() bool {
 	return true
 }
 
-// examine ascribes a failing run to a bug, or reports it as a failure with another cause. It does neither if
-// it cannot tell.
-func (r *refiner) examine(ctx, limited context.Context, o wire.Outcome) error {
+// mayPass reports whether the search has no failure yet, and no run whose cause it has not found.
+func (r *refiner) mayPass() bool { return len(r.reported) == 0 && !r.doubtful }
+
+// examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
+func (r *refiner) examine(ctx, limited context.Context, j job) error {
+	to, settled, err := r.findBug(ctx, limited, &j)
+	var result refined
+	switch {
+	case !settled:
+		r.doubtful, result.aside = true, new(j.left("and the search could not tell whether it has another cause"))
+	case to == nil:
+	case to.known != nil:
+		result.ascribed, result.aside = to.ascription(), new(aside(wire.Known, "with the cause of a known scenario", j.run))
+	default:
+		result.ascribed = to.ascription()
+	}
+	r.out <- result
+	return err
+}
+
+// findBug returns the bug whose cause the run of a job has, or nil if it has become a failure. If the run is not
+// settled, the job may have a shorter one in its place.
+func (r *refiner) findBug(ctx, limited context.Context, j *job) (to *bug, settled bool, err error) {
+	o := j.run
 	ways, of := r.waysTo(o.Key)
 	if len(ways) == 0 {
-		return nil
+		return nil, false, nil
 	}
-	way, rest, err := cause.Ascribe(limited, r.harness(), ways, o.Input, o.Key)
-	if way != nil {
-		r.out <- refined{ascribed: of[way].ascription()}
+	ascribing := limited
+	if r.mayPass() { // few runs wait then, and each takes only a few more
+		ascribing = ctx
+	}
+	a, err := cause.Ascribe(ascribing, r.harness(), ways, o.Input, o.Key)
+	if a.Cause != nil {
+		return of[a.Cause], true, nil
 	}
 	if r.backoffs[o.Key] == nil {
 		r.backoffs[o.Key] = new(backoff)
 	}
-	if rest == nil || !r.backoffs[o.Key].due() {
-		return err
+	if a.Rest == nil || j.excuse != "" || !r.mayPass() && !r.backoffs[o.Key].due() {
+		return nil, false, err
 	}
-	o.Input = rest.Format()
+	o.Input = a.Rest.Format()
 	f, err := r.establish(limited, r.runner, o)
 	if f == nil {
-		return err
+		return nil, false, err
 	}
 	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
-	f.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(rest) })
-	to, err := r.compare(ctx, limited, f)
-	if to != nil {
-		r.out <- refined{ascribed: to}
+	f.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(a.Rest) })
+	if len(a.Foreign) > 0 {
+		f.reaches = new(cause.Telling(a.Foreign))
+		f.Foreign = traitText(*f.reaches)
 	}
-	return err
+	if to, settled, err = r.compare(ctx, limited, f); !settled {
+		j.run.Input, j.run.Played, j.run.Text = f.Input, nil, f.Text
+	}
+	return to, settled, err
 }
 
 // recall compares an earlier failure that still fails, so that another cause is reported under its name.
@@ -206,49 +231,41 @@ func (r *refiner) recall(ctx, limited context.Context, old *Failure, own []byte)
 	if f == nil {
 		return err
 	}
-	_, err = r.compare(ctx, limited, f)
+	_, _, err = r.compare(ctx, limited, f)
 	return err
 }
 
-// compare refines a failure that has not been recorded, and records it if its cause is new. It returns
-// whose cause it has, which is nobody's then, or nil if it cannot tell.
-func (r *refiner) compare(ctx, limited context.Context, f *Failure) (*Ascription, error) {
+// compare refines a failure that has not been recorded, and records it if its cause is new. Otherwise it
+// returns whose cause it has. It is not settled if that cannot be told.
+func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, settled bool, err error) {
 	c, err := r.refine(ctx, limited, f)
 	switch {
 	case err != nil:
-		return nil, err
+		return nil, false, err
 	case r.Unminimized: // all that is known is that it lacks the known causes
 		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
-		return new(Ascription), r.report(f)
+		return nil, true, r.report(f)
+	case c == nil && f.reaches != nil: // its foreign code is evidence enough
+		return nil, true, r.report(f)
 	case c == nil:
-		return nil, r.setAside(f)
+		return nil, false, nil
 	}
 	b, likeness := r.closest(c)
+	if likeness == cause.Undecided && b.known != nil && f.reaches != nil {
+		likeness = cause.Different
+	}
 	switch likeness {
 	case cause.Different:
 		delete(r.backoffs, f.Key)
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-		return new(Ascription), r.report(f)
+		return nil, true, r.report(f)
 	case cause.Undecided:
-		return nil, r.setAside(f)
+		return nil, false, nil
 	}
 	if likeness == cause.Identical {
 		c.Explains(b.ways[0].Key)
 	}
-	return b.ascription(), r.learn(b, f, c)
-}
-
-// setAside keeps the latest run of a key that lacks the known causes, and whose own could not be found.
-func (r *refiner) setAside(f *Failure) error {
-	if f.Known { // it is stored
-		return nil
-	}
-	path := filepath.Join(r.Folder.suspects(), nameOf(f.Key, f.Key)+ScenarioExt)
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	r.Logf("cannot tell whether a run that fails with %s has another cause; it is %s", quote.Line(f.Key), quote.ShortPath(path))
-	return wholefile.Write(path, []byte(f.Scenario), 0o644)
+	return b, true, r.learn(b, f, c)
 }
 
 // report records a further failure of a key. Its name follows from its cause, so that shards agree on it.
@@ -275,6 +292,9 @@ func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
 	better := b.failure != nil && !f.Known && c.Key == own.Key && c.Better(own)
 	if better {
 		b.ways[0], c = c, own
+	}
+	if b.known != nil {
+		c.Accept()
 	}
 	if c.Known() && len(b.learned) < mostLearned {
 		b.learned = append(b.learned, c)

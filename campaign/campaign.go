@@ -44,6 +44,10 @@ type Config struct {
 	Unminimized   bool // failures stay as they were found, and each key is one
 	Shard, Shards int  // this campaign is one of several, counted from 1, that divide the sweep of states; 0 if it is alone
 
+	// NoScenarios keeps the scenarios of failures out of testdata. The user reads known bugs from there,
+	// and the next search would take what this one has found for one of them.
+	NoScenarios bool
+
 	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
 

@@ -58,8 +58,10 @@
 // 64 each time that their number doubles. The shortest is examined first. It is ascribed to a failure if it
 // makes its moves and passes without them. Otherwise it is minimized and compared: it is a further failure,
 // or a further way to the old one, which takes its scenario if that is clearly better. While that finds
-// nothing new, up to 31 such runs are left out between two. [Progress] counts the runs that were ascribed,
-// and all others. The latest whose comparison was undecided or cut short is kept as a scenario in suspects/.
+// nothing new, up to 31 such runs are left out between two.
+//
+// A search that has no failure yet leaves out no run that may have a known cause, since it could not pass
+// then. Its workers wait while more such runs are queued than there are workers.
 //
 // The first failure of another key is always recorded. If its cause is that of an earlier one, it is among
 // the [Failure.Symptoms] of that, and not in [Result.Found]; if its run shows that, it is not minimized. A
@@ -70,11 +72,19 @@
 // its key still fails, the campaign reports that, and compares the new run with it. If not, the new one gets
 // another name.
 //
+// # Verdicts
+//
+// A failing run that is not reported as a failure, nor ascribed to one, is set aside: [Progress.Aside] counts
+// these by class and key, and the first of each is kept. [Progress.Verdict] follows from the counts by the
+// rule of package internal/verdict. At its end a search runs the failures of earlier ones that it has not come
+// across: each is marked as fixed, or is reported again.
+//
 // # The directory
 //
 //	w0/queue/              what worker 0 found, see package corpus; and so on
 //	corpus/                inputs of the user, which enter a queue when a campaign starts
 //	failures/NAME/         input, original, input.go-fuzz, text, timeline, failure.json
+//	kept/NAME/             a failing run that was set aside, with the files of a failure
 //	suspects/              inputs that ended a process, until they are confirmed; for good if they do not fail alone
 //	build/                 instrumented copy and binary; a cache
 //	coverage.json          what all campaigns here covered, see package cover

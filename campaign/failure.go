@@ -11,10 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/cause"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
 	"github.com/ijongo/ijongo/internal/wholefile"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
@@ -55,12 +57,15 @@ type Failure struct {
 	Unfinished   bool     `json:",omitempty"` // minimizing was stopped
 	FirstMessage string   `json:",omitempty"` // as it was found, if minimizing has changed its words
 
+	Fixed time.Time `json:",omitzero"` // when a later campaign has seen it pass
+
 	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
 
 	Cause     *Cause    `json:",omitempty"` // of a cluster's failure; nil if it is not known
 	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
 	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
 	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause
+	Foreign   string    `json:",omitempty"` // code that it runs and a known scenario never does, if it needs the moves of that
 
 	Damaged  []*Damage `json:",omitempty"` // files of a stored failure that are missing or have changed
 	Text     string    `json:"-"`
@@ -78,10 +83,11 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text; unless that is the input, empty until it has been minimised
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	former    string         // see wire.Outcome.Former
-	shrunk    bool           // by an earlier campaign, to the end
-	committed bool           // testdata has a scenario with its name, which stays as it is
-	avoid     []*cause.Cause // that shrinking must not lead to
+	former    string          // see wire.Outcome.Former
+	shrunk    bool            // by an earlier campaign, to the end
+	committed bool            // testdata has a scenario with its name, which stays as it is
+	avoid     []*cause.Cause  // that shrinking must not lead to
+	reaches   *trait.Sighting // code that shrinking must not lose, or nil
 }
 
 // clone returns a copy for another goroutine. Slices are replaced, and never changed.
@@ -90,12 +96,17 @@ func (f *Failure) clone() *Failure {
 	return &c
 }
 
+func (f *Failure) inputPath() string { return filepath.Join(f.Dir, inputFile) }
+
 // Rate returns how often the failure happens again: "12 of 20".
 func (f *Failure) Rate() string { return fmt.Sprintf("%d of %d", f.Hits, f.Runs) }
 
-// Confirmation returns "again in 12 of 20", or "not confirmed".
+// Confirmation returns "again in 12 of 20", "not confirmed" or "fixed".
 func (f *Failure) Confirmation() string {
-	if f.Unconfirmed {
+	switch {
+	case !f.Fixed.IsZero():
+		return "fixed"
+	case f.Unconfirmed:
 		return "not confirmed"
 	}
 	return "again in " + f.Rate()
@@ -217,8 +228,5 @@ func (f *Failure) publish(dir string, d *wire.Description) error {
 		return err
 	}
 	f.GoFile = filepath.Join(dir, f.Name)
-	if err := wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644); err != nil {
-		return err
-	}
-	return f.publishScenario(dir)
+	return wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644)
 }

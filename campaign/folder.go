@@ -28,6 +28,7 @@ const (
 
 	inboxDir    = "corpus"
 	suspectsDir = "suspects"
+	keptDir     = "kept"
 )
 
 // Info is campaign.json. A replay needs it to build the target again.
@@ -170,6 +171,7 @@ func (f *Folder) home() string { return filepath.Join(f.Dir, f.name) }
 
 func (f *Folder) inbox() string      { return filepath.Join(f.Dir, inboxDir) }
 func (f *Folder) failures() string   { return filepath.Join(f.Dir, "failures") }
+func (f *Folder) kept() string       { return filepath.Join(f.Dir, keptDir) }
 func (f *Folder) suspects() string   { return filepath.Join(f.Dir, suspectsDir) }
 func (f *Folder) statistics() string { return filepath.Join(f.home(), statsFile) }
 func (f *Folder) judged() string     { return filepath.Join(f.home(), "judged") }

@@ -107,12 +107,12 @@ func TestTheLastFindsOfAFL(t *testing.T) {
 	if err != nil || len(aside) != 1 || aside[0].Name() != name {
 		t.Errorf("suspects %v, %v", aside, err)
 	}
-	// None of them is judged again.
+	// None of them is judged again. The stored failures still fail the search.
 	n.reset()
 	c.Folder.Close()
 	c.Folder = open(t, c.Folder.Dir)
 	t.Setenv(finds, "ends")
-	if r := mustRun(t, c); len(r.Found) != 0 || strings.Contains(n.String(), "AFL says") {
+	if r := mustRun(t, c); len(r.Found) != 2 || !r.Found[0].Known || !r.Found[1].Known || strings.Contains(n.String(), "AFL says") {
 		t.Errorf("judged again: %v, %s", r.Found, n.String())
 	}
 }

@@ -16,13 +16,26 @@ type job struct {
 	failure *Failure
 	run     wire.Outcome
 	size    int      // of the run's input
+	excuse  string   // of a run that an outage may explain, unless a known scenario does
 	stored  *Failure // an earlier failure, which is to run first; run has only its key, and an input of this campaign
 }
 
-// A result of a job. Apart from err and last, one field is set.
+// isRun reports whether the job is to find the cause of a failing run of the search.
+func (j *job) isRun() bool { return j.failure == nil && j.stored == nil }
+
+// left returns what becomes of the run if its cause is not found.
+func (j *job) left(why string) wire.Aside {
+	if j.excuse != "" {
+		return aside(wire.Excused, j.excuse, j.run)
+	}
+	return aside(wire.Unexamined, why, j.run)
+}
+
+// A result of a job. Apart from aside, err and last, one field is set.
 type refined struct {
 	found, minimized, updated *Failure
 	ascribed                  *Ascription // of one run
+	aside                     *wire.Aside // that run, if it is known or its cause was not found
 	err                       error
 	last                      bool // the job is done
 }
@@ -46,7 +59,6 @@ type jobs struct {
 	refining bool
 	heard    int            // suspects and runs
 	repeats  map[string]int // runs, by key
-	settled  uint64         // those that have been ascribed, or are failures
 	ascribed []Ascription
 }
 
@@ -58,8 +70,19 @@ func (s *search) isRepeat(o *wire.Outcome) bool {
 	return s.triage.apart && !repro.Fatal(o.Fault) && (s.seen[o.Key] || len(s.knownCauses(o.Key)) > 0)
 }
 
+// addAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
+func (s *search) addAside(a wire.Aside) {
+	if a.Class != wire.Excused || a.Example == nil || len(s.knownCauses(a.Key)) == 0 {
+		s.setAside(a)
+		return
+	}
+	s.jobs.heard++
+	s.addRepeat(job{order: s.jobs.heard, run: a.Example.Outcome, excuse: a.Why})
+}
+
 // addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend
-// on how fast they are examined.
+// on how fast they are examined. A search can pass only if it examines every run that may have a known
+// cause, so there is always room for those.
 func (s *search) addRepeat(j job) {
 	key, n := j.run.Key, s.jobs.repeats[j.run.Key]
 	s.jobs.repeats[key]++
@@ -72,9 +95,21 @@ func (s *search) addRepeat(j job) {
 	if !s.byRuns() {
 		room = s.jobs.runsOf(key) < poolSize
 	}
-	if room {
-		j.size = repro.Size(j.run.Input, s.triage.desc)
-		s.jobs.add(j)
+	if !room && (len(s.knownCauses(key)) == 0 || !s.byRuns() && len(s.found) > 0) {
+		s.setAside(j.left("while too many others waited to be examined"))
+		return
+	}
+	j.size = repro.Size(j.run.Input, s.triage.desc)
+	s.jobs.add(j)
+}
+
+// holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
+// it examines them. Otherwise many would be left when its time is over.
+func (s *search) holdWorkers() {
+	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers
+	s.held.Store(held)
+	if p := s.refiner.runner.target.pace; p != nil {
+		p.awaited.Store(held)
 	}
 }
 
@@ -115,6 +150,11 @@ func (s *search) nextJob() int {
 	q := &s.jobs
 	isFailure := func(j job) bool { return j.failure != nil }
 	if s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing {
+		for _, j := range q.waiting {
+			if j.isRun() {
+				s.setAside(j.left("and the search ended before that was examined"))
+			}
+		}
 		q.waiting = slices.DeleteFunc(q.waiting, func(j job) bool { return !isFailure(j) })
 	}
 	repeatable := s.byRuns() && s.Workers == 1
@@ -160,6 +200,9 @@ func (s *search) refined(r refined) {
 	case r.ascribed != nil:
 		s.jobs.ascribe(*r.ascribed)
 	}
+	if r.aside != nil {
+		s.setAside(*r.aside)
+	}
 }
 
 // replace takes a later state of a failure.
@@ -172,11 +215,8 @@ func (s *search) replace(f *Failure) {
 	s.write(line{Type: "failure", Failure: f})
 }
 
-// ascribe counts a run. One without a failure to go to has become a failure itself.
+// ascribe counts a run.
 func (q *jobs) ascribe(a Ascription) {
-	if q.settled++; a.To == "" {
-		return
-	}
 	i := slices.IndexFunc(q.ascribed, func(old Ascription) bool { return old.To == a.To && old.Known == a.Known })
 	if i < 0 {
 		i, q.ascribed = len(q.ascribed), append(q.ascribed, a)
@@ -186,10 +226,11 @@ func (q *jobs) ascribe(a Ascription) {
 
 // show adds the counts of runs to a report.
 func (q *jobs) show(p *Progress) {
-	for _, n := range q.repeats {
-		p.Unexamined += uint64(n)
+	for _, j := range q.waiting {
+		if j.isRun() {
+			p.Unexamined++
+		}
 	}
-	p.Unexamined -= q.settled
 	p.Ascribed = slices.Clone(q.ascribed)
 	for _, a := range q.ascribed {
 		if a.Known {

@@ -18,6 +18,8 @@ func searchWith(c Config) *search {
 func TestPool(t *testing.T) {
 	for want, c := range map[int]Config{poolSize: {Time: time.Hour}, unthinned * 5 / 2: {Execs: 1 << 20}} {
 		s := searchWith(c)
+		s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
+		s.aside.files = []string{"kept"}
 		for i := range 8 * unthinned {
 			s.addRepeat(job{order: i, run: wire.Outcome{Key: "old"}})
 		}
@@ -26,7 +28,8 @@ func TestPool(t *testing.T) {
 		s.jobs.ascribe(Ascription{To: "a"})
 		var p Progress
 		s.jobs.show(&p)
-		if len(s.jobs.waiting) != want || p.Unexamined != 8*unthinned-3 || p.Known != 1 || !slices.Equal(p.Ascribed, []Ascription{{"a", false, 2}, {"k", true, 1}}) {
+		s.aside.show(&p)
+		if len(s.jobs.waiting) != want || p.Unexamined != 8*unthinned || p.Known != 1 || !slices.Equal(p.Ascribed, []Ascription{{"a", false, 2}, {"k", true, 1}}) {
 			t.Errorf("%d runs wait, want %d; %d unexamined, %d known, %v", len(s.jobs.waiting), want, p.Unexamined, p.Known, p.Ascribed)
 		}
 	}

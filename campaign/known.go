@@ -76,6 +76,7 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 	if err != nil {
 		return err
 	}
+	found.Accept()
 	k.cause = found
 	c.logf("known %s: %s; cause: %s", k.Path, quote.Line(strings.Join(found.Keys(), "; ")), quote.Line(found.String()))
 	return nil
@@ -125,6 +126,6 @@ func (c *Config) IsKnown(ctx context.Context, r *Runner, d *wire.Description, o 
 	if len(causes) == 0 || repro.Fatal(o.Fault) {
 		return false, nil
 	}
-	known, _, err := cause.Ascribe(ctx, r.harness(d), causes, o.Input, o.Key)
-	return known != nil, err
+	a, err := cause.Ascribe(ctx, r.harness(d), causes, o.Input, o.Key)
+	return a.Cause != nil, err
 }

@@ -16,6 +16,7 @@ type pace struct {
 	begin   time.Time
 	workers int
 	over    <-chan struct{} // closed when the search has ended
+	awaited atomic.Bool     // the workers wait for these runs, so they starve nothing
 
 	turn          sync.Mutex // held while a run waits
 	spent, paused atomic.Int64
@@ -28,7 +29,7 @@ func (p *pace) due(now time.Time) time.Duration {
 
 // start waits until a run may begin, or ctx ends. The caller calls done after the run.
 func (p *pace) start(ctx context.Context) (done func()) {
-	if p == nil {
+	if p == nil || p.awaited.Load() {
 		return func() {}
 	}
 	p.turn.Lock()

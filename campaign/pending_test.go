@@ -49,7 +49,7 @@ func TestCrashesOfAFL(t *testing.T) {
 	n.reset()
 	c.Folder.Close()
 	c.Folder, c.Execs = open(t, c.Folder.Dir), 1000
-	if r := mustRun(t, c); len(r.Found) != 0 || strings.Contains(n.String(), "AFL") {
+	if r := mustRun(t, c); len(r.Found) != 1 || !r.Found[0].Known || strings.Contains(n.String(), "AFL") {
 		t.Errorf("judged again: %v, %s", r.Found, n.String())
 	}
 }

@@ -52,11 +52,21 @@ type Progress struct {
 	Shrinking   string          `json:",omitempty"` // how far that has got, in words
 	Ascribed    []Ascription    `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
 	Unexamined  uint64          `json:",omitempty"` // those whose cause has not been found
+	Aside       []Aside         `json:",omitempty"` // failing runs that are no failures, nor ascribed to one
 	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster
 	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
 	LastFind    time.Duration   // elapsed at the last find
 	LastFail    time.Duration   // elapsed at the last failure, or 0
+
+	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
+	// It follows from Runs, Failures and the next three counts.
+	Verdict     string   `json:",omitempty"`
+	Silent      uint64   `json:",omitempty"` // runs that have told nothing
+	Unaccounted uint64   `json:",omitempty"` // failing runs that are neither reported nor accepted
+	Untested    int      `json:",omitempty"` // kinds of operation that have never succeeded
+	Doubts      []string `json:",omitempty"` // why it is inconclusive, and what to change
+	Unchecked   bool     `json:",omitempty"` // the cluster has no clients and no checks
 
 	// Deprecated: These are earlier names of Wanted and Cells.
 	Goals, Pairs int

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -22,11 +23,13 @@ const shrinkGrace = 5 * time.Second
 type refiner struct {
 	*triage
 	runner *Runner
+	second *Runner                      // for runs beside those of a shrinker
 	status atomic.Pointer[repro.Status] // nil between jobs
 
 	bugs     []*bug
 	backoffs map[string]*backoff // by key
 	reported map[string]bool     // names of failures
+	doubtful bool                // the cause of some run has not been found
 
 	in    chan job
 	out   chan refined
@@ -36,7 +39,8 @@ type refiner struct {
 // newRefiner returns a refiner. searched is closed when the workers have ended.
 func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	r := &refiner{
-		triage: t, runner: NewRunner(t.Target, 2*t.Timeout), backoffs: map[string]*backoff{}, reported: map[string]bool{},
+		triage: t, runner: NewRunner(t.Target, 2*t.Timeout), second: NewRunner(t.Target, 2*t.Timeout),
+		backoffs: map[string]*backoff{}, reported: map[string]bool{},
 		in: make(chan job), out: make(chan refined), ended: make(chan struct{}),
 	}
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
@@ -68,7 +72,7 @@ func (r *refiner) work(ctx context.Context) {
 		case j.stored != nil:
 			err = r.recall(ctx, limited, j.stored, j.run.Input)
 		default:
-			err = r.examine(ctx, limited, j.run)
+			err = r.examine(ctx, limited, j)
 		}
 		r.status.Store(nil)
 		r.out <- refined{err: err, last: true}
@@ -79,6 +83,7 @@ func (r *refiner) close() {
 	close(r.in)
 	<-r.ended
 	r.runner.Fresh()
+	r.second.Fresh()
 }
 
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
@@ -176,19 +181,17 @@ const savePeriod = time.Second
 
 // shrinkWith calls shrink with the goal of a failure. Each better result is recorded as unfinished,
 // after set has put it into a copy of f.
-func (r *refiner) shrinkWith(f *Failure, set func(*Failure, repro.Shrunk), shrink func(repro.Goal) (repro.Shrunk, error)) error {
-	var unsaved error
+func (r *refiner) shrinkWith(ctx context.Context, f *Failure, set func(*Failure, repro.Shrunk), shrink func(repro.Goal) (repro.Shrunk, error)) error {
+	var unsaved, unchecked error
 	saved, same := time.Now(), f.counting(r.counts(f))
 	smaller, err := shrink(repro.Goal{
 		Same: func(o wire.Outcome) bool {
 			if !same(o) {
 				return false
 			}
-			if len(f.avoid) == 0 {
-				return true
-			}
-			s := repro.ScenarioOf(o.Input, r.desc)
-			return s == nil || !slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) })
+			own, err := r.keepsItsWay(ctx, f, o.Input)
+			unchecked = cmp.Or(unchecked, err)
+			return own
 		},
 		Status: r.setStatus,
 		Better: func(s repro.Shrunk) {
@@ -201,10 +204,20 @@ func (r *refiner) shrinkWith(f *Failure, set func(*Failure, repro.Shrunk), shrin
 		},
 	})
 	set(f, smaller)
-	if unsaved != nil {
-		return unsaved
+	return cmp.Or(unsaved, err, unchecked)
+}
+
+// keepsItsWay reports whether a smaller input of a failure has not turned into one of a known cause.
+func (r *refiner) keepsItsWay(ctx context.Context, f *Failure, input []byte) (bool, error) {
+	if len(f.avoid) > 0 {
+		if s := repro.ScenarioOf(input, r.desc); s != nil && slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) }) {
+			return false, nil
+		}
 	}
-	return err
+	if f.reaches == nil {
+		return true, nil
+	}
+	return cause.Reaches(ctx, r.second, input, *f.reaches)
 }
 
 func (r *refiner) shrink(ctx context.Context, f *Failure) error {
@@ -216,7 +229,7 @@ func (r *refiner) shrink(ctx context.Context, f *Failure) error {
 			f.Text = s.Text
 		}
 	}
-	return r.shrinkWith(f, set, func(g repro.Goal) (repro.Shrunk, error) { return r.runner.shrink(ctx, f, r.desc, g) })
+	return r.shrinkWith(ctx, f, set, func(g repro.Goal) (repro.Shrunk, error) { return r.runner.shrink(ctx, f, r.desc, g) })
 }
 
 // convert gives the byte input of a cluster's failure its scenario.
@@ -239,7 +252,7 @@ func (r *refiner) shrinkConverted(ctx context.Context, f *Failure) error {
 		return nil
 	}
 	set := func(f *Failure, s repro.Shrunk) { f.setScenario(repro.ScenarioOf(s.Input, r.desc)) }
-	return r.shrinkWith(f, set, func(g repro.Goal) (repro.Shrunk, error) { return repro.Shrink(ctx, r.harness(), []byte(f.Scenario), g) })
+	return r.shrinkWith(ctx, f, set, func(g repro.Goal) (repro.Shrunk, error) { return repro.Shrink(ctx, r.harness(), []byte(f.Scenario), g) })
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -35,11 +36,13 @@ type event struct {
 	find    *wire.Find
 	covered *wire.Covered
 	failure *wire.Outcome
+	aside   *wire.Aside
 	spent   *wire.Spent // by all processes of the worker until now
 	stop    chan<- bool // with a failure that ended its process: says whether to stop
 	causes  []ijon.ID   // of that failure
 	ended   bool        // the process has ended, after runs
 	runs    uint64
+	cut     bool   // the search has ended during the last of them
 	again   bool   // another process follows one that was killed
 	held    int64  // the process has ended because it held so many bytes; a new one follows
 	over    bool   // the worker has ended
@@ -56,6 +59,8 @@ type search struct {
 	triage   *triage
 	refiner  *refiner
 	jobs     jobs
+	aside    asides
+	held     atomic.Bool // the workers are to wait until their failing runs have been examined
 	pending  *pending
 	harmless int // pending inputs that are not the cause of anything
 	events   chan event
@@ -72,6 +77,7 @@ type search struct {
 	found       []*Failure
 	unconfirmed map[string]*Failure // saved suspects, by key
 	gone        bool                // ctx has ended
+	ended       bool                // in order, and every run has its class
 	lines       int
 	why         int   // number of lines at which to write the next report on the annotations
 	err         error // the first error
@@ -118,6 +124,12 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.triage.close()
 	s.refiner.close()
 	s.reportUnconfirmed()
+	if ctx.Err() == nil && s.err == nil {
+		if err := s.recheck(ctx); !errors.Is(err, context.Canceled) {
+			s.fail(err)
+		}
+	}
+	s.ended = s.err == nil
 	s.fail(s.pending.close())
 	p, why := s.report(), s.writeWhy()
 	s.fail(s.shortenDifferences(ctx))
@@ -174,6 +186,7 @@ func (s *search) loop(ctx context.Context) {
 	second := time.Tick(time.Second)
 	for {
 		s.dropKnown()
+		s.holdWorkers()
 		var refine chan<- job
 		var due job
 		i := s.nextJob()
@@ -222,6 +235,8 @@ func (s *search) receive(e event) {
 		s.noteUntested(e)
 		s.tally.receive(e.worker, *e.stats)
 		s.tally.receiveAFL(e.worker, e.afl)
+	case e.aside != nil:
+		s.addAside(*e.aside)
 	case e.find != nil:
 		s.tally.found(e.worker, e.find)
 	case e.watched != nil:
@@ -232,6 +247,9 @@ func (s *search) receive(e event) {
 	case e.ended:
 		s.tally.ended(e.worker, e.runs)
 		s.cover.ended(e.worker)
+		if e.cut {
+			s.tally.past.Silent++
+		}
 	case e.held > 0:
 		s.renewed(e.held)
 	case e.note != "":
@@ -271,13 +289,15 @@ func (s *search) addSuspect(c suspect, reported bool) {
 	if c.order = s.jobs.heard; c.died {
 		s.tally.restarts++
 	}
-	if !s.triage.selects(&c.Outcome) {
+	if class := s.triage.class(&c.Outcome); class != "" {
 		s.tally.past.Known++
+		s.setAsideEnded(aside(class, "", c.Outcome))
 		s.clear(c)
 		c.answer(false)
 		return
 	}
 	if reported && s.isRepeat(&c.Outcome) {
+		s.tally.past.Silent++
 		s.addRepeat(job{order: c.order, run: c.Outcome})
 		return
 	}
@@ -328,9 +348,18 @@ func (s *search) index(key string) int {
 // process stay in suspects/.
 func (s *search) dropSuspects() {
 	for _, c := range s.queue {
+		s.leaveSuspect(c)
 		c.answer(true)
 	}
 	s.queue = nil
+}
+
+// leaveSuspect counts a hang or a lack of memory that the campaign has no time to confirm. Other suspects
+// have been saved as failures, or were killed by whoever has ended the campaign.
+func (s *search) leaveSuspect(c suspect) {
+	if !c.pending && (c.Fault == wire.Hang || c.Fault == wire.Memory) {
+		s.setAsideEnded(aside(wire.Unexamined, "and the search ended before that was confirmed", c.Outcome))
+	}
 }
 
 func (s *search) confirmed(v triaged) {
@@ -347,6 +376,11 @@ func (s *search) confirmed(v triaged) {
 	}
 	if v.err == nil {
 		s.settle(v)
+	} else {
+		s.leaveSuspect(v.suspect)
+	}
+	if v.aside != nil && !v.suspect.pending {
+		s.setAsideEnded(*v.aside)
 	}
 	if v.note != "" {
 		if v.suspect.pending {
@@ -420,6 +454,8 @@ func (s *search) report() Progress {
 		p.Minimising, p.Shrinking = status.Size, status.String()
 	}
 	s.jobs.show(&p)
+	s.aside.show(&p)
+	judge(&p, s.desc, s.ended)
 	s.cover.show(&p)
 	s.locate(p.Unstable)
 	p.setDeprecated()

@@ -119,7 +119,7 @@ func (t *tally) ended(worker int, runs uint64) {
 	t.past.Best = t.addBest(t.past.Best, last.Best)
 	last.Skipped, last.Channels, last.Steering, last.Workloads = nil, nil, nil, nil
 	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
-	last.Steps, last.IdleSteps = 0, 0
+	last.Steps, last.IdleSteps, last.Silent = 0, 0, 0
 }
 
 // addCounts adds those counts of a process that its successor begins again at zero.
@@ -129,6 +129,7 @@ func addCounts(sum, s *wire.Stats) {
 	sum.Checked += s.Checked
 	sum.Equal += s.Equal
 	sum.Known += s.Known
+	sum.Silent += s.Silent
 	sum.Costly += s.Costly
 	sum.Steps += s.Steps
 	sum.IdleSteps += s.IdleSteps
@@ -156,7 +157,7 @@ func (t *tally) progress() Progress {
 	addCounts(&sum, &t.past)
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
 	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
-	p.Unsimulated, p.Workloads = sum.Unsimulated, sum.Workloads
+	p.Unsimulated, p.Workloads, p.Silent = sum.Unsimulated, sum.Workloads, sum.Silent
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

@@ -55,6 +55,7 @@ type triaged struct {
 	failure *Failure
 	others  []job // to be compared with the failure
 	note    string
+	aside   *wire.Aside // with the note
 	err     error
 }
 
@@ -66,7 +67,7 @@ type triage struct {
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
 	found       map[string]bool       // keys of this one
-	selects     func(*wire.Outcome) bool
+	class       func(*wire.Outcome) wire.Class
 	runner      *Runner
 	in          chan suspect
 	out         chan triaged
@@ -78,12 +79,12 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	if err != nil {
 		return nil, err
 	}
-	selects, err := c.Which.Selects()
+	class, err := c.Which.Classes()
 	if err != nil {
 		return nil, err
 	}
 	t := &triage{
-		Config: c, selects: selects, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
+		Config: c, class: class, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan triaged), ended: make(chan struct{}),
 	}
 	t.apart = d.IsCluster() && (c.KeepGoing && !c.Unminimized || c.pastKnown())
@@ -100,6 +101,9 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	return t, nil
 }
 
+// selects reports whether a failure counts, as far as its text says.
+func (t *triage) selects(o *wire.Outcome) bool { return t.class(o) == "" }
+
 // counts returns selects for the texts of runs that fail like f.
 func (t *triage) counts(f *Failure) func(text string) bool {
 	return func(text string) bool { return t.selects(&wire.Outcome{Key: f.Key, Former: f.former, Text: text}) }
@@ -111,7 +115,7 @@ func (t *triage) work(ctx context.Context) {
 	defer fatal.OnPanic()
 	for s := range t.in {
 		v := triaged{suspect: s}
-		if v.failure, v.note, v.err = t.confirm(ctx, s); v.failure != nil {
+		if v.err = t.confirm(ctx, &v); v.failure != nil {
 			v.failure, v.others, v.err = t.record(ctx, s, v.failure)
 		}
 		t.runner.Fresh()
@@ -125,40 +129,48 @@ func (t *triage) close() {
 	t.runner.Fresh()
 }
 
-// confirm runs the suspect again, in a process that has run nothing else, and
-// returns its failure. Nothing else decides whether there is a failure.
-func (t *triage) confirm(ctx context.Context, s suspect) (*Failure, string, error) {
+// confirm runs the suspect again, in a process that has run nothing else, and gives v its failure,
+// or a note that says why it has none. Nothing else decides whether there is a failure.
+func (t *triage) confirm(ctx context.Context, v *triaged) error {
+	s := v.suspect
 	if s.pending && s.Fault == wire.Hang && t.found[hangKey] {
-		return nil, "", nil
+		return nil
 	}
 	c, err := t.repeat(ctx, t.runner, s)
 	if errors.Is(err, errBusy) {
-		return nil, fmt.Sprintf("%s; the next campaign judges %s (%s)", err, corpus.Name(s.Input), s.Key), err
+		v.note = fmt.Sprintf("%s; the next campaign judges %s (%s)", err, corpus.Name(s.Input), s.Key)
 	}
 	if err != nil {
-		return nil, "", err
+		return err
 	}
 	if s.pending && t.found[c.Key] {
-		return nil, "", t.release(c.Fault, s.Input) // one of many that fail like this
+		return t.release(c.Fault, s.Input) // one of many that fail like this
 	}
 	known, err := t.IsKnown(ctx, t.runner, t.desc, c.Outcome)
 	if err != nil {
-		return nil, "", err
+		return err
 	}
 	if known || !t.selects(&c.Outcome) {
-		return nil, fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key), t.release(c.Fault, s.Input)
+		v.note = fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key)
+		v.aside = new(aside(wire.Unexamined, "but alone its input fails in a way that does not count", s.Outcome))
+		if known && c.Key == s.Key {
+			v.aside = new(aside(wire.Known, "with the cause of a known scenario", s.Outcome))
+		}
+		return t.release(c.Fault, s.Input)
 	}
 	if killed(c.Outcome) && c.Hits < c.Runs {
 		c.Hits = 0 // whoever ended the search may have ended these runs too
 	}
-	if note, err := t.harmless(s, c); note != "" || err != nil {
-		return nil, note, err
+	if v.note, err = t.harmless(s, c); v.note != "" || err != nil {
+		v.aside = new(aside(wire.Dismissed, "but not when its input ran alone", s.Outcome))
+		return err
 	}
 	f := t.newFailure(c.Outcome, s.Input)
 	if f.Hits, f.Runs = c.Hits, c.Runs; f.Hits == 0 {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
 	}
-	return f, "", nil
+	v.failure = f
+	return nil
 }
 
 // record names and writes the failure of a suspect. An earlier one may take its place. It also
@@ -338,7 +350,11 @@ func (t *triage) write(f *Failure) error {
 	if t.Testdata == "" || f.committed || f.Fault == wire.Memory { // plain go test would have no limit of memory
 		return nil
 	}
-	if err := f.publish(t.Testdata, t.desc); err != nil {
+	err := f.publish(t.Testdata, t.desc)
+	if err == nil && !t.NoScenarios {
+		err = f.publishScenario(t.Testdata)
+	}
+	if err != nil {
 		return fmt.Errorf("%w (the failure is in %s)", err, f.Dir)
 	}
 	return nil

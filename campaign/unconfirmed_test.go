@@ -52,10 +52,11 @@ func TestShrinkingOutOfTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer triage.runner.Fresh()
-	f, _, err := triage.confirm(context.Background(), suspect{Outcome: wire.Outcome{Input: []byte("AXB")}})
-	if err != nil {
+	v := triaged{suspect: suspect{Outcome: wire.Outcome{Input: []byte("AXB")}}}
+	if err := triage.confirm(context.Background(), &v); err != nil {
 		t.Fatal(err)
 	}
+	f := v.failure
 	over, cancel := context.WithCancel(context.Background())
 	cancel()
 	refiner := newRefiner(triage, nil)

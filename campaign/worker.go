@@ -78,7 +78,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 		return true, err
 	}
 	end := w.watch(ctx, p)
-	runs := p.shared.Execs()
+	runs, cut := p.shared.Execs(), end.stopped && p.shared.Running()
 	input, inputErr := p.shared.Input()
 	causes, causesErr := p.shared.Causes()
 	err = errors.Join(p.unreadable, inputErr, causesErr, p.release())
@@ -87,7 +87,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	// A process that is killed has not reaped its snapshots.
 	w.spent.CPU += max(p.cmd.ProcessState.UserTime()+p.cmd.ProcessState.SystemTime(), w.now.CPU)
 	w.now = wire.Spent{}
-	w.events <- event{worker: w.index, ended: true, runs: runs}
+	w.events <- event{worker: w.index, ended: true, runs: runs, cut: cut}
 	switch {
 	case end.problem != nil:
 		return true, end.problem
@@ -133,6 +133,7 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 	tick := time.Tick(slow.period())
 	stop := ctx.Done()
 	for {
+		p.shared.Hold(w.held.Load())
 		select {
 		case m, ok := <-p.messages:
 			if !ok {
@@ -171,6 +172,8 @@ func (w *worker) receive(m wire.Message, end *ending) {
 			end.done = true
 		}
 		w.events <- event{worker: w.index, failure: m.Failure, spent: m.Spent}
+	case m.Aside != nil:
+		w.events <- event{worker: w.index, aside: m.Aside}
 	case m.Find != nil:
 		w.events <- event{worker: w.index, find: m.Find}
 	case m.Covered != nil:

@@ -15,14 +15,13 @@ import (
 
 // knownBugsFlag is the flag -known of a search, which also takes scenarios.
 func knownBugsFlag(fs *flag.FlagSet, s *search.Search) {
-	const usage = "ignore the `BUG` of a scenario file, or of each in a directory (repeatable); any other value is a regular expression, and ignores failures whose message matches"
+	const usage = "go past the `BUG` of a scenario file, or of each in a directory; any other value is a regular expression, and accepts failures whose message matches; may be repeated"
 	fs.Func("known", usage, func(text string) error {
 		if search.NamesScenarios(text) {
 			s.Known = append(s.Known, text)
 			return nil
 		}
-		s.Config.Which.Known = text
-		return checkRegexp(text)
+		return addRegexp(&s.Config.Which.Known, text)
 	})
 }
 
@@ -52,6 +51,10 @@ func causeRemarks(f *campaign.Failure) (list []remark) {
 	if f.LikeKnown != "" {
 		list = append(list, remark{"note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to go past both, add %s)",
 			f.LikeKnown, quote.Shell("-known", pathArg(f.ScenarioPath())))})
+	}
+	if f.Foreign != "" {
+		list = append(list, remark{"note", fmt.Sprintf("it needs the faults of a known scenario, but that never does this: %s (if it is the same bug, add %s)",
+			f.Foreign, quote.Shell("-known", pathArg(f.ScenarioPath())))})
 	}
 	return list
 }
@@ -86,8 +89,5 @@ func (o *reporter) ascriptions(p campaign.Progress) {
 		} else {
 			o.target.Logf("%s with the cause of %s", plural.Of(a.Runs, "more failing run"), a.To)
 		}
-	}
-	if p.Unexamined > 0 {
-		o.target.Logf("%s not examined to the end, which may have another cause", plural.Of(p.Unexamined, "failing run"))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
@@ -67,10 +68,14 @@ func addCampaign(d *page.Data, dir string) error {
 	for _, f := range failures {
 		title, _, _ := strings.Cut(f.Text, "\n")
 		note := fmt.Sprintf("fails in %s runs, %d %s, %d before shrinking", f.Rate(), f.Size, f.Unit(), f.Found)
+		list := &d.Failures
+		if !f.Fixed.IsZero() {
+			list, note = &d.Fixed, "fixed: it no longer failed on "+f.Fixed.Format(time.DateOnly)
+		}
 		for _, damage := range f.Damaged {
 			note += "; " + damage.Error()
 		}
-		d.Failures = append(d.Failures, page.Failure{
+		*list = append(*list, page.Failure{
 			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline, Records: f.Records, Note: note,
 			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})

@@ -92,7 +92,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io
 	}
 	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), with(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
 	out := &reporter{target: t, aim: opened.Aim, comment: f.markdown, causes: manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: c.KeepGoing && !f.ui && !f.markdown}
-	out.unshrunk, out.printed = c.Unminimized, map[string]*campaign.Failure{}
+	out.unshrunk, out.unpublished, out.printed = c.Unminimized, c.NoScenarios, map[string]*campaign.Failure{}
 	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)
 	if member != nil {
@@ -124,7 +124,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 		}
 		r, err := f.run(ctx, s, out, stderr)
 		comments[of] = comment.String()
-		if err == nil || errors.Is(err, errFound) || ctx.Err() != nil {
+		if err == nil || isVerdict(err) || ctx.Err() != nil {
 			return r, nil
 		}
 		if errors.Is(err, simulator.ErrPlatform) {
@@ -168,7 +168,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.BoolVar(&c.KeepGoing, "keep-going", false, "continue after a failure")
 	shrinkFlag(fs, c)
 	knownBugsFlag(fs, &f.Search)
-	regexpFlag(fs, &c.Which.Sought, "seek", "ignore failures whose message does not match `REGEXP`")
+	regexpFlag(fs, &c.Which.Sought, "seek", "report only failures whose message matches `REGEXP`, and count the others; may be repeated")
 	fs.BoolVar(&f.json, "json", false, "print JSON on standard output, one object per line")
 	fs.BoolVar(&f.markdown, "markdown", false, "print the result as Markdown, for a comment on a pull request")
 	fs.BoolVar(&f.ui, "ui", false, "show the campaign on the full screen; q stops it")
@@ -221,20 +221,34 @@ func several(args []string) bool {
 
 // knownFlag is the flag -known of the commands that repeat a search's run.
 func knownFlag(fs *flag.FlagSet, to *string) {
-	regexpFlag(fs, to, "known", "ignore failures whose message matches `REGEXP`")
+	regexpFlag(fs, to, "known", "ignore failures whose message matches `REGEXP`; may be repeated")
 }
 
-// regexpFlag is a flag whose value has to be a regular expression.
+// regexpFlag is a flag whose value has to be a regular expression. Several values are alternatives.
 func regexpFlag(fs *flag.FlagSet, to *string, name, usage string) {
-	fs.Func(name, usage, func(text string) error {
-		*to = text
-		return checkRegexp(text)
-	})
+	fs.Func(name, usage, func(text string) error { return addRegexp(to, text) })
 }
 
-func checkRegexp(text string) error {
+// addRegexp adds an alternative to a regular expression. An empty one adds nothing, where it would match everything.
+func addRegexp(to *string, text string) error {
 	if _, err := regexp.Compile(text); err != nil {
 		return fmt.Errorf("%w (write %s to match it literally)", err, quote.Shell(`\Q`+text+`\E`))
 	}
+	if *to == "" || text == "" {
+		*to += text
+		return nil
+	}
+	*to = alternative(*to) + "|" + alternative(text)
 	return nil
+}
+
+// alternative encloses a regular expression if its flags, or a \Q without its \E, would reach beyond it.
+func alternative(text string) string {
+	if strings.LastIndex(text, `\Q`) > strings.LastIndex(text, `\E`) {
+		text += `\E`
+	}
+	if strings.Contains(text, "(?") {
+		return "(?:" + text + ")"
+	}
+	return text
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // summarize prints the result of several fuzz functions, and returns what
@@ -32,10 +33,12 @@ func (f *fuzzFlags) summarize(all []*search.Tally, comments map[*search.Tally]st
 		return err
 	case slices.ContainsFunc(all, func(fn *search.Tally) bool { return fn.Error != "" }):
 		return &exitError{Code: 2}
-	case slices.ContainsFunc(all, (*search.Tally).Failed):
-		return errFound
 	}
-	return nil
+	var v verdict.Verdict
+	for _, fn := range all {
+		v = v.And(fn.Verdict)
+	}
+	return exitBy(v)
 }
 
 // The statuses of a fuzz function.
@@ -43,6 +46,7 @@ const (
 	statusOK     = "ok"
 	statusFail   = "FAIL"
 	statusError  = "ERROR"
+	statusUnsure = "INCONCLUSIVE"
 	statusNotRun = "not run"
 )
 
@@ -54,8 +58,12 @@ func statusOf(fn *search.Tally) (word, detail string) {
 		return statusError, line
 	case fn.Failed():
 		return statusFail, strings.Join(fn.Failures, "; ")
+	case fn.Verdict == verdict.Inconclusive:
+		return statusUnsure, strings.Join(fn.Doubts, "; ")
 	case fn.Runs == 0:
 		return statusNotRun, ""
+	case fn.Unchecked:
+		return statusOK, "the harness has no clients and no checks"
 	case fn.Undecided > 0:
 		return statusOK, fmt.Sprint(fn.Undecided, " not decided")
 	}
@@ -74,7 +82,7 @@ func tally(all []*search.Tally, interrupted bool) string {
 		count[word]++
 	}
 	var parts []string
-	for _, s := range [][2]string{{statusOK, "ok"}, {statusFail, "failed"}, {statusError, "with an error"}, {statusNotRun, "not run"}} {
+	for _, s := range [][2]string{{statusOK, "ok"}, {statusFail, "failed"}, {statusUnsure, "inconclusive"}, {statusError, "with an error"}, {statusNotRun, "not run"}} {
 		if n := count[s[0]]; n > 0 {
 			parts = append(parts, fmt.Sprint(n, " ", s[1]))
 		}

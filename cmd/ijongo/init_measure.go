@@ -38,7 +38,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return printOutcome(m.stdout, in, calm, "that was a run without faults\n")
+		return printOutcome(m.stdout, in, calm, in.AccountOf(calm), "that was a run without faults\n")
 	}
 	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
@@ -46,7 +46,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
-	if err := printOutcome(m.stdout, in, calm, shown+caveatOf(calm)); err != nil {
+	if err := printOutcome(m.stdout, in, calm, in.AccountOf(calm), shown+caveatOf(calm)); err != nil {
 		return err
 	}
 	var schedules [][]byte

@@ -25,14 +25,17 @@ func (o *reporter) markdown(r *campaign.Result) error {
 	if o.aim.Places > 0 {
 		fmt.Fprintf(&b, ", aimed at %s", plural.Of(o.aim.Places, "place"))
 	}
-	b.WriteString(".")
-	if len(r.Found) == 0 {
-		b.WriteString(" No check fails.")
-	}
+	b.WriteString("." + markdownConclusion(r))
 	if text := undecided(r.Workloads, r.Runs); text != "" {
 		b.WriteString("\n\n" + quote.Markdown(text))
 	}
 	b.WriteString("\n")
+	for i, a := range r.Aside {
+		if i == 0 {
+			b.WriteString("\n")
+		}
+		fmt.Fprintf(&b, "- %s: %s\n", a.Title(), asideText(a, o.target.Dir, quote.Code))
+	}
 	for _, f := range r.Found {
 		if err := o.markdownFailure(&b, f); err != nil {
 			return err

@@ -47,18 +47,6 @@ func countCalls(s *wire.Steering) (calls, succeeded uint64) {
 	return calls, succeeded
 }
 
-// enoughCalls cannot all have met a fault.
-const enoughCalls = 200
-
-// allCallsFail reports whether a search has made many calls, none of which has succeeded.
-func allCallsFail(s *wire.Steering) bool {
-	if s == nil {
-		return false
-	}
-	calls, succeeded := countCalls(s)
-	return calls >= enoughCalls && succeeded == 0
-}
-
 // settingCounts returns a text for each setting, with the runs of its values.
 func settingCounts(all []wire.Setting) (texts []string) {
 	var names []string

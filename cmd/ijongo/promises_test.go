@@ -175,7 +175,9 @@ func jsonOutputs(t *testing.T) map[string]any {
 	o.progress(filled[campaign.Progress]())
 	o.failed(filled[*campaign.Failure]())
 	o.minimized(filled[*campaign.Failure]())
-	if err := o.end(filled[*campaign.Result]()); err != errFound {
+	result := filled[*campaign.Result]()
+	result.Verdict = "failed"
+	if err := o.end(result); err != errFound {
 		t.Fatal(err)
 	}
 	for text := range bytes.Lines(out.Bytes()) {

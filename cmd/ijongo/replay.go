@@ -59,7 +59,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	case err != nil:
 		return err
 	case r.Verdict == nil:
-		return printOutcome(stdout, in, r.Outcome, repeated(r.Repeated, *n)+caveatOf(r.Outcome))
+		return printOutcome(stdout, in, r.Outcome, in.AccountOf(r.Outcome), repeated(r.Repeated, *n)+caveatOf(r.Outcome))
 	case r.Diverged:
 		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
 			arg.command(in.Path, "replay", "-diff")))

@@ -50,9 +50,9 @@ func replayDebug(ctx context.Context, in *stored.Input, stop wire.Stop, stdout i
 		return err
 	}
 	if o.Played.Hash != hash {
-		return printOutcome(stdout, in, o, fmt.Sprintf("the debugger has changed the run: its hash is %016x, not %016x\n", o.Played.Hash, hash))
+		return printOutcome(stdout, in, o, in.AccountOf(o), fmt.Sprintf("the debugger has changed the run: its hash is %016x, not %016x\n", o.Played.Hash, hash))
 	}
-	return printOutcome(stdout, in, o, fmt.Sprintf("the run is the same as without the debugger: %016x\n", hash))
+	return printOutcome(stdout, in, o, in.AccountOf(o), fmt.Sprintf("the run is the same as without the debugger: %016x\n", hash))
 }
 
 // warnOfPtrace says if Linux will refuse the debugger. At level 1 the machine allows it itself.

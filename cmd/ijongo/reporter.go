@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -20,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -37,6 +37,7 @@ type reporter struct {
 	warned         bool
 	last, shown    campaign.Progress
 	inTurn         bool // a summary of several campaigns follows
+	unpublished    bool // scenarios stay out of testdata
 	comment        bool // print Markdown at the end
 	aim            search.Aim
 	causes         []rewrite.Cause
@@ -238,6 +239,9 @@ func (o *reporter) showScenario(f *campaign.Failure, s *scenario.Scenario) {
 	if n := len(s.Steps) - played; n > 0 {
 		fmt.Fprintf(o.stdout, "        (and %s after the failure)\n", plural.Of(n, "step"))
 	}
+	if o.unpublished {
+		o.remark([]remark{{"note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there"}})
+	}
 	if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
 		fmt.Fprintf(o.stdout, "    note:     it rests on one seed; the input before shrinking may fail more reliably: %s\n", near(filepath.Join(f.Dir, "original")))
 	}
@@ -390,8 +394,8 @@ func (o *reporter) doubts(p campaign.Progress) {
 	if text := undecided(p.Workloads, p.Runs); text != "" {
 		o.target.Logf("%s", text)
 	}
-	if p.Excused != "" {
-		o.target.Logf("not counted: %s", quote.Line(p.Excused))
+	for _, a := range p.Aside {
+		o.target.Logf("%s: %s", a.Title(), asideText(a, o.target.Dir, asIs))
 	}
 }
 
@@ -456,24 +460,15 @@ func (o *reporter) end(r *campaign.Result) error {
 	if o.why && !o.json && o.err == nil {
 		o.err = printWhy(o.stdout, r.Why)
 	}
-	switch {
-	case o.err != nil:
+	if o.err != nil {
 		return o.err
-	case len(r.Found) > 0:
-		return errFound
-	case r.Interrupted:
-		o.target.Logf("interrupted; the corpus is saved, and the same command continues")
-	case allCallsFail(r.Steering):
-		return errors.New("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
-	case neverSucceeded(r.Workloads) != nil:
-		return neverSucceeded(r.Workloads)
-	case r.Progress.Unexamined > 0:
-		o.target.Logf("undecided: runs have failed whose cause is not known (search again with more -time or -execs)")
-	case o.inTurn:
-	case r.Undecided() > 0:
-		o.target.Logf("no failure was found, but the checks could not decide %s", plural.Of(r.Undecided(), "run"))
-	default:
-		o.target.Logf("no failures")
 	}
-	return nil
+	if len(r.Found) == 0 {
+		for _, line := range conclusion(r) {
+			if !o.inTurn || line != noFailures { // the summary says that
+				o.target.Logf("%s", line)
+			}
+		}
+	}
+	return exitBy(verdict.Verdict(r.Verdict))
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -51,12 +52,14 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		return nil
 	}
 	var damaged []error
+	var sum verdict.Verdict
 	for _, dir := range flags.Args() {
 		all, err := campaign.ReadStatus(dir)
 		if err != nil {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
 		for _, s := range all {
+			sum = sum.And(verdict.Verdict(s.Verdict()))
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)
@@ -80,7 +83,10 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			damaged = append(damaged, d)
 		}
 	}
-	return errors.Join(damaged...)
+	if len(damaged) > 0 || *why { // which annotations helped is no result
+		return errors.Join(damaged...)
+	}
+	return exitBy(sum)
 }
 
 // printStatus prints a summary of a campaign.
@@ -94,13 +100,19 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		row("begun", "%s, seed %d%s", s.Start.Time.Local().Format(time.DateTime), s.Start.Seed, with(s.Start.Engine))
 	}
 	if p := s.Progress; p != nil {
+		if v := s.Verdict(); v != "" {
+			row("verdict", "%s", verdictText(v, s))
+		}
 		row("elapsed", "%v%s, last report %v ago", p.Elapsed.Round(time.Second), earlier(s.Before.Elapsed > 0, s.Before.Elapsed.Round(time.Second)), now.Sub(s.Updated).Round(time.Second))
 		row("runs", "%d%s, %s by %s, %d events", p.Runs, earlier(s.Before.Runs > 0, s.Before.Runs), p.Rate(), plural.Of(workers(s), "worker"), p.Events)
 		row("corpus", "%s%s", plural.Of(p.Corpus, "entry"), lastFind(p))
-		if s.Ended && p.Failures != len(s.Failures) {
-			row("found", "%s; the directory has %d", plural.Of(p.Failures, "failure"), len(s.Failures))
+		if n := len(current(s.Failures)); s.Ended && p.Failures != n {
+			row("found", "%s; the directory has %d", plural.Of(p.Failures, "failure"), n)
 		}
-		if p.Unexamined > 0 {
+		for _, a := range p.Aside {
+			row(a.Title(), "%s", asideText(a, s.Dir, asIs))
+		}
+		if p.Unexamined > 0 && p.Verdict == "" { // of a release that only counted them
 			row("not examined", "%s, which may have another cause", plural.Of(p.Unexamined, "failing run"))
 		}
 		if text := undecided(p.Workloads, p.Runs); text != "" {
@@ -134,10 +146,32 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 	return t.Flush()
 }
 
+// verdictText returns the verdict of a campaign with its reasons.
+func verdictText(v string, s *campaign.Status) string {
+	switch p := s.Progress; {
+	case len(p.Doubts) > 0:
+		return v + ": " + strings.Join(p.Doubts, "; ")
+	case v == string(verdict.Inconclusive):
+		return v + ": the search has not got to its end"
+	case v == string(verdict.Passed) && p.Unchecked:
+		return v + ", but " + unchecked
+	}
+	return v
+}
+
+// current returns the failures that are not fixed.
+func current(failures []*campaign.Failure) []*campaign.Failure {
+	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return !f.Fixed.IsZero() })
+}
+
 // printFailures lists failures by what they violate.
 func printFailures(w io.Writer, failures []*campaign.Failure) error {
 	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.SymptomOf != "" })
-	fmt.Fprintf(w, "  failures     %d\n", len(distinct))
+	n, fixed := len(current(distinct)), ""
+	if n < len(distinct) {
+		fixed = fmt.Sprintf(", and %d fixed", len(distinct)-n)
+	}
+	fmt.Fprintf(w, "  failures     %d%s\n", n, fixed)
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	byKey := func(a, b *campaign.Failure) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))

@@ -15,11 +15,13 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // A storeStatus is what ijongo status says of a store.
 type storeStatus struct {
 	*fleet.Job
+	Verdict     verdict.Verdict
 	Bins, Edges coveredOf `json:",omitzero"`
 
 	texts map[*shard.Failure]string // of the first failures
@@ -41,7 +43,7 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 	if err != nil {
 		return fmt.Errorf("ijongo status: %w", err)
 	}
-	st := &storeStatus{Job: s, texts: make(map[*shard.Failure]string)}
+	st := &storeStatus{Job: s, Verdict: s.Account().Verdict(), texts: make(map[*shard.Failure]string)}
 	if err := st.read(ctx); err != nil {
 		return fmt.Errorf("ijongo status: %s: %w", s.URL, err)
 	}
@@ -56,7 +58,7 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 	if err != nil {
 		return err
 	}
-	return withCode(st.ExitCode(), nil)
+	return exitBy(st.Verdict)
 }
 
 // read reads the coverage, and the texts of the first failures.
@@ -144,6 +146,17 @@ func (s *storeStatus) trouble(now time.Time) (lines []string) {
 		case one.State == shard.Late, one.State == shard.Stopped && !one.Done():
 			lines = append(lines, fmt.Sprintf("shard %d is %s, last heard of %v ago", one.Index, one.State, now.Sub(one.Updated).Round(time.Second)))
 		}
+	}
+	for _, one := range s.Shards {
+		if one.Unaccounted > 0 {
+			lines = append(lines, fmt.Sprintf("shard %d has %s that it cannot account for (see its log)", one.Index, plural.Of(one.Unaccounted, "failing run")))
+		}
+		if one.Untested > 0 {
+			lines = append(lines, fmt.Sprintf("shard %d has operations that have never succeeded (see its log)", one.Index))
+		}
+	}
+	if s.Account().ToldNothing() {
+		lines = append(lines, "no run has got through its checks (the shards' logs say why)")
 	}
 	for _, f := range s.Pending() {
 		lines = append(lines, fmt.Sprintf("the earlier failure %s has not passed in this job", f.Name))

@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -79,17 +80,19 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	return testVerdict(tested, regressions.replays)
 }
 
-// testVerdict decides the exit code of ijongo test: it is the highest of the tests and of the
-// replays. tested is the result of the tests, which is nil or has the code 1 if they all have a verdict.
+// testVerdict joins the verdicts on the tests and on the replays. tested is the result of the tests. If
+// that is an error which has kept them from running, it decides alone.
 func testVerdict(tested error, replays format.Replays) error {
-	code := 0
-	for _, r := range replays {
-		code = max(code, r.Code)
-	}
-	if code == 0 || tested != nil && !isFailure(tested) {
+	v := verdict.Passed
+	if exit, ok := errors.AsType[*exitError](tested); ok {
+		v = verdict.OfExitCode(exit.Code)
+	} else if tested != nil {
 		return tested
 	}
-	return errors.Join(&exitError{Code: code}, tested)
+	for _, r := range replays {
+		v = v.And(verdict.OfExitCode(r.Code))
+	}
+	return errors.Join(exitBy(v), tested)
 }
 
 // isFailure reports whether err says that the code under test has failed.

@@ -98,7 +98,7 @@ func feed(ctx context.Context, s *screen.Screen, dir string) error {
 		if status.Progress != nil {
 			s.Progress(*status.Progress)
 		}
-		for _, f := range status.Failures {
+		for _, f := range current(status.Failures) {
 			s.Failure(f)
 		}
 		select {

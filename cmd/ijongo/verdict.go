@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -22,17 +23,21 @@ func printFound(w io.Writer, format string, args ...any) error {
 	return cmp.Or(err, error(errFound))
 }
 
-// printOutcome prints the timeline of a run, how it has ended, and what else there is to say.
-func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, more string) error {
-	timeline, again := asLines(o.Timeline), ""
-	if o.Fault != wire.OK {
-		return printFound(w, "%s--- FAIL: %s: %s\n%s\n%s", timeline, in.Target.Name, quote.Line(o.Key), indent(o.Text), more)
+// printOutcome prints the timeline of a run, how it and the runs like it have ended, and what else there is to say.
+func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, account verdict.Account, more string) error {
+	v, result := account.Verdict(), fmt.Sprintf("ok: %s does not fail", in.Target.Name)
+	switch {
+	case v == verdict.Failed:
+		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(o.Key), indent(o.Text))
+	case v == verdict.Inconclusive && o.Skipped:
+		result = fmt.Sprintf("inconclusive: %s skips this input, so it tests nothing", in.Target.Name)
+	case v == verdict.Inconclusive:
+		result = fmt.Sprintf("inconclusive: %s does not fail, but no run was decided", in.Target.Name)
+	case in.InFailure:
+		result += " any more"
 	}
-	if in.InFailure {
-		again = " any more"
-	}
-	_, err := fmt.Fprintf(w, "%sok: %s does not fail%s\n%s", timeline, in.Target.Name, again, more)
-	return err
+	_, err := fmt.Fprintf(w, "%s%s\n%s", asLines(o.Timeline), result, more)
+	return cmp.Or(err, exitBy(v))
 }
 
 func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n") }
@@ -46,7 +51,7 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 	}
 	if err := in.Inconclusive(v); err != nil { // the timeline shows why, such as a server that has exited
 		_, unwritten := io.WriteString(w, asLines(timeline)+more)
-		return cmp.Or(unwritten, err)
+		return cmp.Or(unwritten, withCode(in.Account(v).Verdict().ExitCode(), err))
 	}
 	if !repro.Drawn(s) { // of which the timeline says it
 		for _, idle := range in.IdleSteps(v) {
@@ -57,7 +62,7 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
 	o.Timeline = timeline
-	return printOutcome(w, in, o, describeVerdict(s, v)+more)
+	return printOutcome(w, in, o, in.Account(v), describeVerdict(s, v)+more)
 }
 
 // caveat returns a line on the runs of a pass that were not decided, or "".

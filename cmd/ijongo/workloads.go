@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -30,22 +29,4 @@ func undecided(w *wire.Workloads, runs uint64) string {
 		return ""
 	}
 	return fmt.Sprintf("%d of %s not decided: %s", w.Undecided, plural.Of(max(runs, w.Undecided), "run"), quote.Line(w.Why))
-}
-
-// enoughOperations cannot all have met a fault, or each other.
-const enoughOperations = 20
-
-// neverSucceeded returns an error for each kind of operation that a search has tried in vain.
-func neverSucceeded(w *wire.Workloads) error {
-	if w == nil {
-		return nil
-	}
-	var all []error
-	for _, k := range w.Kinds {
-		if k.OK == 0 && k.Total() >= enoughOperations {
-			all = append(all, fmt.Errorf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or set it to nil if it is optional)",
-				k.Workload, k.Total(), k.Name, quote.Line(k.Error)))
-		}
-	}
-	return errors.Join(all...)
 }

@@ -21,6 +21,7 @@ type page struct {
 	HoleSets []*holeSet
 	Breaches []breach // never bins that were hit
 	Failures []failure
+	Fixed    []Failure
 	Growth   *growth
 	Packages []*pkg
 	Items    int
@@ -66,7 +67,7 @@ type breach struct {
 func newPage(d *Data) *page {
 	b := &builder{data: d, first: make(map[string]string), items: make(map[*cover.Item]*item)}
 	p := &page{
-		Title: cmp.Or(d.Title, d.Profile.Module), Profile: d.Profile,
+		Title: cmp.Or(d.Title, d.Profile.Module), Profile: d.Profile, Fixed: d.Fixed,
 		Score: d.Profile.Score(), Edges: cover.EdgeScore(d.Profile.Edges),
 	}
 	for _, f := range d.Failures {

@@ -17,6 +17,7 @@ type Data struct {
 	Profile  *cover.Profile
 	Samples  []Sample  // of the campaign, in order of time
 	Failures []Failure // that it found
+	Fixed    []Failure // that earlier campaigns found, and that no longer happen
 
 	// Command returns the command that runs the first input or test of a bin again,
 	// or "" if there is none.

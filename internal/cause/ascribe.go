@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -13,36 +14,58 @@ import (
 // mostRemovals is how often Ascribe removes moves from one run. What is left may make others.
 const mostRemovals = 3
 
-// Ascribe returns which of some causes a run has that fails with a key. They have their [Cause.Detail].
-// If it has none, rest is its scenario without the moves of those causes, which still fails. Both are
-// nil if the run does not end in order.
-func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (_ *Cause, rest *scenario.Scenario, _ error) {
+// An Ascription says which cause a failing run has. It is empty if the run does not end in order.
+type Ascription struct {
+	Cause *Cause
+
+	// If it has none of the causes:
+	Rest    *scenario.Scenario // still fails; it lacks the moves of the causes, unless it has Foreign code
+	Foreign []trait.Sighting   // it needs the moves of an accepted cause, but that never runs this code
+}
+
+// Ascribe finds which of some causes a run has that fails with a key. They have their [Cause.Detail].
+func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (Ascription, error) {
 	causes = slices.Clone(causes)
 	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
+	var rest *scenario.Scenario
 	for range mostRemovals {
 		r, err := census(ctx, h, input)
 		if r == nil {
-			return nil, nil, err
+			return Ascription{}, err
 		}
 		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fits(r) })
 		if i < 0 {
-			return nil, r.scenario, nil
+			return Ascription{Rest: r.scenario}, nil
 		}
 		c := causes[i]
 		if len(c.Moves) == 0 {
-			return c, nil, nil
+			return c.claim(ctx, h, causes, r, without(r.scenario, func(_ int, s scenario.Step) bool { return IsFault(s) }))
 		}
 		rest = c.avoid(r)
 		input = rest.Format()
 		o, err := h.Branch(ctx, input, wire.Shortcut{})
 		if err != nil {
-			return nil, nil, err
+			return Ascription{}, err
 		}
 		if !o.FailsWith(key) {
-			return c, nil, nil
+			return c.claim(ctx, h, causes, r, rest)
 		}
 	}
-	return nil, rest, nil
+	return Ascription{Rest: rest}, nil
+}
+
+// claim ascribes a run that needs the moves of c to it, unless c is accepted and the run has foreign code.
+func (c *Cause) claim(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) (Ascription, error) {
+	if !c.wary() {
+		return Ascription{Cause: c}, nil
+	}
+	switch code, err := c.foreignIn(ctx, h, causes, r, rest); {
+	case err != nil:
+		return Ascription{}, err
+	case len(code) > 0:
+		return Ascription{Rest: r.scenario, Foreign: code}, nil
+	}
+	return Ascription{Cause: c}, nil
 }
 
 // MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with a key. If its scenario

@@ -27,6 +27,7 @@ type Cause struct {
 	seeds   int
 	failing []*run
 	passing []trait.Run
+	usual   map[trait.Trait]bool // after Accept: what its own runs and passing ones do
 }
 
 // Known reports whether any need of the failure is known, or that it needs no fault.

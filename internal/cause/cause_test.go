@@ -272,8 +272,8 @@ func TestAscribe(t *testing.T) {
 	} {
 		s, key := failing(t, h, steps)
 		m.runs = 0
-		got, rest, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key)
-		switch {
+		a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key)
+		switch got, rest := a.Cause, a.Rest; {
 		case err != nil:
 			t.Fatal(err)
 		case want == "" && (got != known || m.runs != 2), want != "" && (got != nil || fmt.Sprint(rest.Steps) != want):
@@ -288,8 +288,37 @@ func TestAscribeByTraits(t *testing.T) {
 	known := []*Cause{causeOf(t, h, "at 1s: kill a for 1s")}
 	for steps, want := range map[string]bool{"at 3s: stop a for 1s": true, "when acked: kill it": false} {
 		s, key := failing(t, h, steps)
-		if got, _, err := Ascribe(t.Context(), h, known, s.Format(), key); err != nil || (got != nil) != want {
+		if got, err := Ascribe(t.Context(), h, known, s.Format(), key); err != nil || (got.Cause != nil) != want {
 			t.Errorf("%s: cause %v, %v", steps, got, err)
 		}
+	}
+}
+
+// A known bug that any kill leads to does not explain a run that also does something new, unless a
+// run that passes does that too.
+func TestAcceptedCauseDoesNotExplainForeignCode(t *testing.T) {
+	late := func(d deed) bool { return d.is(scenario.Kill) && d.at > 3*time.Second }
+	h, _ := harness(anyDeed("lost", "compacting", late), by("lost", "", scenario.Kill))
+	known := causeOf(t, h, "at 1s: kill a")
+	s, key := failing(t, h, "at 8s: kill a")
+	if a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key); err != nil || a.Cause != known {
+		t.Fatalf("before it is accepted: %+v, %v", a, err)
+	}
+	known.Accept()
+	a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key)
+	if err != nil || a.Cause != nil || len(a.Foreign) != 1 || a.Foreign[0].Name != "compacting" {
+		t.Errorf("a late kill: %+v, %v", a, err)
+	}
+	other := causeOf(t, h, "at 8s: kill a")
+	if got := Compare(known, other); got != Different {
+		t.Errorf("likeness %d", got)
+	}
+	early, _ := failing(t, h, "at 300ms: pause a for 1ms\nat 700ms: kill a")
+	if a, err := Ascribe(t.Context(), h, []*Cause{known}, early.Format(), key); err != nil || a.Cause != known {
+		t.Errorf("another early kill: %+v, %v", a, err)
+	}
+	other.Accept()
+	if a, err := Ascribe(t.Context(), h, []*Cause{known, other}, s.Format(), key); err != nil || a.Cause == nil {
+		t.Errorf("a late kill, when both are accepted: %+v, %v", a, err)
 	}
 }

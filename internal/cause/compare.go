@@ -38,7 +38,7 @@ func Compare(a, b *Cause) Likeness {
 	}
 	shared, disjoint := compareTraits(a, b)
 	switch {
-	case disjoint:
+	case disjoint, len(b.Foreign(a)) > 0:
 		return Different
 	case identical:
 		return Identical

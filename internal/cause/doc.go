@@ -36,15 +36,25 @@
 // most specific of those moves. If it fails a check that the cause's scenario never has, the cause must have
 // rare traits, and a move at a state or a second one.
 //
+// # Accepted causes
+//
+// A run that is ascribed to a known bug by mistake hides a new one. If the known bug needs no move at a
+// state, as when any kill leads to it, moves cannot tell the two apart. So for a cause that a person has
+// accepted ([Cause.Accept]) the code decides: a failing run has another cause if its servers run a statement,
+// make a disk call or print a line that the runs of the known scenario never do, that no passing run
+// does, and that all failing runs of six other seeds do. That errs towards reporting a known bug
+// again, by another way, which a person can then accept too.
+//
 // # Limits
 //
 // These are experiments on scenarios, and no analysis of the code.
 //
 //   - Two bugs that need the same moves at the same states, or at none, are one cause unless their rare
-//     traits are disjoint. So are two at statements of one function.
+//     traits are disjoint, or the first is accepted and the second runs other code. So are two at statements of one function.
 //   - One bug that is reached by different kinds of move at different states is several causes, unless
 //     the runs share rare traits. That needs code with sites, a state or a log line that only they reach.
-//   - A failure that needs no fault explains every run of its check that has its rare traits.
+//   - A failure that needs no fault explains every run of its check that has its rare traits, and if it
+//     is accepted, every run that also fails without its faults.
 //   - Removing a step changes all that follows it. A run of another cause that happens to make the known
 //     moves may pass then, and is ascribed wrongly. That cause is found by a run that lacks the moves.
 //   - "At other times" is later. A step counts as bound to its state if it has to come before another

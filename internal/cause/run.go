@@ -15,10 +15,11 @@ import (
 
 // A run is what a census says of one.
 type run struct {
-	trait.Run
-	outcome  wire.Outcome
-	scenario *scenario.Scenario
-	actions  []action // in order of time
+	trait.Run           // without the last moments before a violation
+	whole     trait.Run // with them
+	outcome   wire.Outcome
+	scenario  *scenario.Scenario
+	actions   []action // in order of time
 }
 
 // An action is a step that has had an effect.
@@ -41,7 +42,9 @@ func census(ctx context.Context, r repro.Runner, input []byte) (*run, error) {
 		return nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
 	}
 	c := &run{Run: trait.Of(o), outcome: o, scenario: s}
+	c.whole = c.Run
 	if end := time.Duration(o.Played.Digest.Length); o.Fault != wire.OK {
+		c.Traits = maps.Clone(c.Traits)
 		maps.DeleteFunc(c.Traits, func(_ trait.Trait, s trait.Sighting) bool { return s.At > end-lastMoments })
 	}
 	for _, rec := range o.Played.Records {

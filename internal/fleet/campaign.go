@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // A Campaign is the search of a fuzz function that has joined a store.
@@ -65,7 +66,22 @@ func (m *Campaign) Run(ctx context.Context, c campaign.Config) (r *campaign.Resu
 	if r, err = campaign.Run(ctx, c); err != nil || r.Interrupted || len(r.Found) > 0 {
 		return r, err
 	}
+	m.addEarlierStarts(r)
 	return r, m.rerunAfter(ctx, c)
+}
+
+// addEarlierStarts makes the verdict of a search without a failure that on all starts of the shard.
+func (m *Campaign) addEarlierStarts(r *campaign.Result) {
+	before := m.shard.Before()
+	if before.Runs == 0 {
+		return
+	}
+	v := before.Plus(countsOf(r.Progress)).Account().Verdict()
+	if r.Verdict = string(v); v == verdict.Passed {
+		r.Doubts = nil
+	} else if len(r.Doubts) == 0 {
+		r.Doubts = []string{"an earlier start of this shard in the job was inconclusive (see its log)"}
+	}
 }
 
 // LogUnstored says where the failures are that the store lacks. It logs their inputs too, as the
@@ -84,12 +100,14 @@ func (m *Campaign) LogUnstored() {
 	}
 }
 
-func (m *Campaign) progress(p campaign.Progress) {
-	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided()}
+func (m *Campaign) progress(p campaign.Progress) { m.shard.Progress(countsOf(p)) }
+
+func countsOf(p campaign.Progress) shard.Counts {
+	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided(), Silent: p.Silent, Unaccounted: p.Unaccounted, Untested: p.Untested}
 	if p.Steering != nil {
 		counts.Adopted = p.Steering.Adopted
 	}
-	m.shard.Progress(counts)
+	return counts
 }
 
 func (m *Campaign) mayShrink(ctx context.Context, f *campaign.Failure) bool {

@@ -3,7 +3,6 @@ package fleet
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -11,11 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
-
-// flakyReruns is how often an input has to pass that did not fail in every run.
-const flakyReruns = 100
 
 // rerunBefore runs the earlier failures again, and returns the runs that fail. These include
 // the failures in the campaign directory, which a full store may never have received. It also
@@ -121,35 +116,9 @@ func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome
 		}
 	}
 	r.runner.Fresh()
-	o, err = r.runner.Run(ctx, f.Input, false)
-	if err == nil && o.Fault == wire.OK && r.desc.IsCluster() {
-		return r.otherSeeds(ctx, f)
-	}
-	for n := 1; n < flakyReruns && (f.Flaky() || f.Unconfirmed) && err == nil && o.Fault == wire.OK; n++ {
-		o, err = r.runner.Run(ctx, f.Input, false)
+	o, err = repro.Again(ctx, repro.Harness{Runner: r.runner, Description: r.desc}, f.Input, f.Scenario, f.Flaky() || f.Unconfirmed)
+	if errors.As(err, new(*repro.NotJudged)) {
+		err = notRun{err}
 	}
 	return o, err
-}
-
-// otherSeeds judges the failure of a cluster as ijongo replay does: with changed code, its own
-// seed is another run.
-func (r *rerunner) otherSeeds(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
-	var s *scenario.Scenario
-	if f.Scenario == "" {
-		s, o, err = repro.Convert(ctx, r.runner, f.Input)
-	} else if s, err = scenario.Parse([]byte(f.Scenario)); err != nil {
-		err = notRun{fmt.Errorf("the scenario no longer applies: %w", err)}
-	}
-	if err != nil {
-		return o, err
-	}
-	stored := repro.Failure{Scenario: s}
-	v, err := repro.Judge(ctx, repro.Harness{Runner: r.runner, Description: r.desc}, stored, stored.Runs(repro.ReplayRule, r.desc))
-	if err != nil {
-		return o, err
-	}
-	if v.Result == repro.Inapplicable {
-		return o, notRun{fmt.Errorf("the scenario no longer applies: %s", v.Why)}
-	}
-	return v.Outcome, nil
 }

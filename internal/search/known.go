@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -70,9 +71,36 @@ func (s *Search) readKnown() error {
 	return nil
 }
 
+// readsKnownFrom reports whether -known names a directory whose scenarios would include those of dir.
+func (s *Search) readsKnownFrom(dir string) bool {
+	return slices.ContainsFunc(s.Known, func(path string) bool { return sameFile(path, dir) || sameFile(path, filepath.Dir(dir)) })
+}
+
+func sameFile(a, b string) bool {
+	x, errA := os.Stat(a)
+	y, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(x, y)
+}
+
+// checkOutside returns an error if -known names a place in the campaign directory of t whose scenarios
+// a search adds or replaces. They would become known without a person's act.
+func (s *Search) checkOutside(t *target.Target) error {
+	kept := filepath.Join(t.Dir, "kept")
+	for _, path := range s.Known {
+		parent := filepath.Dir(filepath.Clean(path))
+		if sameFile(path, filepath.Join(t.Dir, "failures")) || slices.ContainsFunc([]string{path, parent, filepath.Dir(parent)}, func(dir string) bool { return sameFile(dir, kept) }) {
+			return fmt.Errorf("-known %s: the search writes what it finds there (copy the scenarios that you accept to a directory of their own)", path)
+		}
+	}
+	return nil
+}
+
 // knownFor returns the known scenarios of a target. One of another fuzz function is an error, unless
 // it is of a directory or there are several functions.
 func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
+	if err := s.checkOutside(t); err != nil {
+		return nil, err
+	}
 	for _, k := range s.known {
 		test := k.Test
 		if _, name, ok := target.InTestdata(filepath.Dir(k.Path), "scenarios"); ok && test == "" {

@@ -108,7 +108,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 		c.Target.SnapshotMemory = -1
 	}
 	if s.Spec.Dir == "" { // otherwise nothing is written beside the package
-		c.Testdata = t.Testdata()
+		c.Testdata, c.NoScenarios = t.Testdata(), s.readsKnownFrom(campaign.ScenarioDir(t.Package.Dir, t.Name))
 	}
 	aim := aimOf(t.Info.Setting, bin.Manifest)
 	if c.Goal == "" && aim.Places > 0 {

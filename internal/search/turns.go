@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // defaultTurn is how long each of several fuzz functions runs at a time if
@@ -24,6 +25,10 @@ type Tally struct {
 	Failures        []string `json:",omitempty"` // keys
 	Error           string   `json:",omitempty"` // why the search could not run or go on
 
+	Verdict   verdict.Verdict `json:",omitempty"` // on all its searches; empty if there was none
+	Doubts    []string        `json:",omitempty"` // of the last one that was inconclusive
+	Unchecked bool            `json:",omitempty"` // its cluster has no clients and no checks
+
 	function target.Function
 }
 
@@ -34,6 +39,12 @@ func (t *Tally) add(r *campaign.Result) {
 	t.Runs += r.Runs
 	t.Undecided += r.Undecided()
 	t.Elapsed += r.Elapsed
+	if r.Runs > 0 || !r.Interrupted { // a turn that has hardly begun takes nothing from the earlier ones
+		t.Verdict = t.Verdict.And(verdict.Verdict(r.Verdict))
+	}
+	if t.Unchecked = r.Unchecked; len(r.Doubts) > 0 {
+		t.Doubts = r.Doubts
+	}
 	for _, found := range r.Found {
 		if !slices.Contains(t.Failures, found.Key) {
 			t.Failures = append(t.Failures, found.Key)

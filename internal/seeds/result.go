@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // A Result is what a search has run and found.
@@ -39,14 +40,17 @@ func (r *Result) Add(trials []*flake.Trial, g *Gate) {
 	}
 }
 
-// ExitCode returns 1 if a test is at fault, or else 2 if some have no verdict.
+// ExitCode returns that of the verdict: 1 if a test is at fault, or else 2 if some have no verdict.
 func (r *Result) ExitCode() int {
-	failures := slices.DeleteFunc(r.Flakes(), func(f *flake.Flake) bool { return f.Note != "" })
-	switch {
-	case slices.ContainsFunc(failures, func(f *flake.Flake) bool { return !f.Inconclusive() }):
-		return 1
-	case len(failures)+len(r.Untested)+len(r.Unbuilt) > 0:
-		return 2
+	a := verdict.Account{Runs: 1, Untested: len(r.Untested) + len(r.Unbuilt)} // to have no tests to run is no doubt
+	for _, f := range r.Flakes() {
+		switch {
+		case f.Note != "":
+		case f.Inconclusive():
+			a.Unaccounted++
+		default:
+			a.Failures++
+		}
 	}
-	return 0
+	return a.Verdict().ExitCode()
 }

@@ -1,9 +1,12 @@
 package trait
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Kind is a source of traits.
@@ -65,6 +68,22 @@ type Run struct {
 	firstRestart time.Duration // or 0
 	end          time.Duration
 }
+
+// Code returns the statements, disk calls and lines of output of the run's servers, in order of time.
+// It leaves out what the final checks have caused, and what only the wait for them has.
+func (r Run) Code() (code []Sighting) {
+	for _, s := range r.Traits {
+		if s.Phase == Always && slices.Contains([]Kind{Site, Error, Call, Log}, s.Kind) && s.Machine != scenario.Clients && !s.moot && s.recovered <= settling {
+			code = append(code, s)
+		}
+	}
+	slices.SortFunc(code, func(a, b Sighting) int { return cmp.Or(a.order-b.order, cmp.Compare(a.Name, b.Name)) })
+	return code
+}
+
+// settling is how long after the faults what a server does may still be part of a failure. Later it
+// reaches timers that a passing run, which has ended by then, does not.
+const settling = 2 * time.Second
 
 // A Moment is what a machine had done last when a step acted on it, or when it ended.
 type Moment struct {

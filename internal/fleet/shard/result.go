@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // Readers is how many requests a reader of the store sends at once.
@@ -188,7 +189,7 @@ func (r *Result) addShards(states []*State, now time.Time) {
 	for i, states := range inJob {
 		s := r.status(states, now)
 		s.Index = i + 1
-		r.Shards, r.Counts = append(r.Shards, s), r.plus(s.Counts)
+		r.Shards, r.Counts = append(r.Shards, s), r.Plus(s.Counts)
 	}
 	if slices.ContainsFunc(states, func(s *State) bool { return r.current(s) && s.Phase == Running }) {
 		r.Ended = time.Time{}
@@ -245,16 +246,17 @@ func (r *Result) Complete() bool {
 	return len(r.Problems) == 0 && len(r.Pending()) == 0 && !slices.ContainsFunc(r.Shards, func(s Status) bool { return !s.done })
 }
 
-// ExitCode returns 1 if the job has found a failure, or else 2 unless it is complete.
-func (r *Result) ExitCode() int {
-	switch {
-	case len(r.Failures)+r.Dropped > 0:
-		return 1
-	case !r.Complete():
-		return 2
+// Account returns what decides the verdict on the job.
+func (r *Result) Account() verdict.Account {
+	a := r.Counts.Account()
+	if a.Failures = len(r.Failures) + r.Dropped; !r.Complete() {
+		a.Untested++
 	}
-	return 0
+	return a
 }
+
+// ExitCode returns that of the job's verdict.
+func (r *Result) ExitCode() int { return r.Account().Verdict().ExitCode() }
 
 // Files reads the files of a failure.
 func (r *Result) Files(ctx context.Context, f *Failure) (Files, error) {

@@ -312,7 +312,7 @@ func (s *Shard) publish(ctx context.Context) error {
 		return nil
 	}
 	s.changed = true
-	s.state.Updated, s.state.Counts = now.UTC(), s.before.plus(s.current())
+	s.state.Updated, s.state.Counts = now.UTC(), s.before.Plus(s.current())
 	s.state.order++
 	r, err := s.put(ctx, stateKind, s.state.order, &s.state)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // A Phase is what a shard is doing, or how it has ended.
@@ -68,10 +69,23 @@ type Counts struct {
 	Adopted uint64 // scenarios of other queues from which the search went on
 
 	Undecided uint64 `json:",omitempty"` // runs
+
+	// As in a [verdict.Account]:
+	Silent, Unaccounted uint64 `json:",omitempty"`
+	Untested            int    `json:",omitempty"`
 }
 
-func (c Counts) plus(d Counts) Counts {
-	return Counts{c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted, c.Undecided + d.Undecided}
+// Account returns the counts that decide a verdict. Without any run it is a pass, as tests may have none to run.
+func (c Counts) Account() verdict.Account {
+	return verdict.Account{Runs: max(c.Runs, 1), Silent: c.Silent, Unaccounted: c.Unaccounted, Untested: c.Untested}
+}
+
+// Plus returns the sum of two counts.
+func (c Counts) Plus(d Counts) Counts {
+	return Counts{
+		c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted, c.Undecided + d.Undecided,
+		c.Silent + d.Silent, c.Unaccounted + d.Unaccounted, c.Untested + d.Untested,
+	}
 }
 
 // A Finding is a failure in the store.

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -54,6 +55,37 @@ func (in *Input) judge(ctx context.Context, f repro.Failure, rule repro.Rule, n 
 		n = f.Runs(rule, in.Description)
 	}
 	return repro.Judge(ctx, in.Harness, f, n)
+}
+
+// Account returns what decides the exit code of the runs behind a verdict.
+func (in *Input) Account(v *repro.Verdict) verdict.Account {
+	a := verdict.Account{Runs: uint64(v.Tried)}
+	switch v.Result {
+	case repro.Fails, repro.FailsOtherwise:
+		a.Failures = 1
+	case repro.Inapplicable, repro.Ineffective:
+		a.Untested = 1
+	}
+	if v.Workloads != nil && in.Has(wire.UndecidedSearches) {
+		a.Silent = v.Workloads.Undecided
+	}
+	return a
+}
+
+// AccountOf is Account for a single run. That the input of a failure is skipped now does not make it fixed.
+func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
+	v := &repro.Verdict{Result: repro.Passes, Tried: 1}
+	if o.Fault != wire.OK {
+		v.Result = repro.Fails
+	}
+	if o.Played != nil {
+		v.Workloads = o.Played.Workloads
+	}
+	a := in.Account(v)
+	if o.Skipped && in.InFailure && in.Has(wire.UndecidedSearches) {
+		a.Silent = 1
+	}
+	return a
 }
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.

@@ -1,0 +1,53 @@
+package repro
+
+import (
+	"context"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// flakyRuns is how often an input has to pass that did not fail in every run.
+const flakyRuns = 100
+
+// A NotJudged is the error for a stored failure whose runs neither fail nor show that it is fixed.
+type NotJudged struct{ Why string }
+
+func (e *NotJudged) Error() string { return "the scenario no longer applies: " + e.Why }
+
+// Again runs the input of a stored failure, and returns a run that fails if there is any. A cluster's is
+// judged as ijongo replay does, by the text of its scenario if it has one: with changed code, its own seed
+// makes another run.
+func Again(ctx context.Context, h Harness, input []byte, text string, flaky bool) (o wire.Outcome, err error) {
+	o, err = h.Run(ctx, input, false)
+	if err == nil && o.Fault == wire.OK && h.IsCluster() {
+		return withOtherSeeds(ctx, h, input, text)
+	}
+	for n := 1; n < flakyRuns && flaky && err == nil && o.Fault == wire.OK; n++ {
+		o, err = h.Run(ctx, input, false)
+	}
+	return o, err
+}
+
+func withOtherSeeds(ctx context.Context, h Harness, input []byte, text string) (o wire.Outcome, err error) {
+	var s *scenario.Scenario
+	if text == "" {
+		s, o, err = Convert(ctx, h, input)
+	} else if s, err = scenario.Parse([]byte(text)); err != nil {
+		err = &NotJudged{err.Error()}
+	}
+	if err != nil {
+		return o, err
+	}
+	stored := Failure{Scenario: s}
+	switch v, err := Judge(ctx, h, stored, stored.Runs(ReplayRule, h.Description)); {
+	case err != nil:
+		return o, err
+	case v.Result == Inapplicable:
+		return o, &NotJudged{v.Why}
+	case v.Result == Ineffective:
+		return o, &NotJudged{v.Idle[0].Why}
+	default:
+		return v.Outcome, nil
+	}
+}
