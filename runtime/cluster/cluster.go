@@ -30,9 +30,9 @@ type Cluster struct {
 	//   - the outage has kept clients from a server, as all do but a partition between servers;
 	//   - or a run also fails in which the same time passes without the outage.
 	//
-	// The search only names the first such failure. Those of the servers themselves, such as a panic,
-	// always count, and so does a lack of the progress that a workload demands. Setting a limit says
-	// that the harness tolerates outages: then all failures count.
+	// The search counts such runs, keeps one, and ends as inconclusive. Failures of the servers themselves,
+	// such as a panic, always count, and so does a lack of the progress that a workload demands. Setting a
+	// limit says that the harness tolerates outages: then all failures count.
 	LongestOutage time.Duration
 
 	// MostDown is how many machines may be down, paused or without a working disk at

@@ -86,8 +86,9 @@
 // A run is not decided if a check exceeds [Options.Budget], or cannot tell a fault of the system
 // from the effect of an indeterminate operation. So is a run without faults in which some kind of
 // operation never succeeds, and one in which a check had nothing to compare: no owner was sure to hold a
-// [Lock], or only one machine has answered an [Election] or a [Convergence]. Such a run passes, unless [Options.MustDecide] is set. ijongo fuzz, replay
-// and status count them, and say what to change.
+// [Lock], or only one machine has answered an [Election] or a [Convergence]. Such a run passes, unless
+// [Options.MustDecide] is set. ijongo fuzz, replay and status count them, and say what to change. If no
+// run at all is decided, their result is inconclusive, with exit code 2.
 //
 // They also count operations by kind and outcome. In a search without a failure, a kind that never
 // succeeds in 20 calls or more is an error of the harness, with exit code 2. A write or read that never does
