@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -102,7 +101,7 @@ func (r *register) writeStep(at route, k *key) error {
 func (r *register) swapStep(at route, k *key) error {
 	old := k.latest
 	if old == "" {
-		return errors.New("no value of the key is known")
+		return notCalled("no value of the key is known")
 	}
 	return r.at(at, func(at route) *op { return r.swap(at, k, old) }).err
 }

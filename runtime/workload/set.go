@@ -1,8 +1,6 @@
 package workload
 
 import (
-	"errors"
-
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
@@ -58,7 +56,7 @@ func (s Set) removal(l *ledger) step {
 			}
 		}
 		if chosen == nil {
-			return errors.New("no acknowledged value is left")
+			return notCalled("no acknowledged value is left")
 		}
 		return l.at(route{c, call.Machine}, func(at route) *op { return s.remove(l, at, chosen) }).err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A mover is a [Cluster] that has steps.
@@ -49,10 +50,15 @@ func (t *team) call(s *step, call cluster.Call) error {
 	harness.Supersede()
 	c := t.borrow(s.suits, patience)
 	if c == nil {
-		return fmt.Errorf("no %s is free to %s within %v", t.role, s.name, patience)
+		return notCalled("no %s is free to %s within %v", t.role, s.name, patience)
 	}
 	defer t.rest(c)
 	return s.do(call, c)
+}
+
+// notCalled returns the error of a step that cannot make its operation, and so has no effect.
+func notCalled(format string, args ...interface{}) error {
+	return spec.NotCalled{Err: fmt.Errorf(format, args...)}
 }
 
 // stepOf returns the step of an action without arguments.

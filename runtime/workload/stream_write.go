@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -16,7 +15,7 @@ type trim struct {
 
 const publishedMessage = "a message of a workload's stream"
 
-var errNoMessage = errors.New("the offset of no message is known")
+var errNoMessage = notCalled("the offset of no message is known")
 
 func (s *stream) addWriters() {
 	writers := s.writers(s.change)
