@@ -15,6 +15,9 @@ import (
 
 // ownFault returns an error if a target has ended because of ijongo or the host.
 func (p *process) ownFault() error {
+	if p.sacrificed != nil {
+		return p.sacrificed
+	}
 	printed := p.output.String()
 	if err := (crash.Process{Output: printed, State: p.cmd.ProcessState, MemLimit: p.memLimit, OOMKills: p.oomKills}).Err(); err != nil {
 		return err

@@ -62,6 +62,7 @@ type process struct {
 	memLimit   int64
 	oomKills   uint64      // of the host, before it started
 	hits       limits.Hits // likewise
+	sacrificed error       // why it was killed to keep the campaign alive, once it has ended
 }
 
 // launch starts the target in the mode of config. It counts coverage in the file
@@ -197,7 +198,9 @@ func (p *process) follow(printed, sent *os.File, messages chan<- wire.Message) {
 		defer fatal.OnPanic()
 		p.unreadable = p.decode(sent, messages)
 	})
+	release := limits.Host().Guard(p.abandon)
 	p.cmd.Wait() // the state says more than the error
+	p.sacrificed = release()
 	p.signalAll(syscall.SIGKILL)
 	deadline := time.Now().Add(grace) // for children that left the process group
 	printed.SetReadDeadline(deadline)

@@ -137,7 +137,11 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 	hits := r.p.hits
 	o, err := r.await(ctx, before)
 	if err == nil && o.Fault != wire.OK {
-		if lack := limits.Host().Since(hits); lack != nil {
+		lack := limits.Host().Since(hits)
+		if lack == nil && o.Fault == wire.Hang {
+			lack = limits.Host().Throttled(hits, r.Timeout)
+		}
+		if lack != nil {
 			r.fresh()
 			return wire.Outcome{}, fmt.Errorf("%w\n%w", lack, errSpoiled)
 		}

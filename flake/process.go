@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -107,7 +108,11 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 		}
 		kill()
 	})
+	release := limits.Host().Guard(kill)
 	err := wait()
+	if lack := release(); lack != nil {
+		err = lack
+	}
 	p.wall = time.Since(begin)
 	if close(ended); watch.Stop() {
 		kill()

@@ -87,6 +87,9 @@ func (b *Binary) runOnce(ctx context.Context, j job) (r *Run, err error) {
 	if err == nil && r.Failed() {
 		err = limits.Host().Since(hits) // a child of the test may have been the victim
 	}
+	if err == nil && r.Outcome == Killed {
+		err = limits.Host().Throttled(hits, b.Wall)
+	}
 	if err != nil {
 		return nil, inRun(err, cmp.Or(j.test, b.Package), j.world)
 	}

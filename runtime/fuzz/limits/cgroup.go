@@ -52,6 +52,11 @@ var (
 		[]counter{{"memory.max", ""}, {"memory.high", ""}}, // beyond the latter a run is so slow that it seems to hang
 		"memory.current", []string{"active_file", "inactive_file"}, counter{"memory.events", "oom_kill"},
 	}
+	// hardMemory is the limit of version 2 at which Linux kills.
+	hardMemory = controller{
+		[]counter{{"memory.max", ""}},
+		"memory.current", []string{"active_file", "inactive_file", "slab_reclaimable"}, memoryV2.hits,
+	}
 	pids = controller{[]counter{{"pids.max", ""}}, "pids.current", nil, counter{"pids.events", "max"}}
 )
 
@@ -86,6 +91,7 @@ func read(root string) *Limits {
 	// A kill counts in the group of its victim.
 	if l.memory = memory.limited(dirs); l.memory != nil {
 		l.kills = []counter{memory.hitsIn(dirs[0])}
+		l.fatal, l.throttles, l.pressure = l.fatalGroups(dirs), throttlesOf(l.memory), dirs[0]+"/memory.pressure"
 	}
 	if dirs = l.groups(root, "pids"); dirs == nil {
 		dirs = l.groups(root, "")

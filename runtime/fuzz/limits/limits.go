@@ -11,6 +11,7 @@ import (
 	"math"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
@@ -63,6 +64,9 @@ type Limits struct {
 	memory, tasks []group   // that have a limit
 	nproc         int64     // RLIMIT_NPROC, or None
 	kills, forks  []counter // of the times that a limit was enforced
+	fatal         []group   // at whose limit Linux would kill this process along with its victim
+	throttles     []counter // of the times that memory.high was exceeded
+	pressure      string    // the file that says for how long processes have waited for memory
 }
 
 var host struct {
@@ -89,10 +93,13 @@ func (l *Limits) Free() Amount {
 }
 
 // Hits count how often Linux has enforced the limits of the control groups.
-type Hits struct{ kills, forks int64 }
+type Hits struct {
+	kills, forks, throttles int64
+	stalled                 time.Duration // waiting for memory; negative if Linux does not say
+}
 
 // Hits returns the counts so far.
-func (l *Limits) Hits() Hits { return Hits{sum(l.kills), sum(l.forks)} }
+func (l *Limits) Hits() Hits { return Hits{sum(l.kills), sum(l.forks), sum(l.throttles), l.stalled()} }
 
 // Since returns a [crash.Error] if a process has been killed or a new task refused since then.
 // Whatever has failed meanwhile may have done so for that reason.

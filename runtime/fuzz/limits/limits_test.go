@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
@@ -94,6 +95,70 @@ func TestSince(t *testing.T) {
 		write(t, root, map[string]string{c.file: c.text})
 		if errors.As(l.Since(before), &e); e.Lack != c.want {
 			t.Errorf("%s: a lack of %q, want %q", c.file, e.Lack, c.want)
+		}
+	}
+}
+
+func TestThrottled(t *testing.T) {
+	pressure := func(total string) string {
+		return "some avg10=0.00 avg60=0.00 avg300=0.00 total=" + total + "\nfull avg10=0.00 avg60=0.00 avg300=0.00 total=0"
+	}
+	for name, c := range map[string]struct {
+		events, before, after string
+		want                  bool
+	}{
+		"slowed down":              {"high 9", pressure("1000000"), pressure("6000000"), true},
+		"only the page cache":      {"high 9", pressure("6000000"), pressure("6010000"), false},
+		"below the limit":          {"high 3", pressure("0"), pressure("6000000"), false},
+		"a kernel without figures": {"high 9", "", "", true},
+	} {
+		root := t.TempDir()
+		write(t, root, map[string]string{
+			"proc/self/cgroup": "0::/pod/box", "proc/self/mountinfo": unified,
+			"~/pod/memory.high": "1000", "~/pod/memory.events": "high 3", "~/pod/box/memory.pressure": c.before,
+		})
+		l := read(root)
+		before := l.Hits()
+		write(t, root, map[string]string{"~/pod/memory.events": c.events, "~/pod/box/memory.pressure": c.after})
+		if err := l.Throttled(before, 10*time.Second); (err != nil) != c.want {
+			t.Errorf("%s: got %v", name, err)
+		}
+		if err := l.Since(before); err != nil {
+			t.Errorf("%s: a failure that is no hang would not count: %v", name, err)
+		}
+	}
+}
+
+func TestGuard(t *testing.T) {
+	const full = "1073000000" // of 1 GiB
+	for name, c := range map[string]struct {
+		files map[string]string
+		want  bool
+	}{
+		"nearly full":            {nil, true},
+		"swap that is forbidden": {map[string]string{"proc/meminfo": "SwapTotal: 1000 kB", "~/memory.swap.max": "0"}, true},
+		"swap":                   {map[string]string{"proc/meminfo": "SwapTotal: 1000 kB", "~/memory.swap.max": "max"}, false},
+		"single victims":         {map[string]string{"~/memory.oom.group": "0"}, false},
+		"caches":                 {map[string]string{"~/memory.stat": "inactive_file 20000000\nslab_reclaimable 20000000"}, false},
+		"only beyond high":       {map[string]string{"~/memory.high": "1000", "~/memory.current": "2000"}, false},
+	} {
+		root := t.TempDir()
+		write(t, root, map[string]string{
+			"proc/self/cgroup": "0::/", "proc/self/mountinfo": unified,
+			"~/memory.max": "1073741824", "~/memory.current": full, "~/memory.oom.group": "1",
+		})
+		write(t, root, c.files)
+		killed, patience := make(chan struct{}), 100*time.Millisecond
+		if c.want {
+			patience = time.Minute
+		}
+		release := read(root).Guard(func() { close(killed) })
+		select {
+		case <-killed:
+		case <-time.After(patience):
+		}
+		if err := release(); (err != nil) != c.want {
+			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }
