@@ -30,6 +30,11 @@ func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
 		return
 	}
 	journalValues(causes)
+	aside(func() {
+		if m, _ := Machine(); m == 0 && !c.OneProcess && ownBlock().Status.Healed {
+			detail += clientWaiters()
+		}
+	})
 	end(control.Failure{Check: check, State: state, Detail: detail})
 }
 
@@ -78,6 +83,29 @@ func stacksIn(functions ...interface{}) string {
 		}
 	}
 	return strings.TrimSpace(strings.Join(found, "\n\n"))
+}
+
+// clientWaiters records which goroutines of the harness wait for a lock of the clients or their
+// libraries, and returns a line about them, or "". To a check, a client that is stuck looks like a
+// server that does not answer.
+func clientWaiters() string {
+	var waiters locks.Waiters
+	for _, stack := range locks.Own() {
+		for _, f := range crash.Frames(stack) {
+			if f.Standard() {
+				continue
+			}
+			if !f.Own() && !f.Creator {
+				waiters = append(waiters, stack)
+			}
+			break
+		}
+	}
+	if waiters == nil {
+		return ""
+	}
+	record(abi.Record{Kind: control.RecordWaiters}, "", waiters.String())
+	return fmt.Sprintf("\n(the client may be stuck: it waits for a lock in %s)", waiters.Culprit())
 }
 
 // recordWaiters records which goroutines of an ending server wait for locks, if the run has failed.
