@@ -26,6 +26,8 @@ type life struct {
 
 	provided int      // how many of the cluster's files it has had
 	awaited  []string // what it has yet to print to be ready
+
+	forbidden map[string]int // how many lines of its process have had each such text
 }
 
 // bootAll starts the machines, but for those that join later.
@@ -53,7 +55,7 @@ func (h *Harness) boot(m int) {
 		l.program.File = spec.ProgramFile(machine.Versions[l.version])
 	}
 	h.writeFiles(m)
-	l.up, l.began, l.awaited = true, Now(), machine.Readiness
+	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
 	must(boot(m, &l.program))
 }
 

@@ -2,6 +2,7 @@ package harness
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -19,6 +20,7 @@ const (
 func (h *Harness) sawLine(m int, line string) {
 	name, l := h.names[m], &h.lives[m]
 	h.checkLine(name, line, false)
+	h.countLine(m, line)
 	var awaited []string
 	for _, text := range l.awaited {
 		if !strings.Contains(line, text) {
@@ -30,6 +32,26 @@ func (h *Harness) sawLine(m int, line string) {
 		h.notify()
 	}
 	l.awaited = awaited
+}
+
+// mostLines is how many lines with one text the kernel of a process passes on.
+const mostLines = 100
+
+// countLine notes when a forbidden text has been in so many known lines that the next one would not be seen.
+func (h *Harness) countLine(m int, line string) {
+	l := &h.lives[m]
+	for _, s := range h.Patterns {
+		if !s.Forbidden || !s.AppliesTo(h.names[m]) || !strings.Contains(line, s.Text) {
+			continue
+		}
+		if l.forbidden == nil {
+			l.forbidden = map[string]int{}
+		}
+		if l.forbidden[s.Text]++; l.forbidden[s.Text] == mostLines {
+			cannotDecide("Forbid: a process has printed " + strconv.Itoa(mostLines) + " known lines with " + strconv.Quote(s.Text) +
+				", and later ones are not checked (forbid a longer text, which the known lines lack)")
+		}
+	}
 }
 
 // checkLine fails the run if a machine must not print a line, which may be of the report of its crash.
