@@ -64,5 +64,6 @@ jobs:
             harness/**/testdata/fuzz
             harness/**/.ijongo/*/campaign.json
             harness/**/.ijongo/*/failures
+            harness/**/.ijongo/*/kept
             !harness/**/.ijongo/*/build
           include-hidden-files: true

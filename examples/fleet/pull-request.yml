@@ -54,5 +54,6 @@ jobs:
             **/testdata/fuzz
             **/.ijongo/*/campaign.json
             **/.ijongo/*/failures
+            **/.ijongo/*/kept
             !**/.ijongo/*/build
           include-hidden-files: true

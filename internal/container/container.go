@@ -43,7 +43,7 @@ func (in Invocation) Command() string {
 // docker returns the words before the script. Two volumes keep the caches of Go. inside returns the
 // name of a directory in the container.
 func (in Invocation) docker(inside func(dir string) string) []string {
-	words := []string{"docker", "run", "--rm", "--init", "--shm-size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
+	words := []string{"docker", "run", "--rm", "--init", "--tmpfs", "/dev/shm:exec,size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
 	for _, dir := range in.outermost() {
 		words = append(words, "-v", dir+":"+inside(dir))
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestCommand(t *testing.T) {
 	const (
-		docker  = "docker run --rm --init --shm-size=2g -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
+		docker  = "docker run --rm --init --tmpfs /dev/shm:exec,size=2g -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
 		install = " golang:1.27 sh -c 'go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 && exec ijongo "
 	)
 	for _, c := range []struct {
