@@ -62,7 +62,7 @@ func (e *containerError) Unwrap() error { return e.error }
 func (e *containerError) hint() string {
 	text := fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
 	if hostArch == "arm64" {
-		text += "\nOn arm64, which Apple silicon is, C code is not simulated: it uses the container's files and clock.\n" +
+		text += "\nOn arm64 hosts such as Apple silicon, C code is not simulated: it uses the container's files and clock.\n" +
 			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"
 	}
 	return text

@@ -47,6 +47,8 @@ func findRegressions(ctx context.Context, source target.Source, a *gotest.Args, 
 		if err := r.add(stored.List(ctx, a.Packages, run, skip)); err != nil {
 			return nil, err
 		}
+	} else if len(a.Rest) > 1 {
+		return nil, fmt.Errorf("ijongo test: %s is no flag of ijongo or go test, and no test runs that could take it (ijongo test -h lists the flags)", quote.Line(a.Rest[1]))
 	}
 	for _, m := range selected.Modules {
 		if err := r.addModule(ctx, m, run, skip); err != nil {

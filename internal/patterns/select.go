@@ -28,6 +28,7 @@ type Module struct {
 
 	path    string // of the module
 	runtime bool   // it requires ijongo's runtime
+	cluster bool   // a test file imports package cluster
 	skipped bool   // the go command does not look into Dir
 }
 
@@ -88,6 +89,9 @@ func (s *Selection) add(ctx context.Context, pattern string) error {
 	harnesses := false
 	for _, m := range found {
 		switch {
+		case m.Named && m.cluster && !m.HasTests: // also in a workspace, as go test would run nothing
+			s.include(m)
+			matched, harnesses = nil, true
 		case slices.Contains(matched, m.path): // it is part of the workspace
 		case m.skipped:
 			s.note(m.LeftOut(quote.Line(pattern) + " does not look into that directory"))

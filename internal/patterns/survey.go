@@ -1,6 +1,7 @@
 package patterns
 
 import (
+	"bytes"
 	"errors"
 	"io/fs"
 	"os"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/mod/modfile"
@@ -133,5 +135,6 @@ func (m *Module) scan(file string) error {
 	}
 	m.HasTests = m.HasTests || testFunc.Match(text)
 	m.HasFuzz = m.HasFuzz || fuzzFunc.Match(text)
+	m.cluster = m.cluster || bytes.Contains(text, []byte(strconv.Quote(module.Runtime+"/cluster")))
 	return err
 }

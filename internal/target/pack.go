@@ -188,6 +188,9 @@ func (p *packer) addTests(ctx context.Context) (err error) {
 		return err
 	}
 	for _, pkg := range packages { // in their order, not that of the builds
+		if pkg.Clusters {
+			p.source.Logf("the clusters of %s and their scenarios are left out (ijongo test replays those in a checkout)", pkg.ImportPath)
+		}
 		if b := binaries[pkg.ImportPath]; b != nil {
 			tests.GOROOT = b.GOROOT
 			err = errors.Join(err, p.w.Add(&bundle.Package{ImportPath: pkg.ImportPath, Local: fromHere(pkg.Dir), Clusters: pkg.Clusters}, pkg.Dir, b.Path))

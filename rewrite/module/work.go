@@ -18,13 +18,8 @@ func (c *Copy) workFile() error {
 	if err != nil {
 		return err
 	}
-	for _, u := range c.work.file.Use { // that of the copy takes its place
-		dir := c.work.path(u.Path)
-		if m, err := parseGoMod(filepath.Join(dir, "go.mod")); err == nil && m.Module != nil && m.Module.Mod.Path == Runtime {
-			if err := f.DropUse(c.inWork(dir)); err != nil {
-				return err
-			}
-		}
+	if err := c.ownRuntime(f); err != nil {
+		return err
 	}
 	for _, m := range c.added {
 		if err := f.AddUse(m.seenFrom(""), ""); err != nil {
@@ -41,6 +36,41 @@ func (c *Copy) workFile() error {
 	f.Cleanup()
 	c.Put("go.work", modfile.Format(f.Syntax))
 	return c.workSum()
+}
+
+// ownRuntime makes the runtime of the copy take the place of one that the workspace uses, and of
+// those by which its other modules replace the runtime, as a harness may. The go command refuses
+// replacements that differ, unless the go.work has one for each version that is required.
+func (c *Copy) ownRuntime(f *modfile.WorkFile) error {
+	versions, replaced := []string{"v0.0.0", lowest}, false
+	for _, u := range c.work.file.Use {
+		dir := c.work.path(u.Path)
+		m, err := parseGoMod(filepath.Join(dir, "go.mod"))
+		if err != nil || m.Module == nil {
+			continue // the go command reports it
+		}
+		if m.Module.Mod.Path == Runtime {
+			if err := f.DropUse(c.inWork(dir)); err != nil {
+				return err
+			}
+		}
+		for _, r := range m.Require {
+			if r.Mod.Path == Runtime {
+				versions = append(versions, r.Mod.Version)
+			}
+		}
+		replaced = replaced || !sameFile(dir, c.Main.Dir) && slices.ContainsFunc(m.Replace, func(r *modfile.Replace) bool { return r.Old.Path == Runtime })
+	}
+	if !replaced {
+		return nil
+	}
+	own := c.added[slices.IndexFunc(c.added, func(m *Module) bool { return m.Path == Runtime })]
+	for _, version := range versions {
+		if err := f.AddReplace(Runtime, version, own.seenFrom(""), ""); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // moved is the file for another place, where directories have the names that place gives them.

@@ -2,6 +2,8 @@ package stored
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"io/fs"
 	"path/filepath"
 	"regexp"
@@ -36,6 +38,9 @@ func List(ctx context.Context, patterns []string, run, skip string) (tests []Tes
 // ListModule is like [List] for another module. As go test does not run there, it also returns the
 // inputs of the fuzz functions that are no clusters.
 func ListModule(ctx context.Context, m *patterns.Module, run, skip string) (tests []Test, strays []string, err error) {
+	if err := errors.Join(checkPattern("run", run), checkPattern("skip", skip)); err != nil {
+		return nil, nil, err
+	}
 	return lister{dir: m.Dir, run: run, skip: skip, libraries: true}.list(ctx, m.Pattern())
 }
 
@@ -130,6 +135,18 @@ func looksLikeScenario(path, pkgDir string) bool {
 	}
 	text, err := textfile.Read(path, scenario.MaxSize)
 	return err == nil && scenario.Is(text)
+}
+
+// checkPattern returns an error if the value of a flag is no pattern of go test.
+func checkPattern(flag, pattern string) error {
+	for _, alternative := range testpattern.Split(pattern, '|') {
+		for _, part := range testpattern.Split(alternative, '/') {
+			if _, err := regexp.Compile(part); err != nil {
+				return fmt.Errorf("-%s %s: %w", flag, quote.Line(pattern), err)
+			}
+		}
+	}
+	return nil
 }
 
 // selects reports whether a pattern of go test matches a name, element by element. A
