@@ -92,6 +92,9 @@ func testVerdict(tested error, replays format.Replays) error {
 	for _, r := range replays {
 		v = v.And(verdict.OfExitCode(r.Code))
 	}
+	if tested != nil && tested.Error() == "" { // joined, it would be printed as an empty line
+		tested = nil
+	}
 	return errors.Join(exitBy(v), tested)
 }
 
