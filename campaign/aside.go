@@ -73,12 +73,16 @@ func (s *search) keep(a wire.Aside) string {
 		input = []byte(e.Played.Scenario)
 	}
 	f := s.triage.newFailure(e.Outcome, input)
-	f.Name, f.Unconfirmed = nameOf(s.Folder.name+"\x00"+a.Key, string(a.Class)+" "+a.Key), true
+	f.Name, f.Unconfirmed = s.keptName(a.Class, a.Key), true
 	if a.Class == wire.Known && a.Why == "" { // the pattern that has matched it would let its replay pass
 		s.passOnly(f, e.Before)
 	}
 	s.fail(f.save(s.Folder.kept(), s.desc))
 	return relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.inputPath()))
+}
+
+func (s *search) keptName(class wire.Class, key string) string {
+	return nameOf(s.Folder.name+"\x00"+key, string(class)+" "+key)
 }
 
 // passOnly makes the replay of a failure go past some keys, and no others.

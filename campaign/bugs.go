@@ -340,3 +340,16 @@ func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, erro
 	f.Cause = describe(c)
 	return c, err
 }
+
+// stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
+func (f *Failure) stateCause(d *wire.Description) {
+	s := repro.ScenarioOf([]byte(f.Scenario), d)
+	if s == nil || f.Cause == nil {
+		return
+	}
+	if s.Cause = f.Cause.Text; f.Steps {
+		f.setInput(s.Format(), d)
+	} else {
+		f.setScenario(s)
+	}
+}

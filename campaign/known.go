@@ -64,7 +64,7 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)
 	}
 	s.Seed = v.Seed
-	c.logf("measuring what the known %s needs, before the search; that takes dozens of runs, and -known REGEXP none", k.Path)
+	c.logf("measuring what the known %s needs, which takes dozens of runs (a regular expression for -known takes none)", k.Path)
 	same := (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same()
 	found, err := cause.Of(ctx, h, s, v.Outcome.Key, same)
 	if err == nil && !found.Known() && !c.Unminimized {
@@ -75,6 +75,14 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 	}
 	if err != nil {
 		return err
+	}
+	if stated := cause.Stated(k.Scenario); found.NeedsLessThan(stated) {
+		err := k.Errorf(k.Scenario.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
+			found.String(), stated)
+		if h.Has(wire.KnownCauses) {
+			return err
+		}
+		c.logf("%v", err)
 	}
 	found.Accept()
 	k.cause = found
@@ -107,6 +115,18 @@ func (c *Config) knownCauses(key string) (all []*cause.Cause) {
 		}
 	}
 	return all
+}
+
+// isKnownScenario reports whether a text has the steps and settings of a known scenario that still fails. Its
+// cause may be too vague to recognize its own runs by.
+func (c *Config) isKnownScenario(text string) bool {
+	moves := func(s *scenario.Scenario) string {
+		return string((&scenario.Scenario{Set: s.Set, Steps: s.Steps}).Format())
+	}
+	s, err := scenario.Parse([]byte(text))
+	return err == nil && slices.ContainsFunc(c.Known, func(k *Known) bool {
+		return k.cause != nil && k.Scenario.Expect == s.Expect && moves(k.Scenario) == moves(s)
+	})
 }
 
 // goesOn reports whether the workers search on after a failing run.

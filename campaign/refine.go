@@ -161,6 +161,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	if err := r.saveMeanwhile(f); err != nil {
 		return nil, err
 	}
+	defer f.stateCause(r.desc)
 	return r.study(limited, f)
 }
 

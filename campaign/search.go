@@ -116,6 +116,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	for _, o := range s.Suspects {
 		s.addSuspect(suspect{Outcome: o}, false)
 	}
+	s.fail(unlessCanceled(s.resumeKept(ctx)))
 	s.fail(s.startWorkers(ctx, working))
 	go s.triage.work(ctx)
 	go s.refiner.work(ctx)
@@ -125,9 +126,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.refiner.close()
 	s.reportUnconfirmed()
 	if ctx.Err() == nil && s.err == nil {
-		if err := s.recheck(ctx); !errors.Is(err, context.Canceled) {
-			s.fail(err)
-		}
+		s.fail(unlessCanceled(s.recheck(ctx)))
 	}
 	s.ended = s.err == nil
 	s.fail(s.pending.close())

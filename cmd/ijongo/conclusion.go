@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/plural"
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/verdict"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // exitBy returns the error of a command that has printed a verdict and its reasons. It is nil for a pass.
@@ -47,6 +49,8 @@ func conclusion(r *campaign.Result) (lines []string) {
 		return lines
 	case r.Unchecked:
 		return []string{"no failure was found, but " + unchecked}
+	case slices.ContainsFunc(r.Aside, func(a campaign.Aside) bool { return a.Class == wire.Unsought }):
+		return []string{"no failure matches -seek, but other runs have failed"}
 	case r.Undecided() > 0:
 		return []string{"no failure was found, but the checks could not decide " + plural.Of(r.Undecided(), "run")}
 	}

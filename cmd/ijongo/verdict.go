@@ -36,6 +36,9 @@ func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, account verdict
 	case in.InFailure:
 		result += " any more"
 	}
+	if v == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
+		in.Target.Logf("%s", unchecked)
+	}
 	_, err := fmt.Fprintf(w, "%s%s\n%s", asLines(o.Timeline), result, more)
 	return cmp.Or(err, exitBy(v))
 }

@@ -38,23 +38,32 @@ func (c *Cause) general() bool {
 	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.timed })
 }
 
+// The words of a cause. Scenarios store them, and needsIn reads them.
+const (
+	thenWords  = ", then "
+	atTimes    = " at certain times"
+	noFault    = "no fault"
+	andNoFault = ", and " + noFault
+	withWords  = "; with "
+)
+
 // String returns what the failure needs, in words.
 func (c *Cause) String() string {
 	var moves []string
 	for _, m := range c.Moves {
 		moves = append(moves, m.String())
 	}
-	text := strings.Join(moves, ", then ")
+	text := strings.Join(moves, thenWords)
 	switch {
 	case !c.Known():
 		text = "not known"
 	case c.NoFault && text == "":
-		text = "no fault"
+		text = noFault
 	case c.NoFault:
-		text += ", and no fault"
+		text += andNoFault
 	}
 	if len(c.Settings) > 0 {
-		text += "; with " + c.Settings.String()
+		text += withWords + c.Settings.String()
 	}
 	return text
 }

@@ -322,3 +322,23 @@ func TestAcceptedCauseDoesNotExplainForeignCode(t *testing.T) {
 		t.Errorf("a late kill, when both are accepted: %+v, %v", a, err)
 	}
 }
+
+func TestNeedsLessThan(t *testing.T) {
+	h, _ := harness(crashAt("lost", "acked"))
+	c := causeOf(t, h, "when acked: powercut it")
+	for stated, want := range map[string]bool{
+		"":                                     false,
+		"no fault":                             false,
+		"kill":                                 false,
+		"kill when renamed":                    false,
+		"kill at certain times":                false,
+		"powercut when acked":                  true,
+		"partition, then kill when acked":      true,
+		"kill when acked; with compression=s2": true,
+		Stated(c.Scenario):                     true,
+	} {
+		if got := c.NeedsLessThan(stated); got != want {
+			t.Errorf("%q needs less than %q: %v", c, stated, got)
+		}
+	}
+}

@@ -45,6 +45,10 @@
 // does, and that all failing runs of six other seeds do. That errs towards reporting a known bug
 // again, by another way, which a person can then accept too.
 //
+// The cause of a known scenario is measured on today's code, where a new bug may make it fail with less:
+// with a kill in place of its power cut, or without its faults. [Cause.NeedsLessThan] compares the result with
+// what the scenario states ([Stated]), so that what a person has accepted does not grow by itself.
+//
 // # Limits
 //
 // These are experiments on scenarios, and no analysis of the code.

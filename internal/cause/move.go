@@ -30,7 +30,7 @@ func (m Move) String() string {
 	if m.When != nil {
 		text += " when " + m.When.String()
 	} else if m.timed {
-		text += " at certain times"
+		text += atTimes
 	}
 	return text
 }

@@ -83,7 +83,7 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 			return "", notRun{err}
 		}
 		key := [2]string{e.Name, string(f.Input)}
-		counts, err := r.Which.Counts()
+		counts, err := r.Which.Selects()
 		if err != nil || done[key] {
 			return shard.Passed, err
 		}
@@ -96,7 +96,7 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 		switch {
 		case err != nil:
 			return "", err
-		case o.Fault != wire.OK && counts(o.Text) && !known:
+		case o.Fault != wire.OK && counts(&o) && !known:
 			fails(e, record, o)
 			return stillFails, nil
 		case o.Fault != wire.OK:

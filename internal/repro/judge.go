@@ -2,6 +2,8 @@ package repro
 
 import (
 	"context"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -58,7 +60,12 @@ type Verdict struct {
 // [Failure.Runs] says how many are enough.
 func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 	if f.Scenario != nil {
-		return judgeScenario(ctx, h, f.Scenario, n)
+		v, err := judgeScenario(ctx, h, f.Scenario, n)
+		if err == nil && v.Result == Passes && lacksChecks(h.Description, f.Scenario) {
+			v.Result, v.Pos = Inapplicable, f.Scenario.PosOf("expect", f.Scenario.Expect)
+			v.Why = fmt.Sprintf("the harness has no clients and no checks, so nothing could report %q (attach its workload again, or delete the scenario)", f.Scenario.Expect)
+		}
+		return v, err
 	}
 	o, err := h.Run(ctx, f.Input, false)
 	switch {
@@ -82,6 +89,15 @@ func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 		}
 	}
 	return v, nil
+}
+
+// builtIn matches the keys of the failures that a harness without clients and checks can have: those of
+// its machines, and of annotations.
+var builtIn = regexp.MustCompile(`^((no|every) machine|the harness|always|agree|never|unreachable|eventually) `)
+
+// lacksChecks reports whether a scenario was recorded with a check that its harness cannot have any more.
+func lacksChecks(d *wire.Description, s *scenario.Scenario) bool {
+	return d != nil && d.Unchecked && d.Has(wire.RemovedChecks) && s.Run != 0 && s.Expect != "" && !builtIn.MatchString(s.Expect)
 }
 
 func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (*Verdict, error) {

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -21,10 +22,13 @@ type known struct {
 	listed bool // it was found in a directory
 }
 
+// plainDir matches a relative directory with a final slash.
+var plainDir = regexp.MustCompile(`^[\w.-]+(/[\w.-]+)*/$`)
+
 // NamesScenarios reports whether a value of -known is a path, and no regular expression: whether it ends
-// in .scenario, begins with ./ or ../, or is a directory with scenarios.
+// in .scenario or a slash, begins with ./ or ../, or is a directory with scenarios.
 func NamesScenarios(value string) bool {
-	if strings.HasSuffix(value, campaign.ScenarioExt) || strings.HasPrefix(value, "./") || strings.HasPrefix(value, "../") {
+	if plainDir.MatchString(value) || strings.HasSuffix(value, campaign.ScenarioExt) || strings.HasPrefix(value, "./") || strings.HasPrefix(value, "../") {
 		return true
 	}
 	return strings.Trim(value, "./") != "" && len(scenariosIn(value)) > 0

@@ -91,7 +91,7 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *repro.Verdict) error {
 	switch {
-	case v.Result == repro.Inapplicable && v.Tried == 1:
+	case v.Result == repro.Inapplicable && (v.Tried == 1 || v.Effective > 0):
 		return in.Scenario.Errorf(v.Pos, "%s: %s", target.Inapplicable, v.Why)
 	case v.Result == repro.Inapplicable:
 		return in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried)

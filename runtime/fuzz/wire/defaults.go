@@ -7,6 +7,8 @@ const (
 	FailingOperations  = string(defaults.FailingOperations)  // an operation of a workload that never succeeds is an error
 	InconclusiveOutage = string(defaults.InconclusiveOutage) // a failure that an outage may explain makes a search inconclusive
 	UndecidedSearches  = string(defaults.UndecidedSearches)  // a search in which no run is decided is inconclusive
+	KnownCauses        = string(defaults.KnownCauses)        // a known scenario that fails with less than it states is an error
+	RemovedChecks      = string(defaults.RemovedChecks)      // a scenario does not pass in a harness that has lost its clients and checks
 )
 
 // Has reports whether the target has a default. That depends on the version of the runtime that its

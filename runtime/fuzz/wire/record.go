@@ -24,6 +24,8 @@ type Played struct {
 
 	Workloads *Workloads `json:",omitempty"`
 
+	LongestOutage time.Duration `json:",omitempty"` // that the harness has set; negative for none, and 0 if it has left the default
+
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
 
 	Stacks [][]Frame `json:",omitempty"` // of the records of a census

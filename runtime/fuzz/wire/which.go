@@ -53,13 +53,35 @@ func (w Which) Classes() (func(*Outcome) Class, error) {
 	}
 	return func(o *Outcome) Class {
 		switch {
-		case w.Known != "" && o.matches(known):
+		case w.Known != "" && o.own().matches(known):
 			return Known
 		case !o.matches(sought):
 			return Unsought
 		}
 		return ""
 	}, nil
+}
+
+// logLine begins a message of a test.
+var logLine = regexp.MustCompile(`(?m)^\s*[^\s:]+\.go:\d+: `)
+
+// own returns the outcome with only that text which says how it has failed. A word of a known bug in the
+// stack of a panic, or in what a test has logged before it ends, would otherwise accept another bug.
+func (o *Outcome) own() *Outcome {
+	text := o.Text
+	switch {
+	case strings.HasPrefix(strings.TrimPrefix(text, "violated: "+o.Key+"\n"), "panic: "):
+		if end := strings.Index(text, "\n\n"); end >= 0 {
+			text = text[:end]
+		}
+	case strings.HasPrefix(o.Key, "failed ") && strings.HasSuffix(o.Key, ")") && !strings.Contains(text, "[rapid]"): // by Fatal
+		if lines := logLine.FindAllStringIndex(text, -1); len(lines) > 0 {
+			text = text[lines[len(lines)-1][0]:]
+		}
+	default:
+		return o
+	}
+	return &Outcome{Key: o.Key, Former: o.Former, Text: text + "\n" + o.Key}
 }
 
 func (o *Outcome) matches(pattern *regexp.Regexp) bool {

@@ -30,6 +30,8 @@ const (
 	FailedSync         Default = "failed sync"
 	InconclusiveOutage Default = "inconclusive outage"
 	UndecidedSearches  Default = "undecided searches"
+	KnownCauses        Default = "known causes"
+	RemovedChecks      Default = "removed checks"
 	StaleConsequents   Default = "stale consequents"
 	ProtobufFields     Default = "protobuf fields"
 )
@@ -64,6 +66,8 @@ var table = []row{
 	{Default: FailedSync, after: release3756d54, words: "data that is readable but not durable after a failed fsync"},
 	{Default: InconclusiveOutage, after: release3756d54, words: "an error if an outage may explain a failure"},
 	{Default: UndecidedSearches, after: release3756d54, words: "an error if no run is decided"},
+	{Default: KnownCauses, after: release3756d54, words: "an error if a known scenario fails with less than it states"},
+	{Default: RemovedChecks, after: release3756d54, words: "an error if a scenario's checks are gone"},
 	{Default: StaleConsequents, after: release3756d54, words: "obligations that an outdated fulfill does not meet"},
 	{Default: ProtobufFields, after: release3756d54, words: "the hidden fields and the oneof results of protobuf messages in package calls"},
 }

@@ -218,6 +218,11 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		return o, err
 	}
 	played.Settings, played.Args = choicesOf(j)
+	if !e.DefaultOutage {
+		if played.LongestOutage = e.LongestOutage; e.LongestOutage == 0 {
+			played.LongestOutage = -1
+		}
+	}
 	e.played, j.Watch.Census = j.Scenario, e.request.Census
 	var output []byte
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {

@@ -1,0 +1,221 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A search must not pass by missing what is already known to fail. So it also runs the failures of earlier
+// campaigns, the runs that those could not account for, and the scenarios in testdata.
+
+// resumeKept takes up the runs that have made an earlier search inconclusive, if they still fail.
+func (s *search) resumeKept(ctx context.Context) error {
+	defer s.triage.runner.Fresh()
+	entries, err := os.ReadDir(s.Folder.kept())
+	for _, e := range entries {
+		f, err := LoadFailure(filepath.Join(s.Folder.kept(), e.Name()))
+		if err != nil || !f.Steps || len(f.Damaged) > 0 || !s.sameTarget(f) { // it is only an example
+			continue
+		}
+		excused := f.Name == s.keptName(wire.Excused, f.Key)
+		if !excused && (f.Name != s.keptName(wire.Unexamined, f.Key) || len(s.knownCauses(f.Key)) == 0) {
+			continue
+		}
+		o, err := s.triage.runner.Run(ctx, f.Input, false)
+		if err == nil {
+			err = os.RemoveAll(f.Dir) // it is kept again if the doubt remains
+		}
+		switch {
+		case err != nil:
+			return err
+		case !o.FailsWith(f.Key) || o.Played == nil || !s.triage.selects(&o):
+		case !excused:
+			s.addRepeat(job{run: o})
+		case o.Played.LongestOutage == 0:
+			s.addAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
+		case longestOutage(repro.ScenarioOf(f.Input, s.desc)) <= o.Played.LongestOutage:
+			s.addSuspect(suspect{Outcome: o}, true)
+		}
+	}
+	return ignoreMissing(err)
+}
+
+// longestOutage returns how long the outage of a scenario lasts. One until the recovery counts as the shortest
+// limit with which a search makes those.
+func longestOutage(s *scenario.Scenario) time.Duration {
+	for _, step := range s.Steps {
+		if step.Outage && step.For > 0 {
+			return step.For
+		}
+	}
+	return time.Minute
+}
+
+// recheck runs the failures of earlier campaigns that this one has not come across, and then the scenarios
+// in testdata. Only a search without a failure of its own reports those that fail.
+func (s *search) recheck(ctx context.Context) error {
+	passing := len(s.found) == 0
+	defer s.triage.runner.Fresh()
+	for _, key := range slices.Sorted(maps.Keys(s.triage.known)) {
+		for _, f := range s.triage.known[key] {
+			if !s.dueAgain(f) || !passing && (f.Fault == wire.Hang || !f.Fixed.IsZero()) { // a hang costs the timeout
+				continue
+			}
+			if err := s.recheckFailure(ctx, f, passing); err != nil {
+				return err
+			}
+		}
+	}
+	if len(s.found) > 0 || !s.desc.IsCluster() {
+		return nil
+	}
+	return s.recheckScenarios(ctx)
+}
+
+// dueAgain reports whether a run of an earlier failure would tell anything new. That it passes because it is
+// known now does not make it fixed.
+func (s *search) dueAgain(f *Failure) bool {
+	return f.Hits > 0 && len(f.Damaged) == 0 && s.sameTarget(f) && s.triage.counts(f)(f.Text) && !s.isKnownScenario(f.Scenario) &&
+		!slices.ContainsFunc(s.found, func(found *Failure) bool { return found.Name == f.Name })
+}
+
+// sameTarget reports whether a failure was found with the build flags and the settings of this campaign.
+func (s *search) sameTarget(f *Failure) bool {
+	now := &s.Folder.info
+	return f.Changed == now.Changed && slices.Equal(f.Aims, now.Aims) && slices.Equal(f.Env, now.Env) && slices.Equal(f.Set, now.Set) &&
+		(f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir)))
+}
+
+// recheckFailure records whether an earlier failure is fixed. One that was gets a single run, which notices
+// that the fix has been reverted.
+func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (err error) {
+	r, wasFixed := s.triage.runner, !f.Fixed.IsZero()
+	r.Fresh()
+	var o wire.Outcome
+	if wasFixed {
+		o, err = r.Run(ctx, f.Input, false)
+	} else {
+		o, err = repro.Again(ctx, r.harness(s.desc), f.Input, f.Scenario, f.Flaky())
+	}
+	switch {
+	case errors.As(err, new(*repro.NotJudged)), errors.Is(err, errBusy):
+		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(err.Error()))
+		return nil
+	case err != nil, o.Skipped:
+		return err
+	case o.Fault == wire.OK && !wasFixed:
+		s.Logf("%s is fixed: it no longer fails", f.Name)
+		return f.setFixed(time.Now().UTC().Truncate(time.Second))
+	}
+	if counts, err := s.counts(ctx, o); !counts || !report {
+		return err
+	}
+	if !o.FailsWith(f.Key) {
+		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, o))
+		return nil
+	}
+	if wasFixed {
+		err = f.setFixed(time.Time{})
+	}
+	s.reportAgain(f)
+	return err
+}
+
+// recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
+// that need another build, or faults that the harness does not allow. ijongo test judges them all.
+func (s *search) recheckScenarios(ctx context.Context) error {
+	var own scenario.Scenario
+	s.Folder.info.Stamp(&own, s.Target.Dir, wire.Outcome{})
+	dir := ScenarioDir(s.Target.Dir, s.Target.Name)
+	entries, _ := os.ReadDir(dir) // most targets have none
+	for _, e := range entries {
+		name, isScenario := strings.CutSuffix(e.Name(), ScenarioExt)
+		text, _ := textfile.Read(filepath.Join(dir, e.Name()), scenario.MaxSize)
+		stored, err := scenario.Parse(text)
+		if !isScenario || err != nil || len(s.Folder.info.Set) > 0 || !sameBuild(stored.Build, own.Build) || s.isKnownScenario(string(text)) {
+			continue
+		}
+		o, err := s.triage.runner.Run(ctx, stored.Format(), false)
+		counts := false
+		if err == nil && o.Played != nil && !o.Played.BeyondLimits {
+			counts, err = s.counts(ctx, o)
+		}
+		if err != nil {
+			return err
+		}
+		if counts {
+			return s.reportScenario(ctx, name, filepath.Join(dir, e.Name()), o)
+		}
+	}
+	return nil
+}
+
+// sameBuild reports whether a scenario with some flags runs as it should in a campaign with others.
+func sameBuild(stored, own scenario.Build) bool {
+	if stored.Known == "" {
+		own.Known = ""
+	}
+	return string((&scenario.Scenario{Build: stored}).Format()) == string((&scenario.Scenario{Build: own}).Format())
+}
+
+// reportScenario reports the failing run of the scenario in a file, which stays as it is.
+func (s *search) reportScenario(ctx context.Context, name, file string, o wire.Outcome) error {
+	f, err := s.triage.establish(ctx, s.triage.runner, o)
+	if f == nil {
+		s.setAside(aside(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
+		return err
+	}
+	f.Name, f.ScenarioFile, f.committed = nameOf(f.Key+"\x00"+name, f.Key), file, true
+	if err := s.triage.write(f); err != nil {
+		return err
+	}
+	s.reportAgain(f)
+	return nil
+}
+
+// counts reports whether a run has failed in a way that no person has accepted.
+func (s *search) counts(ctx context.Context, o wire.Outcome) (bool, error) {
+	if o.Fault == wire.OK || !s.triage.selects(&o) {
+		return false, nil
+	}
+	known, err := s.IsKnown(ctx, s.triage.runner, s.desc, o)
+	return !known && err == nil, err
+}
+
+// reportAgain adds a failure to the result that is recorded already.
+func (s *search) reportAgain(f *Failure) {
+	s.addFailure(f)
+	s.write(line{Type: "failure", Failure: f})
+	s.Minimized(f)
+}
+
+func unlessCanceled(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return nil
+	}
+	return err
+}
+
+// setFixed records since when a stored failure passes, or with the zero time that it fails again. Its other
+// files stay as they are.
+func (f *Failure) setFixed(since time.Time) error {
+	r, _, err := readRecord(f.Dir)
+	if err != nil {
+		return ignoreMissing(err) // the user has removed it meanwhile
+	}
+	f.Fixed, r.Fixed = since, since
+	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
+}
