@@ -61,7 +61,7 @@ func (s *search) classify(c *candidate, o *wire.Outcome) {
 	case o.Skipped, ran.Withdrawn != nil, ran.LeftOut != "", ran.Workloads != nil && ran.Workloads.Undecided > 0:
 		s.stats.silent++
 	}
-	if o.Fault == wire.OK && len(ran.Passed) > 0 {
+	if o.Fault == wire.OK && ran.Known {
 		s.stats.known++
 	}
 }
@@ -106,8 +106,8 @@ func (s *search) sendAside(a *wire.Aside) {
 func (s *search) reported(c *candidate, o *wire.Outcome) wire.Outcome {
 	found := *o
 	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
-	if e := s.run.executor; e != nil {
-		found.Played = e.Read(found.Input)
+	if r := s.run.reader; r != nil {
+		found.Played = r.Read(found.Input)
 	}
 	return found
 }

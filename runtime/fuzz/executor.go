@@ -1,7 +1,6 @@
 package fuzz
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -26,7 +25,7 @@ func HookExecutor(f *testing.F, e run.Executor) {
 // use makes an executor the function under test.
 func (r *runner) use(e run.Executor) {
 	r.steerer, r.call = e.Steerer(), func(_ *testing.T, input []byte) { r.execute(e, input) }
-	r.executor = e
+	r.reader, _ = e.(run.Reader)
 	r.reviser, _ = e.(run.Reviser)
 }
 
@@ -49,9 +48,8 @@ func (r *runner) execute(e run.Executor, input []byte) {
 
 // note counts what an executor says of a run.
 func (s *stats) note(o *run.Outcome) {
-	s.steps, s.idle = s.steps+uint64(o.Steps), s.idle+uint64(o.Idle)
-	if w := o.Withdrawn; w != nil && s.excused == "" {
-		s.excused = fmt.Sprintf("%q failed %s", w.Check, w.Why)
+	if s.steps, s.idle = s.steps+uint64(o.Steps), s.idle+uint64(o.Idle); s.excused == "" {
+		s.excused = o.Excused
 	}
 	if s.leftOut == "" {
 		s.leftOut = o.LeftOut

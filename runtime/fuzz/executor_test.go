@@ -29,9 +29,8 @@ type fakeExecutor struct {
 	err     error
 }
 
-func (e *fakeExecutor) Steerer() run.Steerer   { return &e.thirdRun }
-func (*fakeExecutor) Read([]byte) *wire.Played { return nil }
-func (*fakeExecutor) CPU() time.Duration       { return 0 }
+func (e *fakeExecutor) Steerer() run.Steerer { return &e.thirdRun }
+func (*fakeExecutor) CPU() time.Duration     { return 0 }
 
 func (e *fakeExecutor) Run(r *run.Request) (run.Outcome, error) {
 	if !r.Steered {

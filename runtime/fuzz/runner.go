@@ -45,12 +45,12 @@ type runner struct {
 	known  passing
 
 	// Of a target that has an executor:
-	executor run.Executor
-	steerer  run.Steerer // or nil
-	reviser  run.Reviser // or nil
-	request  run.Request // of the run in progress; the driver fills it in
-	outcome  run.Outcome
-	aborted  error // why that run could not be made
+	reader  run.Reader  // or nil
+	steerer run.Steerer // or nil
+	reviser run.Reviser // or nil
+	request run.Request // of the run in progress; the driver fills it in
+	outcome run.Outcome
+	aborted error // why that run could not be made
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
@@ -151,6 +151,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
+	r.outcome.Known = len(r.outcome.Passed) > 0
 	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:

@@ -14,8 +14,6 @@ type Executor interface {
 	Run(*Request) (Outcome, error)
 	// Steerer returns the executor's own search, or nil.
 	Steerer() Steerer
-	// Read returns the scenario of an input, its machines and its values, without a run. It may return nil.
-	Read(input []byte) *wire.Played
 	// CPU returns the time used by child processes that have not been reaped.
 	CPU() time.Duration
 }
@@ -36,6 +34,12 @@ type Reviser interface {
 	Revise(input []byte, kept int) []byte
 }
 
+// A Reader is an Executor whose inputs stand for scenarios.
+type Reader interface {
+	// Read returns the scenario of an input, its machines and its values, without a run. It may return nil.
+	Read(input []byte) *wire.Played
+}
+
 // A Request asks for one run.
 type Request struct {
 	wire.Request
@@ -53,8 +57,10 @@ type Outcome struct {
 	Played      *wire.Played
 	Timeline    []wire.Record   // if the request has Trace
 	Unstable    string          // what differed when the executor repeated the run
-	Passed      []Failure       // the known ones that it has gone past, one of each key
+	Known       bool            // it has gone past a known failure
+	Passed      []Failure       // those failures, one of each key
 	Withdrawn   *Withdrawal     // it has ended with a failure that does not count
+	Excused     string          // that failure and the reason, in words
 	LeftOut     string          // why the input, a stored scenario, was not run
 	Unsimulated string          // what C code has asked for that the simulator does not have
 	Workloads   *wire.Workloads // nil if the cluster has none
