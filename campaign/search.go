@@ -112,7 +112,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		defer cancel()
 	}
 	s.halt = halt
-	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})
+	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal, s.desc.Defaults}})
 	for _, o := range s.Suspects {
 		s.addSuspect(suspect{Outcome: o}, false)
 	}
@@ -444,7 +444,8 @@ type Start struct {
 	Seed     uint64
 	Workers  int
 	Feedback []string
-	Goal     string `json:",omitempty"`
+	Goal     string   `json:",omitempty"`
+	Defaults []string `json:",omitempty"` // see [wire.Description.Has]
 }
 
 func (s *search) report() Progress {

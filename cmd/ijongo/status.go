@@ -28,6 +28,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
 	why := flags.Bool("why", false, "print which annotations helped instead")
+	byVerdict := flags.Bool("verdict", false, "exit as the search of a directory did, whichever runtime its module requires")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
 	if err := parseFlags(flags, args); err != nil {
@@ -59,7 +60,9 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
 		for _, s := range all {
-			sum = sum.And(verdict.Verdict(s.Verdict()))
+			if *byVerdict || s.Start != nil && slices.Contains(s.Start.Defaults, wire.StatusVerdict) {
+				sum = sum.And(verdict.Verdict(s.Verdict()))
+			}
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)

@@ -9,6 +9,7 @@ const (
 	UndecidedSearches  = string(defaults.UndecidedSearches)  // a search in which no run is decided is inconclusive
 	KnownCauses        = string(defaults.KnownCauses)        // a known scenario that fails with less than it states is an error
 	RemovedChecks      = string(defaults.RemovedChecks)      // a scenario does not pass in a harness that has lost its clients and checks
+	StatusVerdict      = string(defaults.StatusVerdict)      // ijongo status exits as the search did
 )
 
 // Has reports whether the target has a default. That depends on the version of the runtime that its

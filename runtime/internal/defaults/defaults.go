@@ -32,6 +32,7 @@ const (
 	UndecidedSearches  Default = "undecided searches"
 	KnownCauses        Default = "known causes"
 	RemovedChecks      Default = "removed checks"
+	StatusVerdict      Default = "status verdict"
 	StaleConsequents   Default = "stale consequents"
 	ProtobufFields     Default = "protobuf fields"
 )
@@ -50,6 +51,7 @@ type row struct {
 	after     string // the last release that lacks it
 	words     string // for the user, after "adds"
 	anyTarget bool   // it does not only concern clusters
+	required  bool   // a module without a requirement lacks it, as it could not keep the earlier behavior otherwise
 }
 
 var table = []row{
@@ -68,6 +70,7 @@ var table = []row{
 	{Default: UndecidedSearches, after: release3756d54, words: "an error if no run is decided"},
 	{Default: KnownCauses, after: release3756d54, words: "an error if a known scenario fails with less than it states"},
 	{Default: RemovedChecks, after: release3756d54, words: "an error if a scenario's checks are gone"},
+	{Default: StatusVerdict, after: release3756d54, words: "the verdict as the exit code of status", anyTarget: true, required: true},
 	{Default: StaleConsequents, after: release3756d54, words: "obligations that an outdated fulfill does not meet"},
 	{Default: ProtobufFields, after: release3756d54, words: "the hidden fields and the oneof results of protobuf messages in package calls"},
 }
@@ -80,7 +83,7 @@ var Required string
 func (d Default) On() bool {
 	for i := range table {
 		if table[i].Default == d {
-			return isAfter(Required, table[i].after)
+			return isAfter(Required, table[i].after) && (Required != "" || !table[i].required)
 		}
 	}
 	panic("defaults: no row for " + string(d))
@@ -105,7 +108,7 @@ func Advise(note string, isCluster bool, overridden map[Default]bool) string {
 			lacking = append(lacking, r.words)
 		}
 	}
-	if len(lacking) == 0 {
+	if len(lacking) == 0 || Required == "" {
 		return note
 	}
 	if note != "" {

@@ -69,8 +69,12 @@ func TestAdvise(t *testing.T) {
 	if got := Advise("", true, map[Default]bool{Outages: true}); strings.Contains(got, "long outages") {
 		t.Errorf("for a cluster with its own outages: %s", got)
 	}
-	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped (run go get ") {
+	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped, the verdict as the exit code of status (run go get ") {
 		t.Errorf("for another target: %s", got)
+	}
+	require(t, "")
+	if got := Advise("", false, nil); got != "" || StatusVerdict.On() {
+		t.Errorf("without a requirement, status has the verdict: %v, and the advice is %q", StatusVerdict.On(), got)
 	}
 }
 
