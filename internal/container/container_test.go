@@ -10,7 +10,8 @@ import (
 
 func TestCommand(t *testing.T) {
 	const (
-		docker  = "docker run --rm --init --tmpfs /dev/shm:exec,size=2g -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
+		shm     = "/dev/shm:exec,size=2g"
+		docker  = "docker run --rm --init --tmpfs " + shm + " -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
 		install = " golang:1.27 sh -c 'go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 && exec ijongo "
 	)
 	for _, c := range []struct {
@@ -29,8 +30,12 @@ func TestCommand(t *testing.T) {
 		{"windows", `D:\`, `D:\`, []string{"test"}, `D:\:/src -w /src` + install + `test'`},
 	} {
 		exists := func(name string) bool { return strings.HasPrefix(name, "testdata") }
-		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != docker+c.want {
-			t.Errorf("got  %s\nwant %s", got, docker+c.want)
+		want := docker + c.want
+		if c.goos == "windows" { // in PowerShell a comma makes an array
+			want = strings.Replace(want, shm, "'"+shm+"'", 1)
+		}
+		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
 }
