@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -73,7 +74,7 @@ func equalsReplay(t *testing.T, r *Runner, steps []string) *wire.Played {
 
 // growTree plays scenarios that each begin like an earlier one.
 func growTree(t *testing.T, r *Runner, n int) {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := rand.New(rand.NewPCG(testseed.Of(1), 2))
 	actions := []string{"wait", "kill a for 1ms", "powercut a for 50ms", "powercut b for 600ms", "kill b for 200ms", "pause a for 300ms", "partition a from b for 200ms"}
 	played := [][]string{nil}
 	for range n {
@@ -162,7 +163,7 @@ func TestBranches(t *testing.T) {
 	t.Run("living snapshots are charged", func(t *testing.T) {
 		r := runner("FuzzFiles")
 		p, err := r.target.launch(wire.Config{
-			Mode: wire.Search, Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 40,
+			Mode: wire.Search, Seed: testseed.Of(0), Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 40,
 			Feedback: []string{"archive"}, Steer: wire.SteerOn, AtOnce: true,
 		}, nil)
 		if err != nil {

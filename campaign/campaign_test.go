@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -25,7 +26,7 @@ func config(t *testing.T, how string) (Config, *news) {
 	return Config{
 		Target: Target{Binary: os.Args[0], Dir: t.TempDir(), Name: "FuzzTarget"},
 		Folder: open(t, t.TempDir()),
-		Execs:  5000, Seed: 1, Workers: 1, Timeout: 30 * time.Second,
+		Execs:  5000, Seed: testseed.Of(1), Workers: 1, Timeout: 30 * time.Second,
 		Logf: n.add,
 	}, n
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
@@ -75,7 +76,7 @@ func TestCoverageIsResumed(t *testing.T) {
 	c, _ := covering(t, "")
 	first := mustRun(t, c)
 	before := profile(t, c)
-	c.Seed, c.Edges = 2, testEdges()
+	c.Seed, c.Edges = testseed.Of(2), testEdges()
 	second := mustRun(t, c)
 	after := profile(t, c)
 	if after.Runs != before.Runs+second.Runs || after.Time < before.Time || second.Bins != first.Bins || second.Before != before.Time {

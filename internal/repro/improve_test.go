@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -54,7 +55,7 @@ func trioModel(fails func(*trio) bool) *model {
 		c, o, it := &trio{leader: string(rune('a' + s.Seed%3))}, outcome(""), ""
 		var acted []time.Duration
 		for i, step := range s.Steps {
-			if c.luck = rand.New(rand.NewPCG(s.Seed, step.Seed)); step.When != nil && step.When.Name != "applies" {
+			if c.luck = rand.New(rand.NewPCG(testseed.Of(s.Seed), step.Seed)); step.When != nil && step.When.Name != "applies" {
 				o = missed(s, i)
 				break
 			}
@@ -184,7 +185,7 @@ func TestShrinkDelaysARace(t *testing.T) {
 }
 
 func TestShrinkThinsOperations(t *testing.T) {
-	rng, steps := rand.New(rand.NewPCG(3, 4)), []string{"after 5ms: do create on a"}
+	rng, steps := rand.New(rand.NewPCG(testseed.Of(3), 4)), []string{"after 5ms: do create on a"}
 	for i := range 60 {
 		steps = append(steps, fmt.Sprintf("after 5ms: do other%d on a", rng.IntN(12)))
 		if i == 30 {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -56,13 +57,13 @@ func (h *history) take(s scenario.Step) {
 	}
 	sum := fnv.New64()
 	fmt.Fprint(sum, h.luck, s, s.Seed)
-	h.luck = rand.New(rand.NewPCG(sum.Sum64(), 1)).Uint64()
+	h.luck = rand.New(rand.NewPCG(sum.Sum64(), testseed.Of(1))).Uint64()
 }
 
 // padded returns a scenario of n steps, as a search writes them. The needed ones are among them in
 // order, and the last of these ends it.
 func padded(n int, needed ...string) *scenario.Scenario {
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := rand.New(rand.NewPCG(testseed.Of(1), 2))
 	noise := []string{"after 300ms: wait", "after 150ms: pause b for 1s", "when tick: wait", "when tick: after 3ms, powercut it for 1s"}
 	places := append(rng.Perm(n - 1)[:len(needed)-1], n-1)
 	text := "ijongo scenario 1\nwatch all\nat 1s: wait\n"

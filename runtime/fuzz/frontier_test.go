@@ -5,6 +5,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // The cross has these visits, and two holes:
@@ -13,7 +14,7 @@ import (
 //	20   .
 //	30   .
 func TestTheFrontierIsWhereHolesAre(t *testing.T) {
-	g, r := declaredItems(testItems()[0]), mutate.NewRNG(1, 0, 0)
+	g, r := declaredItems(testItems()[0]), mutate.NewRNG(testseed.Of(1), 0, 0)
 	g.notes.aimed = true
 	a := newArchive(g.notes, g)
 	for bin, visits := range map[int]int{0: 10, 1: 20, 2: 20, 4: 30} {

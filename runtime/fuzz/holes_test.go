@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // items are a cross of two points, the transitions of one and a sequence.
@@ -103,7 +104,7 @@ func TestHolesAreDrawnByWeight(t *testing.T) {
 	if got := fmt.Sprint(g.all[0].holes); got != "[5]" {
 		t.Errorf("holes of the cross: %s", got)
 	}
-	r, drawn := mutate.NewRNG(1, 0, 0), map[string]int{}
+	r, drawn := mutate.NewRNG(testseed.Of(1), 0, 0), map[string]int{}
 	for n := 0; n < 8000; n++ {
 		drawn[g.drawItem(r).kind]++
 	}
@@ -140,11 +141,11 @@ func TestTowardsIsTheRarestOfTheNearest(t *testing.T) {
 	for bin := uint64(0); bin < 5; bin++ {
 		hit(g, bin, 1) // but 2*1
 	}
-	if c, _, _ := a.towards(mutate.NewRNG(1, 0, 0)); c == nil || c.visits != 20 || c.picks != 1 {
+	if c, _, _ := a.towards(mutate.NewRNG(testseed.Of(1), 0, 0)); c == nil || c.visits != 20 || c.picks != 1 {
 		t.Errorf("%+v", c)
 	}
 	hit(g, 5, 1)
-	if c, _, _ := a.towards(mutate.NewRNG(1, 0, 0)); c != nil {
+	if c, _, _ := a.towards(mutate.NewRNG(testseed.Of(1), 0, 0)); c != nil {
 		t.Errorf("towards nothing: %+v", c)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // kinds are the first bytes of the events.
@@ -48,7 +49,7 @@ func TestMinimizeWithIdleEvents(t *testing.T) {
 
 func TestMinimizeKeepsTheEventsThatMatter(t *testing.T) {
 	l := ijon.Layout{Header: 3, Record: 5}
-	r := mutate.NewRNG(1, 0, 0)
+	r := mutate.NewRNG(testseed.Of(1), 0, 0)
 	input := make([]byte, 3+1000*5)
 	r.Fill(input)
 	want := []byte{7, 200, 31, 7}
@@ -106,7 +107,7 @@ func TestMinimizeRemovesEventsThatBelongTogether(t *testing.T) {
 
 func TestMinimizeStaysInItsBudget(t *testing.T) {
 	input := make([]byte, 400)
-	mutate.NewRNG(5, 0, 0).Fill(input)
+	mutate.NewRNG(testseed.Of(5), 0, 0).Fill(input)
 	for budget := 0; budget < 60; budget++ {
 		calls := 0
 		last := input

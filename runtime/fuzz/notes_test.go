@@ -7,6 +7,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 var loudMax, quietMax = ijon.Declare(ijon.VerbMax, "loud max"), ijon.Declare(ijon.VerbMax, "quiet max")
@@ -155,13 +156,13 @@ func TestARetiredSlotGuidesNoMore(t *testing.T) {
 	news := func(value uint64, retired bool) int {
 		return newsOf(s.max, ijon.Slots, ijon.Touch{ID: quietMax, Value: value, Retired: retired})
 	}
-	if news(5, false) != 1 || news(4, false) != 0 || s.max.pick(mutate.NewRNG(1, 0, 0)) == nil {
+	if news(5, false) != 1 || news(4, false) != 0 || s.max.pick(mutate.NewRNG(testseed.Of(1), 0, 0)) == nil {
 		t.Error("a slot does not guide")
 	}
 	if news(4, true) != 1 {
 		t.Error("the run that reaches enough is no news")
 	}
-	if news(9, true) != 0 || news(9, false) != 0 || s.max.pick(mutate.NewRNG(1, 0, 0)) != nil {
+	if news(9, true) != 0 || news(9, false) != 0 || s.max.pick(mutate.NewRNG(testseed.Of(1), 0, 0)) != nil {
 		t.Error("a retired slot still guides")
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // built is the directory of the binary.
@@ -78,6 +79,7 @@ func startIn(t *testing.T, dir string, config wire.Config, env ...string) *proce
 		}
 		t.Cleanup(func() { shared.Close() })
 	}
+	config.Seed = testseed.Of(config.Seed)
 	text, err := json.Marshal(config)
 	if err != nil {
 		t.Fatal(err)

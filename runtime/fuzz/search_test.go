@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // A campaign is a search in this process, on a function of the test.
@@ -39,9 +40,10 @@ func conductAs(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout,
 	return conductWith(t, host, config, l, fn, tune)
 }
 
-// conductWith leaves the configuration as it is.
+// conductWith changes nothing in the configuration but for the shift of its seed.
 func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
 	t.Helper()
+	config.Seed = testseed.Of(config.Seed)
 	ijon.Schedule(l)
 	ijon.Enable()
 	path := filepath.Join(t.TempDir(), "shared")

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // TestSecondRunsHaveATenth: not so many runs are made twice as bring something,
@@ -40,7 +41,7 @@ func TestSecondRunsHaveATenth(t *testing.T) {
 // TestAFalseBeliefIsGivenUp: cells that come by chance are barred when a run
 // that goes back to them does not find them, and none is in the corpus.
 func TestAFalseBeliefIsGivenUp(t *testing.T) {
-	noise := mutate.NewRNG(7, 0, 0)
+	noise := mutate.NewRNG(testseed.Of(7), 0, 0)
 	c := conduct(t, t, wire.Config{Seed: 1, Execs: 2000, MaxLen: 400, Feedback: []string{"archive"}}, clusterLayout, func(_ *testing.T, in []byte) {
 		play(in, func(c *cluster, n int) {
 			at := c.sample(n)

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // every has each type that testing.F.Fuzz allows, strings and slices mixed in.
@@ -45,7 +47,7 @@ func TestScalarsStandFirst(t *testing.T) {
 
 func TestAnyBytesDecodeAndSurviveTheTrip(t *testing.T) {
 	s := signature(t, every)
-	r := rand.New(rand.NewSource(1))
+	r := rand.New(rand.NewSource(int64(testseed.Of(1))))
 	for n := 0; n < 2000; n++ {
 		flat := make([]byte, r.Intn(120))
 		r.Read(flat)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 var testLayout = ijon.Layout{Header: 4, Record: 6, Kinds: []ijon.Kind{{Name: "tick", Weight: 8}, {Name: "deliver", Weight: 30}, {Name: "crash", Weight: 1}, {Name: "never", Weight: -1}}}
@@ -32,7 +33,7 @@ func havocOf(m Maker) *havoc {
 // records, and the bytes after the buffer.
 func TestMadeInputsKeepTheirShape(t *testing.T) {
 	const maxLen = 1000
-	for name, m := range makers(NewRNG(1, 0, 0), maxLen) {
+	for name, m := range makers(NewRNG(testseed.Of(1), 0, 0), maxLen) {
 		back := bytes.Repeat([]byte{0xA5}, maxLen+8)
 		buf := back[:0:maxLen]
 		other := &Parent{Data: append([]byte(nil), m.Grow(m.Fresh(buf, 60), 60)...), NewAt: []int{3, 17, 60}}
@@ -61,7 +62,7 @@ func TestMadeInputsKeepTheirShape(t *testing.T) {
 
 // TestLongerInputsAreCut changes entries of a corpus made with a greater limit.
 func TestLongerInputsAreCut(t *testing.T) {
-	for name, m := range makers(NewRNG(1, 0, 0), 100) {
+	for name, m := range makers(NewRNG(testseed.Of(1), 0, 0), 100) {
 		long := make([]byte, 1000)
 		e := &Parent{Data: long}
 		for n := 0; n < 1000; n++ {
@@ -78,7 +79,7 @@ func TestLongerInputsAreCut(t *testing.T) {
 // TestScheduleMutationsAreEventAligned looks for every record of a mutant in
 // its parents: the events that a change does not name are there unshifted.
 func TestScheduleMutationsAreEventAligned(t *testing.T) {
-	s := newScheduler(NewRNG(2, 0, 0), testLayout, 4000, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(2), 0, 0), testLayout, 4000, Vocabulary{})
 	parent := &Parent{Data: append([]byte(nil), s.Fresh(make([]byte, 0, 4000), 100)...), NewAt: []int{50}}
 	other := &Parent{Data: append([]byte(nil), s.Fresh(make([]byte, 0, 4000), 100)...), NewAt: []int{20, 80}}
 	s.parent, s.other = parent, other
@@ -109,7 +110,7 @@ func TestScheduleMutationsAreEventAligned(t *testing.T) {
 // TestSplicesPreferProductiveWindows splices windows of numbered events and
 // counts those that end with the one that is marked.
 func TestSplicesPreferProductiveWindows(t *testing.T) {
-	s := newScheduler(NewRNG(1, 0, 0), ijon.Layout{Record: 1}, 1000, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), ijon.Layout{Record: 1}, 1000, Vocabulary{})
 	other := &Parent{NewAt: []int{57}}
 	for n := byte(1); n <= 100; n++ {
 		other.Data = append(other.Data, n)
@@ -134,7 +135,7 @@ func TestSplicesPreferProductiveWindows(t *testing.T) {
 }
 
 func TestFreshSchedulesDrawKindsBySwarm(t *testing.T) {
-	s := newScheduler(NewRNG(3, 0, 0), testLayout, 1<<16, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(3), 0, 0), testLayout, 1<<16, Vocabulary{})
 	buf := make([]byte, 0, 1<<16)
 	mixes := make(map[string]int)
 	for n := 0; n < 400; n++ {
@@ -154,7 +155,7 @@ func TestFreshSchedulesDrawKindsBySwarm(t *testing.T) {
 }
 
 func TestPrefixIsWholeEvents(t *testing.T) {
-	s := newScheduler(NewRNG(4, 0, 0), testLayout, 4000, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(4), 0, 0), testLayout, 4000, Vocabulary{})
 	in := s.Fresh(make([]byte, 0, 4000), 10)
 	if got := s.Prefix(in, 3); s.Units(got) != 3 || len(got) != 4+3*6 {
 		t.Errorf("%d bytes", len(got))
@@ -176,7 +177,7 @@ func TestStreamsDiffer(t *testing.T) {
 	for seed := uint64(0); seed < 3; seed++ {
 		for worker := 0; worker < 3; worker++ {
 			for restarts := 0; restarts < 3; restarts++ {
-				all = append(all, NewRNG(seed, worker, restarts).Next())
+				all = append(all, NewRNG(testseed.Of(seed), worker, restarts).Next())
 			}
 		}
 	}
@@ -225,7 +226,7 @@ func BenchmarkMutate(b *testing.B) {
 // TestShortInputsArePadded changes inputs that end in a header or in a record:
 // what is there of them stays, and the rest is zero.
 func TestShortInputsArePadded(t *testing.T) {
-	s := newScheduler(NewRNG(5, 0, 0), testLayout, 22, Vocabulary{}) // a header of 4 and three records of 6
+	s := newScheduler(NewRNG(testseed.Of(5), 0, 0), testLayout, 22, Vocabulary{}) // a header of 4 and three records of 6
 	for in, want := range map[string]string{
 		"":               "\x00\x00\x00\x00",
 		"ab":             "ab\x00\x00",
@@ -276,7 +277,7 @@ func TestRetargetRenamesNodes(t *testing.T) {
 // TestRetargetIsAlikeInAWindow looks for mutants in which a node is another one
 // throughout.
 func TestRetargetIsAlikeInAWindow(t *testing.T) {
-	s := newScheduler(NewRNG(6, 0, 0), nodesLayout, 1000, Vocabulary{})
+	s := newScheduler(NewRNG(testseed.Of(6), 0, 0), nodesLayout, 1000, Vocabulary{})
 	parent := []byte{3}
 	for n := 0; n < 20; n++ {
 		parent = append(parent, 0, byte(n%2), 9)
@@ -304,7 +305,7 @@ func TestRetargetIsAlikeInAWindow(t *testing.T) {
 // TestSwarmWithoutWeights: a harness may leave all weights out, and most runs still mix
 // the kinds.
 func TestSwarmWithoutWeights(t *testing.T) {
-	r := NewRNG(1, 0, 0)
+	r := NewRNG(testseed.Of(1), 0, 0)
 	s := newSwarm([]ijon.Kind{{Name: "a"}, {Name: "b"}, {Name: "never", Weight: -1}})
 	mixed := 0
 	for i := 0; i < 100; i++ {

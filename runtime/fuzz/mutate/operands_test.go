@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // TestOperandsAreWrittenInManyForms exchanges numbers in each form, and does
@@ -37,7 +38,7 @@ func TestOperandsOfAScheduleStayInTheirEvent(t *testing.T) {
 	ijon.Begin(1)
 	ijon.StrDist(ijon.Declare(ijon.VerbStrDist, "word"), 0, "EF", "12345")
 	ijon.Run{}.NoteOperands(false)
-	s := newScheduler(NewRNG(1, 0, 0), ijon.Layout{Header: 2, Record: 4}, 100, Vocabulary{Operands: true})
+	s := newScheduler(NewRNG(testseed.Of(1), 0, 0), ijon.Layout{Header: 2, Record: 4}, 100, Vocabulary{Operands: true})
 	s.parent, s.other = &Parent{Operands: ijon.Run{}.Operands(nil)}, None
 	in := []byte("hhEABCEDEFEGHI")
 	replaced := false

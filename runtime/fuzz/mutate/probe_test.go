@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // Random events have kind 0, so the others can be counted.
@@ -15,7 +16,7 @@ var (
 
 func TestProbe(t *testing.T) {
 	const probes = 1000
-	m := New(NewRNG(1, 0, 0), oneKind, 0, Vocabulary{})
+	m := New(NewRNG(testseed.Of(1), 0, 0), oneKind, 0, Vocabulary{})
 	redone, moved := 0, 0
 	for i := 0; i < probes; i++ {
 		input := m.Probe(append(make([]byte, 0, 200), "start"...), undone, []byte("m"))
@@ -34,7 +35,7 @@ func TestProbe(t *testing.T) {
 }
 
 func TestProbeEndsWithTheRoom(t *testing.T) {
-	m := New(NewRNG(1, 0, 0), oneKind, 8, Vocabulary{})
+	m := New(NewRNG(testseed.Of(1), 0, 0), oneKind, 8, Vocabulary{})
 	if input := m.Probe(append(make([]byte, 0, 8), "start"...), undone, nil); len(input) != 8 {
 		t.Errorf("%q, want 8 bytes", input)
 	}

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 // TestLike makes schedules by the recipe of one: most of them have its configuration and
 // its mixture of events.
 func TestLike(t *testing.T) {
 	layout := ijon.Layout{Header: 2, Record: 2, Kinds: []ijon.Kind{{Weight: 1}, {Weight: 1}, {Weight: 1}}}
-	s := New(NewRNG(1, 0, 0), layout, 1<<16, Vocabulary{})
+	s := New(NewRNG(testseed.Of(1), 0, 0), layout, 1<<16, Vocabulary{})
 	buf := make([]byte, 0, 1<<16)
 	var model []byte
 	var r Recipe

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -58,7 +59,7 @@ func play(w *Swarm, t *Tally, n int) (calls []Call) {
 
 // campaign calls a function with each of many runs that share a tally.
 func campaign(each func(calls []Call)) *Tally {
-	all, rng, t := api(), mutate.NewRNG(1, 0, 0), new(Tally)
+	all, rng, t := api(), mutate.NewRNG(testseed.Of(1), 0, 0), new(Tally)
 	for run := 0; run < 400; run++ {
 		each(play(NewSwarm(all, rng, t), t, 30))
 	}
@@ -156,7 +157,7 @@ func TestArgumentsFitAStep(t *testing.T) {
 	for i := 0; i < 8; i++ {
 		o.Args = append(o.Args, Arg{Name: fmt.Sprint("field", i), Values: []string{strings.Repeat("x", 100), "y"}})
 	}
-	w := NewSwarm([]*Operation{o}, mutate.NewRNG(1, 0, 0), new(Tally))
+	w := NewSwarm([]*Operation{o}, mutate.NewRNG(testseed.Of(1), 0, 0), new(Tally))
 	for _, c := range play(w, new(Tally), 200) {
 		if Size(c.Args) > MaxArgs || !o.accepts(c.Args) {
 			t.Fatalf("%d bytes: %v", Size(c.Args), c.Args)
@@ -184,7 +185,7 @@ func TestARivalMeetsTheDelayedCall(t *testing.T) {
 	}
 	meets := 0
 	for seed := uint64(0); seed < draws; seed++ {
-		c := NewSwarm(api(), mutate.NewRNG(seed, 0, 0), new(Tally)).Rival(before, "a")
+		c := NewSwarm(api(), mutate.NewRNG(testseed.Of(seed), 0, 0), new(Tally)).Rival(before, "a")
 		if len(c.Args) > 0 && c.Args[0].Value == "t5" {
 			meets++
 		}

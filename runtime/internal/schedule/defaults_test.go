@@ -13,7 +13,7 @@ import (
 func newFaults(c *Spec) (fills, links int) {
 	all := drawn(c)
 	for seed := 0; seed < 50; seed++ {
-		all["noise"] = append(all["noise"], c.Decode(noise(seed, 200)).Scenario().Steps...)
+		all["noise"] = append(all["noise"], c.Decode(arbitrary(seed, 200)).Scenario().Steps...)
 	}
 	for _, steps := range all {
 		for _, s := range steps {

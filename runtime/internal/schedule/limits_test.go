@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -44,7 +45,7 @@ func TestExceeds(t *testing.T) {
 
 func TestGrace(t *testing.T) {
 	c := &Spec{Machines: []string{"a"}, Faults: fault.Stop, Grace: 20 * time.Second}
-	r, stops := mutate.NewRNG(1, 0, 0), 0
+	r, stops := mutate.NewRNG(testseed.Of(1), 0, 0), 0
 	for i := 0; i < 50; i++ {
 		if s := c.Draw(r, 1, State{Now: time.Second}); s.Verb == scenario.Stop {
 			if stops++; s.By != c.Grace {

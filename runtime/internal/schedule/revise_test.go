@@ -11,12 +11,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // fresh returns inputs as the engine makes them.
 func fresh(c *Spec, n int) (inputs [][]byte) {
-	maker := mutate.New(mutate.NewRNG(1, 0, 0), c.Layout(), 0, mutate.Vocabulary{})
+	maker := mutate.New(mutate.NewRNG(testseed.Of(1), 0, 0), c.Layout(), 0, mutate.Vocabulary{})
 	for len(inputs) < n {
 		inputs = append(inputs, maker.Fresh(make([]byte, 0, maxInput), 25))
 	}
@@ -68,7 +69,7 @@ func TestReviseKeepsTheBase(t *testing.T) {
 }
 
 func TestNoWindowOnAPlainMachine(t *testing.T) {
-	c, r, windows := shapes[2].spec(masks[0]), mutate.NewRNG(1, 0, 0), map[string]bool{}
+	c, r, windows := shapes[2].spec(masks[0]), mutate.NewRNG(testseed.Of(1), 0, 0), map[string]bool{}
 	for _, input := range fresh(c, 50) {
 		for _, s := range append(c.Decode(c.Revise(input, 0, 0b101, nil)).Scenario().Steps, c.Draw(r, 1, State{Plain: 0b101})) {
 			if s.When != nil {
@@ -122,7 +123,7 @@ func TestRevisedOutages(t *testing.T) {
 
 // search returns the outages of runs that cost 1000, and so much for each second of an outage.
 func search(o *Outages, runs int, perSecond float64) (outages []time.Duration, worstShare float64) {
-	r, all, long := mutate.NewRNG(1, 0, 0), 0.0, 0.0
+	r, all, long := mutate.NewRNG(testseed.Of(1), 0, 0), 0.0, 0.0
 	for n := 0; n < runs; n++ {
 		d := o.Draw(r, DefaultOutage)
 		cost := 1000 + perSecond*d.Seconds()
@@ -168,7 +169,7 @@ func TestOutagesOutlastTimers(t *testing.T) {
 
 // drawn returns the steps of some revised schedules, and as many that are drawn one by one.
 func drawn(c *Spec) map[string][]scenario.Step {
-	r, all := mutate.NewRNG(1, 0, 0), map[string][]scenario.Step{}
+	r, all := mutate.NewRNG(testseed.Of(1), 0, 0), map[string][]scenario.Step{}
 	for _, input := range fresh(c, 100) {
 		for _, s := range c.Decode(c.Revise(input, 0, 0, &Outages{credit: 1})).Scenario().Steps {
 			all["decoded"], all["drawn"] = append(all["decoded"], s), append(all["drawn"], c.Draw(r, 1, State{}))

@@ -8,12 +8,16 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// arbitrary is noise for the tests that hold for any bytes. The golden file keeps its seeds.
+func arbitrary(seed, n int) []byte { return noise(int(testseed.Of(uint64(seed))), n) }
+
 func TestPositionWrapsAround(t *testing.T) {
 	for b := 0; b < 256; b++ {
-		input := noise(b, headerBytes+recordBytes)
+		input := arbitrary(b, headerBytes+recordBytes)
 		input[headerBytes] = byte(b)
 		c := shapes[2].spec(fault.All)
 		c.LongestOutage, input[headerBytes+machineByte] = DefaultOutage, 1 // else an outage may only wait
@@ -27,7 +31,7 @@ func TestPositionWrapsAround(t *testing.T) {
 func TestPrefix(t *testing.T) {
 	const events = 7
 	for seed := 0; seed < 200; seed++ {
-		input := noise(seed, 611)
+		input := arbitrary(seed, 611)
 		prefix := shapes[3].convert(fault.All, input[:headerBytes+events*recordBytes]).Steps
 		whole := shapes[3].convert(fault.All, input).Steps
 		if !reflect.DeepEqual(prefix[:events], whole[:events]) {
@@ -42,10 +46,10 @@ func TestPrefix(t *testing.T) {
 // TestStartup: in most runs nothing fails before the servers work.
 func TestStartup(t *testing.T) {
 	const runs = 400
-	c, r := shape{machines: 3, startup: time.Minute}.spec(fault.All), mutate.NewRNG(1, 0, 0)
+	c, r := shape{machines: 3, startup: time.Minute}.spec(fault.All), mutate.NewRNG(testseed.Of(1), 0, 0)
 	early := map[string]int{"decoded": 0, "drawn": 0}
 	for seed := 0; seed < runs; seed++ {
-		for how, s := range map[string]*scenario.Scenario{"decoded": c.Decode(noise(seed, 17)).Scenario(), "drawn": c.Start(r)} {
+		for how, s := range map[string]*scenario.Scenario{"decoded": c.Decode(arbitrary(seed, 17)).Scenario(), "drawn": c.Start(r)} {
 			if s.Steps[0].At < c.Startup {
 				early[how]++
 			}
@@ -92,7 +96,7 @@ from 6s to 7s when rare on a: kill it`))
 // TestDraw: every event is drawn as a valid step, but for those that change how a run begins, and
 // none takes down a machine beyond the limit.
 func TestDraw(t *testing.T) {
-	c, r := shape{machines: 3, versions: 2, mostDown: 1}.spec(fault.All), mutate.NewRNG(1, 0, 0)
+	c, r := shape{machines: 3, versions: 2, mostDown: 1}.spec(fault.All), mutate.NewRNG(testseed.Of(1), 0, 0)
 	drawn := map[scenario.Verb]bool{}
 	for n := 0; n < 2000; n++ {
 		s := c.Start(r)

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -69,6 +70,7 @@ func searchService(t *testing.T, c Config, runs int) (*Search, *service, []Find)
 	m := &service{model: *newLock(1000, false)}
 	c.Spec, _ = serviceSpec(func(s schedule.Setting) string { return s.Values[0] })
 	c.Sites, c.OnlyFaults = make([]ijon.Site, operations), true
+	c.Order = testseed.Of(c.Order)
 	c.Variant, c.RNG, c.Parts = serviceSpec, mutate.NewRNG(1+c.Order, 0, 0), 1
 	s := New(m, c)
 	_, finds := drive(t, s, &m.model, runs)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -18,7 +19,7 @@ func TestAStateOfTheClientsIsOneOfItsOwn(t *testing.T) {
 }
 
 func TestFaultsAtTheClientsNameTheirServer(t *testing.T) {
-	c, at, rng := three(), &Stop{It: 1, Clients: true}, mutate.NewRNG(1, 0, 0)
+	c, at, rng := three(), &Stop{It: 1, Clients: true}, mutate.NewRNG(testseed.Of(1), 0, 0)
 	rows, kills := rowsFor(c), 0
 	for i := range rows {
 		try := rows[i].draw(rng, time.Second)

@@ -7,12 +7,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // sweptAtClients counts the rows that delay a goroutine of the clients, and those that degrade their links.
 func sweptAtClients() (delays, links int) {
-	c, at, rng := three(), &Stop{It: 1, Clients: true, Waits: true}, mutate.NewRNG(1, 0, 0)
+	c, at, rng := three(), &Stop{It: 1, Clients: true, Waits: true}, mutate.NewRNG(testseed.Of(1), 0, 0)
 	c.Clients, c.Faults = true, fault.All
 	rows := rowsFor(c)
 	for i := range rows {

@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -65,7 +66,7 @@ func outagesOf(s *scenario.Scenario) (steps []scenario.Step) {
 
 // swept returns the verbs and targets of all tries that fit at the first machine.
 func swept(c *schedule.Spec, state schedule.State) map[string]bool {
-	all, at, rng := map[string]bool{}, &Stop{State: state}, mutate.NewRNG(1, 0, 0)
+	all, at, rng := map[string]bool{}, &Stop{State: state}, mutate.NewRNG(testseed.Of(1), 0, 0)
 	for _, row := range rowsFor(c) {
 		row := row
 		if try := row.draw(rng, time.Second); try.fits(c, at) {

@@ -7,6 +7,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -27,8 +28,8 @@ func stepsOf(s *Search) wire.Topic { return s.Describe(new(wire.Stats)).Topics[2
 // Campaigns are killed at random, and the next one adopts the corpus in any order, also while it
 // searches. The program may have changed, and snapshots may be lost.
 func TestResumingAtRandom(t *testing.T) {
-	for seed := int64(1); seed <= 4; seed++ {
-		r := rand.New(rand.NewSource(seed))
+	for seed := uint64(1); seed <= 4; seed++ {
+		r := rand.New(rand.NewSource(int64(testseed.Of(seed))))
 		var corpus []Find
 		for life := 0; life < 6; life++ {
 			m, changed := newLock(100, r.Intn(3) > 0), life > 3 && r.Intn(2) == 0

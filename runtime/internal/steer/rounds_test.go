@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -15,7 +16,7 @@ import (
 func operated(t *testing.T, gaps int, each func(*run)) *Search {
 	m := &service{model: *newLock(1000, false)}
 	m.sites = operations
-	c := Config{Variant: serviceSpec, RNG: mutate.NewRNG(1, 0, 0), Parts: 1}
+	c := Config{Variant: serviceSpec, RNG: mutate.NewRNG(testseed.Of(1), 0, 0), Parts: 1}
 	c.Spec, _ = serviceSpec(func(s schedule.Setting) string { return s.Values[0] })
 	for i := 0; i < m.sites; i++ {
 		c.Sites = append(c.Sites, ijon.Site{Func: "m.f", After: "f(" + strconv.Itoa(i) + ")"})

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -33,6 +34,7 @@ func three() *schedule.Spec {
 }
 
 func searchOf(m *model, seed uint64, blind bool) *Search {
+	seed = testseed.Of(seed)
 	return New(m, Config{Topics: modelTopics, Spec: three(), RNG: mutate.NewRNG(seed, 0, 0), Order: seed, Parts: 1, Blind: blind})
 }
 
@@ -165,7 +167,7 @@ func TestInjectionsKeepToMostDown(t *testing.T) {
 	c.MostDown = 1
 	rows := rowsFor(three())
 	for i := range rows {
-		try := rows[i].draw(mutate.NewRNG(1, 0, 0), time.Second)
+		try := rows[i].draw(mutate.NewRNG(testseed.Of(1), 0, 0), time.Second)
 		if want := !try.move.Has(fault.Stops) || try.target == scenario.Named && try.next == 1; try.fits(c, at) != want {
 			t.Errorf("with b down, %v fits: %v", try.action(c, at), !want)
 		}
@@ -174,7 +176,7 @@ func TestInjectionsKeepToMostDown(t *testing.T) {
 
 // TestSweepHasEveryMove: whatever a search may do is swept, or its row says why not.
 func TestSweepHasEveryMove(t *testing.T) {
-	c, at, rng := three(), new(Stop), mutate.NewRNG(1, 0, 0)
+	c, at, rng := three(), new(Stop), mutate.NewRNG(testseed.Of(1), 0, 0)
 	c.Faults, c.Versions[0] = fault.All, []string{"v1", "v2"}
 	c.Operations = []*operation.Operation{{Name: "compact", Weight: 1}}
 	swept, rows := map[scenario.Verb]bool{}, rowsFor(c)

@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
 var (
@@ -29,7 +30,9 @@ var (
 	mere = wire.Layout{}
 )
 
-func mutator(l wire.Layout, seed uint64) *Mutator { return New(l, seed, make([]byte, Room(&l))) }
+func mutator(l wire.Layout, seed uint64) *Mutator {
+	return New(l, testseed.Of(seed), make([]byte, Room(&l)))
+}
 
 // TestInputsFit asks for inputs of any length out of any others: they are whole
 // events, where there are some, and no longer than they may be.
