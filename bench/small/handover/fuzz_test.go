@@ -1,0 +1,18 @@
+package handover
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/runtime/cluster"
+)
+
+func FuzzServer(f *testing.F) {
+	cluster.Fuzz(f, func(c *cluster.Cluster) {
+		harness.Declare(c, Main, "a", "b", "c")
+		c.OneProcess = false
+		harness.Maker(c, "create")
+		harness.Move(c, "move", cluster.OneOf("to", c.Machines()...))
+		harness.Command(c, "status")
+	})
+}
