@@ -128,12 +128,14 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 }
 
 // after returns what is left of a burst after a run from a state. That begins a new one if it has
-// taken another prefix.
+// taken another prefix. Only the first replay is a debt. Without a snapshot each later run replays the
+// prefix again, and that counts as spent, or the burst would never end.
 func (b burst) after(r *run) burst {
+	spent := r.cost
 	if b.prefix != r.from {
-		b = burst{cell: r.start, prefix: r.from}
+		b, spent = burst{cell: r.start, prefix: r.from, debt: burstFactor * r.replayed}, r.cost-r.replayed
 	}
-	if b.debt += burstFactor*r.replayed - (r.cost - r.replayed); b.debt <= 0 || r.found || r.start.nextPrefix() == nil {
+	if b.debt -= spent; b.debt <= 0 || r.found || r.start.nextPrefix() == nil {
 		return burst{}
 	}
 	return b
