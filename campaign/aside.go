@@ -11,7 +11,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// An Aside counts the failing runs of one class and key that a search has not reported as failures.
+// An Aside counts the failing runs of one class and key that a search has not reported as failures, or
+// the runs that have passed the limit of cost at one place.
 type Aside struct {
 	Class wire.Class
 	Key   string
@@ -25,6 +26,8 @@ var asideWords = map[wire.Class]string{
 	wire.Known:      "known",
 	wire.Unsought:   "not sought",
 	wire.Dismissed:  "dismissed",
+	wire.Costly:     "costly",
+	wire.Cut:        "cut short",
 	wire.Excused:    "not counted",
 	wire.Unexamined: "not examined",
 }
@@ -109,6 +112,6 @@ func (all *asides) show(p *Progress) {
 			p.Unexamined += a.Runs
 		}
 	}
-	order := []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Excused, wire.Unexamined}
+	order := []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut}
 	slices.SortStableFunc(p.Aside, func(a, b Aside) int { return slices.Index(order, a.Class) - slices.Index(order, b.Class) })
 }

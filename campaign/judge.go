@@ -31,6 +31,11 @@ func judge(p *Progress, d *wire.Description, ended bool) {
 		p.Doubts = append(p.Doubts, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
 			plural.Of(excused, "run")))
 	}
+	if cut := p.runsOf(wire.Cut); cut > 0 {
+		p.Unaccounted += cut
+		p.Doubts = append(p.Doubts, fmt.Sprintf("the limit of cost has cut %s short of the final checks (replay the run that was kept; if such long runs are right, raise Cluster.CostLimit)",
+			plural.Of(cut, "run")))
+	}
 	if !d.Has(wire.UndecidedSearches) {
 		p.Silent = 0
 	}
@@ -62,14 +67,8 @@ func (p *Progress) runsOf(class wire.Class) (n uint64) {
 
 // untested returns a sentence for each kind of operation that a search has tried in vain.
 func untested(p *Progress, d *wire.Description) (list []string) {
-	if p.Steering != nil {
-		var calls, succeeded uint64
-		for _, o := range p.Steering.Operations {
-			calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
-		}
-		if calls >= enoughCalls && succeeded == 0 {
-			return []string{"no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)"}
-		}
+	if calls, succeeded := p.Steering.Calls(); calls >= enoughCalls && succeeded == 0 {
+		return []string{"no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)"}
 	}
 	if p.Workloads == nil || !d.Has(wire.FailingOperations) {
 		return nil

@@ -30,8 +30,8 @@ func (s *search) resumeKept(ctx context.Context) error {
 		if err != nil || !f.Steps || len(f.Damaged) > 0 || !s.sameTarget(f) { // it is only an example
 			continue
 		}
-		excused := f.Name == s.keptName(wire.Excused, f.Key)
-		if !excused && (f.Name != s.keptName(wire.Unexamined, f.Key) || len(s.knownCauses(f.Key)) == 0) {
+		excused, cut := f.Name == s.keptName(wire.Excused, f.Key), f.Name == s.keptName(wire.Cut, f.Key)
+		if !excused && !cut && (f.Name != s.keptName(wire.Unexamined, f.Key) || len(s.knownCauses(f.Key)) == 0) {
 			continue
 		}
 		o, err := s.triage.runner.Run(ctx, f.Input, false)
@@ -41,6 +41,8 @@ func (s *search) resumeKept(ctx context.Context) error {
 		switch {
 		case err != nil:
 			return err
+		case cut && o.Fault != wire.OK:
+			s.addSuspect(suspect{Outcome: o}, true)
 		case !o.FailsWith(f.Key) || o.Played == nil || !s.triage.selects(&o):
 		case !excused:
 			s.addRepeat(job{run: o})

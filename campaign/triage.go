@@ -25,7 +25,7 @@ const (
 )
 
 // costlyTurns are the scheduling steps of a run that takes seconds. Failing once more confirms it.
-const costlyTurns = 200_000
+const costlyTurns = wire.CostlyTurns
 
 // A suspect is a failing run of the search.
 type suspect struct {
@@ -47,6 +47,19 @@ func (s suspect) answer(stop bool) {
 		default: // it has its answer
 		}
 	}
+}
+
+// affords returns how often a suspect may run again. The runs that confirm a costly one have its
+// limit of cost together, but there is always one.
+func (s suspect) affords() int {
+	if s.Played == nil || s.Played.Cost == nil {
+		return confirmRuns
+	}
+	cost := s.Played.Cost
+	if cost.Turns < costlyTurns || cost.Limit == 0 {
+		return confirmRuns
+	}
+	return int(min(max(cost.Limit/cost.Turns, 1), confirmRuns))
 }
 
 // A triaged is what became of a suspect: a recorded failure, or a note that it is not the cause.
@@ -213,7 +226,11 @@ type confirmation struct {
 // fails in another, that other way is taken.
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c := confirmation{Outcome: s.Outcome}
-	for o, err := range r.Each(ctx, repeated(s.Input, confirmRuns), false) {
+	runs := s.affords()
+	if runs < confirmRuns {
+		r.slow = false // the first run will probably be the only one, so none begins beside it
+	}
+	for o, err := range r.Each(ctx, repeated(s.Input, runs), false) {
 		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
 			return c, err
 		}

@@ -68,7 +68,7 @@ func markdownConclusion(r *campaign.Result) string {
 		return " **The result is inconclusive:** " + quote.Markdown(strings.Join(r.Doubts, "; ")) + "."
 	case r.Unchecked:
 		return " No failure was found, but " + quote.Markdown(unchecked) + "."
-	case len(r.Aside) > 0:
+	case slices.ContainsFunc(r.Aside, func(a campaign.Aside) bool { return a.Class != wire.Costly }):
 		return " No new failure was found."
 	}
 	return " No check fails."
@@ -78,10 +78,16 @@ func markdownConclusion(r *campaign.Result) string {
 // them is. mark sets off the user's text.
 func asideText(a campaign.Aside, dir string, mark func(string) string) string {
 	text := strings.TrimSpace(fmt.Sprintf("%s failed in %s %s", mark(strconv.Quote(a.Key)), plural.Of(a.Runs, "run"), quote.Line(a.Why)))
+	if fate, ok := overrunFates[a.Class]; ok {
+		text = fmt.Sprintf("%s passed the limit of cost %s, and %s", plural.Of(a.Runs, "run"), mark(quote.Line(a.Key)), fate)
+	}
 	if a.File != "" {
 		text += "; kept: " + mark(near(filepath.Join(dir, filepath.FromSlash(a.File))))
 	}
 	return text
 }
+
+// overrunFates say what has become of runs that have passed the limit of cost.
+var overrunFates = map[wire.Class]string{wire.Costly: "went on to the end", wire.Cut: "ended there"}
 
 func asIs(text string) string { return text }

@@ -14,7 +14,7 @@ import (
 
 // moveLines says which operations a search has called in vain, and which settings it has drawn.
 func moveLines(s *wire.Steering) (lines []string) {
-	calls, succeeded := countCalls(s)
+	calls, succeeded := s.Calls()
 	var failing, uncalled []string
 	for _, o := range s.Operations {
 		if name := quote.Line(o.Name); o.Calls == 0 {
@@ -37,14 +37,6 @@ func moveLines(s *wire.Steering) (lines []string) {
 		lines = append(lines, "new clusters by setting: "+strings.Join(fewOf(settingCounts(s.Settings)), "; "))
 	}
 	return lines
-}
-
-// countCalls returns the calls of all operations, and how many of them have succeeded.
-func countCalls(s *wire.Steering) (calls, succeeded uint64) {
-	for _, o := range s.Operations {
-		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
-	}
-	return calls, succeeded
 }
 
 // settingCounts returns a text for each setting, with the runs of its values.

@@ -54,6 +54,12 @@ type Cluster struct {
 	// The default is 30 seconds. An outage adds three times its length, as retries have backed off.
 	Recovery time.Duration
 
+	// CostLimit is how many times the scheduling steps of a usual run one run of a search may take. The
+	// default is 10, and a negative number is no limit. The search reports the runs that pass it, and plays
+	// them to their end while they are few. It cuts any further ones, and is then inconclusive. Raise the
+	// limit for a correct system whose runs are often that long. A replay has no limit.
+	CostLimit int
+
 	// MayExit lets machines panic or exit by themselves. They are then started again
 	// after a second. Otherwise that fails the run, unless the disk was broken. Such
 	// failures are grouped by the panic, or by the last message that the machine printed.
@@ -124,7 +130,9 @@ func (c *Cluster) Always(name string, holds func() error) {
 
 // Finally adds a check that has to hold when all faults are over and the cluster has
 // recovered. It may ask the machines. It is called again until it returns nil, or until
-// the time is up ([Cluster.Recovery]).
+// the time is up ([Cluster.Recovery]). The first 25 pauses last 200 ms. Later ones grow, until the
+// last second, and the last call comes when the time is up. So a check that needs hundreds of calls,
+// as one that takes a single message from a queue does, should make them in a loop of its own.
 func (c *Cluster) Finally(name string, holds func() error) {
 	c.add(&c.spec.Finally, name, holds)
 }

@@ -13,6 +13,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -47,6 +48,9 @@ func (c *Cluster) complete() error {
 	s.Faults, s.MostDown, s.Startup, s.OneProcess = fault.Class(c.Faults), c.MostDown, c.Startup, c.OneProcess
 	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {
 		return fmt.Errorf("a Grace of %v (write 0 to %v)", c.Grace, maxGrace)
+	}
+	if s.CostLimit, s.CutsRuns = c.CostLimit, c.CostLimit > 0 || defaults.CutRuns.On(); c.CostLimit == 0 {
+		s.CostLimit = wire.DefaultCostLimit
 	}
 	s.Recovery, s.MayExit, s.Hear = &c.Recovery, &c.MayExit, c.hear
 	if c.Recovery == 0 {

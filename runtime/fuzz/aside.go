@@ -41,6 +41,7 @@ func (p *passing) take(list []run.Failure) []run.Failure {
 // whether the run has told anything. The failure with which a run ends is left to fail.
 func (s *search) classify(c *candidate, o *wire.Outcome) {
 	ran := &s.run.outcome
+	s.noteOverrun(c)
 	for i := range ran.Passed {
 		f := &ran.Passed[i]
 		if a := s.setAside(wire.Known, ijon.ViolationKey(f.Check, f.State), ""); a != nil {
@@ -58,7 +59,7 @@ func (s *search) classify(c *candidate, o *wire.Outcome) {
 	}
 	switch {
 	case o.Fault != wire.OK:
-	case o.Skipped, ran.Withdrawn != nil, ran.LeftOut != "", ran.Workloads != nil && ran.Workloads.Undecided > 0:
+	case o.Skipped, ran.Withdrawn != nil, ran.LeftOut != "", ran.Overrun != nil && ran.Overrun.Cut, ran.Workloads != nil && ran.Workloads.Undecided > 0:
 		s.stats.silent++
 	}
 	if o.Fault == wire.OK && ran.Known {
@@ -108,6 +109,9 @@ func (s *search) reported(c *candidate, o *wire.Outcome) wire.Outcome {
 	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
 	if r := s.run.reader; r != nil {
 		found.Played = r.Read(found.Input)
+	}
+	if found.Played != nil {
+		found.Played.Cost = &wire.Cost{Turns: ijon.Run{}.Work(), Limit: s.run.outcome.Limit}
 	}
 	return found
 }

@@ -1,26 +1,76 @@
 package fuzz
 
+import (
+	"sort"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
 // A run is costly if it does many times the usual work, as a cluster in a livelock does. Such a
 // run is new in many ways, and each run that goes on from it is costly again. So it teaches the
-// search nothing but its failure, it ends its burst, and its arm pays for all of it.
+// search nothing but its failure, it ends its burst, and its arm pays for all of it. An executor
+// may also end it early.
 const (
-	costlyTimes = 10 // the usual work
-	usualRuns   = 16 // it takes to know what is usual
+	costlyTimes = wire.DefaultCostLimit // the usual work
+	usualRuns   = 16                    // it takes to know what is usual
 )
 
 // usualWork is the mean work of runs. Costly ones count as if they were just not.
-type usualWork struct{ mean, runs float64 }
+type usualWork struct {
+	mean, runs float64 // 0 until usualRuns have been made
+	first      []float64
+}
 
 // add adds a run. It returns how many usual runs that is worth if it is costly, and else 1.
 func (u *usualWork) add(work uint64) (times float64) {
-	if work == 0 { // the harness does not say
-		return 1
-	}
 	w, times := float64(work), 1.0
-	if most := costlyTimes * u.mean; u.runs >= usualRuns && w > most {
+	switch most := costlyTimes * u.mean; {
+	case work == 0: // the harness does not say
+		return 1
+	case u.runs == 0:
+		u.addFirst(w)
+		return 1
+	case w > most:
 		w, times = most, w/u.mean
 	}
 	u.runs++
 	u.mean += (w - u.mean) / u.runs
 	return times
+}
+
+// addFirst adds one of the first runs. Those that are costly are known by the median of all of them.
+func (u *usualWork) addFirst(work float64) {
+	if u.first = append(u.first, work); len(u.first) < usualRuns {
+		return
+	}
+	sort.Float64s(u.first)
+	most := costlyTimes * u.first[usualRuns/2]
+	for _, w := range u.first {
+		if w > most {
+			w = most
+		}
+		u.mean += w / usualRuns
+	}
+	u.runs, u.first = usualRuns, nil
+}
+
+// noteOverrun counts the run in hand if it has passed the executor's limit, and sends the first of
+// each kind to be kept. It tells the executor what is usual now.
+func (s *search) noteOverrun(c *candidate) {
+	s.run.request.Usual = s.usual.mean
+	overrun := s.run.outcome.Overrun
+	if overrun == nil {
+		return
+	}
+	if !c.costly { // the harness has set a lower limit
+		c.costly = true
+		s.stats.costly++
+	}
+	class := wire.Costly
+	if overrun.Cut {
+		class = wire.Cut
+	}
+	if a := s.setAside(class, overrun.Place, ""); a != nil {
+		s.sendExample(a, c, &wire.Outcome{Key: overrun.Place, Text: "the run has passed the limit of cost " + overrun.Place}, nil)
+	}
 }

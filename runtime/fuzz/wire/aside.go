@@ -1,21 +1,23 @@
 package wire
 
-// A Class says why a failing run is not reported as a failure of its search.
+// A Class says why a run that fails, or passes its limit of cost, is not reported as a failure of its search.
 type Class string
 
-// The classes. The first three account for a run, and the others do not.
+// The classes. The first four account for a run, and the others do not.
 const (
 	Known      Class = "known"      // a person has accepted its failure
 	Unsought   Class = "unsought"   // a person has asked for other failures
 	Dismissed  Class = "dismissed"  // the host or the search has caused it, and the code under test has not
+	Costly     Class = "costly"     // it has passed the limit of cost, and has gone on to its end
 	Excused    Class = "excused"    // a long outage may explain it
 	Unexamined Class = "unexamined" // it may or may not have the cause of another failure
+	Cut        Class = "cut"        // it has been ended at the limit of cost, so nobody knows whether it fails
 )
 
 // An Aside counts failing runs of one class and key.
 type Aside struct {
 	Class Class
-	Key   string
+	Key   string // for Costly and Cut, what the runs were doing, such as "during the faults"
 	Why   string `json:",omitempty"` // the first of them has its class, and what to change
 	Runs  uint64
 

@@ -24,6 +24,8 @@ type Played struct {
 
 	Workloads *Workloads `json:",omitempty"`
 
+	Cost *Cost `json:",omitempty"` // of a run that a search reports
+
 	LongestOutage time.Duration `json:",omitempty"` // that the harness has set; negative for none, and 0 if it has left the default
 
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time

@@ -38,6 +38,17 @@ type Steering struct {
 	Differs  string `json:",omitempty"` // the scenario of the first one, with a comment on how
 }
 
+// Calls returns the calls of all operations, and how many of them have succeeded. s may be nil.
+func (s *Steering) Calls() (calls, succeeded uint64) {
+	if s == nil {
+		return 0, 0
+	}
+	for _, o := range s.Operations {
+		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
+	}
+	return calls, succeeded
+}
+
 // An Operation is a move of a harness, and what has come of its calls.
 type Operation struct {
 	Name      string

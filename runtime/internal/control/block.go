@@ -21,6 +21,7 @@ type Block struct {
 	Monitor steer.Monitor
 	Sites   ijon.SiteCounters
 	Steered bool // a search by states learns from the run
+	Limit   Limit
 	Values  ValueLog
 	Census  Census
 	Script  script.Script
@@ -78,7 +79,7 @@ func HeadOf(plan *abi.Plan) *abi.Head {
 // Load puts a script in the control block of a run that has not begun. It touches no more of the
 // sparse file than it needs.
 func (b *Block) Load(s *script.Script) {
-	b.Status, b.Values.used = status{}, 0
+	b.Status, b.Limit, b.Values.used = status{}, Limit{}, 0
 	b.Monitor.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])

@@ -35,6 +35,8 @@ const (
 	StatusVerdict      Default = "status verdict"
 	StaleConsequents   Default = "stale consequents"
 	ProtobufFields     Default = "protobuf fields"
+	BackOff            Default = "back-off"
+	CutRuns            Default = "cut runs"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -73,6 +75,8 @@ var table = []row{
 	{Default: StatusVerdict, after: release3756d54, words: "the verdict as the exit code of status", anyTarget: true, required: true},
 	{Default: StaleConsequents, after: release3756d54, words: "obligations that an outdated fulfill does not meet"},
 	{Default: ProtobufFields, after: release3756d54, words: "the hidden fields and the oneof results of protobuf messages in package calls"},
+	{Default: BackOff, after: release3756d54, words: "longer pauses between the attempts of a final check that keeps failing"},
+	{Default: CutRuns, after: release3756d54, words: "an error if many runs pass the limit of cost"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

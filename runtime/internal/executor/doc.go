@@ -6,5 +6,6 @@
 //	execution.go  pauses a run, so that its script can be rewritten
 //	snapshot.go   freezes a paused run and branches from it; cache.go keeps snapshots
 //	prefix.go     continues a scenario from the snapshot of its longest known prefix
+//	limit.go      bounds the cost of the runs of a search
 //	steer.go      joins the steered search to the engine; steered.go makes its runs
 package executor

@@ -42,7 +42,8 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 	}
 	x := e.newExecution()
 	x.block.Steered = e.steerer != nil
-	if x.block.Load(j.Script); prepare != nil {
+	x.block.Load(j.Script)
+	if e.limiter.impose(&x.block.Limit, j.Written || e.request.Steered); prepare != nil {
 		prepare(x.block)
 	}
 	atomic.StoreUint32(&x.head.Pause, abi.Running)
@@ -71,7 +72,11 @@ func (x *execution) wait() (paused bool, err error) {
 	for {
 		switch state := atomic.LoadUint32(&x.head.Pause); state {
 		case abi.Paused:
-			return true, nil
+			if !x.block.Limit.Measuring {
+				return true, nil
+			}
+			x.block.Limit.Measuring = false
+			x.resume()
 		case abi.RunOver:
 			<-x.over
 			return false, x.err

@@ -46,6 +46,7 @@ type Executor struct {
 	// What a search has learnt of the cluster:
 	outages schedule.Outages
 	windows windows
+	limiter limiter
 	revised bool // the input of the next run
 
 	memLimit int64  // of each process; 0 is none
@@ -168,7 +169,9 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
+	e.limiter.open(request.Usual, e.Spec)
 	o, err = play()
+	e.limiter.describe(&o)
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	denial := e.denial // review may make another run
 	if err == nil {

@@ -148,6 +148,7 @@ func (s *steerer) steer() (o run.Outcome, err error) {
 		if err := s.playBaseline(); err != nil {
 			return o, err
 		}
+		c.limiter.open(c.request.Usual, c.Spec)
 	}
 	played, finds, err := s.search.Run()
 	if err != nil {
@@ -159,7 +160,7 @@ func (s *steerer) steer() (o run.Outcome, err error) {
 	}
 	if c.failure != nil && c.OneProcess {
 		o.Failure, err = s.confirm(o.Input)
-	} else if s.checker.due(c) {
+	} else if !c.limiter.overrun.Passed && s.checker.due(c) {
 		err = s.checker.compare(c, o.Input)
 	}
 	return o, err

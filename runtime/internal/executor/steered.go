@@ -181,7 +181,9 @@ func (c *steeredCluster) Branch(key string) (bool, error) {
 	if c.cache.get(key) == nil {
 		return false, nil
 	}
-	c.steered, c.written = c.branchOf(key), written{}
+	if c.steered, c.written = c.branchOf(key), (written{}); c.steered != nil {
+		c.limiter.impose(&c.steered.block.Limit, true)
+	}
 	return c.steered != nil, nil
 }
 

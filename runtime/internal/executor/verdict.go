@@ -37,7 +37,9 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if e.unsimulated = unsimulatedIn(output); failure != nil && e.unsimulated != "" {
 		failure.Text += "\nin this run " + e.unsimulated
 	}
-	status := &control.BlockOf(e.head).Status
+	block := control.BlockOf(e.head)
+	status := &block.Status
+	e.limiter.ended(&block.Limit, e.head.Summary.Turns, status.Healed, failure != nil)
 	e.workloads, e.passed = status.Tally.Workloads(failure != nil), nil
 	for _, f := range status.Passed.All() {
 		e.passed = append(e.passed, run.Failure{Check: f.Check, State: f.State, Text: describe(&f, "")})

@@ -31,6 +31,9 @@ type Harness struct {
 	changed  chan struct{} // closed when what a goroutine may wait for has changed
 	end      time.Duration // of the faults
 
+	overslept time.Duration // what the back-off of attempts has added to the time to recover
+	watchdog  *time.Timer   // calls stuck; set when the last step has acted
+
 	checking    sync.Mutex // a check may wait, though it should not
 	doing       string     // the check in hand
 	returned    bool       // some client has done something
@@ -49,27 +52,31 @@ func (h *Harness) Run() {
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)
-	stuck := time.AfterFunc(h.untilStuck(), h.stuck)
+	h.watchdog = time.AfterFunc(h.untilStuck(), h.stuck)
 	sleepUntil(h.end - lead)
 	h.healAll()
+	h.measure()
 	sleepUntil(h.end)
+	h.checkCost("")
 	h.block.Status.Healed = true
 	if h.lingersUntil() > Now() {
-		stuck.Stop()
+		h.watchdog.Stop()
 		h.outwait()
-		stuck.Reset(h.untilStuck())
+		h.watchdog.Reset(h.untilStuck())
 	}
 	lifecycle(control.FaultsOver)
 	h.recover()
 	if h.monitor != nil {
-		stuck.Stop()
+		h.watchdog.Stop()
 		h.awaitObligations()
 	}
 	os.Exit(0)
 }
 
 // untilStuck returns the time from now after which a run that has not ended is stuck.
-func (h *Harness) untilStuck() time.Duration { return h.end - Now() + 2*h.recovery() + checkTimeout }
+func (h *Harness) untilStuck() time.Duration {
+	return h.Deadline() - Now() + h.recovery() + checkTimeout
+}
 
 // New joins the run that the executor has prepared, as machine 0.
 func New(c *spec.Spec) *Harness {
@@ -104,7 +111,7 @@ func (h *Harness) recover() {
 	}
 	h.awaitMoves()
 	for len(h.Clients) > 0 && !h.returned {
-		time.Sleep(time.Second) // until the harness is stuck
+		h.poll(time.Second) // until the harness is stuck
 	}
 	if lost := h.lost(); lost != 0 {
 		for _, check := range h.WithoutOne {
@@ -142,14 +149,12 @@ func (h *Harness) awaitChange(until time.Duration) {
 }
 
 // Deadline returns when the time to recover is over.
-func (h *Harness) Deadline() time.Duration { return h.end + h.recovery() }
-
-// retryPause is the time between two attempts of a check, or of the set-up.
-const retryPause = 200 * time.Millisecond
+func (h *Harness) Deadline() time.Duration { return h.end + h.recovery() + h.overslept }
 
 // await makes a check until it holds, or until the cluster had all the time that it has
 // to recover.
 func (h *Harness) await(c spec.Check) {
+	var b backoff
 	for {
 		h.doing = c.Name
 		h.countCheck(control.RecordChecking, c.Name)
@@ -157,14 +162,24 @@ func (h *Harness) await(c spec.Check) {
 		h.countCheck(control.RecordChecked, c.Name)
 		h.doing = ""
 		if err == nil {
+			h.makeUp(&b)
 			return
 		}
-		if Now() >= h.Deadline() {
+		if Now() >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
 			Fail(h.Spec, c.Name, "", err.Error(), err)
 			return
 		}
-		time.Sleep(h.retryAfter())
+		h.checkCost(c.Name)
+		h.measure()
+		h.pauseAfter(&b, h.retryAfter())
 	}
+}
+
+// poll is the pause of a loop that waits for something in the recovery.
+func (h *Harness) poll(pause time.Duration) {
+	h.checkCost("")
+	h.measure()
+	time.Sleep(pause)
 }
 
 func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
@@ -176,6 +191,7 @@ func (h *Harness) work(do func(), pause time.Duration) {
 		do()
 		h.returned = true
 		h.check(h.Always)
+		h.checkCost("")
 		time.Sleep(time.Duration(rand.Int63n(int64(2 * pause))))
 		h.backOff()
 	}

@@ -45,9 +45,11 @@ func ownBlock() *control.Block {
 func (h *Harness) setUp() {
 	h.awaitReady()
 	for _, do := range h.Setup {
+		var b backoff
 		for h.setupErr = do(); h.setupErr != nil; h.setupErr = do() {
-			time.Sleep(retryPause)
+			h.pauseAfter(&b, retryPause)
 		}
+		h.makeUp(&b)
 	}
 	h.begun, h.block.Status.SetUp = true, Now()
 	h.notify()
@@ -167,7 +169,7 @@ func (h *Harness) setsUpInTime() bool {
 		if h.setupErr != nil && Now() >= h.Deadline() {
 			return false
 		}
-		time.Sleep(retryPause)
+		h.poll(retryPause)
 	}
 	return true
 }
@@ -180,6 +182,6 @@ func (h *Harness) awaitMoves() {
 		os.Exit(0) // the failure is known, and no check can do without the set-up
 	}
 	for len(h.running) > 0 {
-		time.Sleep(retryPause) // until the harness is stuck
+		h.poll(retryPause) // until the harness is stuck
 	}
 }

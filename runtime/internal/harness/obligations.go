@@ -269,7 +269,7 @@ func (h *Harness) traceObligation(o *obligation, m int, at time.Duration, what f
 func (h *Harness) awaitObligations() {
 	done := Now()
 	time.Sleep(lead) // for the reports that are on their way
-	for x := h.monitor; len(x.open) > 0 && x.open[0].opened <= done; time.Sleep(retryPause) {
+	for x := h.monitor; len(x.open) > 0 && x.open[0].opened <= done; h.poll(retryPause) {
 		if o := &x.open[0]; Now() > done+h.recovery()+o.Within {
 			why := fmt.Sprintf("%s; no majority has lasted for %v since (keep the servers from exiting, or shorten the time)", h.origin(o), o.Within)
 			lifecycle(o.check() + ": not decided: " + why)

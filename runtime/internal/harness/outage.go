@@ -52,6 +52,8 @@ func (h *Harness) noteStep(s *script.Step, at time.Duration) {
 // tick shows the executor that simulated time passes, however much real time that takes.
 func (h *Harness) tick() {
 	h.block.Status.Progress++
+	h.checkCost("")
+	h.measure()
 	time.AfterFunc(progressTime, h.tick)
 }
 
@@ -85,7 +87,7 @@ func (h *Harness) closeOutages(end time.Duration) {
 // recovery returns how long the cluster may take to recover.
 func (h *Harness) recovery() time.Duration { return *h.Recovery + backOffFactor*h.total }
 
-// retryAfter returns the pause before the next attempt of a check. It grows in the time that
+// retryAfter returns the usual pause before the next attempt of a check. It grows in the time that
 // outages have added.
 func (h *Harness) retryAfter() time.Duration {
 	if h.total == 0 {

@@ -35,6 +35,7 @@ func (h *Harness) play() (end time.Duration) {
 		if !came {
 			break
 		}
+		h.checkCostAtStep(i)
 		last = later(at, soonest())
 		h.block.Status.Acted[i] = last
 		h.noteStep(s, last)
@@ -121,7 +122,7 @@ func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 		status.Versions[m-1] = h.lives[m].version
 	}
 	if s.Pause {
-		h.head.Pause = abi.PauseAsked
+		h.block.Limit.Measuring, h.head.Pause = false, abi.PauseAsked
 	}
 	runtime.Gosched()
 	if h.script.Cut {

@@ -45,6 +45,10 @@ type Request struct {
 	wire.Request
 	Steered bool // the Steerer chooses the input
 
+	// Usual is the work of a usual run of the search, from which an executor derives a limit. It is 0
+	// outside a search, and in its first runs.
+	Usual float64
+
 	// Alive restarts the timeout of the run. An input that is not nil is now that of the run.
 	Alive func(input []byte)
 	// Stopped says that a machine waits for a debugger, as Stop has asked.
@@ -65,6 +69,8 @@ type Outcome struct {
 	Unsimulated string          // what C code has asked for that the simulator does not have
 	Workloads   *wire.Workloads // nil if the cluster has none
 	Outage      bool            // the run had a long one, so the engine is not to build on its input
+	Limit       uint64          // of its work, or 0
+	Overrun     *Overrun        // it has passed that limit
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 
@@ -85,6 +91,12 @@ type Withdrawal struct {
 	Failure
 	Class wire.Class
 	Why   string // and what to change
+}
+
+// An Overrun is a run that has passed its limit of work.
+type Overrun struct {
+	Place string // what it was doing then, such as "during the faults"
+	Cut   bool   // it has ended there, without its checks
 }
 
 // A Prefix is an input that leads to a state.

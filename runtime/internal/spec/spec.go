@@ -26,6 +26,8 @@ type Spec struct {
 	OwnFaults     map[string]fault.Class // in place of Faults, by the name of a machine
 	LongestOutage time.Duration          // 0: there are none
 	DefaultOutage bool                   // the harness names no limit
+	CostLimit     int                    // in usual runs; none if negative
+	CutsRuns      bool                   // a run may be ended at that limit
 	MostDown      int
 	Startup       time.Duration
 	Grace         time.Duration

@@ -1,0 +1,70 @@
+package control
+
+import (
+	"strconv"
+
+	"github.com/ijongo/ijongo/runtime/internal/steer"
+)
+
+// A Limit bounds the cost of one run of a search. The executor sets the Terms, and the harness the
+// rest. It has no pointers.
+type Limit struct {
+	Terms
+	Overrun
+
+	Counted   uint64 // the turns of the run from which on its cost counts
+	Measuring bool   // the pause that the harness has asked for only makes the simulator publish its turns
+}
+
+// Terms say what a run may cost, and what happens if it costs more.
+type Terms struct {
+	Turns uint64 // 0 is no limit
+
+	// EachStep applies the limit to each step anew. It is for a scenario whose length somebody has chosen.
+	EachStep bool
+
+	// Cuts has the kinds of overrun that end the run, and then zeros. With any other the run goes on.
+	Cuts [64]uint64
+}
+
+// An Overrun says what a run was doing when it passed its limit. The zero value is none.
+type Overrun struct {
+	Passed bool
+	Cut    bool       // the run has ended there
+	Healed bool       // the faults were over
+	Check  steer.Text // the final check that was failing, or ""
+}
+
+// Exceeded reports whether a run with so many turns has just passed its limit.
+func (l *Limit) Exceeded(turns uint64) bool {
+	return l.Turns > 0 && !l.Passed && turns > l.Counted+l.Turns
+}
+
+// Pass notes that the run has passed its limit, and decides whether it is cut.
+func (l *Limit) Pass(healed bool, check string) {
+	l.Passed, l.Healed = true, healed
+	l.Check.Set(check)
+	kind := l.Kind()
+	for i := range l.Cuts {
+		l.Cut = l.Cut || l.Cuts[i] == kind
+	}
+}
+
+// Kind returns a number that is the same for overruns with the same Place. It is never 0.
+func (o *Overrun) Kind() uint64 {
+	if check := o.Check.View(); check != "" {
+		return steer.Key(check)
+	}
+	return steer.Key(o.Place())
+}
+
+// Place returns in words what the run was doing.
+func (o *Overrun) Place() string {
+	switch check := o.Check.View(); {
+	case check != "":
+		return "while " + strconv.Quote(check) + " was failing"
+	case o.Healed:
+		return "during the recovery"
+	}
+	return "during the faults"
+}

@@ -1,0 +1,77 @@
+package executor
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+const usualTurns = 100_000
+
+var cutting = &spec.Spec{CostLimit: 10, CutsRuns: true}
+
+// limited plays a run that takes some times the usual turns while a check fails, and returns its overrun.
+func limited(l *limiter, c *spec.Spec, times uint64, check string, fails bool) *run.Overrun {
+	var limit control.Limit
+	l.open(usualTurns, c)
+	l.impose(&limit, false)
+	turns := times * usualTurns
+	if limit.Exceeded(turns) {
+		if limit.Pass(true, check); limit.Cut {
+			turns, fails = limit.Turns+1, false
+		}
+	}
+	l.ended(&limit, turns, true, fails)
+	var o run.Outcome
+	l.describe(&o)
+	return o.Overrun
+}
+
+func TestWhichOverrunsAreCut(t *testing.T) {
+	for _, test := range []struct {
+		name    string
+		cluster *spec.Spec
+		between int // usual runs before each long one
+		fails   bool
+		played  int // of 10 long runs
+	}{
+		{"frequent", cutting, 0, false, freeOverruns},
+		{"failing", cutting, 0, true, 1},
+		{"occasional", cutting, 500, false, 10},
+		{"of an earlier runtime", &spec.Spec{CostLimit: 10}, 0, false, 10},
+	} {
+		l, played := new(limiter), 0
+		for i := 0; i < 10; i++ {
+			for k := 0; k < test.between; k++ {
+				if o := limited(l, test.cluster, 1, "", false); o != nil {
+					t.Fatalf("%s: a usual run has the overrun %+v", test.name, o)
+				}
+			}
+			if !limited(l, test.cluster, 100, "it settles", test.fails).Cut {
+				played++
+			}
+		}
+		if played != test.played {
+			t.Errorf("%s: %d runs went on to their end, want %d", test.name, played, test.played)
+		}
+		if o := limited(l, test.cluster, 100, "another check", false); o.Cut || o.Place != `while "another check" was failing` {
+			t.Errorf("%s: the first of a new kind: %+v", test.name, o)
+		}
+	}
+}
+
+func TestTheLimitOfARun(t *testing.T) {
+	for _, test := range []struct {
+		usual float64
+		times int
+		want  uint64
+	}{{0, 10, 0}, {100, 10, wire.CostlyTurns}, {usualTurns, 30, 30 * usualTurns}, {usualTurns, -1, 0}} {
+		var l limiter
+		if l.open(test.usual, &spec.Spec{CostLimit: test.times}); l.terms.Turns != test.want {
+			t.Errorf("%+v: got %d", test, l.terms.Turns)
+		}
+	}
+}
