@@ -204,9 +204,9 @@ func electionOf(e Election) func(*forgetful) attacher {
 	}
 }
 
-// TestChecksAgreeWithBruteForce wants no false alarm, and all violations found where a check is exact.
+// TestChecksAgreeWithBruteForce_Slow wants no false alarm, and all violations found where a check is exact.
 // The others check less than the definition, and have to find a share of its violations.
-func TestChecksAgreeWithBruteForce(t *testing.T) {
+func TestChecksAgreeWithBruteForce_Slow(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		model    model

@@ -257,9 +257,9 @@ func (t *tape) anomaly() string {
 	return ""
 }
 
-// TestStreamAgreesWithBruteForce has short histories of each style with each bug. It leaves out Retain
+// TestStreamAgreesWithBruteForce_Slow has short histories of each style with each bug. It leaves out Retain
 // and Eventual, which only excuse, and a bug that needs the name of a machine.
-func TestStreamAgreesWithBruteForce(t *testing.T) {
+func TestStreamAgreesWithBruteForce_Slow(t *testing.T) {
 	var verdicts [2]int
 	seed := int64(0)
 	for _, name := range []string{"kafka", "kafka, retrying", "kafka, blind", "kafka group", "jetstream", "mqtt", "mqtt, qos 2", "redis", "lossy log", "etcd"} {

@@ -18,7 +18,8 @@ func playStream(t *testing.T, name, bug string, seed int64) *fake {
 	return f
 }
 
-func TestCorrectBrokers(t *testing.T) {
+// TestCorrectBrokers_Slow plays many histories, for which the race detector takes long.
+func TestCorrectBrokers_Slow(t *testing.T) {
 	for name := range styles {
 		for seed := int64(0); seed < 15; seed++ {
 			f := playStream(t, name, "", seed)

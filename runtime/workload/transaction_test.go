@@ -41,7 +41,8 @@ func playTransactions(f *fake, s Transactions, store Level, known string) *witne
 	return w
 }
 
-func TestStoresPassTheirLevel(t *testing.T) {
+// TestStoresPassTheirLevel_Slow plays many histories, for which the race detector takes long.
+func TestStoresPassTheirLevel_Slow(t *testing.T) {
 	for level := ReadCommitted; level <= StrictSerializable; level++ {
 		for seed := int64(0); seed < 40; seed++ {
 			s := Transactions{Level: level, Registers: seed%2 == 0, Keys: int(seed % 5), Options: Options{NoReaders: seed%7 == 0}}

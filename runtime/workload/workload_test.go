@@ -27,7 +27,8 @@ func play(t *testing.T, name, bug string, seed int64, o Options) (failure, timel
 	return f.run(40), f.log.String()
 }
 
-func TestCorrectStores(t *testing.T) {
+// TestCorrectStores_Slow plays many histories, for which the race detector takes long.
+func TestCorrectStores_Slow(t *testing.T) {
 	cases := map[string]string{"eventual set": "stale", "eventual list": "stale", "eventual counter": "stale", "eventual bank": "stale"}
 	cases["eventual shrinking set"] = "stale"
 	for name := range workloads {
@@ -46,8 +47,9 @@ func TestCorrectStores(t *testing.T) {
 	}
 }
 
-// TestPlantedFaults wants each bug found by the right check, with the operations that show it.
-func TestPlantedFaults(t *testing.T) {
+// TestPlantedFaults_Slow wants each bug found by the right check, with the operations that show it.
+// It plays many histories, for which the race detector takes long.
+func TestPlantedFaults_Slow(t *testing.T) {
 	for _, c := range []struct{ workload, bug, check, report string }{
 		{"set", "loses", checkFresh, `#\d+ lacks v\d+.*\n#\d+ add v\d+ at .: ok .*\n#\d+ read at .: \d+ values? \(.*\)$`},
 		{"set", "stale", checkFresh, `#\d+ lacks v`},
