@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Builds, vets and tests every module of the repository, and prints how long each
-# stage takes. With arguments it runs only those stages: ./test.sh api platforms
-# The stages extra and found build the real servers of the examples. They and cross run only by name.
+# Builds, vets and tests every module of the repository, and prints how long each stage takes.
+# It leaves out the tests whose names end in _Slow, which ./test.sh slow runs.
+# With arguments it runs only those stages: ./test.sh api platforms
+# The stages extra and found build the real servers of the examples, and run only by name.
 set -euo pipefail
 cd "$(dirname "$0")"
 
-stages=(format pin workspace api platforms examples simulator std race tests)
-named=(extra found cross)
+stages=(format pin workspace api platforms examples simulator std tests)
+named=(slow times extra found cross)
 small=(etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
@@ -55,7 +56,7 @@ stage_windows() {
 	CGO_ENABLED=0 GOOS=windows go build -o /dev/null ./cmd/ijongo
 }
 
-# This compiles what TestPlatforms type-checks.
+# This compiles what TestPlatforms_Slow type-checks.
 stage_cross() {
 	stage_windows
 	for os in darwin linux; do
@@ -117,23 +118,47 @@ stage_std() {
 	go run ./internal/cmd/lintstd "$bin/staticcheck"
 }
 
-# racy lists the packages that are tested with the race detector: those that use
-# package sync. All others are one goroutine, and so are the rewriter, the engine and
+# racy lists the directories of the packages that are tested with the race detector: those that
+# use package sync. All others are one goroutine, and so are the rewriter, the engine and
 # the command, whose tests start programs that the detector would not see.
 racy() {
-	go list -f '{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.ImportPath}}{{"\n"}}{{end}}{{end}}' "${all[@]}" |
-		grep -v -e /cmd/ijongo -e '/rewrite$' -e '/runtime/fuzz$' | sort -u
+	go list -f '{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.Dir}}{{"\n"}}{{end}}{{end}}' "${all[@]}" |
+		grep -v -e '/cmd/ijongo$' -e '/cmd/ijongo/' -e '/rewrite$' -e '/runtime/fuzz$'
 }
 
-stage_race() {
-	packages=$(racy)
-	go test -race -vet=off -timeout 20m $packages
+# declaring lists the directories of the packages whose test files declare a function with a name
+# that begins as a regular expression says. No other package needs to be linked.
+declaring() {
+	local files='{{range .TestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}'
+	go list -f "$files" "${all[@]}" | tr '\n' '\0' | xargs -0 grep -lE "^func $1" | sed 's,/[^/]*$,,' | uniq
 }
 
-stage_tests() {
+# run_tests runs go test with some flags on the packages that declare a function: run_tests NAME FLAG...
+run_tests() {
+	local dirs raced dir with=() without=()
+	dirs=$(declaring "$1")
 	raced=$(racy)
-	packages=$(go list "${all[@]}" | grep -vxF "$raced")
-	go test -vet=off -timeout 45m $packages
+	shift
+	while read -r dir; do
+		if grep -qxF "$dir" <<<"$raced"; then with+=("$dir"); else without+=("$dir"); fi
+	done <<<"$dirs"
+
+	# Many tests wait for the disk or for a child process. To keep the cores busy, one more script runs than
+	# there are cores, and both commands run at once. They form a pipeline because a job in the
+	# background, and every process that its tests start, would ignore SIGINT.
+	go test -race -vet=off -timeout 30m "$@" "${with[@]}" >&2 |
+		go test -vet=off -timeout 45m -parallel $(($(getconf _NPROCESSORS_ONLN) + 1)) "$@" "${without[@]}"
+}
+
+# The tests of internal/structure and cmd/ijongo check that this covers every package and every command.
+stage_tests() { run_tests '(Test|Example)' -skip '_Slow$'; }
+
+stage_slow() { run_tests '\w+_Slow\(' -run '_Slow$'; }
+
+# This runs the stage tests again, and prints its slowest tests and scripts.
+stage_times() {
+	run_tests '(Test|Example)' -skip '_Slow$' -count=1 -v 2>&1 |
+		sed -nE 's/^ {0,4}--- (PASS|FAIL): ([^ ]+) \(([0-9.]+)s\)$/\3 s  \1  \2/p' | sort -n | tail -n 40
 }
 
 # Each scenario of a real bug must fail as its line "expect" says. FOUND is a regular

@@ -30,14 +30,14 @@ var (
 	suites = flag.Bool("suites", false, "let TestEverything run the tests of the packages too")
 )
 
-// TestEverything instruments modules that nobody wrote for it. Each is copied,
+// TestEverything_Slow instruments modules that nobody wrote for it. Each is copied,
 // instrumented, built and vetted. Vet must say of the instrumented copy what it
 // says of the original, and the line tables of the compiled packages must
 // agree: they are what a panic, runtime.Caller and a debugger print. An error
 // with a position is as good, if the module is at fault.
 //
 //	go test ./rewrite -run Everything -packages 'go.etcd.io/raft/v3/... std' -v
-func TestEverything(t *testing.T) {
+func TestEverything_Slow(t *testing.T) {
 	patterns := strings.Fields(*everything)
 	if len(patterns) == 0 {
 		if testing.Short() {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,28 +13,89 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"golang.org/x/tools/txtar"
 )
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"ijongo": main})
 }
 
-// quick names the scripts that build nothing.
-var quick = []string{"cover_diff", "cover_export", "cover_merge", "cover_rank", "cover_summary", "expand", "group_commands", "list", "strip", "vet"}
+const scriptDir = "../../testdata/script/"
 
-// TestScript runs the scripts of testdata/script on the real program.
+// quickMark is the line by which a script asks to be run by TestScript. The others are slow by default,
+// because nearly every script builds programs, which takes seconds.
+const quickMark = "# Quick: ./test.sh runs this script."
+
+// buildless names the scripts that build nothing. Only they run with -short.
+var buildless = []string{"cover_diff", "cover_export", "cover_merge", "cover_rank", "cover_summary", "expand", "group_commands", "list", "strip", "vet"}
+
+// TestScript runs the quick scripts of testdata/script on the real program.
+// The flag -run TestScript/NAME selects a script whether it is quick or slow.
 func TestScript(t *testing.T) {
-	const dir = "../../testdata/script/"
-	files, err := filepath.Glob(dir + "*.txtar")
+	files, _ := scripts(t)
+	if testing.Short() {
+		files = nil
+		for _, name := range buildless {
+			files = append(files, scriptDir+name+".txtar")
+		}
+	}
+	runScripts(t, files)
+}
+
+// TestScript_Slow runs all other scripts.
+func TestScript_Slow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds programs")
+	}
+	_, files := scripts(t)
+	runScripts(t, files)
+}
+
+// TestQuickScriptsRunEveryCommand counts only the lines on which a command does its work,
+// and not those on which it refuses its arguments or prints its usage.
+func TestQuickScriptsRunEveryCommand(t *testing.T) {
+	var lines []string
+	files, _ := scripts(t)
+	for _, file := range files {
+		lines = append(lines, scriptLines(t, file)...)
+	}
+	lines = slices.DeleteFunc(lines, regexp.MustCompile(` -h\b`).MatchString)
+	for _, name := range commandNames() {
+		runs := regexp.MustCompile(`^(exec|exits [01]) (sh -c ')?ijongo ` + name + `( |$)`)
+		if !slices.ContainsFunc(lines, runs.MatchString) {
+			t.Errorf("no quick script runs ijongo %s (add the line %q to one that does)", name, quickMark)
+		}
+	}
+}
+
+// scripts returns the files of the scripts with quickMark, and of those without it.
+func scripts(t *testing.T) (quick, slow []string) {
+	t.Helper()
+	files, err := filepath.Glob(scriptDir + "*.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if testing.Short() {
-		files = nil
-		for _, name := range quick {
-			files = append(files, dir+name+".txtar")
+	for _, file := range files {
+		if slices.Contains(scriptLines(t, file), quickMark) {
+			quick = append(quick, file)
+		} else {
+			slow = append(slow, file)
 		}
 	}
+	return quick, slow
+}
+
+// scriptLines returns the lines of a script, without the files that it contains.
+func scriptLines(t *testing.T, file string) []string {
+	t.Helper()
+	archive, err := txtar.ParseFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Split(string(archive.Comment), "\n")
+}
+
+func runScripts(t *testing.T, files []string) {
 	testscript.Run(t, testscript.Params{
 		Files:               files,
 		RequireExplicitExec: true,
@@ -71,7 +133,7 @@ func goEnvironment(env *testscript.Env) error {
 	}
 	env.Setenv("XDG_CACHE_HOME", caches)
 	env.Setenv("TOOLS502", os.Getenv(envAFL502)) // afl-fuzz takes its own name for a mistake
-	for _, name := range []string{"HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy", "SSL_CERT_FILE"} {
+	for _, name := range []string{"GOGC", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy", "SSL_CERT_FILE"} {
 		if v, ok := os.LookupEnv(name); ok {
 			env.Setenv(name, v)
 		}

@@ -24,8 +24,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 
-// TestScriptedShards runs shards as processes, with an S3 server.
-func TestScriptedShards(t *testing.T) {
+// TestScriptedShards_Slow runs shards as processes, with an S3 server.
+// It waits for their exchanges in real time.
+func TestScriptedShards_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds targets")
 	}

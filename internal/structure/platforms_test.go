@@ -11,9 +11,9 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// TestPlatforms type-checks the workspace for the other platforms that it builds on. Compiling it
+// TestPlatforms_Slow type-checks the workspace for the other platforms that it builds on. Compiling it
 // would take minutes for each, nearly all of them for dependencies.
-func TestPlatforms(t *testing.T) {
+func TestPlatforms_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("reads all dependencies")
 	}

@@ -20,7 +20,7 @@ var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && path != "." && (d.Name()[0] == '.' || d.Name() == "testdata" || path == "examples"):
+		case isLeftOut(path, d):
 			return fs.SkipDir
 		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil
@@ -32,6 +32,11 @@ var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
 		return err
 	})
 })
+
+// isLeftOut reports whether d is a hidden directory, or one with test data or the examples.
+func isLeftOut(path string, d fs.DirEntry) bool {
+	return d.IsDir() && path != "." && (d.Name()[0] == '.' || d.Name() == "testdata" || path == "examples")
+}
 
 func readSources(t *testing.T) map[string]*ast.File {
 	t.Helper()

@@ -19,9 +19,10 @@ import (
 
 var histories = flag.Int("histories", 100, "play `N` random histories of a fleet")
 
-// TestRandomHistories plays real shards around simulated searches. After each step it compares
+// TestRandomHistories_Slow plays real shards around simulated searches. After each step it compares
 // the exit code with a model that sees what the processes have done, and never reads the store.
-func TestRandomHistories(t *testing.T) {
+// With the race detector its histories take a minute.
+func TestRandomHistories_Slow(t *testing.T) {
 	seen := make(map[string]int)
 	for seed := range uint64(*histories) {
 		h := &history{Fleet: shardtest.New(1), t: t, seed: seed, random: rand.New(rand.NewPCG(seed, 0)), seen: seen}
