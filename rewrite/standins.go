@@ -69,11 +69,17 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		return nil, err
 	}
 	name := func(i int) string { return filepath.Join(prog.Main.Dir, fmt.Sprintf("suggestion %d", 1+i)) }
+	// The suggestions come first, so that their IDs do not depend on the covers that observe beside them.
+	var suggested []*sidecar
+	taken := namesIn(prog.sidecars...)
 	for i, text := range suggestions {
-		if s, errs := annot.ParseSidecar(name(i), []byte(text)); len(errs) == 0 {
-			prog.sidecars = append(prog.sidecars, &sidecar{Sidecar: s})
+		parsed, errs := annot.ParseSidecar(name(i), []byte(text))
+		s := &sidecar{Sidecar: parsed}
+		if len(errs) == 0 && !slices.ContainsFunc(namesIn(s), func(key string) bool { return slices.Contains(taken, key) }) {
+			suggested = append(suggested, s)
 		}
 	}
+	prog.sidecars = append(suggested, prog.sidecars...)
 	p, err := prog.newPlan(ctx)
 	if err != nil || !p.Faults.Fatal(false) || len(suggestions) == 0 {
 		return p, err
@@ -88,6 +94,20 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		rest = nil
 	}
 	return planSuggested(ctx, c, rest)
+}
+
+// namesIn returns the keys of the annotations that have a name in some sidecars.
+func namesIn(sidecars ...*sidecar) (keys []string) {
+	for _, s := range sidecars {
+		for _, p := range s.Packages {
+			for _, d := range p.Directives() {
+				if d.Name != "" {
+					keys = append(keys, stateKey(p.Path, d.Name))
+				}
+			}
+		}
+	}
+	return keys
 }
 
 // standingIn completes the plan of a program that has only suggestions.

@@ -88,19 +88,22 @@ func (b *binMap) add(t Touch) {
 }
 
 // hitBin counts a hit and reports whether it is the first.
-func hitBin(bin uint32) bool {
+func hitBin(bin uint32) bool { return hitBinIn(bin, Event) }
+
+// hitBinIn is hitBin with the function that returns the event of a first hit.
+func hitBinIn(bin uint32, event func() uint32) bool {
 	if collected != nil {
 		*collected = append(*collected, bin)
 	}
 	if atomic.AddUint64(&hits[bin], 1) != 1 {
 		return false
 	}
-	firstHit(bin)
+	firstHit(bin, event())
 	return true
 }
 
-func firstHit(bin uint32) {
-	covered.note(bin, Event())
+func firstHit(bin, event uint32) {
+	covered.note(bin, event)
 	if c := coverage; c != nil {
 		c.note(bin)
 	}

@@ -53,8 +53,8 @@ func (r *registry) addProperty(id ID, a Annotation) {
 // reached is called with each set, and each property that is evaluated only when it is true.
 var reached func(place ID, named bool)
 
-// OnReach registers a function that is called on every visit to a cover or set
-// annotation. Fault injectors use it to time faults.
+// OnReach registers a function that is called on every visit to a set annotation, or to a
+// cover that does not only observe. Fault injectors use it to time faults.
 func OnReach(f func(place ID, named bool)) { reached = f }
 
 func reach(place ID, named bool) {
@@ -66,10 +66,28 @@ func reach(place ID, named bool) {
 // happened counts a property that is evaluated only when it is true.
 func happened(id ID) {
 	visit(id)
-	reach(id, true)
-	if hitBin(propertyBin[id]) && tracing() {
+	event := Event
+	if onlyObserves(id) {
+		event = peekEvent // the run has to be the same as without the annotation
+	} else {
+		reach(id, true)
+	}
+	if hitBinIn(propertyBin[id], event) && tracing() {
 		traceHit(id)
 	}
+}
+
+// onlyObserves reports whether an annotation has the clause observe.
+func onlyObserves(id ID) bool {
+	return int(id) < len(injected.Annotations) && injected.Annotations[id].Observe
+}
+
+// peekEvent is Event in no simulated time. In a simulator each look at the clock advances it.
+func peekEvent() uint32 {
+	if world != nil && world.Event != nil {
+		return world.Event()
+	}
+	return Event()
 }
 
 // evaluated counts a property that has a bin for how often it was evaluated.

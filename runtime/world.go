@@ -9,6 +9,7 @@ type World struct {
 	Injected func(Details) bool     // whether an assertion is about an error that was injected
 	Aside    func(func())           // calls a function in no simulated time, with no effect on what is drawn
 	Monitor  func(Obligation)       // checks [Eventually] for all processes of the run; may be nil
+	Event    func() uint32          // is the function of [Clock], in no simulated time; may be nil
 	Sites    *SiteCounters
 
 	// Unchecked is told why a check of the run may miss a violation, and what to change. It may be nil.

@@ -71,6 +71,7 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 		holes:    holePercent,
 	}
 	s.stats.memory = newGauge(config.MemLimit)
+	s.stats.runs = newRunCounter(ijon.Items())
 	s.maker = mutate.New(s.rng, layout, config.MaxLen, vocabulary())
 	s.now.input = make([]byte, 0, wire.MaxInput+layout.Header+layout.Record)
 	s.notes = newNotes(guides, config.Goal)
@@ -262,6 +263,7 @@ func (s *search) account(c *candidate, again bool) (cost float64) {
 	}
 	units -= c.resumed
 	s.stats.execs++
+	s.stats.runs.add(&s.feedback)
 	s.stats.note(&s.run.outcome)
 	s.stats.events += uint64(units)
 	if s.cover.add(&s.feedback) {

@@ -35,6 +35,7 @@ type stats struct {
 	explained                     time.Time
 	patience                      time.Duration
 	memory                        gauge
+	runs                          runCounter
 }
 
 // heldFor is the time between two looks at whether the campaign lets the search go on.
@@ -79,9 +80,9 @@ var unreaped = func() time.Duration { return 0 }
 // time those have used. The function is called between runs.
 func Charge(living func() time.Duration) { unreaped = living }
 
-// spent is what the search has cost until now.
+// spent is what the search has cost until now. The caller must send it: no later one has its runs.
 func (st *stats) spent() *wire.Spent {
-	spent := &wire.Spent{Events: st.events, CPU: unreaped()}
+	spent := &wire.Spent{Events: st.events, CPU: unreaped(), Since: st.runs.take()}
 	spent.CPU += posix.CPU()
 	return spent
 }

@@ -104,6 +104,7 @@ type Message struct {
 type Spent struct {
 	Events uint64        // schedule records played
 	CPU    time.Duration // of the process, and of those that it has started and that have ended
+	Since  *Runs         `json:",omitempty"` // since the last Spent of the process
 }
 
 // A Description is what a campaign needs to know of a target.

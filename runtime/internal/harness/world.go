@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"syscall"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -24,6 +25,7 @@ func worldOf(plan *abi.Plan) *ijon.World {
 	return &ijon.World{
 		Sites:     sites,
 		Aside:     aside,
+		Event:     func() uint32 { return uint32(Now() / time.Microsecond) },
 		Monitor:   reportObligation,
 		Unchecked: cannotDecide,
 		Seed:      func() uint64 { return d.Script.Seed },
