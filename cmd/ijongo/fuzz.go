@@ -22,7 +22,6 @@ import (
 	"github.com/ijongo/ijongo/internal/quote"
 	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -41,7 +40,7 @@ type fuzzFlags struct {
 const leastMemory = 64 << 20
 
 func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	f := fuzzFlags{Search: search.Search{Source: ownSource(stderr)}}
+	f := fuzzFlags{Search: search.New(ownSource(stderr))}
 	operands, err := f.parse(args)
 	if err != nil {
 		return err
@@ -141,7 +140,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs := flag.NewFlagSet("fuzz", flag.ContinueOnError)
 	c, info := &f.Config, &f.Spec.Info
 	targetFlags(fs, &f.Spec)
-	fs.StringVar(&f.Engine, "engine", search.Native, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")
+	fs.StringVar(&f.Engine, "engine", f.Engine, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")
 	fs.DurationVar(&c.Time, "time", 0, "stop after `D`, such as 60s; several fuzz functions share it")
 	fs.Uint64Var(&c.Execs, "execs", 0, "stop after `N` runs of each fuzz function")
 	fs.Uint64Var(&c.Seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed reproduces a campaign exactly")
@@ -160,10 +159,8 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	})
 	setFlag(fs, &info.Set)
 	fs.BoolVar(&c.AtOnce, "guided", false, "use guidance from the first run; for a cluster, mutate schedules by coverage instead of sweeping states")
-	fs.DurationVar(&c.Timeout, "timeout", campaign.DefaultTimeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
-	f.SnapshotMemory = wire.DefaultSnapshotMemory
+	fs.DurationVar(&c.Timeout, "timeout", c.Timeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	fs.Var((*size)(&f.SnapshotMemory), "snapshotmem", "keep up to `SIZE` of snapshots of a simulated cluster in each worker; 0 keeps none")
-	info.MemLimit = campaign.DefaultMemLimit
 	fs.Var((*size)(&info.MemLimit), "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")
 	fs.BoolVar(&c.KeepGoing, "keep-going", false, "continue after a failure")
 	shrinkFlag(fs, c)
@@ -175,11 +172,10 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.BoolVar(&f.why, "why", false, "print at the end which annotations helped, and what they cost")
 	fs.StringVar(&f.Mutator, "mutator", "", "let afl-fuzz use the mutator in `FILE`, which ijongo mutator has built")
 	f.shard.flags(fs)
-	x := newExperiments(&f.Search)
+	x := experiments{f.Experiments()}
 	fs.Var(x, "x", x.usage())
 	x.deprecatedFlags(fs)
 	err = parseFlags(fs, args)
-	f.Given = make(map[string]bool)
 	fs.Visit(func(given *flag.Flag) { f.Given["-"+given.Name] = true })
 	x.Visit(func(given *flag.Flag) { f.Given["-x "+given.Name] = true })
 	return fs.Args(), err

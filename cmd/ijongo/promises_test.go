@@ -116,7 +116,7 @@ func advertised(t *testing.T) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
-	return append(lines, newExperiments(new(search.Search)).list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
+	return append(lines, experiments{new(search.Search).Experiments()}.list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
 }
 
 // TestPromisedJSON looks for each line of api/json.txt, which has an output, the path of
