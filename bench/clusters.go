@@ -10,9 +10,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -129,22 +129,22 @@ func buildCluster(ctx context.Context, dir, name string, sidecars []string, out 
 
 // timeRuns is the CPU time of runs as a search makes them, without a timeline.
 func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]byte]) (time.Duration, error) {
-	before := childrenCPU()
+	before := rig.ChildrenCPU()
 	for _, err := range runner.Each(ctx, inputs, false) {
 		if err != nil {
 			return 0, err
 		}
 	}
 	runner.Fresh()
-	return childrenCPU() - before, nil
+	return rig.ChildrenCPU() - before, nil
 }
 
 // timeRunner returns the CPU time of what f does with a new runner.
 func timeRunner(t campaign.Target, f func(*campaign.Runner) error) (time.Duration, error) {
-	r, before := campaign.NewRunner(t, clusterTimeout), childrenCPU()
+	r, before := campaign.NewRunner(t, clusterTimeout), rig.ChildrenCPU()
 	err := f(r)
 	r.Fresh()
-	return childrenCPU() - before, err
+	return rig.ChildrenCPU() - before, err
 }
 
 // anyLength is up to 40 faults, or up to 400 events of a cluster that goes step by step.
@@ -174,11 +174,4 @@ func length(o wire.Outcome) time.Duration {
 		fmt.Sscan(o.Timeline[n-1], &seconds)
 	}
 	return time.Duration(seconds * float64(time.Second))
-}
-
-// childrenCPU is the CPU time of all children that have ended, and of theirs.
-func childrenCPU() time.Duration {
-	var u syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_CHILDREN, &u) // fails for other arguments only
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }

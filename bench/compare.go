@@ -61,7 +61,7 @@ func parseSettings(args []string, to io.Writer) (s settings, err error) {
 	fs.Uint64Var(&s.first, "first", 1001, "begin with `SEED`; seeds below 1001 are for tuning")
 	fs.Float64Var(&s.budget, "events", 800_000, "search for a fault for at most `N` events")
 	fs.Float64Var(&s.states, "states", 4_000_000, "measure bins and depth for `N` events")
-	arms := fs.String("arms", defaultArms, "run the arms in `LIST`:\n"+describeArms())
+	arms := fs.String("arms", defaultArms, "run the arms in `LIST`:\n"+describeRaftArms())
 	fs.StringVar(&s.base, "base", "swarm", "compare with `ARM`")
 	only := fs.String("only", "", "search only for faults whose name matches `REGEXP`")
 	measures := fs.String("measure", "bugs,bins,depth", "measure what is in `LIST`")
@@ -123,7 +123,7 @@ func (s *settings) measure(what ...string) bool {
 	return slices.ContainsFunc(what, func(w string) bool { return slices.Contains(s.measures, w) })
 }
 
-func describeArms() string {
+func describeRaftArms() string {
 	var b strings.Builder
 	for _, a := range trial.Arms {
 		fmt.Fprintf(&b, "%-12s %s\n", a.Name, a.Is)

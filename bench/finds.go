@@ -7,25 +7,31 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/shrink"
-	"github.com/ijongo/ijongo/bench/steer"
 )
 
 // finds replaces inputs of the benchmark of shrinking by what the search first finds today.
 func finds(flags *flag.FlagSet) action {
-	s := &steering{parallel: 1, first: 1001}
-	flags.StringVar(&s.dir, "dir", ".ijongo/finds", "keep builds and timelines in `DIR`")
-	flags.DurationVar(&s.Limit, "cpu", 5*time.Minute, "go on to the next seed after `D` of CPU time")
-	flags.IntVar(&s.seeds, "seeds", 5, "give up after `N` seeds")
+	var r runner.Runner
+	runnerFlags(flags, &r, ".ijongo/finds")
+	cpu := flags.Duration("cpu", 5*time.Minute, "go on to the next seed after `D` of CPU time")
+	seeds := flags.Uint64("seeds", 5, "give up after `N` seeds")
 	only := onlyFlag(flags, leaveOut)
 	return func(ctx context.Context, _ string) error {
 		missing, err := chooseFailures(only)
 		if err != nil {
 			return err
 		}
-		s.origin = here(ctx)
-		for n := range uint64(s.seeds) {
-			if missing, err = s.find(ctx, missing, s.first+n); err != nil || len(missing) == 0 {
+		arm, err := runner.ArmNamed(runner.Default)
+		if err != nil {
+			return err
+		}
+		for n := range *seeds {
+			like := runner.Job{Arm: arm, Seed: firstSeed + n, Limit: runner.Cost{CPU: cpu.Seconds()}}
+			records, err := runJobs(ctx, &r, findJobs(like, missing))
+			missing = stillMissing(missing, records)
+			if err != nil || len(missing) == 0 {
 				return err
 			}
 		}
@@ -33,28 +39,29 @@ func finds(flags *flag.FlagSet) action {
 	}
 }
 
-// find searches with one seed, and returns the failures that it has not found.
-func (s *steering) find(ctx context.Context, failures []shrink.Failure, seed uint64) ([]shrink.Failure, error) {
-	var jobs []steer.Job
+// findJobs returns a job for each subject of the failures, which seeks those and writes their inputs.
+func findJobs(like runner.Job, failures []shrink.Failure) (jobs []runner.Job) {
 	for _, f := range failures {
-		i := slices.IndexFunc(jobs, func(j steer.Job) bool { return j.Subject.Name == f.Subject.Name })
+		i := slices.IndexFunc(jobs, func(j runner.Job) bool { return j.Subject.Name == f.Subject.Name })
 		if i < 0 {
-			i, jobs = len(jobs), append(jobs, s.job(f.Subject, steer.Default, seed))
+			i, jobs = len(jobs), append(jobs, like)
+			jobs[i].Subject = f.Subject
 			jobs[i].Subject.Bugs, jobs[i].Scenarios = nil, map[string]string{}
 		}
 		jobs[i].Subject.Bugs = append(jobs[i].Subject.Bugs, f.Bug)
 		jobs[i].Scenarios[f.Bug.Name] = f.Input("")
 	}
-	if err := s.runAll(ctx, jobs); err != nil {
-		return nil, err
-	}
-	records, err := s.load()
-	records = records.For(jobs)
-	return slices.DeleteFunc(failures, func(f shrink.Failure) bool {
-		found := slices.ContainsFunc(records, func(r steer.Record) bool { _, ok := r.First[f.Bug.Name]; return ok })
-		if found {
-			fmt.Printf("%s: seed %d\n", f.Input(""), seed)
+	return jobs
+}
+
+// stillMissing prints the failures that have been found, and returns the others.
+func stillMissing(failures []shrink.Failure, records runner.Records) (missing []shrink.Failure) {
+	for _, f := range failures {
+		if i := slices.IndexFunc(records, func(r runner.Record) bool { return r.Found(f.Bug.Name) }); i >= 0 {
+			fmt.Printf("%s: seed %d\n", f.Input(""), records[i].Seed)
+		} else {
+			missing = append(missing, f)
 		}
-		return found
-	}), err
+	}
+	return missing
 }

@@ -47,6 +47,9 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/bench/figure"
+	"github.com/ijongo/ijongo/bench/runner"
 )
 
 func main() {
@@ -64,28 +67,34 @@ func main() {
 // An action is what a command does after its flags are parsed. Dir is a temporary directory.
 type action func(ctx context.Context, dir string) error
 
-// commands declare their flags. The flags of steer depend on its figure, so it parses them itself.
+// commands declare their flags.
 var commands = map[string]func(*flag.FlagSet) action{
 	"afl mutator": aflMutator, "afl speed": aflSpeed, "afl stress": aflStress,
-	"branches": branches, "clusters": clusters, "cost": runCosts, "coverage": coverage, "disks": disks, "field": field, "find": find, "finds": finds,
-	"init": firstRun, "instrument": instrument, "long": long, "overhead": overhead, "planted": planted, "recipes": recipes, "reuse": reuse,
+	"branches": branches, "clusters": clusters, "coverage": coverage, "disks": disks, "find": find, "finds": finds,
+	"init": firstRun, "instrument": instrument, "overhead": overhead, "planted": planted,
 	"shards": shards, "shrink": shrinking, "soak": soak, "speed": speed, "stages": stages, "std": std,
 	"systems": systems, "tests": tests, "traffic": traffic, "witness": witness,
 }
 
+func init() {
+	for _, f := range figure.Figures {
+		commands["search "+f.Name] = measureFigure(f)
+	}
+}
+
 func run(ctx context.Context, args []string) error {
+	if served, err := runner.Serve(ctx); served {
+		return err
+	}
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
 		return compareSearches(ctx, args, os.Stdout, os.Stderr)
 	}
 	name, args := args[0], args[1:]
-	if name == "afl" && len(args) > 0 {
+	if (name == "afl" || name == "search") && len(args) > 0 {
 		name, args = name+" "+args[0], args[1:]
 	}
-	if name == "steer" {
-		return steered(ctx, args)
-	}
 	if commands[name] == nil {
-		return fmt.Errorf("no command %s (there are %s, steer)", name, strings.Join(slices.Sorted(maps.Keys(commands)), ", "))
+		return fmt.Errorf("no command %s (there are %s)", name, strings.Join(slices.Sorted(maps.Keys(commands)), ", "))
 	}
 	flags := flag.NewFlagSet(name, flag.ContinueOnError)
 	do := commands[name](flags)

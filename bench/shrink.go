@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/bench/shrink"
 )
 
@@ -36,7 +37,7 @@ func shrinking(flags *flag.FlagSet) action {
 	report := flags.Bool("report", false, "only print what has been measured")
 	only := onlyFlag(flags, leaveOut)
 	return func(ctx context.Context, _ string) error {
-		if isolated() {
+		if isolate.Inside() {
 			return runShrinkTask(ctx)
 		}
 		failures, err := chooseFailures(only)
@@ -161,11 +162,11 @@ type shrinkTask struct {
 }
 
 func (t shrinkTask) run(ctx context.Context) (shrink.Result, error) {
-	return runTask[shrink.Result](ctx, "shrink", t)
+	return isolate.Call[shrink.Result](ctx, "shrink", t)
 }
 
 func runShrinkTask(ctx context.Context) error {
-	return serveTask(ctx, func(t shrinkTask) (shrink.Result, error) {
+	return isolate.Serve(func(t shrinkTask) (shrink.Result, error) {
 		if t.Explain {
 			return shrink.Result{}, t.Job.Explain(ctx)
 		}

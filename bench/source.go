@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/steer"
+	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -108,8 +108,8 @@ func copyEntry(from, to string) error {
 
 // harness returns the directory of a harness in the copy, ready to be built without a network.
 // A harness or sidecar that the commit lacks comes from the checkout.
-func (s *source) harness(ctx context.Context, b steer.Build) (dir string, err error) {
-	for _, path := range append(b.Annotations(), b.Dir) {
+func (s *source) harness(ctx context.Context, b runner.Build) (dir string, err error) {
+	for _, path := range append([]string{b.Dir}, b.Sidecars...) {
 		if _, err = os.Stat(filepath.Join(s.root, path)); errors.Is(err, fs.ErrNotExist) {
 			err = s.copy(ctx, path)
 		}

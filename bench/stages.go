@@ -5,70 +5,75 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
-	"github.com/ijongo/ijongo/bench/steer"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/bench/figure"
+	"github.com/ijongo/ijongo/bench/runner"
 )
 
-// stages measures how likely a search is to get each step of known failures right.
+// stages checks that the scenario of each bug fails and reaches all stages of the bug.
 func stages(flags *flag.FlagSet) action {
-	runs := flags.Int("n", 20, "make `N` runs of each variant")
-	return func(ctx context.Context, dir string) error {
-		if flags.NArg() == 0 || *runs < 1 {
-			return errors.New("stages needs a positive -n, and scenarios (name files in examples/*/found)")
+	dir := flags.String("dir", ".ijongo/search", "keep builds in `DIR`")
+	only := onlyFlag(flags, "leave out bugs whose names do not match `REGEXP`")
+	sets := []string{figure.Tuning, figure.Apart}
+	listFlag(flags, &sets, "sets", "check the bugs of the sets in `LIST`", "there are tuning and apart, of the small servers, and recent")
+	reveal := flags.Bool("reveal", false, "show the names and stages of the servers that are set apart")
+	return func(ctx context.Context, _ string) error {
+		subjects, err := figure.Small(figure.SmallDir)
+		if err != nil {
+			return err
 		}
-		for _, file := range flags.Args() {
-			s, err := measureStages(ctx, file, dir, *runs)
-			if err != nil {
-				return err
+		checked, wrong := 0, 0
+		for _, s := range slices.Concat(subjects, figure.Subjects) {
+			for _, b := range s.Bugs {
+				if b.Stages == "" || !slices.Contains(sets, s.Set) || !only.MatchString(b.Name) {
+					continue
+				}
+				r, err := runner.Reaches(ctx, filepath.Join(*dir, "builds"), &s, &b)
+				if err != nil {
+					return err
+				}
+				checked++
+				if !r.Failed || len(r.Missed) > 0 {
+					wrong++
+				}
+				fmt.Println(describeReach(&b, r, s.Hidden && !*reveal))
 			}
-			fmt.Println(s.Report(file))
+		}
+		switch {
+		case checked == 0:
+			return errors.New("-sets and -only select no bug with stages")
+		case wrong > 0:
+			return fmt.Errorf("%d of %d scenarios do not fail, or miss a stage", wrong, checked)
 		}
 		return nil
 	}
 }
 
-// measureStages plays a scenario in the example above its directory. Its triggers must be
-// annotations of that example.
-func measureStages(ctx context.Context, file, out string, runs int) (*steer.Stages, error) {
-	s, err := readScenario(file)
-	if err != nil {
-		return nil, err
+func describeReach(b *runner.Bug, r *runner.Reach, hidden bool) string {
+	verdict := "DOES NOT FAIL"
+	if r.Failed {
+		verdict = fmt.Sprint("fails with seed ", r.Seed)
 	}
-	t, err := makeTarget(ctx, filepath.Dir(filepath.Dir(file)), s.Test+"$", build.Options{}, out)
-	if err != nil {
-		return nil, err
+	if hidden {
+		return fmt.Sprintf("a hidden bug: %s, and misses %d of its stages", verdict, len(r.Missed))
 	}
-	t.Env = append(append(t.Env, s.Build.Env...), wire.EnvKnown+"="+s.Build.Known)
-	r := campaign.NewRunner(t, clusterTimeout)
-	defer r.Fresh()
-	quiet, _, err := repro.Convert(ctx, r, nil) // it names the machines
-	if err != nil {
-		return nil, err
+	text := fmt.Sprintf("%s: %s; reaches %s", b.Name, verdict, stageNames(r.Reached))
+	if len(r.Missed) > 0 {
+		text += "; MISSES " + stageNames(r.Missed)
 	}
-	return steer.MeasureStages(s, quiet.Machines, runs, func(c *scenario.Scenario) (bool, error) {
-		o, err := r.Run(ctx, c.Format(), false)
-		if err == nil && o.Played != nil && o.Played.Refused != nil {
-			err = fmt.Errorf("%s: %s, in\n%s", file, o.Played.Refused.Text, c.Format())
-		}
-		return repro.Expected(s, o), err
-	})
+	return text
 }
 
-func readScenario(file string) (*scenario.Scenario, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
+func stageNames(stages []runner.Stage) string {
+	if len(stages) == 0 {
+		return "no stage"
 	}
-	s, err := scenario.Parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s:%w", file, err)
+	var names []string
+	for _, s := range stages {
+		names = append(names, s.Name)
 	}
-	return s, nil
+	return strings.Join(names, ", ")
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/goenv"
 	"github.com/ijongo/ijongo/simulator"
@@ -51,7 +52,7 @@ func std(flags *flag.FlagSet) action {
 		if flags.NArg() > 0 || s.workers < 1 {
 			return errors.New("std takes no arguments and at least one worker (select packages with -packages os,net)")
 		}
-		if inside, err := isolate(ctx); !inside || err != nil {
+		if inside, err := isolate.Self(ctx); !inside || err != nil {
 			return err
 		}
 		if s.overlay, s.env, err = simulator.Prepare(ctx, "."); err != nil {

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/bench/stat"
 	"github.com/ijongo/ijongo/bench/trial"
 	"github.com/ijongo/ijongo/campaign"
@@ -266,7 +267,7 @@ func (h *hunt) random(ctx context.Context, version string, soon bool, length int
 	if !soon {
 		leaveOutSoon(&d.Layout)
 	}
-	before := childrenCPU()
+	before := rig.ChildrenCPU()
 	runner := campaign.NewRunner(t, clusterTimeout)
 	runs := 0
 	for o, err := range runner.Each(ctx, randomSchedules(d.Layout, h.most, length), false) {
@@ -286,7 +287,7 @@ func (h *hunt) random(ctx context.Context, version string, soon bool, length int
 		r.add(runs, nil)
 	}
 	runner.Fresh()
-	r.cpu = childrenCPU() - before
+	r.cpu = rig.ChildrenCPU() - before
 	return r, r.replay(ctx, t)
 }
 

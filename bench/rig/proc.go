@@ -35,6 +35,13 @@ func CPU(root int) (used time.Duration) {
 	return used
 }
 
+// ChildrenCPU is the CPU time of all children that have been waited for, and of theirs.
+func ChildrenCPU() time.Duration {
+	var u syscall.Rusage
+	syscall.Getrusage(syscall.RUSAGE_CHILDREN, &u) // fails for other arguments only
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
+
 // Reap waits for all children that have ended. In the first process of a PID namespace those include
 // orphans, whose time then counts as that of its children.
 func Reap() {

@@ -5,14 +5,15 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/steer"
+	"github.com/ijongo/ijongo/bench/figure"
+	"github.com/ijongo/ijongo/bench/runner"
 )
 
 // A Failure is one row of the benchmark.
 type Failure struct {
 	Name    string // of its files
-	Subject steer.Subject
-	Bug     steer.Bug
+	Subject runner.Subject
+	Bug     runner.Bug
 	Edit    Edit
 }
 
@@ -34,7 +35,7 @@ var Failures = []Failure{
 
 // failure looks a bug up among the subjects. It panics if there is none, as the table is wrong then.
 func failure(name, bug string, e Edit) Failure {
-	for _, s := range steer.Subjects {
+	for _, s := range figure.Subjects {
 		for _, b := range s.Bugs {
 			if b.Name == bug {
 				return Failure{name, s, b, e}

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/steer"
+	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -55,7 +55,7 @@ func (r *replayed) hash() string {
 }
 
 // objection says why an input does not show a bug, or is empty if it does.
-func (r *replayed) objection(b *steer.Bug) string {
+func (r *replayed) objection(b *runner.Bug) string {
 	if r.refused {
 		return "the input is refused: " + inScenario.FindStringSubmatch(r.stderr)[1]
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/steer"
+	"github.com/ijongo/ijongo/bench/runner"
 )
 
 const root = "../.."
@@ -42,7 +42,7 @@ func TestFailures(t *testing.T) {
 
 func TestParseReplay(t *testing.T) {
 	const report = "0.1 a| torn\n0.2 end of run ab12\n--- FAIL: FuzzX: lost\n    violated: lost\n"
-	bug := &steer.Bug{Failure: "lost", Evidence: "torn"}
+	bug := &runner.Bug{Failure: "lost", Evidence: "torn"}
 	for _, c := range []struct {
 		process
 		own       bool
@@ -99,7 +99,7 @@ func TestJob(t *testing.T) {
 		}
 	}
 	j := Job{
-		Failure: Failure{Bug: steer.Bug{Failure: "lost", Evidence: "torn"}, Edit: Edit{"server.go", "main() {", logLine}},
+		Failure: Failure{Bug: runner.Bug{Failure: "lost", Evidence: "torn"}, Edit: Edit{"server.go", "main() {", logLine}},
 		Command: at("ijongo"), Dir: dir, Inputs: []string{at("common"), at("own")}, Limit: grace + 300*time.Millisecond, Out: at("out"),
 	}
 	got, err := j.Run(t.Context())

@@ -1,0 +1,88 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/search"
+)
+
+// An Arm is a way to search: flags of ijongo fuzz.
+type Arm struct {
+	Name  string
+	About string
+
+	X       []string // NAME=VALUE, as for -x
+	Goal    string   // as for -goal
+	Bare    bool     // the build has none of the subject's sidecars
+	Aimed   bool     // the search is told the subject's Aims, or without any its Changed
+	Changed bool     // the search is told the subject's Changed
+}
+
+// The names of arms that the figures refer to.
+const (
+	Default = "default"
+	Random  = "random"
+	Swarm   = "swarm"
+)
+
+// Arms are all ways to search. To measure another, add a row.
+var Arms = []Arm{
+	{Name: Default, About: "ijongo fuzz without flags"},
+	{Name: Random, About: "random search of a cluster", X: []string{"steer=off"}},
+	{Name: "default-bare", About: "default, without the sidecars", Bare: true},
+	{Name: "random-bare", About: "random, without the sidecars", X: []string{"steer=off"}, Bare: true},
+	{Name: "blind", About: "faults at states, without feedback", X: []string{"steer=blind"}},
+	{Name: "faults", About: "no operations, settings or interleavings", X: []string{"steer=faults"}},
+	{Name: "aimed", About: "aimed at the functions of the bug report, or else at the fix", Aimed: true},
+	{Name: "changed", About: "aimed at all that differs from the version without the bug", Changed: true},
+	{Name: Swarm, About: "random search of a library", X: []string{"feedback=none"}},
+	{Name: "edges", About: "a library, guided by code edges alone", X: []string{"feedback=edges"}},
+	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
+	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
+	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
+}
+
+// ArmNamed returns a row of [Arms].
+func ArmNamed(name string) (Arm, error) {
+	var names []string
+	for _, a := range Arms {
+		if a.Name == name {
+			return a, nil
+		}
+		names = append(names, a.Name)
+	}
+	return Arm{}, fmt.Errorf("no arm %q (there are %s)", name, strings.Join(names, ", "))
+}
+
+// Fits reports whether the subject has what the arm is to be told.
+func (a *Arm) Fits(s *Subject) bool {
+	aims, changed := a.aim(s)
+	return !a.Aimed && !a.Changed || len(aims) > 0 || changed != ""
+}
+
+// aim returns the values of -aim and -changed.
+func (a *Arm) aim(s *Subject) (aims []string, changed string) {
+	switch {
+	case a.Aimed && len(s.Aims) > 0:
+		return slices.Clone(s.Aims), ""
+	case a.Aimed || a.Changed:
+		return nil, s.Changed
+	}
+	return nil, ""
+}
+
+// apply gives a search the flags of the arm that do not change the build.
+func (a *Arm) apply(s *search.Search) error {
+	s.Config.Goal, s.Given["-goal"] = a.Goal, a.Goal != ""
+	experiments := s.Experiments()
+	for _, x := range a.X {
+		name, value, _ := strings.Cut(x, "=")
+		if err := experiments.Set(name, value); err != nil {
+			return fmt.Errorf("arm %s: -x %s: %w", a.Name, x, err)
+		}
+		s.Given["-x "+name] = true
+	}
+	return nil
+}

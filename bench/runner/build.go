@@ -1,0 +1,111 @@
+package runner
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// checkout is the source of all targets. A benchmark has no use for the progress of builds.
+var checkout = target.Source{Logf: func(string, ...any) {}}
+
+var nonWord = regexp.MustCompile(`[^\w.]+`)
+
+// fileName makes one name of some words.
+func fileName(words ...string) string {
+	return strings.Trim(nonWord.ReplaceAllString(strings.Join(words, " "), "-"), "-")
+}
+
+// buildName returns the name of the job's build. Jobs with the same one have the same binary.
+func (j *Job) buildName() string {
+	words := []string{j.Subject.Build.Name, j.Subject.Test}
+	if j.Arm.Bare {
+		words = append(words, "bare")
+	}
+	if aims, changed := j.Arm.aim(&j.Subject); len(aims) > 0 || changed != "" {
+		words = append(words, fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, aims, changed))))
+	}
+	return fileName(words...)
+}
+
+// sidecars returns those that guide the job. The list is not nil, which would mean those in the directory.
+func (j *Job) sidecars() (paths []string, err error) {
+	b := &j.Subject.Build
+	switch {
+	case j.Arm.Bare:
+	case b.Sidecars != nil:
+		paths = b.Sidecars
+	default:
+		paths, err = source.Sidecars(b.Dir)
+	}
+	return append([]string{}, paths...), err
+}
+
+// search returns what ijongo fuzz makes of the job's flags, for a build in dir.
+func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*search.Search, error) {
+	subject, s := &j.Subject, search.New(checkout)
+	pkg, err := filepath.Abs(subject.Build.Dir)
+	if err != nil {
+		return nil, err
+	}
+	s.Spec.Package, s.Spec.Run, s.Spec.Dir = pkg, "^"+subject.Test+"$", dir
+	info, c := &s.Spec.Info, &s.Config
+	info.Annotations, info.Instrument, info.With = sidecars, strings.Join(subject.Build.Instrument, ","), subject.Build.With
+	info.Set, info.Date = subject.Settings, abi.FixedDate
+	info.Aims, info.Changed = j.Arm.aim(subject)
+	c.Workers, c.KeepGoing, c.Unminimized, c.ConfirmOnce, c.Which = 1, true, true, true, subject.which()
+	if err := errors.Join(j.Arm.apply(&s), s.Check()); err != nil {
+		return nil, err
+	}
+	return &s, s.Prepare(ctx)
+}
+
+// prepare builds the job's target below dir, unless it is up to date there, and sets Config and Setup.
+// Until the caller closes the folder, no other command can replace the binary.
+func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error) {
+	sidecars, err := j.sidecars()
+	if err != nil {
+		return nil, err
+	}
+	stages, err := readStages(j.Subject.stageFiles()...)
+	if err != nil {
+		return nil, err
+	}
+	// The stages come last, so that the other annotations have the same IDs as without them.
+	s, err := j.search(ctx, filepath.Join(dir, j.buildName()), append(sidecars, stages.files...))
+	if err != nil {
+		return nil, err
+	}
+	opened, err := s.Open(ctx)
+	if err != nil {
+		return nil, err
+	}
+	folder := opened.Config.Folder
+	j.Config = opened.Config
+	j.Config.Folder, j.Config.Target.Env = nil, slices.Concat(j.Config.Target.Env, j.Subject.Env)
+	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.identify()); err != nil {
+		return nil, errors.Join(err, folder.Close())
+	}
+	return folder, nil
+}
+
+// identify sets Setup. The binary has the search, and Code also stands for the programs of a cluster.
+func (j *Job) identify() error {
+	binary, err := os.ReadFile(j.Config.Target.Binary)
+	subject, arm := j.Subject, j.Arm
+	subject.Hidden, arm.About = false, "" // they change no run
+	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
+	return err
+}

@@ -1,0 +1,16 @@
+// Package runner builds, isolates, runs, limits and records the campaigns of the benchmarks.
+//
+// A [Subject] is a harness with its settings and its bugs. An [Arm] is a way to search: some flags of
+// ijongo fuzz. A [Job] is one campaign of an arm on a subject, with a seed and a limit. Its [Record] has
+// the cost of each first find: of a bug, a stage, a bin, or a value of a max.
+//
+// A campaign is built and configured by the code of ijongo fuzz, as with -workers 1 -keep-going
+// -shrink off and a fixed -date. It starts with an empty corpus, in namespaces of its own, and ends at
+// its limit or when it has found every bug of its subject. A find counts if a replay from the start
+// fails in the same way. The cost is that of the worker's processes; confirming a failure is free.
+//
+// The [Stage]s of a bug are covers that only observe. The campaign counts the runs that reach each,
+// and makes the same runs as without them. [Reaches] tells which of them a scenario reaches.
+//
+// Paths are relative to the current directory, which for the benchmarks is the root of the repository.
+package runner

@@ -1,0 +1,147 @@
+package runner
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Job is one campaign.
+type Job struct {
+	Subject Subject
+	Arm     Arm
+	Seed    uint64
+	Limit   Cost // what is 0 has none
+
+	Scenarios map[string]string // by bug: the file for its first find, as a scenario of the package
+
+	// The Runner sets these.
+	Config campaign.Config // as ijongo fuzz has it, without the seed, the limits and a folder
+	Setup  string          // a hash of the binary, the subject and the arm
+	Finds  string          // a directory for the input and the timeline of each failure that is replayed
+}
+
+// longestRun is the timeout of one run, also on a busy machine.
+const longestRun = 10 * time.Minute
+
+// timeout returns that of one run. One that hangs must not hold up a short campaign for long.
+func (j *Job) timeout() time.Duration {
+	if j.Limit.CPU == 0 {
+		return longestRun
+	}
+	return min(max(time.Duration(j.Limit.CPU*float64(time.Second)), time.Minute), longestRun)
+}
+
+// run runs the campaign in this process.
+func (j *Job) run(ctx context.Context) (*Record, error) {
+	c := j.Config
+	c.Seed, c.Execs, c.Events, c.Timeout = j.Seed, j.Limit.Runs, j.Limit.Events, j.timeout()
+	d, err := campaign.Describe(ctx, c.Target, c.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout), inputs: map[string][]byte{}}
+	defer replays.runner.Fresh()
+	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
+	searching, stop := context.WithCancel(ctx)
+	defer stop()
+	c.Received = func(m wire.Message) {
+		w.receive(m)
+		if w.over {
+			stop()
+		}
+	}
+	result, err := runInTemp(searching, c)
+	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
+		return nil, err
+	}
+	if !w.over && j.Limit.Runs == 0 && j.Limit.Events == 0 {
+		return nil, errors.New("the campaign ended before its limit")
+	}
+	if j.Subject.Others {
+		w.noteAside(result.Aside)
+	}
+	for _, b := range j.Subject.Bugs {
+		if w.Found(b.Name) && j.Scenarios[b.Name] != "" {
+			if err := replays.saveScenario(ctx, &b); err != nil {
+				return nil, fmt.Errorf("the scenario of %s: %w", b.Name, err)
+			}
+		}
+	}
+	return &w.Record, nil
+}
+
+// runInTemp runs a campaign in a directory that lasts as long.
+func runInTemp(ctx context.Context, c campaign.Config) (_ *campaign.Result, err error) {
+	dir, err := os.MkdirTemp("", "ijongo-bench-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+		return nil, err
+	}
+	defer c.Folder.Close() // it only releases the lock
+	return campaign.Run(ctx, c)
+}
+
+// FindPath returns where the last failure that looked like a bug is kept: with the extension .input
+// its input, and with .txt its text and timeline.
+func (j *Job) FindPath(bug string) string {
+	return filepath.Join(j.Finds, fileName(j.Subject.Name, bug, j.Arm.Name, fmt.Sprint(j.Seed)))
+}
+
+// replays are the failures of a campaign that have been run again from the start.
+type replays struct {
+	*Job
+	runner *campaign.Runner
+	last   *wire.Outcome     // several bugs may fail the same check
+	inputs map[string][]byte // the last of each bug
+}
+
+// play replays an input with a timeline, and keeps both, so that a reader can check that it is the bug.
+func (r *replays) play(ctx context.Context, bug string, input []byte) (wire.Outcome, error) {
+	if r.last == nil || !bytes.Equal(input, r.last.Input) {
+		o, err := r.runner.Run(ctx, input, true)
+		if err != nil {
+			return o, err
+		}
+		r.last = &o
+	}
+	r.inputs[bug] = input
+	if err := os.MkdirAll(r.Finds, 0o755); err != nil {
+		return *r.last, err
+	}
+	path, text := r.FindPath(bug), r.last.Text+"\n"+strings.Join(r.last.Timeline, "\n")+"\n"
+	return *r.last, errors.Join(os.WriteFile(path+".input", input, 0o644), os.WriteFile(path+".txt", []byte(text), 0o644))
+}
+
+// saveScenario writes the find of a bug with the settings that ijongo replay needs to build it.
+func (r *replays) saveScenario(ctx context.Context, b *Bug) error {
+	subject := &r.Subject
+	info := campaign.Info{Target: subject.Test, With: subject.Build.With}
+	info.Passes, info.Env = subject.Known, subject.Env
+	s, o, err := info.Scenario(ctx, r.runner, r.Config.Target.Dir, r.inputs[b.Name])
+	if err != nil {
+		return err
+	}
+	if !b.Matches(&o) {
+		return errors.New("it does not fail as its input does")
+	}
+	for _, path := range subject.Build.Sidecars {
+		if path, err = filepath.Rel(subject.Build.Dir, path); err != nil {
+			return err
+		}
+		s.Build.Annotations = append(s.Build.Annotations, path)
+	}
+	return os.WriteFile(r.Scenarios[b.Name], s.Format(), 0o644)
+}

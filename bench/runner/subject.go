@@ -1,0 +1,105 @@
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Subject is a harness with its settings.
+type Subject struct {
+	Name     string
+	Set      string // of subjects that a report sums up
+	Build    Build
+	Test     string   // the fuzz function
+	Env      []string // NAME=VALUE, for the harness
+	Settings []string // NAME=VALUE, as for -set
+	Known    string   // as for -known: failed checks that do not end a run, so that they mask no bug
+	Apart    string   // in the failures of a check that several bugs fail; see wire.Which
+	Bugs     []Bug    // a campaign ends when it has found all
+
+	Aims    []string // as for -aim, in the arms that are told functions
+	Changed string   // as for -changed, in the arms that are told a change
+
+	Others bool // failures that are none of the bugs are recorded too; else the search skips them
+	Bins   bool // the first hit of each bin of a covergroup is recorded
+	Maxima bool // each new value of a max is recorded
+	Edges  bool // the number of edges is recorded as a max of the name Edges
+	Hidden bool // no name, stage or failure of it is to be shown to those who tune the search
+}
+
+// A Build is the code of a subject.
+type Build struct {
+	Name       string // of its directory
+	Dir        string
+	With       []string // MODULE@VERSION
+	Sidecars   []string // without any, those in Dir
+	Instrument []string // further packages
+}
+
+// A Bug is a kind of failure. Its patterns are regular expressions.
+type Bug struct {
+	Name     string
+	Failure  string // the text of the failure
+	Evidence string // a line of its timeline, or with (?s) several, where the text could have another cause
+	Absent   string // no line at the end of its timeline, likewise
+
+	Stages   string // the file of its stages, or ""
+	Scenario string // a file that shows it and reaches those stages
+
+	// The fixed release fails in the same way, so a find need not be this bug. It counts in no mean.
+	Ambiguous bool
+}
+
+// LostBytes stands in evidence for the value that a failure "lacks", as package fmt prints a slice of bytes.
+const LostBytes = "LOST"
+
+// which selects the failures that a worker reports.
+func (s *Subject) which() wire.Which {
+	if s.Others { // every failing run, since another bug may have the key of one that is sought
+		return wire.Which{Known: s.Known, AllApart: true}
+	}
+	var patterns []string
+	for _, b := range s.Bugs {
+		patterns = append(patterns, b.Failure)
+	}
+	const nothing = `[^\s\S]`
+	return wire.Which{Known: s.Known, Sought: cmp.Or(strings.Join(patterns, "|"), nothing), Apart: s.Apart}
+}
+
+// Matches reports whether a run has the failure of the bug, whatever its cause.
+func (b *Bug) Matches(o *wire.Outcome) bool {
+	return o.Fault != wire.OK && regexp.MustCompile(b.Failure).MatchString(o.Text)
+}
+
+// lastLines is the end of a timeline.
+const lastLines = 100
+
+// Doubt says why a replay does not show the bug, or is empty if it does.
+func (b *Bug) Doubt(o *wire.Outcome) string {
+	has := func(lines []string, pattern string) bool {
+		return regexp.MustCompile(pattern).MatchString(strings.Join(lines, "\n"))
+	}
+	switch {
+	case !b.Matches(o):
+		return "did not replay"
+	case b.Evidence != "" && !has(o.Timeline, b.evidence(o)):
+		return "lacked its evidence"
+	case b.Absent != "" && has(o.Timeline[max(0, len(o.Timeline)-lastLines):], b.Absent):
+		return fmt.Sprintf("ended with %q", b.Absent)
+	}
+	return ""
+}
+
+var lacks = regexp.MustCompile(`lacks (\w+)`)
+
+// evidence is the pattern for the timeline of a failure.
+func (b *Bug) evidence(o *wire.Outcome) string {
+	if m := lacks.FindStringSubmatch(o.Text); m != nil {
+		return strings.ReplaceAll(b.Evidence, LostBytes, regexp.QuoteMeta(fmt.Sprint([]byte(m[1]))))
+	}
+	return b.Evidence
+}

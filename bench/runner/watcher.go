@@ -1,0 +1,189 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A replayer runs an input from the start, with a timeline. The name is that of a bug or another failure.
+type replayer func(name string, input []byte) (wire.Outcome, error)
+
+// A watcher makes a record of the messages of a worker.
+type watcher struct {
+	Record
+	subject *Subject
+	desc    *wire.Description
+	bins    []string // by number: the names of those that are timed, and "" for the others
+	replay  replayer
+	over    bool
+	err     error
+}
+
+func newWatcher(j *Job, d *wire.Description, replay replayer) *watcher {
+	w := &watcher{subject: &j.Subject, desc: d, replay: replay}
+	w.Record = Record{
+		Subject: j.Subject.Name, Arm: j.Arm.Name, Seed: j.Seed, Setup: j.Setup, Limit: j.Limit,
+		Bugs: map[string]Cost{}, Bins: map[string]Cost{}, Stages: map[string]Visits{}, Best: map[string][]Level{},
+	}
+	if j.Subject.Bins {
+		w.bins = binNames(d.Items)
+	}
+	return w
+}
+
+// binNames names the wanted bins of covergroups, as in "election: cross node.roles leader,candidate".
+// The first word is the goal.
+func binNames(items []ijon.Item) (names []string) {
+	for _, i := range items {
+		for _, b := range i.Bins {
+			name := ""
+			if i.Group != "" && b.Kind == ijon.Wanted {
+				name = fmt.Sprintf("%s: %s %s.%s %s", i.Goal, i.Kind, i.Group, i.Name, b.Name)
+			}
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func (w *watcher) receive(m wire.Message) {
+	cpu := round(m.Spent.CPU.Seconds())
+	w.Charged = max(w.Charged, cpu)
+	if w.over {
+		return
+	}
+	w.Spent.CPU, w.Spent.Events = cpu, max(w.Spent.Events, m.Spent.Events)
+	if w.Spent.exceeds(w.Limit) { // the runs since the last message do not count
+		w.Spent, w.over = w.Spent.within(w.Limit), true
+		return
+	}
+	if m.Spent.Since != nil {
+		w.count(m.Spent.Since)
+	}
+	if m.Stats != nil {
+		w.climb(m.Stats)
+	}
+	if m.Covered != nil && w.bins != nil {
+		w.hit(m.Covered.First)
+	}
+	if m.Failure != nil {
+		w.err = w.classify(m.Failure)
+		w.Complete = len(w.subject.Bugs) > 0 && len(w.Bugs) == len(w.subject.Bugs)
+		w.over = w.err != nil || w.Complete
+	}
+}
+
+// count adds some runs. The first run that reaches a stage hits a new bin, and so ends with a message.
+func (w *watcher) count(runs *wire.Runs) {
+	w.Spent.Runs += runs.All
+	for name, n := range runs.Reached {
+		v, known := w.Stages[name]
+		if !known {
+			v.First = w.Spent
+		}
+		v.Runs += n
+		w.Stages[name] = v
+	}
+}
+
+// hit records the first hits of bins.
+func (w *watcher) hit(bins []uint32) {
+	for _, bin := range bins {
+		name := w.bins[bin]
+		if _, known := w.Bins[name]; !known && name != "" {
+			w.Bins[name] = w.Spent
+		}
+	}
+}
+
+// climb records new values of the max annotations, and of the number of edges.
+func (w *watcher) climb(s *wire.Stats) {
+	for _, b := range s.Best {
+		if int(b.ID) < len(w.desc.Annotations) { // else the harness has declared it during a run
+			w.raiseMax(w.desc.Annotations[b.ID].Name, b.Value)
+		}
+	}
+	if s.Steering != nil {
+		for _, t := range s.Steering.Topics {
+			w.raiseMax(t.Name, t.Best)
+		}
+	}
+	if w.subject.Edges {
+		w.raise(Edges, float64(s.Edges))
+	}
+}
+
+// raiseMax is raise for the text of an annotation's best value. It ignores all verbs but max.
+func (w *watcher) raiseMax(name, value string) {
+	isMax := slices.ContainsFunc(w.desc.Annotations, func(a ijon.Annotation) bool { return a.Name == name && a.Verb == ijon.VerbMax })
+	if v, err := strconv.ParseFloat(strings.TrimSpace(value), 64); isMax && err == nil && w.subject.Maxima {
+		w.raise(name, v)
+	}
+}
+
+func (w *watcher) raise(name string, value float64) {
+	if levels := w.Best[name]; levels == nil || value > levels[len(levels)-1].Value {
+		w.Best[name] = append(levels, Level{value, w.Spent})
+	}
+}
+
+// classify credits a failure to the bug that it shows, if a replay from the start shows the same.
+func (w *watcher) classify(o *wire.Outcome) error {
+	alike := false
+	for _, b := range w.subject.Bugs {
+		matches := b.Matches(o)
+		alike = alike || matches
+		if !matches || w.Found(b.Name) {
+			continue
+		}
+		again, err := w.replay(b.Name, o.Input)
+		if err != nil {
+			return fmt.Errorf("replaying %s: %w", b.Name, err)
+		}
+		if doubt := b.Doubt(&again); doubt != "" {
+			w.note("a failure like " + b.Name + " " + doubt)
+		} else {
+			w.Bugs[b.Name] = w.Spent
+		}
+	}
+	if alike {
+		return nil
+	}
+	return w.addOther(o)
+}
+
+// addOther counts a failure that is none of the bugs, and keeps the first of each key. The worker may
+// also report one that is not sought, if that has ended its process.
+func (w *watcher) addOther(o *wire.Outcome) error {
+	if i := slices.IndexFunc(w.Others, func(other Other) bool { return other.Key == o.Key }); i >= 0 {
+		w.Others[i].Runs++
+		return nil
+	}
+	w.Others = append(w.Others, Other{Key: o.Key, Visits: Visits{First: w.Spent, Runs: 1}})
+	if o.Fault == wire.Hang { // its replay would take as long
+		return nil
+	}
+	_, err := w.replay(fmt.Sprint("other ", len(w.Others)), o.Input)
+	return err
+}
+
+// noteAside notes the failing runs that the search has not reported, unless the subject knows them.
+func (w *watcher) noteAside(all []campaign.Aside) {
+	for _, a := range all {
+		if a.Class != wire.Known {
+			w.note(fmt.Sprintf("the search has set aside a failure as %s: %s", a.Title(), a.Key))
+		}
+	}
+}
+
+func (w *watcher) note(text string) {
+	if !slices.Contains(w.Notes, text) {
+		w.Notes = append(w.Notes, text)
+	}
+}

@@ -1,0 +1,240 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/bench/figure"
+	"github.com/ijongo/ijongo/bench/runner"
+)
+
+// A measurement is one figure of the search of clusters, or a part of it.
+type measurement struct {
+	figure.Figure
+	runner runner.Runner
+	only   *regexp.Regexp
+	cpu    time.Duration
+	runs   uint64
+	first  uint64
+	seeds  int
+
+	base, from, save string
+	report, reveal   bool
+}
+
+// measureFigure returns the command of a figure. It runs the campaigns that its directory lacks, and
+// prints the tables.
+func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
+	return func(flags *flag.FlagSet) action {
+		m := &measurement{Figure: f, only: onlyFlag(flags, "leave out subjects whose names do not match `REGEXP`")}
+		runnerFlags(flags, &m.runner, ".ijongo/search")
+		flags.DurationVar(&m.cpu, "cpu", time.Duration(f.CPU*float64(time.Second)), "end a campaign after `D` of CPU time; 0 is no limit")
+		flags.Uint64Var(&m.runs, "runs", 0, "end a campaign after `N` runs; 0 is no limit")
+		flags.IntVar(&m.seeds, "seeds", 5, "run `N` seeds")
+		flags.Uint64Var(&m.first, "first", firstSeed, "begin with seed `N`; smaller ones are for tuning")
+		listFlag(flags, &m.Arms, "arms", "run the arms in `LIST`; ARM@N begins with seed N instead", describeArms())
+		listFlag(flags, &m.Sets, "sets", "run the subjects of the sets in `LIST`", "there are "+strings.Join(slices.Concat(f.Sets, f.Optional), ", "))
+		flags.StringVar(&m.base, "base", "", "compare with `ARM`, which is not run unless it is among -arms (default the first of those)")
+		flags.StringVar(&m.from, "from", "", "take the records of the base from `FILE`, which -save has written")
+		flags.StringVar(&m.save, "save", "", "write the records of -arms to `FILE`")
+		flags.BoolVar(&m.report, "report", false, "run nothing, and print the latest records")
+		flags.BoolVar(&m.reveal, "reveal", false, "show the names, stages and failures of the servers that are set apart")
+		return func(ctx context.Context, _ string) error {
+			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.cpu == 0 && m.runs == 0 {
+				return errors.New("search takes only flags after the figure; -seeds, -j, and -cpu or -runs must be positive")
+			}
+			return m.measure(ctx, slices.Concat(f.Sets, f.Optional))
+		}
+	}
+}
+
+// firstSeed is the first of a measurement.
+const firstSeed = 1001
+
+// runnerFlags declares the flags of a runner.
+func runnerFlags(flags *flag.FlagSet, r *runner.Runner, dir string) {
+	r.Log = os.Stderr
+	flags.StringVar(&r.Dir, "dir", dir, "keep builds, records and finds in `DIR`")
+	flags.IntVar(&r.Parallel, "j", 2, "run `N` campaigns at once")
+}
+
+// runJobs runs jobs, and notes this commit and machine in their records.
+func runJobs(ctx context.Context, r *runner.Runner, jobs []runner.Job) (runner.Records, error) {
+	o := here(ctx)
+	r.Commit, r.Machine = o.Commit, o.Machine
+	records, err := r.Run(ctx, jobs)
+	if ctx.Err() != nil {
+		err = errors.New("interrupted (the same command resumes)")
+	}
+	return records, err
+}
+
+// listFlag declares a flag for words with commas between them. The default is the list.
+func listFlag(flags *flag.FlagSet, list *[]string, name, usage, choices string) {
+	flags.Func(name, fmt.Sprintf("%s (default %s)\n%s", usage, strings.Join(*list, ","), choices), func(text string) error {
+		*list = strings.Split(text, ",")
+		if len(slices.Compact(slices.Sorted(slices.Values(*list)))) < len(*list) {
+			return errors.New("a word is repeated")
+		}
+		return nil
+	})
+}
+
+func describeArms() string {
+	var lines []string
+	for _, a := range runner.Arms {
+		lines = append(lines, fmt.Sprintf("%-16s %s", a.Name, a.About))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// An entrant is an arm with its seeds.
+type entrant struct {
+	label string // ARM or ARM@N
+	runner.Arm
+	first uint64
+}
+
+func (m *measurement) entrant(label string) (e entrant, err error) {
+	name, seed, hasSeed := strings.Cut(label, "@")
+	e = entrant{label: label, first: m.first}
+	if hasSeed {
+		if e.first, err = strconv.ParseUint(seed, 10, 64); err != nil {
+			return e, fmt.Errorf("%s: no seed after the @ (write %s@2001)", label, name)
+		}
+	}
+	e.Arm, err = runner.ArmNamed(name)
+	return e, err
+}
+
+// column returns the records of an entrant on some subjects.
+func (m *measurement) column(e entrant, subjects []runner.Subject, all runner.Records) figure.Column {
+	return figure.Column{Name: e.label, Goal: e.Goal, Records: all.Filter(func(r *runner.Record) bool {
+		selected := slices.ContainsFunc(subjects, func(s runner.Subject) bool { return s.Name == r.Subject })
+		return selected && r.Arm == e.Name && e.first <= r.Seed && r.Seed < e.first+uint64(m.seeds)
+	})}
+}
+
+// subjects returns those that the flags select.
+func (m *measurement) subjects(sets []string) (chosen []runner.Subject, err error) {
+	for _, set := range m.Sets {
+		if !slices.Contains(sets, set) {
+			return nil, fmt.Errorf("-sets: no set %q (there are %s)", set, strings.Join(sets, ", "))
+		}
+	}
+	all, err := m.Subjects(m.Sets)
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, s := range all {
+		s.Hidden = s.Hidden && !m.reveal
+		if !s.Hidden {
+			names = append(names, s.Name)
+		}
+		if m.only.MatchString(s.Name) {
+			chosen = append(chosen, s)
+		}
+	}
+	if len(chosen) == 0 {
+		return nil, fmt.Errorf("-only %s matches no subject (there are %s)", m.only, strings.Join(names, "; "))
+	}
+	return chosen, nil
+}
+
+// measure prints what it has, also after an error of a campaign.
+func (m *measurement) measure(ctx context.Context, sets []string) error {
+	subjects, err := m.subjects(sets)
+	if err != nil {
+		return err
+	}
+	entrants := make([]entrant, len(m.Arms))
+	for i, label := range m.Arms {
+		if entrants[i], err = m.entrant(label); err != nil {
+			return fmt.Errorf("-arms: %w", err)
+		}
+	}
+	columns, err := m.storedBase(subjects)
+	if err != nil {
+		return err
+	}
+	records, failed := m.records(ctx, subjects, entrants)
+	var measured runner.Records
+	for _, e := range entrants {
+		c := m.column(e, subjects, records)
+		measured = append(measured, c.Records...)
+		if e.label == m.base && m.from == "" {
+			columns = slices.Insert(columns, 0, c)
+		} else {
+			columns = append(columns, c)
+		}
+	}
+	text, err := m.Report(subjects, columns)
+	fmt.Print(text)
+	if err := errors.Join(failed, err, figure.CheckControls(subjects, columns)); err != nil || m.save == "" {
+		return err
+	}
+	return save(m.save, measured)
+}
+
+// storedBase returns the column of the base if that is not to be measured, or else none.
+func (m *measurement) storedBase(subjects []runner.Subject) ([]figure.Column, error) {
+	m.base = cmp.Or(m.base, m.Arms[0])
+	if m.from == "" && slices.Contains(m.Arms, m.base) {
+		return nil, nil
+	}
+	e, err := m.entrant(m.base)
+	if err != nil {
+		return nil, fmt.Errorf("-base: %w", err)
+	}
+	file := cmp.Or(m.from, m.runner.Results())
+	records, err := runner.Load(file)
+	if err != nil {
+		return nil, err
+	}
+	c := m.column(e, subjects, records.Latest(m.cpu.Seconds()))
+	if len(c.Records) == 0 {
+		return nil, fmt.Errorf("%s has no record of %s on these subjects, with a seed from %d (add it to -arms, or write %s@SEED)", file, e.Name, e.first, e.Name)
+	}
+	c.Name += ", stored"
+	return []figure.Column{c}, nil
+}
+
+// records runs the campaigns, or with -report reads the latest ones. The seeds are outermost and the
+// arms innermost, so that a measurement that is stopped early is balanced.
+func (m *measurement) records(ctx context.Context, subjects []runner.Subject, entrants []entrant) (runner.Records, error) {
+	if m.report {
+		records, err := runner.Load(m.runner.Results())
+		return records.Latest(m.cpu.Seconds()), err
+	}
+	var jobs []runner.Job
+	for n := range uint64(m.seeds) {
+		for _, s := range subjects {
+			for _, e := range entrants {
+				if !e.Fits(&s) {
+					return nil, fmt.Errorf("%s has nothing that the arm %s could aim at", s.Name, e.Name)
+				}
+				jobs = append(jobs, runner.Job{Subject: s, Arm: e.Arm, Seed: e.first + n, Limit: runner.Cost{CPU: m.cpu.Seconds(), Runs: m.runs}})
+			}
+		}
+	}
+	records, err := runJobs(ctx, &m.runner, jobs)
+	return records.Latest(m.cpu.Seconds()), err
+}
+
+func save(file string, records runner.Records) error {
+	text, err := records.Encode()
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, text, 0o644)
+}
