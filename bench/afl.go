@@ -26,15 +26,6 @@ func tools() ([]rig.Tool, error) {
 	return found, nil
 }
 
-// newestTool is the newest version of AFL++, or nil if there is none.
-func newestTool() *rig.Tool {
-	found, _ := rig.Tools() // an arm that needs a missing version reports it
-	if len(found) == 0 {
-		return nil
-	}
-	return &found[len(found)-1]
-}
-
 // aflTarget builds a package of bench/testdata for AFL++.
 func aflTarget(ctx context.Context, name, dir string) (binary string, err error) {
 	ijongo, err := buildCommand(ctx, dir)

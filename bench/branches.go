@@ -12,7 +12,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/trial"
+	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/campaign"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -33,7 +33,7 @@ var branchExamples = []struct{ dir, target string }{
 
 // A comparison compares n runs of a target with their replay. It returns the cells of a row of
 // its table, and how many runs differ.
-type comparison func(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64, dir string) (row string, differ int, err error)
+type comparison func(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64) (row string, differ int, err error)
 
 // branches continues clusters from snapshots, or steers them, and compares each run with its
 // replay from the start.
@@ -57,7 +57,7 @@ func branches(flags *flag.FlagSet) action {
 			if err != nil {
 				return err
 			}
-			row, more, err := compare(ctx, t, d, *n, *seed, filepath.Join(dir, fmt.Sprint(i), "campaign"))
+			row, more, err := compare(ctx, t, d, *n, *seed)
 			if err != nil {
 				return fmt.Errorf("%s: %w", e.dir, err)
 			}
@@ -71,7 +71,7 @@ func branches(flags *flag.FlagSet) action {
 	}
 }
 
-func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64, _ string) (string, int, error) {
+func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description, n int, seed uint64) (string, int, error) {
 	g := &grove{layout: ijon.Layout{Header: d.Header, Record: d.Record, Kinds: d.Kinds, Most: d.Most}, rng: rand.New(rand.NewSource(int64(seed)))}
 	growing, err := timeRunner(t, func(r *campaign.Runner) error { return g.grow(ctx, r, n) }) // with roots and snapshots
 	if err != nil {
@@ -84,10 +84,10 @@ func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description
 }
 
 // compareSteered searches until a report has n comparisons. Failing runs are compared like the others.
-func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description, n int, seed uint64, dir string) (string, int, error) {
+func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description, n int, seed uint64) (string, int, error) {
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
-	r, err := trial.RunIn(searching, dir, campaign.Config{
+	r, err := runner.RunInTemp(searching, campaign.Config{
 		Target: t, Seed: seed, Timeout: clusterTimeout, Steer: wire.SteerCheck,
 		KeepGoing: true, Unminimized: true, ConfirmOnce: true,
 		Progress: func(p campaign.Progress) {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -76,7 +75,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	}
 	runner := campaign.NewRunner(t, clusterTimeout)
 	each := func(yield func([]byte) bool) {
-		for input := range randomSchedules(d.Layout, n, anyLength) {
+		for input := range randomSchedules(d.Layout, n) {
 			for range times {
 				if !yield(input) {
 					return
@@ -110,7 +109,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 		run++
 	}
 	runner.Fresh()
-	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns), anyLength))
+	r.cpu, err = timeRuns(ctx, runner, randomSchedules(d.Layout, min(n, timedRuns)))
 	return r, err
 }
 
@@ -119,10 +118,15 @@ var annotated, unannotated = []string(nil), []string{}
 
 // buildCluster builds a fuzz function of an example, and describes it.
 func buildCluster(ctx context.Context, dir, name string, sidecars []string, out string) (t campaign.Target, d *wire.Description, err error) {
-	t, err = makeTarget(ctx, dir, "^"+name+"$", build.Options{Target: name, Annotations: sidecars}, out)
+	p, err := build.Find(ctx, dir)
 	if err != nil {
 		return t, nil, err
 	}
+	b, err := build.Build(ctx, p, build.Options{Target: name, Annotations: sidecars}, filepath.Join(out, "build"), func(string, ...any) {})
+	if err != nil {
+		return t, nil, err
+	}
+	t = campaign.Target{Binary: b.Path, Dir: p.Dir, Name: name}
 	d, err = campaign.Describe(ctx, t, time.Minute)
 	return t, d, err
 }
@@ -147,11 +151,8 @@ func timeRunner(t campaign.Target, f func(*campaign.Runner) error) (time.Duratio
 	return rig.ChildrenCPU() - before, err
 }
 
-// anyLength is up to 40 faults, or up to 400 events of a cluster that goes step by step.
-const anyLength = 0
-
-// randomSchedules returns n schedules of a length.
-func randomSchedules(l wire.Layout, n, length int) iter.Seq[[]byte] {
+// randomSchedules returns n schedules of up to 40 faults, or up to 400 events of a cluster that goes step by step.
+func randomSchedules(l wire.Layout, n int) iter.Seq[[]byte] {
 	layout := ijon.Layout{Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most}
 	longest := 40
 	if !l.IsCluster() {
@@ -160,7 +161,7 @@ func randomSchedules(l wire.Layout, n, length int) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for seed := range int64(n) {
 			rng := rand.New(rand.NewSource(seed))
-			if !yield(sim.Random(rng, layout, cmp.Or(length, rng.Intn(longest+1)), nil)) {
+			if !yield(sim.Random(rng, layout, rng.Intn(longest+1), nil)) {
 				return
 			}
 		}

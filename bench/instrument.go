@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/trial"
+	"github.com/ijongo/ijongo/bench/mutant"
 )
 
 // antithesis is an instrumentor to compare with.
@@ -89,7 +89,7 @@ func raftTools(ctx context.Context, dir, ijongo string) ([]tool, error) {
 
 // copyRaft copies etcd/raft from the module cache, to be a main module.
 func copyRaft(ctx context.Context, to string) (string, error) {
-	if err := trial.CopyModule(ctx, raftModule+"@"+trial.Version, to); err != nil {
+	if err := mutant.CopyModule(ctx, raftModule+"@"+mutant.Version, to); err != nil {
 		return "", err
 	}
 	_, err := command(ctx, to, "go", "mod", "download")

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/trial"
+	"github.com/ijongo/ijongo/bench/mutant"
 )
 
 // A variant is a way to make the test binary of the kernels.
@@ -24,7 +24,7 @@ type variant struct {
 // counted are the packages that have counters, whoever makes them.
 const (
 	kernelModule = "example.com/kernels"
-	raftModule   = trial.Module
+	raftModule   = mutant.Module
 )
 
 var kernels = []string{"Sort", "Interpret", "Propose"}

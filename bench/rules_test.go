@@ -6,12 +6,11 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/bench/trial"
 )
 
 func ourRules(t *testing.T) []mutant.Mutant {
 	t.Helper()
-	mutants, err := readRules("mutants.rules")
+	mutants, err := mutant.ReadFile("mutants.rules")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,12 +23,12 @@ func TestRulesApply(t *testing.T) {
 	if len(mutants) != 31 {
 		t.Errorf("%d mutants, want 31", len(mutants))
 	}
-	slips, err := readRules("slips.rules")
+	slips, err := mutant.ReadFile("slips.rules")
 	if err != nil {
 		t.Fatal(err)
 	}
 	raft := t.TempDir()
-	if err := trial.CopyModule(t.Context(), raftModule+"@v3.7.0", raft); err != nil {
+	if err := mutant.CopyModule(t.Context(), raftModule+"@v3.7.0", raft); err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range append(mutants, slips...) {

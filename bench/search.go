@@ -17,13 +17,12 @@ import (
 	"github.com/ijongo/ijongo/bench/runner"
 )
 
-// A measurement is one figure of the search of clusters, or a part of it.
+// A measurement is one figure, or a part of it.
 type measurement struct {
 	figure.Figure
 	runner runner.Runner
 	only   *regexp.Regexp
 	cpu    time.Duration
-	runs   uint64
 	first  uint64
 	seeds  int
 
@@ -37,8 +36,9 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 	return func(flags *flag.FlagSet) action {
 		m := &measurement{Figure: f, only: onlyFlag(flags, "leave out subjects whose names do not match `REGEXP`")}
 		runnerFlags(flags, &m.runner, ".ijongo/search")
-		flags.DurationVar(&m.cpu, "cpu", time.Duration(f.CPU*float64(time.Second)), "end a campaign after `D` of CPU time; 0 is no limit")
-		flags.Uint64Var(&m.runs, "runs", 0, "end a campaign after `N` runs; 0 is no limit")
+		flags.DurationVar(&m.cpu, "cpu", time.Duration(f.Limit.CPU*float64(time.Second)), "end a campaign after `D` of CPU time; 0 is no limit")
+		flags.Uint64Var(&m.Limit.Runs, "runs", f.Limit.Runs, "end a campaign after `N` runs; 0 is no limit")
+		flags.Uint64Var(&m.Limit.Events, "events", f.Limit.Events, "end a campaign after `N` events; 0 is no limit")
 		flags.IntVar(&m.seeds, "seeds", 5, "run `N` seeds")
 		flags.Uint64Var(&m.first, "first", firstSeed, "begin with seed `N`; smaller ones are for tuning")
 		listFlag(flags, &m.Arms, "arms", "run the arms in `LIST`; ARM@N begins with seed N instead", describeArms())
@@ -49,8 +49,9 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 		flags.BoolVar(&m.report, "report", false, "run nothing, and print the latest records")
 		flags.BoolVar(&m.reveal, "reveal", false, "show the names, stages and failures of the servers that are set apart")
 		return func(ctx context.Context, _ string) error {
-			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.cpu == 0 && m.runs == 0 {
-				return errors.New("search takes only flags after the figure; -seeds, -j, and -cpu or -runs must be positive")
+			m.Limit.CPU = m.cpu.Seconds()
+			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.Limit == (runner.Cost{}) {
+				return errors.New("search takes only flags after the figure; -seeds, -j and a limit must be positive")
 			}
 			return m.measure(ctx, slices.Concat(f.Sets, f.Optional))
 		}
@@ -125,35 +126,32 @@ func (m *measurement) column(e entrant, subjects []runner.Subject, all runner.Re
 }
 
 // subjects returns those that the flags select.
-func (m *measurement) subjects(sets []string) (chosen []runner.Subject, err error) {
+func (m *measurement) subjects(ctx context.Context, sets []string) ([]runner.Subject, error) {
 	for _, set := range m.Sets {
 		if !slices.Contains(sets, set) {
 			return nil, fmt.Errorf("-sets: no set %q (there are %s)", set, strings.Join(sets, ", "))
 		}
 	}
-	all, err := m.Subjects(m.Sets)
-	if err != nil {
-		return nil, err
-	}
 	var names []string
-	for _, s := range all {
-		s.Hidden = s.Hidden && !m.reveal
-		if !s.Hidden {
+	chosen, err := m.Subjects(ctx, m.runner.Dir, func(s *runner.Subject) bool {
+		inSets := slices.Contains(m.Sets, s.Set)
+		if inSets && (!s.Hidden || m.reveal) {
 			names = append(names, s.Name)
 		}
-		if m.only.MatchString(s.Name) {
-			chosen = append(chosen, s)
-		}
+		return inSets && m.only.MatchString(s.Name)
+	})
+	if err == nil && len(chosen) == 0 {
+		err = fmt.Errorf("-sets and -only select no subject (the sets have: %s)", strings.Join(names, "; "))
 	}
-	if len(chosen) == 0 {
-		return nil, fmt.Errorf("-only %s matches no subject (there are %s)", m.only, strings.Join(names, "; "))
+	for i := range chosen {
+		chosen[i].Hidden = chosen[i].Hidden && !m.reveal
 	}
-	return chosen, nil
+	return chosen, err
 }
 
 // measure prints what it has, also after an error of a campaign.
 func (m *measurement) measure(ctx context.Context, sets []string) error {
-	subjects, err := m.subjects(sets)
+	subjects, err := m.subjects(ctx, sets)
 	if err != nil {
 		return err
 	}
@@ -201,7 +199,7 @@ func (m *measurement) storedBase(subjects []runner.Subject) ([]figure.Column, er
 	if err != nil {
 		return nil, err
 	}
-	c := m.column(e, subjects, records.Latest(m.cpu.Seconds()))
+	c := m.column(e, subjects, records.Latest(m.Limit.CPU))
 	if len(c.Records) == 0 {
 		return nil, fmt.Errorf("%s has no record of %s on these subjects, with a seed from %d (add it to -arms, or write %s@SEED)", file, e.Name, e.first, e.Name)
 	}
@@ -214,21 +212,23 @@ func (m *measurement) storedBase(subjects []runner.Subject) ([]figure.Column, er
 func (m *measurement) records(ctx context.Context, subjects []runner.Subject, entrants []entrant) (runner.Records, error) {
 	if m.report {
 		records, err := runner.Load(m.runner.Results())
-		return records.Latest(m.cpu.Seconds()), err
+		return records.Latest(m.Limit.CPU), err
 	}
 	var jobs []runner.Job
 	for n := range uint64(m.seeds) {
 		for _, s := range subjects {
 			for _, e := range entrants {
-				if !e.Fits(&s) {
-					return nil, fmt.Errorf("%s has nothing that the arm %s could aim at", s.Name, e.Name)
+				if e.Fits(&s) {
+					jobs = append(jobs, runner.Job{Subject: s, Arm: e.Arm, Seed: e.first + n, Limit: m.Limit})
 				}
-				jobs = append(jobs, runner.Job{Subject: s, Arm: e.Arm, Seed: e.first + n, Limit: runner.Cost{CPU: m.cpu.Seconds(), Runs: m.runs}})
 			}
 		}
 	}
+	if len(jobs) == 0 {
+		return nil, errors.New("the subjects have nothing that the arms could aim at (choose other -arms)")
+	}
 	records, err := runJobs(ctx, &m.runner, jobs)
-	return records.Latest(m.cpu.Seconds()), err
+	return records.Latest(m.Limit.CPU), err
 }
 
 func save(file string, records runner.Records) error {

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/trial"
+	"github.com/ijongo/ijongo/bench/mutant"
 )
 
 func speed(flags *flag.FlagSet) action {
@@ -70,7 +70,7 @@ type raftHarness struct {
 
 // build builds the example, or its instrumented copy in the directory to.
 func (h *raftHarness) build(ctx context.Context, ijongo, to string) error {
-	h.dir, h.binary = trial.Example, to+".test"
+	h.dir, h.binary = mutant.Example, to+".test"
 	if h.sidecars != nil {
 		args := []string{"instrument", "-hook", "-o", to}
 		for _, s := range h.sidecars {

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/trial"
+	"github.com/ijongo/ijongo/bench/mutant"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/simulator"
@@ -42,7 +42,7 @@ func (s subject) String() string {
 
 // fetch copies the module out of the module cache.
 func (s subject) fetch(ctx context.Context, dir string) error {
-	if err := trial.CopyModule(ctx, s.module, dir); err != nil {
+	if err := mutant.CopyModule(ctx, s.module, dir); err != nil {
 		return err
 	}
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {

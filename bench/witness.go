@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/bench/trial"
 )
 
 // witness puts each fault of the rules into a copy of etcd/raft, and runs the schedule
@@ -23,7 +22,7 @@ func witness(flags *flag.FlagSet) action {
 	rules := flags.String("mutants", "bench/mutants.rules", "read the rules from `FILE`")
 	own := flags.Bool("own", false, "also print which of raft's own tests fail")
 	return func(ctx context.Context, _ string) error {
-		mutants, err := readRules(*rules)
+		mutants, err := mutant.ReadFile(*rules)
 		if err != nil {
 			return err
 		}
@@ -42,15 +41,6 @@ func witness(flags *flag.FlagSet) action {
 	}
 }
 
-func readRules(name string) ([]mutant.Mutant, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	return mutant.Parse(name, f)
-}
-
 // A witnessTest runs witnesses.
 type witnessTest struct {
 	root string // of ijongo
@@ -66,7 +56,7 @@ func (p *witnessTest) try(ctx context.Context, m mutant.Mutant) (killed bool, er
 		return false, err
 	}
 	defer remove()
-	raft, example, err := trial.Mutated(&m).Copy(ctx, p.root, dir)
+	raft, example, err := m.Copy(ctx, p.root, dir)
 	if err != nil {
 		return false, err
 	}

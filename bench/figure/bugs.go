@@ -41,7 +41,7 @@ func (r *report) in(g group) []runner.Subject {
 type measure struct {
 	name  string
 	names func(*report, *runner.Subject) []string
-	until func(*runner.Record, string) stat.Cost
+	until untilFunc
 }
 
 var (
@@ -108,20 +108,19 @@ func (r *report) stageTable() *table {
 }
 
 func stageCell(list runner.Records, stage string) string {
-	var cpu, runs []stat.Cost // of the campaigns that reached it
+	var firsts []runner.Until // of the campaigns that reached it
 	var reached, all uint64
 	for _, r := range list {
 		all += r.Spent.Runs
-		if v := r.Stages[stage]; !r.UntilStage(stage).Censored {
-			cpu, runs = append(cpu, stat.Cost{Value: v.First.CPU}), append(runs, stat.Cost{Value: float64(v.First.Runs)})
-			reached += v.Runs
+		if first := r.UntilStage(stage); !first.Censored {
+			firsts, reached = append(firsts, first), reached+r.Stages[stage].Runs
 		}
 	}
-	if len(cpu) == 0 {
+	if len(firsts) == 0 {
 		return fmt.Sprintf("0/%d; none of %d runs", len(list), all)
 	}
 	return fmt.Sprintf("%d/%d, %.1f s, run %.0f; %d (%.3g%%)",
-		len(cpu), len(list), stat.Median(cpu).Value, stat.Median(runs).Value, reached, 100*float64(reached)/float64(all))
+		len(firsts), len(list), stat.Median(inCPU.of(firsts)).Value, stat.Median(inRuns.of(firsts)).Value, reached, 100*float64(reached)/float64(all))
 }
 
 // A tally counts some bugs or stages, and the campaigns that have looked for them.
@@ -172,7 +171,7 @@ func (r *report) bugSpeedups() *table {
 				for _, s := range r.in(g) {
 					contests = append(contests, newContest(r.columns[0].of(&s), c.of(&s), m.until, m.names(r, &s)))
 				}
-				addSpeedup(t, g.name, m.name, c.Name, contests)
+				r.addSpeedup(t, g.name, m.name, c.Name, contests)
 			}
 		}
 	}

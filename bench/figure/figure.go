@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"context"
 	"slices"
 
 	"github.com/ijongo/ijongo/bench/runner"
@@ -10,52 +11,108 @@ import (
 type Figure struct {
 	Name     string
 	About    string
-	Sets     []string // of its subjects
-	Optional []string // further sets
-	Arms     []string // the first is the base
-	CPU      float64  // seconds of a campaign
+	Sets     []string    // of its subjects
+	Optional []string    // further sets
+	Arms     []string    // the first is the base
+	Limit    runner.Cost // of a campaign
 
-	small  bool // its subjects are the small servers
+	list   func() ([]runner.Subject, error) // nil is Subjects
 	tables func(*report) []*table
 }
 
-var againstRandom = []string{runner.Random, runner.Default}
+var (
+	defaultAlone  = []string{runner.Default}
+	againstRandom = []string{runner.Random, runner.Default}
+	againstSwarm  = []string{runner.Swarm, runner.Default}
+	withGoals     = []string{runner.Default, "goal-election", "goal-recovery", "goal-membership"}
+
+	binsOfEtcd = bins(`: cross `, threshold{15, inCPU})
+
+	// The groups cluster and member were declared before any campaign was measured, and have not changed.
+	binsOfRaft = bins(`: \w+ (cluster|member)\.`, rareOnRaft)
+	rareOnRaft = threshold{2_000_000, inEvents}
+)
+
+func seconds(n float64) runner.Cost { return runner.Cost{CPU: n} }
 
 // Figures are the measurements.
 var Figures = []Figure{
 	{
 		Name: "small", About: "the bugs of the small servers, and their stages",
-		Sets: []string{Tuning, Apart}, Optional: []string{Fixed}, Arms: []string{runner.Default}, CPU: 20, small: true, tables: (*report).bugs,
+		Sets: []string{Tuning, Apart}, Optional: []string{Fixed}, Arms: defaultAlone, Limit: seconds(20),
+		list: func() ([]runner.Subject, error) { return Small(SmallDir) }, tables: (*report).bugs,
 	},
 	{
 		Name: "bugs", About: "eight hard and four shallow bugs of real servers",
-		Sets: []string{Tuning, HeldOut, Shallow}, Optional: []string{Further, Fixed}, Arms: againstRandom, CPU: 300, tables: (*report).bugs,
+		Sets: []string{Tuning, HeldOut, Shallow}, Optional: []string{Further, Fixed}, Arms: againstRandom, Limit: seconds(300), tables: (*report).bugs,
 	},
 	{
 		Name: "recent", About: "11 recent bugs of nats-server and etcd, and their stages",
-		Sets: []string{Recent}, Arms: []string{runner.Default}, CPU: 900, tables: (*report).bugs,
+		Sets: []string{Recent}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
 	},
-	{Name: "field", About: "the bugs of the field trial", Sets: []string{Field}, Arms: againstRandom, CPU: 120, tables: (*report).bugs},
-	{Name: "api", About: "two failures of nats-server, by calls of its whole client API", Sets: []string{API}, Arms: againstRandom, CPU: 300, tables: (*report).bugs},
-	{Name: "toy", About: "the 12 steps of a combination lock", Sets: []string{Toy}, Arms: againstRandom, CPU: 180, tables: (*report).toy},
-	{Name: "bins", About: "rare bins of etcd", Sets: []string{Goals}, Arms: againstRandom, CPU: 300, tables: (*report).bins},
+	{
+		Name: "field", About: "the bugs of the field trial",
+		Sets: []string{Field}, Arms: againstRandom, Limit: seconds(120), tables: (*report).bugs,
+	},
+	{
+		Name: "api", About: "two failures of nats-server, by calls of its whole client API",
+		Sets: []string{API}, Arms: againstRandom, Limit: seconds(300), tables: (*report).bugs,
+	},
+	{
+		Name: "toy", About: "the 12 steps of a combination lock",
+		Sets: []string{Toy}, Arms: againstRandom, Limit: seconds(180), tables: (*report).toy,
+	},
+	{
+		Name: "bins", About: "rare bins of etcd",
+		Sets: []string{Goals}, Arms: againstRandom, Limit: seconds(300), tables: binsOfEtcd,
+	},
 	{
 		Name: "goals", About: "the rare bins of three goals on etcd",
-		Sets: []string{Goals}, Arms: []string{runner.Default, "goal-election", "goal-recovery", "goal-membership"}, CPU: 300, tables: (*report).bins,
+		Sets: []string{Goals}, Arms: withGoals, Limit: seconds(300), tables: binsOfEtcd,
 	},
-	{Name: "depth", About: "the highest term on etcd", Sets: []string{Depth}, Arms: againstRandom, CPU: 300, tables: (*report).depth},
-	{Name: "edges", About: "the edges of etcd over time", Sets: []string{Edges}, Arms: againstRandom, CPU: 100, tables: (*report).edges},
+	{
+		Name: "depth", About: "the highest term on etcd",
+		Sets: []string{Depth}, Arms: againstRandom, Limit: seconds(300), tables: (*report).depth,
+	},
+	{
+		Name: "edges", About: "the edges of etcd over time",
+		Sets: []string{Edges}, Arms: againstRandom, Limit: seconds(100), tables: (*report).edges,
+	},
+	{
+		Name: "known", About: "the bugs of released versions in systems.csv",
+		Sets: []string{Released}, Optional: []string{Fixed}, Arms: []string{runner.Random, "aimed"}, Limit: runner.Cost{Runs: 100},
+		list: func() ([]runner.Subject, error) { return readKnown(knownFile) }, tables: (*report).rates,
+	},
 	{
 		Name: "unknown", About: "further failures of the systems of the field trial",
-		Sets: []string{Unknown}, Arms: []string{runner.Default}, CPU: 900, tables: (*report).bugs,
+		Sets: []string{Unknown}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
+	},
+	{
+		Name: "raft-bins", About: "rare bins of the library etcd/raft",
+		Sets: []string{Unmodified}, Arms: againstSwarm, Limit: runner.Cost{Events: 12_000_000}, list: raftSubjects, tables: binsOfRaft,
+	},
+	{
+		Name: "raft-goals", About: "the rare bins of three goals on etcd/raft",
+		Sets: []string{Unmodified}, Arms: withGoals, Limit: runner.Cost{Events: 4_000_000}, list: raftSubjects, tables: binsOfRaft,
+	},
+	{
+		Name: "raft-depth", About: "the maxima of etcd/raft",
+		Sets: []string{Unmodified}, Arms: againstSwarm, Limit: runner.Cost{Events: 6_000_000}, list: raftSubjects, tables: (*report).depth,
+	},
+	{
+		Name: "raft-bugs", About: "bugs that are injected into etcd/raft",
+		Sets: []string{Injected}, Arms: againstSwarm, Limit: runner.Cost{Events: 3_000_000}, list: raftSubjects, tables: (*report).injected,
 	},
 }
 
-// Subjects returns those of some sets.
-func (f *Figure) Subjects(sets []string) (list []runner.Subject, err error) {
+// Subjects returns those that keep accepts, ready to be built. What needs a copy gets it below dir.
+func (f *Figure) Subjects(ctx context.Context, dir string, keep func(*runner.Subject) bool) (list []runner.Subject, err error) {
 	list = slices.Clone(Subjects)
-	if f.small {
-		list, err = Small(SmallDir)
+	if f.list != nil {
+		if list, err = f.list(); err != nil {
+			return nil, err
+		}
 	}
-	return slices.DeleteFunc(list, func(s runner.Subject) bool { return !slices.Contains(sets, s.Set) }), err
+	list = slices.DeleteFunc(list, func(s runner.Subject) bool { return !keep(&s) })
+	return list, copyRaft(ctx, dir, list)
 }

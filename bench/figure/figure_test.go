@@ -1,7 +1,9 @@
 package figure
 
 import (
+	"fmt"
 	"math"
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,10 +37,10 @@ func TestSpeedup(t *testing.T) {
 	arm := campaigns("", firsts{"both": 10, "mine": 25})
 	c := []contest{newContest(base, arm, ofBugs.until, []string{"both", "mine", "neither"})}
 	// Half a find in 200 s is one in 400 s; the restricted mean is the limit.
-	if got := speedup(c, stat.PerFind).Value; math.Abs(got-8) > 1e-9 {
+	if got := stat.SpeedupOf(inUnit(c, inCPU), stat.PerFind).Value; math.Abs(got-8) > 1e-9 {
 		t.Errorf("speedup %v, want the geometric mean of 4 and 16", got)
 	}
-	if got := speedup(c, restricted).Value; math.Abs(got-4) > 1e-9 {
+	if got := stat.SpeedupOf(inUnit(c, inCPU), restricted).Value; math.Abs(got-4) > 1e-9 {
 		t.Errorf("restricted speedup %v, want 4", got)
 	}
 	if mine, theirs := only(c); mine != 1 || theirs != 0 || compared(c) != 2 {
@@ -49,9 +51,71 @@ func TestSpeedup(t *testing.T) {
 func TestRareBinsAreChosenByOtherSeeds(t *testing.T) {
 	base := campaigns("", firsts{"x: cross unlucky": 1, "x: cross rare": 80, "x: point rare": 80, "y: cross rare": 80})
 	base[1].Bins = firsts{"x: cross unlucky": 90, "x: cross rare": 80}.costs()
-	c := rareContests(base, campaigns("", firsts{"x: cross unlucky": 1}), "x")
+	names := binsOf(base, regexp.MustCompile(": cross "), "x")
+	c := splitContests(base, campaigns("", firsts{"x: cross unlucky": 1}), (*runner.Record).UntilBin, names, threshold{15, inCPU}.exceeded)
 	if !slices.Equal(c[0].names, []string{"x: cross rare", "x: cross unlucky"}) || !slices.Equal(c[1].names, []string{"x: cross rare"}) {
 		t.Errorf("even seeds are compared by %q, odd ones by %q", c[0].names, c[1].names)
+	}
+}
+
+// drawn returns ten campaigns of four million events that hit 300 bins at random, after 0.6 to 20 million
+// events on average, divided by a speed.
+func drawn(rng *rand.Rand, speed float64) (list runner.Records, names []string) {
+	const limit = 4_000_000
+	for i := range 300 {
+		names = append(names, fmt.Sprint(i))
+	}
+	for seed := range uint64(10) {
+		r := runner.Record{Seed: seed, Spent: runner.Cost{Events: limit}, Bins: map[string]runner.Cost{}}
+		for i, name := range names {
+			if events := rng.ExpFloat64() * 600_000 * math.Pow(33, float64(i)/300) / speed; events < limit {
+				r.Bins[name] = runner.Cost{Events: uint64(events)}
+			}
+		}
+		list = append(list, r)
+	}
+	return list, names
+}
+
+// A bin may seem rare because one side had bad luck. The other side gets the credit for that if the
+// same campaigns decide what is rare and are compared. A true lead has to show all the same.
+func TestLuckIsNoLead(t *testing.T) {
+	rng, until, isRare := rand.New(rand.NewPCG(7, 0)), (*runner.Record).UntilBin, rareOnRaft.exceeded
+	speedup := func(contests ...contest) float64 {
+		return stat.Speedup(inUnit(contests, inEvents), stat.PerFind)(stat.All)
+	}
+	var apart, same, faster []float64
+	for range 20 {
+		base, names := drawn(rng, 1)
+		twin, _ := drawn(rng, 1)
+		better, _ := drawn(rng, 4)
+		apart = append(apart, speedup(splitContests(base, twin, until, names, isRare)...))
+		faster = append(faster, speedup(splitContests(base, better, until, names, isRare)...))
+		rare := slices.DeleteFunc(names, func(name string) bool { return !isRare(costs(base, until, name)) })
+		same = append(same, speedup(newContest(base, twin, until, rare)))
+	}
+	a, b, lead := stat.GeoMean(apart), stat.GeoMean(same), stat.GeoMean(faster)
+	t.Logf("an arm against itself: %.2f, and with the same seeds for both steps %.2f; one that is 4 times as fast: %.2f", a, b, lead)
+	if math.Abs(a-1) > 0.03 || b < 1.05 || lead < 2.5 || lead > 4.5 {
+		t.Error("want 1, more than 1, and a little less than 4")
+	}
+}
+
+// The first bug is easy, and the arms find it alike. The second is deep, and the arm is twice as fast.
+func TestEasyAndDeepBugs(t *testing.T) {
+	var subjects []runner.Subject
+	columns := []Column{{Name: "base"}, {Name: "arm"}}
+	for name, events := range map[string][2]uint64{"shallow": {20_000, 20_000}, "low": {400_000, 200_000}} {
+		subjects = append(subjects, runner.Subject{Name: name, Set: Injected, Bugs: []runner.Bug{{Name: name}}})
+		for i := range columns {
+			list := campaigns(name, firsts{name: 1})
+			list[0].Bugs[name] = runner.Cost{CPU: 1, Events: events[i]}
+			columns[i].Records = append(columns[i].Records, list...)
+		}
+	}
+	got := reportOf(t, "raft-bugs", subjects, columns...)
+	if !regexp.MustCompile(`(?s)all \| bugs \| arm \| 2 .* 1.41 .*easy \| bugs \| arm \| 1 .*deep \| bugs \| arm \| 1 .* 2.00 without`).MatchString(got) {
+		t.Error(got)
 	}
 }
 
@@ -82,8 +146,9 @@ func TestReports(t *testing.T) {
 		want            string
 	}{
 		{"toy", "lock", nil, climbed("lock", "step", 1, 1, 4, 7), `\| 3 \| - \| 7.0 \(2/2\) \|\n\| 4 .* over 100.0 \(0/2\)`},
-		{"depth", "etcd-term", climbed("etcd-term", "term", 5, 1), climbed("etcd-term", "term", 20, 9), `arm \| 20, 20 \| 4.00`},
-		{"depth", "etcd-term", climbed("etcd-term", "term", 5, 1), nil, `arm \| \| -`},
+		{"depth", "etcd-term", climbed("etcd-term", "term", 5, 1), climbed("etcd-term", "term", 20, 9), `term \| arm \| 20 \| 20 \| 4.00`},
+		{"depth", "etcd-term", climbed("etcd-term", "term", 5, 1), nil, `term \| base \| 5 \| 5 \| 1 \|\n\n`},
+		{"known", "etcd-lease", nil, campaigns("etcd-lease", firsts{"etcd, renewed lease": 9}), `lease \| shallow \| - \| 2 of 2000, 100 s \|`},
 		{
 			"edges", "etcd-edges", climbed("etcd-edges", runner.Edges, 100, 1, 200, 40, 300, 90), climbed("etcd-edges", runner.Edges, 250, 20),
 			`(?s)\| 25 \| 100 \| 250 \|.*200 edges \| arm \| 1 \| 2.00`,

@@ -26,6 +26,7 @@ func (c *Column) of(s *runner.Subject) runner.Records {
 
 // A report is about some columns, of which the first is the base.
 type report struct {
+	*Figure
 	subjects []runner.Subject
 	columns  []Column
 	stages   map[string][]runner.Stage // by file
@@ -33,7 +34,7 @@ type report struct {
 
 // Report returns the tables of the figure. It has only totals of hidden subjects.
 func (f *Figure) Report(subjects []runner.Subject, columns []Column) (string, error) {
-	r := &report{subjects: subjects, columns: columns, stages: map[string][]runner.Stage{}}
+	r := &report{Figure: f, subjects: subjects, columns: columns, stages: map[string][]runner.Stage{}}
 	if !slices.ContainsFunc(columns, func(c Column) bool { return len(c.Records) > 0 }) {
 		return "No campaign has been measured.\n", nil
 	}
@@ -83,8 +84,8 @@ func (r *report) cells(s *runner.Subject, cell func(runner.Records) string, firs
 }
 
 // times is a cell with the median cost, and how many campaigns had a find.
-func times(costs []stat.Cost) string {
-	m, over := stat.Median(costs), ""
+func times(costs []runner.Until) string {
+	m, over := stat.Median(inCPU.of(costs)), ""
 	if m.Censored {
 		over = "over "
 	}
@@ -120,6 +121,9 @@ func limitOf(r *runner.Record) string {
 	}
 	if r.Limit.Runs > 0 {
 		parts = append(parts, plural.Of(r.Limit.Runs, "run"))
+	}
+	if r.Limit.Events > 0 {
+		parts = append(parts, plural.Of(r.Limit.Events, "event"))
 	}
 	return strings.Join(parts, " or ")
 }

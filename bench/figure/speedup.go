@@ -2,17 +2,24 @@ package figure
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/stat"
 )
 
-// costs returns the time of each campaign until a bug, stage or bin.
-func costs(list runner.Records, until func(*runner.Record, string) stat.Cost, name string) []stat.Cost {
-	return list.Costs(func(r *runner.Record) stat.Cost { return until(r, name) })
+// An untilFunc returns what a campaign has spent until a bug, stage or bin.
+type untilFunc func(r *runner.Record, name string) runner.Until
+
+// costs returns that cost of each campaign.
+func costs(list runner.Records, until untilFunc, name string) (all []runner.Until) {
+	for _, r := range list {
+		all = append(all, until(&r, name))
+	}
+	return all
 }
 
-func finds(costs []stat.Cost) (n int) {
+func finds(costs []runner.Until) (n int) {
 	for _, c := range costs {
 		if !c.Censored {
 			n++
@@ -21,27 +28,88 @@ func finds(costs []stat.Cost) (n int) {
 	return n
 }
 
-// A contest is the campaigns of two arms on one subject, and what some bugs, stages or bins cost them.
+// A unit is how cost is counted.
+type unit struct {
+	name  string
+	value func(runner.Cost) float64
+}
+
+var (
+	inCPU    = unit{"CPU seconds", func(c runner.Cost) float64 { return c.CPU }}
+	inRuns   = unit{"runs", func(c runner.Cost) float64 { return float64(c.Runs) }}
+	inEvents = unit{"events", func(c runner.Cost) float64 { return float64(c.Events) }}
+)
+
+func (u unit) of(costs []runner.Until) (all []stat.Cost) {
+	for _, c := range costs {
+		all = append(all, stat.Cost{Value: u.value(c.Cost), Censored: c.Censored})
+	}
+	return all
+}
+
+// A threshold is the median cost beyond which a bin is rare, or a bug deep.
+type threshold struct {
+	cost float64
+	unit unit
+}
+
+func (t threshold) String() string {
+	return fmt.Sprintf("over %.0f %s in the median", t.cost, t.unit.name)
+}
+
+// exceeded also holds if most campaigns have no find.
+func (t threshold) exceeded(costs []runner.Until) bool {
+	median := stat.Median(t.unit.of(costs))
+	return median.Censored || median.Value > t.cost
+}
+
+// A contest is what some bugs, stages or bins of one subject have cost the campaigns of two arms.
 type contest struct {
-	stat.Contest
 	subject string
-	names   []string // of Finds
+	names   []string
+	costs   [][2][]runner.Until // by name: of the base, and of the arm
 }
 
 // newContest keeps the names that either arm has found: of the others nothing is known.
-func newContest(base, arm runner.Records, until func(*runner.Record, string) stat.Cost, names []string) contest {
-	c := contest{Contest: stat.Contest{Base: len(base), Arm: len(arm)}}
+func newContest(base, arm runner.Records, until untilFunc, names []string) (c contest) {
 	if len(base) == 0 || len(arm) == 0 {
 		return c
 	}
 	c.subject = base[0].Subject
 	for _, name := range names {
-		both := [2][]stat.Cost{costs(base, until, name), costs(arm, until, name)}
+		both := [2][]runner.Until{costs(base, until, name), costs(arm, until, name)}
 		if finds(both[0])+finds(both[1]) > 0 {
-			c.names, c.Finds = append(c.names, name), append(c.Finds, both)
+			c.names, c.costs = append(c.names, name), append(c.costs, both)
 		}
 	}
 	return c
+}
+
+// splitContests compares each half of the seeds by the names that are chosen by their cost in the base's
+// other half. Otherwise the base's bad luck would choose them, and count as the arm's merit.
+func splitContests(base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) (list []contest) {
+	for parity := range uint64(2) {
+		half := func(r *runner.Record) bool { return r.Seed%2 == parity }
+		other := base.Filter(func(r *runner.Record) bool { return !half(r) })
+		some := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return len(other) == 0 || !chosen(costs(other, until, name)) })
+		list = append(list, newContest(base.Filter(half), arm.Filter(half), until, some))
+	}
+	return list
+}
+
+// inUnit returns the contests that have a name, for package stat.
+func inUnit(contests []contest, u unit) (all []stat.Contest) {
+	for _, c := range contests {
+		var s stat.Contest
+		for _, both := range c.costs {
+			s.Base, s.Arm = len(both[0]), len(both[1])
+			s.Finds = append(s.Finds, [2][]stat.Cost{u.of(both[0]), u.of(both[1])})
+		}
+		if s.Finds != nil {
+			all = append(all, s)
+		}
+	}
+	return all
 }
 
 // restricted counts a campaign without a find as a find at its limit. It assumes nothing about
@@ -53,21 +121,10 @@ func restricted(costs []stat.Cost, picked []int) (mean float64) {
 	return mean
 }
 
-// speedup is the geometric mean of the base's cost divided by the arm's, over all names.
-func speedup(contests []contest, mean func([]stat.Cost, []int) float64) stat.Interval {
-	var all []stat.Contest
-	for _, c := range contests {
-		if c.Finds != nil {
-			all = append(all, c.Contest)
-		}
-	}
-	return stat.SpeedupOf(all, mean)
-}
-
 // only counts the names that the arm has found and the base has not, and the reverse.
 func only(contests []contest) (arm, base int) {
 	for _, c := range contests {
-		for _, both := range c.Finds {
+		for _, both := range c.costs {
 			switch {
 			case finds(both[0]) == 0:
 				arm++
@@ -90,15 +147,26 @@ func compared(contests []contest) int {
 	return len(all)
 }
 
-// speedups begins a table of speedups.
-func (r *report) speedups() *table {
-	title := fmt.Sprintf("Speedups over %s, on what either arm found, with 95%% intervals. The restricted one counts the limit as a find.", r.columns[0].Name)
-	return newTable(title, "set", "of", "arm", "compared", "speedup", "restricted", "by the arm alone", "by the base alone")
+// count returns the unit of the figure that is the same on every machine.
+func (f *Figure) count() unit {
+	if f.Limit.Events > 0 {
+		return inEvents
+	}
+	return inRuns
 }
 
-func addSpeedup(t *table, set, of, arm string, contests []contest) {
+// speedups begins a table of speedups.
+func (r *report) speedups() *table {
+	title := fmt.Sprintf("Speedups over %s with 95%% intervals, on what either arm found. The restricted one counts the limit as\n"+
+		"a find. The last column has how many only the arm found, and only the base.", r.columns[0].Name)
+	return newTable(title, "set", "of", "arm", "compared", "in CPU time", "restricted", "in "+r.count().name, "only")
+}
+
+// addSpeedup adds the geometric mean of the base's cost divided by the arm's, over all names.
+func (r *report) addSpeedup(t *table, set, of, arm string, contests []contest) {
 	if n := compared(contests); n > 0 {
+		cpu, counted := inUnit(contests, inCPU), inUnit(contests, r.count())
 		mine, theirs := only(contests)
-		t.row(set, of, arm, n, speedup(contests, stat.PerFind), speedup(contests, restricted), mine, theirs)
+		t.row(set, of, arm, n, stat.SpeedupOf(cpu, stat.PerFind), stat.SpeedupOf(cpu, restricted), stat.SpeedupOf(counted, stat.PerFind), fmt.Sprint(mine, ", ", theirs))
 	}
 }

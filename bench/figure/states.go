@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,15 +20,15 @@ import (
 func (r *report) toy() []*table {
 	s, t := &r.subjects[0], r.byArm("Steps of the lock: "+timesAre+".", "steps")
 	for n := 1; n <= lockSteps; n++ {
-		until := func(c *runner.Record) stat.Cost { return opens(c, n) }
-		t.row(r.cells(s, func(list runner.Records) string { return times(list.Costs(until)) }, n)...)
+		until := func(c *runner.Record, _ string) runner.Until { return opens(c, n) }
+		t.row(r.cells(s, func(list runner.Records) string { return times(costs(list, until, "")) }, n)...)
 	}
 	t.row(r.cells(s, slowestOpening, "slowest seed")...)
 	return []*table{t, r.bugSpeedups()}
 }
 
 // opens is the time until n steps were taken: until the window of the next one, or the failure.
-func opens(r *runner.Record, n int) stat.Cost {
+func opens(r *runner.Record, n int) runner.Until {
 	if c := r.UntilLevel("step", float64(n+1)); !c.Censored {
 		return c
 	}
@@ -39,7 +40,7 @@ func slowestOpening(list runner.Records) string {
 	if finds(all) < len(all) {
 		return "-"
 	}
-	return fmt.Sprintf("%.1f", slices.MaxFunc(all, func(a, b stat.Cost) int { return cmp.Compare(a.Value, b.Value) }).Value)
+	return fmt.Sprintf("%.1f", slices.MaxFunc(all, func(a, b runner.Until) int { return cmp.Compare(a.CPU, b.CPU) }).CPU)
 }
 
 // commonTime returns the CPU time that every campaign has had.
@@ -54,27 +55,36 @@ func (r *report) commonTime() float64 {
 }
 
 // bestAt returns the value that a max had in each campaign after some CPU time.
-func bestAt(list runner.Records, name string, cpu float64) []stat.Cost {
-	return list.Costs(func(c *runner.Record) stat.Cost { return stat.Cost{Value: c.BestAt(name, cpu)} })
+func bestAt(list runner.Records, name string, cpu float64) (values []stat.Cost) {
+	for _, r := range list {
+		values = append(values, stat.Cost{Value: r.BestAt(name, cpu)})
+	}
+	return values
 }
 
-// depth compares the best terms.
+// depth compares the best values of each max.
 func (r *report) depth() []*table {
-	at := r.commonTime()
-	t := newTable(fmt.Sprintf("Best term after %.0f CPU seconds.", at), "arm", "by seed", "mean / that of "+r.columns[0].Name)
-	base := bestAt(r.columns[0].Records, "term", at)
-	for i, c := range r.columns {
-		mine, ratio := bestAt(c.Records, "term", at), "1"
-		if i > 0 {
-			ratio = stat.Bootstrap(func(pick stat.Pick) float64 {
-				return stat.MeanOf(mine, pick(len(mine))).Value / stat.MeanOf(base, pick(len(base))).Value
-			}).String()
+	at, base := r.commonTime(), r.columns[0]
+	title := fmt.Sprintf("Best value of each max: the median at the end and after %.0f CPU seconds, and the mean at the end\ndivided by that of %s.", at, base.Name)
+	t, names := newTable(title, "max", "arm", "at the end", "in equal time", "ratio"), map[string][]runner.Level{}
+	for _, c := range r.columns {
+		for _, one := range c.Records {
+			maps.Copy(names, one.Best)
 		}
-		var values []string
-		for _, c := range mine {
-			values = append(values, fmt.Sprint(c.Value))
+	}
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		theirs := bestAt(base.Records, name, math.Inf(1))
+		for i, c := range r.columns {
+			mine, ratio := bestAt(c.Records, name, math.Inf(1)), "1"
+			if i > 0 {
+				ratio = stat.Bootstrap(func(pick stat.Pick) float64 {
+					return stat.PerFind(mine, pick(len(mine))) / stat.PerFind(theirs, pick(len(theirs)))
+				}).String()
+			}
+			if len(mine) > 0 {
+				t.row(name, c.Name, stat.Median(mine).Value, stat.Median(bestAt(c.Records, name, at)).Value, ratio)
+			}
 		}
-		t.row(c.Name, strings.Join(values, ", "), ratio)
 	}
 	return []*table{t}
 }
@@ -91,45 +101,40 @@ func (r *report) edges() []*table {
 	}
 	base, speedups := r.columns[0].Records, r.speedups()
 	level := stat.Median(bestAt(base, runner.Edges, at/2)).Value
-	until := func(c *runner.Record, name string) stat.Cost { return c.UntilLevel(name, level) }
+	until := func(c *runner.Record, name string) runner.Until { return c.UntilLevel(name, level) }
 	for _, c := range r.columns[1:] {
-		addSpeedup(speedups, s.Set, fmt.Sprint(level, " edges"), c.Name, []contest{newContest(base, c.Records, until, []string{runner.Edges})})
+		r.addSpeedup(speedups, s.Set, fmt.Sprint(level, " edges"), c.Name, []contest{newContest(base, c.Records, until, []string{runner.Edges})})
 	}
 	return []*table{t, speedups}
 }
 
-// rareAfter is the median of CPU seconds beyond which a bin is rare.
-const rareAfter = 15
-
-// bins compares each arm by the rare bins of its goal, or of all goals.
-func (r *report) bins() []*table {
-	t, base := r.speedups(), r.columns[0]
-	t.title += fmt.Sprintf("\nA bin is rare if the other half of the seeds of %s needs over %d s in the median. That takes two seeds.", base.Name, rareAfter)
-	for _, c := range r.columns[1:] {
-		addSpeedup(t, cmp.Or(c.Goal, "all goals"), "rare bins", c.Name, rareContests(base.Records, c.Records, c.Goal))
+// bins returns the tables that compare each arm by the rare bins of its goal, or of all goals. Only the
+// bins whose names match a pattern count.
+func bins(pattern string, isRare threshold) func(*report) []*table {
+	counts := regexp.MustCompile(pattern)
+	return func(r *report) []*table {
+		base, speedups := r.columns[0], r.speedups()
+		speedups.title += fmt.Sprintf("\nA bin is rare if the other half of the seeds of %s needs %v. That takes two seeds.", base.Name, isRare)
+		hit := newTable("Bins that any campaign has hit.", "arm", "bins", "hit by "+base.Name+" alone")
+		for i, c := range r.columns {
+			mine, either := binsOf(c.Records, counts, c.Goal), binsOf(slices.Concat(base.Records, c.Records), counts, c.Goal)
+			hit.row(c.Name, len(mine), len(either)-len(mine))
+			if i > 0 {
+				contests := splitContests(base.Records, c.Records, (*runner.Record).UntilBin, either, isRare.exceeded)
+				r.addSpeedup(speedups, cmp.Or(c.Goal, "all goals"), "rare bins", c.Name, contests)
+			}
+		}
+		return []*table{hit, speedups}
 	}
-	return []*table{t}
 }
 
-// rareContests compares each half of the seeds by the bins of crosses that are rare in the base's other
-// half. Otherwise the base's bad luck would select the bins, and count as the arm's merit.
-func rareContests(base, arm runner.Records, goal string) (list []contest) {
+// binsOf returns the bins of a goal, or of any, that match a pattern and that some campaigns have hit.
+func binsOf(list runner.Records, counts *regexp.Regexp, goal string) []string {
 	hit := map[string]runner.Cost{}
-	for _, r := range slices.Concat(base, arm) {
+	for _, r := range list {
 		maps.Copy(hit, r.Bins)
 	}
-	crosses := slices.DeleteFunc(slices.Sorted(maps.Keys(hit)), func(bin string) bool {
-		of, item, _ := strings.Cut(bin, ": ")
-		return goal != "" && of != goal || !strings.HasPrefix(item, "cross ")
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(hit)), func(bin string) bool {
+		return goal != "" && !strings.HasPrefix(bin, goal+": ") || !counts.MatchString(bin)
 	})
-	until := (*runner.Record).UntilBin
-	for parity := range uint64(2) {
-		half := func(r *runner.Record) bool { return r.Seed%2 == parity }
-		other := base.Filter(func(r *runner.Record) bool { return !half(r) })
-		rare := slices.DeleteFunc(slices.Clone(crosses), func(bin string) bool {
-			return len(other) == 0 || stat.Median(costs(other, until, bin)).Value <= rareAfter
-		})
-		list = append(list, newContest(base.Filter(half), arm.Filter(half), until, rare))
-	}
-	return list
 }

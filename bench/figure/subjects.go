@@ -20,21 +20,24 @@ func stagesOf(bug string) string { return frozen("stages/" + bug + ".ijon")[0] }
 
 // The sets of subjects.
 const (
-	Toy     = "toy"
-	Tuning  = "tuning"   // hard bugs, or small servers, on which the search may be tuned
-	HeldOut = "held-out" // hard bugs on which it may not
-	Apart   = "apart"    // small servers that those who tune the search do not read
-	Shallow = "shallow"
-	Further = "further" // hard bugs that take a campaign each, and count in no mean of the others
-	Fixed   = "fixed"   // the versions without the bugs, as a control
-	API     = "api"     // failures that calls of a whole client API show
-	Recent  = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
-	Extra   = "extra"   // bugs that only the benchmark of shrinking searches for
-	Field   = "field"   // bugs without an upstream report, in the newest releases
-	Depth   = "depth"
-	Goals   = "goals"
-	Edges   = "edges"
-	Unknown = "unknown" // the systems of the field trial, past their known failures
+	Toy        = "toy"
+	Tuning     = "tuning"   // hard bugs, or small servers, on which the search may be tuned
+	HeldOut    = "held-out" // hard bugs on which it may not
+	Apart      = "apart"    // small servers that those who tune the search do not read
+	Shallow    = "shallow"
+	Further    = "further" // hard bugs that take a campaign each, and count in no mean of the others
+	Fixed      = "fixed"   // the versions without the bugs, as a control
+	API        = "api"     // failures that calls of a whole client API show
+	Recent     = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
+	Extra      = "extra"   // bugs that only the benchmark of shrinking searches for
+	Field      = "field"   // bugs without an upstream report, in the newest releases
+	Depth      = "depth"
+	Goals      = "goals"
+	Edges      = "edges"
+	Released   = "released"   // versions with the bugs of systems.csv
+	Injected   = "injected"   // etcd/raft with a fault, or with one of its own stale reads
+	Unmodified = "unmodified" // etcd/raft as it is
+	Unknown    = "unknown"    // the systems of the field trial, past their known failures
 )
 
 var (
@@ -95,7 +98,7 @@ const (
 	lockSteps = 12
 )
 
-// Subjects are all that is measured, but for the small servers.
+// Subjects are the real servers and the toy.
 var Subjects = slices.Concat([]runner.Subject{
 	{Name: "lock", Set: Toy, Build: lock, Test: "FuzzLock", Env: []string{"STEPS=12"}, Maxima: true, Bugs: []runner.Bug{
 		{Name: lockOpens, Failure: "the lock stays shut"},

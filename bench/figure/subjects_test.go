@@ -66,6 +66,22 @@ func checkBug(t *testing.T, b *runner.Bug) {
 	}
 }
 
+func TestKnownBugs(t *testing.T) {
+	subjects, err := readKnown(filepath.Join(root, knownFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	i := slices.IndexFunc(subjects, func(s runner.Subject) bool { return strings.HasPrefix(s.Name, "etcd 15220") })
+	bug, fixed := subjects[i], subjects[i+1]
+	const server = "go.etcd.io/etcd/server/v3@"
+	if bug.Build.With[0] != server+"v3.5.7" || bug.Changed != server+"v3.5.8" || !slices.Equal(bug.Settings, []string{"load=light"}) || bug.Env != nil {
+		t.Errorf("with the bug: %+v", bug)
+	}
+	if fixed.Set != Fixed || fixed.Build.With[0] != bug.Changed || fixed.Changed != bug.Build.With[0] || fixed.Build.Name == bug.Build.Name {
+		t.Errorf("without it: %+v", fixed)
+	}
+}
+
 func TestSmall(t *testing.T) {
 	dir := t.TempDir()
 	for _, server := range []string{"one", "apart/two"} {

@@ -75,6 +75,10 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*searc
 // prepare builds the job's target below dir, unless it is up to date there, and sets Config and Setup.
 // Until the caller closes the folder, no other command can replace the binary.
 func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error) {
+	left := filepath.Join(j.Subject.Build.Dir, "testdata", "fuzz", j.Subject.Test)
+	if inputs, _ := os.ReadDir(left); len(inputs) > 0 { // without the directory there are none
+		return nil, fmt.Errorf("%s has inputs, with which each campaign would begin (remove what ijongo fuzz has left there)", left)
+	}
 	sidecars, err := j.sidecars()
 	if err != nil {
 		return nil, err
@@ -105,7 +109,7 @@ func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error)
 func (j *Job) identify() error {
 	binary, err := os.ReadFile(j.Config.Target.Binary)
 	subject, arm := j.Subject, j.Arm
-	subject.Hidden, arm.About = false, "" // they change no run
+	subject.Hidden, subject.Control, arm.About = false, nil, "" // they change no run
 	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
 	return err
 }

@@ -25,9 +25,10 @@ type Job struct {
 	Scenarios map[string]string // by bug: the file for its first find, as a scenario of the package
 
 	// The Runner sets these.
-	Config campaign.Config // as ijongo fuzz has it, without the seed, the limits and a folder
-	Setup  string          // a hash of the binary, the subject and the arm
-	Finds  string          // a directory for the input and the timeline of each failure that is replayed
+	Control campaign.Target // of the subject, if it has one
+	Config  campaign.Config // as ijongo fuzz has it, without the seed, the limits and a folder
+	Setup   string          // a hash of the binary, the subject and the arm
+	Finds   string          // a directory for the input and the timeline of each failure that is replayed
 }
 
 // longestRun is the timeout of one run, also on a busy machine.
@@ -52,6 +53,11 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout), inputs: map[string][]byte{}}
 	defer replays.runner.Fresh()
 	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
+	if j.Subject.Control != nil {
+		control := campaign.NewRunner(j.Control, c.Timeout)
+		defer control.Fresh()
+		w.control = func(input []byte) (wire.Outcome, error) { return control.Run(ctx, input, false) }
+	}
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
 	c.Received = func(m wire.Message) {
@@ -60,7 +66,7 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 			stop()
 		}
 	}
-	result, err := runInTemp(searching, c)
+	result, err := RunInTemp(searching, c)
 	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
 		return nil, err
 	}
@@ -80,8 +86,9 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	return &w.Record, nil
 }
 
-// runInTemp runs a campaign in a directory that lasts as long.
-func runInTemp(ctx context.Context, c campaign.Config) (_ *campaign.Result, err error) {
+// RunInTemp runs a campaign in this process, and in a directory that lasts as long. It is for checks of
+// the simulator, which need no record.
+func RunInTemp(ctx context.Context, c campaign.Config) (_ *campaign.Result, err error) {
 	dir, err := os.MkdirTemp("", "ijongo-bench-")
 	if err != nil {
 		return nil, err

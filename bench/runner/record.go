@@ -10,7 +10,6 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/stat"
 	"github.com/ijongo/ijongo/internal/quote"
 )
 
@@ -110,26 +109,32 @@ func (r *Record) String() string {
 	return s
 }
 
-// UntilBug returns the CPU time until a bug was found.
-func (r *Record) UntilBug(name string) stat.Cost {
+// An Until is the cost until a find. If it is censored there was none, and it is that of the whole campaign.
+type Until struct {
+	Cost
+	Censored bool
+}
+
+// UntilBug returns the cost until a bug was found.
+func (r *Record) UntilBug(name string) Until {
 	at, found := r.Bugs[name]
 	return r.censor(at, found)
 }
 
-// UntilBin returns the CPU time until a bin was hit.
-func (r *Record) UntilBin(name string) stat.Cost {
+// UntilBin returns the cost until a bin was hit.
+func (r *Record) UntilBin(name string) Until {
 	at, found := r.Bins[name]
 	return r.censor(at, found)
 }
 
-// UntilStage returns the CPU time until a stage was reached.
-func (r *Record) UntilStage(name string) stat.Cost {
+// UntilStage returns the cost until a stage was reached.
+func (r *Record) UntilStage(name string) Until {
 	v, found := r.Stages[name]
 	return r.censor(v.First, found)
 }
 
-// UntilLevel returns the CPU time until a max had at least some value.
-func (r *Record) UntilLevel(name string, value float64) stat.Cost {
+// UntilLevel returns the cost until a max had at least some value.
+func (r *Record) UntilLevel(name string, value float64) Until {
 	for _, l := range r.Best[name] {
 		if l.Value >= value {
 			return r.censor(l.Cost, true)
@@ -138,11 +143,11 @@ func (r *Record) UntilLevel(name string, value float64) stat.Cost {
 	return r.censor(Cost{}, false)
 }
 
-func (r *Record) censor(at Cost, found bool) stat.Cost {
+func (r *Record) censor(at Cost, found bool) Until {
 	if !found || at.CPU > r.Spent.CPU {
-		return stat.Cost{Value: r.Spent.CPU, Censored: true}
+		return Until{r.Spent, true}
 	}
-	return stat.Cost{Value: at.CPU}
+	return Until{Cost: at}
 }
 
 // BestAt returns the value that a max had after some CPU time.
@@ -253,12 +258,4 @@ func (list Records) Filter(keep func(*Record) bool) (some Records) {
 		}
 	}
 	return some
-}
-
-// Costs returns one cost of each record.
-func (list Records) Costs(cost func(*Record) stat.Cost) (costs []stat.Cost) {
-	for _, r := range list {
-		costs = append(costs, cost(&r))
-	}
-	return costs
 }

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/stat"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -36,7 +35,7 @@ func watch(bugs []Bug, messages ...wire.Message) *watcher {
 func TestWatcherTimesConfirmedFinds(t *testing.T) {
 	bugs := []Bug{{Name: "A", Failure: "stale"}, {Name: "B", Failure: "lost", Evidence: "sealed"}}
 	w := watch(bugs, failure(1, "stale", "other"), failure(2, "lost", "lost"), failure(3, "stale", "stale"), failure(4, "stale", "stale"))
-	if w.over || len(w.Notes) != 2 || w.UntilBug("A") != (stat.Cost{Value: 3}) || w.UntilBug("B") != (stat.Cost{Value: 4, Censored: true}) {
+	if w.over || len(w.Notes) != 2 || w.UntilBug("A") != (Until{Cost: Cost{CPU: 3}}) || w.UntilBug("B") != (Until{Cost{CPU: 4}, true}) {
 		t.Errorf("%+v", w.Record)
 	}
 	w.receive(failure(5, "lost", "lost sealed"))
@@ -44,7 +43,7 @@ func TestWatcherTimesConfirmedFinds(t *testing.T) {
 	if !w.over || !w.Complete || w.Spent.CPU != 5 || w.Charged != 7 {
 		t.Errorf("after the last bug: %+v", w.Record)
 	}
-	if late := watch(bugs, failure(61, "stale", "stale")); !late.over || late.UntilBug("A") != (stat.Cost{Value: 60, Censored: true}) {
+	if late := watch(bugs, failure(61, "stale", "stale")); !late.over || late.UntilBug("A") != (Until{Cost{CPU: 60}, true}) {
 		t.Errorf("after the limit: %+v", late.Record)
 	}
 	long := failure(1, "stale", "stale")
@@ -58,8 +57,31 @@ func TestWatcherWaitsForTheRightEnd(t *testing.T) {
 	recovered := "stuck candidate" + strings.Repeat(" idle", lastLines)
 	w := watch([]Bug{{Name: "A", Failure: "stuck", Absent: "candidate"}},
 		failure(1, "stuck", "stuck candidate"), failure(2, "stuck", "stuck candidate"), failure(3, "stuck", recovered))
-	if len(w.Notes) != 1 || w.UntilBug("A") != (stat.Cost{Value: 3}) {
+	if len(w.Notes) != 1 || w.UntilBug("A") != (Until{Cost: Cost{CPU: 3}}) {
 		t.Errorf("%+v", w.Record)
+	}
+}
+
+// A failure is the bug unless the harness without the bug violates the same check.
+func TestWatcherAsksTheControl(t *testing.T) {
+	for _, c := range []struct {
+		with, without wire.Outcome
+		counts        bool
+	}{
+		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{}, true},
+		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, false},
+		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Violated, Oracle: "stale read"}, true},
+		{wire.Outcome{Fault: wire.Violated, Oracle: "two leaders"}, wire.Outcome{Fault: wire.Panic}, true},
+		{wire.Outcome{Fault: wire.Panic}, wire.Outcome{Fault: wire.Panic}, false},
+		{wire.Outcome{Fault: wire.Panic}, wire.Outcome{}, true},
+	} {
+		w := watch([]Bug{{Name: "A"}})
+		w.replay = func(string, []byte) (wire.Outcome, error) { return c.with, nil }
+		w.control = func([]byte) (wire.Outcome, error) { return c.without, nil }
+		w.receive(failure(1, "", ""))
+		if w.Found("A") != c.counts || (len(w.Notes) == 0) != c.counts {
+			t.Errorf("%+v: %+v", c, w.Record)
+		}
 	}
 }
 
@@ -90,7 +112,7 @@ func TestWatcherRecordsMaxima(t *testing.T) {
 	if want := []Level{{2, Cost{CPU: 1}}, {5, Cost{CPU: 4}}}; len(w.Best) != 1 || !slices.Equal(w.Best["term"], want) {
 		t.Errorf("%v, want %v", w.Best, want)
 	}
-	if w.BestAt("term", 3) != 2 || w.UntilLevel("term", 3).Value != 4 || !w.UntilLevel("term", 6).Censored {
+	if w.BestAt("term", 3) != 2 || w.UntilLevel("term", 3).CPU != 4 || !w.UntilLevel("term", 6).Censored {
 		t.Errorf("wrong lookups in %v", w.Best)
 	}
 }
@@ -115,7 +137,7 @@ func TestResume(t *testing.T) {
 			t.Errorf("setup %s, seed %d, limit %v: done is %v", c.job.Setup, c.job.Seed, c.job.Limit, got)
 		}
 	}
-	if got := list.Latest(30)[0].UntilBug("A"); got != (stat.Cost{Value: 30, Censored: true}) {
+	if got := list.Latest(30)[0].UntilBug("A"); got != (Until{Cost{CPU: 30}, true}) {
 		t.Errorf("with a shorter limit: %v", got)
 	}
 }

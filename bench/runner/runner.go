@@ -71,13 +71,21 @@ func (r *Runner) Run(ctx context.Context, jobs []Job) (_ Records, err error) {
 // buildAll prepares the jobs. It returns the locked folders of their builds, also with an error.
 func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.Folder, err error) {
 	var names []string
-	byBuild := map[string][]*Job{}
-	for i := range jobs {
-		name := jobs[i].buildName()
+	byBuild, controls := map[string][]*Job{}, map[*Job]*Job{}
+	add := func(j *Job) {
+		name := j.buildName()
 		if byBuild[name] == nil {
 			names = append(names, name)
 		}
-		byBuild[name] = append(byBuild[name], &jobs[i])
+		byBuild[name] = append(byBuild[name], j)
+	}
+	for i := range jobs {
+		j := &jobs[i]
+		add(j)
+		if s := j.Subject; s.Control != nil {
+			controls[j] = &Job{Subject: Subject{Name: s.Control.Name, Build: *s.Control, Test: s.Test, Env: s.Env}}
+			add(controls[j])
+		}
 	}
 	began := time.Now()
 	var mu sync.Mutex
@@ -95,18 +103,22 @@ func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.
 			return nil
 		})
 	}
-	if err = group.Wait(); err == nil {
-		r.logf("the targets were built in %v", time.Since(began).Round(time.Second))
+	if err := group.Wait(); err != nil {
+		return folders, err
 	}
-	return folders, err
+	for j, control := range controls {
+		j.Control = control.Config.Target
+	}
+	r.logf("the targets were built in %v", time.Since(began).Round(time.Second))
+	return folders, nil
 }
 
 // build prepares jobs that have one binary, and returns its locked folder.
 func (r *Runner) build(ctx context.Context, jobs []*Job) (folder *campaign.Folder, err error) {
-	first := map[[2]string]*Job{} // by subject and arm
+	first := map[string]*Job{} // by subject and arm
 	for _, j := range jobs {
 		j.Finds = filepath.Join(r.Dir, "finds")
-		key := [2]string{j.Subject.Name, j.Arm.Name}
+		key := fmt.Sprintf("%q %q %q", j.Subject.Name, j.Subject.Env, j.Arm.Name)
 		if same := first[key]; same != nil {
 			j.Config, j.Setup = same.Config, same.Setup
 			continue

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/isolate"
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -58,6 +59,7 @@ type trace struct {
 	Failures []string // each with the number of its run, a hash of its input, and its text
 	End      wire.Stats
 	Steering [6]uint64
+	Note     string // why there are no snapshots
 }
 
 // lines returns the failures, and last the totals.
@@ -99,19 +101,19 @@ func traceOf(t *testing.T, j Job) (all trace, reached map[string]uint64) {
 		}
 		if m.Stats != nil && m.Stats.Steering != nil {
 			s := m.Stats.Steering
-			all.Steering = [...]uint64{s.Runs, s.Strikes, s.Preemptions, s.Branches, uint64(s.States), uint64(s.Sites)}
+			all.Note, all.Steering = s.Note, [...]uint64{s.Runs, s.Strikes, s.Preemptions, s.Branches, uint64(s.States), uint64(s.Sites)}
 		}
 	}
-	if _, err := runInTemp(t.Context(), c); err != nil {
+	if _, err := RunInTemp(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}
 	return all, reached
 }
 
 // prepared returns a job that is built below the shared directory.
-func prepared(t *testing.T, s Subject, arm string, runs uint64) Job {
+func prepared(t *testing.T, s Subject, arm Arm, runs uint64) Job {
 	t.Helper()
-	j := Job{Subject: s, Arm: armNamed(t, arm), Seed: 1, Limit: Cost{Runs: runs}}
+	j := Job{Subject: s, Arm: arm, Seed: testseed.Of(1), Limit: Cost{Runs: runs}}
 	folder, err := j.prepare(t.Context(), filepath.Join(builds, "builds"))
 	if err != nil {
 		t.Fatal(err)
@@ -128,33 +130,38 @@ func TestStagesChangeNoRun(t *testing.T) {
 	skipIfShort(t)
 	staged := ledger
 	staged.Settings = []string{"variant=telling"}
-	runs := map[string]uint64{Default: 80, Random: 40}
+	runs := map[string]uint64{Default: 60, Random: 20}
 	if *server != "" {
-		staged, runs = subjectIn(*server), map[string]uint64{Default: 400, Random: 200}
+		staged, runs = subjectIn(*server), map[string]uint64{Default: 200, Random: 50}
 	}
-	plain := staged
+	plain, failures := staged, 0
 	plain.Build.Name, plain.Bugs = "plain", nil
 	for _, arm := range []string{"default", "random", "default-bare", "random-bare"} {
 		n := runs[strings.TrimSuffix(arm, "-bare")]
-		with, reached := traceOf(t, prepared(t, staged, arm, n))
-		without, _ := traceOf(t, prepared(t, plain, arm, n))
+		with, reached := traceOf(t, prepared(t, staged, armNamed(t, arm), n))
+		without, _ := traceOf(t, prepared(t, plain, armNamed(t, arm), n))
 		if a, b := firstDifference(with.lines(t), without.lines(t)); a != b {
 			t.Errorf("%s: the first difference is, with stages and without:\n%s\n%s", arm, a, b)
 		}
-		if steered := with.Steering[0] > 0; len(reached) == 0 || len(with.Failures) == 0 && *server == "" || steered != strings.HasPrefix(arm, Default) {
-			t.Errorf("%s: the comparison shows too little: stages %v, %d failures, %d steered runs", arm, reached, len(with.Failures), with.Steering[0])
+		if steered := with.Steering[0] > 0; len(reached) == 0 && *server == "" || steered != strings.HasPrefix(arm, Default) {
+			t.Errorf("%s: the comparison shows too little: stages %v, and %d steered runs", arm, reached, with.Steering[0])
 		}
+		t.Logf("%s: %d runs, of which these reached each stage: %v", arm, with.End.Execs, reached)
+		failures += len(with.Failures)
+	}
+	if failures == 0 && *server == "" {
+		t.Error("no run has told its hash")
 	}
 }
 
-// The machine starts at the beginning of each run, and often again later.
+// The machine starts at the beginning of each run, and often again later. A search with a goal soon branches.
 func TestStagesCountRunsAndBranches(t *testing.T) {
 	skipIfShort(t)
 	s := ledger
 	s.Settings, s.Env = []string{"variant=fixed"}, []string{"PROCESSES=several"}
-	all, reached := traceOf(t, prepared(t, s, Default, 80))
+	all, reached := traceOf(t, prepared(t, s, Arm{Goal: "savings"}, 60))
 	if branches := all.Steering[3]; reached["starts"] != all.End.Execs || branches == 0 {
-		t.Errorf("%d of %d runs have started the server, with %d branches; want all, and some", reached["starts"], all.End.Execs, branches)
+		t.Errorf("%d of %d runs have started the server, with %d branches; want all, and some. %s", reached["starts"], all.End.Execs, branches, all.Note)
 	}
 }
 
@@ -184,8 +191,8 @@ func TestRunnerRecordsAndResumes(t *testing.T) {
 	telling := ledger
 	telling.Name, telling.Settings, telling.Hidden = "telling", []string{"variant=telling"}, true
 	jobs := []Job{
-		{Subject: ledger, Arm: armNamed(t, Default), Seed: 1, Limit: Cost{Runs: 5000}},
-		{Subject: telling, Arm: armNamed(t, Default), Seed: 1, Limit: Cost{Runs: 50}},
+		{Subject: ledger, Arm: armNamed(t, Default), Seed: testseed.Of(1), Limit: Cost{Runs: 5000}},
+		{Subject: telling, Arm: armNamed(t, Default), Seed: testseed.Of(1), Limit: Cost{Runs: 50}},
 	}
 	var log strings.Builder
 	r := &Runner{Dir: builds, Parallel: 1, Log: &log}

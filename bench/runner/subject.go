@@ -21,6 +21,9 @@ type Subject struct {
 	Apart    string   // in the failures of a check that several bugs fail; see wire.Which
 	Bugs     []Bug    // a campaign ends when it has found all
 
+	// Control is the harness without the bugs, or nil. An input that violates the same check there is no find.
+	Control *Build
+
 	Aims    []string // as for -aim, in the arms that are told functions
 	Changed string   // as for -changed, in the arms that are told a change
 

@@ -21,6 +21,7 @@ type watcher struct {
 	desc    *wire.Description
 	bins    []string // by number: the names of those that are timed, and "" for the others
 	replay  replayer
+	control func(input []byte) (wire.Outcome, error) // runs it without the bugs; may be nil
 	over    bool
 	err     error
 }
@@ -142,11 +143,11 @@ func (w *watcher) classify(o *wire.Outcome) error {
 		if !matches || w.Found(b.Name) {
 			continue
 		}
-		again, err := w.replay(b.Name, o.Input)
+		doubt, err := w.doubt(&b, o.Input)
 		if err != nil {
 			return fmt.Errorf("replaying %s: %w", b.Name, err)
 		}
-		if doubt := b.Doubt(&again); doubt != "" {
+		if doubt != "" {
 			w.note("a failure like " + b.Name + " " + doubt)
 		} else {
 			w.Bugs[b.Name] = w.Spent
@@ -156,6 +157,19 @@ func (w *watcher) classify(o *wire.Outcome) error {
 		return nil
 	}
 	return w.addOther(o)
+}
+
+// doubt says why a failing input does not show a bug, or returns "" if it does.
+func (w *watcher) doubt(b *Bug, input []byte) (string, error) {
+	again, err := w.replay(b.Name, input)
+	if doubt := b.Doubt(&again); err != nil || doubt != "" || w.control == nil {
+		return doubt, err
+	}
+	without, err := w.control(input)
+	if without.Fault != wire.OK && without.Oracle == again.Oracle {
+		return "came without the bug too: " + again.Key, err
+	}
+	return "", err
 }
 
 // addOther counts a failure that is none of the bugs, and keeps the first of each key. The worker may

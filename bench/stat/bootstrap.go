@@ -1,7 +1,6 @@
 package stat
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -100,25 +99,6 @@ func drawing() Pick {
 		}
 		return picked
 	}
-}
-
-// MedianInterval is the 95 % interval of a median. Its ends may be lower bounds.
-func MedianInterval(costs []Cost) (low, high Cost) {
-	if len(costs) == 0 {
-		return Median(nil), Median(nil)
-	}
-	again := drawing()
-	all := make([]Cost, rounds)
-	some := make([]Cost, len(costs))
-	for i := range all {
-		for k, picked := range again(len(costs)) {
-			some[k] = costs[picked]
-		}
-		all[i] = Median(some)
-	}
-	// A lower bound sorts after all known medians.
-	slices.SortFunc(all, func(a, b Cost) int { return cmp.Or(one(a.Censored)-one(b.Censored), compare(a, b)) })
-	return all[rounds/40], all[rounds-1-rounds/40]
 }
 
 // quantile of sorted numbers, linear between two.

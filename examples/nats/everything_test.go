@@ -1,7 +1,7 @@
 package nats
 
 // The files everything*_test.go were written from the documentation of JetStream alone, and then
-// frozen: bench/steer measures with them how many bugs the search finds that the harness was not made
+// frozen: bench/figure measures with them how many bugs the search finds that the harness was not made
 // for. Change them only to remove a false alarm or to compile. They use no other file of the package.
 
 import (

@@ -1,0 +1,113 @@
+package figure
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/bench/runner"
+)
+
+// ruleFiles have the faults that are injected into etcd/raft. Those of the second were never used for tuning.
+var ruleFiles = []string{"bench/mutants.rules", "bench/slips.rules"}
+
+// readMutants returns the faults that the harness can detect.
+func readMutants() (all []mutant.Mutant, err error) {
+	for _, file := range ruleFiles {
+		some, err := mutant.ReadFile(file)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, some...)
+	}
+	return slices.DeleteFunc(all, func(m mutant.Mutant) bool { return m.Lacks != "" }), nil
+}
+
+// unmodifiedRaft is the name of the build without a fault.
+const unmodifiedRaft = "unmodified"
+
+// raftSubjects returns etcd/raft as it is, with each of its two stale reads, and with each fault. The
+// name of a build is that of its fault, and copyRaft gives it a directory.
+func raftSubjects() ([]runner.Subject, error) {
+	withBug := func(name, build string, env ...string) runner.Subject {
+		anyFailure := []runner.Bug{{Name: name, Failure: "."}}
+		return runner.Subject{Name: name, Set: Injected, Build: runner.Build{Name: build}, Test: "FuzzRaft", Env: env, Bugs: anyFailure}
+	}
+	const quiet = "RAFT_KNOWN=pass" // the stale reads do not fail a run
+	list := []runner.Subject{
+		{Name: "etcd/raft", Set: Unmodified, Build: runner.Build{Name: unmodifiedRaft}, Test: "FuzzRaft", Env: []string{quiet}, Others: true, Bins: true, Maxima: true},
+		withBug("U1-stale-read-by-removed-leader", unmodifiedRaft),
+		withBug("U3-stale-read-by-lone-voter", unmodifiedRaft, "RAFT_KNOWN=fail", "RAFT_STEPDOWN=always"), // without U1
+	}
+	mutants, err := readMutants()
+	for _, m := range mutants {
+		s := withBug(m.Name, m.Name, quiet)
+		s.Changed, s.Control = mutant.Module+"@"+mutant.Version, &runner.Build{Name: unmodifiedRaft}
+		list = append(list, s)
+	}
+	return list, err
+}
+
+// copyRaft makes a new copy of the module and its harness below dir for each build that has no directory.
+func copyRaft(ctx context.Context, dir string, subjects []runner.Subject) error {
+	var builds []*runner.Build
+	for i := range subjects {
+		builds = append(builds, &subjects[i].Build, subjects[i].Control)
+	}
+	copies := map[string]string{} // by name
+	for _, b := range builds {
+		if b == nil || b.Dir != "" {
+			continue
+		}
+		if copies[b.Name] == "" {
+			example, err := copyMutant(ctx, filepath.Join(dir, "copies", b.Name), b.Name)
+			if err != nil {
+				return fmt.Errorf("copying %s: %w", b.Name, err)
+			}
+			copies[b.Name] = example
+		}
+		b.Dir = copies[b.Name]
+	}
+	return nil
+}
+
+// copyMutant returns the directory of the harness. A name that no fault has is the unmodified module.
+func copyMutant(ctx context.Context, dir, name string) (example string, err error) {
+	mutants, err := readMutants()
+	if err != nil {
+		return "", err
+	}
+	var m mutant.Mutant
+	if i := slices.IndexFunc(mutants, func(m mutant.Mutant) bool { return m.Name == name }); i >= 0 {
+		m = mutants[i]
+	}
+	if err := os.RemoveAll(dir); err != nil {
+		return "", err
+	}
+	_, example, err = m.Copy(ctx, ".", dir)
+	return example, err
+}
+
+// injected compares the arms by all bugs, by the easy ones, and by the deep ones.
+func (r *report) injected() []*table {
+	deep := threshold{200_000, inEvents}
+	isEasy := func(costs []runner.Until) bool { return !deep.exceeded(costs) }
+	t := r.speedups()
+	t.title += fmt.Sprintf("\nA bug is deep if the other half of the seeds of %s needs %v.", r.columns[0].Name, deep)
+	for _, c := range r.columns[1:] {
+		var all, easy, hard []contest
+		for _, s := range r.subjects {
+			base, arm, names := r.columns[0].of(&s), c.of(&s), r.bugNames(&s)
+			all = append(all, newContest(base, arm, ofBugs.until, names))
+			easy = append(easy, splitContests(base, arm, ofBugs.until, names, isEasy)...)
+			hard = append(hard, splitContests(base, arm, ofBugs.until, names, deep.exceeded)...)
+		}
+		r.addSpeedup(t, "all", ofBugs.name, c.Name, all)
+		r.addSpeedup(t, "easy", ofBugs.name, c.Name, easy)
+		r.addSpeedup(t, "deep", ofBugs.name, c.Name, hard)
+	}
+	return []*table{r.firstFinds(), r.totals(), t}
+}

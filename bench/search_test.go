@@ -1,0 +1,90 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/ijongo/ijongo/bench/isolate"
+	"github.com/ijongo/ijongo/bench/runner"
+)
+
+func TestMain(m *testing.M) {
+	served, err := runner.Serve(context.Background())
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(2)
+	}
+	if !served {
+		m.Run()
+	}
+}
+
+// output runs a command in the root of the repository, and returns its tables without their alignment.
+func output(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	file, err := os.Create(filepath.Join(t.TempDir(), "stdout"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	stdout := os.Stdout
+	os.Stdout = file
+	failed := run(t.Context(), args)
+	os.Stdout = stdout
+	text, err := os.ReadFile(file.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(strings.Fields(string(text)), " "), failed
+}
+
+func TestWrongArguments(t *testing.T) {
+	t.Chdir("..")
+	for args, want := range map[string]string{
+		"search":                            `no command "search"`,
+		"search toy more":                   "search takes only flags",
+		"search toy -seeds 0":               "must be positive",
+		"search toy -cpu 0":                 "must be positive",
+		"search toy -arms mine":             `-arms: no arm "mine" (there are default, random, `,
+		"search toy -arms default@x":        "no seed after the @",
+		"search toy -arms aimed":            "nothing that the arms could aim at",
+		"search toy -sets apart":            `-sets: no set "apart" (there are toy)`,
+		"search toy -only key":              "select no subject (the sets have: lock)",
+		"search toy -base blind -dir none":  "none/results.jsonl: no such file",
+		"search small -sets apart -only ^$": "select no subject (the sets have: )",
+		"stages -sets toy":                  "select no bug with stages",
+	} {
+		if _, err := output(t, strings.Fields(args)...); err == nil || !strings.Contains(filepath.ToSlash(err.Error()), want) {
+			t.Errorf("%s: %v, want %s", args, err, want)
+		}
+	}
+}
+
+// With this fault a node votes for a candidate whose log is behind, which any search soon finds. The records
+// that are saved then serve as the base of other seeds.
+func TestSearchAndCompare(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it builds two targets")
+	}
+	t.Chdir("..")
+	dir := t.TempDir()
+	saved := filepath.Join(dir, "saved.jsonl")
+	flags := []string{"search", "raft-bugs", "-only", "^no-log-check-before-vote$", "-seeds", "1", "-events", "1000000", "-dir", dir}
+	text, err := output(t, slices.Concat(flags, []string{"-arms", "swarm,swarm@7", "-save", saved})...)
+	if errors.Is(err, isolate.ErrUnavailable) {
+		t.Skip(err)
+	}
+	if err != nil || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| all | bugs | swarm@7 | 1 |") {
+		t.Fatalf("%v: %s", err, text)
+	}
+	text, err = output(t, slices.Concat(flags, []string{"-report", "-arms", "swarm", "-base", "swarm@7", "-from", saved})...)
+	if err != nil || !strings.Contains(text, "Speedups over swarm@7, stored") || !strings.Contains(text, "| all | bugs | swarm | 1 |") {
+		t.Errorf("%v: %s", err, text)
+	}
+}
