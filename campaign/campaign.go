@@ -94,6 +94,7 @@ const DefaultMemLimit = 2 << 30
 // result have what it had found until then.
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()
+	c.Target.meter = newMeter()
 	d, err := Describe(ctx, c.Target, c.Timeout)
 	if err != nil {
 		return nil, err
@@ -107,7 +108,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.fit(ctx, d); err != nil {
 		return nil, err
 	}
-	if err := c.studyKnown(ctx, d); err != nil {
+	if err := c.studyKnown(forTask(ctx, wire.TaskExamine), d); err != nil {
 		return nil, err
 	}
 	c.chooseSteering(d)

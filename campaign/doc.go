@@ -79,12 +79,20 @@
 // rule of package internal/verdict. At its end a search runs the failures of earlier ones that it has not come
 // across: each is marked as fixed, or is reported again.
 //
+// # The account
+//
+// [Progress.Account] says where the CPU time has gone. The campaign measures each of its processes, with their
+// children, and books the time under the task that the process has (meter.go). The workers state how their own
+// time divides into kinds and phases of runs. The time of the calling process counts as the remainder, also if
+// other goroutines have used it.
+//
 // # The directory
 //
 //	w0/queue/              what worker 0 found, see package corpus; and so on
 //	corpus/                inputs of the user, which enter a queue when a campaign starts
 //	failures/NAME/         input, original, input.go-fuzz, text, timeline, failure.json
 //	kept/NAME/             a failing run that was set aside, with the files of a failure
+//	kept/dearest/          the scenarios of the runs that have cost the latest search most
 //	suspects/              inputs that ended a process, until they are confirmed; for good if they do not fail alone
 //	build/                 instrumented copy and binary; a cache
 //	coverage.json          what all campaigns here covered, see package cover

@@ -40,8 +40,9 @@ type Target struct {
 	// 0 is wire.DefaultSnapshotMemory, and with a negative number it keeps none.
 	SnapshotMemory int64
 
-	pace  *pace // holds back the runs of its Runners; may be nil
-	lanes int   // how many processes a Runner may have; 0 until that is known
+	pace  *pace  // holds back the runs of its Runners; may be nil
+	meter *meter // counts the CPU time of its processes; may be nil
+	lanes int    // how many processes a Runner may have; 0 until that is known
 }
 
 // Command returns the command that starts the target.
@@ -63,12 +64,17 @@ type process struct {
 	oomKills   uint64      // of the host, before it started
 	hits       limits.Hits // likewise
 	sacrificed error       // why it was killed to keep the campaign alive, once it has ended
+	meter      *meter
+	tab        tab
 }
 
 // launch starts the target in the mode of config. It counts coverage in the file
 // coverage, which may be nil.
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
 	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills(), hits: limits.Host().Hits()}
+	if p.meter, p.tab.task = t.meter, wire.Remainder; config.Mode == wire.Search {
+		p.tab.task = wire.TaskSearch
+	}
 	config.Target, config.MemLimit = t.Name, t.MemLimit
 	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {
@@ -200,6 +206,7 @@ func (p *process) follow(printed, sent *os.File, messages chan<- wire.Message) {
 	})
 	release := limits.Host().Guard(p.abandon)
 	p.cmd.Wait() // the state says more than the error
+	p.meter.reaped(p)
 	p.sacrificed = release()
 	p.signalAll(syscall.SIGKILL)
 	deadline := time.Now().Add(grace) // for children that left the process group
@@ -215,7 +222,10 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 	var once sync.Once
 	d := json.NewDecoder(r)
 	for {
-		var m wire.Message
+		var m struct {
+			wire.Message
+			wire.Statement
+		}
 		if err := d.Decode(&m); err != nil {
 			if errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, io.ErrUnexpectedEOF) {
 				return nil // ended, or died in the middle of a line
@@ -224,7 +234,9 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 			return fmt.Errorf("the target wrote something else on descriptor %d, which belongs to the campaign: %w", wire.OutFD, err)
 		}
 		once.Do(p.forget) // it sends messages, so it has opened the file
-		messages <- m
+		if p.meter.receive(p, m.Spent, m.Statement); m.Account == nil {
+			messages <- m.Message
+		}
 	}
 }
 
@@ -244,10 +256,14 @@ func (p *process) kill() {
 }
 
 // abandon ends the target without waiting for it.
-func (p *process) abandon() { p.signalAll(syscall.SIGKILL) }
+func (p *process) abandon() {
+	p.meter.beforeKill(p)
+	p.signalAll(syscall.SIGKILL)
+}
 
 // dump ends the target after it has printed its goroutines.
 func (p *process) dump() {
+	p.meter.beforeKill(p)
 	p.cmd.Process.Signal(syscall.SIGQUIT) // an error means that it has ended
 	defer time.AfterFunc(printing, p.abandon).Stop()
 	p.drain()

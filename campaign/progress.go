@@ -56,6 +56,7 @@ type Progress struct {
 	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster
 	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
+	Account     *wire.Account   `json:",omitempty"` // where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find
 	LastFail    time.Duration   // elapsed at the last failure, or 0
 
@@ -86,9 +87,13 @@ type Instances struct {
 // briefFinds is the number of finds in a line of stats.jsonl.
 const briefFinds = 3
 
-// brief returns the part of p for stats.jsonl.
-func (p Progress) brief() *Progress {
+// brief returns the part of p for stats.jsonl, with or without the long list of methods.
+func (p Progress) brief(methods bool) *Progress {
 	p.Mutators = nil
+	if p.Account != nil && !methods {
+		short := *p.Account
+		short.Calls, p.Account = nil, &short
+	}
 	if p.Steering != nil {
 		totals := *p.Steering
 		totals.Topics, totals.Operations, totals.Settings, p.Steering = nil, nil, nil, &totals

@@ -148,7 +148,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 		if stage.skip {
 			continue
 		}
-		if err := stage.do(stage.ctx, f); errors.Is(err, context.Canceled) {
+		if err := stage.do(forTask(stage.ctx, wire.TaskShrink), f); errors.Is(err, context.Canceled) {
 			f.Unfinished = true
 		} else if err != nil {
 			return nil, err

@@ -127,6 +127,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 		}
 		r.p = p
 	}
+	r.target.meter.assign(r.p, taskOf(ctx))
 	before := r.p.shared.Execs()
 	line, err := wire.Encode(q)
 	if err != nil {

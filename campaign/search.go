@@ -22,9 +22,10 @@ import (
 // Progress is reported once a second. stats.jsonl gets only some of the reports, and
 // fewer of those on the annotations, because they are long.
 const (
-	statsDense = 60 // reports at the start that are all written
-	statsEvery = 5  // of the later ones, one of these is written
-	whyFirst   = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
+	statsDense   = 60 // reports at the start that are all written
+	statsEvery   = 5  // of the later ones, one of these is written
+	methodsEvery = 60 // of the reports, one in so many has the calls of each method, and so does the last
+	whyFirst     = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
 )
 
 // An event is a message of a worker to the search. Apart from worker, spent and the
@@ -78,6 +79,7 @@ type search struct {
 	unconfirmed map[string]*Failure // saved suspects, by key
 	gone        bool                // ctx has ended
 	ended       bool                // in order, and every run has its class
+	last        bool                // the next report is the last
 	lines       int
 	why         int   // number of lines at which to write the next report on the annotations
 	err         error // the first error
@@ -112,24 +114,26 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		defer cancel()
 	}
 	s.halt = halt
+	confirming := forTask(ctx, wire.TaskConfirm)
 	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal, s.desc.Defaults}})
 	for _, o := range s.Suspects {
 		s.addSuspect(suspect{Outcome: o}, false)
 	}
-	s.fail(unlessCanceled(s.resumeKept(ctx)))
+	s.fail(unlessCanceled(s.resumeKept(confirming)))
 	s.fail(s.startWorkers(ctx, working))
-	go s.triage.work(ctx)
-	go s.refiner.work(ctx)
+	go s.triage.work(confirming)
+	go s.refiner.work(forTask(ctx, wire.TaskExamine))
 	s.fail(s.addPending())
 	s.loop(ctx)
 	s.triage.close()
 	s.refiner.close()
 	s.reportUnconfirmed()
 	if ctx.Err() == nil && s.err == nil {
-		s.fail(unlessCanceled(s.recheck(ctx)))
+		s.fail(unlessCanceled(s.recheck(confirming)))
 	}
-	s.ended = s.err == nil
+	s.ended, s.last = s.err == nil, true
 	s.fail(s.pending.close())
+	s.fail(s.keepDearest())
 	p, why := s.report(), s.writeWhy()
 	s.fail(s.shortenDifferences(ctx))
 	s.fail(s.cover.save(p))
@@ -455,12 +459,15 @@ func (s *search) report() Progress {
 	}
 	s.jobs.show(&p)
 	s.aside.show(&p)
+	if s.AFL == nil { // afl-fuzz starts its targets itself
+		p.Account = s.Target.meter.account()
+	}
 	judge(&p, s.desc, s.ended)
 	s.cover.show(&p)
 	s.locate(p.Unstable)
 	p.setDeprecated()
 	if s.lines < statsDense || s.lines%statsEvery == 0 || s.tally.alive == 0 {
-		s.write(line{Type: "progress", Progress: p.brief()})
+		s.write(line{Type: "progress", Progress: p.brief(s.lines%methodsEvery == statsEvery || s.last)})
 	}
 	if s.lines++; s.lines >= s.why {
 		s.why = max(whyFirst, s.lines+s.lines/4)

@@ -146,6 +146,9 @@ func (s *Status) add(l line) {
 		if s.Progress != nil && l.Progress.Elapsed < s.Progress.Elapsed {
 			s.over() // the start line of this campaign was cut off
 		}
+		if a := l.Progress.Account; a != nil && a.Calls == nil && s.Progress != nil && s.Progress.Account != nil {
+			a.Calls = s.Progress.Account.Calls // only some lines have them
+		}
 		s.Progress = l.Progress
 	case l.Why != nil:
 		s.Why = l.Why

@@ -127,11 +127,13 @@ func (t *triage) work(ctx context.Context) {
 	defer close(t.ended)
 	defer fatal.OnPanic()
 	for s := range t.in {
-		v := triaged{suspect: s}
+		v, before := triaged{suspect: s}, t.Target.meter.spentOn(wire.TaskConfirm)
 		if v.err = t.confirm(ctx, &v); v.failure != nil {
 			v.failure, v.others, v.err = t.record(ctx, s, v.failure)
 		}
-		t.runner.Fresh()
+		if t.runner.Fresh(); t.desc.IsCluster() && !s.pending {
+			t.Target.meter.confirmed(s.Outcome, t.Target.meter.spentOn(wire.TaskConfirm)-before)
+		}
 		t.out <- v
 	}
 }

@@ -28,6 +28,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
 	why := flags.Bool("why", false, "print which annotations helped instead")
+	account := flags.Bool("account", false, "print where the CPU time has gone instead, and all calls and faults")
 	byVerdict := flags.Bool("verdict", false, "exit as the search of a directory did, whichever runtime its module requires")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
@@ -38,12 +39,14 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		return errors.New("ijongo status: no directory (name that of a campaign, such as .ijongo/FuzzXxx)")
 	}
 	switch inStore := slices.ContainsFunc(flags.Args(), bucket.IsURL); {
-	case inStore && (flags.NArg() > 1 || *ui || *why || *asJSON && *markdown):
+	case inStore && (flags.NArg() > 1 || *ui || *why || *account || *asJSON && *markdown):
 		return errors.New("ijongo status: a store is shown alone, as text, -json or -markdown")
 	case inStore:
 		return printStoreStatus(ctx, flags.Arg(0), *job, *asJSON, *markdown, stdout)
 	case *markdown || *job != "":
 		return errors.New("ijongo status: -markdown and -job are for a store (give its URL)")
+	case *account && (*why || *ui):
+		return errors.New("ijongo status: -account with -why or -ui (write one of them)")
 	case *ui && flags.NArg() > 1:
 		return errors.New("ijongo status: -ui shows one directory")
 	case *ui:
@@ -66,6 +69,8 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)
+			case *account:
+				err = printAccount(stdout, s)
 			case *why && s.Why == nil:
 				err = fmt.Errorf("ijongo status: %s: it is not known yet which annotations helped", filepath.Join(s.Dir, s.Name))
 			case *why:
@@ -77,7 +82,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 				return err
 			}
 		}
-		if !*asJSON && !*why {
+		if !*asJSON && !*why && !*account {
 			if err := printFailures(stdout, all[0].Failures); err != nil {
 				return err
 			}
@@ -86,7 +91,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			damaged = append(damaged, d)
 		}
 	}
-	if len(damaged) > 0 || *why { // which annotations helped is no result
+	if len(damaged) > 0 || *why || *account { // neither of these reports is a result
 		return errors.Join(damaged...)
 	}
 	return exitBy(sum)
@@ -139,6 +144,7 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		row("best", "%s", cmp.Or(best(p), "none"))
 		row("finds", "%s", cmp.Or(p.NewIn(), "none"))
 		row("arms", "%s", cmp.Or(arms(p.Arms), "none"))
+		accountRows(row, p.Account)
 		row("second runs", "%s", steady(p))
 		row("muted", "%s", cmp.Or(strings.Join(p.Muted, ", "), "none"))
 		if len(p.Forgotten) > 0 {

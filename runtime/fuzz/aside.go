@@ -111,7 +111,8 @@ func (s *search) reported(c *candidate, o *wire.Outcome) wire.Outcome {
 		found.Played = r.Read(found.Input)
 	}
 	if found.Played != nil {
-		found.Played.Cost = &wire.Cost{Turns: ijon.Run{}.Work(), Limit: s.run.outcome.Limit}
+		cost := s.run.outcome.Cost
+		found.Played.Cost = &cost
 	}
 	return found
 }

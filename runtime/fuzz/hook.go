@@ -121,7 +121,7 @@ func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
 		return nil, err
 	}
 	s.cover = cover
-	return s.driver(), nil
+	return newAccountant(s.driver(), s), nil
 }
 
 // tune sets what suits a process that runs millions of short tests. A

@@ -23,7 +23,9 @@ func (d *driver) count(o *op) {
 		k.Error = clip(o.err.Error())
 	}
 	if run := d.run(); run != nil {
-		run.Count(d.name, k.Name, o.outcome(), o.err)
+		if run.Count(d.name, k.Name, o.outcome(), o.err); o.ok() {
+			run.Succeeded(o.ended)
+		}
 	}
 }
 

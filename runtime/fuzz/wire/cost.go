@@ -1,5 +1,7 @@
 package wire
 
+import "time"
+
 const (
 	// DefaultCostLimit is how many times the usual turns a run of a cluster may take in a search.
 	DefaultCostLimit = 10
@@ -10,6 +12,8 @@ const (
 
 // A Cost is what a run of a cluster has cost its search.
 type Cost struct {
+	Kind  string `json:",omitempty"` // of the run, as in Account.Kinds
+	CPU   time.Duration
 	Turns uint64
 	Limit uint64 `json:",omitempty"` // in turns; 0 if the run had none
 }

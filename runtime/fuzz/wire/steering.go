@@ -43,7 +43,12 @@ func (s *Steering) Calls() (calls, succeeded uint64) {
 	if s == nil {
 		return 0, 0
 	}
-	for _, o := range s.Operations {
+	return CountCalls(s.Operations)
+}
+
+// CountCalls returns the calls of some operations, and how many of them have succeeded.
+func CountCalls(operations []Operation) (calls, succeeded uint64) {
+	for _, o := range operations {
 		calls, succeeded = calls+o.Calls, succeeded+o.Succeeded
 	}
 	return calls, succeeded

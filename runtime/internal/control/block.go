@@ -21,6 +21,7 @@ type Block struct {
 	Monitor steer.Monitor
 	Sites   ijon.SiteCounters
 	Steered bool // a search by states learns from the run
+	Metered bool // a search keeps account of the run
 	Limit   Limit
 	Values  ValueLog
 	Census  Census
@@ -31,6 +32,13 @@ type Block struct {
 type status struct {
 	Acted   [scenario.MaxSteps]time.Duration // when each step has, or 0
 	Results [scenario.MaxSteps]Result        // of those that call a move
+	Served  [scenario.MaxSteps]bool          // a call or an operation has succeeded during the step's fault
+
+	Phase Phase
+
+	// Why the run pauses. The executor clears both.
+	AtStep  bool // a step has asked for it
+	Showing bool // the executor is to read the CPU time, and has nothing else to do
 
 	SetUp time.Duration // when the functions of Setup were done, or 0
 

@@ -12,8 +12,7 @@ type Limit struct {
 	Terms
 	Overrun
 
-	Counted   uint64 // the turns of the run from which on its cost counts
-	Measuring bool   // the pause that the harness has asked for only makes the simulator publish its turns
+	Counted uint64 // the turns of the run from which on its cost counts
 }
 
 // Terms say what a run may cost, and what happens if it costs more.

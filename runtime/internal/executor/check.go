@@ -43,8 +43,9 @@ func (c *checker) compare(s *steeredCluster, text []byte) error {
 	if mistake != nil {
 		return mistake
 	}
+	s.meter.comparing = true
 	f, output, err := s.verdict(s.replay(j))
-	if err != nil {
+	if s.meter.comparing = false; err != nil {
 		return err
 	}
 	how := steered.differs(fingerprint{s.head.Summary, groupOf(f), output})

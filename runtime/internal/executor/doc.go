@@ -7,5 +7,6 @@
 //	snapshot.go   freezes a paused run and branches from it; cache.go keeps snapshots
 //	prefix.go     continues a scenario from the snapshot of its longest known prefix
 //	limit.go      bounds the cost of the runs of a search
+//	meter.go      measures those runs for the account of the search
 //	steer.go      joins the steered search to the engine; steered.go makes its runs
 package executor

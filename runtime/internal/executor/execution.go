@@ -4,6 +4,7 @@ import (
 	"os"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
@@ -24,6 +25,8 @@ type execution struct {
 	over     chan struct{}
 	progress uint32 // of the run, when the executor last looked
 
+	used map[uint32]time.Duration // the CPU time of each of its processes, by ID, at the latest pause
+
 	// Set when it is over.
 	ended *os.ProcessState // nil if the process goes on to make other runs
 	err   error
@@ -32,6 +35,7 @@ type execution struct {
 // begin starts a run. If prepare is not nil, it may add to the control block before.
 func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*execution, error) {
 	e.Spec = j.Cluster
+	e.meterStart()
 	ready := e.readyProcesses
 	if e.OneProcess {
 		ready = e.readyShared
@@ -41,7 +45,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 		return nil, err
 	}
 	x := e.newExecution()
-	x.block.Steered = e.steerer != nil
+	x.block.Steered, x.block.Metered = e.steerer != nil, e.inSearch
 	x.block.Load(j.Script)
 	if e.limiter.impose(&x.block.Limit, j.Written || e.request.Steered); prepare != nil {
 		prepare(x.block)
@@ -53,7 +57,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 
 func (e *Executor) newExecution() *execution {
 	e.unplayed = 0
-	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{})}
+	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{}), used: map[uint32]time.Duration{}}
 	return e.active
 }
 
@@ -72,10 +76,12 @@ func (x *execution) wait() (paused bool, err error) {
 	for {
 		switch state := atomic.LoadUint32(&x.head.Pause); state {
 		case abi.Paused:
-			if !x.block.Limit.Measuring {
+			if x.block.Status.Showing {
+				x.meterPause()
+			}
+			if x.block.Status.AtStep {
 				return true, nil
 			}
-			x.block.Limit.Measuring = false
 			x.resume()
 		case abi.RunOver:
 			<-x.over
@@ -89,6 +95,10 @@ func (x *execution) wait() (paused bool, err error) {
 
 // resume lets a paused run go on.
 func (x *execution) resume() {
+	if atomic.LoadUint32(&x.head.Pause) != abi.Paused {
+		return
+	}
+	x.block.Status.AtStep, x.block.Status.Showing = false, false
 	if atomic.CompareAndSwapUint32(&x.head.Pause, abi.Paused, abi.Running) {
 		wake(&x.head.Pause)
 	}

@@ -47,7 +47,12 @@ type Executor struct {
 	outages schedule.Outages
 	windows windows
 	limiter limiter
-	revised bool // the input of the next run
+
+	// For its account:
+	meter    meter           // of the request in progress
+	listed   map[string]bool // the methods that it has
+	observed bool            // the cluster has moves or workloads, so a success can be seen
+	revised  bool            // the input of the next run
 
 	memLimit int64  // of each process; 0 is none
 	oomKills uint64 // of the host, before the first run
@@ -79,7 +84,7 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	removeStale()
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
-		memLimit: config.MemLimit, oomKills: crash.OOMKills(),
+		listed: map[string]bool{}, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
 		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
@@ -150,8 +155,13 @@ func (e *Executor) searched(c *spec.Spec) *schedule.Spec {
 	return s
 }
 
-// CPU returns the time that living snapshots have used.
-func (e *Executor) CPU() time.Duration { return e.cache.cpu() }
+// CPU returns the time that living snapshots have used, and the process that makes many runs.
+func (e *Executor) CPU() time.Duration {
+	if p := e.process; p != nil && p.cmd.Process != nil {
+		return e.cache.cpu() + cpuOf(p.cmd.Process.Pid)
+	}
+	return e.cache.cpu()
+}
 
 // Steerer returns the search by protocol states, or nil.
 func (e *Executor) Steerer() run.Steerer {
@@ -170,12 +180,17 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		play = e.steerer.play
 	}
 	e.limiter.open(request.Usual, e.Spec)
+	e.meter = meter{}
 	o, err = play()
 	e.limiter.describe(&o)
+	o.Account = e.account()
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	denial := e.denial // review may make another run
 	if err == nil {
 		err = e.review(&o)
+	}
+	if o.Account != nil {
+		e.meter.addTo(o.Account)
 	}
 	if err == nil && o.Failure != nil {
 		err = e.blameConfinement(o.Failure, denial)

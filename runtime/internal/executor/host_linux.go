@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"runtime"
 	"syscall"
+	"time"
 	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/fork"
@@ -61,3 +62,11 @@ func cacheInHugePages(program string) {
 
 // attributes end a process with the one that started it.
 func attributes() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
+
+// cpuOf returns the CPU time of a process without that of its children, or 0 if it has been reaped.
+func cpuOf(pid int) time.Duration {
+	const scheduled = 2 // CPUCLOCK_SCHED; clock_getcpuclockid(3) makes the same ID
+	var t syscall.Timespec
+	syscall.RawSyscall(syscall.SYS_CLOCK_GETTIME, uintptr(^pid<<3|scheduled), uintptr(unsafe.Pointer(&t)), 0)
+	return time.Duration(t.Nano())
+}

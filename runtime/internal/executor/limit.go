@@ -84,7 +84,7 @@ func (l *limiter) spend(kind uint64, failed bool) {
 
 // describe adds to the outcome of the request.
 func (l *limiter) describe(o *run.Outcome) {
-	if o.Limit = l.turns; l.overrun.Passed {
+	if o.Cost.Limit = l.turns; l.overrun.Passed {
 		o.Overrun = &run.Overrun{Place: l.overrun.Place(), Cut: l.overrun.Cut}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"os/exec"
 	"syscall"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
@@ -19,4 +20,5 @@ func attributes() *syscall.SysProcAttr  { return nil }
 func mapHead(string) (*abi.Head, error) { return nil, errSystem }
 func unmapHead(*abi.Head) error         { return errSystem }
 func sleepOn(*uint32, uint32)           {}
+func cpuOf(int) time.Duration           { return 0 }
 func wake(*uint32)                      {}

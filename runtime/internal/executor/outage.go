@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -58,7 +59,9 @@ func (e *Executor) review(o *run.Outcome) error {
 			long = s.Lasts
 		}
 		input, o.Outage = e.request.Input, long > 0
-		e.outages.Ran(costOf(e.head, false), long)
+		if e.outages.Ran(costOf(e.head, false), long); o.Outage {
+			o.Cost.Kind = steer.OutageKind
+		}
 	}
 	if o.Failure != nil && status.Hurried {
 		withdraw(o, wire.Dismissed, "after a pause had shortened a shutdown (raise Cluster.Grace)")

@@ -154,7 +154,7 @@ func (s *steerer) steer() (o run.Outcome, err error) {
 	if err != nil {
 		return o, err
 	}
-	o.Input, o.Failure = played.Format(), c.failure
+	o.Input, o.Failure, o.Cost.Kind = played.Format(), c.failure, s.search.Kind()
 	for _, f := range finds {
 		o.Prefixes = append(o.Prefixes, run.Prefix{State: f.State, Input: f.Scenario.Format()})
 	}

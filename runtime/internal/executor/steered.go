@@ -181,7 +181,10 @@ func (c *steeredCluster) Branch(key string) (bool, error) {
 	if c.cache.get(key) == nil {
 		return false, nil
 	}
+	c.meterStart()
 	if c.steered, c.written = c.branchOf(key), (written{}); c.steered != nil {
+		c.meter.from = c.steered.block.Status.Step
+		c.steered.meterPause()
 		c.limiter.impose(&c.steered.block.Limit, true)
 	}
 	return c.steered != nil, nil

@@ -17,6 +17,7 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if err != nil {
 		return nil, nil, err
 	}
+	e.meterEnd()
 	if output, err = os.ReadFile(e.dir.Output()); err != nil {
 		return nil, nil, err
 	}

@@ -64,6 +64,7 @@ func (h *Harness) Run() {
 		h.outwait()
 		h.watchdog.Reset(h.untilStuck())
 	}
+	h.enter(control.Recovering)
 	lifecycle(control.FaultsOver)
 	h.recover()
 	if h.monitor != nil {

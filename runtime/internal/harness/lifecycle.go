@@ -111,6 +111,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	l.up, l.ended, l.back = false, at, own.back(m, at)
 	h.forget(m)
 	h.countEnd(m)
+	h.meterEnd()
 	h.reporter.machines[m], history.states[m] = visitLog{}, nil
 	if cause == "exit 1" && control.OwnDir().Failed() { // by Violated
 		os.Exit(1)

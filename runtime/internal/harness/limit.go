@@ -1,10 +1,6 @@
 package harness
 
-import (
-	"os"
-
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-)
+import "os"
 
 // The harness compares the cost of a run with its limit (control.Limit) whenever it has a turn
 // anyway. It only uses shared memory for that, so a run that goes on equals its replay, which has
@@ -51,6 +47,6 @@ func (h *Harness) turns() uint64 {
 // lets another one run, so the one process of a cluster has to pause for that.
 func (h *Harness) measure() {
 	if limit := &h.block.Limit; h.OneProcess && limit.Turns > 0 && !limit.Passed {
-		limit.Measuring, h.head.Pause = true, abi.PauseAsked
+		h.showExecutor()
 	}
 }

@@ -92,7 +92,9 @@ func (h *Harness) call(c *call) {
 	invocation := Invoke(c.Name, c.machine)
 	switch err := h.attempt(c).(type) {
 	case nil:
-		result.Succeed(Now() - began)
+		now := Now()
+		result.Succeed(now - began)
+		h.Succeeded(now)
 		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
 	case spec.NotCalled:
 		result.Fail(err.Error())

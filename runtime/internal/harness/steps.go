@@ -35,7 +35,9 @@ func (h *Harness) play() (end time.Duration) {
 		if !came {
 			break
 		}
-		h.checkCostAtStep(i)
+		if h.checkCostAtStep(i); s.Verb != scenario.Wait {
+			h.enter(control.Acting)
+		}
 		last = later(at, soonest())
 		h.block.Status.Acted[i] = last
 		h.noteStep(s, last)
@@ -122,7 +124,7 @@ func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 		status.Versions[m-1] = h.lives[m].version
 	}
 	if s.Pause {
-		h.block.Limit.Measuring, h.head.Pause = false, abi.PauseAsked
+		status.AtStep, h.head.Pause = true, abi.PauseAsked
 	}
 	runtime.Gosched()
 	if h.script.Cut {

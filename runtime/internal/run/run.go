@@ -69,8 +69,11 @@ type Outcome struct {
 	Unsimulated string          // what C code has asked for that the simulator does not have
 	Workloads   *wire.Workloads // nil if the cluster has none
 	Outage      bool            // the run had a long one, so the engine is not to build on its input
-	Limit       uint64          // of its work, or 0
-	Overrun     *Overrun        // it has passed that limit
+
+	// In a search:
+	Cost    wire.Cost     // the executor sets the limit, and the kind if it knows more than the engine
+	Overrun *Overrun      // it has passed that limit
+	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 

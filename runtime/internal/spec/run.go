@@ -17,6 +17,8 @@ type Run interface {
 	Faultless() bool
 	// Count adds an operation to the report.
 	Count(workload, kind string, r wire.Result, err error)
+	// Succeeded reports that an operation has succeeded at some time, which is now.
+	Succeeded(at time.Duration)
 	// CannotDecide reports that a check is not decided.
 	CannotDecide(why string)
 }

@@ -31,6 +31,7 @@ type Search struct {
 
 	finds  []Find
 	stored int
+	kind   string // of the latest run
 	stats  wire.Steering
 }
 
@@ -105,6 +106,7 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 	if err := r.execute(); err != nil {
 		return nil, nil, err
 	}
+	s.kind = r.kindName()
 	s.learnFeatures(r)
 	s.shares.charge(due, r.arm, r.cost, r.found)
 	s.Outages.Ran(r.cost, r.outage.lasts)
@@ -125,6 +127,22 @@ func (s *Search) Run() (*scenario.Scenario, []Find, error) {
 		r.raises.stalled()
 	}
 	return r.s, s.finds, nil
+}
+
+// OutageKind is the kind of a run with a long outage, whichever arm has made it.
+const OutageKind = "outages"
+
+// Kind returns the kind of the latest steered run, for the account of the search.
+func (s *Search) Kind() string { return s.kind }
+
+func (r *run) kindName() string {
+	switch {
+	case r.outage.lasts > 0:
+		return OutageKind
+	case r.preempts || r.sweeps:
+		return "sites"
+	}
+	return armNames[r.arm]
 }
 
 // after returns what is left of a burst after a run from a state. That begins a new one if it has

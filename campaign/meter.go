@@ -1,0 +1,155 @@
+package campaign
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A meter adds up the CPU time of a campaign's processes by their tasks, and the statements of its
+// workers. Any goroutine may use it. The nil meter counts nothing.
+type meter struct {
+	mu     sync.Mutex
+	tasks  map[string]time.Duration
+	stated wire.Account
+	dear   map[string]*wire.Outcome // of its dearest runs, by name
+	own    time.Duration            // what this process had used when the campaign began
+}
+
+// A tab is how much of the CPU time of one process a meter has counted. It belongs to the meter.
+type tab struct {
+	task    string // that gets what comes next
+	counted time.Duration
+	read    time.Time // when the process was last looked at
+	closed  bool      // it has been reaped, so its ID may be another's
+}
+
+func newMeter() *meter {
+	own, _ := processCPU(os.Getpid())
+	return &meter{tasks: map[string]time.Duration{}, dear: map[string]*wire.Outcome{}, own: own}
+}
+
+type taskKey struct{}
+
+// forTask returns a context whose runs count for a task.
+func forTask(ctx context.Context, task string) context.Context {
+	return context.WithValue(ctx, taskKey{}, task)
+}
+
+func taskOf(ctx context.Context) string {
+	if task, ok := ctx.Value(taskKey{}).(string); ok {
+		return task
+	}
+	return wire.Remainder
+}
+
+// locked calls f with the lock, unless m is nil.
+func (m *meter) locked(f func()) {
+	if m != nil {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		f()
+	}
+}
+
+// count takes all that a process and its children are known to have used. The caller has the lock.
+func (m *meter) count(t *tab, total time.Duration) {
+	if total > t.counted {
+		m.tasks[t.task] += total - t.counted
+		t.counted = total
+	}
+}
+
+// read counts what a process has used until now. The caller has the lock.
+func (m *meter) read(p *process) {
+	if t := &p.tab; !t.closed {
+		m.count(t, treeCPU(p.cmd.Process.Pid))
+		t.read = time.Now()
+	}
+}
+
+// receive takes a line of a process.
+func (m *meter) receive(p *process, spent *wire.Spent, stated wire.Statement) {
+	m.locked(func() {
+		if spent != nil {
+			m.count(&p.tab, spent.CPU)
+		}
+		if stated.Account != nil {
+			m.add(stated)
+		}
+	})
+}
+
+// assign is called before each run of a process that serves. It reads the time when the task changes, and
+// about once a second.
+func (m *meter) assign(p *process, task string) {
+	m.locked(func() {
+		if t := &p.tab; t.read.IsZero() { // its start counts for its first run
+			t.read = time.Now()
+		} else if t.task != task || time.Since(t.read) > time.Second {
+			m.read(p)
+		}
+		p.tab.task = task
+	})
+}
+
+// beforeKill counts the children of a process that will not be able to reap them.
+func (m *meter) beforeKill(p *process) { m.locked(func() { m.read(p) }) }
+
+// reaped counts a process that has ended.
+func (m *meter) reaped(p *process) {
+	m.locked(func() {
+		if state := p.cmd.ProcessState; state != nil {
+			m.count(&p.tab, state.UserTime()+state.SystemTime())
+		}
+		p.tab.closed = true
+	})
+}
+
+// spentOn returns the CPU time of a task so far.
+func (m *meter) spentOn(task string) (cpu time.Duration) {
+	m.locked(func() { cpu = m.tasks[task] })
+	return cpu
+}
+
+// processCPU returns the CPU time of a process, and that of the children that it has reaped. Both are 0 if
+// it is gone, and on other systems than Linux.
+func processCPU(pid int) (own, reaped time.Duration) {
+	const (
+		utime = 11                    // the fields 14 to 17 of proc_pid_stat(5), counted from the state on
+		tick  = 10 * time.Millisecond // USER_HZ is 100 on every architecture that Go has
+	)
+	stat, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
+	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
+	if len(fields) < utime+4 {
+		return 0, 0
+	}
+	var times [4]time.Duration
+	for i := range times {
+		ticks, _ := strconv.ParseInt(fields[utime+i], 10, 64) // Linux writes numbers there
+		times[i] = time.Duration(ticks) * tick
+	}
+	return times[0] + times[1], times[2] + times[3]
+}
+
+// treeCPU returns the CPU time of a process and of all its descendants, living or reaped.
+func treeCPU(pid int) time.Duration {
+	own, reaped := processCPU(pid)
+	sum := own + reaped
+	lists, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/children") // the pattern is well-formed
+	for _, list := range lists {
+		children, _ := os.ReadFile(list) // it is missing if its thread has ended
+		for _, child := range strings.Fields(string(children)) {
+			if pid, err := strconv.Atoi(child); err == nil {
+				sum += treeCPU(pid)
+			}
+		}
+	}
+	return sum
+}

@@ -1,0 +1,169 @@
+package wire
+
+import (
+	"sort"
+	"time"
+)
+
+// An Account says where the CPU time of a search has gone, and what its calls and faults have achieved.
+// It is for people and measurements, and decides nothing.
+type Account struct {
+	// CPU is that of all processes of a campaign, without the build. It is the sum of Tasks.
+	CPU   time.Duration `json:",omitempty"`
+	Tasks []Part        `json:",omitempty"`
+
+	// Each of these two lists adds up to TaskSearch. The search names its kinds of run.
+	Kinds  []Part `json:",omitempty"`
+	Phases []Part `json:",omitempty"` // of a cluster's runs
+
+	// Of a cluster:
+	Dearest []DearRun    `json:",omitempty"` // the dearest first
+	Calls   []Operation  `json:",omitempty"` // by method, without their errors
+	Faults  []FaultCount `json:",omitempty"` // if the harness has moves or workloads
+}
+
+// The names of tasks.
+const (
+	TaskSearch  = "search"
+	TaskCompare = "comparing" // runs with their replay, or with a second run
+	TaskConfirm = "confirming"
+	TaskExamine = "examining causes"
+	TaskShrink  = "shrinking"
+)
+
+// The names of phases.
+const (
+	PhaseStart    = "start" // until the first step that does more than wait, or until a snapshot is restored
+	PhaseFaults   = "faults and moves"
+	PhaseRecovery = "recovery and final checks"
+)
+
+// Remainder names what the other parts of a list leave of its total.
+const Remainder = "other"
+
+// A Part is the CPU time of a task, a phase or a kind of run.
+type Part struct {
+	Name string
+	CPU  time.Duration
+	Runs uint64 `json:",omitempty"` // of a kind
+}
+
+// A DearRun is one of the runs that have cost most.
+type DearRun struct {
+	Cost                     // in the search
+	Confirming time.Duration `json:",omitempty"` // the CPU time of its confirmation
+	Ended      string        // how, in words
+	Name       string        // of its input, as package corpus has it
+	File       string        `json:",omitempty"` // its scenario in the campaign directory, once the search has ended
+}
+
+// FailedWith and the key say how a DearRun has ended that fails.
+const FailedWith = "failed: "
+
+// Total returns the CPU time of the run and its confirmation.
+func (r *DearRun) Total() time.Duration { return r.CPU + r.Confirming }
+
+// MaxDearest is how many runs an Account lists.
+const MaxDearest = 5
+
+// A FaultCount counts the faults of one kind that last for some time.
+type FaultCount struct {
+	Name  string // the verb in a scenario
+	Count uint64
+	Quiet uint64 // those during which no call, and no operation of a workload, has succeeded
+}
+
+// A Statement is a line that a searching target sends among its messages. Its account has what has been
+// added since the last one, so the statements of all processes add up.
+type Statement struct {
+	Account *Account `json:",omitempty"`
+
+	// Dear has, by their names, what it takes to write the scenarios of the account's dearest runs.
+	Dear map[string]*Outcome `json:",omitempty"`
+}
+
+// PartOf returns the part with a name, which it adds to a list if need be. It is valid until the next call.
+func PartOf(list *[]Part, name string) *Part {
+	for i := range *list {
+		if p := &(*list)[i]; p.Name == name {
+			return p
+		}
+	}
+	*list = append(*list, Part{Name: name})
+	return &(*list)[len(*list)-1]
+}
+
+// Method is like PartOf for the calls of a method.
+func (a *Account) Method(name string) *Operation {
+	for i := range a.Calls {
+		if o := &a.Calls[i]; o.Name == name {
+			return o
+		}
+	}
+	a.Calls = append(a.Calls, Operation{Name: name})
+	return &a.Calls[len(a.Calls)-1]
+}
+
+// Fault is like PartOf for a kind of fault.
+func (a *Account) Fault(name string) *FaultCount {
+	for i := range a.Faults {
+		if f := &a.Faults[i]; f.Name == name {
+			return f
+		}
+	}
+	a.Faults = append(a.Faults, FaultCount{Name: name})
+	return &a.Faults[len(a.Faults)-1]
+}
+
+// Add adds another account. The two share no list afterwards.
+func (a *Account) Add(more *Account) {
+	a.CPU += more.CPU
+	addParts(&a.Tasks, more.Tasks)
+	addParts(&a.Kinds, more.Kinds)
+	addParts(&a.Phases, more.Phases)
+	for _, run := range more.Dearest {
+		a.AddRun(run)
+	}
+	for _, o := range more.Calls {
+		sum := a.Method(o.Name)
+		sum.Calls, sum.Succeeded = sum.Calls+o.Calls, sum.Succeeded+o.Succeeded
+	}
+	for _, f := range more.Faults {
+		sum := a.Fault(f.Name)
+		sum.Count, sum.Quiet = sum.Count+f.Count, sum.Quiet+f.Quiet
+	}
+}
+
+func addParts(list *[]Part, more []Part) {
+	for _, p := range more {
+		sum := PartOf(list, p.Name)
+		sum.CPU, sum.Runs = sum.CPU+p.CPU, sum.Runs+p.Runs
+	}
+}
+
+// IsDear reports whether a run with some CPU time would be among the dearest.
+func (a *Account) IsDear(cpu time.Duration) bool {
+	return len(a.Dearest) < MaxDearest || cpu > a.Dearest[MaxDearest-1].Total()
+}
+
+// AddRun adds a run if it is among the dearest. Of two reports of one input the dearer one stays, with the
+// confirmations of both.
+func (a *Account) AddRun(run DearRun) {
+	others := a.Dearest[:0]
+	for _, old := range a.Dearest {
+		if old.Name != run.Name {
+			others = append(others, old)
+			continue
+		}
+		confirming := old.Confirming + run.Confirming
+		if old.CPU >= run.CPU {
+			run = old
+		}
+		run.Confirming = confirming
+	}
+	a.Dearest = append(others, run)
+	sort.SliceStable(a.Dearest, func(i, j int) bool { return a.Dearest[i].Total() > a.Dearest[j].Total() })
+	if len(a.Dearest) > MaxDearest {
+		a.Dearest = a.Dearest[:MaxDearest]
+	}
+}

@@ -1,0 +1,134 @@
+package executor
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+)
+
+// A meter divides the CPU time of a request among the phases of its runs. The time between runs is in none.
+type meter struct {
+	phases    [control.NumPhases]time.Duration
+	compared  time.Duration // of a replay that the run is compared with
+	comparing bool
+
+	into *time.Duration // where the time since the last reading belongs, or nil
+	last time.Duration  // that reading
+
+	ran  bool // a run has ended
+	from int  // its first step, if it has gone on from a snapshot
+}
+
+var phaseNames = [control.NumPhases]string{wire.PhaseStart, wire.PhaseFaults, wire.PhaseRecovery}
+
+// read takes a reading of the CPU time. It is too low for a moment if a process is not reaped yet.
+func (m *meter) read(cpu time.Duration) {
+	if cpu <= m.last {
+		return
+	}
+	if m.into != nil {
+		*m.into += cpu - m.last
+	}
+	m.last = cpu
+}
+
+// enter takes a reading, from which on the time is that of a phase.
+func (m *meter) enter(p control.Phase, cpu time.Duration) {
+	m.read(cpu)
+	if m.into = &m.phases[p]; m.comparing {
+		m.into = &m.compared
+	}
+}
+
+// meterStart is called before a run begins, or a snapshot is restored.
+func (e *Executor) meterStart() {
+	if e.inSearch {
+		e.meter.enter(control.Starting, posix.CPU()+e.CPU())
+	}
+}
+
+// meterPause is called when a run is paused. Its processes have not been reaped, and those that have
+// ended are reaped by the harness, so getrusage knows none of them.
+func (x *execution) meterPause() {
+	e := x.executor
+	if !e.inSearch {
+		return
+	}
+	for m := range x.head.State[:1+len(e.Machines)] {
+		if pid := x.head.State[m].PID; pid != 0 {
+			if cpu := cpuOf(int(pid)); cpu > x.used[pid] {
+				x.used[pid] = cpu
+			}
+		}
+	}
+	cpu := posix.CPU() + e.cache.cpu()
+	for _, used := range x.used {
+		cpu += used
+	}
+	e.meter.enter(x.block.Status.Phase, cpu)
+}
+
+// meterEnd is called when a run has ended.
+func (e *Executor) meterEnd() {
+	if e.inSearch {
+		e.meter.read(posix.CPU() + e.CPU())
+		e.meter.into, e.meter.ran = nil, true
+	}
+}
+
+// account returns that of the request's run, which has to be the latest, or nil if there was none.
+func (e *Executor) account() *wire.Account {
+	if !e.meter.ran || e.head == nil {
+		return nil
+	}
+	a, block := new(wire.Account), control.BlockOf(e.head)
+	e.listMethods(a)
+	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil
+	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
+		step := &block.Script.Steps[i]
+		if status := block.Status.Results[i].Status; status != operation.Running {
+			o := a.Method(e.Operations[step.Amount].Name)
+			o.Calls, o.Succeeded = o.Calls+1, o.Succeeded+oneIf(status == operation.Succeeded)
+		} else if e.observed && lasts(step) {
+			f := a.Fault(step.Verb.String())
+			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
+		}
+	}
+	return a
+}
+
+// addTo adds the CPU time of the request to its account.
+func (m *meter) addTo(a *wire.Account) {
+	for p, cpu := range m.phases {
+		wire.PartOf(&a.Phases, phaseNames[p]).CPU += cpu
+	}
+	wire.PartOf(&a.Tasks, wire.TaskCompare).CPU += m.compared
+}
+
+// listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.
+func (e *Executor) listMethods(a *wire.Account) {
+	for i := range e.Operations {
+		if o := &e.Operations[i]; o.Searched && !e.listed[o.Name] {
+			e.listed[o.Name] = true
+			a.Method(o.Name)
+		}
+	}
+}
+
+// lasts reports whether a step is a fault with a duration. One in a window may never come, and is left out.
+func lasts(s *script.Step) bool {
+	move := s.Move()
+	return s.Cue < script.RareWindow && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "")
+}
+
+func oneIf(condition bool) uint64 {
+	if condition {
+		return 1
+	}
+	return 0
+}
