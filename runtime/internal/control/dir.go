@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // A Dir has the files of a run. They are real for all machines.
@@ -52,7 +53,7 @@ func (d Dir) AppendOverflow(output []byte, machines int) ([]byte, error) {
 func (d Dir) Reset() error {
 	left, _ := filepath.Glob(d.file("disk-*")) // the pattern is right
 	for _, name := range append(left, d.touched()) {
-		if err := os.RemoveAll(name); err != nil {
+		if err := posix.RemoveAll(name); err != nil {
 			return err
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
 // The directories of an executor are in memory, and nothing that is killed can remove them. So
@@ -47,7 +48,7 @@ func snapshotsOf(dir control.Dir) string {
 }
 
 func removeAll(dir control.Dir) error {
-	return also(os.RemoveAll(string(dir)), os.RemoveAll(snapshotsOf(dir)))
+	return also(posix.RemoveAll(string(dir)), posix.RemoveAll(snapshotsOf(dir)))
 }
 
 // removeStale removes directories of processes that were killed. Those of other users and of other
@@ -58,7 +59,7 @@ func removeStale() {
 		for _, name := range found {
 			pid, err := strconv.Atoi(name[len(prefix):])
 			if err == nil && (pid == os.Getpid() || syscall.Kill(pid, 0) == syscall.ESRCH) {
-				os.RemoveAll(name)
+				posix.RemoveAll(name)
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -22,7 +23,7 @@ func Simulates() bool {
 	if os.Mkdir(string(dir), 0o700) != nil {
 		return false
 	}
-	defer os.RemoveAll(string(dir))
+	defer posix.RemoveAll(string(dir))
 	report := dir.Report()
 	cmd, err := command("^$", abi.EnvSeed+"=1", abi.EnvReport+"="+report)
 	if err != nil || cmd.Run() != nil {

@@ -199,11 +199,19 @@ func (s *Snapshot) await(hope func() bool) error {
 		limit := syscall.NsecToTimespec(int64(100 * time.Millisecond))
 		_, _, errno := syscall.Syscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(&orders.Pending)), futexWait, uintptr(pending), uintptr(unsafe.Pointer(&limit)), 0, 0)
 		if errno == syscall.ETIMEDOUT && !hope() {
+			if err := s.failure(); err != nil { // that is why it has ended
+				return err
+			}
 			return errors.New("a process has ended")
 		}
 	}
+	return s.failure()
+}
+
+// failure returns the error of a process that could not carry out an order, or nil.
+func (s *Snapshot) failure() error {
 	return s.each(func(p *process) error {
-		if errno := orders.Processes[p.machine].Errno; errno != 0 {
+		if errno := s.head.Snapshot.Processes[p.machine].Errno; errno != 0 {
 			return fmt.Errorf("has failed: %w", syscall.Errno(errno))
 		}
 		return nil
@@ -298,7 +306,7 @@ func (s *Snapshot) Close() error {
 		}
 		s.mapped, s.head = nil, nil
 	}
-	return os.RemoveAll(s.kept)
+	return posix.RemoveAll(s.kept)
 }
 
 // Processes returns how many processes the snapshot has.

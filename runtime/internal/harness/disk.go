@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
@@ -22,7 +23,7 @@ const blockSize = 512
 func (h *Harness) wipe(m int, _ *script.Step) error {
 	h.lives[m].provided = 0
 	journal(&abi.Entry{Kind: abi.EntryWipe, Machine: m})
-	return os.RemoveAll(control.OwnDir().Disk(h.names[m]))
+	return posix.RemoveAll(control.OwnDir().Disk(h.names[m]))
 }
 
 // corrupt overwrites one block that holds data, on the disk of a machine that is down.

@@ -1,5 +1,6 @@
 // Package posix has the system calls of the engine that Windows lacks. There they fail or report
-// nothing: the command is built for Windows only to name the container that does its work.
+// nothing: the command is built for Windows only to name the container that does its work. It also
+// has [RemoveAll], which the modes of files make necessary.
 package posix
 
 // NoLimit is the value of a resource limit that is not set, or a lower bound of it.
