@@ -50,12 +50,12 @@ func (c *trio) resolve(t scenario.Target, it string) string {
 
 // trioModel returns a model that fails 100 ms after the first step for which fails says so.
 func trioModel(fails func(*trio) bool) *model {
-	m := new(model)
+	m := &model{luck: testseed.Of(0)}
 	m.run = func(s *scenario.Scenario) wire.Outcome {
 		c, o, it := &trio{leader: string(rune('a' + s.Seed%3))}, outcome(""), ""
 		var acted []time.Duration
 		for i, step := range s.Steps {
-			if c.luck = rand.New(rand.NewPCG(testseed.Of(s.Seed), step.Seed)); step.When != nil && step.When.Name != "applies" {
+			if c.luck = rand.New(rand.NewPCG(s.Seed^m.luck<<32, step.Seed)); step.When != nil && step.When.Name != "applies" {
 				o = missed(s, i)
 				break
 			}
@@ -121,11 +121,13 @@ func TestShrinkNamesTheStateOfAnInstant(t *testing.T) {
 }
 
 func TestShrinkRepeatsWhatNeedsLuck(t *testing.T) {
-	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(4) == 0 })
-	got := shrunk(t, m, drawn("after 80ms: powercut a for 1s"), 700)
-	if len(got.Steps) > mostSteps || got.Fails < 12 || slices.ContainsFunc(got.Steps, func(s scenario.Step) bool { return s.Verb != scenario.PowerCut }) {
-		t.Errorf("got\n%s", got.Format())
-	}
+	mostly(t, func(seed uint64) bool {
+		m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(4) == 0 })
+		m.luck = seed
+		got := shrunk(t, m, drawn("after 80ms: powercut a for 1s"), 700)
+		return len(got.Steps) <= mostSteps && got.Fails >= 12 &&
+			!slices.ContainsFunc(got.Steps, func(s scenario.Step) bool { return s.Verb != scenario.PowerCut })
+	})
 }
 
 func TestShrinkMergesACrashWithWhatHoldsItsState(t *testing.T) {
@@ -208,7 +210,8 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 	for m.run(s).Fault == wire.OK {
 		s.Seed++
 	}
-	for runs := 1; runs < 150; runs += 7 {
+	m.shrink(t, s)
+	for runs, all := 1, m.runs; runs < min(all, 150); runs += 7 { // to stop after the last run is too late for an error
 		ctx, stop := context.WithCancel(t.Context())
 		announced, counted := s.Format(), 0
 		got, err := Shrink(ctx, m.harness(), s.Format(), Goal{
@@ -264,17 +267,23 @@ func TestTidy(t *testing.T) {
 
 // Shrinking may be stopped at any time, so no result on the way may give up the chances of the input.
 func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
-	m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(20) == 0 })
-	s := parse("ijongo scenario 1\n" + strings.Repeat("after 300ms: powercut a for 100ms\n", 12))
-	for i := range s.Steps {
-		s.Steps[i].Seed = uint64(i)
-	}
-	for m.run(s).Fault == wire.OK {
-		s.Seed++
-	}
-	fewest := len(s.Steps)
-	goal := Goal{Same: withKey("lost"), Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
-	if got, err := Shrink(t.Context(), m.harness(), s.Format(), goal); err != nil || fewest < len(s.Steps)/2 || got.Scenario.Fails < 5 {
-		t.Errorf("%v, by way of %d steps:\n%s", err, fewest, got.Input)
-	}
+	mostly(t, func(seed uint64) bool {
+		m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.PowerCut && c.luck.IntN(20) == 0 })
+		m.luck = seed
+		s := parse("ijongo scenario 1\n" + strings.Repeat("after 300ms: powercut a for 100ms\n", 12))
+		for i := range s.Steps {
+			s.Steps[i].Seed = uint64(i)
+		}
+		for m.run(s).Fault == wire.OK {
+			s.Seed++
+		}
+		fewest := len(s.Steps)
+		goal := Goal{Same: withKey("lost"), Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
+		got, err := Shrink(t.Context(), m.harness(), s.Format(), goal)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Logf("by way of %d steps:\n%s", fewest, got.Input)
+		return fewest >= len(s.Steps)/2 && got.Scenario.Fails >= 5
+	})
 }

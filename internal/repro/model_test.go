@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -16,6 +17,7 @@ type model struct {
 	run    func(s *scenario.Scenario) wire.Outcome
 	visits func(s *scenario.Scenario) []wire.Record
 	bytes  func(input []byte) wire.Outcome // for an input that is no scenario
+	luck   uint64                          // a seed for the outcomes that depend on chance
 	runs   int
 }
 
@@ -68,6 +70,23 @@ func (m *model) shrink(t *testing.T, s *scenario.Scenario) *scenario.Scenario {
 		t.Fatal(err)
 	}
 	return got.Scenario
+}
+
+// mostly wants a property for at least half of 14 seeds. Shrinking decides by a few runs of each candidate,
+// so where a failure needs luck, it now and then decides wrongly. Over 200 seeds the least reliable of
+// these properties held for 86%, at which half of 14 are missed once in 5,000 times.
+func mostly(t *testing.T, holds func(seed uint64) bool) {
+	t.Helper()
+	const seeds, least = 14, 7
+	n := 0
+	for seed := uint64(0); seed < seeds && n < least; seed++ {
+		if holds(testseed.Of(seed)) {
+			n++
+		}
+	}
+	if n < least {
+		t.Errorf("the result is right for %d of %d seeds, want at least %d", n, seeds, least)
+	}
 }
 
 func parse(text string) *scenario.Scenario {

@@ -3,6 +3,7 @@ package repro
 import (
 	"fmt"
 	"hash/fnv"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -24,8 +25,9 @@ type history struct {
 // stepwise returns a model in which a trigger comes after 100 ms, unless comes says no. The run
 // fails 50 ms after the first step for which fails says so.
 func stepwise(comes func(h *history, name string) bool, fails func(h *history) bool) *model {
-	return &model{visits: func(*scenario.Scenario) []wire.Record { return nil }, run: func(s *scenario.Scenario) wire.Outcome {
-		h, o := &history{luck: s.Seed}, outcome("")
+	m := &model{visits: func(*scenario.Scenario) []wire.Record { return nil }}
+	m.run = func(s *scenario.Scenario) wire.Outcome {
+		h, o := &history{luck: s.Seed ^ m.luck<<32}, outcome("")
 		var acted []time.Duration
 		for i, step := range s.Steps {
 			if step.When != nil && !comes(h, step.When.Name) {
@@ -40,7 +42,8 @@ func stepwise(comes func(h *history, name string) bool, fails func(h *history) b
 		}
 		o.Played.Acted, o.Played.Digest.Length = acted, int64(h.now+50*time.Millisecond)
 		return o
-	}}
+	}
+	return m
 }
 
 func (h *history) take(s scenario.Step) {
@@ -57,13 +60,13 @@ func (h *history) take(s scenario.Step) {
 	}
 	sum := fnv.New64()
 	fmt.Fprint(sum, h.luck, s, s.Seed)
-	h.luck = rand.New(rand.NewPCG(sum.Sum64(), testseed.Of(1))).Uint64()
+	h.luck = rand.New(rand.NewPCG(sum.Sum64(), 1)).Uint64()
 }
 
 // padded returns a scenario of n steps, as a search writes them. The needed ones are among them in
 // order, and the last of these ends it.
-func padded(n int, needed ...string) *scenario.Scenario {
-	rng := rand.New(rand.NewPCG(testseed.Of(1), 2))
+func padded(seed uint64, n int, needed ...string) *scenario.Scenario {
+	rng := rand.New(rand.NewPCG(seed, 2))
 	noise := []string{"after 300ms: wait", "after 150ms: pause b for 1s", "when tick: wait", "when tick: after 3ms, powercut it for 1s"}
 	places := append(rng.Perm(n - 1)[:len(needed)-1], n-1)
 	text := "ijongo scenario 1\nwatch all\nat 1s: wait\n"
@@ -98,29 +101,33 @@ func TestShrinkKeepsAChain(t *testing.T) {
 	for i := range 12 {
 		chain = append(chain, fmt.Sprintf("when stage%d: kill it for 1s", i))
 	}
-	m := stepwise(
-		func(h *history, name string) bool {
-			return name == "tick" || name == fmt.Sprint("stage", len(h.killed))
-		},
-		func(h *history) bool { return len(h.killed) == len(chain) },
-	)
-	got := shrunk(t, m, padded(150, chain...), 450)
-	if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != RateSeeds {
-		t.Errorf("got\n%s", got.Format())
-	}
+	mostly(t, func(seed uint64) bool {
+		m := stepwise(
+			func(h *history, name string) bool {
+				return name == "tick" || name == fmt.Sprint("stage", len(h.killed))
+			},
+			func(h *history) bool { return len(h.killed) == len(chain) },
+		)
+		got := shrunk(t, m, padded(seed, 150, chain...), math.MaxInt)
+		if want := "[" + strings.Join(chain, " ") + "]"; fmt.Sprint(got.Steps) != want || got.Watch || got.Timeout != 0 || got.Fails != RateSeeds {
+			t.Errorf("got\n%s", got.Format())
+		}
+		return m.runs <= 450 // of 24 seeds, one has taken more than 400
+	})
 }
 
 func TestShrinkRetriesARace(t *testing.T) {
-	m := stepwise(always, func(h *history) bool { return slices.Equal(h.killed, []string{"vote", "commit"}) && h.luck%8 == 0 })
-	got := shrunk(t, m, padded(80, "when vote: kill it for 1s", "when commit: kill it for 1s"), 1000)
-	if len(got.Steps) > 4 {
-		t.Errorf("got\n%s", got.Format())
-	}
+	mostly(t, func(seed uint64) bool {
+		m := stepwise(always, func(h *history) bool { return slices.Equal(h.killed, []string{"vote", "commit"}) && h.luck%8 == 0 })
+		m.luck = seed
+		got := shrunk(t, m, padded(seed, 80, "when vote: kill it for 1s", "when commit: kill it for 1s"), math.MaxInt)
+		return len(got.Steps) <= 4 && m.runs <= 1000
+	})
 }
 
 func TestShrinkMergesTheWaitsForLoad(t *testing.T) {
 	m := stepwise(always, func(h *history) bool { return len(h.killed) > 0 && h.now > 12*time.Second })
-	got := shrunk(t, m, padded(100, "when compact: kill it for 1s"), 300)
+	got := shrunk(t, m, padded(testseed.Of(1), 100, "when compact: kill it for 1s"), 300)
 	if len(got.Steps) > 3 || got.Fails != RateSeeds {
 		t.Errorf("got\n%s", got.Format())
 	}

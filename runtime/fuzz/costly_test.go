@@ -10,12 +10,14 @@ import (
 var retries = ijon.Declare(ijon.VerbSet, "retries")
 
 // livelocks counts the runs of a search that end in a livelock. One of 64 random runs does, and
-// has situations that no other run has.
+// has situations that no other run has. The first usualRuns have none: until the search knows what
+// is usual, it follows a costly run like any other.
 func livelocks(t *testing.T, usual, stuck uint64) (n uint64, last *wire.Stats) {
+	runs := 0
 	config := wire.Config{Seed: 1, Execs: 3000, MaxLen: 800, Feedback: everyChannel}
 	c := conduct(t, t, config, ijon.Layout{Header: 1, Record: 2, Kinds: clusterLayout.Kinds}, func(_ *testing.T, in []byte) {
 		ijon.Run{}.SetWork(usual)
-		if len(in) > 2 && in[0]%64 == 7 {
+		if runs++; runs > usualRuns && len(in) > 2 && in[0]%64 == 7 {
 			n++
 			ijon.Run{}.SetWork(stuck)
 			ijon.Set(retries, uint64(in[2]))

@@ -12,11 +12,13 @@ import (
 
 var tableNames = []string{"t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7"}
 
+const options = 20 // of create, which do no harm
+
 // api has tables, rows in them, and many operations that have nothing to do with either.
 func api() []*Operation {
 	table := Arg{Name: "table", Values: tableNames}
 	create := &Operation{Name: "create", Makes: []string{"table"}, Args: []Arg{table, {Name: "poison", Values: []string{"1"}, Optional: true}}}
-	for i := 0; i < 20; i++ {
+	for i := 0; i < options; i++ {
 		create.Args = append(create.Args, Arg{Name: fmt.Sprint("option", i), Values: []string{"1", "2"}, Optional: true})
 	}
 	all := []*Operation{
@@ -122,10 +124,30 @@ func TestRunsDifferAndRepeat(t *testing.T) {
 	}
 }
 
+// The calls with one harmless argument vary too much with the seed, so their mean is compared. Over 60
+// seeds the harmful one had 0.12 to 0.31 of that.
 func TestAHarmfulArgumentBecomesRare(t *testing.T) {
-	args := campaign(func([]Call) {}).of("create").args
-	if bad, good := args["poison"].calls, args["option0"].calls; bad == 0 || 2*bad > good {
-		t.Errorf("%d calls with an argument that always fails, and %d with another", bad, good)
+	args, good := campaign(func([]Call) {}).of("create").args, uint64(0)
+	for i := 0; i < options; i++ {
+		good += args[fmt.Sprint("option", i)].calls
+	}
+	if bad := args["poison"].calls; bad == 0 || 2*bad*options > good {
+		t.Errorf("%d calls with an argument that always fails, and %d with another on average", bad, good/options)
+	}
+}
+
+// Of 34 operations, one with four times the weight has about three times the calls.
+func TestAFavoredOperationHasMoreCalls(t *testing.T) {
+	const draws = 4000
+	all, rng, favored := api(), mutate.NewRNG(testseed.Of(1), 0, 0), 0
+	tally := &Tally{Favor: func(name string) float64 { return map[bool]float64{false: 1, true: 4}[name == "other7"] }}
+	for i := 0; i < draws; i++ {
+		if NewSwarm(all, rng, tally).Next(nil, "a", "b").Name == "other7" {
+			favored++
+		}
+	}
+	if 2*favored*len(all) < 3*draws {
+		t.Errorf("%d of %d calls are of the favored operation", favored, draws)
 	}
 }
 

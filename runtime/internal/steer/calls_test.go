@@ -2,6 +2,7 @@ package steer
 
 import (
 	"fmt"
+	"strconv"
 	"testing"
 	"time"
 
@@ -19,7 +20,7 @@ import (
 // of op37 visits "compacts". Each further call of op1, op2 and so on, in that order, reaches a new site.
 type service struct {
 	model
-	deepest int
+	depths []int // of all runs
 }
 
 func (m *service) Play(s *scenario.Scenario, w *Wants) (Stop, error) {
@@ -40,7 +41,7 @@ func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
 		if step.Verb != scenario.Do {
 			continue
 		}
-		if stop.Calls[i] = operation.Succeeded; step.Name == fmt.Sprint("op", depth+1) {
+		if stop.Calls[i] = operation.Succeeded; step.Name == "op"+strconv.Itoa(depth+1) {
 			depth++
 			stop.Sites[depth] = 1
 		}
@@ -48,8 +49,8 @@ func (m *service) answer(s *scenario.Scenario, stop Stop) Stop {
 			stop.Monitor.See(&abi.Visit{Name: Key("compacts")}, &ijon.Visit{Name: "compacts"}, Moment{Step: len(s.Steps) - 1})
 		}
 	}
-	if depth > m.deepest {
-		m.deepest = depth
+	if stop.Over {
+		m.depths = append(m.depths, depth)
 	}
 	return stop
 }
@@ -77,17 +78,43 @@ func searchService(t *testing.T, c Config, runs int) (*Search, *service, []Find)
 	return s, m, finds
 }
 
-func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
-	const seeds = 4 // the depth varies threefold with them
-	var finds []Find
-	with, without := 0, 0
-	for seed := uint64(0); seed < seeds; seed++ {
-		_, kept, found := searchService(t, Config{Order: seed}, 600)
-		_, fresh, _ := searchService(t, Config{Order: seed, Blind: true}, 600)
-		with, without, finds = with+kept.deepest, without+fresh.deepest, found
+// twice reports whether two of at most 12 searches, each with a seed of its own, have some outcome. It is for
+// outcomes that a search has with most seeds, and hardly ever without the feature under test. One that
+// comes with three seeds of five is missed once in 3,000 times.
+func twice(has func(seed uint64) bool) bool {
+	found := 0
+	for seed := uint64(0); seed < 12 && found < 2; seed++ {
+		if has(seed) {
+			found++
+		}
 	}
-	if with < without+3*seeds {
-		t.Errorf("%d calls in order with sequences, and %d without", with, without)
+	return found == 2
+}
+
+// lateDepth returns the mean depth of the later half of the runs.
+func (m *service) lateDepth() float64 {
+	late, sum := m.depths[len(m.depths)/2:], 0
+	for _, depth := range late {
+		sum += depth
+	}
+	return float64(sum) / float64(len(late))
+}
+
+// Over 14 seeds, runs of fresh calls had 0.1 to 0.4 calls in order. With sequences they had 0.7 to 4.1
+// for 12 of the seeds. The deepest run of a search depends too much on luck to tell the two apart.
+func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
+	const further = 0.7
+	if _, fresh, _ := searchService(t, Config{Blind: true}, 600); fresh.lateDepth() >= further {
+		t.Errorf("without sequences a run has %.2f calls in order", fresh.lateDepth())
+	}
+	var finds []Find
+	if !twice(func(seed uint64) bool {
+		_, kept, found := searchService(t, Config{Order: seed}, 600)
+		t.Logf("with sequences a run has %.2f calls in order", kept.lateDepth())
+		finds = found
+		return kept.lateDepth() >= further
+	}) {
+		t.Errorf("want %v calls in order", further)
 	}
 	next, _, _ := searchService(t, Config{}, 0)
 	for _, f := range finds {
@@ -101,27 +128,38 @@ func TestSequencesGetFurtherThanFreshCalls(t *testing.T) {
 	}
 }
 
+// Only the goal sets e3 and op37 apart from the other four values and 39 operations. Over 34 seeds the
+// value had at least 0.67 of the runs. The operation had twice its equal share of the calls for three
+// seeds of five.
 func TestAGoalShiftsOperationsAndSettings(t *testing.T) {
-	shares := func(c Config) (setting, calls float64) {
-		s, _, _ := searchService(t, c, 600)
-		report, runs, all := s.Describe(new(wire.Stats)), 0.0, 0.0
+	if !twice(func(seed uint64) bool {
+		s, _, _ := searchService(t, Config{Order: seed, Goal: true, Topics: []Topic{{Name: "compacts", Weight: 1}}}, 600)
+		report := s.Describe(new(wire.Stats))
+		runs, calls, favorite := counts{}, counts{}, "op0"
 		for _, value := range report.Settings {
-			if runs += float64(value.Runs); value.Value == "e3" {
-				setting = float64(value.Runs)
-			}
+			runs[value.Value] = value.Runs
 		}
 		for _, o := range report.Operations {
-			if all += float64(o.Calls); o.Name == "op37" {
-				calls = float64(o.Calls)
+			if calls[o.Name] = o.Calls; s.tally.Favor(o.Name) > s.tally.Favor(favorite) {
+				favorite = o.Name
 			}
 		}
-		return setting / runs, calls / all
+		t.Logf("e3 has %.2f of the runs, op37 has %.3f of the calls, and the favorite is %s", runs.share("e3"), calls.share("op37"), favorite)
+		return runs.share("e3") >= 0.6 && calls.share("op37") >= 2.0/operations && favorite == "op37"
+	}) {
+		t.Error("the search does not prefer what leads to the goal")
 	}
-	setting, calls := shares(Config{})
-	goalSetting, goalCalls := shares(Config{Goal: true, Topics: []Topic{{Name: "compacts", Weight: 1}}})
-	if goalSetting < 1.5*setting || goalSetting < 0.6 || goalCalls < 2*calls {
-		t.Errorf("the setting has %.2f of the runs and the operation %.3f of the calls; with the goal %.2f and %.3f", setting, calls, goalSetting, goalCalls)
+}
+
+// counts says how often each name was chosen.
+type counts map[string]uint64
+
+func (c counts) share(name string) float64 {
+	var all uint64
+	for _, n := range c {
+		all += n
 	}
+	return float64(c[name]) / float64(all)
 }
 
 func TestAValueThatFindsNothingKeepsAShare(t *testing.T) {

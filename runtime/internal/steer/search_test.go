@@ -83,23 +83,29 @@ func TestBlindTriggersDoNotOpenTheLock(t *testing.T) {
 	}
 }
 
+// The work of one search varies twofold with its seed, which is more than snapshots save. So several are added up.
 func TestWithoutSnapshotsPrefixesAreReplayed(t *testing.T) {
-	forks, replays := newLock(12, true), newLock(12, false)
-	for _, m := range []*model{forks, replays} {
-		if drive(t, searchOf(m, 1, false), m, 5000); !m.opened {
-			t.Fatalf("snapshots %v: the lock is shut", m.snapshots != nil)
+	work := map[bool]float64{}
+	for _, forks := range []bool{true, false} {
+		for seed := uint64(1); seed <= 4; seed++ {
+			m := newLock(12, forks)
+			if drive(t, searchOf(m, seed, false), m, 5000); !m.opened {
+				t.Fatalf("seed %d, snapshots %v: the lock is shut", seed, forks)
+			}
+			work[forks] += m.work
 		}
 	}
-	if forks.work >= replays.work {
-		t.Errorf("%v ticks with snapshots, %v without", forks.work, replays.work)
+	if work[true] >= work[false] {
+		t.Errorf("%v ticks with snapshots, %v without", work[true], work[false])
 	}
 }
 
+// One state has a hundred times the visits of the other. Over 20 seeds it had 1.6 to 2.1 times the injections.
 func TestAFrequentStateGetsNoMoreInjections(t *testing.T) {
 	m := newLock(100, true)
 	s := searchOf(m, 1, false)
 	drive(t, s, m, 600)
-	if often, seldom := s.named["often"].injections, s.named["seldom"].injections; seldom < 50 || often > 2*seldom {
+	if often, seldom := s.named["often"].injections, s.named["seldom"].injections; seldom < 50 || often > 3*seldom {
 		t.Errorf("%d injections at a state of every tick, %d at one of every hundredth", often, seldom)
 	}
 }

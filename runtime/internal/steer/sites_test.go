@@ -49,7 +49,7 @@ func preempted(t *testing.T, faults fault.Class) (s *Search, steps [][2]scenario
 	return s, steps
 }
 
-// The gaps are one in 50 of the sites.
+// The gaps are one in 50 of the sites. Over 20 seeds they had 0.13 to 0.24 of the tries.
 func TestPreemptions(t *testing.T) {
 	s, steps := preempted(t, three().Faults)
 	cost := s.shares.cost
@@ -60,7 +60,7 @@ func TestPreemptions(t *testing.T) {
 	for _, site := range s.sites.sites[:modelGaps] {
 		atGaps += site.cell.injections
 	}
-	if tried := s.sites.tried.injected; atGaps < len(steps)/8 || tried < modelSites/3 {
+	if tried := s.sites.tried.injected; atGaps < len(steps)/12 || tried < modelSites/3 {
 		t.Errorf("of %d tries at %d sites, %d are at the gaps", len(steps), tried, atGaps)
 	}
 	long, stopped := 0, 0
