@@ -33,6 +33,9 @@ func OpenJournal[T any](name string) (*Journal[T], []T) {
 		records = append(records, record)
 		intact += len(line)
 	}
+	// The last process may have ended between a write and its sync.
+	Must(file.Sync())
+	syncDir()
 	return &Journal[T]{name, file}, records
 }
 
