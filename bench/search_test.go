@@ -68,7 +68,7 @@ func TestWrongArguments(t *testing.T) {
 
 // With this fault a node votes for a candidate whose log is behind, which any search soon finds. The records
 // that are saved then serve as the base of other seeds.
-func TestSearchAndCompare(t *testing.T) {
+func TestSearchAndCompare_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds two targets")
 	}

@@ -126,7 +126,7 @@ func prepared(t *testing.T, s Subject, arm Arm, runs uint64) Job {
 
 // One run in eight of the telling variant fails with a hash of all its answers and their nanoseconds.
 // The other runs show in the totals, and in the inputs that the search derives from them.
-func TestStagesChangeNoRun(t *testing.T) {
+func TestStagesChangeNoRun_Slow(t *testing.T) {
 	skipIfShort(t)
 	staged := ledger
 	staged.Settings = []string{"variant=telling"}
@@ -155,7 +155,7 @@ func TestStagesChangeNoRun(t *testing.T) {
 }
 
 // The machine starts at the beginning of each run, and often again later. A search with a goal soon branches.
-func TestStagesCountRunsAndBranches(t *testing.T) {
+func TestStagesCountRunsAndBranches_Slow(t *testing.T) {
 	skipIfShort(t)
 	s := ledger
 	s.Settings, s.Env = []string{"variant=fixed"}, []string{"PROCESSES=several"}
@@ -165,7 +165,7 @@ func TestStagesCountRunsAndBranches(t *testing.T) {
 	}
 }
 
-func TestScenarioReachesStages(t *testing.T) {
+func TestScenarioReachesStages_Slow(t *testing.T) {
 	skipIfShort(t)
 	b := ledger.Bugs[0]
 	check := func(failed bool, reached, missed string) {
