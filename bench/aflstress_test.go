@@ -10,9 +10,9 @@ import (
 	"github.com/ijongo/ijongo/bench/rig"
 )
 
-// TestAFLStress disturbs a target under each version of AFL++ a few times. The
+// TestAFLStress_Slow disturbs a target under each version of AFL++ a few times. The
 // command does it for twenty minutes.
-func TestAFLStress(t *testing.T) {
+func TestAFLStress_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds a target, and kills AFL++")
 	}

@@ -64,8 +64,8 @@ func TestEveryRuleHasAWitness(t *testing.T) {
 	}
 }
 
-// TestWitnessesKill tries two faults; go run ./bench witness tries all.
-func TestWitnessesKill(t *testing.T) {
+// TestWitnessesKill_Slow tries two faults; go run ./bench witness tries all.
+func TestWitnessesKill_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds etcd/raft twice")
 	}

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// TestSoak kills a campaign a few times, on a target that fails in several ways. The
+// TestSoak_Slow kills a campaign a few times, on a target that fails in several ways. The
 // command does it for half an hour.
-func TestSoak(t *testing.T) {
+func TestSoak_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds a target, and kills campaigns")
 	}

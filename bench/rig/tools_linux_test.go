@@ -157,7 +157,7 @@ func found(t *testing.T, i *rig.Instance, folder, pattern string) (contents [][]
 	return contents
 }
 
-func TestMazeIsFound(t *testing.T) {
+func TestMazeIsFound_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "", "AFL_BENCH_UNTIL_CRASH=1")
 		i.Args = []string{"-s", "1", "-t", "1000", "-E", "1500000"}
@@ -169,9 +169,9 @@ func TestMazeIsFound(t *testing.T) {
 	})
 }
 
-// TestWaysToFail gives afl-fuzz one input for each way to fail, as finds of
+// TestWaysToFail_Slow gives afl-fuzz one input for each way to fail, as finds of
 // another instance.
-func TestWaysToFail(t *testing.T) {
+func TestWaysToFail_Slow(t *testing.T) {
 	// What is a crash, what a hang, and what may be either on a slow machine.
 	const crash, hang, either = "pngdx", "l", "msv"
 	eachSync(t, func(t *testing.T, tool rig.Tool, sync string) {
@@ -213,8 +213,8 @@ func firsts(inputs [][]byte) string {
 	return b.String()
 }
 
-// TestMemoryThatIsKept has a process replaced before it holds too much.
-func TestMemoryThatIsKept(t *testing.T) {
+// TestMemoryThatIsKept_Slow has a process replaced before it holds too much.
+func TestMemoryThatIsKept_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		dir := t.TempDir()
 		i := instance(t, tool, "FuzzKeep", "IJONGO_AFL_MEMLIMIT=134217728", "IJONGO_AFL_TALLY="+filepath.Join(dir, "tally"))
@@ -234,8 +234,8 @@ func TestMemoryThatIsKept(t *testing.T) {
 	})
 }
 
-// TestWordsOfTheCode has the tool find a word that it is told in the handshake.
-func TestWordsOfTheCode(t *testing.T) {
+// TestWordsOfTheCode_Slow has the tool find a word that it is told in the handshake.
+func TestWordsOfTheCode_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzWord", "AFL_BENCH_UNTIL_CRASH=1")
 		i.Args = []string{"-s", "1", "-t", "1000", "-E", "200000"}
@@ -246,9 +246,9 @@ func TestWordsOfTheCode(t *testing.T) {
 	})
 }
 
-// TestMaximaAreIJONs looks into the directory in which the tool keeps the best
+// TestMaximaAreIJONs_Slow looks into the directory in which the tool keeps the best
 // input of each slot.
-func TestMaximaAreIJONs(t *testing.T) {
+func TestMaximaAreIJONs_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		if !tool.IJON() {
 			t.Skip("it has no IJON")
@@ -286,8 +286,8 @@ func sum(in []byte) (sum int) {
 	return sum
 }
 
-// TestKilledTool: nothing outlives a tool that has no time to end anything.
-func TestKilledTool(t *testing.T) {
+// TestKilledTool_Slow: nothing outlives a tool that has no time to end anything.
+func TestKilledTool_Slow(t *testing.T) {
 	eachSync(t, func(t *testing.T, tool rig.Tool, sync string) {
 		i := instance(t, tool, "FuzzMaze", "IJONGO_AFL_SYNC="+sync)
 		c, err := i.Start(context.Background(), []byte("aaaa"))
@@ -335,7 +335,7 @@ func command(t *testing.T, i *rig.Instance, name, input string, args ...string) 
 	return string(out), c.ProcessState.ExitCode()
 }
 
-func TestOtherTools(t *testing.T) {
+func TestOtherTools_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzMaze")
 		file := func(name, text string) string {
@@ -383,8 +383,8 @@ func TestOtherTools(t *testing.T) {
 	})
 }
 
-// TestWithoutForkServer starts a process for each run.
-func TestWithoutForkServer(t *testing.T) {
+// TestWithoutForkServer_Slow starts a process for each run.
+func TestWithoutForkServer_Slow(t *testing.T) {
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzMaze", "AFL_NO_FORKSRV=1")
 		i.Args = []string{"-s", "1", "-t", "2000", "-E", "30"}
