@@ -23,6 +23,8 @@ func (w Which) Repeats(text string) bool {
 }
 
 // Counts returns a function that reports whether a failure with a text counts.
+//
+// Deprecated: Use [Which.Selects], which also sees the keys of a failure.
 func (w Which) Counts() (func(text string) bool, error) {
 	selects, err := w.Selects()
 	if err != nil {
