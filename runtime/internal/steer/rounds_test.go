@@ -12,9 +12,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// mostOperated is how many runs may pass before a test has seen enough. Over 20 seeds no test
-// has needed more than 700.
-const mostOperated = 2000
+// mostOperated is how many runs may pass before a test has seen enough. A test usually needs
+// some 300, and over 22 seeds none has needed more than 1,500.
+const mostOperated = 6000
 
 // operated makes runs of operations on a service with gaps at some sites, until a function that
 // looks at each has seen enough. It reports false if that takes too many.

@@ -89,8 +89,9 @@ func TestWithoutSnapshotsPrefixesAreReplayed(t *testing.T) {
 	for _, forks := range []bool{true, false} {
 		for seed := uint64(1); seed <= 4; seed++ {
 			m := newLock(12, forks)
-			if drive(t, searchOf(m, seed, false), m, 5000); !m.opened {
-				t.Fatalf("seed %d, snapshots %v: the lock is shut", seed, forks)
+			s := searchOf(m, seed, false)
+			if drive(t, s, m, 5000); !m.opened || (s.stats.Branches > 0) != forks {
+				t.Fatalf("seed %d, snapshots %v: opened: %v, with %d branches", seed, forks, m.opened, s.stats.Branches)
 			}
 			work[forks] += m.work
 		}
