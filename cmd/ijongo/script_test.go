@@ -17,7 +17,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"ijongo": main})
+	testscript.Main(m, map[string]func(){"ijongo": shiftedMain})
 }
 
 const scriptDir = "../../testdata/script/"
@@ -133,7 +133,7 @@ func goEnvironment(env *testscript.Env) error {
 	}
 	env.Setenv("XDG_CACHE_HOME", caches)
 	env.Setenv("TOOLS502", os.Getenv(envAFL502)) // afl-fuzz takes its own name for a mistake
-	for _, name := range []string{"GOGC", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy", "SSL_CERT_FILE"} {
+	for _, name := range []string{"GOGC", "SEED_SHIFT", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy", "SSL_CERT_FILE"} {
 		if v, ok := os.LookupEnv(name); ok {
 			env.Setenv(name, v)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fork"
+	"github.com/ijongo/ijongo/runtime/internal/posix"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -229,7 +230,7 @@ func (e *Executor) clear() error {
 			return err
 		}
 	}
-	return os.RemoveAll(string(e.dir))
+	return posix.RemoveAll(string(e.dir))
 }
 
 func (p *sharedProcess) wait() (*os.ProcessState, error) {
