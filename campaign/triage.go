@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"os"
 	"path/filepath"
 	"slices"
@@ -228,11 +229,7 @@ type confirmation struct {
 // fails in another, that other way is taken.
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c := confirmation{Outcome: s.Outcome}
-	runs := s.affords()
-	if runs < confirmRuns {
-		r.slow = false // the first run will probably be the only one, so none begins beside it
-	}
-	for o, err := range r.Each(ctx, repeated(s.Input, runs), false) {
+	for o, err := range r.again(ctx, s.Input, s.affords()) {
 		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
 			return c, err
 		}
@@ -248,6 +245,19 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 		}
 	}
 	return c, nil
+}
+
+// again yields up to n runs of an input. One of the first few is usually the last, so a run beside them
+// would be wasted. Only the later ones share the cores.
+func (r *Runner) again(ctx context.Context, input []byte, n int) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		for range min(n, confirmFirst) {
+			if !yield(r.Run(ctx, input, false)) {
+				return
+			}
+		}
+		r.Each(ctx, repeated(input, n-confirmFirst), false)(yield)
+	}
 }
 
 // enough reports whether more runs would tell nothing.
