@@ -31,3 +31,31 @@ func TestABurstEnds(t *testing.T) {
 		t.Errorf("with snapshots, a burst has %d runs, want %d", n, burstFactor*10)
 	}
 }
+
+func TestASearchWithoutSnapshotsLeavesEachPrefix(t *testing.T) {
+	for seed := uint64(1); seed <= 5; seed++ {
+		m := newLock(40, false)
+		s := searchOf(m, seed, false)
+		var streaks [numArms]int
+		bursts := 0
+		for i := 0; i < 300; i++ {
+			before := s.bursts
+			drive(t, s, m, 1)
+			for a, b := range s.bursts {
+				switch {
+				case b == before[a]: // another arm has made the run
+				case b.prefix != nil && b.prefix == before[a].prefix:
+					streaks[a]++
+				default:
+					streaks[a], bursts = 1, bursts+1
+				}
+				if streaks[a] > burstFactor {
+					t.Fatalf("seed %d: a burst of %s goes on after %d runs", seed, armNames[a], streaks[a])
+				}
+			}
+		}
+		if bursts == 0 {
+			t.Errorf("seed %d: no burst has begun", seed)
+		}
+	}
+}
