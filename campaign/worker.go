@@ -114,7 +114,7 @@ func (w *worker) wire(restarts int) wire.Config {
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer,
 	}
-	c.Which.AllApart = c.Which.AllApart || w.triage.apart
+	c.Which.AllApart, c.Which.KnownCauses = c.Which.AllApart || w.triage.apart, w.pastKnown()
 	if w.Shards > 0 {
 		c.Shard, c.Shards = w.Shard-1, w.Shards
 	}

@@ -41,6 +41,7 @@ func (p *passing) take(list []run.Failure) []run.Failure {
 // whether the run has told anything. The failure with which a run ends is left to fail.
 func (s *search) classify(c *candidate, o *wire.Outcome) {
 	ran := &s.run.outcome
+	s.informExecutor(o)
 	s.noteOverrun(c)
 	for i := range ran.Passed {
 		f := &ran.Passed[i]

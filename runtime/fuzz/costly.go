@@ -54,10 +54,23 @@ func (u *usualWork) addFirst(work float64) {
 	u.runs, u.first = usualRuns, nil
 }
 
+// informExecutor tells it what its limit depends on, after a run with an outcome.
+func (s *search) informExecutor(o *wire.Outcome) {
+	request, f := &s.run.request, s.run.outcome.Failure
+	if request.Usual = s.usual.mean; f == nil || s.class(o) != "" || !s.config.Which.Settles(o.Text) {
+		return
+	}
+	for _, check := range request.Reported {
+		if check == f.Check {
+			return
+		}
+	}
+	request.Reported = append(request.Reported, f.Check)
+}
+
 // noteOverrun counts the run in hand if it has passed the executor's limit, and sends the first of
-// each kind to be kept. It tells the executor what is usual now.
+// each kind to be kept.
 func (s *search) noteOverrun(c *candidate) {
-	s.run.request.Usual = s.usual.mean
 	overrun := s.run.outcome.Overrun
 	if overrun == nil {
 		return

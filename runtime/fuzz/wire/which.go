@@ -15,12 +15,19 @@ type Which struct {
 	// with AllApart every one. Its caller then tells several bugs of one key apart.
 	Apart    string `json:",omitempty"`
 	AllApart bool   `json:",omitempty"`
+
+	// KnownCauses says that the caller accepts some of the failures that a worker reports, by their cause.
+	KnownCauses bool `json:",omitempty"`
 }
 
+// Settles reports whether a failure that counts is sure to fail its search, and the caller has not asked
+// for others like it by Apart.
+func (w Which) Settles(text string) bool { return !w.KnownCauses && !w.asksFor(text) }
+
+func (w Which) asksFor(text string) bool { return w.Apart != "" && strings.Contains(text, w.Apart) }
+
 // Repeats reports whether a worker reports a failure even if it has reported its key.
-func (w Which) Repeats(text string) bool {
-	return w.AllApart || w.Apart != "" && strings.Contains(text, w.Apart)
-}
+func (w Which) Repeats(text string) bool { return w.AllApart || w.asksFor(text) }
 
 // Counts returns a function that reports whether a failure with a text counts.
 //

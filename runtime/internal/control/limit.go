@@ -22,8 +22,21 @@ type Terms struct {
 	// EachStep applies the limit to each step anew. It is for a scenario whose length somebody has chosen.
 	EachStep bool
 
-	// Cuts has the kinds of overrun that end the run, and then zeros. With any other the run goes on.
-	Cuts [64]uint64
+	// A run that has passed the limit goes on, unless its kind of overrun is in Cuts, or until a check
+	// in Reported fails.
+	Cuts, Reported Keys
+}
+
+// Keys are some numbers, and then zeros.
+type Keys [64]uint64
+
+func (all *Keys) has(key uint64) bool {
+	for i := range all {
+		if all[i] == key {
+			return true
+		}
+	}
+	return false
 }
 
 // An Overrun says what a run was doing when it passed its limit. The zero value is none.
@@ -39,14 +52,18 @@ func (l *Limit) Exceeded(turns uint64) bool {
 	return l.Turns > 0 && !l.Passed && turns > l.Counted+l.Turns
 }
 
-// Pass notes that the run has passed its limit, and decides whether it is cut.
-func (l *Limit) Pass(healed bool, check string) {
+// Review notes an overrun, and reports whether the run is to be cut now. The check is the final one that has
+// just failed, or "".
+func (l *Limit) Review(turns uint64, healed bool, check string) (cut bool) {
+	first := l.Exceeded(turns)
+	reported := (first || l.Passed) && check != "" && l.Reported.has(steer.Key(check))
+	if !first && !reported {
+		return false
+	}
 	l.Passed, l.Healed = true, healed
 	l.Check.Set(check)
-	kind := l.Kind()
-	for i := range l.Cuts {
-		l.Cut = l.Cut || l.Cuts[i] == kind
-	}
+	l.Cut = reported || l.Cuts.has(l.Kind())
+	return l.Cut
 }
 
 // Kind returns a number that is the same for overruns with the same Place. It is never 0.

@@ -179,7 +179,7 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	if e.steerer != nil {
 		play = e.steerer.play
 	}
-	e.limiter.open(request.Usual, e.Spec)
+	e.limiter.open(request, e.Spec)
 	e.meter = meter{}
 	o, err = play()
 	e.limiter.describe(&o)

@@ -4,6 +4,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -19,7 +20,8 @@ const (
 //
 // Only the end of a run shows whether it has found a livelock, or is slow and correct. So a run that
 // passes the limit goes on if its kind is new, or if such runs are rare. Any other is cut, and the
-// search cannot pass then. Everything is counted in turns, so the same search cuts the same runs.
+// search cannot pass then. A run is also cut at a failing check that the search has reported already.
+// Everything is counted in turns, so the same search cuts the same runs.
 type limiter struct {
 	terms   control.Terms   // of the next run that begins
 	turns   uint64          // the limit of the request in progress
@@ -30,17 +32,23 @@ type limiter struct {
 	spent         []uint64       // the kinds that have had their free overruns
 }
 
-// open sets the terms for a request. The usual cost is 0 if it is not known.
-func (l *limiter) open(usual float64, c *spec.Spec) {
+// open sets the terms for a request.
+func (l *limiter) open(r *run.Request, c *spec.Spec) {
 	l.terms, l.turns, l.overrun = control.Terms{}, 0, control.Overrun{}
-	if usual == 0 || c.CostLimit <= 0 {
+	if r.Usual == 0 || c.CostLimit <= 0 {
 		return
 	}
-	if l.turns = uint64(usual * float64(c.CostLimit)); l.turns < wire.CostlyTurns {
+	if l.turns = uint64(r.Usual * float64(c.CostLimit)); l.turns < wire.CostlyTurns {
 		l.turns = wire.CostlyTurns
 	}
-	if l.terms.Turns = l.turns; c.CutsRuns && l.excess*excessOneIn > l.total {
+	if l.terms.Turns = l.turns; !c.CutsRuns {
+		return
+	}
+	if l.excess*excessOneIn > l.total {
 		copy(l.terms.Cuts[:], l.spent)
+	}
+	for i := 0; i < len(r.Reported) && i < len(l.terms.Reported); i++ {
+		l.terms.Reported[i] = script.Key(r.Reported[i])
 	}
 }
 

@@ -14,15 +14,13 @@ const usualTurns = 100_000
 var cutting = &spec.Spec{CostLimit: 10, CutsRuns: true}
 
 // limited plays a run that takes some times the usual turns while a check fails, and returns its overrun.
-func limited(l *limiter, c *spec.Spec, times uint64, check string, fails bool) *run.Overrun {
+func limited(l *limiter, c *spec.Spec, times uint64, check string, fails bool, reported ...string) *run.Overrun {
 	var limit control.Limit
-	l.open(usualTurns, c)
+	l.open(&run.Request{Usual: usualTurns, Reported: reported}, c)
 	l.impose(&limit, false)
 	turns := times * usualTurns
-	if limit.Exceeded(turns) {
-		if limit.Pass(true, check); limit.Cut {
-			turns, fails = limit.Turns+1, false
-		}
+	if limit.Review(turns, true, check) {
+		turns, fails = limit.Turns+1, false
 	}
 	l.ended(&limit, turns, true, fails)
 	var o run.Outcome
@@ -63,6 +61,22 @@ func TestWhichOverrunsAreCut(t *testing.T) {
 	}
 }
 
+func TestAnOverrunIsCutAtACheckThatHasBeenReported(t *testing.T) {
+	l := new(limiter)
+	if o := limited(l, cutting, 1, "it settles", true, "it settles"); o != nil {
+		t.Errorf("a usual run has the overrun %+v", o)
+	}
+	if !limited(l, cutting, 100, "it settles", true, "it settles").Cut || limited(l, cutting, 100, "another", true, "it settles").Cut {
+		t.Error("only the run at the reported check is to be cut")
+	}
+	var limit control.Limit
+	l.open(&run.Request{Usual: usualTurns, Reported: []string{"it settles"}}, cutting)
+	l.impose(&limit, false)
+	if limit.Review(2*limit.Turns, false, "") || !limit.Review(3*limit.Turns, true, "it settles") {
+		t.Errorf("a run that has passed the limit during its faults is to go on until that check fails: %+v", limit.Overrun)
+	}
+}
+
 func TestTheLimitOfARun(t *testing.T) {
 	for _, test := range []struct {
 		usual float64
@@ -70,7 +84,7 @@ func TestTheLimitOfARun(t *testing.T) {
 		want  uint64
 	}{{0, 10, 0}, {100, 10, wire.CostlyTurns}, {usualTurns, 30, 30 * usualTurns}, {usualTurns, -1, 0}} {
 		var l limiter
-		if l.open(test.usual, &spec.Spec{CostLimit: test.times}); l.terms.Turns != test.want {
+		if l.open(&run.Request{Usual: test.usual}, &spec.Spec{CostLimit: test.times}); l.terms.Turns != test.want {
 			t.Errorf("%+v: got %d", test, l.terms.Turns)
 		}
 	}

@@ -148,7 +148,7 @@ func (s *steerer) steer() (o run.Outcome, err error) {
 		if err := s.playBaseline(); err != nil {
 			return o, err
 		}
-		c.limiter.open(c.request.Usual, c.Spec)
+		c.limiter.open(c.request, c.Spec)
 	}
 	played, finds, err := s.search.Run()
 	if err != nil {

@@ -10,10 +10,8 @@ import "os"
 // check is the final one that has just failed, or "".
 func (h *Harness) checkCost(check string) {
 	limit, healed, turns := &h.block.Limit, h.block.Status.Healed, h.turns()
-	if limit.Exceeded(turns) {
-		if limit.Pass(healed, check); limit.Cut {
-			os.Exit(0)
-		}
+	if limit.Review(turns, healed, check) {
+		os.Exit(0)
 	}
 	if !healed && h.acted < h.over { // an outage is long on purpose, so its cost does not add up
 		limit.Counted = turns

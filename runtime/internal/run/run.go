@@ -48,6 +48,8 @@ type Request struct {
 	// Usual is the work of a usual run of the search, from which an executor derives a limit. It is 0
 	// outside a search, and in its first runs.
 	Usual float64
+	// Reported has the checks for which the search has failed already, whatever its further runs show.
+	Reported []string
 
 	// Alive restarts the timeout of the run. An input that is not nil is now that of the run.
 	Alive func(input []byte)
