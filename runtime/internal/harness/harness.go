@@ -167,6 +167,7 @@ func (h *Harness) await(c spec.Check) {
 			return
 		}
 		if Now() >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
+			b.explain(c.Name)
 			Fail(h.Spec, c.Name, "", err.Error(), err)
 			return
 		}

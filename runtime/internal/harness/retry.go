@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -13,9 +14,9 @@ const (
 	// After steadyAttempts that have failed in the recovery, each pause is a third longer than the last.
 	steadyAttempts = 25
 
-	// The attempts of the last finalSpurt before the deadline have the least pause again. They give a
-	// check a chance that succeeds only now and then.
-	finalSpurt = time.Second
+	// As many attempts before the deadline have the least pause again. They are for a check that succeeds
+	// only now and then, or that wants several good answers in a row.
+	finalSpurt = steadyAttempts * retryPause
 )
 
 // A backoff spaces the attempts of a final check, or of the set-up. The zero value is before the first.
@@ -53,6 +54,14 @@ func (h *Harness) pauseAfter(b *backoff, usual time.Duration) {
 		b.began = now + usual
 	}
 	time.Sleep(usual)
+}
+
+// explain tells the timeline how often a check that has backed off was called. A check that needs
+// more calls would otherwise look like a fault of the servers.
+func (b *backoff) explain(check string) {
+	if b.began != 0 {
+		lifecycle(fmt.Sprintf("%s: the time is up after %d calls, between which the pauses have grown", check, b.failures+1))
+	}
 }
 
 // makeUp is called when an attempt has succeeded. Without the back-off an earlier one might have, so
