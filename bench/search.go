@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/figure"
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/wholefile"
 )
 
 // A measurement is one figure, or a part of it.
@@ -52,6 +53,9 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 			m.Limit.CPU = m.cpu.Seconds()
 			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.Limit == (runner.Cost{}) {
 				return errors.New("search takes only flags after the figure; -seeds, -j and a limit must be positive")
+			}
+			if m.save != "" && sameFile(m.save, m.from) {
+				return fmt.Errorf("-save %s would replace the base (name another file)", m.save)
 			}
 			return m.measure(ctx, slices.Concat(f.Sets, f.Optional))
 		}
@@ -232,9 +236,19 @@ func (m *measurement) records(ctx context.Context, subjects []runner.Subject, en
 }
 
 func save(file string, records runner.Records) error {
+	if len(records) == 0 {
+		return fmt.Errorf("there is no record to save, so %s stays as it is (leave out -report, or select other seeds)", file)
+	}
 	text, err := records.Encode()
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, text, 0o644)
+	return wholefile.Write(file, text, 0o644)
+}
+
+// sameFile reports whether two names are of one file that exists.
+func sameFile(a, b string) bool {
+	first, errFirst := os.Stat(a)
+	second, errSecond := os.Stat(b)
+	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }

@@ -47,22 +47,33 @@ func output(t *testing.T, args ...string) (string, error) {
 func TestWrongArguments(t *testing.T) {
 	t.Chdir("..")
 	for args, want := range map[string]string{
-		"search":                            `no command "search"`,
-		"search toy more":                   "search takes only flags",
-		"search toy -seeds 0":               "must be positive",
-		"search toy -cpu 0":                 "must be positive",
-		"search toy -arms mine":             `-arms: no arm "mine" (there are default, random, `,
-		"search toy -arms default@x":        "no seed after the @",
-		"search toy -arms aimed":            "nothing that the arms could aim at",
-		"search toy -sets apart":            `-sets: no set "apart" (there are toy)`,
-		"search toy -only key":              "select no subject (the sets have: lock)",
-		"search toy -base blind -dir none":  "none/results.jsonl: no such file",
-		"search small -sets apart -only ^$": "select no subject (the sets have: )",
-		"stages -sets toy":                  "select no bug with stages",
+		"search":                                   `no command "search"`,
+		"search toy more":                          "search takes only flags",
+		"search toy -seeds 0":                      "must be positive",
+		"search toy -cpu 0":                        "must be positive",
+		"search toy -arms mine":                    `-arms: no arm "mine" (there are default, random, `,
+		"search toy -arms default@x":               "no seed after the @",
+		"search toy -arms aimed":                   "nothing that the arms could aim at",
+		"search toy -sets apart":                   `-sets: no set "apart" (there are toy)`,
+		"search toy -only key":                     "select no subject (the sets have: lock)",
+		"search toy -base blind -dir none":         "none/results.jsonl: no such file",
+		"search small -sets apart -only ^$":        "select no subject (the sets have: )",
+		"search toy -from LICENSE -save ./LICENSE": "would replace the base",
+		"stages -sets toy":                         "select no bug with stages",
 	} {
 		if _, err := output(t, strings.Fields(args)...); err == nil || !strings.Contains(filepath.ToSlash(err.Error()), want) {
 			t.Errorf("%s: %v, want %s", args, err, want)
 		}
+	}
+}
+
+func TestNothingIsNotSaved(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "baseline.jsonl")
+	if err := save(file, nil); err == nil {
+		t.Error("no error")
+	}
+	if _, err := os.Stat(file); err == nil {
+		t.Error("the file was written")
 	}
 }
 

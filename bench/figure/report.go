@@ -45,7 +45,7 @@ func (f *Figure) Report(subjects []runner.Subject, columns []Column) (string, er
 	for _, t := range append(f.tables(r), r.origins(), r.surprises()) {
 		parts = append(parts, t.String())
 	}
-	parts = append(parts, r.warning())
+	parts = append(parts, r.warnings()...)
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n"), nil
 }
 
@@ -135,21 +135,6 @@ func distinct(records runner.Records, field func(*runner.Record) string) string 
 		values[field(&r)] = true
 	}
 	return strings.Join(slices.Sorted(maps.Keys(values)), "; ")
-}
-
-// warning says so if the campaigns were not all made by one commit on one machine.
-func (r *report) warning() string {
-	origins := map[[2]string]bool{}
-	for _, c := range r.columns {
-		for _, one := range c.Records {
-			origins[[2]string{one.Commit, one.Machine}] = true
-		}
-	}
-	if len(origins) < 2 {
-		return ""
-	}
-	return "Warning: these times are of several commits or machines, and were not measured side by side. The same work\n" +
-		"can take twice the CPU time on another machine, or on a busier one.\n"
 }
 
 // surprises lists the failures that were credited to no bug.

@@ -50,9 +50,10 @@ type Record struct {
 	Commit  string
 	Machine string
 
-	Limit    Cost
-	Spent    Cost // until the limit, or the last bug
-	Complete bool `json:",omitempty"` // it has found every bug
+	Limit     Cost
+	Spent     Cost // until the limit, or the last bug
+	Complete  bool `json:",omitempty"` // it has found every bug
+	Shortened bool `json:",omitempty"` // Limit and Spent have less CPU time than it had; its counts of runs are of all
 
 	Bugs   map[string]Cost    `json:",omitempty"` // until each first find
 	Bins   map[string]Cost    `json:",omitempty"` // until each first hit
@@ -164,6 +165,7 @@ func (r *Record) BestAt(name string, cpu float64) (value float64) {
 // counts of runs stay those of the whole campaign.
 func (r Record) until(cpu float64) Record {
 	limit := Cost{CPU: cpu}
+	r.Shortened = r.Shortened || r.Spent.exceeds(limit)
 	r.Spent, r.Limit = r.Spent.within(limit), r.Limit.within(limit)
 	return r
 }

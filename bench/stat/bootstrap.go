@@ -116,12 +116,15 @@ func quantile(sorted []float64, q float64) float64 {
 
 // SpeedupOf returns the value of [Speedup] with its interval. Draws from n searches have only (n-1)/n of
 // the variance of new searches, which matters with five seeds. So the interval is widened by that much.
+// One search has no variance to draw from, so with one the interval is a point.
 func SpeedupOf(contests []Contest, mean func(costs []Cost, picked []int) float64) Interval {
 	i, factor := Bootstrap(Speedup(contests, mean)), 1.0
 	for _, c := range contests {
-		if n := float64(min(c.Base, c.Arm)); n > 1 {
-			factor = max(factor, math.Sqrt(n/(n-1)))
+		n := float64(min(c.Base, c.Arm))
+		if n < 2 {
+			return Interval{i.Value, i.Value, i.Value}
 		}
+		factor = max(factor, math.Sqrt(n/(n-1)))
 	}
 	widen := func(end float64) float64 { return i.Value * math.Pow(end/i.Value, factor) }
 	return Interval{i.Value, widen(i.Low), widen(i.High)}

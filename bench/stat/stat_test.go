@@ -121,3 +121,10 @@ func TestBootstrapLeavesOutWhatHasNoEstimate(t *testing.T) {
 		t.Errorf("%v", none)
 	}
 }
+
+func TestOneSearchGivesNoInterval(t *testing.T) {
+	contest := Contest{Base: 1, Arm: 3, Finds: [][2][]Cost{{{{Value: 4}}, {{Value: 1}, {Value: 2}, {Value: 3}}}}}
+	if got := SpeedupOf([]Contest{contest}, PerFind); got != (Interval{2, 2, 2}) {
+		t.Errorf("got %v, want 2 without interval", got)
+	}
+}
