@@ -26,7 +26,7 @@ var asideWords = map[wire.Class]string{
 	wire.Known:      "known",
 	wire.Unsought:   "not sought",
 	wire.Dismissed:  "dismissed",
-	wire.Costly:     "costly",
+	wire.Costly:     "overlong",
 	wire.Cut:        "cut short",
 	wire.Excused:    "not counted",
 	wire.Unexamined: "not examined",
@@ -79,6 +79,9 @@ func (s *search) keep(a wire.Aside) string {
 	f.Name, f.Unconfirmed = s.keptName(a.Class, a.Key), true
 	if a.Class == wire.Known && a.Why == "" { // the pattern that has matched it would let its replay pass
 		s.passOnly(f, e.Before)
+	}
+	if a.Class == wire.Cut {
+		f.CutCode = s.Code
 	}
 	s.fail(f.save(s.Folder.kept(), s.desc))
 	return relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.inputPath()))

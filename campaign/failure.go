@@ -59,6 +59,8 @@ type Failure struct {
 
 	Fixed time.Time `json:",omitzero"` // when a later campaign has seen it pass
 
+	CutCode string `json:",omitempty"` // of a kept run that stands for cut ones: the hash of the source that made them
+
 	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
 
 	Cause     *Cause    `json:",omitempty"` // of a cluster's failure; nil if it is not known

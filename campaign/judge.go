@@ -33,7 +33,7 @@ func judge(p *Progress, d *wire.Description, ended bool) {
 	}
 	if cut := p.runsOf(wire.Cut); cut > 0 {
 		p.Unaccounted += cut
-		p.Doubts = append(p.Doubts, fmt.Sprintf("the limit of cost has cut %s short of the final checks (replay the run that was kept; if such long runs are right, raise Cluster.CostLimit)",
+		p.Doubts = append(p.Doubts, fmt.Sprintf("the limit of cost has cut %s short of the final checks (to have such runs played to their end, raise Cluster.CostLimit)",
 			plural.Of(cut, "run")))
 	}
 	if !d.Has(wire.UndecidedSearches) {

@@ -41,8 +41,8 @@ func (s *search) resumeKept(ctx context.Context) error {
 		switch {
 		case err != nil:
 			return err
-		case cut && o.Fault != wire.OK:
-			s.addSuspect(suspect{Outcome: o}, true)
+		case cut:
+			s.resumeCut(f, o)
 		case !o.FailsWith(f.Key) || o.Played == nil || !s.triage.selects(&o):
 		case !excused:
 			s.addRepeat(job{run: o})
@@ -53,6 +53,17 @@ func (s *search) resumeKept(ctx context.Context) error {
 		}
 	}
 	return ignoreMissing(err)
+}
+
+// resumeCut takes up a run that was cut, which has now been played to its end. That says nothing of the
+// others that were cut with it, so the doubt lasts until the source changes, as it does with a higher limit.
+func (s *search) resumeCut(f *Failure, o wire.Outcome) {
+	if o.Fault != wire.OK {
+		s.addSuspect(suspect{Outcome: o}, true)
+	}
+	if f.CutCode != "" && f.CutCode == s.Code {
+		s.setAside(aside(wire.Cut, "in an earlier search", wire.Outcome{Key: f.Key, Text: f.Text, Input: f.Input}))
+	}
 }
 
 // longestOutage returns how long the outage of a scenario lasts. One until the recovery counts as the shortest

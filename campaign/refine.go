@@ -133,6 +133,10 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	if !asFound {
 		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	}
+	task := wire.TaskShrink
+	if asFound {
+		task = wire.TaskConfirm
+	}
 	for _, stage := range []struct {
 		ctx  context.Context
 		do   func(context.Context, *Failure) error
@@ -148,7 +152,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 		if stage.skip {
 			continue
 		}
-		if err := stage.do(forTask(stage.ctx, wire.TaskShrink), f); errors.Is(err, context.Canceled) {
+		if err := stage.do(forTask(stage.ctx, task), f); errors.Is(err, context.Canceled) {
 			f.Unfinished = true
 		} else if err != nil {
 			return nil, err

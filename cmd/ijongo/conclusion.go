@@ -80,6 +80,7 @@ func asideText(a campaign.Aside, dir string, mark func(string) string) string {
 	text := strings.TrimSpace(fmt.Sprintf("%s failed in %s %s", mark(strconv.Quote(a.Key)), plural.Of(a.Runs, "run"), quote.Line(a.Why)))
 	if fate, ok := overrunFates[a.Class]; ok {
 		text = fmt.Sprintf("%s passed the limit of cost %s, and %s", plural.Of(a.Runs, "run"), mark(quote.Line(a.Key)), fate)
+		text = strings.TrimSpace(text + " " + quote.Line(a.Why))
 	}
 	if a.File != "" {
 		text += "; kept: " + mark(near(filepath.Join(dir, filepath.FromSlash(a.File))))

@@ -101,6 +101,9 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 	} else if err != nil {
 		return err
 	}
+	if f.Fault == wire.OK { // a run that was kept for its cost has a key, but no failure to expect
+		f.Key = ""
+	}
 	if in.Recorded = *f; in.Kind == CampaignScenario {
 		in.Scenario.Expect = f.Key
 	}
