@@ -74,14 +74,14 @@ func (m *meter) read(p *process) {
 	}
 }
 
-// receive takes a line of a process.
-func (m *meter) receive(p *process, spent *wire.Spent, stated wire.Statement) {
+// receive takes a message of a process.
+func (m *meter) receive(p *process, message *wire.Message) {
 	m.locked(func() {
-		if spent != nil {
-			m.count(&p.tab, spent.CPU)
+		if message.Spent != nil {
+			m.count(&p.tab, message.Spent.CPU)
 		}
-		if stated.Account != nil {
-			m.add(stated)
+		if message.Statement != nil {
+			m.add(*message.Statement)
 		}
 	})
 }
@@ -115,6 +115,26 @@ func (m *meter) reaped(p *process) {
 // spentOn returns the CPU time of a task so far.
 func (m *meter) spentOn(task string) (cpu time.Duration) {
 	m.locked(func() { cpu = m.tasks[task] })
+	return cpu
+}
+
+// spentWith is like spentOn, and first counts all that a process has used. p may be nil.
+func (m *meter) spentWith(p *process, task string) time.Duration {
+	if p != nil {
+		m.locked(func() { m.read(p) })
+	}
+	return m.spentOn(task)
+}
+
+// usualRun returns the mean CPU time of the search's runs, or 0 before the first statement.
+func (m *meter) usualRun() (cpu time.Duration) {
+	m.locked(func() {
+		var runs uint64
+		for _, kind := range m.stated.Kinds {
+			runs += kind.Runs
+		}
+		cpu = total(m.stated.Kinds) / time.Duration(max(runs, 1))
+	})
 	return cpu
 }
 

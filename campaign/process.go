@@ -222,10 +222,7 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 	var once sync.Once
 	d := json.NewDecoder(r)
 	for {
-		var m struct {
-			wire.Message
-			wire.Statement
-		}
+		var m wire.Message
 		if err := d.Decode(&m); err != nil {
 			if errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, io.ErrUnexpectedEOF) {
 				return nil // ended, or died in the middle of a line
@@ -234,8 +231,9 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 			return fmt.Errorf("the target wrote something else on descriptor %d, which belongs to the campaign: %w", wire.OutFD, err)
 		}
 		once.Do(p.forget) // it sends messages, so it has opened the file
-		if p.meter.receive(p, m.Spent, m.Statement); m.Account == nil {
-			messages <- m.Message
+		p.meter.receive(p, &m)
+		if m.Statement == nil {
+			messages <- m
 		}
 	}
 }

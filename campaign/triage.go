@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/fatal"
 	"github.com/ijongo/ijongo/internal/plural"
@@ -222,18 +223,32 @@ func (t *triage) released(s suspect, fault wire.Fault) error {
 type confirmation struct {
 	wire.Outcome
 	repro.Rate
-	exact int // runs of a cluster that were the same as the one before, in every decision
+	exact int           // runs of a cluster that were the same as the one before, in every decision
+	cpu   time.Duration // that the runs of a cluster have taken
+}
+
+// confirmCPU is the CPU time that any confirmation may take.
+const confirmCPU = 8 * time.Second
+
+// tooDear reports whether the failure has happened again, and another run would take the confirmation past
+// its limit of CPU time. Scheduling steps do not show every cost, as of a server that fills its memory.
+func (c *confirmation) tooDear(usualRun time.Duration) bool {
+	return c.Hits > 0 && c.cpu+c.cpu/time.Duration(c.Runs) > max(confirmCPU, wire.DefaultCostLimit*usualRun)
 }
 
 // repeat counts how often the suspect fails in the same way. If it never does but
 // fails in another, that other way is taken.
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
-	c := confirmation{Outcome: s.Outcome}
+	c, meter, task := confirmation{Outcome: s.Outcome}, t.Target.meter, taskOf(ctx)
+	before := meter.spentWith(r.p, task)
 	for o, err := range r.again(ctx, s.Input, s.affords()) {
 		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
 			return c, err
 		}
 		c.Runs++
+		if t.desc.IsCluster() {
+			c.cpu = meter.spentWith(r.p, task) - before
+		}
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			if c.Hits++; o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
@@ -268,6 +283,8 @@ func (t *triage) enough(s *suspect, c *confirmation) bool {
 	case t.ConfirmOnce && c.Hits > 0, c.Runs == confirmFirst && c.exact == c.Runs-1:
 		return true
 	case c.Hits == c.Runs && c.Key == s.Key && c.Played != nil && c.Played.Digest.Turns >= costlyTurns:
+		return true
+	case c.tooDear(t.Target.meter.usualRun()):
 		return true
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout

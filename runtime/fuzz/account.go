@@ -166,6 +166,6 @@ func (a *accountant) bookLaps() {
 
 func (a *accountant) send() {
 	a.bookLaps()
-	a.search.link.write(wire.Statement{Account: &a.due, Dear: a.dear})
+	a.search.link.send(&wire.Message{Statement: &wire.Statement{Account: &a.due, Dear: a.dear}})
 	a.due, a.dear = wire.Account{}, map[string]*wire.Outcome{}
 }

@@ -30,12 +30,9 @@ func (l *link) close() {
 	l.in.Close()
 }
 
-// send writes one message.
-func (l *link) send(m *wire.Message) { l.write(m) }
-
-// write writes one line. A campaign that does not read any more wants no more.
-func (l *link) write(v interface{}) {
-	line, err := wire.Encode(v)
+// send writes one message. A campaign that does not read any more wants no more.
+func (l *link) send(m *wire.Message) {
+	line, err := wire.Encode(m)
 	if err == nil {
 		_, err = l.out.Write(line)
 	}

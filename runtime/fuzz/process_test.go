@@ -117,6 +117,9 @@ func (p *process) message() *wire.Message {
 	if err != nil {
 		p.t.Fatal(err)
 	}
+	if m.Statement != nil { // like a campaign, which gives it to its account
+		return p.message()
+	}
 	return m
 }
 

@@ -73,8 +73,8 @@ type FaultCount struct {
 	Quiet uint64 // those during which no call, and no operation of a workload, has succeeded
 }
 
-// A Statement is a line that a searching target sends among its messages. Its account has what has been
-// added since the last one, so the statements of all processes add up.
+// A Statement has what a searching target has added to its account since the last one, so the statements
+// of all processes add up.
 type Statement struct {
 	Account *Account `json:",omitempty"`
 
