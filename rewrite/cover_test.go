@@ -124,7 +124,8 @@ func countAt(blocks []cover.ProfileBlock, line, col int) int {
 func profile(t *testing.T, dir string) []cover.ProfileBlock {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "profile")
-	run(t, dir, "go", "test", "-covermode=count", "-coverprofile="+name, ".")
+	// Go adds the counts of an expired result in its cache to those of the new run.
+	run(t, dir, "go", "test", "-count=1", "-covermode=count", "-coverprofile="+name, ".")
 	profiles, err := cover.ParseProfiles(name)
 	if err != nil {
 		t.Fatal(err)

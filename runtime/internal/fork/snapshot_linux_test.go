@@ -150,6 +150,7 @@ func TestWaitReportsTheHarnessAndReapsTheMachines(t *testing.T) {
 func TestAMachineThatHasEndedInABranch(t *testing.T) {
 	c := newCluster(t)
 	c.fork(c.snapshot())
+	c.add("b") // a machine ends in its turn, so it has taken its files by then
 	kill(c.pid(1))
 	c.head.State[1] = abi.State{}
 	s := c.snapshot()
