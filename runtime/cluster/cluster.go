@@ -130,9 +130,9 @@ func (c *Cluster) Always(name string, holds func() error) {
 
 // Finally adds a check that has to hold when all faults are over and the cluster has
 // recovered. It may ask the machines. It is called again until it returns nil, or until
-// the time is up ([Cluster.Recovery]). All checks share that time. The first 25 pauses last 200 ms, and
+// the time is up ([Cluster.Recovery]). All checks share that time. The first 60 pauses last 200 ms, and
 // so do those of the last five seconds; the ones between grow. The last call comes when the time is up.
-// A check thus gets about 60 calls, and hardly more with a longer Recovery. One that needs more, as one
+// A check thus gets about 100 calls, and hardly more with a longer Recovery. One that needs more, as one
 // that takes a single message from a queue may, should make them in a loop of its own.
 func (c *Cluster) Finally(name string, holds func() error) {
 	c.add(&c.spec.Finally, name, holds)

@@ -12,11 +12,11 @@ const (
 	retryPause = 200 * time.Millisecond
 
 	// After steadyAttempts that have failed in the recovery, each pause is a third longer than the last.
-	steadyAttempts = 25
+	steadyAttempts = 60
 
-	// As many attempts before the deadline have the least pause again. They are for a check that succeeds
-	// only now and then, or that wants several good answers in a row.
-	finalSpurt = steadyAttempts * retryPause
+	// The attempts of the last finalSpurt before the deadline have the least pause again. They are for a
+	// check that succeeds only now and then, or that wants several good answers in a row.
+	finalSpurt = 5 * time.Second
 )
 
 // A backoff spaces the attempts of a final check, or of the set-up. The zero value is before the first.

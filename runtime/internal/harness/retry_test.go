@@ -25,7 +25,7 @@ func attemptTimes(deadline time.Duration) (times []time.Duration) {
 func TestAttemptsBackOff(t *testing.T) {
 	const deadline = 3 * time.Minute
 	times := attemptTimes(deadline)
-	if n := len(times); n > 75 || times[n-1] != deadline || times[n-1-steadyAttempts] != deadline-finalSpurt {
+	if n := len(times); n > 110 || times[n-1] != deadline || times[n-1-int(finalSpurt/retryPause)] != deadline-finalSpurt {
 		t.Errorf("%d attempts: %v", n, times)
 	}
 	for i, at := range times[:1+steadyAttempts] {
