@@ -106,10 +106,15 @@ func (m *member) setStanding(standing bool) {
 	if standing == m.standing || m.ending {
 		return
 	}
-	if m.standing = standing; standing {
-		m.stand(pauses)
-	} else {
+	m.standing = standing
+	if !standing {
 		simStands(allRun)
+		return
+	}
+	// Other goroutines run during the drain, and one of them may end the pause.
+	m.drain()
+	if m.standing {
+		simStands(pauses)
 	}
 }
 
@@ -183,10 +188,15 @@ func (m *member) over(i int) {
 
 // stand makes the program stand still.
 func (m *member) stand(how int) {
+	m.drain()
+	simStands(how)
+}
+
+// drain lets the goroutines of a machine that shares its process run until they block.
+func (m *member) drain() {
 	if m.run != nil {
 		simDrain(m.group)
 	}
-	simStands(how)
 }
 
 // die ends this machine. Nothing of the program runs any more.
