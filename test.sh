@@ -46,7 +46,7 @@ stage_workspace() { check "${all[@]}"; }
 
 # Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
 stage_api() {
-	for release in api/go/*.txt; do
+	for release in testdata/api/go/*.txt; do
 		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/... ./linearizable/...
 	done
 }

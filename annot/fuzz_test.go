@@ -12,7 +12,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
 // seed adds the files of the archives in testdata that have the extension.

@@ -5,7 +5,7 @@ import (
 	"go/token"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // atLabel places a directive between a label and its statement. A break or

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // Place says where an inline directive is among the statements around it.

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
 // A Sidecar is a parsed .ijon file: annotations for code that may not be

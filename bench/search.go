@@ -15,7 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/figure"
 	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // A measurement is one figure, or a part of it.

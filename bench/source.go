@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/simulator"
 	"golang.org/x/sync/errgroup"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

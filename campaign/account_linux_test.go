@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/testseed"
+	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/testseed"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

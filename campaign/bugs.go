@@ -7,9 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/cause"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/internal/trait"
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/cause"
+	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 

@@ -9,8 +9,8 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"

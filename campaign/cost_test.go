@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/testseed"
+	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

@@ -52,7 +52,7 @@
 //
 // # Causes
 //
-// One key of a cluster may have several causes ([Cause]; package internal/cause has the rules and their
+// One key of a cluster may have several causes ([Cause]; package internal/failure/cause has the rules and their
 // limits). With [Config.KeepGoing] or [Config.Known], workers report every failing run. Up to 64 of each key
 // wait, behind the first failures of other keys. If the search is bounded by runs, the first 128 do, and then
 // 64 each time that their number doubles. The shortest is examined first. It is ascribed to a failure if it
@@ -76,7 +76,7 @@
 //
 // A failing run that is not reported as a failure, nor ascribed to one, is set aside: [Progress.Aside] counts
 // these by class and key, and the first of each is kept. [Progress.Verdict] follows from the counts by the
-// rule of package internal/verdict. At its end a search runs the failures of earlier ones that it has not come
+// rule of package internal/base/verdict. At its end a search runs the failures of earlier ones that it has not come
 // across: each is marked as fixed, or is reported again.
 //
 // # The account

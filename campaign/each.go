@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/results"
-	"github.com/ijongo/ijongo/internal/revision"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

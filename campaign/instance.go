@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/afl"
-	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -3,9 +3,9 @@ package campaign
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/verdict"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

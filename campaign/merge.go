@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

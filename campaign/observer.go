@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"

@@ -5,7 +5,7 @@ package campaign
 import (
 	"syscall"
 
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/posix"
 )
 
 // attributes puts a process into its own process group, so that processes that it starts

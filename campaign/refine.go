@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/cause"
-	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

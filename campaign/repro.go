@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
 )

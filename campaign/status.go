@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/posix"
 )
 
 // A Status is the state of a campaign as its directory shows it, during the campaign or

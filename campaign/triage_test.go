@@ -3,7 +3,7 @@ package campaign
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

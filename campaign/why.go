@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/ordered"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"io"
 
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

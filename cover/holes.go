@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/ordered"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/testpattern"
+	"github.com/ijongo/ijongo/internal/base/testpattern"
 )
 
 // A filter is the pattern of -run or -skip. As in package testing, | divides it into

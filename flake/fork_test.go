@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/simulator"
 )
 

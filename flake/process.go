@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
 )

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/posix"
 )
 
 // attributes puts a test into a process group of its own.

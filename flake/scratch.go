@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/base/fatal"
 )
 
 // A Slack says how much slower a machine may be before a test fails.

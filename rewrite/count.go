@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/edge"
 	ijon "github.com/ijongo/ijongo/runtime"
 )

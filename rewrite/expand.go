@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
 // Expand is the instrumented source of one file as a person would read it: the

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

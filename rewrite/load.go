@@ -18,7 +18,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 )

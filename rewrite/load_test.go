@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // TestLoadWithOtherToolchain: the go command in PATH cannot use the GOROOT of a downloaded Go.

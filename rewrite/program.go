@@ -14,7 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/edit"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A stream is a package of random numbers that can be drawn from the run

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // planSidecars plans what the annotation files say. What they name must be

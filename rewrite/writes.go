@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // planWrites calls the watches after the writes to their fields, and warns of

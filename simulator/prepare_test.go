@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // TestPrepareDownloaded takes the directory around the Go for the module cache, where the go

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
 // longest is how much is shown of a row, in characters.

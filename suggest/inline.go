@@ -11,7 +11,7 @@ import (
 	"github.com/dave/dst"
 	"github.com/dave/dst/decorator"
 
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // Write writes suggestions into the source: that for a field after it, and that for a function

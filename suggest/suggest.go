@@ -14,8 +14,8 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/deps"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/project/deps"
 	"github.com/ijongo/ijongo/rewrite"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // switches suggests what functions distinguish, such as the type of a message: for each

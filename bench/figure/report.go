@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/stat"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // A Column is the campaigns of one arm.

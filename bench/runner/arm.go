@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
 // An Arm is a way to search: flags of ijongo fuzz.
@@ -74,7 +74,7 @@ func (a *Arm) aim(s *Subject) (aims []string, changed string) {
 }
 
 // apply gives a search the flags of the arm that do not change the build.
-func (a *Arm) apply(s *search.Search) error {
+func (a *Arm) apply(s *fuzzing.Search) error {
 	s.Config.Goal, s.Given["-goal"] = a.Goal, a.Goal != ""
 	experiments := s.Experiments()
 	for _, x := range a.X {

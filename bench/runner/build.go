@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/search"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -54,8 +54,8 @@ func (j *Job) sidecars() (paths []string, err error) {
 }
 
 // search returns what ijongo fuzz makes of the job's flags, for a build in dir.
-func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*search.Search, error) {
-	subject, s := &j.Subject, search.New(checkout)
+func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzing.Search, error) {
+	subject, s := &j.Subject, fuzzing.New(checkout)
 	pkg, err := filepath.Abs(subject.Build.Dir)
 	if err != nil {
 		return nil, err

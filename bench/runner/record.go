@@ -10,7 +10,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
 // format is the version of a record.

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/internal/testseed"
+	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

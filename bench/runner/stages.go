@@ -10,9 +10,9 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/internal/search"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -229,7 +229,7 @@ func openScenario(ctx context.Context, dir string, s *Subject, played *target.Sc
 	if err != nil {
 		return nil, err
 	}
-	spec := search.New(checkout).Spec
+	spec := fuzzing.New(checkout).Spec
 	spec.Package, spec.Run, spec.Dir = pkg, "^"+s.Test+"$", filepath.Join(dir, fileName(s.Build.Name, s.Test, "scenario"))
 	info := &spec.Info
 	info.Use(played.Scenario, pkg)

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/internal/posix"
+	"github.com/ijongo/ijongo/internal/base/posix"
 	ijonafl "github.com/ijongo/ijongo/runtime/afl"
 )
 

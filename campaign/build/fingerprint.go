@@ -14,8 +14,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ijongo/ijongo/internal/revision"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite/dictionary"
 	"github.com/ijongo/ijongo/rewrite/module"
 )

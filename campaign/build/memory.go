@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 )
 

@@ -3,7 +3,7 @@ package build
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 func TestCollectLess(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/simulator"

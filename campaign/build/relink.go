@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/base/results"
 )
 
 // The go command caches no executables, and that of a large server takes ten seconds to link. But it

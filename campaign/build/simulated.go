@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/gocode"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // context returns the context for go commands about the package. They build a simulated one

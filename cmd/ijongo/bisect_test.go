@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

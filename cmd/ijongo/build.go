@@ -12,8 +12,8 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
@@ -56,12 +56,12 @@ func (f *buildFlags) parse(args []string) error {
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
 	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
-	fs.StringVar(&f.engine, "engine", search.AFL, deprecated) // the binary is the same
+	fs.StringVar(&f.engine, "engine", fuzzing.AFL, deprecated) // the binary is the same
 	targetFlags(fs, &f.spec)
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
-	if err := cmp.Or(search.CheckEngine(f.engine), takePackage(&f.spec, fs.Args())); err != nil {
+	if err := cmp.Or(fuzzing.CheckEngine(f.engine), takePackage(&f.spec, fs.Args())); err != nil {
 		return fmt.Errorf("ijongo build: %w", err)
 	}
 	return nil
@@ -94,7 +94,7 @@ func (f *buildFlags) usage(w io.Writer, t *target.Target) error {
 		path = "." + string(filepath.Separator) + path
 	}
 	command := []string{"afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path}
-	if f.engine == search.Native {
+	if f.engine == fuzzing.Native {
 		command = []string{path, "-test.run=^" + t.Name + "$", "-test.v"}
 	}
 	_, err := fmt.Fprintln(w, quote.Shell(command...))

@@ -8,16 +8,16 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
 // knownBugsFlag is the flag -known of a search, which also takes scenarios.
-func knownBugsFlag(fs *flag.FlagSet, s *search.Search) {
+func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
 	const usage = "go past the `BUG` of a scenario file, or of each in a directory; any other value is a regular expression, and accepts failures whose message matches; may be repeated"
 	fs.Func("known", usage, func(text string) error {
-		if search.NamesScenarios(text) {
+		if fuzzing.NamesScenarios(text) {
 			s.Known = append(s.Known, text)
 			return nil
 		}

@@ -8,13 +8,13 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/target"
 )
 
 // describeAim says at how many places a search with -changed or -aim is aimed.
-func describeAim(t *target.Target, aim search.Aim) {
+func describeAim(t *target.Target, aim fuzzing.Aim) {
 	if aim.Places > 0 {
 		t.Logf("aimed at %s", plural.Of(aim.Places, "place"))
 	} else if aim.Wanted {

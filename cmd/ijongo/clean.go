@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/clean"
+	"github.com/ijongo/ijongo/internal/command/clean"
 )
 
 func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {

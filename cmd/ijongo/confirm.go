@@ -6,9 +6,9 @@ import (
 	"io"
 	"math"
 
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/repro"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

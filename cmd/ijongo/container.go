@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/container"
+	"github.com/ijongo/ijongo/internal/command/container"
 	"github.com/ijongo/ijongo/simulator"
 )
 

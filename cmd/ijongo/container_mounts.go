@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"github.com/ijongo/ijongo/internal/patterns"
-	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/project/patterns"
 )
 
 // containerMounts returns the directories that a command in dir may need: the modules and workspaces

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/internal/repro/stored"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // coverCommands are the subcommands of ijongo cover.

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/lines"
 	"github.com/ijongo/ijongo/cover/ucis"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 

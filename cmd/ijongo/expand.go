@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/explain"
+	"github.com/ijongo/ijongo/internal/failure/explain"
 )
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

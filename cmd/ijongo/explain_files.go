@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/explain"
-	"github.com/ijongo/ijongo/internal/explain/page"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/failure/explain/page"
 )
 
 // An explainFile is a form of an explanation other than its text.

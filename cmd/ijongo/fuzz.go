@@ -17,10 +17,10 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/simulator"
@@ -28,7 +28,7 @@ import (
 
 // fuzzFlags are the flags of ijongo fuzz.
 type fuzzFlags struct {
-	search.Search
+	fuzzing.Search
 	shard                   shardFlags
 	json, markdown, ui, why bool
 
@@ -40,7 +40,7 @@ type fuzzFlags struct {
 const leastMemory = 64 << 20
 
 func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	f := fuzzFlags{Search: search.New(ownSource(stderr))}
+	f := fuzzFlags{Search: fuzzing.New(ownSource(stderr))}
 	operands, err := f.parse(args)
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 }
 
 // run runs and reports the campaign of one fuzz function. The result is nil if it has not begun.
-func (f *fuzzFlags) run(ctx context.Context, s *search.Search, stdout, stderr io.Writer) (*campaign.Result, error) {
+func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr io.Writer) (*campaign.Result, error) {
 	opened, err := s.Open(ctx)
 	if err != nil {
 		return nil, err
@@ -114,9 +114,9 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 		return fmt.Errorf("ijongo fuzz: %d fuzz functions, and a store holds one (choose it with -run, and give each a URL)", len(functions))
 	}
 	f.inTurn = true
-	comments := map[*search.Tally]string{} // with -markdown: what follows the summary
+	comments := map[*fuzzing.Tally]string{} // with -markdown: what follows the summary
 	var platform error
-	all, interrupted := f.InTurns(ctx, functions, func(s *search.Search, of *search.Tally) (*campaign.Result, error) {
+	all, interrupted := f.InTurns(ctx, functions, func(s *fuzzing.Search, of *fuzzing.Tally) (*campaign.Result, error) {
 		out, comment := stdout, new(strings.Builder)
 		if f.markdown {
 			out = comment

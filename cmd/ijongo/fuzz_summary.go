@@ -8,19 +8,19 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/search"
-	"github.com/ijongo/ijongo/internal/verdict"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
 // summarize prints the result of several fuzz functions, and returns what
 // makes the exit code. One that could not be searched outweighs a failure.
-func (f *fuzzFlags) summarize(all []*search.Tally, comments map[*search.Tally]string, interrupted bool, stdout io.Writer) (err error) {
+func (f *fuzzFlags) summarize(all []*fuzzing.Tally, comments map[*fuzzing.Tally]string, interrupted bool, stdout io.Writer) (err error) {
 	switch {
 	case f.json:
 		err = format.JSON{W: stdout}.Line("summary", struct {
-			Targets     []*search.Tally
+			Targets     []*fuzzing.Tally
 			Interrupted bool
 		}{all, interrupted})
 	case f.markdown:
@@ -31,7 +31,7 @@ func (f *fuzzFlags) summarize(all []*search.Tally, comments map[*search.Tally]st
 	switch {
 	case err != nil:
 		return err
-	case slices.ContainsFunc(all, func(fn *search.Tally) bool { return fn.Error != "" }):
+	case slices.ContainsFunc(all, func(fn *fuzzing.Tally) bool { return fn.Error != "" }):
 		return &exitError{Code: 2}
 	}
 	var v verdict.Verdict
@@ -51,7 +51,7 @@ const (
 )
 
 // statusOf returns the outcome in a word, and in one line of the user's text.
-func statusOf(fn *search.Tally) (word, detail string) {
+func statusOf(fn *fuzzing.Tally) (word, detail string) {
 	switch {
 	case fn.Error != "":
 		line, _, _ := strings.Cut(fn.Error, "\n")
@@ -70,12 +70,12 @@ func statusOf(fn *search.Tally) (word, detail string) {
 	return statusOK, ""
 }
 
-func effort(fn *search.Tally) string {
+func effort(fn *fuzzing.Tally) string {
 	return fmt.Sprintf("%s in %v", plural.Of(fn.Runs, "run"), fn.Elapsed.Round(100*time.Millisecond))
 }
 
 // tally counts the functions by status: "3 fuzz functions: 2 ok, 1 failed".
-func tally(all []*search.Tally, interrupted bool) string {
+func tally(all []*fuzzing.Tally, interrupted bool) string {
 	count := map[string]int{}
 	for _, fn := range all {
 		word, _ := statusOf(fn)
@@ -94,7 +94,7 @@ func tally(all []*search.Tally, interrupted bool) string {
 	return text
 }
 
-func textSummary(all []*search.Tally, interrupted bool) string {
+func textSummary(all []*fuzzing.Tally, interrupted bool) string {
 	var rows [][]string
 	for _, fn := range all {
 		word, detail := statusOf(fn)
@@ -111,7 +111,7 @@ func textSummary(all []*search.Tally, interrupted bool) string {
 
 // markdownSummary is one comment: a line for each function, and then the
 // reports that say more than that line.
-func markdownSummary(all []*search.Tally, comments map[*search.Tally]string, interrupted bool) string {
+func markdownSummary(all []*fuzzing.Tally, comments map[*fuzzing.Tally]string, interrupted bool) string {
 	var list, reports strings.Builder
 	for _, fn := range all {
 		word, detail := statusOf(fn)

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/scaffold"
+	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/repro/stored"
-	"github.com/ijongo/ijongo/internal/scaffold"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/repro/stored"
-	"github.com/ijongo/ijongo/internal/scaffold"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/suggest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/command/stored"
 )
 
 // An inputArg is the argument of a command that runs one stored input, with its flags.

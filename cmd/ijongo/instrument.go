@@ -9,7 +9,7 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

@@ -19,8 +19,8 @@ import (
 
 	"golang.org/x/tools/go/analysis/unitchecker"
 
-	"github.com/ijongo/ijongo/internal/fatal"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
 )
 

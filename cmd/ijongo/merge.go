@@ -11,10 +11,10 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
 )
 
 func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 

@@ -7,8 +7,8 @@ import (
 	"io"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/simulator"
 )
 

@@ -246,7 +246,7 @@ func TestMap(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	for _, pattern := range []string{"*/doc.go", "*/*/doc.go", "*/*/*/doc.go"} {
+	for _, pattern := range []string{"*/doc.go", "*/*/doc.go", "*/*/*/doc.go", "internal/*/*/*/doc.go"} {
 		packages, err := fs.Glob(root, pattern)
 		if err != nil {
 			t.Fatal(err)

@@ -19,21 +19,21 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/search"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-var record = flag.Bool("record", false, "add the current commands, flags and JSON fields to the lists in api/")
+var record = flag.Bool("record", false, "add the current commands, flags and JSON fields to the lists in testdata/api/")
 
-// promised returns the lines of a list in api/. With -record it adds the current ones
+// promised returns the lines of a list in testdata/api/. With -record it adds the current ones
 // first. It never drops a line.
 func promised(t *testing.T, name string, current []string) []string {
-	name = "../../api/" + name
+	name = "../../testdata/api/" + name
 	text, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +51,7 @@ func promised(t *testing.T, name string, current []string) []string {
 	return lines
 }
 
-// TestPromisedFlags tries each line of api/commands.txt: a command, or a command with one
+// TestPromisedFlags tries each line of testdata/api/commands.txt: a command, or a command with one
 // flag. Flags that the usage does not show are in the list too.
 func TestPromisedFlags(t *testing.T) {
 	lines := promised(t, "commands.txt", advertised(t))
@@ -104,7 +104,7 @@ func output(t *testing.T, args ...string) string {
 
 var flagUsage = regexp.MustCompile(`(?m)^  (-[\w-]+)( \S)?`)
 
-// advertised returns the lines for api/commands.txt that the usage messages have.
+// advertised returns the lines for testdata/api/commands.txt that the usage messages have.
 func advertised(t *testing.T) (lines []string) {
 	for _, name := range commandNames() {
 		lines = append(lines, name)
@@ -116,10 +116,10 @@ func advertised(t *testing.T) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
-	return append(lines, experiments{new(search.Search).Experiments()}.list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
+	return append(lines, experiments{new(fuzzing.Search).Experiments()}.list(func(name, _, _ string) string { return "fuzz -x " + name + "=VALUE" })...)
 }
 
-// TestPromisedJSON looks for each line of api/json.txt, which has an output, the path of
+// TestPromisedJSON looks for each line of testdata/api/json.txt, which has an output, the path of
 // a field in it, and its type.
 func TestPromisedJSON(t *testing.T) {
 	fields := map[string]bool{}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/command/stored"
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/repro/stored"
+	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -14,12 +14,12 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/internal/search"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -39,7 +39,7 @@ type reporter struct {
 	inTurn         bool // a summary of several campaigns follows
 	unpublished    bool // scenarios stay out of testdata
 	comment        bool // print Markdown at the end
-	aim            search.Aim
+	aim            fuzzing.Aim
 	causes         []rewrite.Cause
 	err            error // of writing
 }

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/baseline"
-	"github.com/ijongo/ijongo/internal/revision"
-	"github.com/ijongo/ijongo/internal/seeds"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/command/seeds"
+	"github.com/ijongo/ijongo/internal/project/baseline"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )

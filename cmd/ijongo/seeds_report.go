@@ -13,9 +13,9 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/seeds"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/seeds"
 	"github.com/ijongo/ijongo/simulator"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/ijongo/ijongo/internal/testseed"
+	"github.com/ijongo/ijongo/internal/base/testseed"
 )
 
 // shiftedMain is the command as the scripts run it: SEED_SHIFT shifts the seed of ijongo fuzz -seed N.

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

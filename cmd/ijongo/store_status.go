@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // A storeStatus is what ijongo status says of a store.

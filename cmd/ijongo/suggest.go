@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/patterns"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/scaffold"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/suggest"
 )

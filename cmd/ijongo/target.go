@@ -11,8 +11,8 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/deps"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/project/deps"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )

@@ -15,9 +15,9 @@ import (
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/internal/verdict"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/simulator/abi"
 )

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/repro"
-	"github.com/ijongo/ijongo/internal/repro/stored"
-	"github.com/ijongo/ijongo/internal/verdict"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )

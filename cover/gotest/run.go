@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/posix"
-	"github.com/ijongo/ijongo/internal/results"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"

@@ -7,7 +7,7 @@ import (
 	"path"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/ordered"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // doctype is the beginning of Cobertura's own reports.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/ijongo/ijongo/internal/web/browsertest"
+	"github.com/ijongo/ijongo/internal/base/web/browsertest"
 )
 
 // open shows the report of d.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/ordered"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/story"
 )
 

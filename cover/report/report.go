@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/web"
+	"github.com/ijongo/ijongo/internal/base/web"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

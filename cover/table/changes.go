@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // Diff prints the bins, functions and percentages that changed from one profile to

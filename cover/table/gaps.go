@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // Gaps are the settings of a list of holes.

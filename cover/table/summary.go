@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/ordered"
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
 var (

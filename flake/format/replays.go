@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/ordered"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
 // A Replay is the verdict on a stored failure that has run as a regression test.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
 // An event is a line of go test -json; see go doc cmd/test2json.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/quote"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 

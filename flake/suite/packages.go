@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/revision"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

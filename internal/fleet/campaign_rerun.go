@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -7,10 +7,10 @@ import (
 	"os"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // A Config says which shard of which job this process is.

@@ -14,11 +14,11 @@ import (
 	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/results"
 	"github.com/ijongo/ijongo/internal/target"
 )
 

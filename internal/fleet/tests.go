@@ -14,8 +14,8 @@ import (
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/command/seeds"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/seeds"
 )
 
 // The files of tests in a store: that of the report, and that of a finding beside its text.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/command/seeds"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/seeds"
 	"github.com/ijongo/ijongo/internal/target"
 )
 

@@ -10,15 +10,16 @@ import (
 // layers are the directories of the repository, from the top. A package is in the layer of the
 // nearest directory around it, and imports only from that layer and from those below.
 var layers = [][]string{
-	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // commands, and earlier import paths
+	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // programs, and earlier import paths
 	{"internal/fleet"},
-	{"internal/search", "internal/seeds", "internal/repro/stored", "internal/explain", "internal/scaffold", "internal/clean"}, // what commands do
+	{"internal/command", "internal/failure/explain"}, // explain builds targets, as the commands do
 	{"internal/target"},
 	{"campaign"},
-	{"internal/cause"},
-	{"internal/repro", "flake", "internal/baseline", "suggest", "internal/deps", "cover/gotest", "internal/source", "internal/patterns", "internal/untrusted"},
+	{"internal/failure"},
+	{"internal/project", "flake", "suggest", "cover/gotest"},
 	{"rewrite"},
-	{"annot", "cover", "story", "simulator", "linearizable", "internal"},
+	{"annot", "cover", "story", "simulator", "linearizable"},
+	{"internal/base"},
 	{"runtime"}, // in the user's program
 }
 

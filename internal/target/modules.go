@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

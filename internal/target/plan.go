@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/revision"
-	"github.com/ijongo/ijongo/internal/untrusted"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/spell"

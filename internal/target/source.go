@@ -9,11 +9,11 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/patterns"
-	"github.com/ijongo/ijongo/internal/plural"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/results"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/quote"
-	"github.com/ijongo/ijongo/internal/untrusted"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/module"

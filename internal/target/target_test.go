@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/internal/source"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/simulator"

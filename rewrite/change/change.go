@@ -7,7 +7,7 @@ import (
 	"go/types"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A Change is a part of a function that is new, or before which something was removed.

@@ -16,7 +16,7 @@ import (
 	"go/types"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // The bounds of a dictionary.

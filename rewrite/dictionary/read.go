@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/textfile"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
 // Read adds the words of a dictionary of AFL++ or libFuzzer. A file has one

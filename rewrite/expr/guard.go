@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // Most expressions can only panic because a pointer is nil, in r.Term say. A

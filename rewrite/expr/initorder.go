@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // references collects the graph of p, once.

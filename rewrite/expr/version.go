@@ -6,7 +6,7 @@ import (
 	"go/version"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/gocode"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // language is the version of Go that the file of the annotation is written in.

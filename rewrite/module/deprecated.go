@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/goenv"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // ownWork is the workspace that the user has chosen, if any.

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/semver"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // With returns a context in which the module around dir is built with other versions of its

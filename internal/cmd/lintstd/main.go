@@ -22,8 +22,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/goenv"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/simulator"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/posix"
-	"github.com/ijongo/ijongo/internal/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/plural"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // An Outcome is what has become of an earlier failure in a job in which it has not failed.

@@ -11,9 +11,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/verdict"
 )
 
 // Readers is how many requests a reader of the store sends at once.

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/fatal"
+	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/quote"
 )
 
 // The defaults and bounds of Config.

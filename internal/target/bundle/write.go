@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/wholefile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // A Writer makes a bundle beside its destination, so that a failure leaves the old one intact.

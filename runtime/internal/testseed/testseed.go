@@ -5,7 +5,7 @@
 // Without the variable every seed stays as it is written, so the check is reproducible.
 //
 // Neither module can import the internal packages of the other, so this file exists twice. Edit it
-// in internal/testseed, and copy it to runtime/internal/testseed; a test compares them.
+// in internal/base/testseed, and copy it to runtime/internal/testseed; a test compares them.
 package testseed
 
 import (

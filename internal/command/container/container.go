@@ -1,0 +1,117 @@
+// Package container writes the command that runs ijongo in a Linux container, for a host that
+// has no simulator.
+package container
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+)
+
+// An Invocation is a command of ijongo on a host.
+type Invocation struct {
+	GOOS    string
+	Mounts  []string // absolute directories that the command needs; some may be in others
+	Git     bool     // one of them is a git repository
+	Dir     string   // the working directory, in one of them
+	Version string   // of ijongo, as go install takes it
+	Go      string   // the tag of the golang image, such as 1.27
+	Args    []string // after "ijongo"
+
+	Exists func(name string) bool // reports whether there is such a file
+}
+
+// Command returns a line for a POSIX shell, or on Windows for PowerShell.
+func (in Invocation) Command() string {
+	install := "go install github.com/ijongo/ijongo/cmd/ijongo@" + in.Version + " && exec ijongo "
+	if in.GOOS != "windows" {
+		// Under the same name, so that the paths in arguments and in the output hold on both sides.
+		return quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
+	}
+	args := make([]string, len(in.Args))
+	for i, arg := range in.Args {
+		args[i] = in.translate(arg)
+	}
+	// Windows PowerShell drops double quotes from arguments, so these are part of the script.
+	return powerShell(append(in.docker(in.translate), install+quote.Shell(args...)))
+}
+
+// docker returns the words before the script. Two volumes keep the caches of Go. inside returns the
+// name of a directory in the container.
+func (in Invocation) docker(inside func(dir string) string) []string {
+	words := []string{"docker", "run", "--rm", "--init", "--tmpfs", "/dev/shm:exec,size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
+	for _, dir := range in.outermost() {
+		words = append(words, "-v", dir+":"+inside(dir))
+	}
+	if in.Git { // git refuses a repository that belongs to another user, as a mounted one may
+		words = append(words, "-e", "GIT_CONFIG_COUNT=1", "-e", "GIT_CONFIG_KEY_0=safe.directory", "-e", "GIT_CONFIG_VALUE_0=*")
+	}
+	return append(words, "-w", inside(in.Dir), "golang:"+in.Go, "sh", "-c")
+}
+
+// outermost returns the mounts that are in no other, sorted.
+func (in Invocation) outermost() (dirs []string) {
+	for _, dir := range slices.Sorted(slices.Values(in.Mounts)) {
+		if !slices.ContainsFunc(dirs, func(outer string) bool { return in.shared(outer, dir) == len(in.elements(outer)) }) {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
+}
+
+// elements splits a path of the host.
+func (in Invocation) elements(name string) []string {
+	return strings.FieldsFunc(name, func(r rune) bool { return r == '/' || r == '\\' && in.GOOS == "windows" })
+}
+
+// shared returns how many elements two paths have in common at their beginning.
+func (in Invocation) shared(a, b string) (n int) {
+	x, y := in.elements(a), in.elements(b)
+	for n < min(len(x), len(y)) && (x[n] == y[n] || in.GOOS == "windows" && strings.EqualFold(x[n], y[n])) {
+		n++
+	}
+	return n
+}
+
+// mountPoint is where the directory of Windows that has all mounts below it is in the container. The
+// mounts keep their places below it, so that relative paths between them hold.
+const mountPoint = "/src"
+
+// translate returns an argument as Linux needs it, if it or the value of its flag is a path.
+// Other backslashes stay: they may be those of a regular expression.
+func (in Invocation) translate(arg string) string {
+	if flag, value, ok := strings.Cut(arg, "="); ok && strings.HasPrefix(flag, "-") {
+		return flag + "=" + in.translate(value)
+	}
+	common, mounted := len(in.elements(in.Dir)), false
+	for _, dir := range in.Mounts {
+		common = min(common, in.shared(in.Dir, dir))
+		mounted = mounted || in.shared(arg, dir) == len(in.elements(dir))
+	}
+	switch {
+	case mounted:
+		return strings.ReplaceAll(path.Join(mountPoint, path.Join(in.elements(arg)[common:]...)), ":", "") // of a drive
+	case strings.HasPrefix(arg, `.\`), strings.HasPrefix(arg, `..\`), in.Exists(arg):
+		return strings.ReplaceAll(arg, `\`, "/")
+	}
+	return arg
+}
+
+// powerShell is [quote.Shell] for PowerShell, to which typographic quotes are quotes too.
+func powerShell(words []string) string {
+	escape := strings.NewReplacer("'", "''", "‘", "‘‘", "’", "’’", "‚", "‚‚", "‛", "‛‛")
+	special := func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`_./:=\-`, r)
+	}
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		if quoted[i] = cmp.Or(word, "''"); strings.ContainsFunc(word, special) {
+			quoted[i] = "'" + escape.Replace(word) + "'"
+		}
+	}
+	return strings.Join(quoted, " ")
+}

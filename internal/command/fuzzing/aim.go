@@ -1,0 +1,52 @@
+package fuzzing
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/rewrite"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// An Aim is the code at which -changed and -aim direct a search.
+type Aim struct {
+	Wanted      bool     // one of them is given
+	Places      int      // none is no error: a pull request may change only a comment, a test or a constant
+	Annotations []string // the titles of those at the places, most of which are generated
+}
+
+func aimOf(s campaign.Setting, m *rewrite.Manifest) Aim {
+	aim := Aim{Wanted: s.Changed != "" || len(s.Aims) > 0}
+	places := map[string]bool{}
+	for _, a := range m.Annotations {
+		if aim.Wanted && a.Goal == ijon.ChangeGoal {
+			aim.Annotations = append(aim.Annotations, string(a.Verb)+" "+a.Name)
+			for _, pos := range a.Pos {
+				places[pos] = true
+			}
+		}
+	}
+	aim.Places = len(places)
+	return aim
+}
+
+// Missed returns the places that no run has reached, in the order of the source.
+func (a Aim) Missed(why *campaign.Why) (list []string) {
+	if why == nil { // AFL++ does not say
+		return nil
+	}
+	for _, y := range why.Yields {
+		if slices.Contains(a.Annotations, y.Title()) && !y.Reached() && !slices.Contains(list, y.Pos) {
+			list = append(list, y.Pos)
+		}
+	}
+	slices.SortFunc(list, func(a, b string) int {
+		file, line, column := cover.SplitPos(a)
+		other, n, c := cover.SplitPos(b)
+		return cmp.Or(strings.Compare(file, other), line-n, column-c)
+	})
+	return list
+}

@@ -1,0 +1,184 @@
+package scaffold
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/suggest"
+)
+
+// A Config describes a harness module.
+type Config struct {
+	Dir      string // absolute
+	Machines int    // at most [MaxMachines]
+	Server   *Server
+	Client   *Client  // or nil
+	Args     []string // of the server, with [Placeholder]
+	Settings []Setting
+	Ready    string // for Cluster.Ready, or ""
+	Runtime  string // the version of the runtime to require; "" if this command has no released one
+}
+
+// A Module is a harness module that has been written.
+type Module struct {
+	Config
+	Kept        []string             // modules, with versions, that have a replace line to stay as the server has them
+	Suggestions []suggest.Suggestion // in the sidecar
+
+	source string // of the harness, as written
+}
+
+// The files of a module that users edit.
+const (
+	HarnessFile = "harness_test.go"
+	SidecarFile = "suggested.ijon"
+)
+
+// Vacant reports whether dir is missing, or has only hidden files such as .git.
+func Vacant(dir string) (bool, error) {
+	entries, err := os.ReadDir(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return true, nil
+	}
+	return !slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") }), err
+}
+
+// IsHarness reports whether dir has a module that [Write] wrote.
+func IsHarness(dir string) bool {
+	src, err := os.ReadFile(filepath.Join(dir, HarnessFile))
+	return err == nil && module.IsRoot(dir) && strings.HasPrefix(string(src), "// Package harness tests ")
+}
+
+// Write writes the module, without sidecar and measured times. After an error nothing of it
+// is left.
+func Write(ctx context.Context, c Config) (*Module, error) {
+	if vacant, err := Vacant(c.Dir); err != nil {
+		return nil, err
+	} else if !vacant {
+		return nil, fmt.Errorf("%s is not empty (name a new directory with -o)", c.Dir)
+	}
+	_, missing := os.Stat(c.Dir)
+	if err := os.MkdirAll(c.Dir, 0o777); err != nil {
+		return nil, err
+	}
+	if err := create(filepath.Join(c.Dir, "go.mod"), "module "+c.Server.harnessModule()+"\n"); err != nil {
+		return nil, err
+	}
+	m := &Module{Config: c}
+	err := m.fill(ctx)
+	if err == nil {
+		return m, nil
+	}
+	for _, name := range []string{"go.mod", "go.sum", "go.work", HarnessFile, runtimeCopy} {
+		err = errors.Join(err, os.RemoveAll(m.path(name)))
+	}
+	if missing != nil {
+		err = errors.Join(err, os.Remove(c.Dir))
+	}
+	return nil, err
+}
+
+func (m *Module) path(name string) string { return filepath.Join(m.Dir, name) }
+
+func (m *Module) fill(ctx context.Context) (err error) {
+	if _, err := module.Go(ctx, m.Dir, "mod", "edit", "-go="+leastGo); err != nil {
+		return err
+	}
+	if err := m.Server.require(ctx, m.Dir); err != nil {
+		return err
+	}
+	want, err := m.Server.versions(ctx, m.Dir)
+	if err != nil {
+		return err
+	}
+	if m.Client != nil {
+		if err := m.Client.require(ctx, m.Dir); err != nil {
+			return err
+		}
+		if err := m.Client.inspect(ctx, m.Dir, m.Args); err != nil {
+			return err
+		}
+	}
+	if err := requireRuntime(ctx, m.Dir, m.Runtime, checkout()); err != nil {
+		return err
+	}
+	if m.source, err = m.harness(unmeasured); err != nil {
+		return err
+	}
+	if err := create(m.path(HarnessFile), m.source); err != nil {
+		return err
+	}
+	if err := m.tidy(ctx, want); err != nil {
+		return err
+	}
+	if err := rewrite.Check(ctx, m.Dir, []string{m.Server.Path}); err != nil {
+		return err
+	}
+	if _, err := module.Go(ctx, m.Dir, "list", "-deps", "-test", "."); err != nil {
+		return err
+	}
+	if err := m.Server.checkMain(ctx, m.Dir); err != nil {
+		return err
+	}
+	return m.leaveWorkspace(ctx)
+}
+
+// leastGo is the first version that the simulator supports.
+const leastGo = "1.26.0"
+
+// leaveWorkspace gives the module a go.work, if one above it would keep go commands from working.
+func (m *Module) leaveWorkspace(ctx context.Context) error {
+	for dir := m.Dir; dir != filepath.Dir(dir); {
+		dir = filepath.Dir(dir)
+		if _, err := os.Stat(filepath.Join(dir, "go.work")); err == nil {
+			version, err := module.Go(ctx, m.Dir, "list", "-m", "-f", "{{.GoVersion}}")
+			if err != nil {
+				return err
+			}
+			return create(m.path("go.work"), fmt.Sprintf("go %s\nuse .\n", version))
+		}
+	}
+	return nil
+}
+
+// SetSuggestions writes the sidecar, unless the user has edited it meanwhile.
+func (m *Module) SetSuggestions(list []suggest.Suggestion) (done bool, err error) {
+	if m.Suggestions != nil {
+		if old, err := os.ReadFile(m.path(SidecarFile)); err != nil || string(old) != suggest.Sidecar(m.Suggestions) {
+			return false, err
+		}
+	}
+	m.Suggestions = list
+	return true, wholefile.Write(m.path(SidecarFile), []byte(suggest.Sidecar(list)), 0o644)
+}
+
+// SetTimes writes the times into the harness, unless the user has edited it meanwhile.
+func (m *Module) SetTimes(t Times) (done bool, err error) {
+	old, err := os.ReadFile(m.path(HarnessFile))
+	if err != nil || string(old) != m.source {
+		return false, err
+	}
+	if m.source, err = m.harness(t.Statements()); err != nil {
+		return false, err
+	}
+	return true, wholefile.Write(m.path(HarnessFile), []byte(m.source), 0o644)
+}
+
+// create writes a file that must not exist.
+func create(name, text string) error {
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(text)
+	return errors.Join(err, f.Close())
+}

@@ -1,0 +1,147 @@
+package scaffold
+
+import (
+	"context"
+	"fmt"
+	"go/build"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	xmodule "golang.org/x/mod/module"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// A Server is the main package under test.
+type Server struct {
+	Path string // import path
+
+	query string           // the version to download, unless it is local
+	local []*module.Listed // modules in directories, its own first
+}
+
+// FindServer resolves the argument of ijongo init: a directory, or an import path with an
+// optional @VERSION. Without one it is the version that the module in the current directory
+// builds, or else the latest.
+func FindServer(ctx context.Context, arg string) (*Server, error) {
+	info, err := os.Stat(arg)
+	switch {
+	case err == nil && info.IsDir():
+		return localServer(ctx, arg)
+	case err == nil || build.IsLocalImport(arg) || filepath.IsAbs(arg):
+		return nil, offer(fmt.Errorf("%s: not a directory (name the directory or the import path of a main package)", arg), arg, localCommands(arg))
+	}
+	path, query, versioned := strings.Cut(arg, "@")
+	if xmodule.CheckImportPath(path) != nil || strings.Contains(path, "...") || versioned && query == "" {
+		return nil, fmt.Errorf("%s: not an import path (name one main package, such as example.com/kv/cmd/server@v1.2.0)", arg)
+	}
+	if versioned {
+		return &Server{Path: path, query: query}, nil
+	}
+	switch m, err := module.Providing(ctx, ".", path); {
+	case err != nil: // there is no module here, or it does not have the package
+		if err := missingHere(ctx, path); err != nil {
+			return nil, err
+		}
+		return &Server{Path: path, query: "latest"}, nil
+	case m.Main || m.Replace != nil:
+		return localServer(ctx, filepath.Join(m.Dir, filepath.FromSlash(strings.TrimPrefix(path, m.Path))))
+	default:
+		return &Server{Path: path, query: m.Version}, nil
+	}
+}
+
+// missingHere returns an error if path is a slip for a main package of the module in the current
+// directory. A download would fail too, and not say why.
+func missingHere(ctx context.Context, path string) error {
+	m, err := goenv.DecodeOne[module.Listed](module.Go(ctx, ".", "list", "-m", "-json"))
+	if err != nil || m.Dir == "" || !strings.HasPrefix(path, m.Path+"/") {
+		return nil // no module, several, or another one
+	}
+	if list := commands(m.Dir, m.Path); annot.Nearest(path, list) != "" && !slices.Contains(list, path) {
+		return offer(fmt.Errorf("%s: no such package in %s", path, m.Path), path, list)
+	}
+	return nil
+}
+
+func localServer(ctx context.Context, dir string) (*Server, error) {
+	p, err := goenv.DecodeOne[struct {
+		ImportPath string
+		Module     *module.Listed
+	}](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", "."))
+	if err != nil {
+		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package)", dir, err), dir, localCommands(dir))
+	}
+	if p.Module == nil {
+		return nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)
+	}
+	s := &Server{Path: p.ImportPath, local: []*module.Listed{p.Module}}
+	modules, err := goenv.Decode[*module.Listed](module.Go(ctx, dir, "list", "-m", "-json")) // several in a workspace
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range modules {
+		if m.Path != p.Module.Path && m.Path != module.Runtime {
+			s.local = append(s.local, m)
+		}
+	}
+	return s, nil
+}
+
+// harnessModule is the path of the new module. That for a local server lies below the
+// server's, so that clients may import its internal packages.
+func (s *Server) harnessModule() string {
+	if len(s.local) > 0 {
+		return s.local[0].Path + "/ijongo-harness"
+	}
+	return "harness"
+}
+
+// require makes the go.mod in dir build the server.
+func (s *Server) require(ctx context.Context, dir string) error {
+	modules := s.local
+	if len(modules) == 0 {
+		if _, err := module.Go(ctx, dir, "get", s.Path+"@"+s.query); err != nil {
+			if strings.Contains(err.Error(), "does not contain package") {
+				return offer(err, s.Path, releasedCommands(ctx, dir, s.Path, s.query))
+			}
+			return err
+		}
+		m, err := module.Providing(ctx, dir, s.Path)
+		if err != nil {
+			if strings.Contains(err.Error(), "no required module provides") { // go get also takes a module
+				err = fmt.Errorf("%s: a module, not a package (name the server's command)", s.Path)
+				return offer(err, s.Path, releasedCommands(ctx, dir, s.Path, s.query))
+			}
+			return err
+		}
+		modules = []*module.Listed{m}
+	}
+	for _, m := range modules {
+		if err := m.RepeatReplacements(dir); err != nil {
+			return err
+		}
+	}
+	edit := []string{"mod", "edit", "-tool=" + s.Path}
+	for _, m := range s.local {
+		edit = append(edit, "-replace="+m.Path+"="+module.Relative(dir, m.Dir))
+	}
+	_, err := module.Go(ctx, dir, edit...)
+	return err
+}
+
+// checkMain returns an error if the server is no main package.
+func (s *Server) checkMain(ctx context.Context, dir string) error {
+	p, err := goenv.DecodeOne[struct {
+		Name   string
+		Module module.Listed
+	}](module.Go(ctx, dir, "list", "-find", "-json=Name,Module", s.Path))
+	if err == nil && p.Name != "main" {
+		return offer(fmt.Errorf("%s: not a main package (name the server's command; for a library, write a small one that serves it; for a client, add -client)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
+	}
+	return err
+}

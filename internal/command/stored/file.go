@@ -1,0 +1,145 @@
+package stored
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Kind says what an input is, and so where its build settings come from.
+type Kind int
+
+const (
+	Bytes            Kind = iota // its campaign has them, or a scenario of the same name
+	Scenario                     // it has its own
+	CampaignScenario             // a scenario that a search has kept as an input; its campaign has them
+	NoFaults                     // the empty input of a cluster, which is named by its package
+)
+
+// A File is an input that has been read.
+type File struct {
+	Path      string
+	InFailure bool // it is in the directory of a failure
+	Kind      Kind
+
+	text []byte
+	run  string // of NoFaults: matches the fuzz function
+}
+
+// Package returns the input without faults of the cluster in dir whose name matches run.
+func Package(dir, run string) File { return File{Path: dir, Kind: NoFaults, run: run} }
+
+// IsPackage reports whether path is a directory with tests, and not that of a failure.
+func IsPackage(source target.Source, path string) bool {
+	_, err := os.Stat(filepath.Join(path, "input"))
+	return err != nil && source.IsPackage(path)
+}
+
+// Read reads a file. The directory of a failure stands for the input in it.
+func Read(name string) (f File, err error) {
+	if f.Path, err = filepath.Abs(name); err != nil {
+		return f, err
+	}
+	if info, err := os.Stat(f.Path); err == nil && info.IsDir() {
+		f.Path = filepath.Join(f.Path, "input")
+	}
+	_, err = os.Stat(filepath.Join(filepath.Dir(f.Path), "failure.json"))
+	f.InFailure = err == nil
+	limit := int64(16 * wire.MaxInput) // go test's format takes up to four bytes for one of a string, and more for numbers
+	if strings.HasSuffix(f.Path, campaign.ScenarioExt) {
+		f.Kind, limit = Scenario, scenario.MaxSize
+	}
+	if f.text, err = textfile.Read(f.Path, limit); errors.Is(err, fs.ErrNotExist) {
+		return f, fmt.Errorf("%s: no input there (name a file, such as .ijongo/FuzzXxx/failures/NAME/input or testdata/fuzz/FuzzXxx/NAME)", name)
+	} else if err != nil {
+		return f, err
+	}
+	return f, campaign.CheckInput(f.Path, f.text)
+}
+
+// IsScenario reports whether the input is the text of a scenario.
+func (f *File) IsScenario() bool { return f.Kind == Scenario || f.Kind == CampaignScenario }
+
+// scenario settles the kind of the file. It returns the scenario that the file is, or that belongs to
+// its bytes: the one in the directory of its failure, or in testdata under the same name. It may be nil.
+func (f *File) scenario() (*target.Scenario, error) {
+	if _, flat, err := args.ParseGoFile(f.text); err == nil && scenario.Is(flat) {
+		f.text = flat
+	}
+	if f.Kind == Scenario || scenario.Is(f.text) {
+		s, err := target.ParseScenario(f.Path, f.text)
+		if err == nil && f.Kind != Scenario && inCampaign(f.Path) && (f.InFailure || s.Test == "") {
+			f.Kind = CampaignScenario
+		} else {
+			f.Kind = Scenario
+		}
+		return s, err
+	}
+	dir, path := filepath.Dir(f.Path), ""
+	if pkg, name, ok := target.InTestdata(dir, "fuzz"); ok {
+		path = scenarioBeside(pkg, name, f.Path)
+	} else if failure, err := campaign.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
+		path = failure.ScenarioPath()
+	}
+	text, err := textfile.Read(path, scenario.MaxSize)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return target.ParseScenario(path, text)
+}
+
+// scenarioBeside returns the path of the scenario for an input in testdata/fuzz/name of a package.
+func scenarioBeside(pkg, name, input string) string {
+	return filepath.Join(campaign.ScenarioDir(pkg, name), filepath.Base(input)+campaign.ScenarioExt)
+}
+
+// inCampaign reports whether a file is below a campaign directory.
+func inCampaign(path string) bool {
+	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := campaign.ReadInfo(dir); !errors.Is(err, fs.ErrNotExist) {
+			return true
+		}
+	}
+	return false
+}
+
+// decode returns the flat input of a file in either format.
+func (in *Input) decode() ([]byte, error) {
+	flat := in.text
+	if campaign.IsGoFile(in.text) {
+		signature, data, err := args.ParseGoFile(in.text)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", in.Path, err)
+		}
+		if !slices.Equal(signature, args.Signature(in.Args)) {
+			return nil, fmt.Errorf("%s: values of types %v, but %s takes %v", in.Path, signature, in.Target.Name, in.Args)
+		}
+		flat = data
+	}
+	if len(flat) > wire.MaxInput {
+		return nil, fmt.Errorf("%s: %d bytes, the longest input is %d", in.Path, len(flat), wire.MaxInput)
+	}
+	return flat, nil
+}
+
+// Save writes another input in the format of this one, or a scenario as its text.
+func (in *Input) Save(path string, input []byte) error {
+	if campaign.IsGoFile(in.text) { // that of a scenario has been unwrapped
+		input = args.Signature(in.Args).GoFile(input)
+	}
+	return wholefile.Write(path, input, 0o644)
+}

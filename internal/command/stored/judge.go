@@ -1,0 +1,135 @@
+package stored
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// failure returns the input with what was recorded of it.
+func (in *Input) failure() repro.Failure {
+	if in.IsScenario() {
+		return repro.Failure{Scenario: in.Scenario.Scenario}
+	}
+	return repro.Failure{Input: in.Data, Key: in.Recorded.Key, Rate: repro.Rate(in.Recorded.Near)}
+}
+
+// Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [repro.ConfirmRule].
+// A byte input passes only if its scenario does not fail as before either, as in Replay. It reports
+// whether the verdict is that of a scenario.
+func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenario bool, err error) {
+	switch near := in.Recorded.Near; {
+	case in.IsScenario():
+	case !in.InFailure:
+		return nil, false, in.errorf("%s: not the input of a recorded failure (name one, such as .ijongo/FuzzXxx/failures/NAME)", in.Path)
+	case near.Hits == 0 && near.Runs > 0:
+		return nil, false, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
+	}
+	v, err = in.judge(ctx, in.failure(), repro.ConfirmRule, n)
+	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != repro.Passes {
+		return v, in.IsScenario(), err
+	}
+	in.Target.Logf("the inputs pass; trying %s", quote.ShortPath(in.Scenario.Path))
+	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == repro.Fails {
+		return other, true, err
+	}
+	return v, false, nil
+}
+
+// JudgeScenario judges the scenario that the input is or has with up to so many other seeds, or if
+// that is 0, by [repro.ReplayRule].
+func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*repro.Verdict, error) {
+	return in.judge(ctx, repro.Failure{Scenario: in.Scenario.Scenario}, repro.ReplayRule, seeds)
+}
+
+func (in *Input) judge(ctx context.Context, f repro.Failure, rule repro.Rule, n int) (*repro.Verdict, error) {
+	if n == 0 && (in.Kind != CampaignScenario || in.InFailure) { // an entry of the corpus stands for one run
+		n = f.Runs(rule, in.Description)
+	}
+	return repro.Judge(ctx, in.Harness, f, n)
+}
+
+// Account returns what decides the exit code of the runs behind a verdict.
+func (in *Input) Account(v *repro.Verdict) verdict.Account {
+	a := verdict.Account{Runs: uint64(v.Tried)}
+	switch v.Result {
+	case repro.Fails, repro.FailsOtherwise:
+		a.Failures = 1
+	case repro.Inapplicable, repro.Ineffective:
+		a.Untested = 1
+	}
+	if v.Workloads != nil && in.Has(wire.UndecidedSearches) {
+		a.Silent = v.Workloads.Undecided
+	}
+	return a
+}
+
+// AccountOf is Account for a single run. That the input of a failure is skipped now does not make it fixed.
+func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
+	v := &repro.Verdict{Result: repro.Passes, Tried: 1}
+	if o.Fault != wire.OK {
+		v.Result = repro.Fails
+	}
+	if o.Played != nil {
+		v.Workloads = o.Played.Workloads
+	}
+	a := in.Account(v)
+	if o.Skipped && in.InFailure && in.Has(wire.UndecidedSearches) {
+		a.Silent = 1
+	}
+	return a
+}
+
+// Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
+func (in *Input) Inconclusive(v *repro.Verdict) error {
+	switch {
+	case v.Result == repro.Inapplicable && (v.Tried == 1 || v.Effective > 0):
+		return in.Scenario.Errorf(v.Pos, "%s: %s", target.Inapplicable, v.Why)
+	case v.Result == repro.Inapplicable:
+		return in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried)
+	case v.Result == repro.Ineffective:
+		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
+	}
+	return nil
+}
+
+// IdleSteps says which steps of the scenario have had no effect, and why.
+func (in *Input) IdleSteps(v *repro.Verdict) (errs []error) {
+	for _, idle := range v.Idle {
+		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))
+	}
+	return errs
+}
+
+// Reseed gives a scenario a seed with which it fails as it expects, and the values that it has left
+// out. It returns that outcome.
+func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
+	v, err := in.JudgeScenario(ctx, in.failure().Runs(repro.ReplayRule, in.Description))
+	if err != nil {
+		return wire.Outcome{}, err
+	}
+	if v.Result == repro.FailsOtherwise {
+		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
+	}
+	if v.Result != repro.Fails {
+		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", in.Path, v.Tried))
+	}
+	in.Scenario.Seed = v.Seed
+	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)
+	in.Data = in.Scenario.Format()
+	return v.Outcome, nil
+}
+
+// SeedRate measures with how many of so many other seeds the scenario fails as it expects.
+func (in *Input) SeedRate(ctx context.Context, seeds int) (repro.Rate, error) {
+	s := in.Scenario.Scenario
+	return repro.SeedRate(ctx, in.Runner, s, cmp.Or(seeds, repro.Others(in.Description)), func(o wire.Outcome) bool { return repro.Expected(s, o) })
+}

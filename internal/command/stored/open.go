@@ -1,0 +1,141 @@
+package stored
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Options say how a target is built and run, if not as it was recorded.
+type Options struct {
+	Command string // of ijongo, for errors
+	Source  target.Source
+	With    []string      // other versions of dependencies
+	Aims    []string      // functions at which the search was aimed
+	Known   string        // failures that it has skipped
+	Whole   bool          // a long timeline is not shortened
+	Timeout time.Duration // of a run; 0 is twice that of the campaign
+}
+
+// An Input is a file with the harness that runs it.
+type Input struct {
+	File
+	repro.Harness
+	Data     []byte           // the flat input
+	Scenario *target.Scenario // that the file is, or that belongs to it; may be nil
+	Recorded campaign.Failure // zero if no campaign has recorded its failure
+	Target   *target.Target
+	Binary   *build.Binary
+
+	command string
+	runner  *campaign.Runner
+}
+
+// Open finds the target of a file, builds it and makes it ready to run. A failure has the setting
+// of the search that has found it. The caller closes the result.
+func Open(ctx context.Context, f File, o Options) (*Input, error) {
+	in, err := locate(ctx, f, o)
+	if err != nil {
+		return nil, err
+	}
+	b, err := in.Target.Build(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return in, in.start(ctx, b, o)
+}
+
+// Close ends the processes of the target.
+func (in *Input) Close() { in.runner.Fresh() }
+
+func (in *Input) errorf(format string, args ...any) error {
+	return fmt.Errorf("ijongo %s: %w", in.command, fmt.Errorf(format, args...))
+}
+
+// locate is the part of Open that builds nothing.
+func locate(ctx context.Context, f File, o Options) (*Input, error) {
+	in := &Input{File: f, command: o.Command}
+	if err := in.findTarget(ctx, o.Source); err != nil {
+		return nil, err
+	}
+	info := &in.Target.Info
+	if info.Passes = cmp.Or(o.Known, info.Passes); len(o.Aims) > 0 {
+		info.Changed, info.Aims = "", o.Aims
+	}
+	return in, in.Target.UseVersions(ctx, o.With)
+}
+
+func (in *Input) findTarget(ctx context.Context, source target.Source) (err error) {
+	if in.Kind == NoFaults {
+		in.Target, err = source.OpenPackage(ctx, in.Path, in.run)
+		return err
+	}
+	if in.Scenario, err = in.scenario(); err != nil {
+		return err
+	}
+	if in.Kind == Scenario || in.Kind == Bytes && in.Scenario != nil && !in.InFailure {
+		in.Target, err = source.OpenScenario(ctx, in.Scenario)
+		return err
+	}
+	if in.Target, err = source.OpenInput(ctx, in.Path); err != nil {
+		return err
+	}
+	dir := filepath.Dir(in.Path)
+	if !in.InFailure { // its copy in testdata has the same name
+		dir = filepath.Join(in.Target.Dir, "failures", filepath.Base(in.Path))
+	}
+	f, err := campaign.LoadFailure(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if f.Fault == wire.OK { // a run that was kept for its cost has a key, but no failure to expect
+		f.Key = ""
+	}
+	if in.Recorded = *f; in.Kind == CampaignScenario {
+		in.Scenario.Expect = f.Key
+	}
+	return in.Target.UseSettings(ctx, f)
+}
+
+// start makes the input ready to run in a binary of its target.
+func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err error) {
+	t, timeout := in.Target.Process(b), cmp.Or(o.Timeout, 2*in.Target.Info.Timeout)
+	if o.Whole {
+		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
+	}
+	in.Binary, in.runner = b, campaign.NewRunner(t, timeout)
+	in.Runner, in.runner.Note = in.runner, func(text string) { in.Target.Logf("%s", text) }
+	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
+		return err
+	}
+	switch in.Data, err = in.decode(); {
+	case err != nil || in.IsCluster() || in.Kind == Bytes:
+		return err
+	case in.Kind == NoFaults:
+		return fmt.Errorf("%s: %s is no simulated cluster, and has no run without faults (name one of its inputs)", in.Path, t.Name)
+	}
+	return in.Scenario.Errorf(scenario.Pos{}, "%s is no simulated cluster (write a line: test NAME, with a fuzz function that calls cluster.Fuzz)", t.Name)
+}
+
+// Convert returns the scenario that makes the same run as an input of the cluster, and the outcome
+// of that run. If it passes, the scenario expects the recorded failure.
+func (in *Input) Convert(ctx context.Context, input []byte) (*scenario.Scenario, wire.Outcome, error) {
+	s, o, err := in.Target.Info.Scenario(ctx, in.runner, in.Target.Package.Dir, input)
+	if err == nil && o.Fault == wire.OK {
+		s.Expect = in.Recorded.Key
+	}
+	return s, o, err
+}

@@ -1,0 +1,98 @@
+package stored
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Replay is the run of an input that is worth showing, and what other runs have added.
+type Replay struct {
+	wire.Outcome
+	Repeated *campaign.Repeated // if several runs were wanted
+	Verdict  *repro.Verdict     // if the scenario was judged
+
+	Diverged bool // the timeline is of another run: the code is not deterministic
+	Guessed  bool // the scenario was converted from bytes, and nothing says for which aims and machines those were made
+}
+
+// Replay runs the input n times. A scenario is judged with other seeds before it passes, 0 being
+// enough, and so is a cluster's byte input that was stored because it failed.
+func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Replay, error) {
+	if in.IsScenario() && n == 1 {
+		return in.replayScenario(ctx, seeds, timeline)
+	}
+	o, err := in.Trace(ctx, in.Data)
+	if err != nil {
+		return nil, err
+	}
+	r := &Replay{Outcome: o}
+	if n > 1 {
+		all, err := campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, true)
+		if err != nil {
+			return nil, err
+		}
+		if r.Repeated = &all; o.Fault == wire.OK && all.Hits > 0 {
+			r.Outcome = all.First
+		}
+	}
+	_, _, inTestdata := target.InTestdata(filepath.Dir(in.Path), "fuzz")
+	if r.Fault == wire.OK && (in.IsScenario() || in.IsCluster() && (in.InFailure || inTestdata)) {
+		judged, err := in.replayPassed(ctx, seeds, timeline)
+		if err == nil {
+			judged.Repeated = r.Repeated
+		}
+		return judged, err
+	}
+	if len(o.Timeline) == 0 && strings.Count(o.Text, "\n") < 2 {
+		in.Target.Logf("nothing to show of the run (annotate the code, or call ijon.Logf of %s in the fuzz function)", module.Runtime)
+	}
+	if !timeline {
+		r.Timeline = nil
+	}
+	return r, nil
+}
+
+// replayPassed goes on with the scenario of an input that has just passed.
+func (in *Input) replayPassed(ctx context.Context, seeds int, timeline bool) (*Replay, error) {
+	if in.Scenario != nil {
+		in.Target.Logf("that run passes; trying other seeds of %s", quote.ShortPath(in.Scenario.Path))
+		return in.replayScenario(ctx, seeds, timeline)
+	}
+	converted, _, err := in.Convert(ctx, in.Data)
+	if err != nil {
+		return nil, err
+	}
+	converted.Expect = cmp.Or(in.Recorded.Key, converted.Expect)
+	in.Scenario = &target.Scenario{Scenario: converted, Path: in.Path}
+	in.Target.Logf("the input passes; trying its faults with other seeds")
+	r, err := in.replayScenario(ctx, seeds, timeline)
+	if err == nil {
+		r.Guessed = in.Recorded.Key == ""
+	}
+	return r, err
+}
+
+// replayScenario judges the scenario, and makes the run of the verdict again for its timeline.
+func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (*Replay, error) {
+	v, err := in.JudgeScenario(ctx, seeds)
+	if err != nil {
+		return nil, err
+	}
+	r := &Replay{Outcome: v.Outcome, Verdict: v}
+	if !timeline || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
+		return r, nil
+	}
+	traced, err := in.Run(ctx, r.Input, true)
+	r.Timeline = traced.Timeline
+	r.Diverged = traced.Key != r.Key || traced.Played != nil && r.Played != nil && traced.Played.Hash != r.Played.Hash
+	return r, err
+}

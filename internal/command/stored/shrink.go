@@ -1,0 +1,90 @@
+package stored
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"runtime"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// flakyRuns is how often a byte input is run to see whether it is flaky.
+const flakyRuns = 20
+
+// A Watcher follows shrinking. Its functions may be nil.
+type Watcher struct {
+	Better func(repro.Shrunk) // gets each scenario that is better than the one before
+	Status func(repro.Status) // is called after each run of a scenario
+}
+
+// Shrink looks for a smaller input with the same failure, on all cores. When ctx ends, it returns
+// the best so far and no error.
+func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
+	if in.IsScenario() {
+		return in.shrinkScenario(ctx, w)
+	}
+	all, err := campaign.Repeat(ctx, in.runner, in.Data, "", flakyRuns, false)
+	if err != nil {
+		return repro.Shrunk{}, err
+	}
+	if all.Hits == 0 {
+		return repro.Shrunk{}, in.errorf("%s does not fail (in %d runs)", in.Path, flakyRuns)
+	}
+	in.Target.Logf("shrinking %s, which fails in %d of %d runs", quote.Line(all.First.Key), all.Hits, flakyRuns)
+	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Data}
+	smaller, err := campaign.Minimize(ctx, in.runner, f, in.Description, nil, func(size int) { in.Target.Logf("%d left", size) })
+	return repro.Shrunk{Input: smaller}, in.ended(ctx, all.First, f.Text, err)
+}
+
+func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, error) {
+	in.runner.Lanes = runtime.GOMAXPROCS(0)
+	o, err := in.Reseed(ctx)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = in.errorf("the time is over before a run of %s has failed (give a longer -time)", in.Path)
+	}
+	if err != nil {
+		return repro.Shrunk{}, err
+	}
+	s := in.Scenario.Scenario
+	in.Target.Logf("shrinking %s, with seed %d", quote.Line(o.Key), s.Seed)
+	if in.Kind == CampaignScenario { // the result leaves the campaign
+		in.Target.Info.Stamp(s, in.Target.Package.Dir, o)
+	}
+	stamped := func(r repro.Shrunk) repro.Shrunk {
+		c := r.Scenario.Clone()
+		if c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, o.Key), "", ""; o.Played != nil {
+			c.Go, c.Tool = o.Played.Go, campaign.Version()
+		}
+		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text}
+	}
+	if o.Played != nil {
+		s.Machines = o.Played.Machines
+	}
+	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text}).Same()
+	goal := repro.Goal{Same: func(o wire.Outcome) bool { return same(o) && repro.Expected(s, o) }, Lanes: in.runner.Lanes, Status: w.Status}
+	if w.Better != nil {
+		goal.Better = func(r repro.Shrunk) { w.Better(stamped(r)) }
+	}
+	best, err := repro.Shrink(ctx, in.Harness, s.Format(), goal)
+	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
+}
+
+// ended says what the user has to know of the end of shrinking, and returns its error unless that
+// is the end of its time. The failure o has another text now.
+func (in *Input) ended(ctx context.Context, o wire.Outcome, text string, err error) error {
+	if errors.Is(err, context.DeadlineExceeded) {
+		in.Target.Logf("the time is over; the result is the best so far")
+		err = nil
+	} else if ctx.Err() != nil {
+		in.Target.Logf("interrupted; the result is the best so far")
+		err = nil
+	}
+	if o.Fault == wire.Violated && campaign.Reworded(o.Key, o.Text, text) {
+		in.Target.Logf("the message has changed from %q to %q", campaign.Message(o.Key, o.Text), campaign.Message(o.Key, text))
+	}
+	return err
+}

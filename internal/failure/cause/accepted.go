@@ -1,0 +1,104 @@
+package cause
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Accept says that a person has accepted the bug with this cause. To ascribe a run to it by mistake
+// would hide a bug, so that takes more evidence. Call it after [Cause.Detail].
+func (c *Cause) Accept() {
+	c.usual = map[trait.Trait]bool{}
+	for _, r := range c.failing {
+		c.allow(r.whole)
+	}
+	for _, r := range c.passing {
+		c.allow(r)
+	}
+}
+
+// allow notes that all which a run does is no sign of another bug.
+func (c *Cause) allow(r trait.Run) {
+	for t := range r.Traits {
+		c.usual[trait.Trait{Kind: t.Kind, Name: t.Name}] = true
+	}
+}
+
+// wary reports whether c is accepted, and needs no move at a state. Most bugs of a store need a kill, so
+// the moves of such a cause say little about a run that makes them.
+func (c *Cause) wary() bool {
+	return c.usual != nil && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil })
+}
+
+// unusual returns the code of a run that none of some causes has allowed.
+func unusual(causes []*Cause, code []trait.Sighting) []trait.Sighting {
+	return slices.DeleteFunc(code, func(s trait.Sighting) bool {
+		return slices.ContainsFunc(causes, func(c *Cause) bool { return c.usual[s.Trait] })
+	})
+}
+
+// witnesses is how many other seeds of a scenario show whether some code goes with its failure.
+const witnesses = 6
+
+// foreignIn returns the code that goes with the failure of r, and that neither the runs of the accepted
+// causes nor any that pass have run. rest is the scenario of r without what c needs.
+func (c *Cause) foreignIn(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) ([]trait.Sighting, error) {
+	code := unusual(causes, r.whole.Code())
+	for n := -1; n < witnesses && len(code) > 0; n++ {
+		s := rest
+		if n >= 0 {
+			s = withSeed(r.scenario, n)
+		}
+		switch other, err := census(ctx, h, s.Format()); {
+		case err != nil:
+			return nil, err
+		case other == nil:
+		case other.outcome.Fault == wire.OK:
+			c.allow(other.whole)
+			code = unusual(causes, code)
+		case other.outcome.FailsWith(r.outcome.Key): // it fails without the rest of the code
+			code = slices.DeleteFunc(code, func(s trait.Sighting) bool { return !other.ran(s) })
+		}
+	}
+	return code, nil
+}
+
+// Foreign returns the code that all failing runs of c have run and none of its passing ones, and that is
+// not usual for an accepted cause which needs no move at a state. For other causes, and with too few runs, it returns nil.
+func (c *Cause) Foreign(accepted *Cause) []trait.Sighting {
+	if !accepted.wary() || len(c.failing) < leastRuns {
+		return nil
+	}
+	return slices.DeleteFunc(unusual([]*Cause{accepted}, c.failing[0].whole.Code()), func(s trait.Sighting) bool {
+		return slices.ContainsFunc(c.failing, func(r *run) bool { return !r.ran(s) }) ||
+			slices.ContainsFunc(c.passing, func(r trait.Run) bool { _, has := r.Traits[s.Trait]; return has })
+	})
+}
+
+// Reaches reports whether the run of an input has some code in it.
+func Reaches(ctx context.Context, h repro.Runner, input []byte, code trait.Sighting) (bool, error) {
+	r, err := census(ctx, h, input)
+	return r != nil && r.ran(code), err
+}
+
+func (r *run) ran(s trait.Sighting) bool {
+	_, ok := r.whole.Traits[s.Trait]
+	return ok
+}
+
+// Telling returns the piece of some code that says most to a reader: the first line of output, or else the first.
+func Telling(code []trait.Sighting) trait.Sighting {
+	silent := func(s trait.Sighting) int {
+		if s.Kind == trait.Log {
+			return 0
+		}
+		return 1
+	}
+	return slices.MinFunc(code, func(a, b trait.Sighting) int { return cmp.Or(silent(a)-silent(b), cmp.Compare(a.At, b.At)) })
+}

@@ -1,0 +1,124 @@
+package cause
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// mostRemovals is how often Ascribe removes moves from one run. What is left may make others.
+const mostRemovals = 3
+
+// An Ascription says which cause a failing run has. It is empty if the run does not end in order.
+type Ascription struct {
+	Cause *Cause
+
+	// If it has none of the causes:
+	Rest    *scenario.Scenario // still fails; it lacks the moves of the causes, unless it has Foreign code
+	Foreign []trait.Sighting   // it needs the moves of an accepted cause, but that never runs this code
+}
+
+// Ascribe finds which of some causes a run has that fails with a key. They have their [Cause.Detail].
+func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (Ascription, error) {
+	causes = slices.Clone(causes)
+	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
+	var rest *scenario.Scenario
+	for range mostRemovals {
+		r, err := census(ctx, h, input)
+		if r == nil {
+			return Ascription{}, err
+		}
+		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fits(r) })
+		if i < 0 {
+			return Ascription{Rest: r.scenario}, nil
+		}
+		c := causes[i]
+		if len(c.Moves) == 0 {
+			return c.claim(ctx, h, causes, r, without(r.scenario, func(_ int, s scenario.Step) bool { return IsFault(s) }))
+		}
+		rest = c.avoid(r)
+		input = rest.Format()
+		o, err := h.Branch(ctx, input, wire.Shortcut{})
+		if err != nil {
+			return Ascription{}, err
+		}
+		if !o.FailsWith(key) {
+			return c.claim(ctx, h, causes, r, rest)
+		}
+	}
+	return Ascription{Rest: rest}, nil
+}
+
+// claim ascribes a run that needs the moves of c to it, unless c is accepted and the run has foreign code.
+func (c *Cause) claim(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) (Ascription, error) {
+	if !c.wary() {
+		return Ascription{Cause: c}, nil
+	}
+	switch code, err := c.foreignIn(ctx, h, causes, r, rest); {
+	case err != nil:
+		return Ascription{}, err
+	case len(code) > 0:
+		return Ascription{Rest: r.scenario, Foreign: code}, nil
+	}
+	return Ascription{Cause: c}, nil
+}
+
+// MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with a key. If its scenario
+// has never failed with that, the run has to share particular moves and rare traits.
+func (c *Cause) MayExplain(key string) bool {
+	return slices.Contains(c.Keys(), key) || c.general() && c.specific() && len(c.Traits) > 0
+}
+
+// Explains notes that c is the cause of a run that fails with a key.
+func (c *Cause) Explains(key string) {
+	if key != c.Key {
+		c.Others[key] = max(c.Others[key], 1)
+	}
+}
+
+// specificity is the greater the fewer runs make the moves of a cause by chance.
+func (c *Cause) specificity() int {
+	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })
+}
+
+// fits reports whether a run makes the moves of c at their states, and has its settings and most of
+// its rare traits. A census that has changed the run so that it passes says nothing on traits.
+func (c *Cause) fits(r *run) bool {
+	return c.general() && !c.unlike(r) && hasSettings(r.scenario, c.Settings) && c.madeIn(r) &&
+		(len(c.Traits) == 0 || r.outcome.Fault == wire.OK || most(c.Traits, r.has))
+}
+
+func (c *Cause) madeIn(r *run) bool {
+	return inOrder(c.Moves, len(r.actions), func(m Move, i int) bool { return r.mayMake(m, r.actions[i]) })
+}
+
+// NamedBy reports whether the steps of a scenario wait for the states of c, and make its moves there. It is
+// false for a cause without states.
+func (c *Cause) NamedBy(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil }) &&
+		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool { return m.namedBy(s.Steps[i]) })
+}
+
+// avoid returns the scenario of a run without that move of c which the fewest of its steps make, also after
+// its failure: they would only repeat it. The other steps stay, as another cause may need them.
+func (c *Cause) avoid(r *run) *scenario.Scenario {
+	var rarest Move
+	var fewest []int
+	for i, m := range c.Moves {
+		var steps []int
+		for _, a := range r.actions {
+			if r.mayMake(m, a) {
+				steps = append(steps, a.step)
+			}
+		}
+		if i == 0 || len(steps) < len(fewest) {
+			rarest, fewest = m, steps
+		}
+	}
+	return without(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
+}

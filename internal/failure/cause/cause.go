@@ -1,0 +1,343 @@
+package cause
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Cause is what one failing scenario needs. A bug has a Cause for each way to it.
+type Cause struct {
+	Key      string
+	Scenario *scenario.Scenario // as it was studied
+	*Study
+
+	Moves    []Move // in order
+	Settings scenario.Choices
+	NoFault  bool           // it fails without any
+	Traits   []trait.Shared // the rare ones, after Detail
+
+	same    func(wire.Outcome) bool
+	seeds   int
+	failing []*run
+	passing []trait.Run
+	usual   map[trait.Trait]bool // after Accept: what its own runs and passing ones do
+}
+
+// Known reports whether any need of the failure is known, or that it needs no fault.
+func (c *Cause) Known() bool { return len(c.Moves) > 0 || c.NoFault }
+
+// general reports whether the needs are known so well that another run can be seen to meet them.
+func (c *Cause) general() bool {
+	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.timed })
+}
+
+// The words of a cause. Scenarios store them, and needsIn reads them.
+const (
+	thenWords  = ", then "
+	atTimes    = " at certain times"
+	noFault    = "no fault"
+	andNoFault = ", and " + noFault
+	withWords  = "; with "
+)
+
+// String returns what the failure needs, in words.
+func (c *Cause) String() string {
+	var moves []string
+	for _, m := range c.Moves {
+		moves = append(moves, m.String())
+	}
+	text := strings.Join(moves, thenWords)
+	switch {
+	case !c.Known():
+		text = "not known"
+	case c.NoFault && text == "":
+		text = noFault
+	case c.NoFault:
+		text += andNoFault
+	}
+	if len(c.Settings) > 0 {
+		text += withWords + c.Settings.String()
+	}
+	return text
+}
+
+// Keys returns those with which the scenario has failed, its own first.
+func (c *Cause) Keys() []string {
+	keys := []string{c.Key}
+	for key := range c.Others {
+		if key != c.Key {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys[1:])
+	return keys
+}
+
+// The seeds of a study. Few are enough if nearly all fail.
+const (
+	fewSeeds  = 8
+	manySeeds = 24
+	mostSeeds = 72 // for a short scenario, if a step seems to be needed
+	fewSteps  = 4
+)
+
+func seedsFor(s *scenario.Scenario) int {
+	if s.Seeds > 0 && 10*s.Fails >= 9*s.Seeds {
+		return fewSeeds
+	}
+	return manySeeds
+}
+
+// seemsNeeded reports whether only failing runs are lacking to show that a step is needed.
+func seemsNeeded(n Need) bool {
+	return n.Step >= 0 && n.With.Hits > 0 && n.without.any.Hits == 0 && !n.Needed
+}
+
+// Of returns the cause of a scenario that fails with a key. same reports whether a run has the failure.
+// The needs of a scenario with more than [MostSteps] steps are not known. With an error, Of returns what is known by then.
+func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
+	return of(ctx, h, s, key, same, mostSeeds)
+}
+
+// Briefly is [Of] with a quarter of the runs for a rare failure, whose cause it finds less often.
+func Briefly(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
+	return of(ctx, h, s, key, same, manySeeds)
+}
+
+func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool, most int) (*Cause, error) {
+	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: [][]byte{s.Format()}}, same: same, seeds: seedsFor(s)}
+	if count(s.Steps, acts) > MostSteps {
+		return c, nil
+	}
+	study, err := c.measurement(ctx, h).study(Acting(s))
+	if err == nil && c.seeds < most && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
+		c.seeds = most
+		study, err = c.measurement(ctx, h).study(Acting(s))
+	}
+	if err != nil {
+		return c, err
+	}
+	c.Study = study
+	c.NoFault = !slices.ContainsFunc(s.Steps, IsFault) || 2*c.Faultless.Hits >= max(c.Rate.Hits, 1) && !c.NeedsFaults(s)
+	for _, n := range c.Needs {
+		switch {
+		case !n.Needed:
+		case n.Step < 0:
+			c.Settings = append(c.Settings, n.Setting)
+		case s.Steps[n.Step].Verb != scenario.Heal && s.Steps[n.Step].Verb != scenario.Start: // a duration does the same
+			c.Moves = append(c.Moves, neededMove(s.Steps[n.Step], n))
+		}
+	}
+	m := c.measurement(ctx, h)
+	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless()} {
+		if m.err != nil {
+			return c, m.err
+		}
+		if simpler == nil {
+			continue
+		}
+		switch other, err := of(ctx, h, simpler, key, same, most); {
+		case err != nil:
+			return c, err
+		case other.Known():
+			other.inherit(c)
+			return other, nil
+		}
+	}
+	if err := c.shift(ctx, h); err != nil {
+		return c, err
+	}
+	return c, c.preferKills(ctx, h)
+}
+
+func (c *Cause) measurement(ctx context.Context, r repro.Runner) *measurement {
+	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+	m.pooled, m.timeout = true, c.timeout
+	return m
+}
+
+// inherit takes the other keys of the cause that c has simplified, and its failing runs if c has too few.
+func (c *Cause) inherit(from *Cause) {
+	for key, n := range from.Others {
+		c.Others[key] = max(c.Others[key], n)
+	}
+	if len(c.Failing) < leastRuns {
+		c.Failing = append(c.Failing, from.Failing...)
+	}
+}
+
+// withoutHold looks for a delay or pause that only holds a machine at a state until the next move comes. It
+// returns the scenario with that move in its place, or nil.
+func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
+	for i := 1; i < len(c.Moves); i++ {
+		hold, next := c.Moves[i-1], c.Moves[i]
+		if hold.Verb != scenario.Delay && hold.Verb != scenario.Pause || hold.When == nil || next.When != nil || next.Verb == scenario.Delay {
+			continue
+		}
+		if direct := next.need.advanced(c.Scenario, hold.need); m.keeps(hold.need, direct) {
+			return direct
+		}
+	}
+	return nil
+}
+
+// withoutNeedless returns the scenario without the faults that it does not need, if a move seems not to
+// need its state, or else nil. Such a fault may make the state last, as by keeping the clients away.
+func (c *Cause) withoutNeedless() *scenario.Scenario {
+	needless := func(i int, s scenario.Step) bool {
+		return IsFault(s) && !c.NeedsStep(i)
+	}
+	rest := without(c.Scenario, needless)
+	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
+		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
+		return nil
+	}
+	return rest
+}
+
+func neededMove(s scenario.Step, n Need) Move {
+	m := moveOf(s)
+	if m.need = n; n.AtState {
+		m.When = &scenario.Trigger{State: s.When.State, Becomes: s.When.Becomes, Nth: 1}
+		m.Delay, m.Within = s.Delay, leastAway
+	} else {
+		m.timed = n.Near || s.When.Window()
+	}
+	return m
+}
+
+// preferKills makes each crash a kill, unless the failure is clearly less frequent then. The runs with the
+// kill become the failing ones: they lack what only the other crash does.
+func (c *Cause) preferKills(ctx context.Context, r repro.Runner) error {
+	s := c.Scenario
+	for i, move := range c.Moves {
+		if !move.isCrash() || move.Verb == scenario.Kill {
+			continue
+		}
+		m, weaker := c.measurement(ctx, r), move.need.killing(s)
+		if m.keeps(move.need, weaker) {
+			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
+		}
+		if m.err != nil {
+			return m.err
+		}
+	}
+	return nil
+}
+
+// How many runs of a cause are compared with others.
+const (
+	failingRuns = 5
+	passingRuns = 8
+)
+
+// Detail finds what [Compare] and [Ascribe] need to know of a cause.
+func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
+	for i := range c.Moves {
+		if err := c.narrow(ctx, h, &c.Moves[i]); err != nil {
+			return err
+		}
+	}
+	for _, input := range spread(c.Failing, failingRuns) {
+		r, err := census(ctx, h, input)
+		if err != nil {
+			return err
+		}
+		if r != nil && c.same(r.outcome) { // recording may have changed the run
+			c.failing = append(c.failing, r)
+		}
+	}
+	for _, input := range spread(c.Passing, passingRuns) {
+		r, err := census(ctx, h, input)
+		if err != nil {
+			return err
+		}
+		if r != nil && r.outcome.Fault == wire.OK {
+			c.passing = append(c.passing, r.Run)
+		}
+	}
+	c.Traits = c.rare(c.passing)
+	return nil
+}
+
+// shift finds whether the instant of the first move matters. The later ones count from it.
+func (c *Cause) shift(ctx context.Context, r repro.Runner) error {
+	if len(c.Moves) == 0 || c.Moves[0].timed {
+		return nil
+	}
+	move := &c.Moves[0]
+	if step := c.Scenario.Steps[move.need.Step]; step.When != nil || step.Verb == scenario.Join {
+		return nil
+	}
+	m := c.measurement(ctx, r)
+	move.timed = m.lowers(m.elsewhere(move.need), move.need)
+	return m.err
+}
+
+// windows are the delays that narrow tries.
+var windows = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
+
+// narrow finds how soon after its state a move has to come.
+func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
+	if move.When == nil {
+		return nil
+	}
+	m := c.measurement(ctx, r)
+	for _, late := range windows {
+		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, late)), move.need) {
+			break
+		}
+		move.Within = late
+	}
+	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, -move.Delay)), move.need) {
+		move.Delay, move.Within = 0, move.Delay+move.Within
+	}
+	return m.err
+}
+
+// spread returns up to n inputs, evenly from the first on.
+func spread(inputs [][]byte, n int) (some [][]byte) {
+	n = min(n, len(inputs))
+	for i := range n {
+		some = append(some, inputs[i*len(inputs)/n])
+	}
+	return some
+}
+
+// leastRuns is how many failing and passing runs it takes to call a trait rare.
+const leastRuns = 3
+
+// rare returns the traits that the failing runs share and three in four of some passing ones lack. Where a crash has
+// interrupted a goroutine is left out: the states of moves say that.
+func (c *Cause) rare(passing []trait.Run) []trait.Shared {
+	if len(c.failing) < leastRuns || len(passing) < leastRuns {
+		return nil
+	}
+	var failing []trait.Run
+	for _, r := range c.failing {
+		failing = append(failing, r.Run)
+	}
+	return slices.DeleteFunc(trait.Contrast(failing, passing), func(t trait.Shared) bool {
+		return t.Kind == trait.Stack || 4*t.Passing > t.OfPassing
+	})
+}
+
+// Better reports whether the scenario of c is clearly better than that of another way to the same bug:
+// it fails more often and is hardly longer, or has at most half the steps and fails as often. It must
+// not say less of the cause.
+func (c *Cause) Better(than *Cause) bool {
+	steps, before := len(c.Scenario.Steps), len(than.Scenario.Steps)
+	if than.Known() && !c.Known() || than.general() && !c.general() {
+		return false
+	}
+	return c.Known() && !than.Known() && steps <= before ||
+		clearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
+		steps < before && 2*steps <= before && c.Rate.Hits*than.Rate.Runs >= than.Rate.Hits*c.Rate.Runs
+}

@@ -1,0 +1,38 @@
+package cause
+
+import (
+	"math"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+)
+
+// clearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives
+// so large a difference a probability below 5 %.
+func clearlyBelow(low, high repro.Rate) bool {
+	if low.Runs == 0 || high.Hits == 0 || 3*low.Hits*high.Runs > high.Hits*low.Runs {
+		return false
+	}
+	hits, p := low.Hits+high.Hits, 0.0
+	for k := max(0, hits-high.Runs); k <= low.Hits; k++ {
+		p += math.Exp(logChoose(low.Runs, k) + logChoose(high.Runs, hits-k) - logChoose(low.Runs+high.Runs, hits))
+	}
+	return p < 0.049 // 3 of 3 against 0 of 3 is 0.05, but for rounding
+}
+
+// logChoose returns the logarithm of a binomial coefficient.
+func logChoose(n, k int) float64 { return logFactorial(n) - logFactorial(k) - logFactorial(n-k) }
+
+func logFactorial(n int) float64 {
+	l, _ := math.Lgamma(float64(n + 1))
+	return l
+}
+
+// A tally counts the runs of a series that have the failure, and those that fail in any way.
+type tally struct{ own, any repro.Rate }
+
+// below reports whether the failure is clearly less frequent in one tally. With pooled, the other failures
+// may make that significant: one bug often fails several checks, and some of them seldom.
+func (t tally) below(high tally, pooled bool) bool {
+	return clearlyBelow(t.own, high.own) ||
+		pooled && clearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
+}

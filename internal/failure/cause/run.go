@@ -1,0 +1,144 @@
+package cause
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A run is what a census says of one.
+type run struct {
+	trait.Run           // without the last moments before a violation
+	whole     trait.Run // with them
+	outcome   wire.Outcome
+	scenario  *scenario.Scenario
+	actions   []action // in order of time
+}
+
+// An action is a step that has had an effect.
+type action struct {
+	step int
+	at   time.Duration
+}
+
+// lastMoments is the time before a violation in which traits are its consequences.
+const lastMoments = 5 * time.Millisecond
+
+// census runs an input for its record. It returns nil for a run that has not ended in order.
+func census(ctx context.Context, r repro.Runner, input []byte) (*run, error) {
+	o, err := r.Census(ctx, input)
+	if err != nil || o.Played == nil || o.Played.Scenario == "" {
+		return nil, err
+	}
+	s, err := scenario.Parse([]byte(o.Played.Scenario))
+	if err != nil {
+		return nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	}
+	c := &run{Run: trait.Of(o), outcome: o, scenario: s}
+	c.whole = c.Run
+	if end := time.Duration(o.Played.Digest.Length); o.Fault != wire.OK {
+		c.Traits = maps.Clone(c.Traits)
+		maps.DeleteFunc(c.Traits, func(_ trait.Trait, s trait.Sighting) bool { return s.At > end-lastMoments })
+	}
+	for _, rec := range o.Played.Records {
+		if rec.Kind != wire.Acted && rec.Kind != wire.Struck || rec.Step < 0 || rec.Step >= len(s.Steps) {
+			continue
+		}
+		switch step := s.Steps[rec.Step]; {
+		case rec.Kind == wire.Struck:
+			c.actions = append(c.actions, action{rec.Step, rec.At + step.Delay})
+		case acts(step) && !step.When.Window() && !slices.ContainsFunc(o.Played.Idle, func(i wire.Idle) bool { return i.Step == rec.Step }):
+			c.actions = append(c.actions, action{rec.Step, rec.At})
+		}
+	}
+	return c, nil
+}
+
+// hotVisits is how many visits of a state a census has recorded at least when it leaves out the rest.
+const hotVisits = 100
+
+// at reports whether an action comes at the state of a move. If not, unknown reports whether the
+// state is so frequent that the census has left out its visits.
+func (r *run) at(m Move, a action) (is, unknown bool) {
+	step := r.scenario.Steps[a.step]
+	if m.When == nil || m.awaitedBy(step) {
+		return true, false
+	}
+	visits := 0
+	for _, rec := range r.outcome.Played.Records {
+		if rec.At > a.at {
+			break
+		}
+		switch {
+		case !m.visitedIn(rec):
+		case rec.Kind == wire.Capped:
+			unknown = unknown || visits >= hotVisits
+		case m.inTime(a.at-rec.At) || m.inTime(a.at-rec.At-r.held(m, rec.At, a)):
+			return true, false
+		default:
+			visits++
+		}
+	}
+	return false, unknown
+}
+
+// held returns for how long, between some time and an action, other steps have stopped a goroutine, a
+// machine or an fsync. The state of a move lasts so much longer. One that lasts for tens of milliseconds
+// may end with the next request, so for that the time counts too in which the clients are cut off.
+func (r *run) held(m Move, since time.Duration, until action) (all time.Duration) {
+	for _, a := range r.actions {
+		step := r.scenario.Steps[a.step]
+		lasts := step.For
+		if lasts < 0 {
+			lasts = until.at
+		}
+		overlap := func(lasts time.Duration) time.Duration { return max(0, min(a.at+lasts, until.at)-max(a.at, since)) }
+		switch {
+		case a == until:
+		case step.Verb == scenario.Delay:
+			all += overlap(step.By)
+		case step.Verb == scenario.Pause, m.Within >= windows[0] && cutsClients(step):
+			all += overlap(lasts)
+		case step.Verb == scenario.SlowDisk:
+			all += min(overlap(lasts), 2*step.By) // a file and its directory
+		}
+	}
+	return min(all, until.at-since)
+}
+
+func cutsClients(s scenario.Step) bool {
+	return (s.Verb == scenario.Partition || s.Verb == scenario.Block) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), scenario.Clients)
+}
+
+// mayMake reports whether an action makes a move, for all that the census knows.
+func (r *run) mayMake(m Move, a action) bool {
+	if !m.madeBy(moveOf(r.scenario.Steps[a.step])) {
+		return false
+	}
+	is, unknown := r.at(m, a)
+	return is || unknown
+}
+
+// most reports whether more than half of some elements satisfy f.
+func most[T any](all []T, f func(T) bool) bool { return 2*count(all, f) > len(all) }
+
+func count[T any](all []T, f func(T) bool) (n int) {
+	for _, v := range all {
+		if f(v) {
+			n++
+		}
+	}
+	return n
+}
+
+func (r *run) has(t trait.Shared) bool {
+	_, ok := r.Traits[t.Trait]
+	return ok
+}

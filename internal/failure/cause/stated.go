@@ -1,0 +1,56 @@
+package cause
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Stated returns what a scenario says that its failure needs, in the words of [Cause.String]: its line
+// "cause", or else its faults. It returns "" for a run that has not been shrunk, most of whose steps are needless.
+func Stated(s *scenario.Scenario) string {
+	if s.Cause != "" || repro.Drawn(s) || count(s.Steps, acts) > MostSteps {
+		return s.Cause
+	}
+	var moves []string
+	for _, step := range s.Steps {
+		if !IsFault(step) || step.Verb == scenario.Heal || step.Verb == scenario.Start {
+			continue
+		}
+		m := moveOf(step)
+		if triggered(step) {
+			m.When = &scenario.Trigger{State: step.When.State, Becomes: step.When.Becomes, Nth: 1}
+		}
+		moves = append(moves, m.String())
+	}
+	return strings.Join(moves, thenWords)
+}
+
+// NeedsLessThan reports whether c is known to do without a kind of move, a state or a setting of another
+// cause, which is given in words. A scenario that fails with less than before may do so by another bug.
+func (c *Cause) NeedsLessThan(stated string) bool {
+	has := needsIn(c.String())
+	return c.Known() && slices.ContainsFunc(needsIn(stated), func(need string) bool { return !slices.Contains(has, need) })
+}
+
+// needsIn lists the kinds of move in the words of a cause, those of them that have a state or a time, and
+// the settings. It leaves out which state, since that is renamed with the code.
+func needsIn(text string) (needs []string) {
+	moves, settings, ok := strings.Cut(text, withWords)
+	if ok {
+		needs = strings.Split(settings, ", ")
+	}
+	for move := range strings.SplitSeq(strings.TrimSuffix(moves, andNoFault), thenWords) {
+		if move == "" || move == noFault {
+			continue
+		}
+		kind, _, atState := strings.Cut(move, " when ")
+		kind, timed := strings.CutSuffix(kind, atTimes)
+		if needs = append(needs, kind); atState || timed {
+			needs = append(needs, kind+atTimes)
+		}
+	}
+	return needs
+}

@@ -1,0 +1,114 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// The kinds of line that no run records.
+const (
+	FindingLine wire.RecordKind = "finding" // a trait of failing runs, or what a machine did last
+	ValueLine   wire.RecordKind = "value"   // an event in the life of a value
+)
+
+// Evidence is a list of findings on one question, in order of time.
+type Evidence struct {
+	Title    string
+	Findings []*Finding
+	Notes    []string // sentences
+}
+
+// A Finding is something that has happened in a run, and bears on its failure.
+type Finding struct {
+	Kind          wire.RecordKind // of its line; "" if it only stands for others
+	At            time.Duration
+	Machine, Text string
+	Value         string       // that the text calls "it"
+	Stack         []wire.Frame // innermost first
+	Lead          bool         // it is the likeliest cause, or decides the fate of a value
+
+	Failing, Passing repro.Rate // the runs that have it, if they were compared
+
+	rank    rank // as a key line
+	foreign bool // its time is of a run that is not nearly the same, so it gets no line of its own
+}
+
+// Evidence returns what failing runs share, the lives of values, and what machines did before the
+// needed faults.
+func (r *Report) Evidence() (all []Evidence) {
+	if len(r.Shared) > 0 {
+		e := r.comparison(fmt.Sprintf("What %s share, and passing ones lack", plural.Of(r.Failing, "failing run")))
+		for _, s := range r.Shared {
+			rank := sharedRank
+			if s.Likeliest {
+				rank = causeRank
+			}
+			f := r.finding(s.Sighting, rank)
+			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
+			f.Lead = s.Likeliest
+			e.Findings = append(e.Findings, f)
+		}
+		all = append(all, e)
+	}
+	for i := range r.Lives {
+		all = append(all, r.evidenceOf(&r.Lives[i]))
+	}
+	for _, m := range r.Moments {
+		e := r.comparison(fmt.Sprintf("The last that %s did before it ended", m.Machine))
+		if m.Step >= 0 {
+			e.Title = fmt.Sprintf("The last that %s did before event %d", m.Machine, m.Step)
+		}
+		for _, s := range m.Last {
+			e.Findings = append(e.Findings, r.finding(s, contextRank))
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+func (r *Report) evidenceOf(l *life.Life) Evidence {
+	e := Evidence{Title: l.Title(), Notes: slices.Concat([]string{l.Conclusion}, l.Doubts)}
+	for _, event := range l.Events {
+		f := &Finding{Kind: ValueLine, At: event.At, Machine: event.Machine, Value: l.Value, Stack: event.Callers, Lead: event.Decisive, rank: contextRank, foreign: r.OtherLives}
+		event.Callers = nil
+		f.Text = event.Line()
+		switch {
+		case event.Kind == life.Omitted:
+			f.Kind, f.Text = "", event.Text
+		case event.Decisive:
+			f.rank = causeRank
+		case slices.Contains(telling, event.Kind):
+			f.rank = sharedRank
+		}
+		e.Findings = append(e.Findings, f)
+	}
+	return e
+}
+
+// telling are the events of a value that matter more than its way through the network.
+var telling = []life.Kind{life.Written, life.Synced, life.Destroyed, life.Restored, life.Dropped}
+
+func (r *Report) comparison(title string) Evidence {
+	e := Evidence{Title: title}
+	if r.NearRun {
+		e.Notes = []string{"Times are approximate: recording visits changes the run."}
+	} else if r.OtherRun {
+		e.Notes = []string{"These times are of another failing run: recording its visits changes this one. Links lead to the same line in this one, or else to the same time."}
+	}
+	return e
+}
+
+func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
+	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers, rank: rank, foreign: r.OtherRun && !r.NearRun}
+	if s.Func != "" {
+		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
+	}
+	return f
+}

@@ -1,0 +1,60 @@
+package explain
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// follow adds the lives of the values that the failure of a cluster is about, and its cycle. They
+// come from a further run, which should be the same as the failing one.
+func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outcome) error {
+	if failing.Oracle == wire.ExitCheck { // no check has looked at values
+		return nil
+	}
+	o, err := in.Journal(ctx)
+	if err != nil {
+		return err
+	}
+	if !o.FailsWith(failing.Key) || o.Played == nil {
+		r.Summary = append(r.Summary, "No value can be followed: a run that records its messages and files does not fail like this one.")
+		return nil
+	}
+	r.Lives = life.Of(o.Played.Journal)
+	other := failing.Played == nil || o.Played.Hash != failing.Played.Hash
+	if j := o.Played.Journal; j != nil && j.Cycle != nil {
+		r.Cycle, r.OtherCycle = j.Cycle, other && o.Text != failing.Text
+	}
+	if r.OtherLives = len(r.Lives) > 0 && other; r.OtherLives {
+		r.Lives[0].Doubts = append(r.Lives[0].Doubts, "Values and times are of another failing run: recording messages and files changes this one.")
+	}
+	return nil
+}
+
+func (r *Report) writeLives(b *strings.Builder) {
+	for _, l := range r.Lives {
+		fmt.Fprintf(b, "%s:\n\n", quote.Line(l.Title()))
+		if writeEvents(b, l.Events); len(l.Events) > 0 {
+			b.WriteString("\n")
+		}
+		for _, doubt := range l.Doubts {
+			b.WriteString(quote.Line(doubt) + "\n")
+		}
+		b.WriteString(quote.Line(l.Conclusion) + "\n\n")
+	}
+}
+
+func writeEvents(b *strings.Builder, events []life.Event) {
+	for _, e := range events {
+		if e.Kind == life.Omitted {
+			fmt.Fprintf(b, "%13s%s\n", "", e.Text)
+		} else {
+			fmt.Fprintf(b, "%12.6f %s| %s\n", e.At.Seconds(), e.Machine, quote.Line(e.Line()))
+		}
+	}
+}

@@ -1,0 +1,215 @@
+package explain
+
+import (
+	"context"
+	"crypto/sha256"
+	"debug/buildinfo"
+	"fmt"
+	"path"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// An Origin is what another person needs to make the same run.
+type Origin struct {
+	Versions     []Version // of the modules under test, of Go and of ijongo
+	Dependencies []Version // the other modules
+	Replay       Replay
+
+	paths localPaths
+}
+
+// A Version is that of a module or a tool.
+type Version struct{ Name, Version string }
+
+// A Replay says how the failure is reproduced on another machine.
+type Replay struct {
+	Test     string             // the harness
+	Package  string             // that has it
+	Files    []string           // its tests and sidecars
+	Checkout *revision.Checkout // of its directory, or nil
+	Local    []string           // the modules of the user's that its commit does not have as they were built
+
+	File, Input string   // the name of a file, relative to that directory, and its text
+	Scenario    bool     // that is one
+	Commands    []string // for a shell there
+}
+
+// Needs returns sentences on the harness, and where it is. Code quotes the names in them.
+func (r *Replay) Needs(code func(string) string) string {
+	const mostFiles = 8
+	var files []string
+	for _, name := range r.Files[:min(len(r.Files), mostFiles)] {
+		files = append(files, code(name))
+	}
+	if len(r.Files) > mostFiles {
+		files = append(files, "…")
+	}
+	text := fmt.Sprintf("It needs the harness %s of the package %s", code(r.Test), code(r.Package))
+	if len(files) > 0 {
+		text += " (" + strings.Join(files, ", ") + ")"
+	}
+	const ask = " Ask for its module if that is not attached."
+	c := r.Checkout
+	if c == nil {
+		return text + ", which is in no git repository." + ask
+	}
+	where := "at the top"
+	if c.Dir != "" {
+		where = "in the directory " + code(c.Dir)
+	}
+	switch {
+	case len(r.Local) > 0 && !c.Dirty:
+		return fmt.Sprintf("%s. That is %s of its repository, at the commit %s, which does not have %s as it was built.%s", text, where, code(c.Commit), code(r.Local[0]), ask)
+	case c.Dirty:
+		return fmt.Sprintf("%s. That is %s of its repository, with changes since the commit %s.%s", text, where, code(c.Commit), ask)
+	case c.Remote == "":
+		return fmt.Sprintf("%s. That is %s of its repository, at the commit %s, which may not be published.%s", text, where, code(c.Commit), ask)
+	}
+	return text + ". These commands lead to it:"
+}
+
+// Clone returns the commands that lead to the harness's directory, or nil if it is not known to be published.
+func (r *Replay) Clone() []string {
+	c := r.Checkout
+	if c == nil || c.Dirty || c.Remote == "" || len(r.Local) > 0 {
+		return nil
+	}
+	return []string{quote.Shell("git", "clone", c.Remote, "harness"), quote.Shell("git", "-C", "harness", "checkout", c.Commit), quote.Shell("cd", path.Join("harness", c.Dir))}
+}
+
+// results are the files that a search and its reader leave in a checkout.
+var results = []string{".ijongo/**", "*" + campaign.ScenarioExt, "testdata/fuzz/**", "*.html", "*.md"}
+
+func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o Origin, err error) {
+	modules, err := in.Target.Modules(ctx, in.Binary)
+	if err != nil {
+		return o, err
+	}
+	if o.Replay, err = harnessOf(ctx, in.Target); err != nil {
+		return o, err
+	}
+	if err := o.addModules(ctx, modules); err != nil {
+		return o, err
+	}
+	built, err := buildinfo.ReadFile(in.Binary.Path)
+	if err != nil {
+		return o, err
+	}
+	o.Versions = append(o.Versions, Version{"Go", built.GoVersion + " " + runtime.GOOS + "/" + runtime.GOARCH}, Version{"ijongo", tool})
+	if o.paths, err = pathsOf(ctx, in.Target, modules); err != nil {
+		return o, err
+	}
+	if r.Scenario != nil {
+		r.replayScenario(in.Target, &o)
+	} else {
+		replayBytes(in, &o.Replay)
+	}
+	o.Replay.Commands = slices.Insert(o.Replay.Commands, 0, install(tool))
+	return o, nil
+}
+
+func (o *Origin) addModules(ctx context.Context, modules []*target.Module) error {
+	if len(modules) == 0 {
+		o.Versions = append(o.Versions, Version{"modules", "(a bundle does not record them)"})
+	}
+	for _, m := range modules {
+		version, err := versionOf(ctx, m)
+		if err != nil {
+			return err
+		}
+		list := &o.Dependencies
+		if m.Tested {
+			list = &o.Versions
+		}
+		*list = append(*list, Version{m.Path, version})
+		if c := o.Replay.Checkout; c != nil && m.Local() && version != c.Commit {
+			o.Replay.Local = append(o.Replay.Local, m.Path)
+		}
+	}
+	return nil
+}
+
+// versionOf returns the version of a module, or of a local one its commit.
+func versionOf(ctx context.Context, m *target.Module) (string, error) {
+	switch {
+	case m.Local():
+	case m.Replace == nil:
+		return m.Version, nil
+	case m.Replace.Path == m.Path:
+		return m.Replace.Version, nil
+	default:
+		return "=> " + m.Replace.Path + " " + m.Replace.Version, nil
+	}
+	switch c, err := revision.Describe(ctx, m.Dir, results...); {
+	case c == nil:
+		return "(local, without a commit)", err
+	case c.Dirty:
+		return c.Commit + "+dirty", err
+	default:
+		return c.Commit, err
+	}
+}
+
+// install returns the command that installs a version of ijongo, or the latest if that is of a work tree.
+func install(version string) string {
+	if strings.ContainsAny(version, "+( ") {
+		version = "latest"
+	}
+	return quote.Shell("go", "install", "github.com/ijongo/ijongo/cmd/ijongo@"+version)
+}
+
+func harnessOf(ctx context.Context, t *target.Target) (r Replay, err error) {
+	r = Replay{Test: t.Name, Package: t.Package.ImportPath, Files: slices.Concat(t.Package.TestGoFiles, t.Package.XTestGoFiles)}
+	sidecars, err := filepath.Glob(filepath.Join(quote.Glob(t.Package.Dir), "*.ijon"))
+	if err != nil {
+		return r, err
+	}
+	for _, name := range sidecars {
+		r.Files = append(r.Files, filepath.Base(name))
+	}
+	r.Checkout, err = revision.Describe(ctx, t.Package.Dir, results...)
+	return r, err
+}
+
+// replayScenario sets the scenario of the run, with the settings of its build.
+func (r *Report) replayScenario(t *target.Target, o *Origin) {
+	s := r.Scenario.Clone()
+	s.Run = 0 // may be that of another seed
+	t.Info.Stamp(s, t.Package.Dir, wire.Outcome{})
+	s.Expect = o.paths.before(r.Key) // a part will do
+	o.Replay.File, o.Replay.Input, o.Replay.Scenario = "failure"+campaign.ScenarioExt, string(s.Format()), true
+	o.Replay.Commands = []string{quote.Shell("ijongo", "replay", o.Replay.File)}
+}
+
+// replayBytes sets the input as go test stores it. Such a file has no settings, so the command has them.
+func replayBytes(in *stored.Input, r *Replay) {
+	info := &in.Target.Info
+	r.Input = string(args.Signature(in.Args).GoFile(in.Data))
+	r.File = path.Join("testdata/fuzz", in.Target.Name, fmt.Sprintf("%.8x", sha256.Sum256([]byte(r.Input))))
+	words := []string{"ijongo", "replay"}
+	for _, version := range info.With {
+		words = append(words, "-with", version)
+	}
+	for _, function := range info.Aims {
+		words = append(words, "-aim", function)
+	}
+	if info.Passes != "" {
+		words = append(words, "-known", info.Passes)
+	}
+	env := slices.Clone(info.Env)
+	if info.Tags != "" {
+		env = append(env, "GOFLAGS=-tags="+strings.Join(strings.Fields(info.Tags), ","))
+	}
+	r.Commands = []string{strings.TrimSpace(quote.Assignments(env...) + " " + quote.Shell(append(words, r.File)...))}
+}

@@ -1,0 +1,138 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Report is one failing run, and what other runs say of it.
+type Report struct {
+	Test      string // the fuzz function
+	Key, Text string // of the failure
+
+	// Of a cluster:
+	Scenario *scenario.Scenario // that makes the failing run
+	Bytes    bool               // the input is a schedule, from which Scenario was converted
+	Summary  []string           // sentences on what the failure needs, and on its likeliest cause
+	Study    *cause.Study       // nil if the run has ended its executor
+
+	Shared           []trait.Shared // what failing runs have and the nearest passing ones lack, in order of time
+	Failing, Passing int            // runs that were compared
+	Alike            bool           // most of the failing ones have one seed, and differ only from some step on
+	Moments          []trait.Moment // of the faults that the failure needs
+	OtherRun         bool           // the times in Shared and Moments are not those of Records
+	NearRun          bool           // but they are of the same seed, with steps that act at nearly the same times
+
+	Lives      []life.Life // of the values that a check misses or sees twice
+	OtherLives bool        // their times are not those of Records
+
+	Cycle      *wire.Cycle // of transactions, if the failure is one
+	OtherCycle bool        // it is not of the run that Text and Records are of
+
+	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
+	// a scenario differ in the seeds of its later steps. An input without events has none.
+	Chances []int
+	Runs    int
+
+	Events int // of a schedule, or steps of a scenario
+	Spare  int // events of a schedule that can be left out; -1 if that is not known
+
+	Records  []wire.Record // of a cluster's run
+	Timeline []string
+
+	Details // only after [Report.AddDetails]
+}
+
+// Options bound the work of [Of].
+type Options struct {
+	Runs int // for each rate; 0 is [repro.Others]
+
+	Progress func(doing string, runs int) // is called after each run; may be nil
+}
+
+// ErrPasses is the error of [Of] for an input that does not fail.
+var ErrPasses = errors.New("the input does not fail")
+
+// Of explains the failure of an input. A scenario gets a seed with which it fails.
+func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
+	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1}
+	runs := &counter{Runner: in.Runner, report: opt.Progress, doing: "looking for a seed that fails"}
+	in.Runner = runs
+	defer func() { in.Runner = runs.Runner }()
+	if in.IsScenario() {
+		if _, err := in.Reseed(ctx); err != nil {
+			return nil, err
+		}
+		r.Scenario = in.Scenario.Scenario
+	}
+	o, err := in.Trace(ctx, in.Data)
+	if err != nil {
+		return nil, err
+	}
+	if o.Fault == wire.OK {
+		return nil, ErrPasses
+	}
+	r.Key, r.Text, r.Records, r.Timeline = o.Key, o.Text, o.Records(), o.Timeline
+	if o.Fault == wire.Hang { // each other run would take as long as the timeout
+		return r, nil
+	}
+	if opt.Runs == 0 && r.Scenario != nil && isLong(r.Scenario) {
+		r.Runs /= 2
+	}
+	runs.doing, runs.keeps = "continuing the run after each event", in.IsCluster()
+	if err := r.measureChances(ctx, in); err != nil {
+		return nil, err
+	}
+	runs.keeps = false
+	if in.IsCluster() && !repro.Fatal(o.Fault) {
+		if err := r.findCause(ctx, in, o, runs); err != nil {
+			return nil, err
+		}
+		if err := r.follow(ctx, in, o); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+// findCause adds what the failure of a cluster needs, and what its runs share.
+func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, runs *counter) (err error) {
+	if r.Bytes = !in.IsScenario(); r.Bytes {
+		if r.Scenario, _, err = in.Convert(ctx, in.Data); err != nil {
+			return err
+		}
+		r.Scenario.Expect = r.Key
+	}
+	runs.doing = "measuring what the failure needs"
+	if r.Study, err = cause.MeasureSteps(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds(failing), r.worthRemoving()); err != nil {
+		return err
+	}
+	runs.doing = "comparing failing and passing runs"
+	if err := r.compare(ctx, runs, failing, runs.kept); err != nil {
+		return err
+	}
+	r.Summary = r.summarize()
+	return nil
+}
+
+func (r *Report) measureChances(ctx context.Context, in *stored.Input) (err error) {
+	if in.Record == 0 {
+		return nil
+	}
+	if r.Events = repro.Size(in.Data, in.Description); r.Events <= r.Runs && !in.IsScenario() {
+		if r.Spare, err = in.Spare(ctx, in.Data, r.Key); err != nil {
+			return err
+		}
+	}
+	r.Chances, err = in.Chances(ctx, in.Data, r.Key, r.Runs)
+	return err
+}

@@ -1,0 +1,254 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// isFailure reports whether a run has the failure of the report.
+func (r *Report) isFailure(o wire.Outcome) bool {
+	if r.Scenario.Expect != "" {
+		return repro.Expected(r.Scenario, o)
+	}
+	return o.FailsWith(r.Key)
+}
+
+// seeds returns how many runs each rate of the study gets: fewer if there are many rates.
+func (r *Report) seeds(failing wire.Outcome) int {
+	const few, clear = 2, 8 // see cause.Measure
+	if len(cause.Acting(r.Scenario))+len(repro.ChangedSettings(failing.Played)) <= few {
+		return r.Runs
+	}
+	return max(r.Runs/2, min(r.Runs, clear))
+}
+
+// isLong reports whether a scenario has too many moves to remove each in turn.
+func isLong(s *scenario.Scenario) bool { return len(cause.Acting(s)) > cause.MostSteps }
+
+// worthRemoving returns the steps that act, and of a long scenario those around the largest rise of its chances.
+func (r *Report) worthRemoving() []int {
+	steps := cause.Acting(r.Scenario)
+	if !isLong(r.Scenario) {
+		return steps
+	}
+	const around = 3
+	decisive, largest := len(r.Scenario.Steps), 0
+	for n := 1; n < len(r.Chances); n++ {
+		if rise := r.Chances[n] - r.Chances[n-1]; rise > largest {
+			decisive, largest = n, rise
+		}
+	}
+	i, _ := slices.BinarySearch(steps, decisive)
+	i = min(max(i, around), len(steps)-around)
+	return steps[i-around : i+around]
+}
+
+// suspects returns the faults that the failure needs, the last one first. If it is not clear that it
+// needs any, they are those without which it has not been seen.
+func (r *Report) suspects() (steps []int) {
+	for _, clear := range []bool{true, false} {
+		for _, n := range slices.Backward(r.Study.Needs) {
+			if n.Step >= 0 && cause.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
+				steps = append(steps, n.Steps()...)
+			}
+		}
+		if len(steps) > 0 {
+			break
+		}
+	}
+	return steps
+}
+
+// A sample is the runs that are compared. It goes by the outcome of each census, as recording
+// the visits may change a run.
+type sample struct {
+	*Report
+	ctx              context.Context
+	runner           repro.Runner
+	failing, passing []trait.Run
+	missed           []trait.Run  // passing runs in which a trigger never came
+	want             int          // runs of either sort
+	latest           *wire.Played // of the failing runs
+	tried            map[string]bool
+	err              error
+}
+
+// significantRuns is how many runs of either sort it takes for any difference to be significant.
+const significantRuns = 4
+
+// compare sets what failing runs share and the nearest passing ones lack. Beside the runs of the
+// study it draws on the continuations of the run that is drawn.
+func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome, continuations []wire.Outcome) error {
+	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, min(r.Runs, significantRuns)), tried: map[string]bool{}}
+	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
+	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.latest.Hash != drawn.Played.Hash
+	r.NearRun = r.OtherRun && len(s.failing) > 0 && drawn.Played != nil && slices.EqualFunc(s.latest.Acted, drawn.Played.Acted, withinDrift)
+	seeds := r.Study.Rate.Hits
+	if seeds < s.want/2 {
+		further := s.furtherSeeds(s.want/2 - seeds)
+		seeds += len(further)
+		s.take(further, &s.failing, s.want)
+	}
+	s.take(r.Study.Failing[:min(len(r.Study.Failing), 1+r.Study.Rate.Hits)], &s.failing, s.want)
+	// Failing runs should have little in common, and passing ones much with them.
+	failing, passing := s.byPrefix(drawn.Input, continuations)
+	failing = slices.Concat(failing, r.Study.Failing)
+	s.take(failing[:min(len(failing), s.want+2)], &s.failing, s.want)
+	if r.Alike = 2*(1+seeds) < len(s.failing); r.Alike {
+		slices.Reverse(passing)
+		s.take(passing[:min(len(passing), s.want)], &s.passing, s.want)
+	}
+	near, far := s.byDistance(r.Study.Passing)
+	s.take(spread(near, s.want), &s.passing, s.want)
+	s.take(s.shifted(), &s.passing, s.want)
+	s.take(spread(far, s.want/2+1), &s.passing, 2*s.want)
+	if len(s.passing) == 0 {
+		s.passing = s.missed
+	}
+	if s.err != nil || len(s.failing) == 0 {
+		return s.err
+	}
+	r.Shared, r.Failing, r.Passing = trait.Contrast(s.failing, s.passing), len(s.failing), len(s.passing)
+	r.Moments = r.needed(s.failing[0].Moments)
+	return nil
+}
+
+// take makes a census of some inputs, until a list has so many runs.
+func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
+	for _, input := range inputs {
+		if s.err != nil || len(*list) >= enough {
+			return
+		}
+		if s.tried[string(input)] {
+			continue
+		}
+		s.tried[string(input)] = true
+		var o wire.Outcome
+		switch o, s.err = s.runner.Census(s.ctx, input); {
+		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
+		case s.isFailure(o):
+			if len(s.failing) < s.want { // the first are the most diverse
+				s.failing, s.latest = append(s.failing, trait.Of(o)), o.Played
+			}
+		case o.Fault != wire.OK:
+		case o.Played.Missed != nil:
+			s.missed = append(s.missed, trait.Of(o))
+		default:
+			s.passing = append(s.passing, trait.Of(o))
+		}
+	}
+}
+
+// furtherSeeds returns the scenario with up to n more seeds with which it fails. Runs of one seed share
+// much that has nothing to do with their failure.
+func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
+	const first = 1 << 30 // beyond those of the study
+	for o, err := range s.runner.Each(s.ctx, func(yield func([]byte) bool) {
+		c := s.Scenario.Clone()
+		for c.Seed = first; c.Seed < first+uint64(2*s.Runs) && yield(c.Format()); c.Seed++ {
+		}
+	}, false) {
+		if err == nil && s.isFailure(o) {
+			inputs = append(inputs, o.Input)
+		}
+		if s.err = cmp.Or(s.err, err); s.err != nil || len(inputs) == n {
+			break
+		}
+	}
+	return inputs
+}
+
+// byPrefix returns the inputs of the continuations that fail, and of those that pass. The ones that
+// share least with the failing input come first.
+func (s *sample) byPrefix(input []byte, continuations []wire.Outcome) (failing, passing [][]byte) {
+	shared := func(o wire.Outcome) (n int) {
+		for n < min(len(input), len(o.Input)) && input[n] == o.Input[n] {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(continuations, func(a, b wire.Outcome) int { return shared(a) - shared(b) })
+	for _, o := range continuations {
+		if s.isFailure(o) {
+			failing = append(failing, o.Input)
+		} else if o.Fault == wire.OK {
+			passing = append(passing, o.Input)
+		}
+	}
+	return failing, passing
+}
+
+// byDistance divides inputs into those that have all moves and settings of the scenario, and the others.
+func (s *sample) byDistance(inputs [][]byte) (near, far [][]byte) {
+	for _, input := range inputs {
+		other, err := scenario.Parse(input)
+		if err == nil && len(other.Set) == len(s.Scenario.Set) && slices.EqualFunc(other.Steps, s.Scenario.Steps, sameAction) {
+			near = append(near, input)
+		} else {
+			far = append(far, input)
+		}
+	}
+	return near, far
+}
+
+func sameAction(a, b scenario.Step) bool { return a.Action.String() == b.Action.String() }
+
+// spread returns up to n inputs that are evenly spaced in a list, and so are of all its sorts.
+func spread(inputs [][]byte, n int) (some [][]byte) {
+	n = min(n, len(inputs))
+	for i := range n {
+		some = append(some, inputs[i*len(inputs)/n])
+	}
+	return some
+}
+
+// shifts are the times by which a fault is moved, to find passing runs that have it too.
+var shifts = []time.Duration{
+	3 * time.Millisecond, -3 * time.Millisecond, 30 * time.Millisecond, -30 * time.Millisecond, 130 * time.Millisecond, -130 * time.Millisecond,
+	450 * time.Millisecond, -450 * time.Millisecond, 1300 * time.Millisecond, -1300 * time.Millisecond, 3700 * time.Millisecond, -3700 * time.Millisecond,
+	11 * time.Second, -11 * time.Second,
+}
+
+// shifted returns the failing run with one of its needed faults at other times.
+func (s *sample) shifted() (inputs [][]byte) {
+	steps := s.suspects()
+	for _, by := range shifts {
+		for _, i := range steps[:min(len(steps), 2)] {
+			if c := s.Scenario.Clone(); shift(&c.Steps[i], by) {
+				inputs = append(inputs, c.Format())
+			}
+		}
+	}
+	return spread(inputs, 2*s.want)
+}
+
+// shift moves the action of a step, and reports whether that is possible.
+func shift(s *scenario.Step, by time.Duration) bool {
+	at := &s.At
+	if s.When != nil {
+		at = &s.Delay
+	}
+	*at += by
+	return *at >= 0 && s.Verb != scenario.Delay && s.Verb != scenario.Join
+}
+
+// mostMoments bounds those of a report.
+const mostMoments = 2
+
+// needed returns the last moments of the faults that the failure needs, or else that of the last end.
+func (r *Report) needed(all []trait.Moment) []trait.Moment {
+	steps := r.suspects()
+	if len(steps) == 0 {
+		steps = []int{-1}
+	}
+	all = slices.DeleteFunc(slices.Clone(all), func(m trait.Moment) bool { return len(m.Last) == 0 || !slices.Contains(steps, m.Step) })
+	return all[max(0, len(all)-mostMoments):]
+}

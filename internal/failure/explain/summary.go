@@ -1,0 +1,233 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// summarize returns the sentences on a study, and on the runs that were compared.
+func (r *Report) summarize() []string {
+	return slices.DeleteFunc(slices.Concat([]string{r.frequency(), r.withoutFaults()}, r.needs(), []string{r.nearness(), r.length()}, r.difference()),
+		func(sentence string) bool { return sentence == "" })
+}
+
+func of(r repro.Rate) string { return fmt.Sprintf("%d of %d", r.Hits, r.Runs) }
+
+func (r *Report) frequency() string {
+	text := fmt.Sprintf("It fails with %s other seeds", of(r.Study.Rate))
+	if r.Study.Rate.Hits == 0 {
+		text = fmt.Sprintf("It fails with its own seed, and with %s others", of(r.Study.Rate))
+	}
+	others := 0
+	for _, n := range r.Study.Others {
+		others += n
+	}
+	if others > 0 {
+		text += fmt.Sprintf(", and in another way with %d", others)
+	}
+	return text + "."
+}
+
+func (r *Report) withoutFaults() string {
+	switch st := r.Study; {
+	case !slices.ContainsFunc(r.Scenario.Steps, cause.IsFault):
+		return "No fault is needed: the run has none."
+	case st.Faultless.Hits > 0 && st.NeedsFaults(r.Scenario):
+		return fmt.Sprintf("No fault is needed, but faults make it likelier: without any, %s runs fail.", of(st.Faultless))
+	case st.Faultless.Hits > 0:
+		return fmt.Sprintf("No fault is needed: without any, %s runs fail.", of(st.Faultless))
+	case st.Faultless.Runs > 0 && st.NeedsFaults(r.Scenario) && !slices.ContainsFunc(st.Needs, func(n cause.Need) bool { return n.Needed && n.Step >= 0 }):
+		return fmt.Sprintf("It needs a fault, but none of those that were removed in turn: without any, %s runs fail.", of(st.Faultless))
+	}
+	return ""
+}
+
+// mostNamed is how many steps that are not clearly needed get a sentence each.
+const mostNamed = 3
+
+// needs returns a sentence for each step and setting, those that are needed first.
+func (r *Report) needs() (sentences []string) {
+	var spare, unclear []cause.Need
+	for _, n := range r.Study.Needs {
+		switch {
+		case n.Needed:
+			sentences = append(sentences, r.need(n))
+		case n.Without.Hits > 0:
+			spare = append(spare, n)
+		default:
+			unclear = append(unclear, n)
+		}
+	}
+	if len(spare)+len(unclear) > mostNamed {
+		return append(sentences, listed("It also fails without any one of %s.", spare), listed("It is too rare to tell whether it needs %s.", unclear))
+	}
+	for _, n := range unclear {
+		if n.Without.Runs == 0 {
+			sentences = append(sentences, fmt.Sprintf("The scenario does not apply without %s.", r.name(n)))
+		} else {
+			sentences = append(sentences, fmt.Sprintf("It may need %s, but the runs are too few to tell: %s.", r.name(n), r.rates(n)))
+		}
+	}
+	for _, n := range spare {
+		format := "It does not need %s: %s."
+		if 2*n.Without.Hits*n.With.Runs <= n.With.Hits*n.Without.Runs && n.With.Hits > 0 {
+			format = "It may be likelier with %s: %s."
+		}
+		sentences = append(sentences, fmt.Sprintf(format, r.name(n), r.rates(n)))
+	}
+	return sentences
+}
+
+// need is the sentence on what is clearly needed.
+func (r *Report) need(n cause.Need) string {
+	text := fmt.Sprintf("It needs %s: %s.", r.name(n), r.rates(n))
+	if n.Without.Hits > 0 {
+		text = fmt.Sprintf("It is much likelier with %s: %s.", r.name(n), r.rates(n))
+	}
+	switch {
+	case n.Elsewhere.Runs == 0:
+	case n.AtState:
+		text += fmt.Sprintf(" The state matters: if the step acts up to 2s later, %s fail.", of(n.Elsewhere))
+	default:
+		text += fmt.Sprintf(" The state matters little: if the step acts up to 2s later, %s fail.", of(n.Elsewhere))
+	}
+	return text
+}
+
+func (r *Report) rates(n cause.Need) string {
+	if n.Near {
+		return fmt.Sprintf("%s runs fail with it, and %s without", of(n.With), of(n.Without))
+	}
+	if len(n.Repeats) > 0 {
+		return fmt.Sprintf("without any, %s runs fail", of(n.Without))
+	}
+	return fmt.Sprintf("without it, %s runs fail", of(n.Without))
+}
+
+// name returns a step as the diagram numbers it, or a setting.
+func (r *Report) name(n cause.Need) string {
+	if n.Step < 0 {
+		return "the setting " + scenario.Choices{n.Setting}.String()
+	}
+	if len(n.Repeats) > 0 {
+		return fmt.Sprintf("%s or its %s", r.event(n.Step), plural.Of(len(n.Repeats), "repetition"))
+	}
+	return r.event(n.Step)
+}
+
+func (r *Report) event(step int) string {
+	return fmt.Sprintf("event %d (%v)", step, r.Scenario.Steps[step])
+}
+
+// listed formats the steps and settings of some needs as one list, if there are any.
+func listed(format string, needs []cause.Need) string {
+	var events, parts []string
+	for _, n := range needs {
+		if n.Step >= 0 {
+			events = append(events, strconv.Itoa(n.Step))
+		} else {
+			parts = append(parts, "the setting "+n.Setting.Name)
+		}
+	}
+	if len(events) == 1 {
+		parts = slices.Insert(parts, 0, "event "+events[0])
+	} else if len(events) > 1 {
+		parts = slices.Insert(parts, 0, "the events "+strings.Join(events, ", "))
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(format, strings.Join(parts, " and "))
+}
+
+// nearness is the sentence on rates that a rare failure has made necessary.
+func (r *Report) nearness() string {
+	if !slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Near }) {
+		return ""
+	}
+	return "The runs with and without an event keep the failing seed until then."
+}
+
+// length is the sentence on a scenario that has not been shrunk.
+func (r *Report) length() string {
+	const shrunk = 6
+	switch n := len(cause.Acting(r.Scenario)); {
+	case r.Study.Skipped > 0:
+		return fmt.Sprintf("Of its %[2]d moves, only the %[1]d around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
+	case n > shrunk:
+		return fmt.Sprintf("It has %d moves; ijongo minimize finds a shorter scenario.", n)
+	}
+	return ""
+}
+
+// difference returns the sentences on the runs that were compared.
+func (r *Report) difference() []string {
+	i := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Likeliest })
+	switch {
+	case r.Failing == 0:
+		return []string{"Its code cannot be compared: no run fails while its visits are recorded."}
+	case r.Passing == 0:
+		return []string{"No variation passes, so there is no run to compare it with."}
+	case i < 0:
+		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
+	}
+	sentences := []string{"The likeliest cause: " + describe(r.Shared[i])}
+	if r.Alike {
+		sentences = append(sentences, "As the failing runs begin alike, they may share that by chance (ijongo minimize looks for a scenario that fails with more seeds).")
+	} else if !r.Shared[i].Significant() {
+		sentences = append(sentences, "With so few runs that may be chance (a larger -n makes more).")
+	}
+	if s := r.Shared[i]; s.Common() {
+		sentences = append(sentences, "As passing runs have that too, it is at most part of the cause, and may be correct code that the failure only passes through.")
+	}
+	if later := onward(r.Shared[i:]); len(later) > 0 {
+		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
+	}
+	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i && r.Shared[j].Significant() {
+		sentences = append(sentences, "Where the process ends matters too: "+describe(r.Shared[j]))
+	}
+	return sentences
+}
+
+// describe returns a trait as the end of a sentence.
+func describe(s trait.Shared) string {
+	text := fmt.Sprintf("on %s at %.6f", s.Machine, s.At.Seconds())
+	if s.Phase != trait.Always {
+		text += ", " + string(s.Phase)
+	}
+	place := fmt.Sprintf("%s (%s)", s.Func, s.Pos)
+	switch what := quote.Cut(s.Text, widest); {
+	case s.Kind == trait.Loss:
+		text += ", " + what
+	case s.Func == "":
+		text += ", it " + what
+	case s.Kind == trait.Stack:
+		text += ", " + strings.TrimSuffix(what, "a goroutine") + place
+		for _, f := range s.Callers[:s.Within] {
+			text += ", from " + f.Func
+		}
+	default:
+		text += ", " + place + " " + what
+	}
+	return fmt.Sprintf("%s (in %d of %d failing and %d of %d passing runs).", text, s.Failing, s.OfFailing, s.Passing, s.OfPassing)
+}
+
+// onward returns the next two error paths that follow at once after the first of some traits, if that is
+// one too. They are usually in its callers, of which any may be the one that mishandles the error.
+func onward(all []trait.Shared) (places []string) {
+	for _, s := range all[1:] {
+		if all[0].Kind == trait.Error && s.Kind == trait.Error && s.Follows(all[0]) && len(places) < 2 {
+			places = append(places, fmt.Sprintf("%s (%s)", s.Func, s.Pos))
+		}
+	}
+	return places
+}
