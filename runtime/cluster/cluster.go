@@ -118,7 +118,8 @@ func (c *Cluster) Machines() []string { return c.spec.Roster()[1:] }
 func (c *Cluster) Now() time.Duration { return harness.Now() }
 
 // Client adds a client. One operation is one call of do, which is called again and
-// again, with short pauses, until the last fault is over. Package workload has clients
+// again, with short pauses, until the last fault is over. The pauses are longer during an
+// outage, and in a scenario with the line "clients near steps". Package workload has clients
 // and checks for common data types.
 func (c *Cluster) Client(do func()) { c.spec.Clients = append(c.spec.Clients, orMisuse("Client", do)) }
 

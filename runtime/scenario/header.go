@@ -38,6 +38,7 @@ var settings = []setting{
 	{key: "date", example: "date 2030-01-31", field: func(s *Scenario) interface{} { return &s.Date }, check: checkDate},
 	{key: "seed", example: "seed 4711", field: func(s *Scenario) interface{} { return (*decimal)(&s.Seed) }},
 	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
+	{key: "clients", example: "clients near steps", field: func(s *Scenario) interface{} { return phrase{&s.NearSteps, "near steps"} }},
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
 	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return toggle{&s.Watch, "watch", "all"} }},
@@ -217,6 +218,26 @@ func (t toggle) read(l *line, example string) {
 func (t toggle) String() string {
 	if *t.on {
 		return t.word
+	}
+	return ""
+}
+
+// A phrase is a setting that has several fixed words, or no line.
+type phrase struct {
+	on    *bool
+	words string
+}
+
+func (p phrase) read(l *line, example string) {
+	for _, word := range strings.Fields(p.words) {
+		l.expect(word, example)
+	}
+	*p.on = true
+}
+
+func (p phrase) String() string {
+	if *p.on {
+		return p.words
 	}
 	return ""
 }

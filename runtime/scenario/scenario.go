@@ -32,6 +32,10 @@ type Scenario struct {
 	Timeout  time.Duration // how long a step waits for its trigger; 0 is the default
 	Watch    bool          // machines report all states, as in the search that wrote it, and not only those that it names
 
+	// NearSteps makes the clients work near the steps, and little in between. Together they make one
+	// operation when a step acts, and a few when a fault ends. Otherwise their pauses keep doubling.
+	NearSteps bool
+
 	Build Build
 	Set   Choices // the settings of the harness; the others have their first value
 	Steps []Step

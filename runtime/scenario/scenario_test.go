@@ -111,6 +111,8 @@ func TestMistakes(t *testing.T) {
 		`expect "x`:                              "2:8: malformed string",
 		"expect two words":                       `2:12: unexpected "words"`,
 		"seed 1\nseed 2":                         "3:1: a second seed (the first is in line 2",
+		"clients":                                `2:8: want "near", found the end of the line (write, for example: clients near steps)`,
+		"clients near moves":                     `2:14: want "steps", found "moves"`,
 		"sead 1":                                 `2:1: unknown word "sead"`,
 		"known (":                                "2:7: error parsing regexp",
 		"date 31.1.2030":                         "2:6: not a date",
@@ -201,5 +203,13 @@ func TestOutage(t *testing.T) {
 	s := mustParse(t, text)
 	if got := string(s.Format()); got != text || !s.Steps[0].Outage || !s.Steps[1].Outage || s.Steps[2].Outage {
 		t.Errorf("%+v, formatted as\n%s", s.Steps, got)
+	}
+}
+
+func TestNearSteps(t *testing.T) {
+	const text = "ijongo scenario 1\nseed 0\nthink 4ms\nclients near steps\n\nat 1s: kill clients\n"
+	s := mustParse(t, text)
+	if got := string(s.Format()); got != text || !s.NearSteps {
+		t.Errorf("%+v, formatted as\n%s", s, got)
 	}
 }

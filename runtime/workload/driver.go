@@ -23,6 +23,7 @@ type driver struct {
 	cluster Cluster
 	inside  *spec.Spec // nil unless it is a *cluster.Cluster
 	name    string
+	steady  bool // its checks need clients that keep their pace; see addClient
 
 	checker  *client // makes the operations of the final checks
 	sessions *int    // that have begun
@@ -59,6 +60,15 @@ func newDriver(c Cluster, name string, o Options) *driver {
 		d.demandProgress()
 	}
 	return d
+}
+
+// addClient adds a client to the cluster. A steady one keeps its pace if a scenario has the line
+// "clients near steps".
+func (d *driver) addClient(do func(), steady bool) {
+	if steady && d.inside != nil {
+		d.inside.Steady = append(d.inside.Steady, len(d.inside.Clients))
+	}
+	d.cluster.Client(do)
 }
 
 // run returns the one in progress, or nil outside the simulator.

@@ -46,6 +46,7 @@ func (s Lock) Attach(c Cluster) {
 	d.require(s.Lease >= 0, "Lease is negative (write 0 for a lock that never expires)")
 	d.require(s.Renew == nil || s.Lease > 0, "Renew is set, but the lock never expires (set Lease)")
 	d.require(s.Validity == nil || s.Lease > 0, "Validity is set, but the lock never expires (set Lease)")
+	d.steady = s.Renew != nil // or the lease would be over before its renewal
 	l := &lock{Lock: s, driver: d, tokens: map[int64]*op{}}
 	const claimed = "a claim of a workload's lock"
 	contenders := d.newTeam("writer", d.Writers, l.contend).demanding("no acquire has succeeded", l.probe)

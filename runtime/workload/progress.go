@@ -58,7 +58,7 @@ func (d *driver) demandProgress() {
 	if d.inside.TurnsOff(spec.ProgressCheck) {
 		return
 	}
-	d.cluster.Client(func() { d.watchDemands(); sleep(time.Second) })
+	d.addClient(func() { d.watchDemands(); sleep(time.Second) }, true) // it makes no operation, so it must not take another client's place
 	last := func() error {
 		err := d.awaitDemands()
 		d.over = true

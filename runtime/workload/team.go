@@ -42,7 +42,7 @@ func (d *driver) newTeam(role string, n int, turn func(*client)) *team {
 	for i := 0; i < n; i++ {
 		c := new(client)
 		if t.clients = append(t.clients, c); !d.OnlySteps {
-			d.cluster.Client(func() { t.play(c, turn) })
+			d.addClient(func() { t.play(c, turn) }, d.steady)
 		}
 	}
 	return t

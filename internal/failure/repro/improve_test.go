@@ -150,6 +150,25 @@ func TestShrinkLengthensAFaultALittle(t *testing.T) {
 	}
 }
 
+func TestShrinkKeepsClientsNearStepsOnlyIfNeeded(t *testing.T) {
+	for _, needed := range []bool{false, true} {
+		m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.Kill })
+		inner := m.run
+		m.run = func(s *scenario.Scenario) wire.Outcome {
+			o := inner(s)
+			if needed && !s.NearSteps {
+				o = wire.Outcome{Played: o.Played}
+			}
+			return o
+		}
+		s := drawn("after 80ms: kill a for 1s")
+		s.NearSteps = true
+		if got := shrunk(t, m, s, 200); got.NearSteps != needed || len(got.Steps) != 1 {
+			t.Errorf("needed: %v, got\n%s", needed, got.Format())
+		}
+	}
+}
+
 func TestShrinkLengthensAFault(t *testing.T) {
 	m := trioModel(func(c *trio) bool {
 		return c.last().Verb == scenario.FillDisk && time.Duration(c.luck.Int64N(int64(time.Second))) < c.last().For

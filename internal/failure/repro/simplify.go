@@ -23,7 +23,7 @@ func (k *shrinker) simplify() {
 	k.status.Doing, k.spent = "simplifying", min(k.spent, mostWaves*2/3)
 	k.dropSettings()
 	k.preferSyncs()
-	seldomNeeded := []change{withDefaults, k.withFewerCallers(), eachStep(withoutOrdinal), eachStep(rounded)}
+	seldomNeeded := []change{withDefaults, withSteadyClients, k.withFewerCallers(), eachStep(withoutOrdinal), eachStep(rounded)}
 	if !k.change(seldomNeeded...) {
 		for _, c := range seldomNeeded {
 			k.change(c)
@@ -45,6 +45,9 @@ func (k *shrinker) change(changes ...change) bool {
 }
 
 func withDefaults(c *scenario.Scenario) { c.Think, c.Until = 0, 0 }
+
+// withSteadyClients lets the clients work all the time, so that their operations do not depend on the steps.
+func withSteadyClients(c *scenario.Scenario) { c.NearSteps = false }
 
 // withoutOrdinal lets a trigger stand for all statements with its text.
 func withoutOrdinal(s *scenario.Step) {

@@ -21,6 +21,7 @@ type Harness struct {
 	states
 	moves
 	outages
+	permits
 	head     *abi.Head
 	block    *control.Block
 	script   *script.Script
@@ -47,8 +48,9 @@ func (h *Harness) Run() {
 	if len(h.Setup) > 0 {
 		go h.setUp()
 	}
-	for _, do := range h.Clients {
-		go h.work(do, h.script.Think)
+	h.beginPermits()
+	for i, do := range h.Clients {
+		go h.work(do, h.script.NearSteps && !h.isSteady(i))
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)
@@ -59,6 +61,7 @@ func (h *Harness) Run() {
 	sleepUntil(h.end)
 	h.checkCost("")
 	h.block.Status.Healed = true
+	h.endPermits()
 	if h.lingersUntil() > Now() {
 		h.watchdog.Stop()
 		h.outwait()
@@ -187,15 +190,19 @@ func (h *Harness) poll(pause time.Duration) {
 func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
 
 // work is a client.
-func (h *Harness) work(do func(), pause time.Duration) {
+func (h *Harness) work(do func(), needsPermits bool) {
 	h.awaitSetup()
 	for first := true; first || !h.block.Status.Healed; first = false {
 		do()
 		h.returned = true
 		h.check(h.Always)
 		h.checkCost("")
-		time.Sleep(time.Duration(rand.Int63n(int64(2 * pause))))
-		h.backOff()
+		time.Sleep(time.Duration(rand.Int63n(int64(2 * h.script.Think))))
+		if needsPermits {
+			h.awaitPermit()
+		} else {
+			h.backOff()
+		}
 	}
 }
 

@@ -76,6 +76,7 @@ func (h *Harness) restart(m int) {
 	h.noteIdleDisk(m)
 	record(abi.Record{Kind: abi.RecordLifecycle, Count: control.MachineUp}, h.names[m], "start "+h.names[m])
 	h.boot(m)
+	h.givePermits(permitsAfterFault)
 	h.notify()
 }
 

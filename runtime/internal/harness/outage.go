@@ -32,6 +32,7 @@ const (
 
 // noteStep is called when a step acts.
 func (h *Harness) noteStep(s *script.Step, at time.Duration) {
+	h.givePermitsFor(s, at)
 	if h.acted = at; at < h.over {
 		h.notify()
 	}

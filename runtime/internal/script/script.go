@@ -29,6 +29,7 @@ type Settings struct {
 	Names                 bool   // a step has a value that may be the name of an enum
 	Callers               bool   // machines report the callers of their disk calls
 	Spans                 bool   // operations and changes of states are recorded
+	NearSteps             bool   // clients work near the steps, and little in between
 	Cut                   bool   // the run ends when the pause does
 }
 

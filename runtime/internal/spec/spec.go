@@ -39,6 +39,7 @@ type Spec struct {
 	MayExit  *bool
 
 	Clients                     []func()
+	Steady                      []int // the indexes of the clients that keep their pace, also if a scenario has clients work near steps
 	Always, WithoutOne, Finally []Check
 	Setup                       []func() error
 	Operations                  []Operation
