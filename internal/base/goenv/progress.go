@@ -34,7 +34,8 @@ func Compile(ctx context.Context, cmd *exec.Cmd, logf func(format string, args .
 		defer close(lines)
 		for r, err := bufio.NewReader(stderr), error(nil); err == nil; {
 			var line string
-			if line, err = r.ReadString('\n'); line != "" {
+			line, err = r.ReadString('\n')
+			if line != "" {
 				lines <- strings.TrimSuffix(line, "\n")
 			}
 		}

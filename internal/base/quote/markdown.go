@@ -92,7 +92,8 @@ func Fence(language, text string) string {
 func backticks(s string, n int) string {
 	run := 0
 	for i := range len(s) {
-		if run++; s[i] != '`' {
+		run++
+		if s[i] != '`' {
 			run = 0
 		}
 		n = max(n, run+1)

@@ -20,7 +20,8 @@ func ShortPath(path string) string {
 
 // LocalPath returns path so that neither a shell nor the go command searches for it.
 func LocalPath(path string) string {
-	if path = filepath.Clean(path); filepath.IsLocal(path) && path != "." {
+	path = filepath.Clean(path)
+	if filepath.IsLocal(path) && path != "." {
 		return "./" + path
 	}
 	return path

@@ -29,7 +29,8 @@ func (c *commands) escape(s string) string {
 		}
 		c.colon = r == ':' && !c.begun
 		c.begun = r != '\n' && r != '\r' && (c.begun || !unicode.IsSpace(r))
-		if c.hashes++; r != '#' {
+		c.hashes++
+		if r != '#' {
 			c.hashes = 0
 		}
 	}

@@ -50,7 +50,8 @@ func Lock(dir string, busy error) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err = posix.Flock(f, posix.Exclusive|posix.NoWait); err == nil {
+	err = posix.Flock(f, posix.Exclusive|posix.NoWait)
+	if err == nil {
 		return f, nil
 	}
 	f.Close() // nothing was written

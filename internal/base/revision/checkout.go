@@ -58,7 +58,8 @@ func remoteWith(ctx context.Context, dir, commit string) (string, error) {
 			continue
 		}
 		address, err := git(ctx, dir, "remote", "get-url", "--", name)
-		if address = publicURL(strings.TrimSpace(address)); address != "" || err != nil {
+		address = publicURL(strings.TrimSpace(address))
+		if address != "" || err != nil {
 			return address, err
 		}
 	}

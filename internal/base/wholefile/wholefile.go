@@ -77,7 +77,8 @@ func write(name string, content io.Reader, perm fs.FileMode) error {
 	if _, missing := os.Stat(name); missing == nil {
 		err = errors.Join(err, temp.Sync()) // the old content goes only when the new is on the disk
 	}
-	if err = errors.Join(err, temp.Close()); err == nil {
+	err = errors.Join(err, temp.Close())
+	if err == nil {
 		err = os.Rename(temp.Name(), name)
 	}
 	if err != nil {

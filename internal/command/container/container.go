@@ -109,7 +109,8 @@ func powerShell(words []string) string {
 	}
 	quoted := make([]string, len(words))
 	for i, word := range words {
-		if quoted[i] = cmp.Or(word, "''"); strings.ContainsFunc(word, special) {
+		quoted[i] = cmp.Or(word, "''")
+		if strings.ContainsFunc(word, special) {
 			quoted[i] = "'" + escape.Replace(word) + "'"
 		}
 	}

@@ -56,7 +56,8 @@ func (s *Search) readKnown() error {
 		}
 		files := []string{path}
 		if info.IsDir() {
-			if files = scenariosIn(path); len(files) == 0 {
+			files = scenariosIn(path)
+			if len(files) == 0 {
 				return fmt.Errorf("-known %s: no file in it ends in %s (name a scenario, or a directory of them)", path, campaign.ScenarioExt)
 			}
 		}

@@ -59,7 +59,8 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 	c.NoSnapshots = !s.Snapshots
 	c.AtOnce = c.AtOnce || s.Given["-goal"] || s.Given["-x feedback"]
 	s.Spec.Info.Timeout, s.Spec.Info.Passes = c.Timeout, c.Which.Known
-	if c.Feedback, err = s.channels(); err == nil && s.Engine == AFL {
+	c.Feedback, err = s.channels()
+	if err == nil && s.Engine == AFL {
 		c.AFL, err = s.findAFL(ctx)
 	}
 	return err
@@ -104,7 +105,8 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 		return nil, errors.Join(err, folder.Close())
 	}
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
-	if c.Target.SnapshotMemory = s.SnapshotMemory; s.SnapshotMemory == 0 || !s.Snapshots {
+	c.Target.SnapshotMemory = s.SnapshotMemory
+	if s.SnapshotMemory == 0 || !s.Snapshots {
 		c.Target.SnapshotMemory = -1
 	}
 	if s.Spec.Dir == "" { // otherwise nothing is written beside the package

@@ -42,7 +42,8 @@ func (t *Tally) add(r *campaign.Result) {
 	if r.Runs > 0 || !r.Interrupted { // a turn that has hardly begun takes nothing from the earlier ones
 		t.Verdict = t.Verdict.And(verdict.Verdict(r.Verdict))
 	}
-	if t.Unchecked = r.Unchecked; len(r.Doubts) > 0 {
+	t.Unchecked = r.Unchecked
+	if len(r.Doubts) > 0 {
 		t.Doubts = r.Doubts
 	}
 	for _, found := range r.Found {

@@ -96,7 +96,8 @@ func (c *Client) describe(p *types.Package, port string) error {
 		}
 	}
 	if best == nil {
-		if best = bareType(p); best == nil {
+		best = bareType(p)
+		if best == nil {
 			return fmt.Errorf("-client %s: no type with a method that takes a context or returns an error (name the client's package)", p.Path())
 		}
 	}
@@ -120,7 +121,8 @@ var (
 func portIn(args []string) string {
 	var flags []string // each with its value
 	for _, arg := range args {
-		if arg = strings.ToLower(arg); strings.HasPrefix(arg, "-") || len(flags) == 0 {
+		arg = strings.ToLower(arg)
+		if strings.HasPrefix(arg, "-") || len(flags) == 0 {
 			flags = append(flags, arg)
 		} else {
 			flags[len(flags)-1] += " " + arg

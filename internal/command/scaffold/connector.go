@@ -128,7 +128,8 @@ func connectorOf(f *types.Func) *connector {
 	if !fails {
 		call += ", nil"
 	}
-	if c.body = append(c.body, "return "+call); !c.addressed {
+	c.body = append(c.body, "return "+call)
+	if !c.addressed {
 		c.gaps = append(c.gaps, "how "+c.name+" gets the address of the machine")
 	}
 	return c
@@ -248,7 +249,8 @@ func dialerOf(t types.Type, p *types.Package) *types.Func {
 		if f, ok := p.Scope().Lookup(name).(*types.Func); ok {
 			if result, fails := made(f); fails && types.Identical(result, t) {
 				trial := new(connector)
-				if trial.call(f, false); trial.addressed && len(trial.gaps) == 0 {
+				trial.call(f, false)
+				if trial.addressed && len(trial.gaps) == 0 {
 					return f
 				}
 			}

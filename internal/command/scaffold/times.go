@@ -43,7 +43,8 @@ func (t Times) Statements() []string {
 
 // goDuration writes d as Go, rounded up to a multiple of step.
 func goDuration(d, step time.Duration) string {
-	if d = (d + step - 1).Truncate(step); d%time.Second == 0 {
+	d = (d + step - 1).Truncate(step)
+	if d%time.Second == 0 {
 		return fmt.Sprintf("%d * time.Second", d/time.Second)
 	}
 	return fmt.Sprintf("%d * time.Millisecond", d/time.Millisecond)

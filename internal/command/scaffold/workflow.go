@@ -91,7 +91,8 @@ func (w *Workflow) Write(ctx context.Context, ijongo string) error {
 	if err != nil {
 		return err
 	}
-	if root, err = filepath.Rel(w.top, root); err != nil || !filepath.IsLocal(root) {
+	root, err = filepath.Rel(w.top, root)
+	if err != nil || !filepath.IsLocal(root) {
 		return fmt.Errorf("the go.mod of %s is outside its repository (give the harness a module in %s)", dir, w.top)
 	}
 	release, _, _ := strings.Cut(strings.TrimSpace(string(goVersion)), " ")

@@ -52,7 +52,8 @@ func (b *Bisection) Run(ctx context.Context) (releases []Release, first, last in
 	if err != nil || !releases[now].Fails() {
 		return releases, now, now, err
 	}
-	if first, err = b.edge(ctx, releases, now, -1); err == nil {
+	first, err = b.edge(ctx, releases, now, -1)
+	if err == nil {
 		last, err = b.edge(ctx, releases, now, len(releases))
 	}
 	return releases, first, last, err
@@ -126,7 +127,8 @@ func (b *Bisection) try(ctx context.Context, r *Release) error {
 	if ctx.Err() != nil || errors.As(crash.Explain(err), new(*crash.Error)) { // neither says anything about the version
 		return cmp.Or(ctx.Err(), err)
 	}
-	if r.Err = err; err != nil {
+	r.Err = err
+	if err != nil {
 		r.Verdict = nil
 	}
 	return b.Judged(r)
@@ -134,20 +136,23 @@ func (b *Bisection) try(ctx context.Context, r *Release) error {
 
 func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error) {
 	f, n := in.failure(), b.Runs
-	if f.Key, r.Scenario = b.key, in.IsScenario(); b.ByRule {
+	f.Key, r.Scenario = b.key, in.IsScenario()
+	if b.ByRule {
 		n = f.Runs(repro.BisectRule, in.Description)
 	}
 	if r.Verdict, err = repro.Judge(ctx, in.Harness, f, n); err != nil {
 		return err
 	}
-	if b.key = cmp.Or(b.key, r.Outcome.Key); r.Scenario || r.Result != repro.Passes {
+	b.key = cmp.Or(b.key, r.Outcome.Key)
+	if r.Scenario || r.Result != repro.Passes {
 		return nil
 	}
 	for o, err := range in.Random(ctx, n) { // in another version everything may take other times
 		if err != nil {
 			return err
 		}
-		if r.Random++; o.FailsWith(b.key) {
+		r.Random++
+		if o.FailsWith(b.key) {
 			r.Result, r.Outcome = repro.Fails, o
 			break
 		}

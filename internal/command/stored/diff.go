@@ -38,7 +38,8 @@ func (in *Input) Diff(ctx context.Context) (turns int, first *Divergence, err er
 			return 0, nil, err
 		}
 	}
-	if turns, first, err = compareRuns(runs[0], runs[1]); err == nil && turns == 0 {
+	turns, first, err = compareRuns(runs[0], runs[1])
+	if err == nil && turns == 0 {
 		err = in.errorf("-diff: %s is not a simulated cluster (see package cluster)", in.Target.Name)
 	}
 	return turns, first, err

@@ -61,7 +61,8 @@ func Read(name string) (f File, err error) {
 	if strings.HasSuffix(f.Path, campaign.ScenarioExt) {
 		f.Kind, limit = Scenario, scenario.MaxSize
 	}
-	if f.text, err = textfile.Read(f.Path, limit); errors.Is(err, fs.ErrNotExist) {
+	f.text, err = textfile.Read(f.Path, limit)
+	if errors.Is(err, fs.ErrNotExist) {
 		return f, fmt.Errorf("%s: no input there (name a file, such as .ijongo/FuzzXxx/failures/NAME/input or testdata/fuzz/FuzzXxx/NAME)", name)
 	} else if err != nil {
 		return f, err

@@ -70,7 +70,8 @@ func locate(ctx context.Context, f File, o Options) (*Input, error) {
 		return nil, err
 	}
 	info := &in.Target.Info
-	if info.Passes = cmp.Or(o.Known, info.Passes); len(o.Aims) > 0 {
+	info.Passes = cmp.Or(o.Known, info.Passes)
+	if len(o.Aims) > 0 {
 		info.Changed, info.Aims = "", o.Aims
 	}
 	return in, in.Target.UseVersions(ctx, o.With)
@@ -104,7 +105,8 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 	if f.Fault == wire.OK { // a run that was kept for its cost has a key, but no failure to expect
 		f.Key = ""
 	}
-	if in.Recorded = *f; in.Kind == CampaignScenario {
+	in.Recorded = *f
+	if in.Kind == CampaignScenario {
 		in.Scenario.Expect = f.Key
 	}
 	return in.Target.UseSettings(ctx, f)
@@ -121,7 +123,8 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
 		return err
 	}
-	switch in.Data, err = in.decode(); {
+	in.Data, err = in.decode()
+	switch {
 	case err != nil || in.IsCluster() || in.Kind == Bytes:
 		return err
 	case in.Kind == NoFaults:

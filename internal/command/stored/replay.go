@@ -40,7 +40,8 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		if err != nil {
 			return nil, err
 		}
-		if r.Repeated = &all; o.Fault == wire.OK && all.Hits > 0 {
+		r.Repeated = &all
+		if o.Fault == wire.OK && all.Hits > 0 {
 			r.Outcome = all.First
 		}
 	}

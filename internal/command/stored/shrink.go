@@ -56,7 +56,8 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	}
 	stamped := func(r repro.Shrunk) repro.Shrunk {
 		c := r.Scenario.Clone()
-		if c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, o.Key), "", ""; o.Played != nil {
+		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, o.Key), "", ""
+		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}
 		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text}

@@ -204,7 +204,8 @@ func (c *Cause) withoutNeedless() *scenario.Scenario {
 
 func neededMove(s scenario.Step, n Need) Move {
 	m := moveOf(s)
-	if m.need = n; n.AtState {
+	m.need = n
+	if n.AtState {
 		m.When = &scenario.Trigger{State: s.When.State, Becomes: s.When.Becomes, Nth: 1}
 		m.Delay, m.Within = s.Delay, leastAway
 	} else {

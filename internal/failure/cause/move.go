@@ -123,7 +123,8 @@ func inOrder(moves []Move, n int, makes func(m Move, candidate int) bool) bool {
 		for next < n && !makes(m, next) {
 			next++
 		}
-		if next++; next > n {
+		next++
+		if next > n {
 			return false
 		}
 	}

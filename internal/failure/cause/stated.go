@@ -48,7 +48,8 @@ func needsIn(text string) (needs []string) {
 		}
 		kind, _, atState := strings.Cut(move, " when ")
 		kind, timed := strings.CutSuffix(kind, atTimes)
-		if needs = append(needs, kind); atState || timed {
+		needs = append(needs, kind)
+		if atState || timed {
 			needs = append(needs, kind+atTimes)
 		}
 	}

@@ -214,15 +214,18 @@ func (m *measurement) step(i int, repeats ...int) Need {
 	s, n := m.scenario, Need{Step: i, Repeats: repeats, with: m.base}
 	if once := (tally{repro.Rate{Hits: 1, Runs: m.seeds}, repro.Rate{Hits: 1, Runs: m.seeds}}); !m.lowers(once, n) {
 		near := Need{Step: i, Repeats: repeats, Near: true}
-		if near.with = m.instead(near, bySeed, s); near.with.own.Hits > n.with.own.Hits {
+		near.with = m.instead(near, bySeed, s)
+		if near.with.own.Hits > n.with.own.Hits {
 			n = near
 		}
 	}
 	n.without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return slices.Contains(n.Steps(), j) }))
-	if n.With, n.Without, n.Needed = n.with.own, n.without.own, m.lowers(n.without, n); !n.Needed || !triggered(s.Steps[i]) {
+	n.With, n.Without, n.Needed = n.with.own, n.without.own, m.lowers(n.without, n)
+	if !n.Needed || !triggered(s.Steps[i]) {
 		return n
 	}
-	if n.AtState = s.Steps[i].Verb == scenario.Delay; !n.AtState {
+	n.AtState = s.Steps[i].Verb == scenario.Delay
+	if !n.AtState {
 		elsewhere := m.elsewhere(n)
 		n.Elsewhere, n.AtState = elsewhere.own, m.lowers(elsewhere, n)
 	}
@@ -299,7 +302,8 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally
 			m.changed = repro.ChangedSettings(o.Played)
 		}
 		t.own.Runs++
-		if t.any.Runs++; o.Fault != wire.OK {
+		t.any.Runs++
+		if o.Fault != wire.OK {
 			t.any.Hits++
 		}
 	}

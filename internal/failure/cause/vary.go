@@ -84,7 +84,8 @@ func inert(s scenario.Step) scenario.Step {
 	case lasts == scenario.Ever:
 		lasts = openTime
 	}
-	if s.Action = (scenario.Action{}); lasts != 0 {
+	s.Action = (scenario.Action{})
+	if lasts != 0 {
 		clients := scenario.Machines(scenario.Clients)
 		s.Action = scenario.Action{Verb: scenario.Partition, Target: clients, Other: clients, For: lasts}
 	}
@@ -160,7 +161,10 @@ func (n Need) vary(s *scenario.Scenario, run int) *scenario.Scenario {
 // which has the snapshots of its seed.
 func branches(ctx context.Context, r repro.Runner, runs int, of series, shared int) iter.Seq2[wire.Outcome, error] {
 	return r.Branches(ctx, func(yield func([]byte, wire.Shortcut) bool) {
-		for n := 0; n < runs && yield(of(n).Format(), wire.Shortcut{Shared: shared}); n++ {
+		for n := range runs {
+			if !yield(of(n).Format(), wire.Shortcut{Shared: shared}) {
+				return
+			}
 		}
 	})
 }

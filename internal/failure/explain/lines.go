@@ -172,7 +172,8 @@ func rankOutput(lines []Line) {
 			continue
 		}
 		if key := l.Machine + " " + strings.Map(dropDigit, l.Text); !seen[key] {
-			if seen[key], output = true, append(output, l); news > 0 {
+			seen[key], output = true, append(output, l)
+			if news > 0 {
 				l.rank, news = min(l.rank, contextRank), news-1
 			}
 		}
@@ -205,7 +206,8 @@ func markKeys(lines []Line) {
 	for i := len(lines) - 1; i >= 0; i-- {
 		if l := &lines[i]; l.rank < ordinary {
 			c := candidate{l, count[l.rank] / mostOfRank}
-			if count[l.rank]++; l.rank == stepRank {
+			count[l.rank]++
+			if l.rank == stepRank {
 				c.round = 0
 			} else if l.rank >= contextRank {
 				c.round++

@@ -30,7 +30,8 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 	if j := o.Played.Journal; j != nil && j.Cycle != nil {
 		r.Cycle, r.OtherCycle = j.Cycle, other && o.Text != failing.Text
 	}
-	if r.OtherLives = len(r.Lives) > 0 && other; r.OtherLives {
+	r.OtherLives = len(r.Lives) > 0 && other
+	if r.OtherLives {
 		r.Lives[0].Doubts = append(r.Lives[0].Doubts, "Values and times are of another failing run: recording messages and files changes this one.")
 	}
 	return nil
@@ -39,7 +40,8 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 func (r *Report) writeLives(b *strings.Builder) {
 	for _, l := range r.Lives {
 		fmt.Fprintf(b, "%s:\n\n", quote.Line(l.Title()))
-		if writeEvents(b, l.Events); len(l.Events) > 0 {
+		writeEvents(b, l.Events)
+		if len(l.Events) > 0 {
 			b.WriteString("\n")
 		}
 		for _, doubt := range l.Doubts {

@@ -65,7 +65,8 @@ func (m *bugReport) code(text string) string { return quote.Code(m.public(text, 
 func (m *bugReport) fitting(lines []string) []string {
 	size := 0
 	for i, line := range lines {
-		if size += len(line) + 1; size > m.room && i > 0 {
+		size += len(line) + 1
+		if size > m.room && i > 0 {
 			return append(lines[:i:i], fmt.Sprintf("(and %d more)", len(lines)-i))
 		}
 	}
@@ -146,7 +147,8 @@ func (m *bugReport) writeCause() {
 	for _, l := range m.Lives {
 		m.paragraph("## %s", quote.Sentence(m.public(l.Title(), longestTitle)))
 		var events strings.Builder
-		if writeEvents(&events, l.Events); events.Len() > 0 {
+		writeEvents(&events, l.Events)
+		if events.Len() > 0 {
 			m.block(events.String())
 		}
 		m.sentences(slices.Concat([]string{l.Conclusion}, l.Doubts))

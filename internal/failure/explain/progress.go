@@ -23,7 +23,8 @@ func (c *counter) count(o wire.Outcome, err error) (wire.Outcome, error) {
 	if c.keeps && err == nil {
 		c.kept = append(c.kept, o)
 	}
-	if c.runs++; c.report != nil {
+	c.runs++
+	if c.report != nil {
 		c.report(c.doing, c.runs)
 	}
 	return o, err

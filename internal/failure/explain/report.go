@@ -106,7 +106,8 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 
 // findCause adds what the failure of a cluster needs, and what its runs share.
 func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, runs *counter) (err error) {
-	if r.Bytes = !in.IsScenario(); r.Bytes {
+	r.Bytes = !in.IsScenario()
+	if r.Bytes {
 		if r.Scenario, _, err = in.Convert(ctx, in.Data); err != nil {
 			return err
 		}
@@ -128,7 +129,8 @@ func (r *Report) measureChances(ctx context.Context, in *stored.Input) (err erro
 	if in.Record == 0 {
 		return nil
 	}
-	if r.Events = repro.Size(in.Data, in.Description); r.Events <= r.Runs && !in.IsScenario() {
+	r.Events = repro.Size(in.Data, in.Description)
+	if r.Events <= r.Runs && !in.IsScenario() {
 		if r.Spare, err = in.Spare(ctx, in.Data, r.Key); err != nil {
 			return err
 		}

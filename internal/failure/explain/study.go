@@ -102,7 +102,8 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 	failing, passing := s.byPrefix(drawn.Input, continuations)
 	failing = slices.Concat(failing, r.Study.Failing)
 	s.take(failing[:min(len(failing), s.want+2)], &s.failing, s.want)
-	if r.Alike = 2*(1+seeds) < len(s.failing); r.Alike {
+	r.Alike = 2*(1+seeds) < len(s.failing)
+	if r.Alike {
 		slices.Reverse(passing)
 		s.take(passing[:min(len(passing), s.want)], &s.passing, s.want)
 	}
@@ -132,7 +133,8 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 		}
 		s.tried[string(input)] = true
 		var o wire.Outcome
-		switch o, s.err = s.runner.Census(s.ctx, input); {
+		o, s.err = s.runner.Census(s.ctx, input)
+		switch {
 		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
 		case s.isFailure(o):
 			if len(s.failing) < s.want { // the first are the most diverse
@@ -153,13 +155,17 @@ func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
 	const first = 1 << 30 // beyond those of the study
 	for o, err := range s.runner.Each(s.ctx, func(yield func([]byte) bool) {
 		c := s.Scenario.Clone()
-		for c.Seed = first; c.Seed < first+uint64(2*s.Runs) && yield(c.Format()); c.Seed++ {
+		for c.Seed = first; c.Seed < first+uint64(2*s.Runs); c.Seed++ {
+			if !yield(c.Format()) {
+				return
+			}
 		}
 	}, false) {
 		if err == nil && s.isFailure(o) {
 			inputs = append(inputs, o.Input)
 		}
-		if s.err = cmp.Or(s.err, err); s.err != nil || len(inputs) == n {
+		s.err = cmp.Or(s.err, err)
+		if s.err != nil || len(inputs) == n {
 			break
 		}
 	}

@@ -30,7 +30,8 @@ func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
 		if c == nil {
 			continue
 		}
-		if all = append(all, c); n < 2 {
+		all = append(all, c)
+		if n < 2 {
 			all = append(all, witness{Scenario: c}.changed(at, func(s *scenario.Step) { s.When.Nth, s.Delay = 1, 0 }))
 		}
 	}
@@ -158,7 +159,8 @@ func (k *shrinker) repeated() *tally {
 	}
 	k.status.Doing = "repeating steps"
 	for _, c := range repetitions(k.best.draft(), k.chance) {
-		if c = tidy(c); !valid(c) {
+		c = tidy(c)
+		if !valid(c) {
 			continue
 		}
 		t := k.tallyOf(c)
@@ -185,7 +187,8 @@ func (k *shrinker) keepFallback() {
 func (k *shrinker) repeat() {
 	k.spent = min(k.spent, mostWaves-2*mostSeeds)
 	fallback, t := k.fallback, k.repeated()
-	switch k.fallback.chance = 0; {
+	k.fallback.chance = 0
+	switch {
 	case t != nil && t.estimate() >= 0.8*fallback.chance:
 		k.take(t)
 	case k.chance < fallback.chance:

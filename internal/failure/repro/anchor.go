@@ -167,7 +167,8 @@ func (l *visitLog) cued(s scenario.Step, a anchor, since time.Duration, anywhere
 	}
 	switch victim := l.victim(s, a.acts); {
 	case s.When.Window() || victim == a.Machine:
-		if s.Target = (scenario.Target{Kind: scenario.It}); l.isPeers(s.Other, a.Machine) {
+		s.Target = (scenario.Target{Kind: scenario.It})
+		if l.isPeers(s.Other, a.Machine) {
 			s.Other = scenario.Target{Kind: scenario.Peers}
 		}
 	case s.Target.Kind == scenario.It && victim != "":

@@ -29,7 +29,8 @@ func (k *shrinker) preferSyncs() {
 		l := k.visitsWithout(k.best, i) // after a crash there would be no fsync
 		for _, sync := range l.syncsAround(i, *k.best.Steps[i].When) {
 			c := k.best.Clone()
-			if c.Steps[i].When = l.triggerFor(l.visits[sync], l.armed(i), c.Steps[i].When.On.Kind == scenario.None); k.try(c, asLikely) {
+			c.Steps[i].When = l.triggerFor(l.visits[sync], l.armed(i), c.Steps[i].When.On.Kind == scenario.None)
+			if k.try(c, asLikely) {
 				break
 			}
 		}
@@ -80,7 +81,8 @@ func (l *visitLog) fewerCallers(name, callers string) string {
 		kept = kept[:len(kept)-1]
 	}
 	for i, caller := range kept {
-		if kept[i], _, _ = strings.Cut(caller, " line "); !same(kept) {
+		kept[i], _, _ = strings.Cut(caller, " line ")
+		if !same(kept) {
 			kept[i] = caller
 		}
 	}

@@ -89,7 +89,10 @@ func (c *chances) continuations(ctx context.Context, n int) iter.Seq2[wire.Outco
 		}))
 	}
 	return c.Branches(ctx, func(yield func([]byte, wire.Shortcut) bool) {
-		for i := 1; i <= c.runs && yield(reseeded(c.scenario, n, uint64(i)).Format(), wire.Shortcut{Shared: n + 1}); i++ {
+		for i := 1; i <= c.runs; i++ {
+			if !yield(reseeded(c.scenario, n, uint64(i)).Format(), wire.Shortcut{Shared: n + 1}) {
+				return
+			}
 		}
 	})
 }

@@ -56,7 +56,8 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 	var targets []*scenario.Target
 	for i := range c.Steps {
 		step := &c.Steps[i]
-		if targets = append(targets, &step.Target, &step.Other); step.When != nil {
+		targets = append(targets, &step.Target, &step.Other)
+		if step.When != nil {
 			targets = append(targets, &step.When.On)
 		}
 	}
@@ -89,7 +90,8 @@ func (k *shrinker) dropArguments() {
 	fewer, runs := k.best.Scenario, choiceRuns
 	for _, gone := range argumentGroups(fewer) {
 		if c := withoutArguments(fewer, gone); c != nil && runs > 0 {
-			if runs--; k.once(c) != nil {
+			runs--
+			if k.once(c) != nil {
 				fewer = c
 			}
 		}
@@ -111,7 +113,8 @@ func argumentGroups(s *scenario.Scenario) []argumentGroup {
 			byStep = append(byStep, func(step int, _ scenario.Choice) bool { return step == i })
 		}
 		for _, arg := range step.Args {
-			if uses[arg.Value]++; uses[arg.Value] == 2 {
+			uses[arg.Value]++
+			if uses[arg.Value] == 2 {
 				byValue = append(byValue, func(_ int, a scenario.Choice) bool { return a.Value == arg.Value })
 			}
 			single = append(single, func(step int, a scenario.Choice) bool { return step == i && a.Name == arg.Name })

@@ -21,7 +21,8 @@ type witness struct {
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
-	if s.Run = o.Played.Hash; len(s.Machines) > 0 { // a setting may have changed them
+	s.Run = o.Played.Hash
+	if len(s.Machines) > 0 { // a setting may have changed them
 		s.Machines = o.Played.Machines
 	}
 	p := o.Played
@@ -33,7 +34,8 @@ func (w witness) reached() int { return min(len(w.acted), len(w.Steps)) }
 
 // before returns when step i began to wait.
 func (w witness) before(i int) time.Duration {
-	if i = min(i, len(w.acted)); i == 0 {
+	i = min(i, len(w.acted))
+	if i == 0 {
 		return 0
 	}
 	return w.acted[i-1]

@@ -40,7 +40,8 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 			return true
 		}
 		var p wire.Outcome
-		if p, err = h.Run(ctx, h.prefix(input, n+1), true); err == nil && !Fatal(p.Fault) {
+		p, err = h.Run(ctx, h.prefix(input, n+1), true)
+		if err == nil && !Fatal(p.Fault) {
 			survived = p
 		}
 		return Fatal(p.Fault)

@@ -78,7 +78,10 @@ func (k *shrinker) spare() {
 	}
 	k.status.Doing, k.spent = "trying further seeds", 0
 	t := k.tallyOf(c)
-	for t.first == nil && len(t.fails) < spareSeeds && k.sample(t, trialSeeds) {
+	for t.first == nil && len(t.fails) < spareSeeds {
+		if !k.sample(t, trialSeeds) {
+			break
+		}
 	}
 	if t.first != nil {
 		k.adopt(*t.first)
@@ -95,10 +98,12 @@ func (k *shrinker) shorten() {
 // too little for its test to notice.
 func (k *shrinker) shortenLikely() {
 	before, chance := k.best, k.chance
-	if k.shorten(); len(before.Steps) > mostSteps || chance < rare || len(k.best.Steps) == len(before.Steps) {
+	k.shorten()
+	if len(before.Steps) > mostSteps || chance < rare || len(k.best.Steps) == len(before.Steps) {
 		return
 	}
-	if k.measure(); k.err == nil && k.chance < chance/2 {
+	k.measure()
+	if k.err == nil && k.chance < chance/2 {
 		k.chance = chance
 		k.adopt(before)
 	}
@@ -127,7 +132,8 @@ func (k *shrinker) apply(a aim, edits ...edit) (changed bool) {
 // choose tries candidates until one is as likely as the best, or until the best is likely.
 func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
 	for _, c := range candidates {
-		if changed = k.try(c, a) || changed; changed && (a == asLikely || k.chance >= likely) {
+		changed = k.try(c, a) || changed
+		if changed && (a == asLikely || k.chance >= likely) {
 			break
 		}
 	}

@@ -83,7 +83,8 @@ func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 		if err != nil {
 			return nil, err
 		}
-		if v.count(o); o.FailsWith(f.Key) { // a mutant with another key has found another bug
+		v.count(o)
+		if o.FailsWith(f.Key) { // a mutant with another key has found another bug
 			v.Result, v.Outcome = Fails, o
 			break
 		}
@@ -113,7 +114,8 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 			return nil, err
 		}
 		seed := seeds[v.Tried]
-		if v.count(o); v.Tried == 1 {
+		v.count(o)
+		if v.Tried == 1 {
 			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
 		}
 		switch {
@@ -143,13 +145,15 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 }
 
 func (v *Verdict) count(o wire.Outcome) {
-	if v.Tried++; o.Played != nil {
+	v.Tried++
+	if o.Played != nil {
 		v.Workloads = v.Workloads.Plus(o.Played.Workloads)
 	}
 }
 
 func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
-	if v.Result, v.Seed, v.Outcome, v.Idle = r, seed, o, nil; o.Played != nil {
+	v.Result, v.Seed, v.Outcome, v.Idle = r, seed, o, nil
+	if o.Played != nil {
 		v.Idle = o.Played.Idle
 	}
 }

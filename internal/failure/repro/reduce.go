@@ -69,7 +69,8 @@ func (k *shrinker) reduce() {
 	k.newReducer().thin()
 	for range mostSweeps {
 		before := len(k.best.Steps)
-		if k.newReducer().sweep(); k.isShort() || len(k.best.Steps) >= before {
+		k.newReducer().sweep()
+		if k.isShort() || len(k.best.Steps) >= before {
 			return
 		}
 	}
@@ -110,7 +111,8 @@ func (r *reducer) last() int {
 	case hits == 0 && r.isRace():
 		r.status.Doing = "delaying the states before the failure"
 		for _, w := range r.delayWays() {
-			if r.probe(probe{0, w}, probe{0, w}); w.hits > 0 {
+			r.probe(probe{0, w}, probe{0, w})
+			if w.hits > 0 {
 				return -1
 			}
 		}
@@ -209,7 +211,8 @@ func (r *reducer) plan(weights []float64, ways []*way) (wave []probe) {
 	total, below, n := sum(weights), weights[0], 0
 	for lane := range r.lanes() {
 		for next := n + 1; next < len(weights)-1 && below < total*float64(lane+1)/float64(r.lanes()+1); next++ {
-			if below += weights[next]; weights[next] > 0 {
+			below += weights[next]
+			if weights[next] > 0 {
 				n = next
 			}
 		}
@@ -250,7 +253,8 @@ func (r *reducer) weights() []float64 {
 		case r.origin.over(i) >= r.origin.before(r.end):
 			weight = 3
 		}
-		if weights[i+1] = weight; slices.Contains(r.origin.failed, i) {
+		weights[i+1] = weight
+		if slices.Contains(r.origin.failed, i) {
 			weights[i+1] /= 4
 		}
 	}
@@ -282,7 +286,10 @@ func (r *reducer) probe(wave ...probe) (passed []probe) {
 		p := made[i]
 		if w == nil {
 			passed = append(passed, p)
-		} else if p.way.hits++; p.n < shortest {
+			continue
+		}
+		p.way.hits++
+		if p.n < shortest {
 			shortest, r.end, r.needed = p.n, p.n, rests[i]
 			if len(w.Steps) <= len(r.best.Steps) {
 				r.adopt(*w)
@@ -301,7 +308,8 @@ func (r *reducer) joined(n int, rest []scenario.Step) *scenario.Scenario {
 	}
 	first := len(c.Steps)
 	c.Steps = append(c.Steps, rest...)
-	if r.salt++; r.salt%2 == 0 {
+	r.salt++
+	if r.salt%2 == 0 {
 		return reseeded(c, first, r.salt)
 	}
 	return c

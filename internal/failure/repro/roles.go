@@ -86,7 +86,8 @@ func (l *visitLog) roles(at time.Duration) []string {
 	changes, values := map[string]int{}, map[string]map[string]bool{}
 	for _, r := range l.visits {
 		if r.Kind == wire.Changed && r.Text != "" {
-			if changes[r.Name]++; values[r.Name] == nil {
+			changes[r.Name]++
+			if values[r.Name] == nil {
 				values[r.Name] = map[string]bool{}
 			}
 			values[r.Name][r.Text] = true

@@ -17,7 +17,8 @@ func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (
 		if err != nil {
 			return Rate{}, err
 		}
-		if r.Runs++; fails(o) {
+		r.Runs++
+		if fails(o) {
 			r.Hits++
 		}
 	}

@@ -103,7 +103,8 @@ func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
 
 // judge counts a run, and reports whether it has the failure.
 func (m *minimizer) judge(o wire.Outcome) bool {
-	if m.status.Runs++; m.Status != nil {
+	m.status.Runs++
+	if m.Status != nil {
 		m.Status(m.status)
 	}
 	return m.Same(o)
@@ -122,7 +123,8 @@ func (m *minimizer) keep(o wire.Outcome) error {
 func (m *minimizer) publish(s Shrunk) {
 	m.best, m.status.Size = s, Size(s.Input, m.Description)
 	if m.status.Size < m.size {
-		if m.size = m.status.Size; m.Progress != nil {
+		m.size = m.status.Size
+		if m.Progress != nil {
 			m.Progress(m.size)
 		}
 	}
@@ -165,7 +167,8 @@ func (m *minimizer) quickly(ctx context.Context) error {
 		return m.keep(o)
 	}
 	err := m.bytes(ctx, Harness{m.Quick, m.Description}, func(o wire.Outcome) error {
-		if last = bytes.Clone(o.Input); 2*Size(last, m.Description) > m.size {
+		last = bytes.Clone(o.Input)
+		if 2*Size(last, m.Description) > m.size {
 			return nil
 		}
 		return verify()
@@ -185,11 +188,13 @@ func (m *minimizer) bytes(ctx context.Context, h Harness, take accept) (err erro
 	for {
 		before, left := len(smaller), m.runs/m.Tries
 		smaller = fuzz.Minimize(smaller, h.Declared(), left, func(input []byte) (fails bool) {
-			if left--; err != nil {
+			left--
+			if err != nil {
 				return false
 			}
 			var o wire.Outcome
-			if o, fails, err = m.fails(ctx, h, input); fails {
+			o, fails, err = m.fails(ctx, h, input)
+			if fails {
 				err = take(o)
 			}
 			return fails
@@ -223,7 +228,8 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 			if err != nil {
 				return err
 			}
-			if next = next[1:]; m.judge(o) {
+			next = next[1:]
+			if m.judge(o) {
 				failing = &o
 				break
 			}
@@ -243,7 +249,8 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 // fails runs an input until it has the failure, or has had its tries.
 func (m *minimizer) fails(ctx context.Context, r Runner, input []byte) (o wire.Outcome, fails bool, err error) {
 	for range m.Tries {
-		if o, err = r.Run(ctx, input, false); err != nil || m.judge(o) {
+		o, err = r.Run(ctx, input, false)
+		if err != nil || m.judge(o) {
 			return o, err == nil, err
 		}
 	}

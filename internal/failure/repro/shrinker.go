@@ -48,7 +48,8 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 	if !k.begin(s.Clone()) {
 		return k.err
 	}
-	if k.patience = 1; k.needsRepetitions() {
+	k.patience = 1
+	if k.needsRepetitions() {
 		k.simplify()
 	} else {
 		k.reduce()
@@ -66,10 +67,12 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 	rated := m.best.Scenario.Clone()
 	rated.Fails, rated.Seeds = 0, 0
 	for o, failed := range m.Each(ctx, withSeeds(rated, ratingSeeds(rated, RateSeeds)), false) {
-		if err = failed; err != nil {
+		err = failed
+		if err != nil {
 			break
 		}
-		if rated.Seeds++; m.judge(o) {
+		rated.Seeds++
+		if m.judge(o) {
 			rated.Fails++
 		}
 		m.status.Rate = Rate{rated.Fails, rated.Seeds}
@@ -91,7 +94,8 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 		o, err = k.Run(k.ctx, s.Format(), false)
 		fails = err == nil && o.Played != nil && k.judge(o)
 	}
-	if k.err = err; !fails {
+	k.err = err
+	if !fails {
 		return false
 	}
 	abbreviate(s, o.Played)
@@ -124,10 +128,14 @@ func (k *shrinker) play(wave ...candidate) (results []*witness) {
 		wave[i].Timeout = k.timeout
 	}
 	for o, err := range k.Branches(k.ctx, func(yield func([]byte, wire.Shortcut) bool) {
-		for i := 0; i < len(wave) && yield(wave[i].Format(), wave[i].Shortcut); i++ {
+		for _, c := range wave {
+			if !yield(c.Format(), c.Shortcut) {
+				return
+			}
 		}
 	}) {
-		if k.err = err; err != nil {
+		k.err = err
+		if err != nil {
 			break
 		}
 		var found *witness
@@ -150,7 +158,8 @@ func (k *shrinker) once(c *scenario.Scenario) *witness {
 
 // adopt makes w the best, and the result unless the fallback is likelier.
 func (k *shrinker) adopt(w witness) {
-	if k.best, k.log = w, nil; k.chance >= k.fallback.chance {
+	k.best, k.log = w, nil
+	if k.chance >= k.fallback.chance {
 		k.show(w)
 	}
 }
@@ -158,7 +167,8 @@ func (k *shrinker) adopt(w witness) {
 // show makes the complete form of w the result.
 func (k *shrinker) show(w witness) {
 	s := w.Clone()
-	if s.Fails, s.Seeds = 0, 0; !w.missed { // the timeout has played no part in the run
+	s.Fails, s.Seeds = 0, 0
+	if !w.missed { // the timeout has played no part in the run
 		s.Timeout = k.input.Timeout
 	}
 	if same(s, k.input) { // there may be no time to measure it again

@@ -61,7 +61,10 @@ func (h Harness) generate(n int, with func(m mutate.Maker, buf []byte) []byte) i
 	return func(yield func([]byte) bool) {
 		m := mutate.New(mutate.NewRNG(1, 0, 0), h.Declared(), wire.MaxInput, mutate.Vocabulary{})
 		buf := make([]byte, 0, wire.MaxInput+h.Header+h.Record)
-		for n > 0 && yield(bytes.Clone(with(m, buf))) {
+		for n > 0 {
+			if !yield(bytes.Clone(with(m, buf))) {
+				return
+			}
 			n--
 		}
 	}
@@ -110,7 +113,10 @@ func withSeed(s *scenario.Scenario, seed uint64) []byte {
 
 func withSeeds(s *scenario.Scenario, seeds []uint64) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
-		for i := 0; i < len(seeds) && yield(withSeed(s, seeds[i])); i++ {
+		for _, seed := range seeds {
+			if !yield(withSeed(s, seed)) {
+				return
+			}
 		}
 	}
 }

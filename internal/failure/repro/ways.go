@@ -47,7 +47,8 @@ func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 	}
 	if !isCall(step) {
 		anchored := r.anchoredWays(head, rest)
-		if ways = append(ways, anchored...); isWindow(step) && len(anchored) > 0 && anchored[0].after(head) != nil {
+		ways = append(ways, anchored...)
+		if isWindow(step) && len(anchored) > 0 && anchored[0].after(head) != nil {
 			ways = append(anchored, ways[0]) // a window means nothing in another run
 		}
 	}
@@ -63,7 +64,8 @@ func (r *reducer) anchoredWays(head int, rest []scenario.Step) (ways []*way) {
 		if a.coincidence > 10*significant && !isCrash(step) { // it would only make the step depend on more
 			continue
 		}
-		if ways = append(ways, r.at(a, head, rest)); n < 2 {
+		ways = append(ways, r.at(a, head, rest))
+		if n < 2 {
 			ways = append(ways, r.atNext(a, head, rest))
 		}
 	}
@@ -120,7 +122,8 @@ func (r *reducer) afterEffect(head int, a anchor, rest []scenario.Step) []scenar
 
 // postponed returns steps that begin later. The first must have no instant.
 func postponed(steps []scenario.Step, by time.Duration) []scenario.Step {
-	switch steps = slices.Clone(steps); {
+	steps = slices.Clone(steps)
+	switch {
 	case by <= 0:
 	case triggered(steps[0]):
 		return slices.Insert(steps, 0, waitStep(by))

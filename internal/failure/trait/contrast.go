@@ -41,7 +41,8 @@ func Contrast(failing, passing []Run) []Shared {
 		all[i].Within = within(all[i], all)
 	}
 	all = oneOfEach(ofOneCrash(strongest(all)))
-	if slices.SortFunc(all, byTime); !markLikeliest(all) {
+	slices.SortFunc(all, byTime)
+	if !markLikeliest(all) {
 		return nil
 	}
 	return shorten(all)
@@ -66,7 +67,8 @@ func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 	if s.Kind == Stack || s.Kind == Loss {
 		phase = AfterRestart
 	}
-	if passing = where(lasting, func(r Run) bool { return r.entered(phase) }); len(passing) == 0 {
+	passing = where(lasting, func(r Run) bool { return r.entered(phase) })
+	if len(passing) == 0 {
 		if s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack {
 			return Shared{}, false
 		}
@@ -193,7 +195,8 @@ func oneOfEach(all []Shared) (kept []Shared) {
 		if !had[key] {
 			kept = append(kept, s)
 		}
-		if had[key] = true; s.Kind == Log { // it stands for the site that prints it
+		had[key] = true
+		if s.Kind == Log { // it stands for the site that prints it
 			had[Trait{Name: s.Func}] = true
 		}
 	}

@@ -48,7 +48,8 @@ func Of(f *flake.Flake, maxDelay time.Duration) Entry {
 	if f.Late() > maxDelay {
 		e.Cause = "stall"
 	}
-	if e.Source, _, _ = strings.Cut(f.Failure.Pos, ":"); e.Source == "" {
+	e.Source, _, _ = strings.Cut(f.Failure.Pos, ":")
+	if e.Source == "" {
 		e.Source = number.ReplaceAllString(f.Failure.Message, "N")
 	}
 	file, line := f.Place()

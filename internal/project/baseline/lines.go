@@ -31,7 +31,8 @@ func (f *File) Lines(root string) (map[string][]string, error) {
 		}
 		text, err := os.ReadFile(name)
 		for i, line := range strings.Split(string(text), "\n") {
-			if line = strings.Join(strings.Fields(line), " "); quoted[line] {
+			line = strings.Join(strings.Fields(line), " ")
+			if quoted[line] {
 				pos := fmt.Sprintf("%s:%d", d.Name(), i+1)
 				lines[pos] = append(lines[pos], line)
 			}

@@ -112,7 +112,8 @@ func (s *surveyor) enter(dir string, in scope) error {
 			return nil // an instrumented or a downloaded copy
 		}
 		in, _ = open(dir) // if the module is selected, the go command reports the error
-		if in.module.skipped = skipped; !skipped || in.module.runtime {
+		in.module.skipped = skipped
+		if !skipped || in.module.runtime {
 			s.found = append(s.found, in.module)
 		}
 	}

@@ -53,7 +53,8 @@ func (t *trail) nowhere() string {
 			showing = append(showing, h.name)
 		}
 	}
-	if slices.Sort(showing); len(showing) > 0 {
+	slices.Sort(showing)
+	if len(showing) > 0 {
 		return fmt.Sprintf("Its messages cannot be seen, %s. It was never in the files of %s that show other values.", why, list(showing))
 	}
 	return fmt.Sprintf("Its bytes cannot be seen in messages, %s, nor in files. That does not mean that it was never sent or written.", why)
@@ -128,7 +129,8 @@ func (t *trail) describe(h *host, live []*stored) string {
 	var names []string
 	count := map[string]int{}
 	for _, c := range live {
-		if count[c.name]++; count[c.name] == 1 {
+		count[c.name]++
+		if count[c.name] == 1 {
 			names = append(names, c.name)
 		}
 	}

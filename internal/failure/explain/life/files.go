@@ -138,7 +138,8 @@ func (d *directory) link(name string, f *file) {
 		return
 	}
 	d.byName[name] = f
-	if f.links++; f.links == 1 {
+	f.links++
+	if f.links == 1 {
 		f.name = name
 		d.add(f, relinked, "")
 	}
@@ -157,7 +158,8 @@ func (d *directory) release(f *file, name string) {
 	if f == nil {
 		return
 	}
-	if f.links--; f.links == 0 {
+	f.links--
+	if f.links == 0 {
 		f.name = name
 		d.add(f, unlinked, "")
 		return

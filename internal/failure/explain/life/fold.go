@@ -25,7 +25,8 @@ func withoutRepetitions(events []event) (kept []Event) {
 	keys, total, crashes := make([]key, len(events)), map[key]int{}, map[string]int{}
 	for i, e := range events {
 		keys[i] = key{e.Machine, cmp.Or(e.like, e.Text), where(e.Callers), crashes[e.Machine]}
-		if total[keys[i]]++; e.Kind == Crashed {
+		total[keys[i]]++
+		if e.Kind == Crashed {
 			crashes[e.Machine]++
 		}
 	}
@@ -46,7 +47,8 @@ func withoutRepetitions(events []event) (kept []Event) {
 func shorten(events []Event) (kept []Event) {
 	keep, room := make([]bool, len(events)), mostEvents-firstEvents
 	for i, e := range slices.Backward(events) {
-		if keep[i] = i < firstEvents; !keep[i] && (e.Decisive || e.Kind == Completed) && room > mostEvents-firstEvents-decisiveEvents {
+		keep[i] = i < firstEvents
+		if !keep[i] && (e.Decisive || e.Kind == Completed) && room > mostEvents-firstEvents-decisiveEvents {
 			keep[i] = true
 			room--
 		}

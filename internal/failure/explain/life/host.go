@@ -78,14 +78,17 @@ func (t *trail) sync(h *host, s *step) {
 			continue
 		}
 		skipped := c.skipped
-		if c.skipped = false; c.synced || c.number > s.Number || c.at < s.Offset || c.end-s.Offset > s.Size {
+		c.skipped = false
+		if c.synced || c.number > s.Number || c.at < s.Offset || c.end-s.Offset > s.Size {
 			continue
 		}
 		c.synced = s.Kind == wire.EntrySync && s.Err == "" && !skipped
-		if c.cached = skipped; told[c.file] {
+		c.cached = skipped
+		if told[c.file] {
 			continue
 		}
-		switch told[c.file] = true; {
+		told[c.file] = true
+		switch {
 		case c.synced:
 			t.add(s, Synced, "syncs %s", c.name)
 			h.unsynced = nil
@@ -143,7 +146,8 @@ func (t *trail) access(h *host, s *step, spots []*spot) {
 			h.learn(s)
 		}
 	case wire.EntryMap:
-		if h.maps = true; h.in(s.file, s.Offset, s.Size) != nil {
+		h.maps = true
+		if h.in(s.file, s.Offset, s.Size) != nil {
 			t.add(s, Read, "maps %s, which has it", s.name)
 			h.mapped = true
 		}

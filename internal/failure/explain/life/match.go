@@ -192,7 +192,8 @@ func isRandom(b []byte) bool {
 	var seen [256]bool
 	distinct, high := 0, 0
 	for _, c := range b {
-		if high += int(c >> 7); !seen[c] {
+		high += int(c >> 7)
+		if !seen[c] {
 			seen[c] = true
 			distinct++
 		}

@@ -85,7 +85,8 @@ func (s *search) choose() (values []*value) {
 		if v.Result == wire.Succeeded {
 			s.controls++
 		}
-		if v.followed = v.Fate != "" && len(s.followed) < mostFollowed; v.followed {
+		v.followed = v.Fate != "" && len(s.followed) < mostFollowed
+		if v.followed {
 			s.followed = append(s.followed, v)
 		} else if v.Fate != "" {
 			s.unfollowed++

@@ -132,7 +132,8 @@ func (t *trail) send(h *host, s *step, i int) {
 	for _, r := range receipts {
 		t.receipts[r] = o
 	}
-	if h.learn(s); h.name == clients {
+	h.learn(s)
+	if h.name == clients {
 		t.requests++
 	} else {
 		h.sent = true
@@ -145,7 +146,8 @@ func (t *trail) receive(h *host, s *step, i int) {
 		return
 	}
 	t.add(s, Received, "receives it from %s", s.Peer).Unsure = o.unsure
-	if h.learn(s); s.Peer == clients {
+	h.learn(s)
+	if s.Peer == clients {
 		t.deliveries++
 		t.answers[t.badAnswer(s, i)] = true
 	}

@@ -55,7 +55,8 @@ func (x *run) focus() (until micros) {
 		return 0
 	}
 	until = max(x.Recovery.At, x.Rows.At[x.First])
-	if until += until / 4; 3*until > x.Violation.At {
+	until += until / 4
+	if 3*until > x.Violation.At {
 		return 0
 	}
 	return until

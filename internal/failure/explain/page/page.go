@@ -49,7 +49,8 @@ type page struct {
 func Write(w io.Writer, r *explain.Report) error {
 	p := &page{Report: r, Evidence: r.Evidence(), Style: template.CSS(web.Style + web.Concat(assets, "assets", "page.css"))}
 	own := []string{"copy.js"}
-	if p.Run = runOf(r, p.Evidence); p.Run != nil {
+	p.Run = runOf(r, p.Evidence)
+	if p.Run != nil {
 		own = append(own, scripts...)
 	}
 	p.Script = template.JS(web.Script + web.Concat(assets, "assets", own...))

@@ -39,7 +39,8 @@ func (x *run) addValue(name string, machine int, at, until micros, value string)
 		i, x.States = len(x.States), append(x.States, &state{Name: name})
 	}
 	s := x.States[i]
-	if i = slices.IndexFunc(s.Tracks, func(t *track) bool { return t.Machine == machine }); i < 0 {
+	i = slices.IndexFunc(s.Tracks, func(t *track) bool { return t.Machine == machine })
+	if i < 0 {
 		i, s.Tracks = len(s.Tracks), append(s.Tracks, &track{Machine: machine})
 	}
 	t, v := s.Tracks[i], s.Values.index(value)
