@@ -43,14 +43,14 @@ func unusual(causes []*Cause, code []trait.Sighting) []trait.Sighting {
 	})
 }
 
-// witnesses is how many other seeds of a scenario show whether some code goes with its failure.
-const witnesses = 6
+// confirmingSeeds is how many other seeds of a scenario show whether some code goes with its failure.
+const confirmingSeeds = 6
 
 // foreignIn returns the code that goes with the failure of r, and that neither the runs of the accepted
 // causes nor any that pass have run. rest is the scenario of r without what c needs.
 func (c *Cause) foreignIn(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) ([]trait.Sighting, error) {
 	code := unusual(causes, r.whole.Code())
-	for n := -1; n < witnesses && len(code) > 0; n++ {
+	for n := -1; n < confirmingSeeds && len(code) > 0; n++ {
 		s := rest
 		if n >= 0 {
 			s = withSeed(r.scenario, n)

@@ -111,14 +111,14 @@ func Briefly(ctx context.Context, h repro.Harness, s *scenario.Scenario, key str
 	return of(ctx, h, s, key, same, manySeeds)
 }
 
-func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool, most int) (*Cause, error) {
+func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool, seedLimit int) (*Cause, error) {
 	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: [][]byte{s.Format()}}, same: same, seeds: seedsFor(s)}
 	if count(s.Steps, acts) > MostSteps {
 		return c, nil
 	}
 	study, err := c.measurement(ctx, h).study(Acting(s))
-	if err == nil && c.seeds < most && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
-		c.seeds = most
+	if err == nil && c.seeds < seedLimit && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
+		c.seeds = seedLimit
 		study, err = c.measurement(ctx, h).study(Acting(s))
 	}
 	if err != nil {
@@ -143,7 +143,7 @@ func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 		if simpler == nil {
 			continue
 		}
-		switch other, err := of(ctx, h, simpler, key, same, most); {
+		switch other, err := of(ctx, h, simpler, key, same, seedLimit); {
 		case err != nil:
 			return c, err
 		case other.Known():
@@ -151,7 +151,7 @@ func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 			return other, nil
 		}
 	}
-	if err := c.shift(ctx, h); err != nil {
+	if err := c.testInstant(ctx, h); err != nil {
 		return c, err
 	}
 	return c, c.preferKills(ctx, h)
@@ -268,8 +268,8 @@ func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
 	return nil
 }
 
-// shift finds whether the instant of the first move matters. The later ones count from it.
-func (c *Cause) shift(ctx context.Context, r repro.Runner) error {
+// testInstant finds whether the instant of the first move matters. The later ones count from it.
+func (c *Cause) testInstant(ctx context.Context, r repro.Runner) error {
 	if len(c.Moves) == 0 || c.Moves[0].timed {
 		return nil
 	}
@@ -282,8 +282,8 @@ func (c *Cause) shift(ctx context.Context, r repro.Runner) error {
 	return m.err
 }
 
-// windows are the delays that narrow tries.
-var windows = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
+// lateBy are the delays that narrow tries.
+var lateBy = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
 
 // narrow finds how soon after its state a move has to come.
 func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
@@ -291,7 +291,7 @@ func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
 		return nil
 	}
 	m := c.measurement(ctx, r)
-	for _, late := range windows {
+	for _, late := range lateBy {
 		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, late)), move.need) {
 			break
 		}

@@ -27,12 +27,12 @@ func logFactorial(n int) float64 {
 	return l
 }
 
-// A tally counts the runs of a series that have the failure, and those that fail in any way.
-type tally struct{ own, any repro.Rate }
+// A rates counts the runs of a series that have the failure, and those that fail in any way.
+type rates struct{ own, any repro.Rate }
 
-// below reports whether the failure is clearly less frequent in one tally. With pooled, the other failures
+// below reports whether the failure is clearly less frequent in one rates. With pooled, the other failures
 // may make that significant: one bug often fails several checks, and some of them seldom.
-func (t tally) below(high tally, pooled bool) bool {
+func (t rates) below(high rates, pooled bool) bool {
 	return clearlyBelow(t.own, high.own) ||
 		pooled && clearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
 }

@@ -104,7 +104,7 @@ func (r *run) held(m Move, since time.Duration, until action) (all time.Duration
 		case a == until:
 		case step.Verb == scenario.Delay:
 			all += overlap(step.By)
-		case step.Verb == scenario.Pause, m.Within >= windows[0] && cutsClients(step):
+		case step.Verb == scenario.Pause, m.Within >= lateBy[0] && cutsClients(step):
 			all += overlap(lasts)
 		case step.Verb == scenario.SlowDisk:
 			all += min(overlap(lasts), 2*step.By) // a file and its directory

@@ -55,7 +55,7 @@ type Need struct {
 	Elsewhere repro.Rate
 	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
 
-	with, without tally
+	with, without rates
 }
 
 // Steps returns the step of a need and its repeats.
@@ -180,8 +180,8 @@ type measurement struct {
 	scenario *scenario.Scenario
 	same     func(wire.Outcome) bool
 	seeds    int
-	pooled   bool          // see tally.below
-	base     tally         // of the scenario
+	pooled   bool          // see rates.below
+	base     rates         // of the scenario
 	latest   time.Duration // until which a failing run has waited for a step
 	passing  [byAll + 1][][]byte
 	others   map[string]int
@@ -196,8 +196,8 @@ func newMeasurement(ctx context.Context, r repro.Runner, s *scenario.Scenario, s
 // A series returns the scenario of its nth run.
 type series func(n int) *scenario.Scenario
 
-// within returns the series with a timeout for triggers, unless that is 0.
-func (of series) within(timeout time.Duration) series {
+// withTimeout returns the series with a timeout for triggers, unless that is 0.
+func (of series) withTimeout(timeout time.Duration) series {
 	return func(n int) *scenario.Scenario {
 		c := *of(n)
 		c.Timeout = cmp.Or(timeout, c.Timeout)
@@ -212,7 +212,7 @@ func (m *measurement) fresh(s *scenario.Scenario) series {
 
 func (m *measurement) step(i int, repeats ...int) Need {
 	s, n := m.scenario, Need{Step: i, Repeats: repeats, with: m.base}
-	if once := (tally{repro.Rate{Hits: 1, Runs: m.seeds}, repro.Rate{Hits: 1, Runs: m.seeds}}); !m.lowers(once, n) {
+	if once := (rates{repro.Rate{Hits: 1, Runs: m.seeds}, repro.Rate{Hits: 1, Runs: m.seeds}}); !m.lowers(once, n) {
 		near := Need{Step: i, Repeats: repeats, Near: true}
 		near.with = m.instead(near, bySeed, s)
 		if near.with.own.Hits > n.with.own.Hits {
@@ -233,7 +233,7 @@ func (m *measurement) step(i int, repeats ...int) Need {
 }
 
 // lowers reports whether a variation of a need has made the failure clearly less frequent.
-func (m *measurement) lowers(t tally, n Need) bool { return t.below(n.with, m.pooled) }
+func (m *measurement) lowers(t rates, n Need) bool { return t.below(n.with, m.pooled) }
 
 // keeps reports whether the scenario still fails with a variation of a need, and not clearly less often.
 func (m *measurement) keeps(n Need, s *scenario.Scenario) bool {
@@ -242,12 +242,12 @@ func (m *measurement) keeps(n Need, s *scenario.Scenario) bool {
 }
 
 // elsewhere measures the step of a need at later times.
-func (m *measurement) elsewhere(n Need) tally {
+func (m *measurement) elsewhere(n Need) rates {
 	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(n.delayed(m.scenario, away(run)), run) }, n.Step+1)
 }
 
 // instead measures a variation of the step of a need.
-func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) tally {
+func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) rates {
 	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return n.vary(s, run) }, n.Step+1)
 }
 
@@ -276,17 +276,17 @@ func (m *measurement) faultless() repro.Rate {
 }
 
 // rate makes the first runs of a series, and keeps their inputs. Snapshots are taken at the shared steps.
-func (m *measurement) rate(d distance, runs int, of series, shared int) (t tally) {
+func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates) {
 	if m.err != nil {
 		return t
 	}
-	for o, err := range branches(m.ctx, m.runner, runs, of.within(m.timeout), shared) {
+	for o, err := range branches(m.ctx, m.runner, runs, of.withTimeout(m.timeout), shared) {
 		switch {
 		case err != nil:
 			m.err = err
 			return t
 		case o.Played != nil && o.Played.Refused != nil:
-			return tally{}
+			return rates{}
 		case m.same(o):
 			t.own.Hits++
 			m.Failing = append(m.Failing, o.Input)

@@ -51,9 +51,9 @@ func (r *Report) worthRemoving() []int {
 	return steps[i-around : i+around]
 }
 
-// suspects returns the faults that the failure needs, the last one first. If it is not clear that it
+// neededFaults returns the faults that the failure needs, the last one first. If it is not clear that it
 // needs any, they are those without which it has not been seen.
-func (r *Report) suspects() (steps []int) {
+func (r *Report) neededFaults() (steps []int) {
 	for _, clear := range []bool{true, false} {
 		for _, n := range slices.Backward(r.Study.Needs) {
 			if n.Step >= 0 && cause.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
@@ -118,7 +118,7 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 		return s.err
 	}
 	r.Shared, r.Failing, r.Passing = trait.Contrast(s.failing, s.passing), len(s.failing), len(s.passing)
-	r.Moments = r.needed(s.failing[0].Moments)
+	r.Moments = r.lastMoments(s.failing[0].Moments)
 	return nil
 }
 
@@ -225,7 +225,7 @@ var shifts = []time.Duration{
 
 // shifted returns the failing run with one of its needed faults at other times.
 func (s *sample) shifted() (inputs [][]byte) {
-	steps := s.suspects()
+	steps := s.neededFaults()
 	for _, by := range shifts {
 		for _, i := range steps[:min(len(steps), 2)] {
 			if c := s.Scenario.Clone(); shift(&c.Steps[i], by) {
@@ -249,9 +249,9 @@ func shift(s *scenario.Step, by time.Duration) bool {
 // mostMoments bounds those of a report.
 const mostMoments = 2
 
-// needed returns the last moments of the faults that the failure needs, or else that of the last end.
-func (r *Report) needed(all []trait.Moment) []trait.Moment {
-	steps := r.suspects()
+// lastMoments returns the last moments of the faults that the failure needs, or else that of the last end.
+func (r *Report) lastMoments(all []trait.Moment) []trait.Moment {
+	steps := r.neededFaults()
 	if len(steps) == 0 {
 		steps = []int{-1}
 	}

@@ -149,12 +149,12 @@ func onlyOnce(s scenario.Step) bool {
 		slices.Contains([]scenario.Verb{scenario.Wipe, scenario.Corrupt, scenario.Upgrade, scenario.Join}, s.Verb)
 }
 
-// enough is the chance from which a scenario is better short than repeated.
-const enough = 0.65
+// likelyEnough is the chance from which a scenario is better short than repeated.
+const likelyEnough = 0.65
 
 // repeated returns the first repetition of the best that is likelier, or nil.
 func (k *shrinker) repeated() *tally {
-	if k.chance >= enough {
+	if k.chance >= likelyEnough {
 		return nil
 	}
 	k.status.Doing = "repeating steps"
@@ -178,7 +178,7 @@ func (k *shrinker) keepFallback() {
 		return
 	}
 	if t := k.repeated(); t != nil {
-		k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), enough), t.rate(trialSeeds)
+		k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), likelyEnough), t.rate(trialSeeds)
 		k.show(*t.first)
 	}
 }

@@ -34,8 +34,8 @@ var (
 	}
 )
 
-// spareSeeds are tried for a failure that is so rare that no candidate has had it.
-const spareSeeds = 48
+// furtherSeeds are tried for a failure that is so rare that no candidate has had it.
+const furtherSeeds = 48
 
 // improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
 // says no more than it has to.
@@ -49,7 +49,7 @@ func (k *shrinker) improve() {
 	if k.amplify() {
 		k.shortenLikely()
 	}
-	if k.chance < enough { // few runs have decided so far, and mistakes are frequent at such a chance
+	if k.chance < likelyEnough { // few runs have decided so far, and mistakes are frequent at such a chance
 		k.patience = 3
 		k.measure()
 		k.shorten()
@@ -59,7 +59,7 @@ func (k *shrinker) improve() {
 	k.apply(asLikely, namings...)
 	k.repeat()
 	k.simplify()
-	k.spare()
+	k.tryFurtherSeeds()
 }
 
 // measure finds the chance of the best scenario. With the seeds that it takes, that becomes tidy.
@@ -70,15 +70,15 @@ func (k *shrinker) measure() {
 	k.take(t)
 }
 
-// spare looks for a seed with which the tidy form of the best fails, if it is not that yet.
-func (k *shrinker) spare() {
+// tryFurtherSeeds looks for a seed with which the tidy form of the best fails, if it is not that yet.
+func (k *shrinker) tryFurtherSeeds() {
 	c := tidy(k.best.draft().Scenario)
 	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
 		return
 	}
 	k.status.Doing, k.spent = "trying further seeds", 0
 	t := k.tallyOf(c)
-	for t.first == nil && len(t.fails) < spareSeeds {
+	for t.first == nil && len(t.fails) < furtherSeeds {
 		if !k.sample(t, trialSeeds) {
 			break
 		}

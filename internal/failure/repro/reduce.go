@@ -25,16 +25,16 @@ type reducer struct {
 	origin witness   // the run
 	log    *visitLog // of that run
 
-	end    int             // its first steps are still in question
-	needed []scenario.Step // these follow them
-	cut    bool            // the failure comes before the last of these, so probes end there
-	chance float64         // that a probe fails which has all that is needed
-	probes int
+	end         int             // its first steps are still in question
+	needed      []scenario.Step // these follow them
+	endsEarly   bool            // the failure comes before the last of these, so probes end there
+	probeChance float64         // that a probe fails which has all that is needed
+	probes      int
 }
 
 const (
 	mostProbes   = 200 // of one reducer
-	mostSweeps   = 3   // reducers, each of the result of the one before
+	mostReducers = 3   // reducers, each of the result of the one before
 	fewSteps     = 6   // that are not worth another
 	fewPrefix    = 2   // nor are these of a prefix worth a bisection then
 	calibrations = 2   // runs that measure the chance of a probe
@@ -67,9 +67,9 @@ func (k *shrinker) reduce() {
 		return
 	}
 	k.newReducer().thin()
-	for range mostSweeps {
+	for range mostReducers {
 		before := len(k.best.Steps)
-		k.newReducer().sweep()
+		k.newReducer().walkBack()
 		if k.isShort() || len(k.best.Steps) >= before {
 			return
 		}
@@ -81,12 +81,12 @@ func (k *shrinker) isShort() bool { return len(k.best.Steps) <= fewSteps+2 }
 
 func (k *shrinker) newReducer() *reducer {
 	r := &reducer{shrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
-	r.cut = r.end < len(r.origin.Steps) && !r.origin.missed || r.lag() < time.Second // the final checks come later
+	r.endsEarly = r.end < len(r.origin.Steps) && !r.origin.missed || r.lag() < time.Second // the final checks come later
 	r.needed = []scenario.Step{waitStep(r.loadEnd() - r.origin.before(r.end))}
 	return r
 }
 
-func (r *reducer) sweep() {
+func (r *reducer) walkBack() {
 	r.status.Doing = "finding the last step that matters"
 	for head := r.last(); ; {
 		if head < 0 || r.probes >= mostProbes || r.err != nil {
@@ -107,11 +107,11 @@ func (r *reducer) sweep() {
 func (r *reducer) last() int {
 	switch hits := r.calibrate(max(r.end-1, 0)); {
 	case hits == calibrations:
-		r.chance = 0.9 // what follows the step at which the damage is done seldom matters
+		r.probeChance = 0.9 // what follows the step at which the damage is done seldom matters
 	case hits == 0 && r.isRace():
 		r.status.Doing = "delaying the states before the failure"
 		for _, w := range r.delayWays() {
-			r.probe(probe{0, w}, probe{0, w})
+			r.runProbes(probe{0, w}, probe{0, w})
 			if w.hits > 0 {
 				return -1
 			}
@@ -129,7 +129,7 @@ func (r *reducer) isRace() bool {
 			return false
 		}
 	}
-	return r.cut && r.lag() > direct
+	return r.endsEarly && r.lag() > direct
 }
 
 // lag returns the time from the last step that has acted to the failure.
@@ -137,7 +137,7 @@ func (r *reducer) lag() time.Duration { return r.origin.length - r.origin.before
 
 // loadEnd returns until when the clients have to work.
 func (r *reducer) loadEnd() time.Duration {
-	if r.cut {
+	if r.endsEarly {
 		return r.origin.length + min(r.lag(), tail) + settle
 	}
 	return min(max(r.origin.Until, r.origin.before(r.origin.reached())), r.origin.length)
@@ -181,7 +181,7 @@ func (r *reducer) bisect(ways []*way) int {
 		}
 	}
 	for most := min(r.probes+len(ways)+4*bits.Len(uint(r.end)), mostProbes); ; {
-		for _, p := range r.probe(wave...) {
+		for _, p := range r.runProbes(wave...) {
 			for n := range p.n + 1 {
 				weights[n] *= 1 - r.power(p.way)
 			}
@@ -201,9 +201,9 @@ func (r *reducer) bisect(ways []*way) int {
 // power returns the chance that a probe fails if its prefix is long enough.
 func (r *reducer) power(w *way) float64 {
 	if w.hits == 0 {
-		return r.chance / 2
+		return r.probeChance / 2
 	}
-	return r.chance
+	return r.probeChance
 }
 
 // plan returns the next probes. They divide the weights evenly.
@@ -262,8 +262,8 @@ func (r *reducer) weights() []float64 {
 	return weights
 }
 
-// probe makes some, and returns those that pass. The shortest that fails becomes the best.
-func (r *reducer) probe(wave ...probe) (passed []probe) {
+// runProbes runs a wave of probes and returns those that pass. The shortest one that fails becomes the best scenario.
+func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 	var made []probe
 	var rests [][]scenario.Step
 	var candidates []candidate
@@ -279,7 +279,7 @@ func (r *reducer) probe(wave ...probe) (passed []probe) {
 			continue
 		}
 		made, rests = append(made, p), append(rests, rest)
-		candidates = append(candidates, candidate{c, wire.Shortcut{Shared: p.n + 1, Cut: r.cut}})
+		candidates = append(candidates, candidate{c, wire.Shortcut{Shared: p.n + 1, Cut: r.endsEarly}})
 	}
 	shortest := math.MaxInt
 	for i, w := range r.play(candidates...) {
@@ -330,9 +330,9 @@ func (r *reducer) calibrate(from int) (hits int) {
 	var wave []candidate
 	for range calibrations {
 		c := r.joined(r.end, r.needed)
-		wave = append(wave, candidate{reseeded(c, from, r.salt), wire.Shortcut{Shared: from + 1, Cut: r.cut}})
+		wave = append(wave, candidate{reseeded(c, from, r.salt), wire.Shortcut{Shared: from + 1, Cut: r.endsEarly}})
 	}
 	hits = len(slices.DeleteFunc(r.play(wave...), func(w *witness) bool { return w == nil }))
-	r.chance = float64(1+hits) / (2 + calibrations)
+	r.probeChance = float64(1+hits) / (2 + calibrations)
 	return hits
 }

@@ -101,8 +101,8 @@ type minimizer struct {
 
 func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
 
-// judge counts a run, and reports whether it has the failure.
-func (m *minimizer) judge(o wire.Outcome) bool {
+// observe counts a run, and reports whether it has the failure.
+func (m *minimizer) observe(o wire.Outcome) bool {
 	m.status.Runs++
 	if m.Status != nil {
 		m.Status(m.status)
@@ -229,7 +229,7 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 				return err
 			}
 			next = next[1:]
-			if m.judge(o) {
+			if m.observe(o) {
 				failing = &o
 				break
 			}
@@ -250,7 +250,7 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 func (m *minimizer) fails(ctx context.Context, r Runner, input []byte) (o wire.Outcome, fails bool, err error) {
 	for range m.Tries {
 		o, err = r.Run(ctx, input, false)
-		if err != nil || m.judge(o) {
+		if err != nil || m.observe(o) {
 			return o, err == nil, err
 		}
 	}

@@ -72,7 +72,7 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 			break
 		}
 		rated.Seeds++
-		if m.judge(o) {
+		if m.observe(o) {
 			rated.Fails++
 		}
 		m.status.Rate = Rate{rated.Fails, rated.Seeds}
@@ -87,12 +87,12 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 func (k *shrinker) begin(s *scenario.Scenario) bool {
 	k.status.Doing = "recording the states of the run"
 	o, err := k.Census(k.ctx, s.Format())
-	fails := err == nil && o.Played != nil && k.judge(o)
+	fails := err == nil && o.Played != nil && k.observe(o)
 	if fails {
 		k.log = newVisitLog(o.Played)
 	} else if err == nil { // recording may have changed the run
 		o, err = k.Run(k.ctx, s.Format(), false)
-		fails = err == nil && o.Played != nil && k.judge(o)
+		fails = err == nil && o.Played != nil && k.observe(o)
 	}
 	k.err = err
 	if !fails {
@@ -139,7 +139,7 @@ func (k *shrinker) play(wave ...candidate) (results []*witness) {
 			break
 		}
 		var found *witness
-		if k.judge(o) && o.Played != nil && (k.unlimited || !o.Played.BeyondLimits) {
+		if k.observe(o) && o.Played != nil && (k.unlimited || !o.Played.BeyondLimits) {
 			w := witnessOf(wave[len(results)].Scenario, o)
 			found = &w
 		}
@@ -194,6 +194,6 @@ func (k *shrinker) visitsOf(s *scenario.Scenario) *visitLog {
 	if k.err != nil || o.Played == nil {
 		return newVisitLog(&wire.Played{})
 	}
-	k.judge(o)
+	k.observe(o)
 	return newVisitLog(o.Played)
 }

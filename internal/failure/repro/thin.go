@@ -11,40 +11,40 @@ import (
 
 // Calls build on objects that were made long before, so no short prefix of them will do. But most
 // operations have nothing to do with a failure, and all their calls can go at once. Thinning finds
-// these by adaptive group testing: it leaves out the kinds of step from which it expects to gain most.
+// these by adaptive group testing: it leaves out the groups of step from which it expects to gain most.
 
 const (
 	manyOperations = 5  // make thinning worth its runs
 	mostThinning   = 24 // waves of runs
 )
 
-// A kind is the steps of a run that make the same move.
-type kind struct {
+// A stepGroup is the steps of a run that make the same move.
+type stepGroup struct {
 	steps  []int
 	needed float64 // the probability that the failure needs one of them
 }
 
-// kinds returns those of the steps that have done something.
-func (r *reducer) kinds() (kinds []*kind) {
+// stepGroups returns those of the steps that have done something.
+func (r *reducer) stepGroups() (groups []*stepGroup) {
 	type key struct {
 		verb   scenario.Verb
 		name   string
 		failed bool
 	}
-	byKey := map[key]*kind{}
+	byKey := map[key]*stepGroup{}
 	for i, s := range r.origin.Steps[:r.end] {
 		if !r.log.didSomething(i, s) {
 			continue
 		}
 		k := key{s.Verb, s.Name, slices.Contains(r.origin.failed, i)}
 		if byKey[k] == nil {
-			byKey[k] = new(kind)
-			kinds = append(kinds, byKey[k])
+			byKey[k] = new(stepGroup)
+			groups = append(groups, byKey[k])
 		}
 		byKey[k].steps = append(byKey[k].steps, i)
-		byKey[k].needed = max(byKey[k].needed, r.prior(i, len(kinds) == 1))
+		byKey[k].needed = max(byKey[k].needed, r.prior(i, len(groups) == 1))
 	}
-	return kinds
+	return groups
 }
 
 // prior returns how likely step i is needed, before any probe.
@@ -60,7 +60,7 @@ func (r *reducer) prior(i int, first bool) float64 {
 	return 0.15
 }
 
-// thin leaves out kinds of step.
+// thin leaves out groups of step.
 func (r *reducer) thin() {
 	operations := map[string]bool{}
 	for _, s := range r.origin.Steps[:r.end] {
@@ -73,31 +73,31 @@ func (r *reducer) thin() {
 	}
 	r.status.Doing = "leaving out operations"
 	const power = 0.6 // the chance that a wave fails if it has all that is needed
-	kinds := r.kinds()
+	groups := r.stepGroups()
 	for range mostThinning {
-		slices.SortStableFunc(kinds, func(a, b *kind) int {
+		slices.SortStableFunc(groups, func(a, b *stepGroup) int {
 			return cmp.Compare(a.needed/float64(len(a.steps)), b.needed/float64(len(b.steps)))
 		})
-		n, harmless := bestCut(kinds)
+		n, harmless := bestRemoval(groups)
 		if n == 0 || r.err != nil {
 			break
 		}
-		if r.tryOnly(kinds[n:]) {
-			kinds = kinds[n:]
+		if r.tryOnly(groups[n:]) {
+			groups = groups[n:]
 			continue
 		}
-		for _, k := range kinds[:n] {
-			k.needed /= 1 - power*harmless
+		for _, g := range groups[:n] {
+			g.needed /= 1 - power*harmless
 		}
 	}
 }
 
-// bestCut returns how many of the first kinds to leave out, and the probability that none of them is
+// bestRemoval returns how many of the first groups to leave out, and the probability that none of them is
 // needed. It returns 0 if that gains less than a step.
-func bestCut(kinds []*kind) (n int, harmless float64) {
+func bestRemoval(groups []*stepGroup) (n int, harmless float64) {
 	most, steps, p := 1.0, 0, 1.0
-	for i, k := range kinds {
-		steps, p = steps+len(k.steps), p*(1-k.needed)
+	for i, g := range groups {
+		steps, p = steps+len(g.steps), p*(1-g.needed)
 		if gain := float64(steps) * p; gain > most {
 			n, harmless, most = i+1, p, gain
 		}
@@ -105,11 +105,11 @@ func bestCut(kinds []*kind) (n int, harmless float64) {
 	return n, harmless
 }
 
-// tryOnly runs the steps of some kinds at their times, and reports whether that fails.
-func (r *reducer) tryOnly(kinds []*kind) bool {
+// tryOnly runs the steps of some groups at their times, and reports whether that fails.
+func (r *reducer) tryOnly(groups []*stepGroup) bool {
 	var kept []int
-	for _, k := range kinds {
-		kept = append(kept, k.steps...)
+	for _, g := range groups {
+		kept = append(kept, g.steps...)
 	}
 	slices.Sort(kept)
 	var steps []scenario.Step
@@ -120,7 +120,7 @@ func (r *reducer) tryOnly(kinds []*kind) bool {
 	steps = append(steps, waitStep(max(r.loadEnd()-last, time.Millisecond)))
 	wave := make([]candidate, max(r.lanes(), 2))
 	for i := range wave {
-		wave[i] = candidate{r.joined(0, steps), wire.Shortcut{Shared: 1, Cut: r.cut}}
+		wave[i] = candidate{r.joined(0, steps), wire.Shortcut{Shared: 1, Cut: r.endsEarly}}
 	}
 	for _, w := range r.play(wave...) {
 		if w != nil {

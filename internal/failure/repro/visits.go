@@ -23,7 +23,7 @@ type visitLog struct {
 
 // A place is a state on a machine.
 type place struct {
-	rare                 bool // a system call without its callers
+	bareCall             bool // a system call without its callers
 	machine, name, value string
 }
 
