@@ -102,8 +102,8 @@ func (c *Cleaner) campaignBuild(dir string) error {
 	return os.Remove(dir)
 }
 
-// isCampaign reports whether dir has what every campaign begins with. One that has only
-// been built has no campaign.json yet, and one that git has stored no empty directories.
+// isCampaign reports whether dir has the files that every campaign begins with. A campaign that has only been
+// built has no campaign.json yet, and a campaign that git has stored has no empty directories.
 func isCampaign(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, "campaign.json"))
 	return err == nil || isDir(filepath.Join(dir, "failures")) && isDir(filepath.Join(dir, "corpus"))

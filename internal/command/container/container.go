@@ -77,8 +77,8 @@ func (in Invocation) shared(a, b string) (n int) {
 	return n
 }
 
-// mountPoint is where the directory of Windows that has all mounts below it is in the container. The
-// mounts keep their places below it, so that relative paths between them hold.
+// mountPoint is where the container has the Windows directory that contains all mounts. The mounts keep their
+// places below it, so that relative paths between them hold.
 const mountPoint = "/src"
 
 // translate returns an argument as Linux needs it, if it or the value of its flag is a path.

@@ -13,9 +13,9 @@ import (
 
 // An Aim is the code at which -changed and -aim direct a search.
 type Aim struct {
-	Wanted      bool     // one of them is given
-	Places      int      // none is no error: a pull request may change only a comment, a test or a constant
-	Annotations []string // the titles of those at the places, most of which are generated
+	Wanted      bool     // one of the two flags is given
+	Places      int      // 0 is no error: a pull request may change only a comment, a test or a constant
+	Annotations []string // the titles of the annotations at the places, most of which are generated
 }
 
 func aimOf(s campaign.Setting, m *rewrite.Manifest) Aim {

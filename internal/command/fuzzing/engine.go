@@ -28,7 +28,7 @@ var Channels = []string{"edges", "set", "max", "bins", "archive"}
 // are declared.
 const AllPairs = "pairs"
 
-// aflChannels are those of afl-fuzz: max is levels and slots.
+// aflChannels are the channels of afl-fuzz. There, max stands for levels and slots.
 var aflChannels = []string{"edges", "set", "max", "bins", "levels", "slots"}
 
 // nativeOnly are the flags that only our own engine has, each with what afl-fuzz does
@@ -70,7 +70,7 @@ func (s *Search) checkEngine() error {
 	return nil
 }
 
-// channels returns those that guide the search. For afl-fuzz nil leaves them to the target.
+// channels returns the channels that guide the search. For afl-fuzz, nil lets the target choose them.
 func (s *Search) channels() (list []string, err error) {
 	if s.Engine == AFL && !s.Given["-x feedback"] || s.Engine == Native && s.Feedback == "none" {
 		return nil, nil
@@ -110,7 +110,7 @@ func (s *Search) findAFL(ctx context.Context) (a *campaign.AFL, err error) {
 	return a, nil
 }
 
-// existing is the absolute path of a file that must exist; empty stays empty.
+// existing returns the absolute path of a file that must exist. It returns "" for an empty path.
 func existing(path string) (string, error) {
 	if path == "" {
 		return "", nil

@@ -87,8 +87,8 @@ func sameFile(a, b string) bool {
 	return errA == nil && errB == nil && os.SameFile(x, y)
 }
 
-// checkOutside returns an error if -known names a place in the campaign directory of t whose scenarios
-// a search adds or replaces. They would become known without a person's act.
+// checkOutside returns an error if -known names a place in the campaign directory of t where a search adds or
+// replaces scenarios. New failures would then count as known although nobody has accepted them.
 func (s *Search) checkOutside(t *target.Target) error {
 	kept := filepath.Join(t.Dir, "kept")
 	for _, path := range s.Known {
@@ -100,8 +100,8 @@ func (s *Search) checkOutside(t *target.Target) error {
 	return nil
 }
 
-// knownFor returns the known scenarios of a target. One of another fuzz function is an error, unless
-// it is of a directory or there are several functions.
+// knownFor returns the known scenarios of a target. A scenario of another fuzz function is an error, unless
+// it was found in a directory or the search has several functions.
 func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
 	if err := s.checkOutside(t); err != nil {
 		return nil, err

@@ -21,12 +21,12 @@ type Tally struct {
 	Package, Target string
 	Runs            uint64
 	Elapsed         time.Duration
-	Undecided       uint64   `json:",omitempty"` // runs
-	Failures        []string `json:",omitempty"` // keys
+	Undecided       uint64   `json:",omitempty"` // the number of undecided runs
+	Failures        []string `json:",omitempty"` // the keys of the failures
 	Error           string   `json:",omitempty"` // why the search could not run or go on
 
 	Verdict   verdict.Verdict `json:",omitempty"` // on all its searches; empty if there was none
-	Doubts    []string        `json:",omitempty"` // of the last one that was inconclusive
+	Doubts    []string        `json:",omitempty"` // the doubts of the last search that was inconclusive
 	Unchecked bool            `json:",omitempty"` // its cluster has no clients and no checks
 
 	function target.Function
@@ -105,11 +105,11 @@ func (s Search) round(ctx context.Context, list []*Tally, turn Turn) (interrupte
 	return false
 }
 
-// A budget is what is left of -time. What a function leaves of its share goes
-// to those after it; what it takes beyond that, to shrink a failure, is free.
+// A budget is what is left of -time. The time that a function leaves of its share goes to the functions after
+// it. Time that it takes beyond its share, to shrink a failure, is not charged.
 type budget time.Duration
 
-// share returns the time of the first of n functions. It is never 0, which is no limit.
+// share returns the time for the first of n functions. It never returns 0, which would mean no limit.
 func (b budget) share(n int) time.Duration { return max(time.Duration(b)/time.Duration(n), 1) }
 
 func (b *budget) spend(share, elapsed time.Duration) { *b -= budget(min(share, elapsed)) }

@@ -13,13 +13,13 @@ import (
 
 // A connector is one way to write the function that makes a client for a machine.
 type connector struct {
-	name      string // of the constructor
+	name      string // the name of the constructor
 	reach     int
 	result    string   // the type of the client
 	zero      string   // its zero value
-	types     string   // that are declared for it
+	types     string   // the declarations of types that the client needs
 	body      []string // statements, which may use the variable address
-	addressed bool     // they do
+	addressed bool     // the statements use that variable
 	gaps      []string
 	imports   map[string]string // paths by name
 }
@@ -135,7 +135,8 @@ func connectorOf(f *types.Func) *connector {
 	return c
 }
 
-// call returns the call of a function. If it may dial, it makes a connection that the function takes.
+// call returns the source of a call of f. If mayDial is set, it also adds the statements that make a
+// connection for f.
 func (c *connector) call(f *types.Func, mayDial bool) string {
 	var args []string
 	params := slices.Collect(f.Signature().Params().Variables())
@@ -198,7 +199,7 @@ func (c *connector) argument(f *types.Func, name string, t types.Type, alone boo
 	return ""
 }
 
-// literal returns one of a struct, or its address.
+// literal returns a literal of a struct type, or the address of such a literal.
 func (c *connector) literal(t types.Type, fields string) string {
 	return strings.Replace(c.spell(t), "*", "&", 1) + "{" + fields + "}"
 }

@@ -22,7 +22,7 @@ const Placeholder = "{name}"
 // MaxMachines is the size of the largest cluster.
 const MaxMachines = 16
 
-// names returns those of n machines.
+// names returns the names of n machines.
 func names(n int) []string {
 	list := make([]string, n)
 	for i := range list {
@@ -45,8 +45,8 @@ func (c *Config) harness(times []string) (string, error) {
 	return string(src), err
 }
 
-// arguments returns those of the call of Program after the name, in lines of moderate length.
-// A line begins with a flag.
+// arguments returns the source of the arguments that follow the name in the call of Program. It breaks them
+// into lines of moderate length, each of which begins with a flag.
 func arguments(path string, args []string) string {
 	const width = 60
 	text := strconv.Quote(path)

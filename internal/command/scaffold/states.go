@@ -30,7 +30,7 @@ func Candidates(ctx context.Context, t *target.Target, n int) ([]suggest.Suggest
 	return o.Find(ctx, t.Package.Dir, t.Package.Servers(), 2*n)
 }
 
-// otherSidecars returns those of a package, but not the one that new suggestions replace.
+// otherSidecars returns the sidecars of a package, except the one that new suggestions replace.
 func otherSidecars(dir string) ([]string, error) {
 	list, err := source.Sidecars(dir)
 	return slices.DeleteFunc(list, func(name string) bool { return filepath.Base(name) == SidecarFile }), err

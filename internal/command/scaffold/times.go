@@ -19,8 +19,8 @@ type Times struct {
 	Recovery time.Duration // from the end of a fault until all checks hold; 0 if none did
 }
 
-// unmeasured are the statements of a harness that is yet to be measured. Servers that have merely
-// restarted say nothing of when the checks of a workload will hold.
+// unmeasured are the statements of a harness whose times are yet to be measured. Without a workload, the time
+// that servers take to restart says nothing about when the checks will hold.
 var unmeasured = []string{"c.Recovery = 5 * time.Minute // not measured: that takes a workload"}
 
 // A search finds worse faults than those measured, after which a cluster may depend on upkeep that

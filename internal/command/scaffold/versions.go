@@ -15,8 +15,8 @@ import (
 // versions says, by module path, what a program is built from.
 type versions map[string]xmodule.Version
 
-// versionsOf lists those of a program as the module in dir builds it. A replacement by a directory
-// has that as its path, and no version.
+// versionsOf lists the versions of the modules in a program, as the module in dir builds it. A module that is
+// replaced by a directory has that directory as its path, and no version.
 func versionsOf(ctx context.Context, dir, program string, flags ...string) (versions, error) {
 	args := slices.Concat([]string{"list", "-e", "-deps", "-json=Module"}, flags, []string{"--", program})
 	list, err := goenv.Decode[struct{ Module *module.Listed }](module.Go(ctx, dir, args...))
@@ -43,9 +43,9 @@ func (s *Server) versions(ctx context.Context, dir string) (versions, error) {
 	return versionsOf(ctx, dir, s.Path, "-mod=mod")
 }
 
-// tidy runs go mod tidy, and then undoes what has become of the server's versions: a client, or the
-// latest release of a module that some test imports, may require later ones. A lower
-// requirement would lose to those, so it writes replace lines.
+// tidy runs go mod tidy, and then restores the versions of the server's dependencies. Tidying may raise them,
+// because a client, or the latest release of a module that some test imports, may require later versions. A
+// lower requirement would have no effect, so tidy writes replace lines.
 func (m *Module) tidy(ctx context.Context, want versions) error {
 	for pinned := true; pinned; {
 		// The tests of a dependency may need a module that is gone. What the build lacks is

@@ -15,8 +15,8 @@ import (
 type Gate struct {
 	MaxDelay time.Duration       // a failure that needs more is a stall, and not a race
 	Bounded  bool                // only races fail
-	File     string              // of the baseline
-	Known    baseline.File       // what it lists
+	File     string              // the file of the baseline
+	Known    baseline.File       // the findings that the baseline lists
 	Lines    map[string][]string // the source that Known quotes, on a machine without it
 }
 

@@ -12,7 +12,7 @@ type Result struct {
 	Trials   []*flake.Trial // one for each test
 	Groups   []*flake.Trial // tests that ran together; their findings are in Trials
 	Untested []string       // tests that had not run when the time was up
-	Unbuilt  []string       // packages that were not built then
+	Unbuilt  []string       // packages that were not built when the time was up
 	Neighbor bool           // the replayed seed has passed, and these are the seeds after it
 }
 
@@ -24,7 +24,7 @@ func (r *Result) Flakes() (list []*flake.Flake) {
 	return list
 }
 
-// Add adds the findings of other trials, except those that the gate takes for the same as its own.
+// Add adds the findings of other trials, except those that the gate considers equal to a finding of r.
 func (r *Result) Add(trials []*flake.Trial, g *Gate) {
 	for _, other := range trials {
 		i := slices.IndexFunc(r.Trials, func(t *flake.Trial) bool { return t.Name == other.Name && t.Binary.Package == other.Binary.Package })
@@ -40,7 +40,8 @@ func (r *Result) Add(trials []*flake.Trial, g *Gate) {
 	}
 }
 
-// ExitCode returns that of the verdict: 1 if a test is at fault, or else 2 if some have no verdict.
+// ExitCode returns the exit code of the verdict: 1 if a test is at fault, or else 2 if some tests have no
+// verdict.
 func (r *Result) ExitCode() int {
 	a := verdict.Account{Runs: 1, Untested: len(r.Untested) + len(r.Unbuilt)} // to have no tests to run is no doubt
 	for _, f := range r.Flakes() {

@@ -38,7 +38,8 @@ type Search struct {
 	Ran         func(t *flake.Test, done int)
 }
 
-// WhileBuilding builds packages and lets use receive their tests, until it returns.
+// WhileBuilding builds packages in the background, and passes their tests to the function use through a
+// channel. The builds end when use returns.
 func WhileBuilding(ctx context.Context, c *suite.Config, packages []suite.Package, use func(<-chan []*flake.Test) error) error {
 	ctx, stop := context.WithCancel(ctx)
 	tests := make(chan []*flake.Test)

@@ -23,11 +23,11 @@ type Bisection struct {
 	Options
 	Module string
 	Among  annot.VersionRange
-	Runs   int                  // similar inputs before a release passes, and as many random ones
+	Runs   int                  // how many similar inputs, and how many random ones, a release has to pass
 	ByRule bool                 // [repro.BisectRule] says how many, in place of Runs
 	Judged func(*Release) error // is called with each release that has been tried
 
-	key string // of a byte input's failure, with the version in use
+	key string // the key of a byte input's failure with the version in use
 }
 
 // A Release is a version of the dependency, and what has come of it.
@@ -42,8 +42,9 @@ type Release struct {
 // Fails reports whether the release has the failure.
 func (r *Release) Fails() bool { return r.Verdict != nil && r.Result == repro.Fails }
 
-// Run returns the releases in order, of which those from first to last fail. It assumes that all
-// between two that fail do as well. If the version in use does not fail, both are its index.
+// Run returns the releases in order. The releases from index first to index last fail. Run assumes that every
+// release between two failing ones fails too. If the version in use does not fail, first and last are both
+// its index.
 func (b *Bisection) Run(ctx context.Context) (releases []Release, first, last int, err error) {
 	releases, now, err := b.list(ctx)
 	if err == nil {
@@ -93,8 +94,8 @@ func (b *Bisection) list(ctx context.Context) (releases []Release, now int, err 
 	return releases, slices.Index(versions, m.Version), nil
 }
 
-// edge returns the last release that fails, going from one that does towards end. One with which
-// the harness does not build tells nothing, and ends the search in its direction.
+// edge returns the last release that fails, going from the failing release bad towards end. A release with
+// which the harness does not build tells nothing, and ends the search in that direction.
 func (b *Bisection) edge(ctx context.Context, releases []Release, bad, end int) (int, error) {
 	for bad != end-1 && bad != end+1 {
 		middle := (bad + end) / 2

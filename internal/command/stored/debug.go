@@ -56,7 +56,7 @@ func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, 
 	return v.Outcome, nil
 }
 
-// debuggable returns why a run cannot be made with a stop, or nil.
+// debuggable returns an error that says why the run cannot be made with the stop, or nil if it can.
 func (in *Input) debuggable(o wire.Outcome, stop wire.Stop) error {
 	switch {
 	case !in.IsCluster():

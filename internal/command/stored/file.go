@@ -22,9 +22,9 @@ import (
 type Kind int
 
 const (
-	Bytes            Kind = iota // its campaign has them, or a scenario of the same name
-	Scenario                     // it has its own
-	CampaignScenario             // a scenario that a search has kept as an input; its campaign has them
+	Bytes            Kind = iota // the settings come from its campaign, or from a scenario of the same name
+	Scenario                     // the scenario has its own settings
+	CampaignScenario             // a scenario that a search has kept as an input; the settings come from its campaign
 	NoFaults                     // the empty input of a cluster, which is named by its package
 )
 
@@ -73,8 +73,8 @@ func Read(name string) (f File, err error) {
 // IsScenario reports whether the input is the text of a scenario.
 func (f *File) IsScenario() bool { return f.Kind == Scenario || f.Kind == CampaignScenario }
 
-// scenario settles the kind of the file. It returns the scenario that the file is, or that belongs to
-// its bytes: the one in the directory of its failure, or in testdata under the same name. It may be nil.
+// scenario sets the kind of the file, and returns the file's scenario or nil. The scenario of a byte input is
+// the one in the directory of its failure, or the one in testdata with the same name.
 func (f *File) scenario() (*target.Scenario, error) {
 	if _, flat, err := args.ParseGoFile(f.text); err == nil && scenario.Is(flat) {
 		f.text = flat

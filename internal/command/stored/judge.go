@@ -44,8 +44,8 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenar
 	return v, false, nil
 }
 
-// JudgeScenario judges the scenario that the input is or has with up to so many other seeds, or if
-// that is 0, by [repro.ReplayRule].
+// JudgeScenario judges the scenario of the input with at most the given number of other seeds. If seeds is 0,
+// [repro.ReplayRule] decides the number.
 func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*repro.Verdict, error) {
 	return in.judge(ctx, repro.Failure{Scenario: in.Scenario.Scenario}, repro.ReplayRule, seeds)
 }
@@ -72,7 +72,8 @@ func (in *Input) Account(v *repro.Verdict) verdict.Account {
 	return a
 }
 
-// AccountOf is Account for a single run. That the input of a failure is skipped now does not make it fixed.
+// AccountOf is like Account, for a single run. If the target now skips the input of a failure, the failure
+// does not count as fixed.
 func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 	v := &repro.Verdict{Result: repro.Passes, Tried: 1}
 	if o.Fault != wire.OK {
@@ -109,8 +110,8 @@ func (in *Input) IdleSteps(v *repro.Verdict) (errs []error) {
 	return errs
 }
 
-// Reseed gives a scenario a seed with which it fails as it expects, and the values that it has left
-// out. It returns that outcome.
+// Reseed gives the scenario a seed with which it fails as it expects, and fills in the values that it has
+// left out. It returns the outcome of that run.
 func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	v, err := in.JudgeScenario(ctx, in.failure().Runs(repro.ReplayRule, in.Description))
 	if err != nil {
@@ -128,7 +129,8 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	return v.Outcome, nil
 }
 
-// SeedRate measures with how many of so many other seeds the scenario fails as it expects.
+// SeedRate runs the scenario with the given number of other seeds, and returns how often it fails as it
+// expects.
 func (in *Input) SeedRate(ctx context.Context, seeds int) (repro.Rate, error) {
 	s := in.Scenario.Scenario
 	return repro.SeedRate(ctx, in.Runner, s, cmp.Or(seeds, repro.Others(in.Description)), func(o wire.Outcome) bool { return repro.Expected(s, o) })

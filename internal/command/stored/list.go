@@ -104,8 +104,8 @@ func (l lister) storedIn(ctx context.Context, dir string) (files []string, err e
 	return files, nil
 }
 
-// strayScenarios returns the files in a package's directory and below its testdata that look like
-// scenarios, but for those that are replayed. Other modules in testdata are left out.
+// strayScenarios returns the files in a package's directory and below its testdata that look like scenarios
+// but are not replayed. Other modules in testdata are left out.
 func strayScenarios(dir string, replayed []string) (strays []string, err error) {
 	testdata := filepath.Join(dir, "testdata")
 	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
@@ -123,8 +123,8 @@ func strayScenarios(dir string, replayed []string) (strays []string, err error) 
 	return strays, err
 }
 
-// looksLikeScenario goes by the name of a file, such as x.scenario.txt, and where scenarios
-// belong also by its first line.
+// looksLikeScenario reports whether a file seems to be a scenario. It judges by the name, such as
+// x.scenario.txt, and in a directory for scenarios also by the first line.
 func looksLikeScenario(path, pkgDir string) bool {
 	name := strings.ToLower(filepath.Base(path))
 	if strings.HasSuffix(strings.TrimSuffix(name, ".txt"), campaign.ScenarioExt) {

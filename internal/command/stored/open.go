@@ -19,7 +19,7 @@ import (
 
 // Options say how a target is built and run, if not as it was recorded.
 type Options struct {
-	Command string // of ijongo, for errors
+	Command string // the command of ijongo that error messages name
 	Source  target.Source
 	With    []string      // other versions of dependencies
 	Aims    []string      // functions at which the search was aimed
@@ -33,7 +33,7 @@ type Input struct {
 	File
 	repro.Harness
 	Data     []byte           // the flat input
-	Scenario *target.Scenario // that the file is, or that belongs to it; may be nil
+	Scenario *target.Scenario // the scenario in the file, or the one that belongs to it; may be nil
 	Recorded campaign.Failure // zero if no campaign has recorded its failure
 	Target   *target.Target
 	Binary   *build.Binary

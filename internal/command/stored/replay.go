@@ -24,8 +24,9 @@ type Replay struct {
 	Guessed  bool // the scenario was converted from bytes, and nothing says for which aims and machines those were made
 }
 
-// Replay runs the input n times. A scenario is judged with other seeds before it passes, 0 being
-// enough, and so is a cluster's byte input that was stored because it failed.
+// Replay runs the input n times. A scenario passes only if it also passes with the given number of other
+// seeds; if seeds is 0, [repro.ReplayRule] decides the number. The same holds for a cluster's byte input that
+// was stored because it failed.
 func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Replay, error) {
 	if in.IsScenario() && n == 1 {
 		return in.replayScenario(ctx, seeds, timeline)

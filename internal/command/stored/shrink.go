@@ -74,8 +74,8 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
 }
 
-// ended says what the user has to know of the end of shrinking, and returns its error unless that
-// is the end of its time. The failure o has another text now.
+// ended tells the user how shrinking has ended. It returns err, unless the time was up or the user has
+// interrupted. o is the original failure, and text is the message of the shrunk one.
 func (in *Input) ended(ctx context.Context, o wire.Outcome, text string, err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		in.Target.Logf("the time is over; the result is the best so far")

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Accept says that a person has accepted the bug with this cause. To ascribe a run to it by mistake
-// would hide a bug, so that takes more evidence. Call it after [Cause.Detail].
+// Accept records that a person has accepted the bug with this cause. Ascribing a run to it by mistake would
+// hide another bug, so from now on that takes more evidence. Call Accept after [Cause.Detail].
 func (c *Cause) Accept() {
 	c.usual = map[trait.Trait]bool{}
 	for _, r := range c.failing {
@@ -23,7 +23,7 @@ func (c *Cause) Accept() {
 	}
 }
 
-// allow notes that all which a run does is no sign of another bug.
+// allow records the traits of a run as usual for c, so that they are no sign of another bug.
 func (c *Cause) allow(r trait.Run) {
 	for t := range r.Traits {
 		c.usual[trait.Trait{Kind: t.Kind, Name: t.Name}] = true
@@ -36,18 +36,19 @@ func (c *Cause) wary() bool {
 	return c.usual != nil && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil })
 }
 
-// unusual returns the code of a run that none of some causes has allowed.
+// unusual removes from code the sightings that are usual for one of the causes.
 func unusual(causes []*Cause, code []trait.Sighting) []trait.Sighting {
 	return slices.DeleteFunc(code, func(s trait.Sighting) bool {
 		return slices.ContainsFunc(causes, func(c *Cause) bool { return c.usual[s.Trait] })
 	})
 }
 
-// confirmingSeeds is how many other seeds of a scenario show whether some code goes with its failure.
+// confirmingSeeds is how many other seeds of a scenario are run to see whether some code always comes with
+// its failure.
 const confirmingSeeds = 6
 
-// foreignIn returns the code that goes with the failure of r, and that neither the runs of the accepted
-// causes nor any that pass have run. rest is the scenario of r without what c needs.
+// foreignIn returns the code that comes with the failure of r, but that no run of the accepted causes and no
+// passing run has reached. rest is the scenario of r without the moves that c needs.
 func (c *Cause) foreignIn(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) ([]trait.Sighting, error) {
 	code := unusual(causes, r.whole.Code())
 	for n := -1; n < confirmingSeeds && len(code) > 0; n++ {
@@ -69,8 +70,9 @@ func (c *Cause) foreignIn(ctx context.Context, h repro.Harness, causes []*Cause,
 	return code, nil
 }
 
-// Foreign returns the code that all failing runs of c have run and none of its passing ones, and that is
-// not usual for an accepted cause which needs no move at a state. For other causes, and with too few runs, it returns nil.
+// Foreign returns the code that all failing runs of c have reached, that none of its passing runs has, and
+// that is not usual for the accepted cause. It returns nil if that cause is not accepted or needs a move at a
+// state, or if c has too few failing runs.
 func (c *Cause) Foreign(accepted *Cause) []trait.Sighting {
 	if !accepted.wary() || len(c.failing) < leastRuns {
 		return nil
@@ -81,7 +83,7 @@ func (c *Cause) Foreign(accepted *Cause) []trait.Sighting {
 	})
 }
 
-// Reaches reports whether the run of an input has some code in it.
+// Reaches reports whether the run of an input reaches the given code.
 func Reaches(ctx context.Context, h repro.Runner, input []byte, code trait.Sighting) (bool, error) {
 	r, err := census(ctx, h, input)
 	return r != nil && r.ran(code), err
@@ -92,7 +94,8 @@ func (r *run) ran(s trait.Sighting) bool {
 	return ok
 }
 
-// Telling returns the piece of some code that says most to a reader: the first line of output, or else the first.
+// Telling returns the sighting that says most to a reader: the earliest line of output, or else the earliest
+// sighting.
 func Telling(code []trait.Sighting) trait.Sighting {
 	silent := func(s trait.Sighting) int {
 		if s.Kind == trait.Log {

@@ -11,19 +11,21 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// mostRemovals is how often Ascribe removes moves from one run. What is left may make others.
+// mostRemovals is how often Ascribe removes moves from one run. The remaining steps may make the moves of
+// another cause.
 const mostRemovals = 3
 
 // An Ascription says which cause a failing run has. It is empty if the run does not end in order.
 type Ascription struct {
 	Cause *Cause
 
-	// If it has none of the causes:
-	Rest    *scenario.Scenario // still fails; it lacks the moves of the causes, unless it has Foreign code
-	Foreign []trait.Sighting   // it needs the moves of an accepted cause, but that never runs this code
+	// The other fields are set if the run has none of the causes.
+	Rest    *scenario.Scenario // a scenario that still fails; unless Foreign is set, it lacks the moves of the causes
+	Foreign []trait.Sighting   // the run needs the moves of an accepted cause, which never reaches this code
 }
 
-// Ascribe finds which of some causes a run has that fails with a key. They have their [Cause.Detail].
+// Ascribe finds which of the causes explains an input that fails with key. [Cause.Detail] must have been
+// called for each cause.
 func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (Ascription, error) {
 	causes = slices.Clone(causes)
 	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
@@ -54,7 +56,7 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte
 	return Ascription{Rest: rest}, nil
 }
 
-// claim ascribes a run that needs the moves of c to it, unless c is accepted and the run has foreign code.
+// claim ascribes to c a run that needs the moves of c, unless c is accepted and the run reaches foreign code.
 func (c *Cause) claim(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) (Ascription, error) {
 	if !c.wary() {
 		return Ascription{Cause: c}, nil
@@ -68,8 +70,9 @@ func (c *Cause) claim(ctx context.Context, h repro.Harness, causes []*Cause, r *
 	return Ascription{Cause: c}, nil
 }
 
-// MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with a key. If its scenario
-// has never failed with that, the run has to share particular moves and rare traits.
+// MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with key. If the
+// scenario of c has never failed with that key, c needs specific moves and rare traits that the run could
+// share.
 func (c *Cause) MayExplain(key string) bool {
 	return slices.Contains(c.Keys(), key) || c.general() && c.specific() && len(c.Traits) > 0
 }
@@ -81,7 +84,7 @@ func (c *Cause) Explains(key string) {
 	}
 }
 
-// specificity is the greater the fewer runs make the moves of a cause by chance.
+// specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
 func (c *Cause) specificity() int {
 	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })
 }
@@ -104,8 +107,9 @@ func (c *Cause) NamedBy(s *scenario.Scenario) bool {
 		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool { return m.namedBy(s.Steps[i]) })
 }
 
-// avoid returns the scenario of a run without that move of c which the fewest of its steps make, also after
-// its failure: they would only repeat it. The other steps stay, as another cause may need them.
+// avoid returns the scenario of a run without one move of c, the one that the fewest steps make. Steps that
+// would make that move after the failure are removed too, since they would only repeat the failure. The other
+// steps stay, as another cause may need them.
 func (c *Cause) avoid(r *run) *scenario.Scenario {
 	var rarest Move
 	var fewest []int

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Cause is what one failing scenario needs. A bug has a Cause for each way to it.
+// A Cause is what one failing scenario needs. A bug that can be reached in several ways has a Cause for each.
 type Cause struct {
 	Key      string
 	Scenario *scenario.Scenario // as it was studied
@@ -20,20 +20,20 @@ type Cause struct {
 
 	Moves    []Move // in order
 	Settings scenario.Choices
-	NoFault  bool           // it fails without any
-	Traits   []trait.Shared // the rare ones, after Detail
+	NoFault  bool           // the scenario also fails without any fault
+	Traits   []trait.Shared // the rare traits; set by Detail
 
 	same    func(wire.Outcome) bool
 	seeds   int
 	failing []*run
 	passing []trait.Run
-	usual   map[trait.Trait]bool // after Accept: what its own runs and passing ones do
+	usual   map[trait.Trait]bool // the traits of the cause's own runs and of passing runs; set by Accept
 }
 
 // Known reports whether any need of the failure is known, or that it needs no fault.
 func (c *Cause) Known() bool { return len(c.Moves) > 0 || c.NoFault }
 
-// general reports whether the needs are known so well that another run can be seen to meet them.
+// general reports whether the needs of c are known well enough to check another run against them.
 func (c *Cause) general() bool {
 	return c.Known() && !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.timed })
 }
@@ -68,7 +68,7 @@ func (c *Cause) String() string {
 	return text
 }
 
-// Keys returns those with which the scenario has failed, its own first.
+// Keys returns the keys with which the scenario has failed, beginning with c.Key.
 func (c *Cause) Keys() []string {
 	keys := []string{c.Key}
 	for key := range c.Others {
@@ -95,7 +95,7 @@ func seedsFor(s *scenario.Scenario) int {
 	return manySeeds
 }
 
-// seemsNeeded reports whether only failing runs are lacking to show that a step is needed.
+// seemsNeeded reports whether a step looks needed, but too few runs have failed to show it.
 func seemsNeeded(n Need) bool {
 	return n.Step >= 0 && n.With.Hits > 0 && n.without.any.Hits == 0 && !n.Needed
 }
@@ -106,7 +106,8 @@ func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 	return of(ctx, h, s, key, same, mostSeeds)
 }
 
-// Briefly is [Of] with a quarter of the runs for a rare failure, whose cause it finds less often.
+// Briefly is like [Of], but makes a quarter of the runs for a rare failure, and so finds its cause less
+// often.
 func Briefly(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
 	return of(ctx, h, s, key, same, manySeeds)
 }
@@ -163,7 +164,8 @@ func (c *Cause) measurement(ctx context.Context, r repro.Runner) *measurement {
 	return m
 }
 
-// inherit takes the other keys of the cause that c has simplified, and its failing runs if c has too few.
+// inherit copies the other keys from the cause of which c is a simpler form. If c has too few failing runs,
+// it copies the failing runs too.
 func (c *Cause) inherit(from *Cause) {
 	for key, n := range from.Others {
 		c.Others[key] = max(c.Others[key], n)
@@ -188,8 +190,9 @@ func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 	return nil
 }
 
-// withoutNeedless returns the scenario without the faults that it does not need, if a move seems not to
-// need its state, or else nil. Such a fault may make the state last, as by keeping the clients away.
+// withoutNeedless returns the scenario without its needless faults if some move seems not to need its state,
+// and otherwise nil. A needless fault may make the state last longer, for example by keeping the clients
+// away.
 func (c *Cause) withoutNeedless() *scenario.Scenario {
 	needless := func(i int, s scenario.Step) bool {
 		return IsFault(s) && !c.NeedsStep(i)
@@ -239,7 +242,7 @@ const (
 	passingRuns = 8
 )
 
-// Detail finds what [Compare] and [Ascribe] need to know of a cause.
+// Detail measures what [Compare] and [Ascribe] need to know of a cause.
 func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
 	for i := range c.Moves {
 		if err := c.narrow(ctx, h, &c.Moves[i]); err != nil {
@@ -268,7 +271,8 @@ func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
 	return nil
 }
 
-// testInstant finds whether the instant of the first move matters. The later ones count from it.
+// testInstant measures whether the instant of the first move matters. The times of later moves count from the
+// first.
 func (c *Cause) testInstant(ctx context.Context, r repro.Runner) error {
 	if len(c.Moves) == 0 || c.Moves[0].timed {
 		return nil
@@ -282,7 +286,7 @@ func (c *Cause) testInstant(ctx context.Context, r repro.Runner) error {
 	return m.err
 }
 
-// lateBy are the delays that narrow tries.
+// lateBy lists the times by which narrow makes a move late.
 var lateBy = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
 
 // narrow finds how soon after its state a move has to come.
@@ -315,8 +319,9 @@ func spread(inputs [][]byte, n int) (some [][]byte) {
 // leastRuns is how many failing and passing runs it takes to call a trait rare.
 const leastRuns = 3
 
-// rare returns the traits that the failing runs share and three in four of some passing ones lack. Where a crash has
-// interrupted a goroutine is left out: the states of moves say that.
+// rare returns the traits that the failing runs share and that at least three in four of the passing runs
+// lack. It leaves out where a crash has interrupted a goroutine, because the states of the moves say that
+// already.
 func (c *Cause) rare(passing []trait.Run) []trait.Shared {
 	if len(c.failing) < leastRuns || len(passing) < leastRuns {
 		return nil
@@ -330,9 +335,9 @@ func (c *Cause) rare(passing []trait.Run) []trait.Shared {
 	})
 }
 
-// Better reports whether the scenario of c is clearly better than that of another way to the same bug:
-// it fails more often and is hardly longer, or has at most half the steps and fails as often. It must
-// not say less of the cause.
+// Better reports whether the scenario of c is clearly better than the scenario of another cause of the same
+// bug. It is if it fails more often and is hardly longer, or if it has at most half the steps and fails as
+// often. A scenario that tells less about the cause is never better.
 func (c *Cause) Better(than *Cause) bool {
 	steps, before := len(c.Scenario.Steps), len(than.Scenario.Steps)
 	if than.Known() && !c.Known() || than.general() && !c.general() {

@@ -10,16 +10,16 @@ import (
 // A Likeness is the evidence that two failures have one cause.
 type Likeness int
 
-// The likenesses, from the least.
+// The likenesses are in order from the weakest evidence to the strongest.
 const (
 	Different Likeness = iota
-	Undecided          // too little is known of one to tell them apart
+	Undecided          // too little is known of one failure to tell the two apart
 	Alike
 	Identical // they need the same moves at the same states
 )
 
-// Compare applies the rules in the package's documentation to a failure a and a later one b. Both
-// have their [Cause.Detail].
+// Compare applies the rules in the package's documentation to a failure a and a later failure b.
+// [Cause.Detail] must have been called for both.
 func Compare(a, b *Cause) Likeness {
 	ab, ba := b.makes(a), a.makes(b)
 	identical := ab && ba && a.specific()
@@ -34,7 +34,7 @@ func Compare(a, b *Cause) Likeness {
 		return Different
 	}
 	if !(ab && ba) && most(b.failing, a.unlike) && most(a.failing, b.unlike) {
-		ab, ba = false, false // that one needs more than the other is then evidence
+		ab, ba = false, false // the messages differ, so it is evidence if one cause needs more than the other
 	}
 	shared, disjoint := compareTraits(a, b)
 	switch {
@@ -50,7 +50,7 @@ func Compare(a, b *Cause) Likeness {
 	return Different
 }
 
-// unlike reports whether a run fails the check of c with another message, as its scenario never has.
+// unlike reports whether a run fails the check of c with a message that the scenario of c has never had.
 func (c *Cause) unlike(r *run) bool {
 	return r.outcome.FailsWith(c.Key) && !c.same(r.outcome) && c.Others[r.outcome.Key] == 0
 }
@@ -76,8 +76,9 @@ func (c *Cause) makes(other *Cause) bool {
 	return inOrder(other.Moves, len(c.Moves), func(m Move, i int) bool { return m.madeBy(c.Moves[i]) && c.comesAt(c.Moves[i], m) })
 }
 
-// comesAt reports whether a move of c comes at the state of another move, in most failing runs.
-// Its window is doubled, as it was measured with that move only: a power cut also undoes what is not yet synced.
+// comesAt reports whether the move own of c comes at the state of the move other, in most failing runs. The
+// time allowed after the state is doubled, because it was measured only with the other move. A power cut, for
+// example, also undoes writes that are not yet synced.
 func (c *Cause) comesAt(own, other Move) bool {
 	other.Within *= 2
 	return other.When == nil || other.awaitedBy(c.Scenario.Steps[own.need.Step]) || most(c.failing, func(r *run) bool {
@@ -118,9 +119,10 @@ func hasSettings(s *scenario.Scenario, settings scenario.Choices) bool {
 	})
 }
 
-// compareTraits reports whether more than half of the fewer rare traits are in the failing runs of the
-// other cause, and whether both have some and none is. The passing runs are those of both, so what
-// follows from the faults of either is not rare.
+// compareTraits compares the rare traits of two causes. It takes the cause that has fewer of them, and sets
+// shared if more than half are in the failing runs of the other cause. It sets disjoint if both causes have
+// rare traits and neither has any of the other's. Rarity is judged by the passing runs of both causes, so a
+// trait that merely follows from the faults of either is not rare.
 func compareTraits(a, b *Cause) (shared, disjoint bool) {
 	passing := slices.Concat(a.passing, b.passing)
 	fewer, more := a.rare(passing), b.rare(passing)

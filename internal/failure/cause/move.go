@@ -12,15 +12,15 @@ import (
 // A Move is an action that a failure needs, on whichever machine and for however long.
 type Move struct {
 	Verb      scenario.Verb
-	Operation string            // of scenario.Do
+	Operation string            // the operation, if Verb is scenario.Do
 	When      *scenario.Trigger // nil if the time does not matter; it names no machine and no count
 	Delay     time.Duration     // from the state to the action
-	Within    time.Duration     // by so much the delay may differ
+	Within    time.Duration     // how much the delay may differ
 
 	need Need
 
-	// timed marks a move without a state that fails only at some times, or with few seeds. A
-	// step of its kind is then no sign that a run makes it.
+	// timed marks a move without a state that leads to the failure only at some times, or with few seeds.
+	// That a run has a step of the same kind is then no sign that the run makes this move.
 	timed bool
 }
 
@@ -47,7 +47,7 @@ func moveOf(s scenario.Step) Move {
 // crashes are the verbs that do all that a kill does.
 var crashes = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Wipe, scenario.Corrupt, scenario.Upgrade}
 
-// families has the first of each group of verbs that stand for each other.
+// families maps a verb to the verb that represents its group. The verbs of a group stand for each other.
 var families = map[scenario.Verb]scenario.Verb{
 	scenario.Block: scenario.Partition, scenario.Drop: scenario.Partition,
 	scenario.FillDisk: scenario.FailDisk, scenario.FillBlocks: scenario.FailDisk,
@@ -75,7 +75,8 @@ func (m Move) namedBy(s scenario.Step) bool {
 // reaction is how long after its trigger a step without a delay acts at most.
 const reaction = 250 * time.Microsecond
 
-// inTime reports whether an action so long after the state of m is at that state.
+// inTime reports whether an action still counts as at the state of m if it comes the given time after that
+// state.
 func (m Move) inTime(after time.Duration) bool {
 	return after >= max(0, m.Delay-m.Within) && after <= m.Delay+m.Within+reaction
 }
@@ -96,7 +97,8 @@ func (m Move) awaitedBy(s scenario.Step) bool {
 	}
 }
 
-// names reports whether the state of m is that of an annotation. It may leave out the group and the value.
+// names reports whether m waits for the annotation with the given name and value. The trigger of m may leave
+// out the group and the value.
 func (m Move) names(name, value string) bool {
 	t := m.When
 	return (name == t.Name || strings.HasSuffix(name, "."+t.Name)) && (t.Value == "" || t.Value == value)
@@ -116,7 +118,7 @@ func (m Move) visitedIn(r wire.Record) bool {
 	}
 }
 
-// inOrder reports whether some of n candidates make the moves, one each and in their order.
+// inOrder reports whether each move is made by a different one of n candidates, in the order of the moves.
 func inOrder(moves []Move, n int, makes func(m Move, candidate int) bool) bool {
 	next := 0
 	for _, m := range moves {

@@ -16,7 +16,7 @@ func clearlyBelow(low, high repro.Rate) bool {
 	for k := max(0, hits-high.Runs); k <= low.Hits; k++ {
 		p += math.Exp(logChoose(low.Runs, k) + logChoose(high.Runs, hits-k) - logChoose(low.Runs+high.Runs, hits))
 	}
-	return p < 0.049 // 3 of 3 against 0 of 3 is 0.05, but for rounding
+	return p < 0.049 // 3 of 3 against 0 of 3 gives 0.05, which rounding must not let pass
 }
 
 // logChoose returns the logarithm of a binomial coefficient.
@@ -27,11 +27,12 @@ func logFactorial(n int) float64 {
 	return l
 }
 
-// A rates counts the runs of a series that have the failure, and those that fail in any way.
+// rates counts the runs of a series that have the studied failure (own), and those that fail in any way
+// (any).
 type rates struct{ own, any repro.Rate }
 
-// below reports whether the failure is clearly less frequent in one rates. With pooled, the other failures
-// may make that significant: one bug often fails several checks, and some of them seldom.
+// below reports whether the failure is clearly less frequent in t than in high. If pooled is set, other
+// failures count towards the significance: one bug often fails several checks, and some of them seldom.
 func (t rates) below(high rates, pooled bool) bool {
 	return clearlyBelow(t.own, high.own) ||
 		pooled && clearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs

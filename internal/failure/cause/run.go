@@ -13,10 +13,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A run is what a census says of one.
+// A run is what a census has recorded of one execution of a scenario.
 type run struct {
-	trait.Run           // without the last moments before a violation
-	whole     trait.Run // with them
+	trait.Run           // the traits without those of the last moments before a violation
+	whole     trait.Run // all traits
 	outcome   wire.Outcome
 	scenario  *scenario.Scenario
 	actions   []action // in order of time
@@ -61,7 +61,7 @@ func census(ctx context.Context, r repro.Runner, input []byte) (*run, error) {
 	return c, nil
 }
 
-// hotVisits is how many visits of a state a census has recorded at least when it leaves out the rest.
+// hotVisits is the fewest visits of a state that a census records before it leaves out the rest.
 const hotVisits = 100
 
 // at reports whether an action comes at the state of a move. If not, unknown reports whether the
@@ -89,9 +89,10 @@ func (r *run) at(m Move, a action) (is, unknown bool) {
 	return false, unknown
 }
 
-// held returns for how long, between some time and an action, other steps have stopped a goroutine, a
-// machine or an fsync. The state of a move lasts so much longer. One that lasts for tens of milliseconds
-// may end with the next request, so for that the time counts too in which the clients are cut off.
+// held returns for how long other steps have stopped a goroutine, a machine or an fsync, between the time
+// since and the action until. The state of a move lasts that much longer. A state that lasts for tens of
+// milliseconds may end with the next request, so for such a state the time in which the clients are cut off
+// counts too.
 func (r *run) held(m Move, since time.Duration, until action) (all time.Duration) {
 	for _, a := range r.actions {
 		step := r.scenario.Steps[a.step]
@@ -117,7 +118,7 @@ func cutsClients(s scenario.Step) bool {
 	return (s.Verb == scenario.Partition || s.Verb == scenario.Block) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), scenario.Clients)
 }
 
-// mayMake reports whether an action makes a move, for all that the census knows.
+// mayMake reports whether an action makes a move, or might do so at a visit that the census has left out.
 func (r *run) mayMake(m Move, a action) bool {
 	if !m.madeBy(moveOf(r.scenario.Steps[a.step])) {
 		return false

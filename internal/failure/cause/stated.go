@@ -28,15 +28,16 @@ func Stated(s *scenario.Scenario) string {
 	return strings.Join(moves, thenWords)
 }
 
-// NeedsLessThan reports whether c is known to do without a kind of move, a state or a setting of another
-// cause, which is given in words. A scenario that fails with less than before may do so by another bug.
+// NeedsLessThan reports whether c is known not to need a kind of move, a state or a setting that the stated
+// cause needs. stated is in the words of [Cause.String]. A scenario that fails with less than before may be
+// failing because of another bug.
 func (c *Cause) NeedsLessThan(stated string) bool {
 	has := needsIn(c.String())
 	return c.Known() && slices.ContainsFunc(needsIn(stated), func(need string) bool { return !slices.Contains(has, need) })
 }
 
-// needsIn lists the kinds of move in the words of a cause, those of them that have a state or a time, and
-// the settings. It leaves out which state, since that is renamed with the code.
+// needsIn parses the words of a cause. It lists each kind of move, each kind again if it needs a state or a
+// time, and the settings. It leaves out the names of states, because they change with the code.
 func needsIn(text string) (needs []string) {
 	moves, settings, ok := strings.Cut(text, withWords)
 	if ok {

@@ -17,8 +17,8 @@ const MostSteps = 12
 
 // A Study is what variations of a failing scenario have shown.
 type Study struct {
-	Rate      repro.Rate // with other seeds
-	Faultless repro.Rate // with the same seeds, without any step that is a fault
+	Rate      repro.Rate // how often the scenario fails with other seeds
+	Faultless repro.Rate // how often it fails with the same seeds and no faults
 	Needs     []Need     // the steps that act, in order, and then the settings
 	Skipped   int        // steps that act and are not among Needs; see [MostSteps]
 
@@ -29,7 +29,7 @@ type Study struct {
 	// ones begin with the nearest: other seeds, then steps at other times, then without a step.
 	Failing, Passing [][]byte
 
-	timeout time.Duration // of the triggers of variations; 0 is the scenario's
+	timeout time.Duration // how long a variation waits for a trigger; 0 is the scenario's timeout
 }
 
 // A Need compares runs with and without a step or a setting.
@@ -41,17 +41,17 @@ type Need struct {
 	// of the failure: it needs none of them in particular. They are varied together with Step.
 	Repeats []int
 
-	// With is the rate that the others are compared to: that of the study, or a higher one if that
-	// is too low for a comparison. Then Near is set, and all three are of runs that have the scenario's
-	// own seed until this step, and other seeds from there.
+	// With is the rate to which Without and Elsewhere are compared. It is the rate of the study, unless that
+	// is too low for a comparison. In that case Near is set, and all three rates come from runs that keep the
+	// scenario's own seed up to this step and have other seeds from there on.
 	With repro.Rate
 	Near bool
 
-	Without repro.Rate // it has no runs if the scenario does not apply then
+	Without repro.Rate // it has no runs if the scenario does not apply without the step or setting
 	Needed  bool       // Without is clearly below With
 
-	// Elsewhere has the step's action 0.1 to 2 seconds after its state. It has no runs unless the
-	// step is needed and waits for a state; nor has it for a delay, which exists only at its state.
+	// Elsewhere is the rate when the step acts 0.1 to 2 seconds after its state. It is measured only for a
+	// needed step that waits for a state, and not for a delay, which exists only at its state.
 	Elsewhere repro.Rate
 	AtState   bool // the step is needed, and Elsewhere is clearly below With or it is a delay
 
@@ -71,15 +71,15 @@ func (st *Study) NeedsStep(i int) bool {
 	return slices.ContainsFunc(st.Needs, func(n Need) bool { return n.Needed && slices.Contains(n.Steps(), i) })
 }
 
-// NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a
-// certain one. That it needs none is shown by Faultless.Hits alone.
+// NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a certain fault.
+// A false result does not show that the failure needs no fault; only Faultless.Hits does.
 func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
 	return clearlyBelow(st.Faultless, st.Rate) || slices.ContainsFunc(st.Needs, func(n Need) bool {
 		return n.Needed && n.Step >= 0 && IsFault(s.Steps[n.Step])
 	})
 }
 
-// Measure runs variations of a scenario, each with so many seeds. same reports whether a run has
+// Measure runs variations of a scenario, each with the given number of seeds. same reports whether a run has
 // the failure. A difference needs at least 8 seeds to be clear.
 func Measure(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int) (*Study, error) {
 	steps := Acting(s)
@@ -96,19 +96,20 @@ func Acting(s *scenario.Scenario) (steps []int) {
 	return steps
 }
 
-// MeasureSteps is [Measure], but removes only some of the steps that act, given in order.
+// MeasureSteps is like [Measure], but removes only the given steps, which must act and be in order.
 func MeasureSteps(ctx context.Context, h repro.Harness, s *scenario.Scenario, same func(wire.Outcome) bool, seeds int, steps []int) (*Study, error) {
 	return newMeasurement(ctx, h, s, same, seeds).study(steps)
 }
 
-// Without a step that it needs, a later trigger often never comes, and that wait costs more than all the rest of
-// a run. A variation waits for patience times as long as the steps of a failing run have taken.
+// When a needed step is removed, a later trigger often never comes, and waiting for it costs more than the
+// rest of the run. So a variation waits only patience times as long as the steps of a failing run have taken.
 const (
 	patience     = 4
 	leastTimeout = 4 * time.Second
 )
 
-// lastWait returns until when a run has waited for one of so many steps. It may fail while it waits.
+// lastWait returns until when a run has waited for its steps, of which it has the given number. A run may
+// fail while it waits.
 func lastWait(p *wire.Played, steps int) time.Duration {
 	switch {
 	case p == nil || steps == 0:
@@ -181,8 +182,8 @@ type measurement struct {
 	same     func(wire.Outcome) bool
 	seeds    int
 	pooled   bool          // see rates.below
-	base     rates         // of the scenario
-	latest   time.Duration // until which a failing run has waited for a step
+	base     rates         // the rates of the unchanged scenario
+	latest   time.Duration // the latest time until which a failing run has waited for a step
 	passing  [byAll + 1][][]byte
 	others   map[string]int
 	changed  scenario.Choices // the settings of the scenario that do not have their first value
@@ -246,7 +247,7 @@ func (m *measurement) elsewhere(n Need) rates {
 	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario { return n.vary(n.delayed(m.scenario, away(run)), run) }, n.Step+1)
 }
 
-// instead measures a variation of the step of a need.
+// instead measures s, a variation of the scenario at the step of n.
 func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) rates {
 	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return n.vary(s, run) }, n.Step+1)
 }
@@ -275,7 +276,8 @@ func (m *measurement) faultless() repro.Rate {
 	return m.rate(byAll, m.seeds, m.fresh(rest), first+1).own
 }
 
-// rate makes the first runs of a series, and keeps their inputs. Snapshots are taken at the shared steps.
+// rate makes the first runs of a series, counts their failures and keeps their inputs. Snapshots are taken at
+// the steps that the runs share.
 func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates) {
 	if m.err != nil {
 		return t

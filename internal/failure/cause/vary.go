@@ -54,8 +54,8 @@ func reseeded(s *scenario.Scenario, i, n int) *scenario.Scenario {
 	return c
 }
 
-// without returns s without the actions of some steps. Their cues and seeds stay, so that the other
-// steps keep their times and targets, and runs share all before the first.
+// without returns s without the actions of the steps that gone selects. Their cues and seeds stay, so that
+// the other steps keep their times and targets, and the runs are equal up to the first removed action.
 func without(s *scenario.Scenario, gone func(i int, step scenario.Step) bool) *scenario.Scenario {
 	c := s.Clone()
 	for i, step := range c.Steps {
@@ -72,8 +72,9 @@ var momentary = []scenario.Verb{scenario.Wait, scenario.Start, scenario.Delay, s
 // openTime is how long a fault without a duration lasts at least.
 const openTime = 2 * time.Second
 
-// inert returns a step that has the cue of s and no effect. If s lasts, it is a partition without a
-// link: the clients then work as long as they did, and slow down during an outage.
+// inert returns a step that has the cue of s and no effect. If s has a duration, the result is a partition
+// that cuts no link. The clients then work for as long as they did with s, and still slow down during an
+// outage.
 func inert(s scenario.Step) scenario.Step {
 	lasts := s.For
 	switch {
@@ -92,20 +93,20 @@ func inert(s scenario.Step) scenario.Step {
 	return s
 }
 
-// The time by which an action is moved away from its state.
+// These constants bound the time by which an action is moved away from its state.
 const (
 	leastAway = 100 * time.Millisecond
 	mostAway  = 2 * time.Second
 )
 
-// away returns the nth of some such times. Multiples of the golden ratio are evenly spread however
-// many are taken, and miss a periodic state.
+// away returns the time by which the nth run moves an action away from its state. It uses multiples of the
+// golden ratio, which are evenly spread however many are taken, and do not keep hitting a periodic state.
 func away(n int) time.Duration {
 	_, share := math.Modf(float64(n+1) * math.Phi)
 	return (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond)
 }
 
-// delayed returns s with each action of a need so much later.
+// delayed returns s with each action of n later by the given time.
 func (n Need) delayed(s *scenario.Scenario, by time.Duration) *scenario.Scenario {
 	for _, i := range n.Steps() {
 		s = delayed(s, i, by)
@@ -113,7 +114,7 @@ func (n Need) delayed(s *scenario.Scenario, by time.Duration) *scenario.Scenario
 	return s
 }
 
-// delayed returns s with the action of step i so much later, and the steps after it too.
+// delayed returns s with the action of step i, and the steps after it, later by the given time.
 func delayed(s *scenario.Scenario, i int, by time.Duration) *scenario.Scenario {
 	c := s.Clone()
 	for j := i; j < len(c.Steps); j++ {
@@ -129,7 +130,8 @@ func delayed(s *scenario.Scenario, i int, by time.Duration) *scenario.Scenario {
 	return c
 }
 
-// advanced returns s with the actions of a need at the cues of an earlier one, in place of its own.
+// advanced returns s with the actions of n moved to the cues of the earlier need to, whose own actions they
+// replace.
 func (n Need) advanced(s *scenario.Scenario, to Need) *scenario.Scenario {
 	from, cues := n.Steps(), to.Steps()
 	c := without(s, func(j int, _ scenario.Step) bool { return slices.Contains(from, j) })

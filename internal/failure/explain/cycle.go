@@ -42,7 +42,7 @@ var dependencies = []struct{ kind, meaning string }{
 	{"rt", "begins after it has ended"},
 }
 
-// Picture returns that of the report's cycle, or nil.
+// Picture returns the picture of the report's cycle, or nil if there is no cycle.
 func (r *Report) Picture() *Picture {
 	if r.Cycle == nil || len(r.Cycle.Transactions) == 0 {
 		return nil

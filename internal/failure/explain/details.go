@@ -13,8 +13,8 @@ type Details struct {
 	Origin
 
 	// Of a cluster:
-	Machines []string        // without that of the clients
-	Acted    []time.Duration // when each step did
+	Machines []string        // the servers, without the machine of the clients
+	Acted    []time.Duration // when each step acted
 	Spans    []wire.Span
 	Missing  []string // sentences on what could not be recorded
 }

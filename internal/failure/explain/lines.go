@@ -18,7 +18,7 @@ const KeyLines = 20
 // A Line is a record of a cluster's run, a change of a state, or a finding at its place among them.
 type Line struct {
 	wire.Record
-	Findings []*Finding // that it shows
+	Findings []*Finding // the findings that the line shows
 	Key      bool
 
 	rank rank
@@ -71,8 +71,8 @@ func (r *Report) Lines(evidence []Evidence) []Line {
 	return lines
 }
 
-// place attaches findings to the lines that they quote, and returns lines for the others. Those drift
-// as a quoted line beside them does, so that they keep their order.
+// place attaches findings to the lines that they quote, and returns new lines for the other findings. A new
+// line is shifted in time as much as a quoted line near it, so that the findings keep their order.
 func place(findings []*Finding, lines []Line) (added []Line) {
 	quoted := map[*Finding]*Line{}
 	for _, f := range findings {
@@ -108,8 +108,8 @@ const drift = 10 * time.Millisecond
 
 func withinDrift(a, b time.Duration) bool { return (a - b).Abs() <= drift }
 
-// lineOf returns the nearest line that a finding quotes, or nil. One of another run quotes it with
-// other numbers, at any time and on any machine.
+// lineOf returns the nearest line that a finding quotes, or nil. A finding from another run matches a printed
+// line whatever its numbers, its time and its machine.
 func lineOf(lines []Line, f *Finding) (nearest *Line) {
 	text, printed := strings.CutPrefix(f.Text, "prints ")
 	quotes := func(l *Line) bool {
@@ -158,8 +158,8 @@ func (r *Report) rankRecords(lines []Line) {
 	}
 }
 
-// rankOutput ranks the lines that a server prints for the first time, but for their numbers: the
-// first of those after a needed step, and the last of all.
+// rankOutput ranks the lines that a server prints for the first time. Lines that differ only in their numbers
+// count as one. It favors the first such lines after a needed step, and the last ones of the run.
 func rankOutput(lines []Line) {
 	seen, news := map[string]bool{}, 0
 	var output []*Line

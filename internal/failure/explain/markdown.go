@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/story"
 )
 
-// maxIssue is the longest text that GitHub takes for an issue. It counts characters, of which there
-// are no more than bytes.
+// maxIssue is the longest text that GitHub takes for an issue. GitHub counts characters, so a limit in bytes
+// is safe.
 const maxIssue = 65536
 
 // WriteMarkdown writes a bug report. It has no path of this machine, and fits into an issue: long
@@ -38,14 +38,15 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 	}
 }
 
-// A bugReport is one that is being written. All text of the user's goes through its methods.
+// A bugReport is a report in Markdown that is being written. All text from the user's code goes through its
+// methods.
 type bugReport struct {
 	*Report
 	strings.Builder
 	room int // about the bytes of a block or a list
 }
 
-// Bounds of the text of the user's, in characters.
+// These constants bound text from the user's code, in characters.
 const (
 	longestTitle    = 200
 	longestLine     = 300
@@ -61,7 +62,8 @@ func (m *bugReport) public(text string, most int) string {
 
 func (m *bugReport) code(text string) string { return quote.Code(m.public(text, longestLine)) }
 
-// fitting returns the first lines that the room has, and then one on how many are missing.
+// fitting returns as many of the first lines as fit into the room, and then a line that says how many are
+// missing.
 func (m *bugReport) fitting(lines []string) []string {
 	size := 0
 	for i, line := range lines {
@@ -170,7 +172,7 @@ func (m *bugReport) writeLines(lines string) {
 	m.sentences(m.Conclusion())
 }
 
-// keyLines returns those of a cluster, or the end of a library's diagram.
+// keyLines returns the key lines of a cluster's timeline, or the end of a library's diagram.
 func (r *Report) keyLines() (string, error) {
 	var b strings.Builder
 	if len(r.Records) == 0 {

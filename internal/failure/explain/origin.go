@@ -29,20 +29,20 @@ type Origin struct {
 	paths localPaths
 }
 
-// A Version is that of a module or a tool.
+// A Version names a module or a tool, and its version.
 type Version struct{ Name, Version string }
 
 // A Replay says how the failure is reproduced on another machine.
 type Replay struct {
 	Test     string             // the harness
-	Package  string             // that has it
+	Package  string             // the package of the harness
 	Files    []string           // its tests and sidecars
 	Checkout *revision.Checkout // of its directory, or nil
 	Local    []string           // the modules of the user's that its commit does not have as they were built
 
 	File, Input string   // the name of a file, relative to that directory, and its text
-	Scenario    bool     // that is one
-	Commands    []string // for a shell there
+	Scenario    bool     // the file is a scenario
+	Commands    []string // commands for a shell in that directory
 }
 
 // Needs returns sentences on the harness, and where it is. Code quotes the names in them.
@@ -140,7 +140,7 @@ func (o *Origin) addModules(ctx context.Context, modules []*target.Module) error
 	return nil
 }
 
-// versionOf returns the version of a module, or of a local one its commit.
+// versionOf returns the version of a module. For a local module it returns the commit.
 func versionOf(ctx context.Context, m *target.Module) (string, error) {
 	switch {
 	case m.Local():
@@ -161,7 +161,8 @@ func versionOf(ctx context.Context, m *target.Module) (string, error) {
 	}
 }
 
-// install returns the command that installs a version of ijongo, or the latest if that is of a work tree.
+// install returns the command that installs a version of ijongo. For a version that was built in a work tree,
+// the command installs the latest release.
 func install(version string) string {
 	if strings.ContainsAny(version, "+( ") {
 		version = "latest"

@@ -30,20 +30,21 @@ type Report struct {
 	Alike            bool           // most of the failing ones have one seed, and differ only from some step on
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
-	NearRun          bool           // but they are of the same seed, with steps that act at nearly the same times
+	NearRun          bool           // the other run has the same seed, and its steps act at nearly the same times
 
 	Lives      []life.Life // of the values that a check misses or sees twice
 	OtherLives bool        // their times are not those of Records
 
 	Cycle      *wire.Cycle // of transactions, if the failure is one
-	OtherCycle bool        // it is not of the run that Text and Records are of
+	OtherCycle bool        // the cycle is from another run than Text and Records
 
-	// Chances[n] is how many of Runs runs fail that share the first n events with this one. Those of
-	// a scenario differ in the seeds of its later steps. An input without events has none.
+	// Chances[n] is how many of Runs runs fail if they share their first n events with this run. For a
+	// scenario, these runs differ in the seeds of the later steps. Chances is empty for an input without
+	// events.
 	Chances []int
 	Runs    int
 
-	Events int // of a schedule, or steps of a scenario
+	Events int // the number of events of a schedule, or of steps of a scenario
 	Spare  int // events of a schedule that can be left out; -1 if that is not known
 
 	Records  []wire.Record // of a cluster's run
@@ -54,7 +55,7 @@ type Report struct {
 
 // Options bound the work of [Of].
 type Options struct {
-	Runs int // for each rate; 0 is [repro.Others]
+	Runs int // the number of runs for each rate; 0 is [repro.Others]
 
 	Progress func(doing string, runs int) // is called after each run; may be nil
 }

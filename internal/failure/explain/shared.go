@@ -16,8 +16,8 @@ const (
 	mostCallers = 6   // of a crash or a last disk call
 )
 
-// writeShared lists what failing runs share. If that is no code, it adds what the machines were doing
-// when the needed faults came.
+// writeShared lists the traits that failing runs share. If the likeliest cause is not a place in the code, it
+// adds what the machines were doing when the needed faults came.
 func (r *Report) writeShared(b *strings.Builder) {
 	if len(r.Shared) > 0 {
 		fmt.Fprintf(b, "What %s of it share, and the nearest passing ones lack (> is the likeliest cause):\n\n", plural.Of(r.Failing, "failing run"))
@@ -56,7 +56,8 @@ func (r *Report) writeMoments(b *strings.Builder) {
 	}
 }
 
-// writeSighting writes what has happened after a margin, and below that where, with so many callers.
+// writeSighting writes a line with the margin and what has happened. Below it come the place in the code and
+// at most the given number of callers.
 func writeSighting(b *strings.Builder, margin string, s trait.Sighting, callers int) {
 	margin += fmt.Sprintf(" %10.6f %s| ", s.At.Seconds(), s.Machine)
 	text := quote.Line(quote.Cut(s.Text, widest))

@@ -33,7 +33,8 @@ func (r *Report) seeds(failing wire.Outcome) int {
 // isLong reports whether a scenario has too many moves to remove each in turn.
 func isLong(s *scenario.Scenario) bool { return len(cause.Acting(s)) > cause.MostSteps }
 
-// worthRemoving returns the steps that act, and of a long scenario those around the largest rise of its chances.
+// worthRemoving returns the steps that the study removes in turn. These are all steps that act, or in a long
+// scenario only the steps around the largest rise of the chance of failure.
 func (r *Report) worthRemoving() []int {
 	steps := cause.Acting(r.Scenario)
 	if !isLong(r.Scenario) {
@@ -51,8 +52,8 @@ func (r *Report) worthRemoving() []int {
 	return steps[i-around : i+around]
 }
 
-// neededFaults returns the faults that the failure needs, the last one first. If it is not clear that it
-// needs any, they are those without which it has not been seen.
+// neededFaults returns the faults that the failure needs, the last one first. If no fault is clearly needed,
+// it returns the faults without which the failure has not been seen.
 func (r *Report) neededFaults() (steps []int) {
 	for _, clear := range []bool{true, false} {
 		for _, n := range slices.Backward(r.Study.Needs) {
@@ -67,25 +68,26 @@ func (r *Report) neededFaults() (steps []int) {
 	return steps
 }
 
-// A sample is the runs that are compared. It goes by the outcome of each census, as recording
-// the visits may change a run.
+// A sample holds the runs that are compared. A run counts as failing or passing by the outcome of its census,
+// because recording the visits may change a run.
 type sample struct {
 	*Report
 	ctx              context.Context
 	runner           repro.Runner
 	failing, passing []trait.Run
 	missed           []trait.Run  // passing runs in which a trigger never came
-	want             int          // runs of either sort
-	latest           *wire.Played // of the failing runs
+	want             int          // how many failing runs, and how many passing runs, are wanted
+	latest           *wire.Played // the latest of the failing runs
 	tried            map[string]bool
 	err              error
 }
 
-// significantRuns is how many runs of either sort it takes for any difference to be significant.
+// significantRuns is how many failing runs, and how many passing runs, it takes for a difference to be
+// significant.
 const significantRuns = 4
 
-// compare sets what failing runs share and the nearest passing ones lack. Beside the runs of the
-// study it draws on the continuations of the run that is drawn.
+// compare finds the traits that failing runs share and the nearest passing runs lack. It uses the runs of the
+// study, and the continuations of the run that the report shows.
 func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome, continuations []wire.Outcome) error {
 	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, min(r.Runs, significantRuns)), tried: map[string]bool{}}
 	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
@@ -98,7 +100,8 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 		s.take(further, &s.failing, s.want)
 	}
 	s.take(r.Study.Failing[:min(len(r.Study.Failing), 1+r.Study.Rate.Hits)], &s.failing, s.want)
-	// Failing runs should have little in common, and passing ones much with them.
+	// The failing runs should differ much from each other, and the passing runs should differ little from
+	// them.
 	failing, passing := s.byPrefix(drawn.Input, continuations)
 	failing = slices.Concat(failing, r.Study.Failing)
 	s.take(failing[:min(len(failing), s.want+2)], &s.failing, s.want)
@@ -122,7 +125,7 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 	return nil
 }
 
-// take makes a census of some inputs, until a list has so many runs.
+// take makes a census of each input in turn, until list has enough runs.
 func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 	for _, input := range inputs {
 		if s.err != nil || len(*list) >= enough {
@@ -149,8 +152,8 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 	}
 }
 
-// furtherSeeds returns the scenario with up to n more seeds with which it fails. Runs of one seed share
-// much that has nothing to do with their failure.
+// furtherSeeds returns up to n copies of the scenario, with further seeds that make it fail. Runs with one
+// seed share much that has nothing to do with their failure.
 func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
 	const first = 1 << 30 // beyond those of the study
 	for o, err := range s.runner.Each(s.ctx, func(yield func([]byte) bool) {
@@ -207,7 +210,8 @@ func (s *sample) byDistance(inputs [][]byte) (near, far [][]byte) {
 
 func sameAction(a, b scenario.Step) bool { return a.Action.String() == b.Action.String() }
 
-// spread returns up to n inputs that are evenly spaced in a list, and so are of all its sorts.
+// spread returns up to n inputs that are evenly spaced in a list, so that every part of the list is
+// represented.
 func spread(inputs [][]byte, n int) (some [][]byte) {
 	n = min(n, len(inputs))
 	for i := range n {
@@ -246,10 +250,11 @@ func shift(s *scenario.Step, by time.Duration) bool {
 	return *at >= 0 && s.Verb != scenario.Delay && s.Verb != scenario.Join
 }
 
-// mostMoments bounds those of a report.
+// mostMoments is the most moments that a report has.
 const mostMoments = 2
 
-// lastMoments returns the last moments of the faults that the failure needs, or else that of the last end.
+// lastMoments returns the last moments of the faults that the failure needs. If it needs none, they are the
+// moments at which machines ended by themselves.
 func (r *Report) lastMoments(all []trait.Moment) []trait.Moment {
 	steps := r.neededFaults()
 	if len(steps) == 0 {

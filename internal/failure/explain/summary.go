@@ -87,7 +87,7 @@ func (r *Report) needs() (sentences []string) {
 	return sentences
 }
 
-// need is the sentence on what is clearly needed.
+// need returns the sentence about a step or setting that is clearly needed.
 func (r *Report) need(n cause.Need) string {
 	text := fmt.Sprintf("It needs %s: %s.", r.name(n), r.rates(n))
 	if n.Without.Hits > 0 {
@@ -149,7 +149,7 @@ func listed(format string, needs []cause.Need) string {
 	return fmt.Sprintf(format, strings.Join(parts, " and "))
 }
 
-// nearness is the sentence on rates that a rare failure has made necessary.
+// nearness returns the sentence that explains how rates were measured for a rare failure.
 func (r *Report) nearness() string {
 	if !slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Near }) {
 		return ""
@@ -157,7 +157,7 @@ func (r *Report) nearness() string {
 	return "The runs with and without an event keep the failing seed until then."
 }
 
-// length is the sentence on a scenario that has not been shrunk.
+// length returns the sentence about a scenario that has not been shrunk.
 func (r *Report) length() string {
 	const shrunk = 6
 	switch n := len(cause.Acting(r.Scenario)); {
@@ -221,8 +221,8 @@ func describe(s trait.Shared) string {
 	return fmt.Sprintf("%s (in %d of %d failing and %d of %d passing runs).", text, s.Failing, s.OfFailing, s.Passing, s.OfPassing)
 }
 
-// onward returns the next two error paths that follow at once after the first of some traits, if that is
-// one too. They are usually in its callers, of which any may be the one that mishandles the error.
+// onward returns the next two error paths that directly follow the first trait, if that trait is an error
+// path too. They are usually in its callers, and any of those may be the one that mishandles the error.
 func onward(all []trait.Shared) (places []string) {
 	for _, s := range all[1:] {
 		if all[0].Kind == trait.Error && s.Kind == trait.Error && s.Follows(all[0]) && len(places) < 2 {

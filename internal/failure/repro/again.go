@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// flakyRuns is how often an input has to pass that did not fail in every run.
+// flakyRuns is how many runs a flaky input has to pass before its failure counts as gone.
 const flakyRuns = 100
 
 // A NotJudged is the error for a stored failure whose runs neither fail nor show that it is fixed.
@@ -15,9 +15,9 @@ type NotJudged struct{ Why string }
 
 func (e *NotJudged) Error() string { return "the scenario no longer applies: " + e.Why }
 
-// Again runs the input of a stored failure, and returns a run that fails if there is any. A cluster's is
-// judged as ijongo replay does, by the text of its scenario if it has one: with changed code, its own seed
-// makes another run.
+// Again runs the input of a stored failure, and returns a run that fails if there is any. The input of a
+// cluster is judged as ijongo replay judges it, with other seeds and by the text of its scenario if it has
+// one. Its own seed is not enough, because that seed makes another run once the code has changed.
 func Again(ctx context.Context, h Harness, input []byte, text string, flaky bool) (o wire.Outcome, err error) {
 	o, err = h.Run(ctx, input, false)
 	if err == nil && o.Fault == wire.OK && h.IsCluster() {

@@ -18,8 +18,8 @@ func (w witness) changed(i int, change func(*scenario.Step)) *scenario.Scenario 
 	return c
 }
 
-// atStates lets a step wait for each of the states that came shortly before it, and then as long
-// as it has, or not at all.
+// atStates proposes scenarios in which step i waits for one of the states that came shortly before it. After
+// the state, the step waits as long as it did in the run, or acts at once.
 func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
 	if w.Steps[i].Verb == scenario.Wait || isCall(w.Steps[i]) && i < len(w.Steps)-2 {
 		return nil
@@ -38,8 +38,9 @@ func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
 	return all
 }
 
-// atNearStates is atStates for a fault that has an instant or a window, or that comes long after its
-// trigger. It takes only states that are unlikely to have come by chance: another would explain nothing.
+// atNearStates is like atStates, for a fault that has an instant or a window, or that comes long after its
+// trigger. It takes only states that are unlikely to have come by chance, because other states would explain
+// nothing.
 func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	s, within := w.Steps[i], settle
 	if triggered(s) {
@@ -59,11 +60,12 @@ func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	return all
 }
 
-// longestDelay is that of packets, of fsync and of goroutines that longer goes to.
+// longestDelay is the limit up to which longer raises a delay of packets, of fsync or of goroutines.
 const longestDelay = time.Second
 
-// longer makes a fault last longer, and what it delays later: by much, or else by less, as the server may
-// repair the damage meanwhile.
+// longer proposes scenarios in which the fault of step i lasts longer and delays by more. The first raises
+// the duration to at least a second. The second only multiplies it by four, because the server may repair the
+// damage during a long fault.
 func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 	for _, least := range []time.Duration{time.Second, 0} {
 		all = append(all, w.changed(i, func(s *scenario.Step) {
@@ -82,7 +84,7 @@ func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 // paces are the clients' mean pauses that are tried; 0 is the default.
 var paces = []time.Duration{0, 4 * time.Millisecond, 128 * time.Millisecond}
 
-// otherPaces gives the clients more work, or less.
+// otherPaces proposes scenarios in which the clients work faster or slower.
 func (k *shrinker) otherPaces(w witness, _ int) (all []*scenario.Scenario) {
 	for _, think := range paces {
 		c := w.Clone()
@@ -95,7 +97,7 @@ func (k *shrinker) otherPaces(w witness, _ int) (all []*scenario.Scenario) {
 	return all
 }
 
-// otherTimes makes a step sooner or later.
+// otherTimes proposes scenarios in which step i comes sooner or later.
 func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 	s := w.Steps[i]
 	if s.When.Window() {
@@ -114,11 +116,11 @@ func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 	return all
 }
 
-// mostSteps is how long repeating makes a scenario at most.
+// mostSteps is the most steps that a scenario may have after steps were repeated or added.
 const mostSteps = 6
 
-// repetitions returns scenarios that take the last steps of w again, each time with another chance
-// of the failure. Those that repeat more steps come first.
+// repetitions returns scenarios that repeat the last steps of w, so that each repetition is another chance
+// for the failure. The scenarios that repeat more steps come first.
 func repetitions(w witness, chance float64) (all []*scenario.Scenario) {
 	steps, end := w.Steps, []scenario.Step(nil)
 	if n := len(steps); n > 1 && isWait(steps[n-1]) {
@@ -143,16 +145,18 @@ func repetitions(w witness, chance float64) (all []*scenario.Scenario) {
 	return all
 }
 
-// onlyOnce reports whether a step cannot be repeated, or would then be more than a search asks of a system.
+// onlyOnce reports whether a step cannot be repeated, or whether repeating it would ask more of a system than
+// a search does.
 func onlyOnce(s scenario.Step) bool {
 	return s.When.Window() || s.Outage || s.For < 0 && s.Verb != scenario.Delay && s.Verb != scenario.Reset && !isCall(s) ||
 		slices.Contains([]scenario.Verb{scenario.Wipe, scenario.Corrupt, scenario.Upgrade, scenario.Join}, s.Verb)
 }
 
-// likelyEnough is the chance from which a scenario is better short than repeated.
+// likelyEnough is the chance of failure from which a short scenario is better than one with repeated steps.
 const likelyEnough = 0.65
 
-// repeated returns the first repetition of the best that is likelier, or nil.
+// repeated returns the first repetition of the best scenario that fails more often than that scenario, or
+// nil.
 func (k *shrinker) repeated() *tally {
 	if k.chance >= likelyEnough {
 		return nil
@@ -171,8 +175,8 @@ func (k *shrinker) repeated() *tally {
 	return nil
 }
 
-// keepFallback makes a repetition the result for now. The search for a scenario that needs none takes
-// long, and may be stopped.
+// keepFallback publishes a scenario with repeated steps as a provisional result. The search for a scenario
+// that needs no repetition takes long, and may be stopped before it ends.
 func (k *shrinker) keepFallback() {
 	if k.chance < rare/2 {
 		return
@@ -183,7 +187,7 @@ func (k *shrinker) keepFallback() {
 	}
 }
 
-// repeat makes a repetition the best, unless the failure is likely enough without.
+// repeat replaces the best scenario by one with repeated steps, unless the failure is likely enough already.
 func (k *shrinker) repeat() {
 	k.spent = min(k.spent, mostWaves-2*mostSeeds)
 	fallback, t := k.fallback, k.repeated()
@@ -196,9 +200,9 @@ func (k *shrinker) repeat() {
 	}
 }
 
-// needsRepetitions reports whether the input repeats a few steps that need luck, and no edit makes it likely.
-// It is not shortened then: each removal would cost too little for its test to notice, and all of them the
-// whole chance.
+// needsRepetitions reports whether the input repeats a few steps that need luck, and no edit makes its
+// failure likely. Such an input is not shortened. Each removal would lower the chance too little for a test
+// to notice, but all removals together would lose the failure.
 func (k *shrinker) needsRepetitions() bool {
 	distinct := map[string]bool{}
 	for _, s := range k.input.Steps {

@@ -12,21 +12,21 @@ import (
 // An anchor is a visit that a step could wait for.
 type anchor struct {
 	wire.Record
-	log  *visitLog     // that has it
+	log  *visitLog     // the log that has the visit
 	acts time.Duration // when the step has taken effect
 
-	// coincidence is how many visits of the state are to be expected in the time between this one and
-	// the step. The fewer, the likelier is it that the step had to come there.
+	// coincidence is the expected number of visits of the state in the time between this visit and the step.
+	// The lower it is, the likelier it is that the step had to come at this state.
 	coincidence float64
 }
 
-// mostAnchors bounds those of one step, before it. One more may come after it.
+// mostAnchors is the most anchors that a step gets before its time. One more anchor may come after the step.
 const mostAnchors = 3
 
 // anchors returns the visits that step i of a run could wait for, the most promising first.
 //
-// What a crash breaks was often begun by frequent calls, and would have been finished by a rare one.
-// That is only seen in a run without the crash.
+// A crash often interrupts work that frequent calls have begun and that a rare call would have finished. The
+// rare call is a good anchor, but only a run without the crash shows it.
 func (k *shrinker) anchors(w witness, l *visitLog, i int) []anchor {
 	s, all := w.Steps[i], l.anchors(w.Steps[i], i)
 	acts, acted := l.acted[i]
@@ -46,10 +46,10 @@ func (k *shrinker) anchors(w witness, l *visitLog, i int) []anchor {
 	return slices.Insert(all, at, next[0])
 }
 
-// significant is a coincidence that is seldom one.
+// significant is the coincidence below which a visit is unlikely to be near a step by chance.
 const significant = 0.01
 
-// visitsWithout returns what a run visits that is like w until step i, which does nothing.
+// visitsWithout returns the visits of a run that is like w up to step i, in which step i does nothing.
 func (k *shrinker) visitsWithout(w witness, i int) *visitLog {
 	c := w.Clone()
 	c.Steps[i].Action, c.Steps[i].Outage = scenario.Action{}, false
@@ -57,7 +57,7 @@ func (k *shrinker) visitsWithout(w witness, i int) *visitLog {
 	return k.visitsOf(c)
 }
 
-// anchors returns those before step i.
+// anchors returns the visits before step i that the step could wait for.
 func (l *visitLog) anchors(s scenario.Step, i int) (all []anchor) {
 	if s.When.Window() {
 		for _, visit := range slices.Backward(l.injected[i]) { // the failure is likelier to follow from one of the last
@@ -87,7 +87,7 @@ func (l *visitLog) anchors(s scenario.Step, i int) (all []anchor) {
 			all = append(all, a)
 		}
 	}
-	// What the machine has done last counts however often it does that.
+	// The last visit of the victim is an anchor even if its state is frequent.
 	slices.SortStableFunc(latest, func(a, b anchor) int { return cmp.Compare(b.At, a.At) })
 	if n := slices.IndexFunc(latest, func(a anchor) bool { return a.Machine == victim }); n >= 0 && !slices.ContainsFunc(all, latest[n].coincides) {
 		all = append(all, latest[n])
@@ -160,7 +160,8 @@ func (l *visitLog) untriggered(s scenario.Step, acts, after time.Duration) scena
 	return s
 }
 
-// cued returns a step that waits for an anchor from some time on, on its machine or anywhere.
+// cued returns s changed to wait for an anchor. The trigger counts visits from the time since, on the
+// anchor's machine or, if anywhere is set, on all machines.
 func (l *visitLog) cued(s scenario.Step, a anchor, since time.Duration, anywhere bool) scenario.Step {
 	if s.When.Window() && s.For == scenario.Open && s.Verb != scenario.Delay {
 		s.For = max(s.When.Until-a.acts, 0)
@@ -186,7 +187,8 @@ func (l *visitLog) anchored(s *scenario.Scenario, i int, a anchor, anywhere bool
 	if a.At <= since {
 		return nil, 0
 	}
-	// A window does not hold up the steps after it, and a trigger does: it moves behind those that came first.
+	// A trigger holds up the steps after it, but a window does not. So the step moves behind the steps that
+	// acted before its anchor.
 	for ; to+1 < len(out.Steps); to++ {
 		next, acted := l.acted[to+1]
 		if !acted || next >= a.At {

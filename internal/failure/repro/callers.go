@@ -37,8 +37,8 @@ func (k *shrinker) preferSyncs() {
 	}
 }
 
-// syncsAround returns the visits of the next and the previous fsync on the machine at which step i
-// has had its trigger, a write.
+// syncsAround finds the write that triggered step i. It returns the visits of the next and the previous fsync
+// on the same machine.
 func (l *visitLog) syncsAround(i int, t scenario.Trigger) (syncs []int) {
 	write := -1
 	for v, r := range l.visits {
@@ -57,8 +57,9 @@ func (l *visitLog) syncsAround(i int, t scenario.Trigger) (syncs []int) {
 	return syncs
 }
 
-// withFewerCallers returns a change that leaves out the callers and lines which no call of the
-// failing run needs to be told from a trigger. The fewer a trigger has, the more edits it outlasts.
+// withFewerCallers returns a change that shortens the callers in triggers. It leaves out a caller or a line
+// number if the trigger still matches the same calls of the failing run. A trigger with fewer callers
+// survives more edits of the code.
 func (k *shrinker) withFewerCallers() change {
 	return eachStep(func(s *scenario.Step) {
 		if byCallers(*s) {
@@ -67,7 +68,7 @@ func (k *shrinker) withFewerCallers() change {
 	})
 }
 
-// leastCallers are kept for the reader.
+// leastCallers is how many callers a trigger keeps in any case, so that a reader can find the call.
 const leastCallers = 3
 
 // fewerCallers returns callers that match the same calls of the run.

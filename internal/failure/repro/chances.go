@@ -11,10 +11,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Chances returns, for each prefix of a failing input, how many of so many random continuations
-// fail with key. It bisects, and takes the number for constant between prefixes where it is about
-// the same, or where a cluster has used up its runs. The continuations of a scenario differ in the
-// seeds of its later steps.
+// Chances returns, for each prefix of a failing input, how many random continuations fail with key. A prefix
+// gets the given number of runs. The prefixes are chosen by bisection, and the count is taken to be constant
+// between two prefixes whose counts are close. For a cluster the bisection also ends after mostPrefixes
+// prefixes. The continuations of a scenario differ in the seeds of its later steps.
 func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) ([]int, error) {
 	c := &chances{Harness: h, input: input, scenario: ScenarioOf(input, h.Description), key: key, runs: runs}
 	last := h.events(input)
@@ -33,16 +33,18 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 type chances struct {
 	Harness
 	input    []byte
-	scenario *scenario.Scenario // if the input is one
+	scenario *scenario.Scenario // nil unless the input is a scenario
 	key      string
 	runs     int
 	of       []int
 }
 
-// mostPrefixes bounds those that are measured of a cluster. It takes 11 to find one jump among 401 steps.
+// mostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
+// steps.
 const mostPrefixes = 14
 
-// bisect fills in what is between the first and the last prefix, the largest differences first.
+// bisect fills in the counts between the first and the last prefix. It splits the interval with the largest
+// difference first.
 func (c *chances) bisect(ctx context.Context, last int) error {
 	measured := []int{0, last}
 	for len(measured) < mostPrefixes || !c.IsCluster() {
@@ -97,8 +99,7 @@ func (c *chances) continuations(ctx context.Context, n int) iter.Seq2[wire.Outco
 	})
 }
 
-// Spare counts the events of a failing schedule without which it fails all the same, each of
-// them left out alone.
+// Spare leaves out each event of a failing schedule in turn, and counts the runs that still fail with key.
 func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, error) {
 	rate, err := count(h.eachFrom(ctx, input, func(yield func([]byte) bool) {
 		for i := range h.events(input) {
@@ -110,8 +111,8 @@ func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, erro
 	return rate.Hits, err
 }
 
-// leaveOut returns input without event i. It does what shrinking does: where there is an idle
-// kind, that takes its place, so that the events after it keep their times.
+// leaveOut returns input without event i. As in shrinking, an idle event takes its place if the harness has
+// one, so that the events after it keep their times.
 func (h Harness) leaveOut(input []byte, i int) []byte {
 	rest, at := slices.Clone(input), h.Header+i*h.Record
 	if kind := slices.IndexFunc(h.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {

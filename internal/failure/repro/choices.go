@@ -25,7 +25,7 @@ func withGaps(s *scenario.Scenario, gap time.Duration) *scenario.Scenario {
 	return c
 }
 
-// dropSettings returns each setting to its first value, if the failure is as frequent then.
+// dropSettings resets each setting to its first value, if the scenario then fails as often.
 func (k *shrinker) dropSettings() {
 	for _, setting := range slices.Backward(k.best.Set) { // later ones may depend on earlier ones
 		c := k.best.draft().Scenario
@@ -37,7 +37,8 @@ func (k *shrinker) dropSettings() {
 	}
 }
 
-// refusing returns the machines of the cluster of s, if that refuses it, or else nil.
+// refusing runs s. If the harness refuses it, refusing returns the machines that the cluster has with the
+// settings of s. Otherwise it returns nil.
 func (k *shrinker) refusing(s *scenario.Scenario) []string {
 	var o wire.Outcome
 	if k.err == nil {
@@ -49,8 +50,8 @@ func (k *shrinker) refusing(s *scenario.Scenario) []string {
 	return o.Played.Machines
 }
 
-// onMachines returns s for a cluster with fewer machines. Those that are gone take the names that
-// no step uses, and then any.
+// onMachines adapts s to a cluster with fewer machines. A machine that no longer exists is replaced by one
+// that no step names, or by any machine if all are named.
 func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 	c, free := s.Clone(), slices.Clone(machines)
 	var targets []*scenario.Target
@@ -84,8 +85,8 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 	return c
 }
 
-// dropArguments leaves out those that the failure does not need, so that they have their first
-// value or none. One run decides about each candidate, and the result has to fail with as many seeds.
+// dropArguments leaves out the arguments that the failure does not need, so that they have their first value
+// or none. One run decides about each candidate, and the result has to fail with as many seeds as before.
 func (k *shrinker) dropArguments() {
 	fewer, runs := k.best.Scenario, choiceRuns
 	for _, gone := range argumentGroups(fewer) {
@@ -102,8 +103,9 @@ func (k *shrinker) dropArguments() {
 // An argumentGroup selects some arguments of a scenario's steps.
 type argumentGroup func(step int, a scenario.Choice) bool
 
-// argumentGroups returns what is worth leaving out together, the most first. Calls that name one
-// object meet only if all of them change.
+// argumentGroups returns the sets of arguments that are worth leaving out together, the largest first.
+// Arguments with one value form a set, because calls that name one object still meet only if all of them
+// change.
 func argumentGroups(s *scenario.Scenario) []argumentGroup {
 	groups := []argumentGroup{func(int, scenario.Choice) bool { return true }}
 	var byValue, byStep, single []argumentGroup

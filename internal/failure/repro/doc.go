@@ -2,10 +2,9 @@
 // there, and to shrink it. It needs only a [Runner], so a campaign can use it. Package stored finds
 // and builds the target of an input on disk.
 //
-// One run proves that a failure exists, and nothing once the code has changed: the same input is
-// then another run. What lasts is the [Rate] at which similar inputs fail. Those of a scenario differ
-// in their seeds, and those of a byte input are its mutants. [Judge] runs as many of them as a
-// [Rule] requires.
+// One run proves that a failure exists, and nothing once the code has changed: the same input is then another
+// run. What lasts is the [Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
+// seeds. For a byte input, they are its mutants. [Judge] runs as many of them as a [Rule] requires.
 //
 // [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
 //
@@ -16,7 +15,8 @@
 //	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
 //	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
 //
-// The edits leave out first values, and the results write them all out; values.go has both forms.
+// A scenario is edited without the settings and arguments that have their first value, and is stored with all
+// of them. values.go converts between the two forms.
 //
 // Every result has failed in a run of its own, so the search can stop at any time. It keeps to
 // the faults that the harness lets a search choose, unless the input does not. Its runs are bounded

@@ -11,18 +11,18 @@ import (
 // A witness is a scenario whose own seeds make it fail, and what is known of that run.
 type witness struct {
 	*scenario.Scenario
-	acted  []time.Duration // when each step did, as far as the run got
+	acted  []time.Duration // when each step acted, as far as the run got
 	failed []int           // the steps whose call has returned an error
 	length time.Duration
 	missed bool   // a step has waited in vain
-	text   string // of the failure
+	text   string // the message of the failure
 
-	choices *wire.Played // only its Settings and Args
+	choices *wire.Played // only Settings and Args are set
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 	s.Run = o.Played.Hash
-	if len(s.Machines) > 0 { // a setting may have changed them
+	if len(s.Machines) > 0 { // a setting may have changed the machines
 		s.Machines = o.Played.Machines
 	}
 	p := o.Played
@@ -53,8 +53,8 @@ func (w witness) over(i int) time.Duration {
 	return began + max(s.For, 0)
 }
 
-// draft returns a copy to edit. In it, only the first step and those that come before a window have
-// an instant; the others keep their distance from the one before.
+// draft returns a copy of w to edit. In the copy, only the first step and the steps that come before a window
+// have an instant. Each other step keeps its distance from the step before it.
 func (w witness) draft() witness {
 	w.Scenario = w.Clone()
 	for i := 1; i < len(w.Steps) && !slices.ContainsFunc(w.Steps[i-1:], isWindow); i++ {
@@ -65,7 +65,7 @@ func (w witness) draft() witness {
 	return w
 }
 
-// common returns how many steps two scenarios begin with alike.
+// common returns how many steps are equal at the beginning of two scenarios.
 func common(a, b *scenario.Scenario) (n int) {
 	for n < min(len(a.Steps), len(b.Steps)) && a.Steps[n].Seed == b.Steps[n].Seed && a.Steps[n].String() == b.Steps[n].String() {
 		n++
@@ -93,11 +93,11 @@ const (
 	closeGap              // all later steps come sooner
 )
 
-// remove returns the scenario without the steps that gone selects, or nil if that is none.
+// remove returns the scenario without the steps that gone selects, or nil if no step is removed.
 func (w witness) remove(p pace, gone func(i int) bool) *scenario.Scenario {
 	c := w.Clone()
 	c.Steps = nil
-	var gap, saved time.Duration // since the last step that stays, and in all
+	var gap, saved time.Duration // the time of the removed steps: since the last step that stays, and in all
 	for i, step := range w.Clone().Steps {
 		if gone(i) && !isLong(step) {
 			gap += w.span(i, i+1)
@@ -146,7 +146,7 @@ func tidy(s *scenario.Scenario) *scenario.Scenario {
 	return c
 }
 
-// absorb makes the step before s part of its cue, if that only waits, and reports whether it has.
+// absorb merges the step before s into the cue of s, if that step only waits. It reports whether it did.
 func absorb(s *scenario.Step, before scenario.Step) bool {
 	switch {
 	case before.Verb != scenario.Wait || triggered(*s):
@@ -161,7 +161,8 @@ func absorb(s *scenario.Step, before scenario.Step) bool {
 	return true
 }
 
-// valid reports whether a scenario can be read. A step may say "it" and have lost its trigger.
+// valid reports whether the text of a scenario parses. An edit may leave a step that says "it" without the
+// trigger that gives the word a meaning.
 func valid(s *scenario.Scenario) bool {
 	_, err := scenario.Parse(s.Format())
 	return err == nil

@@ -10,8 +10,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Runner runs inputs, as a campaign.Runner does. The outcome of a branch is that of a run from
-// the start, so snapshots change what shrinking costs and not its result.
+// A Runner runs inputs, as a campaign.Runner does. A branch has the same outcome as a run from the start, so
+// snapshots change the cost of shrinking but not its result.
 type Runner interface {
 	Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error)
 	Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error]
@@ -26,9 +26,9 @@ type Harness struct {
 	*wire.Description
 }
 
-// Trace runs input for its outcome and its timeline. If the process dies, its timeline is lost.
-// Trace then returns that of the longest prefix of the schedule that the target survives. It does not
-// for a cluster, in which a prefix recovers and passes.
+// Trace runs input and returns its outcome with the timeline. If the process dies, the timeline is lost, and
+// Trace returns the timeline of the longest prefix of the schedule that the target survives. A cluster gets
+// no such substitute, because there a prefix recovers and passes.
 func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) {
 	o, err := h.Run(ctx, input, true)
 	if err != nil || !Fatal(o.Fault) || h.Record == 0 || h.IsCluster() {
@@ -50,8 +50,8 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 	return o, err
 }
 
-// Convert returns the scenario of an input, and the outcome of its run. If that fails, the
-// scenario expects the same.
+// Convert returns the scenario of an input, and the outcome of its run. If the run fails, the scenario
+// expects the same failure.
 func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, wire.Outcome, error) {
 	o, err := r.Census(ctx, input)
 	if err != nil {
@@ -71,13 +71,13 @@ func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, w
 	return s, o, err
 }
 
-// Fatal reports whether such a run ends the process.
+// Fatal reports whether a run with the fault f ends the process.
 func Fatal(f wire.Fault) bool {
 	return f == wire.Crash || f == wire.Exit || f == wire.Hang || f == wire.Memory
 }
 
-// ScenarioOf returns the scenario whose text an input is, or nil. A harness refuses a malformed
-// one without a run, so that is never the input of a failure.
+// ScenarioOf parses an input that is the text of a scenario, and returns nil for any other input. A harness
+// refuses a malformed scenario without a run, so the input of a failure is never malformed.
 func ScenarioOf(input []byte, d *wire.Description) *scenario.Scenario {
 	if !d.IsCluster() || !scenario.Is(input) {
 		return nil
@@ -86,7 +86,8 @@ func ScenarioOf(input []byte, d *wire.Description) *scenario.Scenario {
 	return s
 }
 
-// Size returns the steps of a scenario, the events of a schedule that are not idle, or else bytes.
+// Size returns the size of an input: the number of steps of a scenario, of events of a schedule that are not
+// idle, or else of bytes.
 func Size(input []byte, d *wire.Description) int {
 	if s := ScenarioOf(input, d); s != nil {
 		return len(s.Steps)

@@ -6,11 +6,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// An edit proposes other scenarios in place of one. It gets a copy of the best, and a step of it.
+// An edit proposes scenarios to replace the best one. It gets a copy of the best scenario and the index of a
+// step.
 type edit struct {
 	doing   string
 	of      func(k *shrinker, w witness, i int) []*scenario.Scenario
-	perStep bool // or else it is made once
+	perStep bool // the edit is made for each step, and not just once
 }
 
 // The edits, each list in the order in which it is tried.
@@ -34,7 +35,7 @@ var (
 	}
 )
 
-// furtherSeeds are tried for a failure that is so rare that no candidate has had it.
+// furtherSeeds is how many seeds are tried for a failure that is so rare that no candidate has had it.
 const furtherSeeds = 48
 
 // improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
@@ -62,7 +63,8 @@ func (k *shrinker) improve() {
 	k.tryFurtherSeeds()
 }
 
-// measure finds the chance of the best scenario. With the seeds that it takes, that becomes tidy.
+// measure estimates the chance that the best scenario fails. It runs the tidy form, which becomes the best
+// scenario if one of the seeds makes it fail.
 func (k *shrinker) measure() {
 	k.status.Doing = "trying other seeds"
 	t := k.tallyOf(tidy(k.best.draft().Scenario))
@@ -70,7 +72,8 @@ func (k *shrinker) measure() {
 	k.take(t)
 }
 
-// tryFurtherSeeds looks for a seed with which the tidy form of the best fails, if it is not that yet.
+// tryFurtherSeeds looks for a seed with which the tidy form of the best scenario fails, unless that scenario
+// is tidy already.
 func (k *shrinker) tryFurtherSeeds() {
 	c := tidy(k.best.draft().Scenario)
 	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
@@ -94,8 +97,8 @@ func (k *shrinker) shorten() {
 	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
 }
 
-// shortenLikely shortens the best, unless that halves its chance: each of several removals may cost
-// too little for its test to notice.
+// shortenLikely shortens the best scenario, and undoes that if it halves the chance of failure. Each of
+// several removals may lower the chance too little for its own test to notice.
 func (k *shrinker) shortenLikely() {
 	before, chance := k.best, k.chance
 	k.shorten()
@@ -129,7 +132,8 @@ func (k *shrinker) apply(a aim, edits ...edit) (changed bool) {
 	return changed
 }
 
-// choose tries candidates until one is as likely as the best, or until the best is likely.
+// choose tries candidates in order, and reports whether one became the best scenario. With asLikely it stops
+// at the first success. With another aim it goes on until the failure is likely.
 func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
 	for _, c := range candidates {
 		changed = k.try(c, a) || changed
@@ -140,8 +144,9 @@ func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool)
 	return changed
 }
 
-// withoutStep leaves out a step. The later ones keep their times, unless it only waits. A trigger
-// after it is awaited sooner, or gives way to its time, or is awaited as late as before.
+// withoutStep proposes scenarios without step i. The later steps keep their times, unless step i only waits.
+// If the next step has a trigger, there are up to three proposals: the trigger is awaited sooner, it is
+// replaced by the time at which it came, or it is awaited as late as before.
 func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 	gone := func(n int) bool { return n == i }
 	if i == len(w.Steps)-1 || isWait(w.Steps[i]) && !triggered(w.Steps[i+1]) {
@@ -158,8 +163,8 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(round(w.span(i, i+1))) }))
 }
 
-// merged lets a crash take the place of the fault before it, if that comes at a state: it may only have kept
-// the machine there, or its writes from the disk.
+// merged proposes that the crash at step i replace the fault before it, if that fault comes at a state. The
+// earlier fault may only have kept the machine at the state, or kept its writes from the disk.
 func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
 	if i == 0 || !isCrash(w.Steps[i]) || w.Steps[i].When != nil || !triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
 		return nil
@@ -176,8 +181,8 @@ func (k *shrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {
 	return []*scenario.Scenario{w.remove(keepTimes, func(i int) bool { return w.Steps[i].Verb == scenario.Wait })}
 }
 
-// callsAlone leaves out all faults. One may only have kept the clients from coming between two calls,
-// or have let one finish.
+// callsAlone proposes scenarios without any fault. A fault may only have kept the clients from coming between
+// two calls, or have given a call the time to finish.
 func (k *shrinker) callsAlone(w witness, _ int) []*scenario.Scenario {
 	calls := w.remove(keepTimes, func(i int) bool { return !isCall(w.Steps[i]) })
 	if calls == nil || !slices.ContainsFunc(calls.Steps, isCall) {

@@ -17,7 +17,7 @@ type Failure struct {
 
 	Input []byte
 	Key   string // if it is empty, any failure of the input itself is expected
-	Rate  Rate   // of its mutants
+	Rate  Rate   // the rate at which the mutants of Input fail
 }
 
 // Runs returns how many similar inputs a rule requires to pass.
@@ -34,7 +34,7 @@ type Result int
 const (
 	Fails          Result = iota
 	FailsOtherwise        // the input fails, but no run does as expected
-	Passes                // with each seed, and each step has acted with some
+	Passes                // every seed passes, and each step has acted with some seed
 	Inapplicable          // the scenario names what is not there, or no seed got to its last step
 	Ineffective           // no seed fails, but a step has had no effect with any
 )
@@ -42,18 +42,18 @@ const (
 // A Verdict is what the runs of an input and of similar ones have shown.
 type Verdict struct {
 	Result
-	Outcome wire.Outcome // of the run that has failed, or else of the first
-	Tried   int          // runs, the first included
+	Outcome wire.Outcome // the run that has failed, or else the first run
+	Tried   int          // the number of runs, including the first
 
-	Workloads *wire.Workloads // of those runs together, or nil
+	Workloads *wire.Workloads // the sum over those runs, or nil
 
-	// Of a scenario:
-	Seed      uint64       // of that run
+	// The remaining fields are set only for a scenario.
+	Seed      uint64       // the seed of the run in Outcome
 	Exact     bool         // the run with the scenario's own seed is the recorded one
 	Effective int          // runs that passed, and in which all faults had an effect
-	Idle      []wire.Idle  // the steps that had none in any run that passed, or in the one that failed
+	Idle      []wire.Idle  // the steps that had no effect in any run that passed, or in the run that failed
 	Why       string       // if Inapplicable: what is wrong with the furthest step
-	Pos       scenario.Pos // and where
+	Pos       scenario.Pos // if Inapplicable: the position of that mistake
 }
 
 // Judge runs the input of a failure, and up to n similar ones until one fails as expected.
@@ -92,8 +92,8 @@ func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 	return v, nil
 }
 
-// builtIn matches the keys of the failures that a harness without clients and checks can have: those of
-// its machines, and of annotations.
+// builtIn matches the keys of the failures that a harness can have without clients and checks: failures of
+// its machines, and violated annotations.
 var builtIn = regexp.MustCompile(`^((no|every) machine|the harness|always|agree|never|unreachable|eventually) `)
 
 // lacksChecks reports whether a scenario was recorded with a check that its harness cannot have any more.
@@ -175,9 +175,9 @@ func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
 
 func isFault(i wire.Idle) bool { return !i.Repair }
 
-// Drawn reports whether a scenario is as a search has drawn it: a converted byte input or a
-// steered run, never shrunk. Some of its many steps have no effect, and none was meant to have
-// one, so it can pass all the same.
+// Drawn reports whether a scenario is still as a search drew it: a converted byte input or a steered run that
+// was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
+// if some steps have none.
 func Drawn(s *scenario.Scenario) bool {
 	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
 		return false
@@ -186,7 +186,8 @@ func Drawn(s *scenario.Scenario) bool {
 	return s.Watch || isWait(last) && last.Seed == 0
 }
 
-// Expected reports whether a run has the failure that a scenario expects: any, if it names none.
+// Expected reports whether a run has the failure that a scenario expects. A scenario that names no failure
+// expects any.
 func Expected(s *scenario.Scenario, o wire.Outcome) bool {
 	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
 }

@@ -14,8 +14,8 @@ const ordinaryFault = 4 * time.Second
 // removed: without it the clients would work at full pace for all its time.
 func isLong(s scenario.Step) bool { return s.Outage && s.For > ordinaryFault }
 
-// shortenOutages makes each long outage an ordinary fault if try accepts that, and else halves it
-// for as long as try does.
+// shortenOutages turns each long outage into an ordinary fault if try accepts the result. Otherwise it halves
+// the outage for as long as try accepts.
 func (k *shrinker) shortenOutages(try func(*scenario.Scenario) bool) {
 	for i := 0; i < min(len(k.best.Steps), len(k.best.acted)); i++ {
 		if !isLong(k.best.Steps[i]) || try(k.best.shortened(i, ordinaryFault)) {

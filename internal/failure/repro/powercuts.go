@@ -13,7 +13,8 @@ const (
 	recordsOfOneCut = 4
 )
 
-// powerCuts returns those of a timeline, in order. Each is the Disk records of one machine at one instant.
+// powerCuts returns the power cuts of a timeline, in order. Each consists of the Disk records of one machine
+// at one instant.
 func powerCuts(timeline []wire.Record) [][]wire.Record {
 	records := slices.DeleteFunc(slices.Clone(timeline), func(r wire.Record) bool {
 		return r.Kind != wire.Disk || !slices.Contains([]string{wire.DiskLast, wire.DiskLost, wire.DiskTorn}, r.Name)
@@ -25,8 +26,9 @@ func harmless(cut []wire.Record) bool {
 	return !slices.ContainsFunc(cut, func(r wire.Record) bool { return r.Name != wire.DiskLast })
 }
 
-// Losses returns a few records of a timeline on its last power cuts: the operation before each, and
-// what it lost. Cuts that lost something take precedence. left counts the other records on power cuts.
+// Losses returns a few records about the last power cuts of a timeline: the operation before each cut, and
+// what the cut lost. Cuts that lost something take precedence. left counts the records about power cuts that
+// are not shown.
 func Losses(timeline []wire.Record) (shown []wire.Record, left int) {
 	cuts := powerCuts(timeline)
 	for _, c := range cuts {

@@ -9,11 +9,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A search may hit a race by luck, behind faults that have nothing to do with it. No subset of these
-// makes it likely. A delay does, at a state that one side of the race visits shortly before the failure.
+// A search may hit a race by luck, after faults that have nothing to do with it. No subset of those faults
+// makes the race likely. A delay does, if it comes at a state that one side of the race visits shortly before
+// the failure.
 
 const (
-	racingStates = 3 // that are tried
+	racingStates = 3 // how many states are tried
 	raceDelay    = 200 * time.Millisecond
 	raceTries    = 4 // delays in one run
 )
@@ -36,8 +37,8 @@ func (l *visitLog) delays(end time.Duration) (steps []scenario.Step) {
 	return steps
 }
 
-// sides returns the machines that may race with each other: by their roles at some time, the rarest first,
-// or else the one that is given.
+// sides returns targets for the machines that may race with each other. It names them by their roles at the
+// given time, the rarest role first. If there are no roles, it returns the given machine.
 func (l *visitLog) sides(machine string, at time.Duration) (sides []scenario.Target) {
 	roles := l.roles(at)
 	switch {
@@ -58,7 +59,7 @@ func (l *visitLog) sides(machine string, at time.Duration) (sides []scenario.Tar
 	return sides
 }
 
-// delayWays returns the ways to do without all steps of a run, by delays alone.
+// delayWays returns ways that replace all steps of the run by delays.
 func (r *reducer) delayWays() (ways []*way) {
 	for _, delay := range r.log.delays(r.origin.length) {
 		steps := append(slices.Repeat([]scenario.Step{delay}, raceTries), waitStep(settle))

@@ -13,39 +13,39 @@ import (
 
 // A reducer finds the steps of a long failing run that the failure needs, from the last to the first.
 //
-// Any change makes the rest of a run another one, and a lucky race is lost with it. So a probe keeps a
-// prefix of the run as it was, which costs nothing with snapshots, and continues with the steps that
-// are known to be needed. Bisection finds the shortest prefix with which that fails. Its last step is
+// Any change makes the rest of a run different, and a lucky race is then lost. So a probe keeps a prefix of
+// the run as it was, which costs nothing with snapshots, and continues with the steps that are known to be
+// needed. Bisection finds the shortest prefix with which a probe fails. The last step of that prefix is
 // needed too, and is tried on a new cluster, at the states at which it happened.
 //
 // A probe that passes proves little, so the bisection is Bayesian: each length of the prefix has a
 // weight, which such a probe only lowers.
 type reducer struct {
 	*shrinker
-	origin witness   // the run
-	log    *visitLog // of that run
+	origin witness   // the failing run
+	log    *visitLog // the visits of that run
 
-	end         int             // its first steps are still in question
-	needed      []scenario.Step // these follow them
-	endsEarly   bool            // the failure comes before the last of these, so probes end there
-	probeChance float64         // that a probe fails which has all that is needed
+	end         int             // how many of the run's first steps are still in question
+	needed      []scenario.Step // the steps that are known to be needed after those
+	endsEarly   bool            // the failure comes before the last needed step, so probes end there
+	probeChance float64         // the chance that a probe fails if it has all needed steps
 	probes      int
 }
 
 const (
-	mostProbes   = 200 // of one reducer
-	mostReducers = 3   // reducers, each of the result of the one before
-	fewSteps     = 6   // that are not worth another
-	fewPrefix    = 2   // nor are these of a prefix worth a bisection then
+	mostProbes   = 200 // the most probes of one reducer
+	mostReducers = 3   // the most reducers in a row; each starts from the result of the one before
+	fewSteps     = 6   // a scenario this short is not worth another reducer
+	fewPrefix    = 2   // in such a scenario, a prefix this short is not worth a bisection
 	calibrations = 2   // runs that measure the chance of a probe
 	sure         = 0.7 // the share of the weights at which a bisection ends
 
-	settle = 500 * time.Millisecond // is enough for what most steps set off
-	tail   = 2 * time.Second        // of load after the last step is enough for most failures
+	settle = 500 * time.Millisecond // enough time for the effects of most steps
+	tail   = 2 * time.Second        // enough load after the last step for most failures
 )
 
-// reduce removes most steps of a long scenario. A short one that is not as a search has drawn it
-// may have steps that only make its failure likelier, and is left to improve.
+// reduce removes most steps of a long scenario. A short scenario that was written or shrunk before is left to
+// improve, because it may have steps that only make its failure likelier.
 func (k *shrinker) reduce() {
 	keep := func(c *scenario.Scenario) bool {
 		w := k.once(c)
@@ -76,7 +76,7 @@ func (k *shrinker) reduce() {
 	}
 }
 
-// isShort reports whether the best is, with a wait at each end.
+// isShort reports whether the best scenario has at most fewSteps steps, beside a wait at each end.
 func (k *shrinker) isShort() bool { return len(k.best.Steps) <= fewSteps+2 }
 
 func (k *shrinker) newReducer() *reducer {
@@ -145,12 +145,12 @@ func (r *reducer) loadEnd() time.Duration {
 
 // A way is one manner of continuing a prefix with the needed steps.
 type way struct {
-	after       func(n int) []scenario.Step // returns those that follow n steps, or nil if none can
-	hits, tries int                         // an unpromising one begins with a try
+	after       func(n int) []scenario.Step // returns the steps that follow a prefix of n steps, or nil if none can
+	hits, tries int                         // the failing probes and all probes; an unpromising way starts with one try
 }
 
-// promise is higher for a way that has failed, and lower for one that has often passed or that takes
-// long after a prefix.
+// promise scores a way for a prefix of n steps. The score is higher if the way has made probes fail, and
+// lower if it has often passed or takes much simulated time.
 func (w *way) promise(n int) float64 {
 	steps, length := w.after(n), tail
 	if steps == nil {
@@ -175,7 +175,7 @@ func (r *reducer) bisect(ways []*way) int {
 	weights := r.weights()
 	var wave []probe
 	best := slices.MaxFunc(ways, func(a, b *way) int { return cmp.Compare(a.promise(0), b.promise(0)) })
-	for _, w := range ways { // first on a new cluster, unless that takes much longer
+	for _, w := range ways { // each way is first tried on a new cluster, unless it takes much longer
 		if w.tries == 0 && 2*w.promise(0) >= best.promise(0) {
 			wave = append(wave, probe{0, w})
 		}
@@ -235,8 +235,9 @@ func sum(values []float64) (total float64) {
 	return total
 }
 
-// weights returns how likely each prefix is the shortest one. A step is a likelier cause if it is
-// recent, if its fault lasts until the needed steps, or if it is the first call of its operation.
+// weights returns, for each length of the prefix, a weight for the belief that it is the shortest one that
+// fails. A step is a likelier cause if it is recent, if its fault lasts until the needed steps, or if it is
+// the first call of its operation.
 func (r *reducer) weights() []float64 {
 	weights, distance := make([]float64, r.end+1), 0.0
 	for i, s := range slices.Backward(r.origin.Steps[:r.end]) {
@@ -299,7 +300,8 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 	return passed
 }
 
-// joined returns the first n steps of the run, and others after them. Every second time these get new seeds.
+// joined returns the first n steps of the run, followed by rest. On every second call the steps of rest get
+// new seeds.
 func (r *reducer) joined(n int, rest []scenario.Step) *scenario.Scenario {
 	c := r.origin.Clone()
 	c.Steps, c.Until = c.Steps[:n], 0
@@ -315,8 +317,8 @@ func (r *reducer) joined(n int, rest []scenario.Step) *scenario.Scenario {
 	return c
 }
 
-// since returns when the steps after a prefix begin to wait. On a new cluster that is the time of
-// the first step: the snapshot there saves the start of the machines.
+// since returns when the steps after a prefix of n steps begin to wait. For an empty prefix that is the time
+// of the run's first step, because the snapshot there saves starting the machines.
 func (r *reducer) since(n int) time.Duration {
 	if n == 0 && r.origin.reached() > 0 && !triggered(r.origin.Steps[0]) {
 		return r.origin.Steps[0].At

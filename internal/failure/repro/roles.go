@@ -11,15 +11,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// With another seed another machine leads. So a step that names its machine by a role, such as
-// "whoever role = Leader", fails with three times as many seeds as one that says "b".
+// With another seed, another machine may be the leader. So a step that names its machine by a role, such as
+// "whoever role = Leader", fails with three times as many seeds as a step that says "b".
 
 const (
-	mostRoles  = 2 // states that are tried as roles
-	mostValues = 6 // of such a state
+	mostRoles  = 2 // the most states that are tried as roles
+	mostValues = 6 // the most values that such a state may have
 )
 
-// byRoles names the machines of all steps by the value that each had of one state.
+// byRoles proposes one scenario for each role. In it, every step names its machines by the value that they
+// had for that role.
 func (k *shrinker) byRoles(w witness, _ int) (all []*scenario.Scenario) {
 	named := func(s scenario.Step) bool { return single(s.Target) != "" || triggered(s) && single(s.When.On) != "" }
 	if len(w.Machines) == 1 || !slices.ContainsFunc(w.Steps, named) {
@@ -60,7 +61,8 @@ func (l *visitLog) isPeers(t scenario.Target, of string) bool {
 	return of != "" && others > 0 && len(t.Names) == others && !slices.Contains(t.Names, scenario.Clients) && !slices.Contains(t.Names, of)
 }
 
-// byRole returns the target for whoever has the value of a state that t's machine had at some time.
+// byRole returns a target for whichever machine has the role that the machine of t had at the given time. It
+// returns t if that role is not known.
 func (l *visitLog) byRole(t scenario.Target, role string, at time.Duration) scenario.Target {
 	value, ok := l.valuesAt(role, at)[single(t)]
 	if !ok {

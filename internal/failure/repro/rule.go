@@ -40,7 +40,7 @@ func (r Rate) Least() float64 {
 	return (p + z*z/(2*n) - z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))) / (1 + z*z/n)
 }
 
-// Tries returns how often to repeat a flaky input, so that it goes unseen once in twenty times.
+// Tries returns how often to repeat a flaky input so that its failure is missed only once in twenty times.
 func (r Rate) Tries() int { return Enough(float64(r.Hits)/float64(r.Runs), 0.05) }
 
 // Enough returns the least number of runs that all pass with a probability below miss, if each
@@ -55,7 +55,7 @@ func Enough(p, miss float64) int {
 // A Rule says how many similar inputs have to pass before a failure counts as fixed.
 type Rule struct {
 	Miss  float64 // the tolerated probability of calling it fixed while it is as frequent as before
-	Least int     // inputs, even if it was frequent or its rate is unknown; 0 is [Others]
+	Least int     // the fewest inputs, also if the failure was frequent or its rate is unknown; 0 is [Others]
 }
 
 // The rules of the commands.
@@ -65,8 +65,8 @@ var (
 	BisectRule  = Rule{Miss: 0.01, Least: 100} // in another version the failure may be rarer
 )
 
-// Runs applies the rule to a failure that similar inputs had at some rate. Since a run of a
-// cluster takes a second, it asks for at most 1/Miss of those.
+// Runs returns how many similar inputs have to pass, given the rate at which they failed before. A run of a
+// cluster takes a second, so for a cluster the rate raises the number to at most 1/Miss.
 func (r Rule) Runs(before Rate, d *wire.Description) int {
 	least, n := cmp.Or(r.Least, Others(d)), Enough(before.Least(), r.Miss)
 	switch {
@@ -78,7 +78,7 @@ func (r Rule) Runs(before Rate, d *wire.Description) int {
 	return least
 }
 
-// Others returns how many other inputs are worth their time to judge one.
+// Others returns how many similar inputs are worth running to judge one input.
 func Others(d *wire.Description) int {
 	if d.IsCluster() {
 		return 20

@@ -14,7 +14,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// The most runs for shrinking a byte input, and again if that has halved it.
+// These constants limit the runs that shrink a byte input. Shrinking gets as many again if they have halved
+// the input.
 const (
 	shrinkRuns        = 20000
 	shrinkFatalRuns   = 1000 // if failing runs end the process
@@ -27,34 +28,34 @@ func Lanes() int { return min(runtime.GOMAXPROCS(0), 4) }
 
 // A Goal is the failure that a smaller input has to keep.
 type Goal struct {
-	Same  func(wire.Outcome) bool // reports whether a run has it
+	Same  func(wire.Outcome) bool // reports whether a run has the failure
 	Fault wire.Fault
 	Tries int // runs of a byte input before it counts as passing; see [Rate.Tries]
 
-	Lanes int // runs of a scenario's candidates at a time; 0 is [Lanes]
+	Lanes int // how many candidates of a scenario run at a time; 0 is [Lanes]
 
 	// Each of these may be nil.
 	Progress func(size int) // is called with each smaller [Size] that fails
-	Better   func(Shrunk)   // with each result that is better than the one before
-	Status   func(Status)   // after each run
+	Better   func(Shrunk)   // is called with each result that is better than the one before
+	Status   func(Status)   // is called after each run
 
-	// Quick, if not nil, runs the cluster with little time to recover. A run that fails takes
-	// several times less then, and mostly would not have recovered anyway.
+	// Quick, if not nil, runs the cluster with little time to recover. That makes a failing run several times
+	// faster, and most such runs would not have recovered with more time either.
 	Quick Runner
 }
 
 // Shrunk is the smallest input that has failed.
 type Shrunk struct {
 	Input    []byte
-	Scenario *scenario.Scenario // if the input is one
-	Text     string             // of its failure; empty if it has not run
+	Scenario *scenario.Scenario // nil unless the input is a scenario
+	Text     string             // the message of the failure; empty if the input has not run
 }
 
 // A Status says how far shrinking has got.
 type Status struct {
-	Size  int    // of the best result
-	Rate  Rate   // of its runs with other seeds; zero before the first
-	Runs  int    // in all
+	Size  int    // the size of the best result
+	Rate  Rate   // how often that result fails with other seeds; zero before the first run
+	Runs  int    // the number of runs so far
 	Doing string // what the next runs are for
 }
 
@@ -93,7 +94,7 @@ type minimizer struct {
 	Harness
 	Goal
 	best Shrunk // it has failed with the full time to recover
-	size int    // the least that was reported
+	size int    // the least size that was reported
 	runs int
 
 	status Status
@@ -110,7 +111,7 @@ func (m *minimizer) observe(o wire.Outcome) bool {
 	return m.Same(o)
 }
 
-// An accept function gets each candidate that fails. Its error ends the search for more.
+// An accept function is called with each candidate that fails. If it returns an error, shrinking ends.
 type accept func(wire.Outcome) error
 
 // keep makes the input of a failing run the best.
@@ -133,12 +134,12 @@ func (m *minimizer) publish(s Shrunk) {
 	}
 }
 
-// errRecovers is a candidate that only fails in [Goal.Quick].
+// errRecovers is the error for a candidate that fails only in [Goal.Quick].
 var errRecovers = errors.New("the cluster would have recovered")
 
-// cluster shrinks a schedule of faults, with little time to recover as long as that gives the same
-// outcomes. Each time the schedule has halved, and at the end, it has to fail with the full time.
-// If it does not, shrinking goes on from the last one that did.
+// cluster shrinks a schedule of faults. It gives the cluster little time to recover, as long as that does not
+// change the outcomes. Each time the schedule has halved, and at the end, the schedule has to fail with the
+// full time. If it does not, shrinking goes on from the last schedule that did.
 func (m *minimizer) cluster(ctx context.Context) error {
 	if m.Quick != nil {
 		faultless, err := m.Quick.Run(ctx, m.prefix(m.best.Input, 0), false)
@@ -205,8 +206,8 @@ func (m *minimizer) bytes(ctx context.Context, h Harness, take accept) (err erro
 	}
 }
 
-// speculate is for long runs. While a candidate runs, so do the ones that come next if it passes,
-// as most do.
+// speculate shrinks a byte input whose runs are long. Most candidates pass, so beside each candidate it runs
+// those that would come next if that one passed.
 func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error {
 	first, latest := m.best.Input, m.best.Input
 	known := map[string]bool{} // whether a candidate fails
@@ -234,7 +235,7 @@ func (m *minimizer) speculate(ctx context.Context, h Harness, take accept) error
 				break
 			}
 		}
-		for _, input := range next { // those that did not get to their end
+		for _, input := range next { // these candidates did not run to their end
 			delete(known, string(input))
 		}
 		if failing != nil {

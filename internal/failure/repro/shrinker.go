@@ -9,11 +9,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// RateSeeds is how many seeds measure the rate of a result. They are others than those that chose it.
+// RateSeeds is how many seeds measure the rate of a result. They differ from the seeds by which the result
+// was chosen.
 const RateSeeds = 20
 
-// A wait in vain is the most expensive part of a run, as the clients work meanwhile. A candidate waits for
-// a trigger at least leastTimeout, and as long as cheapTurns last: with few requests states are rare, and cheap.
+// Waiting for a trigger that never comes is the most expensive part of a run, because the clients work
+// meanwhile. A candidate waits for at least leastTimeout, or for the simulated time of cheapTurns turns if
+// that is longer. With few requests, states come seldom, but waiting for them is cheap.
 const (
 	leastTimeout = 4 * time.Second
 	cheapTurns   = 4000
@@ -23,13 +25,13 @@ const (
 type shrinker struct {
 	*minimizer
 	ctx context.Context
-	err error // the first; no run follows it
+	err error // the first error; no run is made after it
 
 	best witness
-	log  *visitLog // of the best, once it has been asked for
+	log  *visitLog // the visits of the best scenario; nil until they are needed
 
 	input     *scenario.Scenario
-	timeout   time.Duration // that of candidates
+	timeout   time.Duration // how long a candidate waits for a trigger
 	unlimited bool          // the input's faults are beyond the limits of the search already
 
 	trials
@@ -83,7 +85,8 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 	return err
 }
 
-// begin makes the brief form of s the input and the best, and reports whether it fails.
+// begin runs s and reports whether it fails. If it does, the brief form of s becomes the input and the best
+// scenario.
 func (k *shrinker) begin(s *scenario.Scenario) bool {
 	k.status.Doing = "recording the states of the run"
 	o, err := k.Census(k.ctx, s.Format())
@@ -117,8 +120,8 @@ type candidate struct {
 	wire.Shortcut
 }
 
-// play runs candidates side by side. For each it returns a witness, or nil if it does not fail.
-// After an error it returns fewer.
+// play runs candidates side by side. It returns a witness for each candidate that fails, and nil for each
+// other. After an error it returns fewer results than candidates.
 func (k *shrinker) play(wave ...candidate) (results []*witness) {
 	if k.err != nil {
 		return nil
@@ -148,7 +151,7 @@ func (k *shrinker) play(wave ...candidate) (results []*witness) {
 	return results
 }
 
-// once runs c with its own seed. It returns nil unless that fails.
+// once runs c with its own seed. It returns a witness if the run fails, and otherwise nil.
 func (k *shrinker) once(c *scenario.Scenario) *witness {
 	if results := k.play(candidate{c, wire.Shortcut{Shared: common(c, k.best.Scenario) + 1}}); len(results) > 0 {
 		return results[0]
@@ -156,7 +159,7 @@ func (k *shrinker) once(c *scenario.Scenario) *witness {
 	return nil
 }
 
-// adopt makes w the best, and the result unless the fallback is likelier.
+// adopt makes w the best scenario. It also publishes w as the result, unless the fallback fails more often.
 func (k *shrinker) adopt(w witness) {
 	k.best, k.log = w, nil
 	if k.chance >= k.fallback.chance {
@@ -178,7 +181,7 @@ func (k *shrinker) show(w witness) {
 	k.publish(Shrunk{s.Format(), s, w.text})
 }
 
-// visits returns what the best scenario's failing run visits. After an error that is nothing.
+// visits returns the visits of the best scenario's failing run. After an error the log is empty.
 func (k *shrinker) visits() *visitLog {
 	if k.log == nil {
 		k.log = k.visitsOf(k.best.Scenario)

@@ -30,8 +30,8 @@ func (h Harness) Random(ctx context.Context, n int) iter.Seq2[wire.Outcome, erro
 	}), false)
 }
 
-// MutantRate measures how many mutants of a byte input fail with key, so that a fix can be judged
-// later. fault is that of the input.
+// MutantRate measures how many mutants of a byte input fail with key, so that a fix can be judged later.
+// fault is the fault with which the input itself fails.
 func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault wire.Fault) (Rate, error) {
 	n := Others(h.Description)
 	if Fatal(fault) { // each costs a process
@@ -46,7 +46,8 @@ func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault
 	}, withKey(key))
 }
 
-// SeedRate measures with how many of n seeds a scenario fails. Shrink compares by none of them.
+// SeedRate measures with how many of n seeds a scenario fails. Shrink uses none of these seeds to compare
+// candidates, so its choices do not bias the rate.
 func SeedRate(ctx context.Context, r Runner, s *scenario.Scenario, n int, fails func(wire.Outcome) bool) (Rate, error) {
 	return count(r.Each(ctx, withSeeds(s, ratingSeeds(s, n)), false), fails)
 }
@@ -70,8 +71,8 @@ func (h Harness) generate(n int, with func(m mutate.Maker, buf []byte) []byte) i
 	}
 }
 
-// eachFrom is Each for inputs that share a prefix with a schedule. In a cluster they continue
-// from snapshots of it.
+// eachFrom runs inputs that share a prefix with a schedule, as Each does. In a cluster they continue from
+// snapshots of that prefix.
 func (h Harness) eachFrom(ctx context.Context, schedule []byte, inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
 	if !h.IsCluster() {
 		return h.Each(ctx, inputs, false)
@@ -81,8 +82,8 @@ func (h Harness) eachFrom(ctx context.Context, schedule []byte, inputs iter.Seq[
 	})
 }
 
-// sharedSteps returns how many cues two schedules have in common. That of an event follows from
-// the header and the events before it.
+// sharedSteps returns how many cues two schedules have in common. The cue of an event follows from the header
+// and the events before it.
 func (h Harness) sharedSteps(a, b []byte) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {

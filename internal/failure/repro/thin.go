@@ -9,13 +9,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Calls build on objects that were made long before, so no short prefix of them will do. But most
-// operations have nothing to do with a failure, and all their calls can go at once. Thinning finds
-// these by adaptive group testing: it leaves out the groups of step from which it expects to gain most.
+// Calls use objects that were made long before, so a short prefix of the calls does not fail. But most
+// operations have nothing to do with a failure, and all their calls can be removed at once. Thinning finds
+// these operations by adaptive group testing: it leaves out the groups of steps from which it expects to gain
+// most.
 
 const (
-	manyOperations = 5  // make thinning worth its runs
-	mostThinning   = 24 // waves of runs
+	manyOperations = 5  // with fewer operations, thinning is not worth its runs
+	mostThinning   = 24 // the most waves of runs
 )
 
 // A stepGroup is the steps of a run that make the same move.
@@ -24,7 +25,7 @@ type stepGroup struct {
 	needed float64 // the probability that the failure needs one of them
 }
 
-// stepGroups returns those of the steps that have done something.
+// stepGroups groups the steps that have had an effect by their move.
 func (r *reducer) stepGroups() (groups []*stepGroup) {
 	type key struct {
 		verb   scenario.Verb
@@ -47,7 +48,7 @@ func (r *reducer) stepGroups() (groups []*stepGroup) {
 	return groups
 }
 
-// prior returns how likely step i is needed, before any probe.
+// prior returns the probability that the failure needs step i, before any probe has run.
 func (r *reducer) prior(i int, first bool) float64 {
 	switch {
 	case i >= r.end-2:
@@ -60,7 +61,7 @@ func (r *reducer) prior(i int, first bool) float64 {
 	return 0.15
 }
 
-// thin leaves out groups of step.
+// thin leaves out whole groups of steps.
 func (r *reducer) thin() {
 	operations := map[string]bool{}
 	for _, s := range r.origin.Steps[:r.end] {
@@ -93,7 +94,7 @@ func (r *reducer) thin() {
 }
 
 // bestRemoval returns how many of the first groups to leave out, and the probability that none of them is
-// needed. It returns 0 if that gains less than a step.
+// needed. It returns 0 if the expected gain is at most one step.
 func bestRemoval(groups []*stepGroup) (n int, harmless float64) {
 	most, steps, p := 1.0, 0, 1.0
 	for i, g := range groups {
@@ -131,8 +132,9 @@ func (r *reducer) tryOnly(groups []*stepGroup) bool {
 	return false
 }
 
-// timed returns step i at its time, after a step that acts at another. It keeps a trigger only if it needs
-// that, since the steps that have led to the state may be gone.
+// timed returns step i of the run at its original time, given that the step before it acts at the time last.
+// The step keeps a trigger only if it cannot do without one, since the steps that led to the state may be
+// gone.
 func (r *reducer) timed(i int, last time.Duration) []scenario.Step {
 	s, acted := r.origin.Steps[i], r.origin.acted[i]
 	switch {

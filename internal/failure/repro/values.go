@@ -5,15 +5,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A setting or an argument that a scenario leaves out has the harness's first value for it. So a
-// scenario has two forms, which make the same run. The complete one is for storing: it keeps its meaning
-// when the harness gets another first value. The brief one is for editing: there, to leave out a value
-// is to simplify it, and a setting that depends on another one goes away with that.
+// A setting or an argument that a scenario leaves out has the harness's first value for it. So a scenario has
+// two forms, which make the same run. The complete form is stored, because it keeps its meaning when the
+// harness gets another first value. The brief form is edited: leaving out a value simplifies it, and a
+// setting that depends on another setting goes away with it.
 
 // Complete writes into s every setting and argument of its run p, which may be nil.
 func Complete(s *scenario.Scenario, p *wire.Played) { setChoices(s, p, true) }
 
-// abbreviate removes from s the settings and arguments that go without saying in its run p.
+// abbreviate removes from s the settings and arguments that had their implied value in its run p.
 func abbreviate(s *scenario.Scenario, p *wire.Played) { setChoices(s, p, false) }
 
 // ChangedSettings returns the settings of a run that do not have their first value. p may be nil.
@@ -38,7 +38,8 @@ func setChoices(s *scenario.Scenario, p *wire.Played, implied bool) {
 	}
 }
 
-// choices converts those of a run, with or without the implied ones.
+// choices converts the choices of a run to those of a scenario. It keeps the implied ones only if implied is
+// set.
 func choices(all []wire.Choice, implied bool) (list scenario.Choices) {
 	for _, c := range all {
 		if implied || !c.Implied {

@@ -7,8 +7,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// reaction is how long after its trigger a step without a delay acts: the machine tells the
-// harness, and the harness the machines.
+// reaction is the time from a trigger to the action of a step without a delay. In that time the machine tells
+// the harness of the state, and the harness tells the machines what to do.
 const reaction = 220 * time.Microsecond
 
 // A visitLog is the states that one run has visited, and when its steps acted.
@@ -23,7 +23,7 @@ type visitLog struct {
 
 // A place is a state on a machine.
 type place struct {
-	bareCall             bool // a system call without its callers
+	bareCall             bool // the state is a system call without its callers
 	machine, name, value string
 }
 
@@ -36,7 +36,7 @@ func newVisitLog(p *wire.Played) *visitLog {
 	for _, idle := range p.Idle {
 		l.idle[idle.Step] = true
 	}
-	latest := map[string]int{} // 1 + each machine's visit, or 0 if it was not recorded
+	latest := map[string]int{} // 1 + the index of each machine's latest visit, or 0 if none was recorded
 	for _, r := range p.Records {
 		switch r.Kind {
 		case wire.Acted:
@@ -77,7 +77,7 @@ func (l *visitLog) armed(i int) time.Duration {
 	return l.acted[i-1]
 }
 
-// triggerFor returns the trigger that comes at a visit, if it is armed since some time.
+// triggerFor returns a trigger that fires at the visit r if it starts to count visits at the time since.
 func (l *visitLog) triggerFor(r wire.Record, since time.Duration, anywhere bool) *scenario.Trigger {
 	t := &scenario.Trigger{State: scenario.State{Name: r.Name, Value: r.Text}, Becomes: r.Kind == wire.Changed && r.Text != ""}
 	if r.Kind == wire.Called {

@@ -9,7 +9,8 @@ import (
 
 // This file has the ways in which a reducer continues a prefix.
 
-// endings returns the ways to end a run without another step: soon, or as late as it has.
+// endings returns the ways to end a run without another step: soon after the prefix, or as late as the
+// original run ended.
 func (r *reducer) endings() []*way {
 	end := r.loadEnd()
 	until := func(latest func(n int) time.Duration) *way {
@@ -30,8 +31,8 @@ func (r *reducer) endings() []*way {
 	return []*way{soon, until(func(int) time.Duration { return end })}
 }
 
-// ways returns those in which a step of the run can follow a shorter prefix, with some steps after
-// it. The first is the nearest to the run.
+// ways returns the ways in which step head of the run, and then rest, can follow a shorter prefix. The first
+// way is the closest to the original run.
 func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 	step := r.origin.Steps[head]
 	ways := []*way{r.within(scenario.MaxDuration, step, head, rest)}
@@ -72,8 +73,8 @@ func (r *reducer) anchoredWays(head int, rest []scenario.Step) (ways []*way) {
 	return ways
 }
 
-// within returns the way in which a step keeps its cue, and at most some of the time that the
-// steps before it took.
+// within returns the way in which a step keeps its cue. Of the time that the removed steps before it took, at
+// most the duration most is kept.
 func (r *reducer) within(most time.Duration, step scenario.Step, head int, rest []scenario.Step) *way {
 	return &way{after: func(n int) []scenario.Step {
 		gap := max(r.origin.before(head)-r.since(n), 0)
@@ -111,7 +112,8 @@ func (r *reducer) atNext(a anchor, head int, rest []scenario.Step) *way {
 	}}
 }
 
-// afterEffect returns the steps after one as they are if it has a trigger. They have not waited for a window.
+// afterEffect adjusts the steps in rest for the case that step head waits for the anchor a. A trigger holds
+// them up, which a window did not, so their first wait becomes shorter.
 func (r *reducer) afterEffect(head int, a anchor, rest []scenario.Step) []scenario.Step {
 	rest = slices.Clone(rest)
 	if rest[0].When == nil {
@@ -120,7 +122,8 @@ func (r *reducer) afterEffect(head int, a anchor, rest []scenario.Step) []scenar
 	return rest
 }
 
-// postponed returns steps that begin later. The first must have no instant.
+// postponed returns steps so that they begin later by the given time. The first step must not have an
+// instant.
 func postponed(steps []scenario.Step, by time.Duration) []scenario.Step {
 	steps = slices.Clone(steps)
 	switch {
@@ -133,7 +136,7 @@ func postponed(steps []scenario.Step, by time.Duration) []scenario.Step {
 	return steps
 }
 
-// allSooner moves those of some steps that have an instant or a window.
+// allSooner moves every step that has an instant or a window to an earlier time.
 func allSooner(steps []scenario.Step, by time.Duration) []scenario.Step {
 	for i, s := range steps {
 		steps[i] = sooner(s, by)

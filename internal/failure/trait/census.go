@@ -37,7 +37,7 @@ func Of(census wire.Outcome) Run {
 	return r.Run
 }
 
-// A reader makes a run of the records of a census.
+// A reader builds a Run from the records of a census.
 type reader struct {
 	Run
 	played    *wire.Played
@@ -60,10 +60,10 @@ func forbiddenLine(census wire.Outcome) wire.Record {
 	return wire.Record{}
 }
 
-// printing is how long before its line a log call is taken to begin.
+// printing is how long before its line of output a log call is assumed to begin.
 const printing = 20 * time.Microsecond
 
-// dying is how long before its exit or panic a machine is taken to be on its way there.
+// dying is how long before its exit or panic a machine is assumed to be failing already.
 const dying = 5 * time.Millisecond
 
 func (r *reader) record(i int, rec wire.Record) {
@@ -230,7 +230,7 @@ func lossName(text string) string {
 	return numbered.ReplaceAllString(lossVerb.ReplaceAllString(lossData.ReplaceAllString(text, ""), ""), "N")
 }
 
-// moments returns those of a census.
+// moments returns the moments of a census.
 func moments(p *wire.Played) (all []Moment) {
 	last := func(machine string, step int, from, until time.Duration) (list []Sighting) {
 		for i, r := range p.Records {
@@ -268,8 +268,8 @@ func moments(p *wire.Played) (all []Moment) {
 // prompt bounds the time from a crash to its record.
 const prompt = time.Millisecond
 
-// ended adds the end of a machine. If a step has just acted on that, the end takes its place: a step
-// is recorded a little before its time.
+// ended adds the end of a machine to all. If a step has just acted on that machine, the end replaces the
+// step's moment, because a step is recorded a little before it takes effect.
 func ended(all []Moment, end Moment) []Moment {
 	for i, m := range slices.Backward(all) {
 		if m.Machine == end.Machine && m.Step >= 0 && end.At-m.At < prompt {

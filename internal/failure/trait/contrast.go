@@ -13,16 +13,16 @@ import (
 // Most bounds the result of [Contrast].
 const Most = 10
 
-// What it takes to tell failing runs from passing ones, as shares of them.
+// These thresholds decide which traits tell failing runs from passing ones. Most are shares of the runs.
 const (
 	leastFailing = 0.8
 	fewPassing   = 0.25
 	manyPassing  = 0.7  // a failure may need several things, so that passing runs have some of them
 	byChance     = 0.05 // the probability of such a difference without a reason
-	weaker       = 0.3  // than the best trait, at most
+	weaker       = 0.3  // how much weaker than the best trait a trait may be
 	alike        = 0.1  // traits that differ by less are ranked by their time
-	plain        = 0.15 // what a plain statement or disk call loses: of thousands, some differ by chance
-	symptom      = 0.2  // what a trait loses that is part of the exit or panic which is the failure
+	plain        = 0.15 // the penalty of a plain statement or disk call: of thousands, some differ by chance
+	symptom      = 0.2  // the penalty of a trait that is part of the failure's own exit or panic
 )
 
 // Contrast returns the traits of the first failing run that nearly all failing runs have, and few
@@ -48,8 +48,8 @@ func Contrast(failing, passing []Run) []Shared {
 	return shorten(all)
 }
 
-// outlasts reports whether a run has gone on for long enough, after its faults and after a restart, to
-// have what another has had by a sighting.
+// outlasts reports whether r has lasted long enough to have the trait of s. It has to go on for as long after
+// its faults, and after a restart, as the other run had at the time of s.
 func (r Run) outlasts(s Sighting) bool {
 	return r.end-r.recovering >= s.recovered && r.end-r.firstRestart >= s.age
 }
@@ -57,7 +57,8 @@ func (r Run) outlasts(s Sighting) bool {
 // entered reports whether some machine of the run has entered a phase, or a later one.
 func (r Run) entered(p Phase) bool { return p == Always || p == r.phase || r.phase == AfterRestart }
 
-// count counts the runs that have a trait, and reports whether it tells them apart.
+// count counts the runs that have a trait, and reports whether the trait tells failing runs from passing
+// ones.
 func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 	lasting := where(passing, func(r Run) bool { return r.outlasts(s) })
 	if s.moot || 2*len(lasting) <= len(passing) {
@@ -78,9 +79,9 @@ func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 	return shared, shared.tells()
 }
 
-// tells reports whether a trait tells failing runs from passing ones. If many passing runs have it,
-// then so must all failing ones, and more than chance would allow. Where a crash comes is worth
-// knowing in any case.
+// tells reports whether a trait tells failing runs from passing ones. If many passing runs have the trait,
+// all failing runs must have it, and the difference must be significant. A stack is exempt from that, because
+// it is always worth knowing where a crash came.
 func (s Shared) tells() bool {
 	switch failing, passing := share(s.Failing, s.OfFailing), share(s.Passing, s.OfPassing); {
 	case failing < leastFailing || passing > manyPassing:
@@ -94,8 +95,9 @@ func (s Shared) tells() bool {
 // Common reports whether many passing runs have the trait too, so that it is not enough for the failure.
 func (s Shared) Common() bool { return share(s.Passing, s.OfPassing) > fewPassing }
 
-// Significant reports whether the runs are too many for their difference to be chance. It bounds the
-// probability that so many of the runs with the trait would be failing ones, were those drawn at random.
+// Significant reports whether the difference between failing and passing runs is too large to be chance. It
+// bounds the probability that so many runs with the trait would fail if the failing runs were drawn at
+// random.
 func (s Shared) Significant() bool {
 	chance := 1.0
 	for i := range s.Failing {
@@ -126,7 +128,8 @@ func (s Shared) strength() float64 {
 	return strength
 }
 
-// within counts the callers of an interrupted function up to the outermost that is as strong.
+// within returns how many callers of an interrupted function tell the runs apart as well as the function
+// does. It counts up to the outermost such caller.
 func within(s Shared, all []Shared) (callers int) {
 	if s.Kind != Stack {
 		return 0
@@ -146,14 +149,14 @@ func bestOf(all []Shared) (best float64) {
 	return best
 }
 
-// strongest leaves out the traits that are much weaker than the best, but for stacks.
+// strongest leaves out the traits that are much weaker than the best one, except for stacks.
 func strongest(all []Shared) []Shared {
 	best := bestOf(all)
 	return slices.DeleteFunc(all, func(s Shared) bool { return s.Kind != Stack && s.strength() < best-weaker })
 }
 
-// ofOneCrash keeps the stacks of the first crash that is not much weaker than any. Of the goroutines of
-// several crashes, one is stronger by chance.
+// ofOneCrash keeps the stacks of only one crash: the first whose strength is close to that of the strongest
+// stack. Among the goroutines of several crashes, one is always strongest by chance.
 func ofOneCrash(all []Shared) []Shared {
 	stacks := slices.DeleteFunc(slices.Clone(all), func(s Shared) bool { return s.Kind != Stack })
 	least, first := bestOf(stacks)-weaker, time.Duration(math.MaxInt64)
@@ -211,13 +214,14 @@ func (s Shared) Follows(earlier Shared) bool {
 	return s.Machine == earlier.Machine && s.At-earlier.At < burst
 }
 
-// observed reports whether a trait is how the harness has seen something, and so no cause.
+// observed reports whether a trait only records what the harness has seen. Such a trait cannot be the cause.
 func observed(s Shared) bool {
 	return s.Machine == scenario.Clients && (s.Kind == Log && s.Pos == "" || strings.Contains(s.Pos, "_test.go:"))
 }
 
-// markLikeliest marks the first of the strongest traits, or a more telling or stronger one of its burst.
-// It reports false if all are what the harness has observed.
+// markLikeliest marks the likeliest cause. That is the earliest of the strongest traits, or a trait of the
+// same burst that is more telling or stronger. It returns false if all traits are only observations of the
+// harness.
 func markLikeliest(all []Shared) bool {
 	unfit := observed
 	if slices.ContainsFunc(all, func(s Shared) bool { return !observed(s) && s.OfPassing > 1 && s.Significant() }) {

@@ -29,8 +29,8 @@ type Phase string
 // The phases.
 const (
 	Always       Phase = ""
-	AfterStep    Phase = "after the first step" // that is no wait
-	AfterRestart Phase = "after a restart"      // of its own machine
+	AfterStep    Phase = "after the first step" // waits do not count as steps
+	AfterRestart Phase = "after a restart"      // of the machine that has the trait
 )
 
 // A Trait is something that a run has done. It names no machine, time or data, so runs compare by it.
@@ -50,10 +50,10 @@ type Sighting struct {
 	Callers []wire.Frame `json:",omitempty"` // of Func, innermost first, as far as they are known
 	Text    string       // for the reader: the state, the statement, the call or the line
 
-	order int   // of its record
-	since Phase // the latest that any machine has entered
+	order int   // the index of its record
+	since Phase // the latest phase that any machine has entered
 	moot  bool  // the run has the trait, but this occurrence is no cause
-	fatal bool  // its machine ends at once, and the run with it
+	fatal bool  // its machine ends right afterwards, and so does the run
 
 	age, recovered time.Duration // since the latest restart, and since the faults were over; or 0
 }
@@ -63,14 +63,14 @@ type Run struct {
 	Traits  map[Trait]Sighting
 	Moments []Moment // in order of time
 
-	phase        Phase         // the latest that any machine has entered
+	phase        Phase         // the latest phase that any machine has entered
 	recovering   time.Duration // when the faults were over, or 0
 	firstRestart time.Duration // or 0
 	end          time.Duration
 }
 
-// Code returns the statements, disk calls and lines of output of the run's servers, in order of time.
-// It leaves out what the final checks have caused, and what only the wait for them has.
+// Code returns the statements, disk calls and lines of output of the run's servers, in order of time. It
+// leaves out what the final checks have caused, and what happened only because the run waited for them.
 func (r Run) Code() (code []Sighting) {
 	for _, s := range r.Traits {
 		if s.Phase == Always && slices.Contains([]Kind{Site, Error, Call, Log}, s.Kind) && s.Machine != scenario.Clients && !s.moot && s.recovered <= settling {
@@ -81,11 +81,11 @@ func (r Run) Code() (code []Sighting) {
 	return code
 }
 
-// settling is how long after the faults what a server does may still be part of a failure. Later it
-// reaches timers that a passing run, which has ended by then, does not.
+// settling is how long after the faults a server's work may still be part of a failure. After that, a failing
+// run reaches timers that a passing run never does, because it has ended by then.
 const settling = 2 * time.Second
 
-// A Moment is what a machine had done last when a step acted on it, or when it ended.
+// A Moment is the last work of a machine before a step acted on it, or before it ended.
 type Moment struct {
 	Step    int // -1 for an end that no step has caused
 	At      time.Duration
@@ -99,6 +99,6 @@ type Shared struct {
 	Failing, Passing     int // runs that have it
 	OfFailing, OfPassing int // runs that were compared
 
-	Within    int  `json:",omitempty"` // of a Stack: so many of its Callers tell the runs apart as well
-	Likeliest bool `json:",omitempty"` // of the traits, it is the likeliest cause
+	Within    int  `json:",omitempty"` // for a Stack, how many of its Callers tell the runs apart as well
+	Likeliest bool `json:",omitempty"` // this trait is the likeliest cause
 }
