@@ -48,6 +48,8 @@ type past struct {
 	bins  []uint64 // hits of each
 	edges []uint64 // runs that took each
 	stale []bool   // whether the first input of each bin ran with other code
+
+	crosses map[crossPlace]wire.CrossBin // bins of other code that no worker has reported again
 }
 
 // newCoverage returns the coverage at the start of a campaign.
@@ -101,7 +103,9 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 	if err != nil {
 		return fmt.Errorf("%w (delete it; the campaign writes a new one)", err)
 	}
-	if before.Differs(code) || !same && (before.Sum == "" || code.Sum == "") {
+	changed := before.Differs(code) || !same && (before.Sum == "" || code.Sum == "")
+	v.resumeCrosses(old.Crosses, changed || !same)
+	if changed {
 		for _, i := range old.ForgetViolations() {
 			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())
 		}
@@ -281,6 +285,7 @@ func (v *coverage) show(p *Progress) {
 	score := v.profile.Score()
 	p.Bins, p.Wanted, p.Before = score.Covered, score.Wanted, v.past.time
 	p.Groups, p.Forgotten = groups(v.profile), v.profile.Forgotten()
+	p.Crosses = v.profile.CrossTotals()
 }
 
 // due reports whether it is time to save.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -59,6 +60,10 @@ type Progress struct {
 	Account     *wire.Account   `json:",omitempty"` // where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find
 	LastFail    time.Duration   // elapsed at the last failure, or 0
+
+	// Crosses has the totals of each automatic cross, with what earlier campaigns in the directory have hit.
+	// Bins and Wanted do not count their bins.
+	Crosses []cover.CrossTotal `json:",omitempty"`
 
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
 	// It follows from Runs, Failures and the next three counts.

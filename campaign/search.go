@@ -36,6 +36,7 @@ type event struct {
 	afl     *afl.Stats // of an instance of AFL++, with stats
 	find    *wire.Find
 	covered *wire.Covered
+	crosses []wire.Cross
 	failure *wire.Outcome
 	aside   *wire.Aside
 	spent   *wire.Spent // by all processes of the worker until now
@@ -240,6 +241,8 @@ func (s *search) receive(e event) {
 		s.tally.receiveAFL(e.worker, e.afl)
 	case e.aside != nil:
 		s.addAside(*e.aside)
+	case e.crosses != nil:
+		s.cover.receiveCrosses(e.crosses)
 	case e.find != nil:
 		s.tally.found(e.worker, e.find)
 	case e.watched != nil:

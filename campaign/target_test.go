@@ -95,6 +95,9 @@ func (t *target) main() {
 		t.serve()
 		return
 	}
+	if strings.HasPrefix(t.how, "has crosses") {
+		t.crosses()
+	}
 	t.search()
 }
 

@@ -11,6 +11,9 @@
 // counted together with bins: an edge says that code was reached, a bin that a
 // situation occurred.
 //
+// The search of a cluster adds automatic crosses, which nobody has declared; see
+// [Cross]. They have bins and holes as the items do, and are counted separately too.
+//
 // # What counts
 //
 // A bin is wanted unless its kind says otherwise: a hit of a never bin fails the

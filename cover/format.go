@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -15,8 +16,12 @@ import (
 // FileName is the name of a profile in the directory of a campaign or test.
 const FileName = "coverage.json"
 
-// profileFormat is the Format of a profile; the number is that of the version.
-const profileFormat = "ijongo profile 1"
+// These are the Formats of a profile; the number is that of the version. Only a profile with
+// automatic crosses gets version 2, so that earlier releases can still read all other profiles.
+const (
+	profileFormat = "ijongo profile 1"
+	crossesFormat = "ijongo profile 2"
+)
 
 // A profileFile is a profile as it is written.
 type profileFile struct {
@@ -27,8 +32,11 @@ type profileFile struct {
 // Encode returns the profile as a JSON object: its fields and those of its parts
 // as they are named in this package and in package ijon, durations in
 // nanoseconds, and its Format. Each item, bin and edge has a line of its own, so
-// that files can be compared with diff.
+// that files can be compared with diff. An automatic cross has a line for each row.
 func (p *Profile) Encode() ([]byte, error) {
+	if len(p.Crosses) > 0 {
+		return encode(profileFile{crossesFormat, p})
+	}
 	return encode(profileFile{profileFormat, p})
 }
 
@@ -41,16 +49,20 @@ func Parse(name string, text []byte) (*Profile, error) {
 	r := readers.Get().(*reader)
 	defer readers.Put(r)
 	f, err := r.read(text)
-	if err == nil && f.Format == profileFormat {
+	if err == nil {
 		return f.Profile, nil
 	}
 	f = profileFile{Profile: new(Profile)}
-	err = decode(name, text, profileFormat, &f.Format, &f)
-	if f.Format == textProfileHeader {
+	err = json.Unmarshal(text, &f, options)
+	switch f.Format {
+	case profileFormat, crossesFormat:
+	case textProfileHeader:
 		return parseExport(name, text)
+	default:
+		return nil, wrongFormat(name, profileFormat, crossesFormat)
 	}
 	if err != nil {
-		return nil, err
+		return nil, located(name, text, err)
 	}
 	return f.checked(name)
 }
@@ -114,8 +126,18 @@ func breakLines(text []byte) []byte {
 func decode(name string, text []byte, want string, format *string, v any) error {
 	err := json.Unmarshal(text, v, options)
 	if *format != want {
-		return fmt.Errorf("%s:1: the Format is not %q (the file is damaged, is something else, or needs a newer ijongo)", name, want)
+		return wrongFormat(name, want)
 	}
+	return located(name, text, err)
+}
+
+// wrongFormat returns the error for a file that has none of the known formats.
+func wrongFormat(name string, known ...string) error {
+	return fmt.Errorf(`%s:1: the Format is not "%s" (the file is damaged, is something else, or needs a newer ijongo)`, name, strings.Join(known, `" or "`))
+}
+
+// located adds the file, line and column to an error of reading text as JSON. It returns nil for nil.
+func located(name string, text []byte, err error) error {
 	at := 0
 	if semantic := new(json.SemanticError); errors.As(err, &semantic) {
 		at = int(semantic.ByteOffset)

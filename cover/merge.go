@@ -27,6 +27,8 @@ type Side struct {
 // are matched by their order in the function, if it has the same kinds of edges in
 // both. If not, the function has changed: the edges of the later side are left
 // out, and the notes say so.
+//
+// Automatic crosses are added as [Profile.AddCrosses] adds them.
 func Merge(sides ...Side) (p *Profile, notes []string) {
 	m := newMerger()
 	for _, s := range sides {
@@ -84,6 +86,7 @@ func (m *merger) add(s Side) {
 		}
 	}
 	m.addEdges(s)
+	m.p.AddCrosses(s.Crosses)
 	if s.Manifest != m.p.Manifest {
 		m.p.Manifest = ""
 	}

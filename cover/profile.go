@@ -17,6 +17,8 @@ type Profile struct {
 	Time     time.Duration // that campaigns took; 0 for tests
 	Items    []*Item       // in the order of their bins in the program
 	Edges    []*Edge       // in the order of the program's counters
+
+	Crosses []Cross `json:",omitempty"` // the automatic crosses, if a cluster was searched
 }
 
 // An Item is an item as the program declares it, with what was covered of it.

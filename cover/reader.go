@@ -49,6 +49,9 @@ func (r *reader) read(text []byte) (f profileFile, err error) {
 	if err := json.Unmarshal(slices.Concat(first, []byte("]}")), &f, options); err != nil {
 		return f, err
 	}
+	if f.Format != profileFormat {
+		return f, errForm
+	}
 	plain, err := r.cut(rest)
 	if err != nil {
 		return f, err
@@ -91,6 +94,9 @@ func (r *reader) learn(plain []byte) error {
 		json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *Bin) error { return begins(d) }),
 		json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *Edge) error { return begins(d) }),
 	)))
+	if len(r.rest.Crosses) > 0 {
+		return errForm // fill does not copy them
+	}
 	if err == nil {
 		err = r.rest.check()
 	}

@@ -54,7 +54,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err != nil {
 		return err
 	}
-	if len(p.Items)+len(p.Edges) == 0 && !*funcs && g.under == 0 { // those say it in their errors
+	if len(p.Items)+len(p.Edges)+len(p.Crosses) == 0 && !*funcs && g.under == 0 { // those say it in their errors
 		logTo(stderr, "nothing was measured, as the program has no counters and no bins (%s)", howToMeasure)
 	}
 	switch {
@@ -65,9 +65,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	case *funcs:
 		err = table.Funcs(stdout, p)
 	default:
-		if err = table.Summary(stdout, p); err == nil {
-			err = printHoles(stdout, p, fs.Args())
-		}
+		err = printSummary(stdout, p, fs.Args())
 	}
 	if err != nil {
 		return err
@@ -78,6 +76,17 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 // noEdges is the error of a command and its flag that report edges, if the profile has none.
 func noEdges(what string) error {
 	return fmt.Errorf("%s: no edge was measured, as the program has no counters (%s)", what, howToMeasure)
+}
+
+// printSummary prints the summary of the profile that args name.
+func printSummary(w io.Writer, p *cover.Profile, args []string) error {
+	if err := table.Summary(w, p); err != nil {
+		return err
+	}
+	if err := printHoles(w, p, args); err != nil {
+		return err
+	}
+	return printCrosses(w, p, args)
 }
 
 // printHoles prints the number of holes, and the command that lists them.

@@ -17,7 +17,7 @@ const mostHoles = 10
 
 func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cover gaps", flag.ContinueOnError)
-	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d of an item", mostHoles))
+	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d of an item or automatic cross", mostHoles))
 	asJSON := fs.Bool("json", false, "print a JSON array")
 	if err := parseFlags(fs, args); err != nil {
 		return err

@@ -421,6 +421,9 @@ func (o *reporter) result(r *campaign.Result) error {
 	for _, line := range workloadLines(r.Workloads) {
 		o.target.Logf("%s", line)
 	}
+	if len(r.Crosses) > 0 {
+		o.target.Logf("automatic crosses: %s", crossesText(r.Crosses, pathArg(filepath.Join(o.target.Dir, o.target.Campaign))))
+	}
 	if o.unshrunk && o.atOnce && slices.ContainsFunc(r.Found, func(f *campaign.Failure) bool { return f.Scenario != "" }) {
 		o.target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}

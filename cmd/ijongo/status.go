@@ -133,6 +133,9 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		for _, g := range p.Groups {
 			row("", "%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
 		}
+		if len(p.Crosses) > 0 {
+			row("crosses", "%s", crossesText(p.Crosses, pathArg(filepath.Join(s.Dir, s.Name))))
+		}
 		if p.AFL != nil {
 			row("afl-fuzz", "%v, %s of the queue, %d imported", p.AFL, plural.Of(p.AFL.Cycles, "cycle"), p.AFL.Imported)
 			row("restarts", "%d", p.Restarts)

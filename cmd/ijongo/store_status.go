@@ -22,7 +22,8 @@ import (
 type storeStatus struct {
 	*fleet.Job
 	Verdict     verdict.Verdict
-	Bins, Edges coveredOf `json:",omitzero"`
+	Bins, Edges coveredOf          `json:",omitzero"`
+	Crosses     []cover.CrossTotal `json:",omitempty"`
 
 	texts map[*shard.Failure]string // of the first failures
 }
@@ -70,6 +71,7 @@ func (s *storeStatus) read(ctx context.Context) error {
 	if p != nil {
 		bins, edges := p.Score(), cover.EdgeScore(p.Edges)
 		s.Bins, s.Edges = coveredOf{bins.Covered, bins.Wanted}, coveredOf{edges.Covered, edges.Wanted}
+		s.Crosses = p.CrossTotals()
 	}
 	for _, f := range s.Failures[:min(len(s.Failures), mostListed)] {
 		if s.texts[f], err = s.Text(ctx, f); err != nil {
@@ -105,6 +107,9 @@ func (s *storeStatus) facts(now time.Time, escape func(string) string) [][2]stri
 			covered += fmt.Sprintf(", %d of %d bins", s.Bins.Covered, s.Bins.Wanted)
 		}
 		list = append(list, [2]string{"corpus", fmt.Sprintf("%s stored, %d imported, %d adopted", plural.Of(stored, "entry"), imported, s.Adopted)}, [2]string{"covered", covered})
+	}
+	if len(s.Crosses) > 0 {
+		list = append(list, [2]string{"crosses", escape(crossesText(s.Crosses, s.URL))})
 	}
 	failures := fmt.Sprint(len(s.Failures))
 	if s.Dropped > 0 {

@@ -6,7 +6,8 @@
 // The holes come first, each with an input from which to start and the command that
 // runs it. Then come the failures and the growth of the campaign, the packages with
 // their groups, items and bins, and the source with counts beside it. A cross is a
-// heat map, transitions are a matrix and a diagram.
+// heat map, transitions are a matrix and a diagram. The automatic crosses follow the
+// holes. They can be very large, so the page has only the first holes of each.
 //
 // # How it is made
 //

@@ -20,6 +20,8 @@ type page struct {
 	Edges    cover.Score
 	HoleSets []*holeSet
 	Breaches []breach // never bins that were hit
+	Crosses  []*cross // the automatic crosses
+	CrossSum cover.CrossTotal
 	Failures []failure
 	Fixed    []Failure
 	Growth   *growth
@@ -76,6 +78,10 @@ func newPage(d *Data) *page {
 	for _, known := range d.Profile.Packages() {
 		p.Packages = append(p.Packages, b.pkg(known, len(p.Packages)))
 	}
+	for _, c := range d.Profile.Crosses {
+		p.Crosses = append(p.Crosses, newCross(c))
+	}
+	p.CrossSum = cover.SumTotals(d.Profile.CrossTotals())
 	p.Items = len(d.Profile.Items)
 	p.HoleSets = holeSets(b.all)
 	p.Breaches = breaches(b.all)

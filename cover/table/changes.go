@@ -24,8 +24,8 @@ func Diff(w io.Writer, from, to *cover.Profile) error {
 	}
 	was, is := from.Score(), to.Score()
 	wasEdges, isEdges := cover.EdgeScore(from.Edges), cover.EdgeScore(to.Edges)
-	_, err := fmt.Fprintf(w, "%stotal %s -> %s, edges %s -> %s\n", &g,
-		share(&was), share(&is), share(&wasEdges), share(&isEdges))
+	_, err := fmt.Fprintf(w, "%stotal %s -> %s, edges %s -> %s\n%s", &g,
+		share(&was), share(&is), share(&wasEdges), share(&isEdges), crossDiff(from, to))
 	return err
 }
 
@@ -34,6 +34,7 @@ type Changes struct {
 	Was, Is Part
 	Bins    []BinChange
 	Funcs   []cover.FuncChange
+	Crosses []cover.CrossChange `json:",omitempty"` // bins of automatic crosses
 }
 
 // A BinChange is a bin that changed.
@@ -46,6 +47,7 @@ type BinChange struct {
 // NewChanges returns the changes from one profile to another.
 func NewChanges(from, to *cover.Profile) *Changes {
 	c := &Changes{Was: partOf(from.Items, from.Edges), Is: partOf(to.Items, to.Edges), Bins: []BinChange{}, Funcs: cover.DiffEdges(from, to)}
+	c.Crosses = cover.DiffCrosses(from, to)
 	for _, d := range cover.Diff(from, to) {
 		c.Bins = append(c.Bins, BinChange{d.Kind, d.Item.Package, d.Item.Kind, d.Item.Title(), d.Item.Key, d.Bin.Name, d.Was, d.Is})
 	}

@@ -11,12 +11,13 @@ import (
 
 // Gaps are the settings of a list of holes.
 type Gaps struct {
-	Most  int                       // holes of an item that are shown; 0 is all
+	Most  int                       // holes of an item or automatic cross that are shown; 0 is all
 	Again func(first string) string // returns the command that runs the first input or test of a bin again, or ""
 }
 
 // Write prints the holes of the profile, item by item. Each has the bin from which
-// to start, and the command that runs the input or test that hit it.
+// to start, and the command that runs the input or test that hit it. The automatic
+// crosses follow the items.
 func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 	var items []string
 	for _, i := range p.Items {
@@ -26,13 +27,20 @@ func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 	}
 	text := strings.Join(items, "\n")
 	switch {
+	case len(p.Crosses) > 0 && items != nil:
+		text += "\n"
+	case len(p.Crosses) > 0 && len(p.Items) > 0:
+		text = "no holes in what is declared\n\n"
+	case len(p.Crosses) > 0:
 	case len(p.Items) == 0:
 		text = "nothing is declared, so there are no holes to name (annotate the code, or see the edges: ijongo cover -func)\n"
 	case items == nil:
 		text = "no holes\n"
 	}
-	_, err := io.WriteString(w, text)
-	return err
+	if _, err := io.WriteString(w, text); err != nil {
+		return err
+	}
+	return Crosses(w, p, o.Most, "-all")
 }
 
 func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
@@ -118,7 +126,7 @@ type Gap struct {
 	Nearest string `json:",omitempty"`
 }
 
-// List returns the holes of the profile.
+// List returns the holes of the items of the profile. A [Report] has those of automatic crosses.
 func (o *Gaps) List(p *cover.Profile) []Gap {
 	list := []Gap{}
 	for _, i := range p.Items {

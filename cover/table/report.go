@@ -8,6 +8,7 @@ type Report struct {
 	Runs             uint64
 	Part
 	Packages []PackageReport
+	Crosses  []CrossReport `json:",omitempty"` // the automatic crosses, which Part does not count
 }
 
 // A Part says how much of a part of the program is covered.
@@ -48,7 +49,7 @@ func partOf(items []*cover.Item, edges []*cover.Edge) Part {
 
 // NewReport sums up a profile.
 func NewReport(p *cover.Profile) *Report {
-	r := &Report{p.Module, p.Manifest, p.Runs, partOf(p.Items, p.Edges), []PackageReport{}}
+	r := &Report{p.Module, p.Manifest, p.Runs, partOf(p.Items, p.Edges), []PackageReport{}, crossReports(p)}
 	for _, pkg := range p.Packages() {
 		list := PackageReport{pkg.Path, partOf(pkg.Items(), pkg.Edges), []GroupReport{}}
 		for _, g := range pkg.Groups {

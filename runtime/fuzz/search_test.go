@@ -24,6 +24,7 @@ type campaign struct {
 	finds    []*wire.Find
 	covered  []*wire.Covered
 	failures []*wire.Outcome
+	crosses  []wire.Cross
 	errors   []string
 }
 
@@ -92,6 +93,8 @@ func (c *campaign) read(t testing.TB, f *os.File) {
 		switch {
 		case m.Stats != nil:
 			c.last = m.Stats
+		case m.Crosses != nil:
+			c.crosses = append(c.crosses, m.Crosses...)
 		case m.Find != nil:
 			c.finds = append(c.finds, m.Find)
 		case m.Covered != nil:

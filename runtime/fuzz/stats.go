@@ -36,6 +36,7 @@ type stats struct {
 	patience                      time.Duration
 	memory                        gauge
 	runs                          runCounter
+	crosses                       crossLog
 }
 
 // heldFor is the time between two looks at whether the campaign lets the search go on.
@@ -67,6 +68,9 @@ func (s *search) tick() {
 			report.Why = s.notes.why()
 		}
 		s.sendStats(report)
+	}
+	if st.crosses.due(now) {
+		s.sendCrosses(now)
 	}
 	if s.pool.queue != nil && len(s.queue) == 0 {
 		s.fetch(now)
@@ -113,6 +117,7 @@ func (s *search) fetch(now time.Time) {
 
 // finish sends the last report.
 func (s *search) finish() {
+	s.sendCrosses(time.Now())
 	report := s.report()
 	report.Done, report.Why = !s.leaves, s.notes.why()
 	if s.leaves {

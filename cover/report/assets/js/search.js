@@ -25,7 +25,7 @@ function index() {
     return text;
   };
   leaves = [];
-  for (const e of $$(".bins > tbody > tr, .gaps > tbody > tr, .funcs > tbody > tr, .failure, .file")) {
+  for (const e of $$(".bins > tbody > tr, .gaps > tbody > tr, .efforts > tbody > tr, .funcs > tbody > tr, .failure, .file")) {
     const branch = e.parentElement.closest("details, section");
     const own = (e.matches("tr") ? e.cells[0] : e.matches(".file") ? $("summary", e) : e).textContent;
     leaves.push({ e, branch, text: title(branch) + " " + own.toLowerCase(), bin: e.matches(".bins tr") });

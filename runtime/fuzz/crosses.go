@@ -1,0 +1,104 @@
+package fuzz
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// It takes milliseconds to list the crosses. So the pause between two messages is a quarter of the
+// age of the search, within these limits. A process that dies loses the counts of one pause.
+const (
+	crossesMinPause = time.Second
+	crossesMaxPause = time.Minute
+)
+
+// A crosser is a steerer that has automatic crosses.
+type crosser interface {
+	// Crosses returns the counts of this process so far. The caller keeps the result.
+	Crosses() []wire.Cross
+}
+
+// A crossLog remembers what the campaign has been told about the crosses. A message has only what
+// has changed, so the campaign adds up all messages and needs to know nothing about processes.
+type crossLog struct {
+	began, next time.Time
+	sent        map[crossRow][]wire.CrossBin // the counts at the last message
+}
+
+// A crossRow identifies a row among those of all crosses.
+type crossRow struct{ cross, row string }
+
+// due reports whether it is time for a message.
+func (l *crossLog) due(now time.Time) bool { return !now.Before(l.next) }
+
+// pause sets the time of the next message.
+func (l *crossLog) pause(now time.Time) {
+	if l.began.IsZero() {
+		l.began = now
+	}
+	pause := now.Sub(l.began) / 4
+	if pause < crossesMinPause {
+		pause = crossesMinPause
+	} else if pause > crossesMaxPause {
+		pause = crossesMaxPause
+	}
+	l.next = now.Add(pause)
+}
+
+// takeChanges returns the bins that are new or have changed since its last call, with the hits and
+// tries that they have gained.
+func (l *crossLog) takeChanges(crosses []wire.Cross) (changes []wire.Cross) {
+	if l.sent == nil {
+		l.sent = make(map[crossRow][]wire.CrossBin)
+	}
+	for _, c := range crosses {
+		change := wire.Cross{Name: c.Name, Points: c.Points}
+		for _, row := range c.Rows {
+			key := crossRow{c.Name, row.Name}
+			if bins := changedBins(l.sent[key], row.Bins); len(bins) > 0 {
+				change.Rows = append(change.Rows, wire.CrossRow{Name: row.Name, Bins: bins})
+			}
+			l.sent[key] = row.Bins
+		}
+		if len(change.Rows) > 0 {
+			changes = append(changes, change)
+		}
+	}
+	return changes
+}
+
+// changedBins returns the difference between two states of a row.
+func changedBins(before, now []wire.CrossBin) (changed []wire.CrossBin) {
+	byColumn := make(map[string]wire.CrossBin, len(before))
+	for _, b := range before {
+		byColumn[b.Column] = b
+	}
+	for _, b := range now {
+		if was, known := byColumn[b.Column]; !known || was != b {
+			b.Hits, b.Tries = gain(was.Hits, b.Hits), gain(was.Tries, b.Tries)
+			changed = append(changed, b)
+		}
+	}
+	return changed
+}
+
+// gain returns by how much a count has grown.
+func gain(before, now uint64) uint64 {
+	if now < before {
+		return 0
+	}
+	return now - before
+}
+
+// sendCrosses tells the campaign what has changed in the crosses of the steerer, if it has any.
+func (s *search) sendCrosses(now time.Time) {
+	s.stats.crosses.pause(now)
+	source, ok := s.run.steerer.(crosser)
+	if !ok {
+		return
+	}
+	if changes := s.stats.crosses.takeChanges(source.Crosses()); len(changes) > 0 {
+		s.link.send(&wire.Message{Crosses: changes})
+	}
+}

@@ -1,0 +1,67 @@
+package fuzz
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+)
+
+func oneRow(bins ...wire.CrossBin) []wire.Cross {
+	return []wire.Cross{{Name: "c", Rows: []wire.CrossRow{{Name: "r", Bins: bins}}}}
+}
+
+func TestOnlyChangesOfCrossesAreSent(t *testing.T) {
+	type bin = wire.CrossBin
+	var log crossLog
+	for _, step := range []struct {
+		now  []wire.Cross
+		want string
+	}{
+		{oneRow(bin{Column: "a", Hits: 2, Tries: 3}, bin{Column: "b"}), "[{c [ ] [{r [{a 2 3 false} {b 0 0 false}]}]}]"},
+		{oneRow(bin{Column: "a", Hits: 2, Tries: 3}, bin{Column: "b"}), "[]"},
+		{oneRow(bin{Column: "new"}, bin{Column: "a", Hits: 3, Tries: 7}, bin{Column: "b"}), "[{c [ ] [{r [{new 0 0 false} {a 1 4 false}]}]}]"},
+		{oneRow(bin{Column: "new"}, bin{Column: "a", Hits: 3, Tries: 7}, bin{Column: "b", GivenUp: true}), "[{c [ ] [{r [{b 0 0 true}]}]}]"},
+	} {
+		if got := fmt.Sprint(log.takeChanges(step.now)); got != step.want {
+			t.Errorf("got %s, want %s", got, step.want)
+		}
+	}
+}
+
+func TestCrossesAreSentLessAndLessOften(t *testing.T) {
+	var log crossLog
+	var pauses []time.Duration
+	for now := time.Unix(1, 0); len(pauses) < 30; now = log.next {
+		log.pause(now)
+		pauses = append(pauses, log.next.Sub(now))
+	}
+	if pauses[0] != time.Second || pauses[11] <= pauses[10] || pauses[29] != time.Minute {
+		t.Errorf("pauses %v", pauses)
+	}
+}
+
+// A runCrosser has one bin, in which it counts the runs. It steers none of them.
+type runCrosser struct {
+	run.Steerer
+	runs *uint64
+}
+
+func (c runCrosser) Due() bool             { return false }
+func (c runCrosser) Describe(*wire.Stats)  {}
+func (c runCrosser) Crosses() []wire.Cross { return oneRow(wire.CrossBin{Column: "a", Tries: *c.runs}) }
+
+func TestMessagesAddUpToTheCrossesAtTheEnd(t *testing.T) {
+	config := wire.Config{Seed: 1, Execs: 10, MaxLen: 8}
+	c := conductAs(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {}, func(s *search) { s.run.steerer = runCrosser{runs: &s.stats.execs} })
+	var sum wire.CrossBin
+	for _, cross := range c.crosses {
+		sum.Add(cross.Rows[0].Bins[0])
+	}
+	if len(c.crosses) < 2 || sum.Tries != 10 {
+		t.Errorf("the messages have %v, want at least two with 10 tries in all", c.crosses)
+	}
+}
