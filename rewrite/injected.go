@@ -16,6 +16,7 @@ func (prog *program) injectedFile(manifest []byte) []byte {
 		Module: prog.Main.Path, Manifest: fmt.Sprintf("%x", sha256.Sum256(manifest))[:16],
 		Counters: len(prog.counters), Changed: prog.changedCounters(), Declares: prog.declares, Dictionary: prog.words.Words,
 		Sites: ijon.EncodeSites(prog.sites), NumSites: len(prog.sites), Harness: prog.harness, Runtime: prog.Main.Runtime,
+		Names: prog.constants.Names(), Limits: prog.constants.Limits(),
 	}
 	if prog.standsIn {
 		all.StandIns = prog.entries

@@ -48,6 +48,7 @@ type program struct {
 	watches     []*watch
 	groups      *covergroup.Set
 	words       dictionary.Dictionary
+	constants   dictionary.Constants
 	skipped     []Skipped
 	parsed      []parsed
 	faults      annot.Errors

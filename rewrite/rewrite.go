@@ -139,6 +139,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planWords(); err != nil {
 		return err
 	}
+	prog.planConstants()
 	errs = append(errs, prog.words.Warnings...)
 	errs = append(errs, prog.planEmbeds()...)
 	prog.faults = append(prog.faults, errs...)
@@ -166,6 +167,19 @@ func (prog *program) planWords() error {
 		}
 	}
 	return nil
+}
+
+// planConstants collects the names and limits for the moves of a cluster. The packages that only get
+// sites count too, as the code of a Program without annotations is among them.
+func (prog *program) planConstants() {
+	if len(prog.harness) == 0 {
+		return
+	}
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.sited)) {
+		if f.skipped == "" && f.cgo == nil {
+			prog.constants.Collect(f.ast, f.pkg.TypesInfo, f.excluded)
+		}
+	}
 }
 
 func load(ctx context.Context, c *Config) (*program, error) {

@@ -3,6 +3,7 @@ package ijon
 import (
 	_ "unsafe" // for go:linkname
 
+	"github.com/ijongo/ijongo/runtime/internal/constants"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
@@ -26,6 +27,10 @@ type Injected struct {
 	StandIns int      // so many of them are entries that stand in for annotations
 	Harness  []string // the packages of the harness's own code
 
+	// The constants of a cluster's code that its moves may have as arguments, the most promising first.
+	Names  []string
+	Limits []constants.Limit
+
 	// Deprecated: The entries of functions are among Sites.
 	Functions []string
 
@@ -43,7 +48,10 @@ type Injected struct {
 //go:linkname injected
 var injected Injected
 
-func init() { defaults.Required = injected.Runtime }
+func init() {
+	defaults.Required = injected.Runtime
+	constants.Found.Names, constants.Found.Limits = injected.Names, injected.Limits
+}
 
 // ChangedCounters lists the edge counters that belong to [ChangeGoal].
 func ChangedCounters() []int { return append([]int(nil), injected.Changed...) }

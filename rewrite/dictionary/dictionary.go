@@ -6,6 +6,8 @@
 // those that are variables of the package. An integer is there in the bytes that
 // hold it and in those of its type, in both orders, and as decimal text. One
 // that fits into one byte is not: it is soon drawn by chance.
+//
+// [Constants] ranks a few names and limits of a server, for the arguments of its clients.
 package dictionary
 
 import (

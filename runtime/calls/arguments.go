@@ -23,6 +23,7 @@ type signature struct {
 	*move
 	args  []cluster.Arg
 	names map[string]bool
+	given []string // the names of the arguments that have the harness's values
 
 	within     []interface{} // the structs and constructors around the current place
 	maxDepth   int           // of those
@@ -55,7 +56,7 @@ func (c *catalog) addArguments(m *move) {
 	for depth := maxDepth; ; depth-- {
 		s := &signature{catalog: c, move: m, names: map[string]bool{}, maxDepth: depth}
 		if s.addChain(); len(s.args) <= maxArgs || depth == 0 {
-			m.args, m.details = s.args, operation.Details{Implications: s.implied, Unfilled: s.unfilled}
+			m.args, m.given, m.details = s.args, s.given, operation.Details{Implications: s.implied, Unfilled: s.unfilled}
 			break
 		}
 	}

@@ -43,9 +43,10 @@ type move struct {
 	words  []string
 
 	args     []cluster.Arg
-	receiver int // the index of the argument that selects the handle
-	label    int // that of the argument that names what the call is about, or -1
-	deadline int // that of the argument for the deadline, or -1
+	given    []string // the names of the arguments that have the harness's values
+	receiver int      // the index of the argument that selects the handle
+	label    int      // that of the argument that names what the call is about, or -1
+	deadline int      // that of the argument for the deadline, or -1
 	lasting  bool
 	details  operation.Details
 

@@ -59,6 +59,23 @@
 // A stored scenario has every argument that its calls use. Only an option within a constructor
 // has no arguments in the step: it gets the first values.
 //
+// # Constants of the servers
+//
+// Now and then the search draws one of up to 24 further values, which come from the code that ijongo
+// instruments, and from the module of each Program:
+//
+//	names      strings that the code joins into paths, compares with names or concatenates,
+//	           such as the name of a directory; and names as long as a limit, such as x*255
+//	payloads   as long as a limit of bytes, up to 2 MiB
+//	sizes      a limit of bytes, up to 2 MiB
+//	integers   a limit of a count, up to 10,000
+//
+// A limit is a constant with max, limit or thresh in its name, or one that a length, a size or a count is
+// tested to exceed. It comes with the values just above and below. Constants rank by how they are used
+// and how often, and a limit comes first if its name has words of the argument's name. An argument that
+// has [Client.Values] gets no such values, and neither does a harness that requires the runtime of
+// 3756d54 or earlier.
+//
 // # Failures
 //
 // An error of a call is feedback, and so is a panic of the client or a call that does not return. After

@@ -54,7 +54,7 @@ func TestImpliedArguments(t *testing.T) {
 		m := tt.f.move(words[0])
 		o := operation.Operation{Details: m.details}
 		for _, a := range m.args {
-			o.Args = append(o.Args, operation.Arg(a))
+			o.Args = append(o.Args, operation.Arg{Name: a.Name, Values: a.Values, Optional: a.Optional, Check: a.Check})
 		}
 		var given scenario.Choices
 		for _, word := range words[1:] {

@@ -19,11 +19,11 @@ import (
 // What the search draws. Few names make calls meet.
 var (
 	names     = []string{"n0", "n1"}
-	payloads  = []string{"v0", "v1", "x*5000", ""}
+	payloads  = []string{"v0", "v1", longPayload, ""}
 	operators = []string{"=", "!=", "<", ">"}
 	anything  = []string{"v0", "1"}
-	numbers   = []string{"1", "2", "10", "1000", "0", "-1"}
-	sizes     = []string{"100000", "1024", "1", "0", "-1"}
+	numbers   = []string{"1", "2", "10", largeNumber, "0", "-1"}
+	sizes     = []string{largeSize, "1024", "1", "0", "-1"}
 	ordinals  = []string{"0", "1", "2"}
 	fractions = []string{"1", "0.5", "0"}
 	booleans  = []string{"false", "true"}
@@ -32,11 +32,19 @@ var (
 	times     = []string{"+1s", "-1s", "+10s"}
 )
 
+// The greatest of the payloads, of the numbers and of the sizes.
+const (
+	longPayload = "x*5000"
+	largeNumber = "1000"
+	largeSize   = "100000"
+)
+
 // leaf returns the input for a place that is one argument, or nil.
 func (s *signature) leaf(t reflect.Type, p place) input {
 	values := s.givenValues(t, p, nil)
+	given := values != nil
 	switch {
-	case values != nil:
+	case given:
 	case isScalar(t) || isReaderParameter(t):
 		values = s.valuesFor(t, p)
 	case (t.Kind() == reflect.Slice || t.Kind() == reflect.Array) && isScalar(t.Elem()):
@@ -48,6 +56,9 @@ func (s *signature) leaf(t reflect.Type, p place) input {
 		return nil
 	}
 	i := s.scalar(t, p, values)
+	if given {
+		s.given = append(s.given, s.args[i].Name)
+	}
 	if p.optional {
 		s.imply(i)
 	}

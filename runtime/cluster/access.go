@@ -13,6 +13,7 @@ import (
 // other programs, which do not import it.
 func init() {
 	spec.Detail = func(move interface{}, d operation.Details) { move.(*Move).details = d }
+	spec.SetRare = func(move interface{}, rare func(int) []string) { move.(*Move).rare = rare }
 	spec.Access = func(cluster interface{}) (*spec.Spec, func(error)) {
 		c := cluster.(*Cluster)
 		return &c.spec, c.refuse

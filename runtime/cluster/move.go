@@ -62,6 +62,7 @@ type Move struct {
 	do      func(Call) error
 	args    []Arg
 	details operation.Details
+	rare    func(arg int) []string // nil unless package calls has made the move
 }
 
 // An Arg is an argument of a move.
@@ -76,7 +77,8 @@ type Arg struct {
 	// Optional lets a call have no value for it. Each run uses a few of these arguments.
 	Optional bool
 
-	// Check lets a scenario give other values, for which it returns nil. It may be nil.
+	// Check lets a scenario give other values, for which it returns nil. It may be nil. If all Values
+	// are integers, the search also draws a few between them that Check accepts, as it does for [Between].
 	Check func(value string) error
 }
 
@@ -84,7 +86,8 @@ type Arg struct {
 func OneOf(name string, values ...string) Arg { return Arg{Name: name, Values: values} }
 
 // Between returns an argument for the integers from least to most. Of a wide range the search draws
-// the ends, and numbers of each order of magnitude.
+// the ends, and numbers of each order of magnitude. Now and then it draws a number in the range that is next
+// to a limit in the code of the servers.
 func Between(name string, least, most int) Arg {
 	const dense = 16 // values that are all drawn
 	a := Arg{Name: name, Check: func(text string) error {
@@ -250,7 +253,7 @@ func (m *Move) operation() spec.Operation {
 	}
 	o.Args = make([]operation.Arg, len(m.args))
 	for i, a := range m.args {
-		o.Args[i] = operation.Arg(a)
+		o.Args[i] = operation.Arg{Name: a.Name, Values: a.Values, Optional: a.Optional, Check: a.Check, Rare: m.rareValues(i)}
 	}
 	return spec.Operation{Operation: o, Searched: true, Do: func(machine string, args scenario.Choices) error {
 		return m.do(Call{Machine: machine, move: &o, given: args})

@@ -37,6 +37,7 @@ const (
 	ProtobufFields     Default = "protobuf fields"
 	BackOff            Default = "back-off"
 	CutRuns            Default = "cut runs"
+	ServerConstants    Default = "server constants"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -77,6 +78,7 @@ var table = []row{
 	{Default: ProtobufFields, after: release3756d54, words: "the hidden fields and the oneof results of protobuf messages in package calls"},
 	{Default: BackOff, after: release3756d54, words: "longer pauses between the attempts of a final check that keeps failing"},
 	{Default: CutRuns, after: release3756d54, words: "an error if many runs pass the limit of cost"},
+	{Default: ServerConstants, after: release3756d54, words: "arguments from the constants of the servers"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

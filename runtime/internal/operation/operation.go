@@ -30,6 +30,11 @@ type Arg struct {
 	Values   []string
 	Optional bool
 	Check    func(value string) error
+
+	// Rare are further values, from the constants of the servers' code, the most promising first. Check
+	// accepts them all. A search should seldom draw them, or its calls no longer meet on the same objects.
+	// They are there only in the process of the search, and not in those of a run.
+	Rare []string
 }
 
 // MaxArgs bounds the [Size] of a call's arguments, and that of a run's settings.

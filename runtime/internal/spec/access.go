@@ -9,6 +9,10 @@ var Access func(cluster interface{}) (s *Spec, refuse func(mistake error))
 // Detail gives a *cluster.Move its details. Package cluster sets it.
 var Detail func(move interface{}, d operation.Details)
 
+// SetRare gives a *cluster.Move the function that returns the rare values of its argument with some index.
+// Package cluster sets it.
+var SetRare func(move interface{}, rare func(arg int) []string)
+
 // NotCalled is the error of a move that has not got as far as the call that it stands for. Its step
 // has had no effect.
 type NotCalled struct{ Err error }
