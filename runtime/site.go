@@ -107,6 +107,10 @@ func HarnessPackages() []string { return injected.Harness }
 type SiteCounters struct {
 	Counts [MaxSites]uint8 // of visits, up to 255
 	Heard  [MaxSites]bool  // the observer hears of it
+
+	// These two come from [Observer.Credit].
+	Requests [MaxSites]uint16 // the latest request, other than 0, that has visited it
+	Marks    [MaxSites]uint8  // bits that the simulator defines
 }
 
 // siteCounters is nil outside of a simulator.
@@ -122,6 +126,13 @@ func Reach(site int) {
 	}
 	if n := &l.Counts[site]; *n < 255 {
 		*n++
+	}
+	if observer.Credit != nil {
+		request, marks := observer.Credit(site)
+		if request != 0 {
+			l.Requests[site] = request
+		}
+		l.Marks[site] |= marks
 	}
 	if observer.Site == nil {
 		return

@@ -28,6 +28,18 @@ func TestReach(t *testing.T) {
 	}
 }
 
+func TestReachCredits(t *testing.T) {
+	l := withSites(t, nil)
+	for i, request := range []uint16{3, 7, 0} {
+		request, mark := request, uint8(1)<<uint(i)
+		Run{}.Observe(Observer{Credit: func(int) (uint16, uint8) { return request, mark }})
+		Reach(2)
+	}
+	if l.Requests[2] != 7 || l.Marks[2] != 0b111 {
+		t.Errorf("the site has request %d and marks %b, want 7 and 111", l.Requests[2], l.Marks[2])
+	}
+}
+
 func TestEncodeSites(t *testing.T) {
 	sites := []Site{
 		{SiteStatement, "m.f", "", "a:b/f.go:3"},
@@ -46,6 +58,15 @@ func TestEncodeSites(t *testing.T) {
 
 func BenchmarkReach(b *testing.B) {
 	withSites(b, func(int) {})
+	b.ReportAllocs()
+	for i := 0; i < b.N; i++ {
+		Reach(0)
+	}
+}
+
+func BenchmarkReachCredited(b *testing.B) {
+	withSites(b, nil)
+	Run{}.Observe(Observer{Site: func(int) {}, Credit: func(int) (uint16, uint8) { return 1, 1 }})
 	b.ReportAllocs()
 	for i := 0; i < b.N; i++ {
 		Reach(0)

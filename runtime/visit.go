@@ -24,6 +24,10 @@ type Observer struct {
 	Sample func(Sample) // of groups that cross two instances; see [Meetings]
 	Site   func(int)    // of those that are heard; see [SiteCounters]
 
+	// Credit is called at each visit of a site, and must neither block nor grow the stack. It returns
+	// the request for which the goroutine works, or 0, and the marks that the site gets.
+	Credit func(site int) (request uint16, marks uint8)
+
 	// Values makes the values of set, inc and state known as text, which is slow.
 	Values bool
 	// Names, with Values, calls the String methods of enums for [Visit.Named].

@@ -72,6 +72,32 @@
 // of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).
 // All have one clock and one scheduler.
 //
+// # Requests
+//
+// The harness of a cluster can give a goroutine a request, which is a number, and the simulator
+// follows it from there (_std/runtime/sim_request.go). The request 0 is background work. A goroutine
+// has the request of the goroutine that started it, until it takes the request of another one:
+//
+//   - of the sender, when it receives from a channel, with or without a buffer;
+//   - of the goroutine that wakes it, by closing a channel or by a sync.Cond;
+//   - of the writer, when it reads from a socket, on any machine. If one read returns the data of
+//     several requests, it takes the latest.
+//
+// So a loop works for each of its messages in turn. Timers and tickers have no request: a goroutine
+// that receives from one, is started by time.AfterFunc, or exceeds the deadline of a socket does
+// background work. A goroutine keeps its request while it sleeps, is delayed, or waits for a disk,
+// a mutex or a WaitGroup.
+//
+// The simulator does not follow work through shared memory, files, pipes or child processes. If a
+// loop takes several items from a queue after one signal, all count for the request of that signal,
+// and if it polls the queue at a ticker, for none. A loop that only sleeps keeps its first request,
+// and a goroutine that takes a token from a channel takes the request of the token's sender.
+//
+// For each request the simulator notes whether a server has changed a disk or sent data to another
+// server, and which timers are pending (abi.Credit). It also finds gaps: a goroutine takes a lock
+// that it has released, and has neither taken new work, as in the list above, nor slept in between
+// (_std/runtime/sim_gap.go). None of this takes simulated time, allocates or draws a number.
+//
 // # The race detector
 //
 // A build with -race reports the races that it would on Linux with one processor. The detector

@@ -5,7 +5,7 @@ const sixArguments = "(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, er
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
-	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimHidden uint8 // from the race detector, if not 0\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimHidden uint8 // from the race detector, if not 0\n\tsimWorker simWorkerState\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
@@ -145,6 +145,33 @@ var edits = []edit{
 	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
 	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
 	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c)\n\t}\n", why: "an order"},
+
+	// For which request a goroutine works.
+	{file: "runtime/chan.go", in: "func send(", before: "\tgoready(gp, skip+1)\n", add: "\tsimPassRequest(getg(), gp)\n",
+		why: "a request goes with a value to the goroutine that waits for it"},
+	{file: "runtime/chan.go", in: "func recv(", before: "\tif c.dataqsiz == 0 {\n", add: "\tsimReceiveFrom(c, sg.g)\n",
+		why: "and comes from the goroutine that waits to send"},
+	{file: "runtime/chan.go", in: "func chansend(", after: "\t\tqp := chanbuf(c, c.sendx)\n", add: "\t\tsimBufferRequest(c, getg())\n",
+		why: "it goes through the buffer of a channel"},
+	{file: "runtime/chan.go", in: "func chanrecv(", after: "\t\tqp := chanbuf(c, c.recvx)\n", add: "\t\tsimUnbufferRequest(c)\n", why: "the same"},
+	{file: "runtime/select.go", in: "func selectgo(", after: "\nbufsend:\n", add: "\tsimBufferRequest(c, gp)\n", why: "the same"},
+	{file: "runtime/select.go", in: "func selectgo(", after: "\nbufrecv:\n", add: "\tsimUnbufferRequest(c)\n", why: "the same"},
+	{file: "runtime/chan.go", in: "func closechan(", before: "\t\tif sg.elem.get() != nil {\n", add: "\t\tsimPassRequest(getg(), sg.g)\n",
+		why: "it goes to the goroutines that a close wakes"},
+	{file: "runtime/sema.go", in: "func notifyListNotifyOne(", before: "readyWithTime(s, 4)\n", add: "simPassRequest(getg(), s.g)\n\t\t\t",
+		why: "and to those that a sync.Cond wakes"},
+	{file: "runtime/sema.go", in: "func notifyListNotifyAll(", before: "\t\treadyWithTime(s, 4)\n", add: "\t\tsimPassRequest(getg(), s.g)\n", why: "the same"},
+	{file: "runtime/time.go", in: "func newTimer(", before: "\tt.init = true\n", add: "\tsimListTimer(&t.timer, when, period)\n",
+		why: "a delay can last until a timer of a request fires"},
+	{file: "runtime/time.go", in: "func resetTimer(", before: "\treturn t.reset(when, period)\n", add: "\tsimListTimer(&t.timer, when, period)\n", why: "the same"},
+	{file: "runtime/time.go", in: "func stopTimer(", before: "\treturn t.stop()\n", add: "\tsimUnlistTimer(&t.timer)\n", why: "unless it is stopped"},
+
+	// Gaps between two critical sections.
+	{file: "sync/mutex.go", in: "func (m *Mutex) Unlock(", before: "\tm.mu.Unlock()\n", add: "\tsimUnlocks(m)\n", why: "a gap begins at an unlock"},
+	{file: "sync/rwmutex.go", after: "func (rw *RWMutex) Unlock() {\n", add: "\tsimUnlocks(&rw.readerSem)\n", why: "the same"},
+	{file: "sync/rwmutex.go", after: "func (rw *RWMutex) RUnlock() {\n", add: "\tsimUnlocks(&rw.readerSem)\n", why: "the same"},
+	{file: "runtime/time.go", in: "func timeSleep(ns int64) {", before: "\tgp.sleepWhen = when\n", add: "\tsimSleeps(gp)\n",
+		why: "a loop that sleeps has no gap between its rounds"},
 
 	// The collector.
 	{file: "runtime/mgc.go", in: "func (t gcTrigger) test() bool {", after: "func (t gcTrigger) test() bool {\n", add: "\tif simDefersGC(t) {\n\t\treturn false\n\t}\n",

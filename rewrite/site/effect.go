@@ -65,6 +65,24 @@ func hasLock(s ast.Stmt) (found bool) {
 	return found
 }
 
+// beginsWithLock reports whether the first thing that a statement does is to take a lock. The place
+// before it is always a site, so that a delay can come just before the lock.
+func beginsWithLock(s ast.Stmt) bool {
+	switch s := unlabeled(s).(type) {
+	case *ast.BlockStmt:
+		return len(s.List) > 0 && beginsWithLock(s.List[0])
+	case *ast.IfStmt:
+		return beginsWithLock(s.Init)
+	case *ast.ForStmt:
+		return beginsWithLock(s.Init)
+	case *ast.SwitchStmt:
+		return beginsWithLock(s.Init)
+	default:
+		name, args := calledName(s)
+		return args == 0 && lockMethods[name] == locks
+	}
+}
+
 func (w *walker) effectOf(s ast.Stmt) (e effect) {
 	switch name, args := calledName(s); {
 	case args == 0 && lockMethods[name] != none:

@@ -74,7 +74,7 @@ func (w *walker) function(fn ast.Node, body *ast.BlockStmt, text string) {
 	outer, substantial := w.fn, w.substantial
 	w.fn, w.substantial = fn, Substantial(body)
 	entry := Place{At: body.Lbrace + 1, Pos: fn.Pos(), Text: text, Default: w.substantial}
-	if len(body.List) > 0 && w.effectOf(body.List[0]) == locks {
+	if len(body.List) > 0 && beginsWithLock(body.List[0]) {
 		entry.Kind, entry.Default = ijon.SiteLock, true
 	}
 	w.places = append(w.places, entry)
@@ -155,7 +155,7 @@ func (w *walker) between(e effect, rest []ast.Stmt) (ijon.SiteKind, bool) {
 	switch {
 	case e == logs:
 		return ijon.SiteLog, true
-	case e == unlocks || next == locks:
+	case e == unlocks || len(rest) > 0 && beginsWithLock(rest[0]):
 		return ijon.SiteLock, true
 	case e == signals || next == signals:
 		return ijon.SiteChannel, true

@@ -27,7 +27,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 8
+const Version = 9
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -59,6 +59,10 @@ const (
 	OpDiskCalls // a *func(call int, stack uint64) follows each of DiskCalls on a server; see StackDepth
 	OpCallSite  // completes the *CallSite a
 	OpJournal   // returns 1 if the run keeps a journal, and then adds the *Entry a unless that is nil
+
+	OpCredit  // the process follows requests and finds gaps from now on, for the *Crediting a
+	OpRequest // returns the request of the goroutine
+	OpWorkFor // the goroutine works for request a: for good if b is 1, and until it gets other work if b is 0
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -173,6 +177,46 @@ type CallSite struct {
 
 	Line    int // counted from the first of the function
 	Nth, Of int // among its lines that call Callee by name, from 1; both are 0 for an indirect call
+}
+
+// Requests is the bound of a request's number. The request 0 is background work.
+const Requests = 512
+
+// Credit is what the servers of a run have done, and for which requests.
+type Credit struct {
+	Effects [Requests]Effects
+	Packets [Machines]uint64 // with data, that each server has sent to other servers
+	Timers  [32]Timer        // if there are more, those that are due first
+}
+
+// Effects say what servers have done for a request.
+type Effects struct {
+	Wrote bool // a server has made one of DiskCalls
+	Sent  bool // a server has sent data to another server
+}
+
+// A Timer is one that a server has set for a request. Its times are nanoseconds since the run began.
+type Timer struct {
+	Set, Due int64  // Due is 0 in a free entry, and has passed if the timer has fired
+	Address  uint64 // tells the timers of a machine apart
+	Machine  int32
+	Request  int32
+}
+
+// The marks of a site, which is a place between two statements of the program.
+const (
+	MarkServer = 1 << iota // a server has visited it
+	MarkGap                // it was the last site before a goroutine took a lock that it had released
+)
+
+// Crediting is the argument of OpCredit.
+type Crediting struct {
+	Credit *Credit
+	Marks  []uint8 // by site; the simulator sets MarkGap
+
+	// The simulator sets Visit, and the program calls it at each site. It returns the request of
+	// the goroutine, and MarkServer or 0. It neither allocates nor grows the stack.
+	Visit func(site int) (request uint16, marks uint8)
 }
 
 // A Resume lets a machine go on at an instant, and the goroutine of the Visit Delay later.

@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"cmp"
+	"net/netip"
 	"slices"
 	"syscall"
 
@@ -20,11 +21,15 @@ type mailbox struct {
 }
 
 type letter struct {
-	data   []byte
-	from   Addr
-	at     instant
-	sender *socket // if it is a unix socket, whose send buffer it takes up
-	rights rights
+	data    []byte
+	from    netip.AddrPort // unless it is of a unix socket
+	request uint16         // for which it was sent
+	at      instant
+	sender  *socket // if it is a unix socket, whose send buffer it takes up
+	rights  rights
+
+	// The size of a letter decides when the collector runs, and so the hashes of stored runs.
+	_ [16]byte
 }
 
 // cost is how much of a buffer a datagram takes up. Linux counts its own records too.
@@ -55,9 +60,9 @@ func (s *socket) deliver(l letter) {
 }
 
 // offer delivers a copy of a UDP datagram, if s has room for it.
-func (s *socket) offer(p []byte, from Addr, at instant) {
+func (s *socket) offer(p []byte, from Addr, at instant, request uint16) {
 	if s.mail.size <= s.option(receiveBuffer) {
-		s.deliver(letter{data: s.mail.keep(p), from: from, at: at})
+		s.deliver(letter{data: s.mail.keep(p), from: netip.AddrPortFrom(from.IP, from.Port), request: request, at: at})
 	}
 }
 
@@ -95,11 +100,12 @@ func (s *socket) receiveMail(p []byte, flags int, now instant) (r received, err 
 	}
 	l := s.mail.letters[0]
 	if flags&syscall.MSG_PEEK == 0 {
+		workFor(l.request)
 		if r.rights = s.takeLetter(now).rights; s.k.Journal != nil && s.inet() {
-			s.k.net.remote(l.from.IP).journalDatagram(abi.EntryReceive, l.data)
+			s.k.net.remote(l.from.Addr()).journalDatagram(abi.EntryReceive, l.data)
 		}
 	}
-	r.n, r.whole, r.from = copy(p, l.data), len(l.data), l.from
+	r.n, r.whole, r.from = copy(p, l.data), len(l.data), Addr{IP: l.from.Addr(), Port: l.from.Port()}
 	if l.sender != nil { // it may have got its name since
 		r.from = l.sender.local
 	}
@@ -180,7 +186,7 @@ func (s *socket) transfer(o *socket, p []byte, from, to Addr, now instant) {
 		at = max(at, o.mail.last)
 		o.mail.last = at
 	}
-	o.offer(p, from, at)
+	o.offer(p, from, at, callerRequest())
 }
 
 // bounce is the ICMP message that nobody has got a datagram. Only a socket that is

@@ -174,7 +174,7 @@ func (o *socket) act(p packet, at instant) bool {
 			break
 		}
 		o.journalArrival(len(p.data), at)
-		o.out.add(p.data, o.out.line.arrival(at))
+		o.out.add(p.data, o.out.line.arrival(at), p.request)
 		s.wake(Read, o.out.next())
 	case packetFinish:
 		o.finish(at)
@@ -197,7 +197,7 @@ func (o *socket) forward() {
 		g := &f.segments[i]
 		if !c.over {
 			c.sent += uint64(len(g.data))
-			o.post(packetData, g.data, g.at)
+			o.post(packet{kind: packetData, request: g.request, data: g.data}, g.at)
 		}
 		f.drop(g)
 	}
@@ -206,23 +206,24 @@ func (o *socket) forward() {
 	case c.over:
 	case f.reset != 0:
 		c.outbound.discard() // it does not wait for what has not left, or was lost
-		o.post(packetReset, nil, f.reset)
+		o.post(packet{kind: packetReset}, f.reset)
 		o.forget()
 	case f.fin != 0 && !c.finished:
 		c.finished = true
-		o.post(packetFinish, nil, f.fin)
+		o.post(packet{kind: packetFinish}, f.fin)
 		if o.out.fin != 0 {
 			o.forget()
 		}
 	case o.read()-c.acked > uint64(o.out.limit/8), c.finished && o.out.deaf && o.read() != c.acked:
-		o.post(packetAck, nil, o.k.net.now())
+		o.post(packet{kind: packetAck}, o.k.net.now())
 	}
 }
 
 // post sends a packet of the stream that leaves at an instant.
-func (o *socket) post(kind packetKind, data []byte, leaves instant) {
+func (o *socket) post(p packet, leaves instant) {
 	o.far.acked = o.read()
-	o.far.outbound.send(packet{kind: kind, stream: o.far.stream, n: o.far.acked, data: data}, leaves)
+	p.stream, p.n = o.far.stream, o.far.acked
+	o.far.outbound.send(p, leaves)
 }
 
 // read is how many bytes we have read of what came from o.

@@ -2,7 +2,10 @@
 
 package kernel
 
-import "syscall"
+import (
+	"cmp"
+	"syscall"
+)
 
 // A flow is one direction of a stream: what is written at one end can be read
 // at the other once it has arrived. Nothing moves the bytes: each knows the
@@ -25,11 +28,15 @@ type flow struct {
 }
 
 type segment struct {
-	data   []byte
-	read   int // how much of it was read
-	at     instant
-	rights rights
+	data    []byte
+	read    int32  // how much of it was read
+	request uint16 // for which it was written
+	at      instant
+	rights  rights
 }
+
+// rest returns how many bytes of the segment have not been read.
+func (g *segment) rest() int { return len(g.data) - int(g.read) }
 
 // What the buffers of Linux hold, send and receive together, as measured: for
 // TCP on loopback they grow to that while nobody reads.
@@ -43,23 +50,24 @@ func (f *flow) write(p []byte, now instant) int {
 	p = p[:min(len(p), max(f.limit-f.size, 0))]
 	for rest := p; len(rest) > 0; { // much data arrives bit by bit
 		part := rest[:min(len(rest), slowBytes)]
-		f.add(part, f.line.arrival(f.line.sent(len(part), now)))
+		f.add(part, f.line.arrival(f.line.sent(len(part), now)), callerRequest())
 		rest = rest[len(part):]
 	}
 	return len(p)
 }
 
 // add lets p arrive at an instant.
-func (f *flow) add(p []byte, at instant) {
-	f.segments = append(f.segments, segment{data: append(f.spare, p...), at: at})
+func (f *flow) add(p []byte, at instant, request uint16) {
+	f.segments = append(f.segments, segment{data: append(f.spare, p...), request: request, at: at})
 	f.spare = nil
 	f.size += len(p)
 }
 
 // read moves to p what has arrived, up to and including the first segment that carries
-// files. With peek it stays there too.
+// files. With peek it stays there too. Otherwise the caller works for the latest request in what
+// it has read.
 func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
-	done, carries := 0, false
+	done, carries, request := 0, false, uint16(0)
 	for i := range f.segments {
 		g := &f.segments[i]
 		if g.at > now || n == len(p) || carries {
@@ -69,8 +77,9 @@ func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
 		if n, carries = n+c, g.rights != nil; peek {
 			continue
 		}
-		files = g.rights.take()
-		if g.read += c; g.read == len(g.data) {
+		files, request = g.rights.take(), cmp.Or(g.request, request)
+		g.read += int32(c)
+		if g.rest() == 0 {
 			f.drop(g)
 			done++
 		}
@@ -78,6 +87,7 @@ func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
 	if peek {
 		return n, nil
 	}
+	workFor(request)
 	f.size, f.lastRead = f.size-n, now
 	if done == len(f.segments) {
 		f.segments = f.segments[:0] // the next ones use the same memory
@@ -148,11 +158,11 @@ func (f *flow) abort(at instant, reader *socket) {
 	room := reader.option(receiveBuffer)
 	for i := range f.segments {
 		g := &f.segments[i]
-		if rest := len(g.data) - g.read; rest <= room {
+		if rest := g.rest(); rest <= room {
 			room -= rest
 			continue
 		}
-		if g.data = g.data[:g.read+room]; room > 0 {
+		if g.data = g.data[:int(g.read)+room]; room > 0 {
 			i++
 		}
 		clear(f.segments[i:])

@@ -15,7 +15,7 @@ var nameServer = Addr{IP: loopback(netip.IPv4Unspecified()), Port: 53}
 // askNameServer answers a query of s. One that is malformed gets no answer.
 func (s *socket) askNameServer(query []byte, now instant) {
 	if reply := s.k.net.resolve(query); reply != nil {
-		s.offer(reply, nameServer, now)
+		s.offer(reply, nameServer, now, callerRequest())
 	}
 }
 

@@ -59,7 +59,7 @@ func (s *socket) answer(request []byte) (int, error) {
 		}
 	}
 	b = append(b, message(syscall.NLMSG_DONE, seq, make([]byte, 4))...)
-	s.deliver(letter{data: b, at: s.k.net.now()})
+	s.deliver(letter{data: b, request: callerRequest(), at: s.k.net.now()})
 	return len(request), nil
 }
 

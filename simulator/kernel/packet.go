@@ -7,11 +7,12 @@ import "encoding/binary"
 // A packet is what the kernels of two machines in different processes say to
 // each other. The numbers lie in the first 24 bytes, and data follows:
 //
-//	kind 1, orphan 1, nothing 2, from 2, to 2, stream 8, n 8
+//	kind 1, orphan 1, request 2, from 2, to 2, stream 8, n 8
 type packet struct {
 	kind     packetKind
 	orphan   byte   // if it has not left yet and its program has ended: 1 + how often it was lost
 	from, to uint16 // ports
+	request  uint16 // for which the data was written
 	stream   uint64 // its number, which both machines use
 	n        uint64
 	data     []byte
@@ -85,7 +86,8 @@ func (p *packet) answer() packet {
 const packetHead = 24
 
 func (p *packet) appendTo(b []byte) []byte {
-	b = append(b, byte(p.kind), p.orphan, 0, 0)
+	b = append(b, byte(p.kind), p.orphan)
+	b = binary.LittleEndian.AppendUint16(b, p.request)
 	b = binary.LittleEndian.AppendUint16(b, p.from)
 	b = binary.LittleEndian.AppendUint16(b, p.to)
 	b = binary.LittleEndian.AppendUint64(b, p.stream)
@@ -96,7 +98,7 @@ func (p *packet) appendTo(b []byte) []byte {
 func parsePacket(b []byte) packet {
 	le := binary.LittleEndian
 	return packet{
-		kind: packetKind(b[0]), orphan: b[1],
+		kind: packetKind(b[0]), orphan: b[1], request: le.Uint16(b[2:]),
 		from: le.Uint16(b[4:]), to: le.Uint16(b[6:]),
 		stream: le.Uint64(b[8:]), n: le.Uint64(b[16:]),
 		data: b[packetHead:],

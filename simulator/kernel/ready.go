@@ -134,7 +134,7 @@ func (s *socket) buffered(now instant) (n int) {
 	if s.in != nil {
 		for _, g := range s.in.segments {
 			if g.at <= now {
-				n += len(g.data) - g.read
+				n += g.rest()
 			}
 		}
 	}

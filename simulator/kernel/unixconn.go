@@ -169,7 +169,7 @@ func (s *socket) sendUnix(p []byte, to Addr, files *rights, now instant) (int, e
 	case !s.fits(o):
 		return 0, syscall.EAGAIN
 	}
-	l := letter{data: o.mail.keep(p), at: now, sender: s, rights: files.take()}
+	l := letter{data: o.mail.keep(p), request: callerRequest(), at: now, sender: s, rights: files.take()}
 	s.charged += l.cost()
 	o.deliver(l)
 	return len(p), nil

@@ -126,6 +126,7 @@ func (d *descriptor) given(m Mode) error {
 	case d.unblocked:
 		return ErrUnblocked
 	case d.deadline[m] != 0 && d.deadline[m] <= d.k.net.now():
+		workFor(0) // as after any other timer
 		return ErrDeadline
 	}
 	return nil

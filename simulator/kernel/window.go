@@ -59,7 +59,7 @@ func (c *far) tell(kind packetKind, since, leaves instant) {
 func (s *socket) fullSince() instant {
 	room := s.option(receiveBuffer)
 	for _, g := range s.in.segments {
-		if room -= len(g.data) - g.read; room < 0 {
+		if room -= g.rest(); room < 0 {
 			return max(g.at, s.in.lastRead)
 		}
 	}

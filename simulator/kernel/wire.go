@@ -284,7 +284,7 @@ func (o *socket) forwardMail() {
 			continue
 		}
 		r.journalDatagram(abi.EntrySend, l.data)
-		p := packet{kind: packetDatagram, from: l.from.Port, to: o.local.Port, data: l.data}
+		p := packet{kind: packetDatagram, from: l.from.Port(), to: o.local.Port, request: l.request, data: l.data}
 		if o.local.IP != r.k.ip {
 			p.n = uint64(binary.BigEndian.Uint32(o.local.IP.AsSlice()))
 		}
@@ -303,13 +303,13 @@ func (r *remote) letter(p packet, at instant) bool {
 	if p.n != 0 {
 		to.IP, _ = netip.AddrFromSlice(binary.BigEndian.AppendUint32(nil, uint32(p.n)))
 		for _, s := range k.audience(to, from) {
-			s.offer(p.data, from, at)
+			s.offer(p.data, from, at, p.request)
 		}
 		return true
 	}
 	s := k.receiver(syscall.SOCK_DGRAM, to, from)
 	if s != nil {
-		s.offer(p.data, from, at)
+		s.offer(p.data, from, at, p.request)
 	}
 	return s != nil
 }

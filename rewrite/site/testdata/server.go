@@ -33,6 +33,25 @@ func (s *server) gaps(quick bool) { // lock entry
 	s.mu.Unlock() // lock
 }
 
+func (s *server) getter() int { // lock entry
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.n
+}
+
+func (s *server) lockInHeader() { // lock entry
+	switch s.mu.Lock(); { // channel switch s.mu.Lock(); { ... }
+	}
+}
+
+func (s *server) lockInBlock(n int) { // statement entry
+	n++ // lock
+	{
+		s.mu.Lock()
+		s.n = n
+	}
+}
+
 func (s *server) loop() { // statement entry
 	for { // lock
 		s.mu.Lock()

@@ -20,6 +20,7 @@ type Block struct {
 	Status  status
 	Monitor steer.Monitor
 	Sites   ijon.SiteCounters
+	Credit  abi.Credit
 	Steered bool // a search by states learns from the run
 	Metered bool // a search keeps account of the run
 	Limit   Limit
@@ -88,6 +89,7 @@ func HeadOf(plan *abi.Plan) *abi.Head {
 // sparse file than it needs.
 func (b *Block) Load(s *script.Script) {
 	b.Status, b.Limit, b.Values.used = status{}, Limit{}, 0
+	b.Credit = abi.Credit{}
 	b.Monitor.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])
@@ -107,8 +109,22 @@ func (b *Block) Want(w *steer.Wants) {
 // SiteCounts returns how often each site has been visited, since Load or Want.
 func (b *Block) SiteCounts() []uint8 { return b.Sites.Counts[:ijon.NumSites()] }
 
+// SiteRequests returns the latest request that has visited each site since Load or Want, or 0.
+func (b *Block) SiteRequests() []uint16 { return b.Sites.Requests[:ijon.NumSites()] }
+
+// SiteMarks returns abi.MarkServer and abi.MarkGap for each site, since Load or Want.
+func (b *Block) SiteMarks() []uint8 { return b.Sites.Marks[:ijon.NumSites()] }
+
+// forgetSites runs at every step. The compiler turns each of its loops into one clearing of memory.
 func (b *Block) forgetSites() {
 	counts, heard := b.SiteCounts(), b.Sites.Heard[:ijon.NumSites()]
+	requests, marks := b.SiteRequests(), b.SiteMarks()
+	for i := range requests {
+		requests[i] = 0
+	}
+	for i := range marks {
+		marks[i] = 0
+	}
 	for i := range counts {
 		counts[i] = 0
 	}

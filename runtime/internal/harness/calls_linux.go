@@ -78,6 +78,27 @@ func onDiskCalls(f func(call int, stack uint64)) error {
 
 var diskCallHook func(int, uint64)
 
+// credit makes the simulator follow requests in this process, and completes c.
+func credit(c *abi.Crediting) error {
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpCredit, uintptr(unsafe.Pointer(c)), 0)
+	return os.NewSyscallError("credit", orNil(err))
+}
+
+// request returns the request for which the goroutine works, or 0. It does not allocate.
+func request() int {
+	n, _, err := syscall.Syscall(abi.Trap, abi.OpRequest, 0, 0)
+	if err != 0 {
+		return 0 // the goroutine is not simulated
+	}
+	return int(n)
+}
+
+// workFor gives the goroutine a request until it gets other work, unless workOnlyFor has given it one.
+func workFor(request int) { syscall.Syscall(abi.Trap, abi.OpWorkFor, uintptr(request), 0) }
+
+// workOnlyFor gives the goroutine a request that it keeps, whatever it receives. It fails only outside of a run.
+func workOnlyFor(request int) { syscall.Syscall(abi.Trap, abi.OpWorkFor, uintptr(request), 1) }
+
 // locate completes a call site.
 func locate(site *abi.CallSite) {
 	syscall.Syscall(abi.Trap, abi.OpCallSite, uintptr(unsafe.Pointer(site)), 0) // it cannot fail

@@ -35,5 +35,9 @@ func hide() func()                        { return func() {} }
 func onDiskCalls(func(int, uint64)) error { return errSystem }
 func locate(*abi.CallSite)                {}
 func journal(*abi.Entry) bool             { return false }
+func credit(*abi.Crediting) error         { return errSystem }
+func request() int                        { return 0 }
+func workFor(int)                         {}
+func workOnlyFor(int)                     {}
 func mark(uint64)                         {}
 func agree(uint64, uint64) string         { return "" }

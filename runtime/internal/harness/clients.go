@@ -25,7 +25,9 @@ func (r *reporter) ask(s visitReport) {
 	w := make(waiter, 1)
 	r.waiters = append(r.waiters, w)
 	s.report()
+	own := request()
 	resume := <-w
+	workFor(own) // the answer is no new work
 	sleepUntil(time.Duration(resume.At + resume.Delay))
 }
 

@@ -55,8 +55,10 @@ func (h *Harness) setUp() {
 	h.notify()
 }
 
-// awaitSetup holds back a client or a move until it may begin.
+// awaitSetup holds back a client or a move until it may begin. The goroutine stays in the
+// background, also if it reads replies from a connection that it shares with a move.
 func (h *Harness) awaitSetup() {
+	workOnlyFor(0)
 	if len(h.Setup) == 0 && !h.begun {
 		h.awaitReady()
 		h.begun = true
@@ -71,15 +73,21 @@ func (h *Harness) do(s *script.Step, at time.Duration, on spec.Set) {
 	o, machines := &h.Operations[s.Amount], h.names.Of(on)
 	pending := len(machines)
 	for _, machine := range machines {
-		machine := machine
 		if !o.Searched {
-			time.AfterFunc(at-Now(), func() { o.Do(machine, nil) })
+			number := h.names.Number(machine)
+			time.AfterFunc(at-Now(), func() { h.callUnsearched(s, number) })
 			continue
 		}
 		c := &call{o, s, machine, &pending}
 		h.running = append(h.running, c)
 		time.AfterFunc(at-Now(), func() { h.call(c) })
 	}
+}
+
+// callUnsearched makes the call of an operation that is no move, and so has no result.
+func (h *Harness) callUnsearched(s *script.Step, machine int) {
+	workOnlyFor(control.RequestOf(s.Number))
+	h.Operations[s.Amount].Do(h.names[machine], nil)
 }
 
 // call makes the call of a move, and leaves its result for the search.
@@ -121,7 +129,9 @@ func (h *Harness) attempt(c *call) error {
 	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
 		return spec.NotCalled{Err: fmt.Errorf("no move has made its %s", c.Needs)}
 	}
+	workOnlyFor(control.RequestOf(c.step.Number))
 	err := c.Do(c.machine, c.step.Args.Unpack())
+	workOnlyFor(0) // the checks that follow are no part of the request
 	for _, resource := range c.Makes {
 		if err == nil && spec.Index(h.made, resource) < 0 {
 			h.made = append(h.made, resource)

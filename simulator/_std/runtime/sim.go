@@ -68,6 +68,7 @@ func simEnter() bool {
 // simJoin decides whether a new goroutine is a member. Those that run
 // finalizers and cleanups are, as these are the program's code.
 func simJoin(newg, parent *g) {
+	newg.simWorker = simWorkerState{request: parent.simWorker.request}
 	if parent.sim == 0 {
 		return
 	}

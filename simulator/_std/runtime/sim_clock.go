@@ -91,7 +91,7 @@ func simTimers(local *timers) *timers {
 // the process of the harness note it in the State of that.
 func simNoteTimer(when int64) {
 	c, gp := &simCluster, getg()
-	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || c.machine == 0 && !gp.simOwn().server {
+	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || gp.simMachineNumber() == 0 {
 		return
 	}
 	if class, ok := simabi.TimerClass(when - simClock.now); ok {

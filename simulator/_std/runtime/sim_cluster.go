@@ -200,6 +200,7 @@ func simLeaveCluster(code int, cause string) {
 		return
 	}
 	simRecordRaces()
+	simUnlistTimersOf(c.machine)
 	s := &c.shared.State[c.machine]
 	s.Hash = s.Hash*0x100000001b3 ^ sim.hash
 	c.shared.Summary.Turns += simTurn.n

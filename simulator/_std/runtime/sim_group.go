@@ -20,7 +20,7 @@ type simGroup struct {
 	procs int   // what it has set GOMAXPROCS to, or 0
 	ended bool
 
-	server bool // another group has started it, which is the harness
+	number uint8 // of its machine; the harness has 0
 }
 
 // simProcess stands for the group of goroutines that have none.
@@ -31,6 +31,17 @@ func (gp *g) simOwn() *simGroup {
 		return &simProcess
 	}
 	return gp.simGroup
+}
+
+// simMachineNumber returns the number of the machine on which gp runs. In a process with
+// groups simCluster.machine is 0.
+//
+//go:nosplit
+func (gp *g) simMachineNumber() int32 {
+	if gp.simGroup == nil {
+		return simCluster.machine
+	}
+	return int32(gp.simGroup.number)
 }
 
 // simCurrent is the group of the calling goroutine, or of the timer that runs. It may be nil.
@@ -44,9 +55,10 @@ func simCurrent() *simGroup {
 // simNewGroup makes the calling goroutine the first of a group.
 //
 //go:linkname simNewGroup
-func simNewGroup(machine unsafe.Pointer, exit func(cause string, code int)) unsafe.Pointer {
-	group := &simGroup{machine: machine, exit: exit, server: getg().simGroup != nil}
-	getg().simGroup = group
+func simNewGroup(machine unsafe.Pointer, number int, exit func(cause string, code int)) unsafe.Pointer {
+	group := &simGroup{machine: machine, exit: exit, number: uint8(number)}
+	gp := getg()
+	gp.simGroup, gp.simWorker.request = group, 0
 	return unsafe.Pointer(group)
 }
 
@@ -112,6 +124,7 @@ func simEndGroup(p unsafe.Pointer) {
 	group, self := (*simGroup)(p), getg()
 	simSetStill(group, simAllRun)
 	group.ended = true
+	simUnlistTimersOf(int32(group.number))
 	systemstack(func() {
 		simGather(getg().m.p.ptr())
 		simBuryAll(&simTurn.ready, group)

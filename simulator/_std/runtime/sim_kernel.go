@@ -44,6 +44,7 @@ func simOutOfBubble() unsafe.Pointer {
 	gp := getg()
 	b := gp.bubble
 	gp.bubble = nil
+	gp.simWorker.inKernel++
 	return unsafe.Pointer(b)
 }
 
@@ -51,7 +52,9 @@ func simOutOfBubble() unsafe.Pointer {
 //
 //go:linkname simIntoBubble
 func simIntoBubble(b unsafe.Pointer) {
-	getg().bubble = (*synctestBubble)(b)
+	gp := getg()
+	gp.bubble = (*synctestBubble)(b)
+	gp.simWorker.inKernel--
 	simShow()
 }
 

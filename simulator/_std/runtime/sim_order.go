@@ -46,6 +46,9 @@ func simLocks(lock any, shared bool) {
 	if simOrders.first != nil {
 		simUses(simLockOrder, efaceOf(&lock).data, simCaller(getfp()), shared)
 	}
+	if simCredit != nil {
+		simCloseGap(uintptr(efaceOf(&lock).data), simCaller(getfp()))
+	}
 }
 
 // simUsesChan is called by the functions that the compiler calls for a channel.

@@ -12,3 +12,9 @@ func simPoint()
 //go:linkname simLocks runtime.simLocks
 //go:noescape
 func simLocks(lock any, shared bool)
+
+// simUnlocks notes that the goroutine releases a lock, which it may take again.
+//
+//go:linkname simUnlocks runtime.simUnlocks
+//go:noescape
+func simUnlocks(lock any)

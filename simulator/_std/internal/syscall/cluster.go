@@ -44,7 +44,9 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	n.Number, n.Least, n.Label = m.number, least, true
 	n.Start = time.Now().Add(-time.Duration(simNow()))
 	n.Wire = func(to int, at time.Duration, message []byte) {
-		m.reportPacket(to, at, parsePacket(message))
+		p := parsePacket(message)
+		m.reportPacket(to, at, p)
+		m.creditPacket(to, &p)
 		m.post(to, at, abi.MailPacket, message)
 	}
 	m.wake = make(chan struct{}, 1)
@@ -190,6 +192,13 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	case abi.OpJournal:
 		return journalCall((*abi.Entry)(pointer(a.B))), nil
+	case abi.OpCredit:
+		simBeginCredit((*abi.Crediting)(pointer(a.B)))
+		return 0, nil
+	case abi.OpRequest:
+		return int(simRequest()), nil
+	case abi.OpWorkFor:
+		return 0, assignRequest(a.B, a.C == 1)
 	case abi.OpNow:
 		return int(simNow()), nil
 	case abi.OpOrders:

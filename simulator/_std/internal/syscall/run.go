@@ -52,7 +52,7 @@ func (r *run) boot(machine int, p *abi.Program) error {
 	r.boots[machine]++
 	seed := r.seed ^ uint64(machine)<<32 ^ r.boots[machine]
 	go func() {
-		m.group = simNewGroup(unsafe.Pointer(m), m.exitGroup)
+		m.group = simNewGroup(unsafe.Pointer(m), machine, m.exitGroup)
 		m.join(newNetwork(draw(&seed)), machine, self.plan)
 		for _, v := range p.Env {
 			if words, ok := strings.CutPrefix(v, abi.EnvDisk+"="); ok {

@@ -81,7 +81,7 @@ func simWatchOrders(first *abi.Orders)
 func simOrder(kind uint32, before, after uint64)
 
 //go:linkname simNewGroup runtime.simNewGroup
-func simNewGroup(machine unsafe.Pointer, exit func(cause string, code int)) (group unsafe.Pointer)
+func simNewGroup(machine unsafe.Pointer, number int, exit func(cause string, code int)) (group unsafe.Pointer)
 
 //go:linkname simMachine runtime.simMachine
 func simMachine() unsafe.Pointer

@@ -113,6 +113,7 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 	did, rare := m.did, m.wasRare // other goroutines may run during either report
 	m.did, m.wasRare = "", false
 	if did != "" {
+		m.creditDiskCall()
 		m.diskCall(did)
 	}
 	if rare {

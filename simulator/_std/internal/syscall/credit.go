@@ -1,0 +1,52 @@
+package kernel
+
+import (
+	abi "internal/runtime"
+	"syscall"
+	_ "unsafe"
+)
+
+//go:linkname simBeginCredit runtime.simBeginCredit
+func simBeginCredit(*abi.Crediting)
+
+//go:linkname simSharedCredit runtime.simSharedCredit
+func simSharedCredit() *abi.Credit
+
+//go:linkname simRequest runtime.simRequest
+func simRequest() uint16
+
+//go:linkname simWorkFor runtime.simWorkFor
+func simWorkFor(request uint16)
+
+//go:linkname simWorkOnlyFor runtime.simWorkOnlyFor
+func simWorkOnlyFor(request uint16)
+
+func init() { callerRequest, workFor = simRequest, simWorkFor }
+
+// assignRequest is abi.OpWorkFor.
+func assignRequest(request uintptr, forGood bool) error {
+	switch {
+	case request >= abi.Requests:
+		return syscall.EINVAL
+	case forGood:
+		simWorkOnlyFor(uint16(request))
+	default:
+		simWorkFor(uint16(request))
+	}
+	return nil
+}
+
+// creditDiskCall is called after a system call that has changed or synced the disk of a server.
+func (m *member) creditDiskCall() {
+	if c := simSharedCredit(); c != nil && !m.ending {
+		c.Effects[simRequest()].Wrote = true
+	}
+}
+
+// creditPacket is called for each packet that gets through to another machine.
+func (m *member) creditPacket(to int, p *packet) {
+	if c := simSharedCredit(); c != nil && m.number > 0 && to > 0 && len(p.data) > 0 {
+		c.Packets[m.number]++
+		c.Effects[p.request].Sent = true
+	}
+}
