@@ -39,10 +39,12 @@ type Config struct {
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
+	Without []string // the mutators that the search of a cluster leaves out; for measurements
+
 	AtOnce        bool // guide from the first run on, without random ones before
 	Unmuted       bool // annotations guide even if they are new in most runs
 	Unminimized   bool // failures stay as they were found, and each key is one
-	Shard, Shards int  // this campaign is one of several, counted from 1, that divide the sweep of states; 0 if it is alone
+	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone
 
 	// NoScenarios keeps the scenarios of failures out of testdata. The user reads known bugs from there,
 	// and the next search would take what this one has found for one of them.
@@ -194,7 +196,7 @@ func (c *Config) seed(d *wire.Description) error {
 		c.Logf("%v; the search continues without it", b)
 	}
 	switch {
-	case n > 0 && c.Steer != wire.SteerOff:
+	case n > 0 && d.Random > 0 && c.AFL == nil:
 		c.Logf("resuming: %d corpus entries to go on from", n)
 	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)

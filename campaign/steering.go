@@ -6,15 +6,13 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// chooseSteering decides how a simulated cluster is searched. Protocol states steer it, beside
-// random schedules, unless it is aimed at some code or is to mutate schedules by feedback.
+// chooseSteering decides how a target is searched. A simulated cluster has a search of its own, so no
+// channel of the engine guides it.
 func (c *Config) chooseSteering(d *wire.Description) {
-	mutates := c.Goal == ijon.ChangeGoal || c.AtOnce && c.Goal == "" || c.Steer == wire.SteerOff && c.Goal != ""
-	if d.Random == 0 || c.AFL != nil || mutates {
+	if d.Random == 0 || c.AFL != nil {
 		c.Steer = wire.SteerOff
 		return
 	}

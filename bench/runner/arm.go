@@ -33,7 +33,7 @@ var Arms = []Arm{
 	{Name: Random, About: "random search of a cluster", X: []string{"steer=off"}},
 	{Name: "default-bare", About: "default, without the sidecars", Bare: true},
 	{Name: "random-bare", About: "random, without the sidecars", X: []string{"steer=off"}, Bare: true},
-	{Name: "blind", About: "faults at states, without feedback", X: []string{"steer=blind"}},
+	{Name: "blind", About: "the generator of default, without feedback", X: []string{"steer=blind"}},
 	{Name: "faults", About: "no operations, settings or interleavings", X: []string{"steer=faults"}},
 	{Name: "aimed", About: "aimed at the functions of the bug report, or else at the fix", Aimed: true},
 	{Name: "changed", About: "aimed at all that differs from the version without the bug", Changed: true},
@@ -44,8 +44,14 @@ var Arms = []Arm{
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
 }
 
-// ArmNamed returns a row of [Arms].
+// without begins the name of an arm that leaves out some mutators, as in without-vary-trim.
+const without = "without-"
+
+// ArmNamed returns a row of [Arms], or an arm that leaves out some mutators.
 func ArmNamed(name string) (Arm, error) {
+	if list, ok := strings.CutPrefix(name, without); ok {
+		return Arm{Name: name, About: "default, without these mutators", X: []string{"without=" + strings.ReplaceAll(list, "-", ",")}}, nil
+	}
 	var names []string
 	for _, a := range Arms {
 		if a.Name == name {
@@ -53,7 +59,7 @@ func ArmNamed(name string) (Arm, error) {
 		}
 		names = append(names, a.Name)
 	}
-	return Arm{}, fmt.Errorf("no arm %q (there are %s)", name, strings.Join(names, ", "))
+	return Arm{}, fmt.Errorf("no arm %q (there are %s and %sMUTATOR)", name, strings.Join(names, ", "), without)
 }
 
 // Fits reports whether the subject has what the arm is to be told.

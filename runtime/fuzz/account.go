@@ -106,7 +106,7 @@ func (a *accountant) book(input []byte, o *wire.Outcome) {
 	if kind == wire.TaskCompare || ran.LeftOut != "" || !a.dearest.IsDear(cpu) {
 		return
 	}
-	if r.request.Steered {
+	if r.request.Drawn {
 		input = ran.Input
 	}
 	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(input)}

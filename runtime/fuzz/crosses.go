@@ -13,12 +13,6 @@ const (
 	crossesMaxPause = time.Minute
 )
 
-// A crosser is a steerer that has automatic crosses.
-type crosser interface {
-	// Crosses returns the counts of this process so far. The caller keeps the result.
-	Crosses() []wire.Cross
-}
-
 // A crossLog remembers what the campaign has been told about the crosses. A message has only what
 // has changed, so the campaign adds up all messages and needs to know nothing about processes.
 type crossLog struct {
@@ -91,14 +85,13 @@ func gain(before, now uint64) uint64 {
 	return now - before
 }
 
-// sendCrosses tells the campaign what has changed in the crosses of the steerer, if it has any.
+// sendCrosses tells the campaign what has changed in the crosses of the searcher, if it has any.
 func (s *search) sendCrosses(now time.Time) {
 	s.stats.crosses.pause(now)
-	source, ok := s.run.steerer.(crosser)
-	if !ok {
+	if s.run.searcher == nil {
 		return
 	}
-	if changes := s.stats.crosses.takeChanges(source.Crosses()); len(changes) > 0 {
+	if changes := s.stats.crosses.takeChanges(s.run.searcher.Crosses()); len(changes) > 0 {
 		s.link.send(&wire.Message{Crosses: changes})
 	}
 }

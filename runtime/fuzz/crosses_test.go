@@ -46,7 +46,7 @@ func TestCrossesAreSentLessAndLessOften(t *testing.T) {
 
 // A runCrosser has one bin, in which it counts the runs. It steers none of them.
 type runCrosser struct {
-	run.Steerer
+	run.Searcher
 	runs *uint64
 }
 
@@ -56,7 +56,7 @@ func (c runCrosser) Crosses() []wire.Cross { return oneRow(wire.CrossBin{Column:
 
 func TestMessagesAddUpToTheCrossesAtTheEnd(t *testing.T) {
 	config := wire.Config{Seed: 1, Execs: 10, MaxLen: 8}
-	c := conductAs(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {}, func(s *search) { s.run.steerer = runCrosser{runs: &s.stats.execs} })
+	c := conductAs(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {}, func(s *search) { s.run.searcher = runCrosser{runs: &s.stats.execs} })
 	var sum wire.CrossBin
 	for _, cross := range c.crosses {
 		sum.Add(cross.Rows[0].Bins[0])

@@ -21,19 +21,24 @@ func (r *runner) serveLegacy() {
 	if s == nil {
 		return
 	}
-	r.steerer, r.call = s, func(t *testing.T, input []byte) {
-		if r.request.Steered {
+	r.searcher, r.call = legacySearcher{s}, func(t *testing.T, input []byte) {
+		if r.request.Drawn {
 			defer r.takePlayed(s)
 		}
 		call(t, input)
 	}
 }
 
+// A legacySearcher is a [Steerer] as a run.Searcher.
+type legacySearcher struct{ Steerer }
+
+func (legacySearcher) Crosses() []wire.Cross { return nil }
+
 func (r *runner) takePlayed(s Steerer) {
 	var ways []Way
 	r.outcome.Input, ways = s.Played()
 	for _, w := range ways {
-		r.outcome.Prefixes = append(r.outcome.Prefixes, run.Prefix(w))
+		r.outcome.Finds = append(r.outcome.Finds, run.Find{For: w.State, Input: w.Input})
 	}
 }
 

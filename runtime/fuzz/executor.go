@@ -24,9 +24,8 @@ func HookExecutor(f *testing.F, e run.Executor) {
 
 // use makes an executor the function under test.
 func (r *runner) use(e run.Executor) {
-	r.steerer, r.call = e.Steerer(), func(_ *testing.T, input []byte) { r.execute(e, input) }
+	r.searcher, r.call = e.Searcher(), func(_ *testing.T, input []byte) { r.execute(e, input) }
 	r.reader, _ = e.(run.Reader)
-	r.reviser, _ = e.(run.Reviser)
 }
 
 func (r *runner) execute(e run.Executor, input []byte) {

@@ -29,11 +29,11 @@ type fakeExecutor struct {
 	err     error
 }
 
-func (e *fakeExecutor) Steerer() run.Steerer { return &e.thirdRun }
-func (*fakeExecutor) CPU() time.Duration     { return 0 }
+func (e *fakeExecutor) Searcher() run.Searcher { return legacySearcher{&e.thirdRun} }
+func (*fakeExecutor) CPU() time.Duration       { return 0 }
 
 func (e *fakeExecutor) Run(r *run.Request) (run.Outcome, error) {
-	if !r.Steered {
+	if !r.Drawn {
 		return run.Outcome{}, nil
 	}
 	return e.outcome, e.err
@@ -56,7 +56,7 @@ func checkSteered(t *testing.T, c *campaign) {
 func TestOutcomeOfAnExecutor(t *testing.T) {
 	e := &fakeExecutor{outcome: run.Outcome{
 		Failure: &run.Failure{Check: "one leader", State: "in a joint term", Former: "old", Text: "a and b\n--- FAIL: mine (0.00s)"},
-		Input:   []byte("steered"), Prefixes: []run.Prefix{{State: "elected", Input: []byte("prefix")}},
+		Input:   []byte("steered"), Finds: []run.Find{{For: "elected", Input: []byte("prefix")}},
 	}}
 	c := conductAs(t, t, shortSearch, ijon.Layout{}, nil, func(s *search) { s.run.use(e) })
 	checkSteered(t, c)
@@ -74,11 +74,11 @@ func TestErrorOfAnExecutorIsNoFailure(t *testing.T) {
 }
 
 func TestDeprecatedSteerer(t *testing.T) {
-	steerer := new(thirdRun)
-	Steer(steerer)
+	searcher := new(thirdRun)
+	Steer(searcher)
 	defer Steer(nil)
 	fn := func(*testing.T, []byte) {
-		if Alive(nil); steerer.asked == 3 {
+		if Alive(nil); searcher.asked == 3 {
 			ijon.ViolatedIn("one leader", "in a joint term")
 		}
 	}

@@ -45,12 +45,11 @@ type runner struct {
 	known  passing
 
 	// Of a target that has an executor:
-	reader  run.Reader  // or nil
-	steerer run.Steerer // or nil
-	reviser run.Reviser // or nil
-	request run.Request // of the run in progress; the driver fills it in
-	outcome run.Outcome
-	aborted error // why that run could not be made
+	reader   run.Reader   // or nil
+	searcher run.Searcher // or nil
+	request  run.Request  // of the run in progress; the driver fills it in
+	outcome  run.Outcome
+	aborted  error // why that run could not be made
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {

@@ -140,9 +140,6 @@ func (s *search) next() ([]byte, bool) {
 			s.notes.begin()
 			s.endOpening()
 			s.explore(c)
-			if s.run.reviser != nil {
-				c.input = s.run.reviser.Revise(c.input, len(c.base))
-			}
 		}
 	}
 	s.run.causes = s.notes.ancestry.causes
@@ -204,7 +201,7 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	case again:
 		s.charge(c, cost, c.finds())
 		s.keep(c)
-	case c.costly || s.run.outcome.Outage:
+	case c.costly:
 		s.charge(c, cost, finds{})
 	default:
 		s.judge(c, cost)

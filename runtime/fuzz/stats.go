@@ -188,8 +188,8 @@ func (s *search) report() *wire.Stats {
 	for i, p := range s.arms.parts {
 		report.Arms = append(report.Arms, wire.Arm{Name: p.name, Share: s.arms.share(i), Execs: p.execs, Finds: p.finds})
 	}
-	if s.run.steerer != nil {
-		s.run.steerer.Describe(report)
+	if s.run.searcher != nil {
+		s.run.searcher.Describe(report)
 	}
 	return report
 }

@@ -35,8 +35,8 @@ func TestWhoseFault(t *testing.T) {
 		name, output string
 		want         Resource
 	}{
-		{"the search", traceback(invalid, "~/internal/steer.(*cell).has", "~/internal/executor.(*Executor).Run"), ours},
-		{"recovered by the engine", traceback(invalid, "runtime/debug.Stack", "~/fuzz.(*runner).leave", "panic", "~/internal/steer.(*cell).has"), ours},
+		{"the search", traceback(invalid, "~/internal/search.(*cell).has", "~/internal/executor.(*Executor).Run"), ours},
+		{"recovered by the engine", traceback(invalid, "runtime/debug.Stack", "~/fuzz.(*runner).leave", "panic", "~/internal/search.(*cell).has"), ours},
 		{"repeated by package testing", traceback(invalid+" [recovered, repanicked]", "testing.tRunner.func1.2", "panic", "~/internal/harness.(*Harness).play", "m.FuzzKV"), ours},
 		{"a library that we call", traceback("panic: strings: negative Repeat count", "strings.Repeat", "~/scenario.format", "~/internal/executor.(*steeredCluster).launch"), ours},
 		{"generic code", traceback(invalid, "slices.Index[...]", "internal/syscall.bytesOf[...]"), ours},
@@ -47,7 +47,7 @@ func TestWhoseFault(t *testing.T) {
 		{"a signal there", "SIGSEGV: segmentation violation\nPC=0x1\n\ngoroutine 0 [idle]:\nruntime.simChoose(...)\n\t/src/sim.go:1\n" + traceback("", "m.f"), ours},
 		{"our goroutine", traceback("fatal error: concurrent map writes", "internal/runtime/maps.fatal", "~/fuzz.(*link).watch.func1"), ours},
 		{"we give up", traceback("panic: ijongo: publish: invalid argument", "m.client"), ours},
-		{"our recursion", traceback("fatal error: stack overflow", "~/internal/steer.walk", "~/internal/steer.walk"), ours},
+		{"our recursion", traceback("fatal error: stack overflow", "~/internal/search.walk", "~/internal/search.walk"), ours},
 
 		{"code that we call", traceback(invalid, "example.com/kv.(*node).step", "~/internal/harness.(*Harness).work"), theirs},
 		{"a module without a dot", traceback(invalid, "hash.Sum", "~/fuzz.(*runner).invoke"), theirs},

@@ -73,6 +73,7 @@ type Config struct {
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
 	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
+	Without     []string `json:",omitempty"` // the mutators that the search of a cluster leaves out
 	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted
@@ -82,7 +83,7 @@ type Config struct {
 	SnapshotMemory int64 `json:",omitempty"` // of a simulated cluster, in bytes; 0 is DefaultSnapshotMemory
 
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
-	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that divide the sweep of states
+	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
 }
 
 // A Message is one line from a target; one field is set.

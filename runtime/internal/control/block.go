@@ -6,10 +6,10 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -18,10 +18,9 @@ import (
 // the run, while that is paused, and after it.
 type Block struct {
 	Status  status
-	Monitor steer.Monitor
+	Monitor monitor.Monitor
 	Sites   ijon.SiteCounters
 	Credit  abi.Credit
-	Steered bool // a search by states learns from the run
 	Metered bool // a search keeps account of the run
 	Limit   Limit
 	Values  ValueLog
@@ -100,10 +99,12 @@ func (b *Block) Load(s *script.Script) {
 
 // Want prepares the block for the time until the next pause of a steered run. The harness adds the
 // sites of its triggers to those that are heard.
-func (b *Block) Want(w *steer.Wants) {
+func (b *Block) Want(w *monitor.Wants) {
 	b.Monitor.Want(w)
 	b.forgetSites()
-	w.Hear(b.Sites.Heard[:])
+	for _, site := range w.Sites {
+		b.Sites.Heard[site] = true
+	}
 }
 
 // SiteCounts returns how often each site has been visited, since Load or Want.

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // The kinds of record that only a census has, beyond those of package abi. Package wire describes most.
@@ -34,8 +34,8 @@ type Latest struct {
 
 	Call    int // an index into abi.DiskCalls
 	CallAt  time.Duration
-	Stack   uint32     // a hash
-	Callers steer.Text // empty if there was no call
+	Stack   uint32       // a hash
+	Callers monitor.Text // empty if there was no call
 }
 
 // A SiteVisit is one of a site, by its number.

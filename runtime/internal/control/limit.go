@@ -3,7 +3,7 @@ package control
 import (
 	"strconv"
 
-	"github.com/ijongo/ijongo/runtime/internal/steer"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 )
 
 // A Limit bounds the cost of one run of a search. The executor sets the Terms, and the harness the
@@ -42,9 +42,9 @@ func (all *Keys) has(key uint64) bool {
 // An Overrun says what a run was doing when it passed its limit. The zero value is none.
 type Overrun struct {
 	Passed bool
-	Cut    bool       // the run has ended there
-	Healed bool       // the faults were over
-	Check  steer.Text // the final check that was failing, or ""
+	Cut    bool         // the run has ended there
+	Healed bool         // the faults were over
+	Check  monitor.Text // the final check that was failing, or ""
 }
 
 // Exceeded reports whether a run with so many turns has just passed its limit.
@@ -56,7 +56,7 @@ func (l *Limit) Exceeded(turns uint64) bool {
 // just failed, or "".
 func (l *Limit) Review(turns uint64, healed bool, check string) (cut bool) {
 	first := l.Exceeded(turns)
-	reported := (first || l.Passed) && check != "" && l.Reported.has(steer.Key(check))
+	reported := (first || l.Passed) && check != "" && l.Reported.has(monitor.Key(check))
 	if !first && !reported {
 		return false
 	}
@@ -69,9 +69,9 @@ func (l *Limit) Review(turns uint64, healed bool, check string) (cut bool) {
 // Kind returns a number that is the same for overruns with the same Place. It is never 0.
 func (o *Overrun) Kind() uint64 {
 	if check := o.Check.View(); check != "" {
-		return steer.Key(check)
+		return monitor.Key(check)
 	}
-	return steer.Key(o.Place())
+	return monitor.Key(o.Place())
 }
 
 // Place returns in words what the run was doing.

@@ -2,8 +2,8 @@ package control
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // A Tally is what the workloads of a run have done. It has no pointers, and counting does not allocate.
@@ -14,7 +14,7 @@ type Tally struct {
 }
 
 type kindCount struct {
-	workload, name, err steer.Text
+	workload, name, err monitor.Text
 	wire.Results
 }
 

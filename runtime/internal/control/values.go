@@ -3,9 +3,9 @@ package control
 import (
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -20,7 +20,7 @@ type ValueLog struct {
 type loggedValue struct {
 	state, key uint64
 	step       int // whose cue the harness was waiting for at its latest visit
-	text       steer.Text
+	text       monitor.Text
 }
 
 // Add notes a value of a state, if there is room.
@@ -62,7 +62,7 @@ func (l *ValueLog) values(name string) (values []string) {
 // Instead says which values a state has had, unless the one that was awaited is among them.
 func (l *ValueLog) Instead(s scenario.State) string {
 	if s.Kind == scenario.Syscall && s.Value != "" {
-		return otherCallers(s, l.values(steer.CallersName(s.Name)))
+		return otherCallers(s, l.values(monitor.CallersName(s.Name)))
 	}
 	values := l.values(s.Name)
 	if len(values) == 0 || s.Value == "" || spec.Index(values, s.Value) >= 0 {

@@ -37,6 +37,7 @@ const (
 	ProtobufFields     Default = "protobuf fields"
 	BackOff            Default = "back-off"
 	CutRuns            Default = "cut runs"
+	NearSteps          Default = "near steps"
 	ServerConstants    Default = "server constants"
 )
 
@@ -79,6 +80,7 @@ var table = []row{
 	{Default: BackOff, after: release3756d54, words: "longer pauses between the attempts of a final check that keeps failing"},
 	{Default: CutRuns, after: release3756d54, words: "an error if many runs pass the limit of cost"},
 	{Default: ServerConstants, after: release3756d54, words: "arguments from the constants of the servers"},
+	{Default: NearSteps, after: release3756d54, words: "runs in which clients work only near the steps"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

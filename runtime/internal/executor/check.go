@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
-// A checker compares steered runs with their replay now and then, as a failure in one that
+// A checker compares drawn runs with their replay now and then, as a failure in one that
 // differs would be lost.
 type checker struct {
 	all         bool   // each run is compared
@@ -24,8 +24,8 @@ type checker struct {
 // firstCheck is the first whole run that is compared with its replay.
 const firstCheck = 16
 
-// due reports whether the steered run that has just ended is to be compared.
-func (c *checker) due(s *steeredCluster) bool {
+// due reports whether the drawn run that has just ended is to be compared.
+func (c *checker) due(s *drawnCluster) bool {
 	if s.cut { // no text says when a run gives up on a trigger, and one process plays every replay to its end
 		return c.all && !s.missed && !s.OneProcess
 	}
@@ -36,9 +36,9 @@ func (c *checker) due(s *steeredCluster) bool {
 	return c.all || !s.OneProcess // there the caches differ
 }
 
-// compare replays the steered run that has just ended, from its text and without snapshots.
-func (c *checker) compare(s *steeredCluster, text []byte) error {
-	steered := fingerprint{s.head.Summary, groupOf(s.failure), s.output}
+// compare replays the drawn run that has just ended, from its text and without snapshots.
+func (c *checker) compare(s *drawnCluster, text []byte) error {
+	drawn := fingerprint{s.head.Summary, groupOf(s.failure), s.output}
 	j, mistake := script.Prepare(s.Variants, text)
 	if mistake != nil {
 		return mistake
@@ -48,7 +48,7 @@ func (c *checker) compare(s *steeredCluster, text []byte) error {
 	if s.meter.comparing = false; err != nil {
 		return err
 	}
-	how := steered.differs(fingerprint{s.head.Summary, groupOf(f), output})
+	how := drawn.differs(fingerprint{s.head.Summary, groupOf(f), output})
 	if c.compared++; how == "" {
 		return nil
 	}
@@ -84,15 +84,10 @@ func (p fingerprint) differs(replay fingerprint) string {
 	return ""
 }
 
-// replay makes a run from its start, and ends it as the last steered one has ended.
-func (s *steeredCluster) replay(j *script.Job) (*os.ProcessState, error) {
+// replay makes a run from its start, and ends it as the last drawn one has ended.
+func (s *drawnCluster) replay(j *script.Job) (*os.ProcessState, error) {
 	if !s.cut {
 		return s.whole(j)
 	}
 	return (&prefixRun{Executor: s.Executor, Shortcut: wire.Shortcut{Cut: true}, job: j}).play()
-}
-
-func (c *checker) describe(r *wire.Stats) {
-	r.Checked, r.Equal = r.Checked+c.compared, r.Equal+c.compared-c.differed
-	r.Steering.Compared, r.Steering.Differed, r.Steering.Differs = c.compared, c.differed, c.first
 }

@@ -8,5 +8,5 @@
 //	prefix.go     continues a scenario from the snapshot of its longest known prefix
 //	limit.go      bounds the cost of the runs of a search
 //	meter.go      measures those runs for the account of the search
-//	steer.go      joins the steered search to the engine; steered.go makes its runs
+//	search.go     joins package search to the engine; drawn.go makes its runs, and check.go compares them with replays
 package executor

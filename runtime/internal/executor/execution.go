@@ -45,9 +45,9 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 		return nil, err
 	}
 	x := e.newExecution()
-	x.block.Steered, x.block.Metered = e.steerer != nil, e.inSearch
+	x.block.Metered = e.inSearch
 	x.block.Load(j.Script)
-	if e.limiter.impose(&x.block.Limit, j.Written || e.request.Steered); prepare != nil {
+	if e.limiter.impose(&x.block.Limit, j.Written || e.request.Drawn); prepare != nil {
 		prepare(x.block)
 	}
 	atomic.StoreUint32(&x.head.Pause, abi.Running)

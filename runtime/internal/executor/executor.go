@@ -29,7 +29,7 @@ type Executor struct {
 
 	test       string
 	dir        control.Dir
-	steerer    *steerer  // of a search by protocol states, or nil
+	searcher   *searcher // or nil outside a search
 	head       *abi.Head // of the run in the directory, if there is one
 	active     *execution
 	cache      *snapshotCache
@@ -38,21 +38,17 @@ type Executor struct {
 	dismiss    func() // ends the janitor
 
 	request  *run.Request       // in progress
-	played   *scenario.Scenario // of the latest request that was not steered
+	played   *scenario.Scenario // of the latest request that was not drawn
 	unstable string             // for its outcome
 
 	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
 
-	// What a search has learnt of the cluster:
-	outages schedule.Outages
-	windows windows
-	limiter limiter
+	limiter limiter // of a search
 
 	// For its account:
 	meter    meter           // of the request in progress
 	listed   map[string]bool // the methods that it has
 	observed bool            // the cluster has moves or workloads, so a success can be seen
-	revised  bool            // the input of the next run
 
 	memLimit int64  // of each process; 0 is none
 	oomKills uint64 // of the host, before the first run
@@ -97,8 +93,10 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 			cacheInHugePages(spec.ProgramFile(path))
 		}
 	}
-	if config.Mode == wire.Search && config.Steer != "" && config.Steer != wire.SteerOff {
-		e.steerer = e.newSteerer(config)
+	if e.inSearch {
+		if e.searcher, err = e.newSearcher(config); err != nil {
+			return nil, err
+		}
 	}
 	go e.explainHang()
 	e.cache = e.newCache(config)
@@ -163,12 +161,12 @@ func (e *Executor) CPU() time.Duration {
 	return e.cache.cpu()
 }
 
-// Steerer returns the search by protocol states, or nil.
-func (e *Executor) Steerer() run.Steerer {
-	if e.steerer == nil {
+// Searcher returns the search of the cluster, or nil outside a search.
+func (e *Executor) Searcher() run.Searcher {
+	if e.searcher == nil {
 		return nil
 	}
-	return e.steerer
+	return e.searcher
 }
 
 // Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
@@ -176,8 +174,8 @@ func (e *Executor) Steerer() run.Steerer {
 func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	e.request, e.unstable, e.unrepeated, e.workloads, e.passed = request, "", nil, nil, nil
 	play := e.play
-	if e.steerer != nil {
-		play = e.steerer.play
+	if e.searcher != nil {
+		play = e.searcher.play
 	}
 	e.limiter.open(request, e.Spec)
 	e.meter = meter{}

@@ -67,7 +67,7 @@ const hangEvents = 8
 // scenario yet, but its hang is confirmed by one that does.
 func (e *Executor) lastEvents() string {
 	output, err := os.ReadFile(e.dir.Output())
-	if err != nil || e.request.Steered || e.played == nil {
+	if err != nil || e.request.Drawn || e.played == nil {
 		return ""
 	}
 	records := timeline.InOrder(timeline.Read(output, e.Roster(), e.played).Records)

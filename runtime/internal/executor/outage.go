@@ -8,29 +8,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // tolerated is how long an outage may last before it excuses a failure. Ordinary faults in a row
 // keep a machine away for as long.
 const tolerated = 10 * time.Second
-
-// Revise makes the executor a [run.Reviser].
-func (e *Executor) Revise(input []byte, kept int) []byte {
-	if e.onlyFaults && kept == 0 {
-		schedule.KeepFirstValues(input)
-	}
-	c, err := e.Variants.Draw(schedule.SettingsOf(input))
-	if err != nil || scenario.Is(input) {
-		return input // its run reports the error
-	}
-	e.revised = true
-	return c.Schedules().Revise(input, kept, e.windows.plain(), &e.outages)
-}
 
 // noteProgress restarts the timeout of the run if an outage has got further.
 func (x *execution) noteProgress() {
@@ -40,36 +25,21 @@ func (x *execution) noteProgress() {
 	}
 }
 
-// review learns from a run whose input the search has chosen, and withdraws a failure that its
-// outage or a paused shutdown excuses.
+// review counts the steps of a run that the search has drawn, and withdraws a failure that its outage or a
+// paused shutdown excuses.
 func (e *Executor) review(o *run.Outcome) error {
-	input, revised := o.Input, e.revised
-	if e.revised = false; e.head == nil || !revised && !e.request.Steered {
+	if e.head == nil || !e.request.Drawn {
 		return nil
 	}
 	status := &control.BlockOf(e.head).Status
 	o.Steps, o.Idle = status.Step, status.Idle
-	e.windows.learn(e.head)
-	for i := range e.head.State {
-		e.outages.Timers |= e.head.State[i].Timers
-	}
-	if !e.request.Steered { // the steered search does this itself: only it knows what a branch has cost
-		var long time.Duration
-		if s := outageOf(&control.BlockOf(e.head).Script); s != nil && s.Lasts > 0 {
-			long = s.Lasts
-		}
-		input, o.Outage = e.request.Input, long > 0
-		if e.outages.Ran(costOf(e.head, false), long); o.Outage {
-			o.Cost.Kind = steer.OutageKind
-		}
-	}
 	if o.Failure != nil && status.Hurried {
 		withdraw(o, wire.Dismissed, "after a pause had shortened a shutdown (raise Cluster.Grace)")
 	}
 	if o.Failure == nil || !e.DefaultOutage {
 		return nil
 	}
-	why, err := e.excuse(o.Failure, input)
+	why, err := e.excuse(o.Failure, o.Input)
 	if why != "" {
 		withdraw(o, wire.Excused, why+" (set Cluster.LongestOutage to the longest that the harness tolerates)")
 	}
@@ -133,8 +103,5 @@ func (e *Executor) passesWithout(step int, input []byte) (bool, error) {
 	}
 	j.Steps[step].Verb = scenario.Wait
 	f, _, err := e.once(j)
-	if err == nil {
-		e.outages.Charge(costOf(e.head, false))
-	}
 	return f == nil, err
 }

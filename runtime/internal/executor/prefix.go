@@ -4,6 +4,7 @@ import (
 	"os"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -21,14 +22,48 @@ type prefixRun struct {
 	saved   float64 // the cost of the run up to its latest snapshot
 }
 
-// A snapshot and its branch cost about as much as snapshotCost scheduling steps. Along a shared prefix
-// there is one for each snapshotSpacing.
+// Costs in scheduling steps. Along a shared prefix there is a snapshot for each snapshotSpacing.
 const (
-	snapshotCost    = 1000
-	snapshotSpacing = 10 * snapshotCost
+	bootCost        = 700  // of starting a process
+	branchCost      = 1000 // of going on from a snapshot
+	snapshotCost    = 2 * branchCost
+	snapshotSpacing = 10 * branchCost
 )
 
-// onceBy is once by a shortcut, unless that is nil. It adds to played what has come of that.
+// costOf returns the work of a run since its start, in scheduling steps.
+func costOf(head *abi.Head, paused bool) float64 {
+	turns := head.Summary.Turns
+	for i := range head.State {
+		turns += bootCost * uint64(head.State[i].Boots)
+		if paused {
+			turns += head.State[i].Turns
+		}
+	}
+	return float64(turns)
+}
+
+// enter begins the run of a job at the latest snapshot that has one of its keys, or else at its start. Prepare
+// may add to the control block. It returns the step of that snapshot, where the run is paused, or -1.
+func (e *Executor) enter(j *script.Job, keys []string, prepare func(*control.Block)) (x *execution, from int, err error) {
+	for from = len(keys) - 1; from >= 0; from-- {
+		if e.cache.get(keys[from]) == nil {
+			continue
+		}
+		e.meterStart()
+		if x = e.branchOf(keys[from]); x != nil {
+			e.Spec = j.Cluster
+			script := &x.block.Script
+			script.Settings, script.Length = j.Settings, j.Length
+			copy(script.Steps[from:], j.Steps[from:j.Length])
+			prepare(x.block)
+			return x, from, nil
+		}
+	}
+	x, err = e.begin(j, prepare)
+	return x, -1, err
+}
+
+// onceBy makes one run, by a shortcut unless that is nil. It adds to played what the shortcut has saved.
 func (e *Executor) onceBy(by *wire.Shortcut, j *script.Job, played *wire.Played) (*run.Failure, []byte, error) {
 	if by == nil {
 		return e.onceOrDebug(j)
@@ -45,7 +80,7 @@ func (e *Executor) onceBy(by *wire.Shortcut, j *script.Job, played *wire.Played)
 
 // play makes the run, and returns how the harness has ended.
 func (p *prefixRun) play() (*os.ProcessState, error) {
-	if err := p.enter(); err != nil {
+	if err := p.start(); err != nil {
 		return nil, err
 	}
 	for {
@@ -65,28 +100,18 @@ func (p *prefixRun) play() (*os.ProcessState, error) {
 	}
 }
 
-// enter begins the run, at a snapshot if there is one.
-func (p *prefixRun) enter() (err error) {
-	for p.from = len(p.keys) - 1; p.from >= 0; p.from-- {
-		if p.current = p.branchOf(p.keys[p.from]); p.current != nil {
-			script := &p.current.block.Script
-			script.Settings, script.Length = p.job.Settings, p.job.Length
-			copy(script.Steps[p.from:], p.job.Steps[p.from:p.job.Length])
-			p.plan(p.current.block)
-			p.saved = costOf(p.current.head, true)
-			return nil
+// start begins the run, and makes it pause at each step that is left.
+func (p *prefixRun) start() (err error) {
+	p.current, p.from, err = p.enter(p.job, p.keys, func(b *control.Block) {
+		for i := range b.Script.Steps[:b.Script.Length] {
+			b.Script.Steps[i].Pause = true
 		}
-	}
+	})
 	p.saved = 0
-	p.current, err = p.begin(p.job, p.plan)
-	return err
-}
-
-// plan makes the run pause at each step that is left.
-func (p *prefixRun) plan(b *control.Block) {
-	for i := p.from + 1; i < b.Script.Length; i++ {
-		b.Script.Steps[i].Pause = true
+	if p.from >= 0 {
+		p.saved = costOf(p.current.head, true)
 	}
+	return err
 }
 
 // keep makes a snapshot of the paused run if that pays, and goes on in a branch.
@@ -94,7 +119,7 @@ func (p *prefixRun) keep() (err error) {
 	step, cost := p.current.block.Status.Step, costOf(p.current.head, true)
 	least := float64(snapshotSpacing)
 	if step == p.Shared-1 {
-		least = snapshotCost
+		least = branchCost
 	}
 	if step >= p.Shared || step == p.from || cost-p.saved < least && !p.Always {
 		return nil

@@ -3,8 +3,8 @@
 //
 //	package scenario  parses and prints it, also for timelines      (Syntax)
 //	package script    compiles it for the harness, which injects it (Kind, Traits)
-//	package schedule  decodes and draws it at random                (Events)
-//	package steer     sweeps it over the protocol states            (Sweep)
+//	package schedule  decodes it from bytes, as AFL++ writes them   (Events)
+//	package generate  draws it, at a state or at a random time      (Search)
 //
 // The table of actions in docs/scenarios.md is generated: go test -update.
 //

@@ -24,8 +24,8 @@ func TestManual(t *testing.T) {
 		if m.Alias != "" {
 			action += ", `" + m.Alias + "`"
 		}
-		if m.Sweep.Skip != "" {
-			effect += ". Not swept: " + m.Sweep.Skip
+		if m.Search.Skip != "" {
+			effect += ". Not swept: " + m.Search.Skip
 		} else if m.Class == 0 {
 			effect += ". No search chooses it"
 		}

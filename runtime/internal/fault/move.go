@@ -26,7 +26,7 @@ type Move struct {
 	Errno    syscall.Errno // with which it makes writes fail
 
 	Events []Event
-	Sweep  Sweep
+	Search Search
 }
 
 // A Syntax says how an action is written:
@@ -108,7 +108,7 @@ const (
 // Has reports whether t includes all of some traits.
 func (t Traits) Has(some Traits) bool { return t&some == some }
 
-// An Event is one way in which the random search makes a move.
+// An Event is one way in which a schedule of bytes makes a move.
 type Event struct {
 	Position int // by which stored schedules select it: a new event takes the next one
 	Weight   int // its share of random events, before swarm testing varies it
@@ -142,13 +142,13 @@ const (
 	ToClients               // on its link to the clients, or on theirs to it
 )
 
-// A Sweep says how the steered search tries a move at each protocol state.
-type Sweep struct {
+// A Search says how the search of a cluster draws a move, at a state or at a random time.
+type Search struct {
 	Weight  float64 // the heaviest moves are tried first, and most often
 	Amount  Range
 	Inbound bool   // it is also tried on the links towards the machine
 	Clients bool   // and on those to and from the clients, as every move is in a cluster of one
-	Skip    string // why it is never tried, for the manual
+	Skip    string // why it is never tried at a state, for the manual
 }
 
 // A Range is the amounts that a search chooses from, in the move's Unit. Each order of magnitude

@@ -10,7 +10,7 @@ import (
 
 const ms = time.Millisecond
 
-// The amounts of random events. Stored schedules depend on them to the last digit.
+// The amounts of events. Stored schedules depend on them to the last digit.
 var (
 	afterRare = Times(0, 257024*time.Microsecond)
 	latency   = Times(0, 1004*ms)
@@ -19,24 +19,24 @@ var (
 	loss      = Range{1, 64}
 )
 
-// The amounts of the sweep. It has few tries at each state, so it leaves out those that are too
+// The amounts that a search draws. It has few tries at each state, so it leaves out those that are too
 // small to matter.
 var (
-	sweptDelay   = Times(10*ms, 6*time.Second) // beyond most election timeouts
-	sweptLatency = Times(2*ms, time.Second)    // or deadline
-	sweptSkew    = Times(10*ms, 8*time.Second)
-	sweptLoss    = Range{16, 128}
+	drawnDelay   = Times(10*ms, 6*time.Second) // beyond most election timeouts
+	drawnLatency = Times(2*ms, time.Second)    // or deadline
+	drawnSkew    = Times(10*ms, 8*time.Second)
+	drawnLoss    = Range{16, 128}
 )
 
 // Moves is indexed by scenario.Verb, whose values are released: a new row goes last.
 //
-// Most bugs need a crash or a delay at one statement, so the sweep weighs those most.
+// Most bugs need a crash or a delay at one statement, so a search weighs those most.
 var Moves = [...]Move{{
 	Syntax: Syntax{Verb: "wait", Bare: true, Example: "wait"},
 	Effect: "nothing",
 	Class:  Any,
 	Events: []Event{{Position: 0, Weight: 1}},
-	Sweep:  Sweep{Weight: 2},
+	Search: Search{Weight: 2},
 }, {
 	Syntax: Syntax{Verb: "kill", Lasts: "for", Example: "kill a for 1s"},
 	Effect: "a crash; the machine is down for the duration",
@@ -45,37 +45,37 @@ var Moves = [...]Move{{
 		{Position: 1, Weight: 3}, {Position: 2, Weight: 4, Shape: Soon, Amount: afterRare},
 		{Position: 24, Weight: 2, Span: Long}, {Position: 28, Weight: 1, Span: Rest},
 	},
-	Sweep: Sweep{Weight: 4},
+	Search: Search{Weight: 4},
 }, {
 	Syntax: Syntax{Verb: "powercut", Lasts: "for", Example: "powercut a for 1s"},
 	Effect: "`kill`, and unsynced writes may be lost, also on a machine that is down",
 	Class:  Power, Kind: abi.PowerCut, InWindow: abi.RarePower, Traits: Stops | Crashes | Permanent | Lasting | Seeded,
 	Events: []Event{{Position: 3, Weight: 3}, {Position: 4, Weight: 4, Shape: Soon, Amount: afterRare}, {Position: 29, Weight: 1, Span: Rest}},
-	Sweep:  Sweep{Weight: 5},
+	Search: Search{Weight: 5},
 }, {
 	Syntax: Syntax{Verb: "stop", By: "within", Optional: true, Lasts: "for", Example: "stop a within 10s for 1s"},
 	Effect: "SIGTERM, and a kill at the deadline, 10s by default",
 	Class:  Stop, Kind: abi.Terminate, Deadline: 10 * time.Second, Traits: Stops | Crashes | Graceful | Lasting | OnProcess,
 	Events: []Event{{Position: 17, Weight: 2, Amount: deadline}},
-	Sweep:  Sweep{Weight: 1.5, Amount: sweptLatency},
+	Search: Search{Weight: 1.5, Amount: drawnLatency},
 }, {
 	Syntax: Syntax{Verb: "wipe", Lasts: "for", Example: "wipe a for 1s"},
 	Effect: "`kill`, and the disk is erased",
 	Class:  Wipe, Kind: abi.Kill, Traits: Stops | Crashes,
 	Events: []Event{{Position: 19, Weight: 1}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "corrupt", Named: "file", Name: FilePattern, Optional: true, Lasts: "for", Example: `corrupt a file "*.wal" for 1s`},
 	Effect: "`kill`, and one nonzero 512-byte block is overwritten; `file` is optional",
 	Class:  Corrupt, Kind: abi.Kill, Traits: Stops | Crashes,
 	Events: []Event{{Position: 20, Weight: 1}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "upgrade", Alias: "downgrade", Named: "to", Name: Version, Lasts: "for", Example: "upgrade a to v1.2.3 for 1s"},
 	Effect: "`stop` within 1s or `Grace`, then [another version](servers.md#operations-and-upgrades) starts",
 	Class:  Upgrade | Downgrade, Kind: abi.Terminate, Deadline: time.Second, Traits: Stops | Crashes | Graceful,
 	Events: []Event{{Position: 21, Weight: 4}},
-	Sweep:  Sweep{Weight: 2},
+	Search: Search{Weight: 2},
 }, {
 	Syntax: Syntax{Verb: "start", Example: "start a"},
 	Effect: "a machine that is down starts",
@@ -84,19 +84,19 @@ var Moves = [...]Move{{
 	Effect: "the machine does not run before",
 	Class:  Join, Traits: Stops | AtStart,
 	Events: []Event{{Position: 18, Weight: 1}},
-	Sweep:  Sweep{Skip: "at a state, all machines have started"},
+	Search: Search{Skip: "at a state, all machines have started"},
 }, {
 	Syntax: Syntax{Verb: "pause", Lasts: "for", Example: "pause a for 1s"},
 	Effect: "the process freezes",
 	Class:  Pause, Kind: abi.Pause, Traits: Stops | Lasting | OnProcess,
 	Events: []Event{{Position: 5, Weight: 2}, {Position: 25, Weight: 1, Span: Long}},
-	Sweep:  Sweep{Weight: 2},
+	Search: Search{Weight: 2},
 }, {
 	Syntax: Syntax{Verb: "delay", By: "by", Example: "delay it by 20ms"},
 	Effect: "the trigger's goroutine sleeps",
 	Class:  Pause, InWindow: abi.Late, Traits: OnGoroutine,
 	Events: []Event{{Position: 6, Weight: 4, Shape: Soon, Amount: afterRare}},
-	Sweep:  Sweep{Weight: 12, Amount: sweptDelay},
+	Search: Search{Weight: 12, Amount: drawnDelay},
 }, {
 	Syntax: Syntax{Verb: "partition", Link: "from", Lasts: "for", Example: "partition a from b c for 1s"},
 	Effect: "packets are lost both ways",
@@ -105,55 +105,55 @@ var Moves = [...]Move{{
 		{Position: 7, Weight: 3, Shape: Isolate}, {Position: 9, Weight: 2, Shape: Halves},
 		{Position: 26, Weight: 3, Shape: Isolate, Span: Long}, {Position: 27, Weight: 3, Shape: Halves, Span: Long},
 	},
-	Sweep: Sweep{Weight: 4},
+	Search: Search{Weight: 4},
 }, {
 	Syntax: Syntax{Verb: "block", Link: "to", Lasts: "for", Example: "block a to b for 1s"},
 	Effect: "packets are lost one way",
 	Class:  Cut, Kind: abi.Cut, Traits: Lasting,
 	Events: []Event{{Position: 8, Weight: 3, Shape: ToOne}},
-	Sweep:  Sweep{Weight: 1, Inbound: true},
+	Search: Search{Weight: 1, Inbound: true},
 }, {
 	Syntax: Syntax{Verb: "drop", Link: "to", By: "by", Unit: Share, Lasts: "for", Example: "drop a to peers by 25% for 1s"},
 	Effect: "some packets are lost",
 	Class:  Cut, Kind: abi.Lossy,
 	Events: []Event{{Position: 10, Weight: 1, Shape: ToServers, Amount: loss}, {Position: 22, Weight: 1, Shape: ToClients, Amount: loss}},
-	Sweep:  Sweep{Weight: 0.5, Amount: sweptLoss, Clients: true},
+	Search: Search{Weight: 0.5, Amount: drawnLoss, Clients: true},
 }, {
 	Syntax: Syntax{Verb: "slow", Link: "to", By: "by", Lasts: "for", Example: "slow a to peers by 50ms for 1s"},
 	Effect: "packets are delayed",
 	Class:  Slow, Kind: abi.Slow,
 	Events: []Event{{Position: 12, Weight: 2, Shape: ToServers, Amount: latency}, {Position: 23, Weight: 1, Shape: ToClients, Amount: latency}},
-	Sweep:  Sweep{Weight: 0.5, Amount: sweptLatency, Clients: true},
+	Search: Search{Weight: 0.5, Amount: drawnLatency, Clients: true},
 }, {
 	Syntax: Syntax{Verb: "reset", Link: "to", Example: "reset a to b"},
 	Effect: "connections are reset",
 	Class:  Cut, Kind: abi.Disconnect, Traits: OnProcess,
 	Events: []Event{{Position: 11, Weight: 2, Shape: ToOneOrAll}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "skew", By: "by", Unit: Offset, Lasts: "for", Example: "skew a by -2s for 1s"},
 	Effect: "the wall clock is off, while the process runs",
 	Class:  Clock, Kind: abi.ClockSkew, Traits: OnProcess,
 	Events: []Event{{Position: 16, Weight: 1, Amount: skew}},
-	Sweep:  Sweep{Weight: 1, Amount: sweptSkew},
+	Search: Search{Weight: 1, Amount: drawnSkew},
 }, {
 	Syntax: Syntax{Verb: "faildisk", Lasts: "for", Example: "faildisk a for 1s"},
 	Effect: "writes and fsync fail with EIO",
 	Class:  Disk, Kind: abi.DiskError, Errno: syscall.EIO, Traits: Stops | OnDisk,
 	Events: []Event{{Position: 14, Weight: 1}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "filldisk", Lasts: "for", Example: "filldisk a for 1s"},
 	Effect: "writes and creates fail with ENOSPC",
 	Class:  Disk, Kind: abi.DiskFull, Errno: syscall.ENOSPC, Traits: Stops | OnDisk,
 	Events: []Event{{Position: 15, Weight: 1}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }, {
 	Syntax: Syntax{Verb: "slowdisk", By: "by", Lasts: "for", Example: "slowdisk a by 50ms for 1s"},
 	Effect: "fsync is delayed",
 	Class:  Slow, Kind: abi.DiskSlow, Traits: OnDisk,
 	Events: []Event{{Position: 13, Weight: 1, Amount: latency}},
-	Sweep:  Sweep{Weight: 1, Amount: sweptLatency},
+	Search: Search{Weight: 1, Amount: drawnLatency},
 }, {
 	Syntax: Syntax{Verb: "heal", Bare: true, Example: "heal"},
 	Effect: "ends all faults but crashes",
@@ -162,11 +162,11 @@ var Moves = [...]Move{{
 	Effect: "calls the harness's `Move` or `Operation` of that name, with any arguments",
 	Class:  Any,
 	Events: []Event{{Position: 30, Weight: 16}},
-	Sweep:  Sweep{Weight: 8},
+	Search: Search{Weight: 8},
 }, {
 	Syntax: Syntax{Verb: "fillblocks", Lasts: "for", Example: "fillblocks a for 1s"},
 	Effect: "`filldisk`, but empty files can be created",
 	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk, Default: defaults.FullBlocks,
 	Events: []Event{{Position: 31, Weight: 1}},
-	Sweep:  Sweep{Weight: 1},
+	Search: Search{Weight: 1},
 }}

@@ -63,8 +63,8 @@ func TestRowsAreComplete(t *testing.T) {
 		verbs[m.Verb] = true
 		check(m.Example != "" && m.Effect != "", "it needs an example and an effect")
 		check(searched == (len(m.Events) > 0), "it needs both a class and events, or neither")
-		check(searched == (m.Sweep.Weight > 0 != (m.Sweep.Skip != "")), "a move with a class needs a weight in the sweep, or a reason for having none")
-		check(m.Sweep.Weight == 0 || (m.By != "") == (m.Sweep.Amount.Min > 0), "the sweep's amount does not fit the syntax")
+		check(searched == (m.Search.Weight > 0 != (m.Search.Skip != "")), "a move with a class needs a weight in the sweep, or a reason for having none")
+		check(m.Search.Weight == 0 || (m.By != "") == (m.Search.Amount.Min > 0), "the sweep's amount does not fit the syntax")
 		check(m.Has(Graceful) == (m.Deadline > 0), "it needs both Graceful and a deadline, or neither")
 		for _, e := range m.Events {
 			check(!positions[e.Position], "the position is taken")
@@ -89,7 +89,7 @@ func TestDrawKeepsToTheRange(t *testing.T) {
 	for _, test := range []struct {
 		Range
 		unit Unit
-	}{{sweptDelay, Duration}, {sweptSkew, Offset}, {loss, Share}} {
+	}{{drawnDelay, Duration}, {drawnSkew, Offset}, {loss, Share}} {
 		low, negative := 0, 0
 		for n := 0; n < 1000; n++ {
 			amount := test.Draw(source, test.unit)

@@ -7,8 +7,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -20,7 +20,7 @@ const maxStacks = 4096
 
 // diskCall is visit for one of abi.DiskCalls.
 func (r *reporter) diskCall(call int, stack uint64) {
-	seen := ijon.Visit{Name: steer.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
+	seen := ijon.Visit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
 	if seen.Value == "" {
 		return
 	}
@@ -81,7 +81,7 @@ func nameCallers(pcs []uintptr) (callers string) {
 		if callers != "" {
 			next = callers + scenario.CallersFrom + next
 		}
-		if len(next) > steer.MaxText {
+		if len(next) > monitor.MaxText {
 			break
 		}
 		callers = next

@@ -5,14 +5,14 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // awaitingAnother returns a reporter that knows the stack 1, and whose step waits for other callers.
 func awaitingAnother() *reporter {
 	r := &reporter{plan: new(abi.Plan), block: new(control.Block), stacks: map[uint64]string{1: "wal.sync from kv.save call 2"}}
-	r.plan.Trigger.Name = script.Key(steer.CallersName(abi.DiskCalls[0]))
+	r.plan.Trigger.Name = script.Key(monitor.CallersName(abi.DiskCalls[0]))
 	r.block.Script.Steps[0].Callers.Set("wal.sync from kv.save call 3")
 	return r
 }
@@ -41,7 +41,7 @@ func TestCallsThatATriggerWouldCount(t *testing.T) {
 
 func TestEachDiskCallHasATopic(t *testing.T) {
 	for _, call := range abi.DiskCalls {
-		if got := steer.CallOf(steer.CallersName(call)); got != call {
+		if got := monitor.CallOf(monitor.CallersName(call)); got != call {
 			t.Errorf("the topic of %s is that of %q", call, got)
 		}
 	}

@@ -27,7 +27,7 @@ type Harness struct {
 	script   *script.Script
 	shared   *abi.Plan
 	reporter *reporter
-	monitor  *monitor // nil until an obligation is reported
+	auditor  *auditor // nil until an obligation is reported
 	lives    [1 + spec.MaxMachines]life
 	changed  chan struct{} // closed when what a goroutine may wait for has changed
 	end      time.Duration // of the faults
@@ -70,7 +70,7 @@ func (h *Harness) Run() {
 	h.enter(control.Recovering)
 	lifecycle(control.FaultsOver)
 	h.recover()
-	if h.monitor != nil {
+	if h.auditor != nil {
 		h.watchdog.Stop()
 		h.awaitObligations()
 	}

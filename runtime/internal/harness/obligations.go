@@ -13,12 +13,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// A monitor checks the annotations of the verb eventually. All machines report to it, and none
+// An auditor checks the annotations of the verb eventually. All machines report to it, and none
 // waits for an answer. It exists from the first report on, so other runs make no call for it.
 //
 // Only the goroutine that listens changes the ledger. The timer sends a report too, which therefore
 // cannot overtake a consequent.
-type monitor struct {
+type auditor struct {
 	ledger
 	annotations []ijon.Annotation
 	programs    []spec.Set // the servers, by their program
@@ -82,10 +82,10 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	if r.Call != obligationCall {
 		return false
 	}
-	if h.monitor == nil {
-		h.monitor = h.newMonitor()
+	if h.auditor == nil {
+		h.auditor = h.newAuditor()
 	}
-	x, k := h.monitor, obligationKey{r.id, r.By}
+	x, k := h.auditor, obligationKey{r.id, r.By}
 	if at >= x.due {
 		h.reviewObligations(at)
 	}
@@ -108,8 +108,8 @@ func (h *Harness) obliged(m int, at time.Duration, message string) bool {
 	return true
 }
 
-func (h *Harness) newMonitor() *monitor {
-	x := &monitor{annotations: ijon.Annotations(), due: script.Forever}
+func (h *Harness) newAuditor() *auditor {
+	x := &auditor{annotations: ijon.Annotations(), due: script.Forever}
 	x.keys, x.ended = map[obligationKey]keyState{}, h.obligationEnded
 	var files []string
 	for i := range h.Machines {
@@ -125,7 +125,7 @@ func (h *Harness) newMonitor() *monitor {
 
 func (h *Harness) openObligation(o obligation) {
 	c := h.condition()
-	if added := h.monitor.oblige(o, c); added != nil {
+	if added := h.auditor.oblige(o, c); added != nil {
 		h.traceObligation(added, o.machine, o.opened, func() string { return "opened" })
 		h.reviewBy(c.due(added, o.opened))
 		h.watchFaults()
@@ -134,7 +134,7 @@ func (h *Harness) openObligation(o obligation) {
 
 // condition returns the present one.
 func (h *Harness) condition() condition {
-	for _, servers := range h.monitor.programs {
+	for _, servers := range h.auditor.programs {
 		if members, since := h.Majority(servers); members != 0 {
 			return condition{members: members | h.names.Servers()&^servers | spec.Clients, since: since}
 		}
@@ -144,7 +144,7 @@ func (h *Harness) condition() condition {
 
 // reviewObligations judges those that are open, and sets the timer for the next time.
 func (h *Harness) reviewObligations(at time.Duration) {
-	x, c := h.monitor, h.condition()
+	x, c := h.auditor, h.condition()
 	if h.missesConsequents() {
 		x.drop(at, func(*obligation) bool { return true })
 	}
@@ -162,7 +162,7 @@ func (h *Harness) reviewObligations(at time.Duration) {
 
 // reviewBy makes sure of a review at some time, or before.
 func (h *Harness) reviewBy(at time.Duration) {
-	if x := h.monitor; at < x.due {
+	if x := h.auditor; at < x.due {
 		x.due = at
 		x.timer.Reset(at - Now())
 	}
@@ -173,7 +173,7 @@ const settling = 5 * abi.MinLatency * time.Nanosecond
 
 // watchFaults makes sure of a review when the next fault has begun or ended, if an obligation is open.
 func (h *Harness) watchFaults() {
-	if h.monitor == nil || len(h.monitor.open) == 0 {
+	if h.auditor == nil || len(h.auditor.open) == 0 {
 		return
 	}
 	now := Now()
@@ -208,9 +208,9 @@ func (h *Harness) missesConsequents() bool {
 
 // dropObligations is called when the process of a machine has ended.
 func (h *Harness) dropObligations(m int, at time.Duration) {
-	if h.monitor != nil {
-		h.monitor.deaths[m]++
-		h.monitor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != ijon.SurvivesCrash })
+	if h.auditor != nil {
+		h.auditor.deaths[m]++
+		h.auditor.drop(at, func(o *obligation) bool { return o.machine == m && o.Survives != ijon.SurvivesCrash })
 		h.reviewObligations(at)
 	}
 }
@@ -269,7 +269,7 @@ func (h *Harness) traceObligation(o *obligation, m int, at time.Duration, what f
 func (h *Harness) awaitObligations() {
 	done := Now()
 	time.Sleep(lead) // for the reports that are on their way
-	for x := h.monitor; len(x.open) > 0 && x.open[0].opened <= done; h.poll(retryPause) {
+	for x := h.auditor; len(x.open) > 0 && x.open[0].opened <= done; h.poll(retryPause) {
 		if o := &x.open[0]; Now() > done+h.recovery()+o.Within {
 			why := fmt.Sprintf("%s; no majority has lasted for %v since (keep the servers from exiting, or shorten the time)", h.origin(o), o.Within)
 			lifecycle(o.check() + ": not decided: " + why)

@@ -6,9 +6,9 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -190,7 +190,7 @@ func (h *Harness) met(m int, at time.Duration, sample ijon.Sample) (fires bool) 
 			record(abi.Record{Kind: abi.RecordVisited, Machine: uint8(m), At: int64(at)}, v.Name, v.Value)
 		}
 		visit := abi.Visit{Name: script.Key(v.Name), Value: script.Key(v.Value)}
-		h.block.Monitor.See(&visit, &v, steer.Moment{Step: h.block.Status.Step})
+		h.block.Monitor.See(&visit, &v, monitor.Moment{Step: h.block.Status.Step})
 		fires = fires || s != nil && matches(&s.Trigger, &visit)
 	}
 	if never != nil {

@@ -109,11 +109,13 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 // pauses between two turns, so the harness yields at every step.
 func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 	status := &h.block.Status
+	at := Now()
 	status.State, status.Triggered, status.It = schedule.State{Now: due}, triggered, h.it
-	if status.Waits = h.stopped != 0 || h.waiter != nil; triggered {
-		status.Clients = h.it == 0
+	status.Waits = h.stopped != 0 || h.waiter != nil
+	if triggered {
+		status.Now, status.Clients = at+lead, h.it == 0
 	}
-	for m, at := 1, Now(); m < len(h.names); m++ {
+	for m := 1; m < len(h.names); m++ {
 		if !h.lives[m].up || len(h.on(m, at, at+lead)) > 0 {
 			status.Down |= 1 << uint(m-1)
 		}

@@ -6,9 +6,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 )
 
 // A reporter tells the harness of the visits that it has asked for. It runs in the process
@@ -110,16 +110,16 @@ func (r *reporter) site(site int) {
 	t, at := &r.plan.Trigger, r.moment(m)
 	if r.plan.Watch.Census { // which is not steered
 		r.countSite(m, l, site)
-	} else {
-		r.block.Monitor.SeeSite(t, r.open(), site, at, inLibrary)
+	} else if r.open() {
+		r.block.Monitor.SeeSite(t, site, at, inLibrary)
 	}
-	if t.Name != 0 && (r.block.Script.Steps[at.Step].Sites.Has(site) || !r.plan.Watch.Census && t.Name == steer.SiteKey(site)) {
+	if t.Name != 0 && (r.block.Script.Steps[at.Step].Sites.Has(site) || !r.plan.Watch.Census && t.Name == monitor.SiteKey(site)) {
 		r.tell(m, visitReport{Visit: abi.Visit{Name: t.Name}, site: 1 + site})
 	}
 }
 
-func (r *reporter) moment(m int) steer.Moment {
-	return steer.Moment{Step: r.block.Status.Step, Clients: m == 0}
+func (r *reporter) moment(m int) monitor.Moment {
+	return monitor.Moment{Step: r.block.Status.Step, Request: request(), Clients: m == 0}
 }
 
 // open reports whether a wanted visit may claim the step.

@@ -19,7 +19,7 @@ import (
 func worldOf(plan *abi.Plan) *ijon.World {
 	d := control.BlockOf(control.HeadOf(plan))
 	var sites *ijon.SiteCounters // counting takes a fiftieth of a run
-	if d.Steered || plan.Watch.Visits || plan.Watch.Census {
+	if plan.Watch.Visits || plan.Watch.Census {
 		sites = &d.Sites
 	}
 	return &ijon.World{

@@ -1,7 +1,7 @@
 package operation
 
 import (
-	"time"
+	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -63,11 +63,6 @@ func (o *Operation) IsFor(machine string) bool {
 	return len(o.Machines) == 0 || contains(o.Machines, machine)
 }
 
-// touches reports whether the operation needs or makes a resource, which is not "".
-func (o *Operation) touches(resource string) bool {
-	return resource != "" && (o.Needs == resource || contains(o.Makes, resource))
-}
-
 // Arg returns the argument with a name, or nil.
 func (o *Operation) Arg(name string) *Arg {
 	for i := range o.Args {
@@ -78,8 +73,11 @@ func (o *Operation) Arg(name string) *Arg {
 	return nil
 }
 
-// Has reports whether a value is one of those that a search draws.
+// Has reports whether a value is one of the argument's Values.
 func (a *Arg) Has(value string) bool { return contains(a.Values, value) }
+
+// Draws reports whether a search draws a value, which may be a rare one.
+func (a *Arg) Draws(value string) bool { return a.Has(value) || contains(a.Rare, value) }
 
 func contains(list []string, s string) bool {
 	for _, own := range list {
@@ -88,16 +86,6 @@ func contains(list []string, s string) bool {
 		}
 	}
 	return false
-}
-
-// A Call is an operation with its arguments, and what has come of it.
-type Call struct {
-	Name    string
-	Machine string
-	Args    scenario.Choices
-	Status
-	Took  time.Duration // if it has succeeded
-	Error string        // if it has failed
 }
 
 // A Status says how far a call has got.
@@ -110,7 +98,22 @@ const (
 	Failed
 )
 
-// Action returns the action of a step that makes the call.
-func (c Call) Action() scenario.Action {
-	return scenario.Action{Verb: scenario.Do, Name: c.Name, Args: c.Args, Target: scenario.Machines(c.Machine), For: scenario.Open}
+// Written returns some arguments in the order of their declaration, as far as a step has room for them.
+func (o *Operation) Written(args scenario.Choices) (sorted scenario.Choices) {
+	for i := range o.Args {
+		if value, ok := args.Lookup(o.Args[i].Name); ok {
+			if more := append(sorted, scenario.Choice{Name: o.Args[i].Name, Value: value}); Size(more) <= MaxArgs {
+				sorted = more
+			}
+		}
+	}
+	return sorted
+}
+
+// IsName reports whether a value may name an object, unlike a number or a duration.
+func IsName(value string) bool {
+	if _, err := strconv.ParseBool(value); err == nil || value == "" {
+		return false
+	}
+	return value[0] != '-' && (value[0] < '0' || value[0] > '9')
 }

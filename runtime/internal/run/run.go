@@ -12,26 +12,23 @@ import (
 // calling process. An error is a fault of ijongo or of the host, never of the code under test.
 type Executor interface {
 	Run(*Request) (Outcome, error)
-	// Steerer returns the executor's own search, or nil.
-	Steerer() Steerer
+	// Searcher returns the executor's own search, or nil.
+	Searcher() Searcher
 	// CPU returns the time used by child processes that have not been reaped.
 	CPU() time.Duration
 }
 
-// A Steerer is a search that decides during a run how the run goes on. It takes turns with the engine.
-type Steerer interface {
-	// Due reports whether the next request is to be Steered.
+// A Searcher is a search that decides during a run how the run goes on. The engine then makes no inputs, and
+// only runs those of the corpus that the searcher does not adopt.
+type Searcher interface {
+	// Due reports whether the next request is to be Drawn. Only the deprecated fuzz.Steerer ever says no.
 	Due() bool
 	// Adopt offers an entry of the corpus. If it reports true, the entry is not run.
 	Adopt(input []byte) bool
 	// Describe adds to a report.
 	Describe(*wire.Stats)
-}
-
-// A Reviser is an Executor that knows better than the engine which inputs are worth a run.
-type Reviser interface {
-	// Revise changes an input that the engine has made for the next run, beyond its first kept bytes.
-	Revise(input []byte, kept int) []byte
+	// Crosses returns the crosses that nobody has written.
+	Crosses() []wire.Cross
 }
 
 // A Reader is an Executor whose inputs stand for scenarios.
@@ -43,7 +40,7 @@ type Reader interface {
 // A Request asks for one run.
 type Request struct {
 	wire.Request
-	Steered bool // the Steerer chooses the input
+	Drawn bool // the Searcher draws the input
 
 	// Usual is the work of a usual run of the search, from which an executor derives a limit. It is 0
 	// outside a search, and in its first runs.
@@ -70,7 +67,6 @@ type Outcome struct {
 	LeftOut     string          // why the input, a stored scenario, was not run
 	Unsimulated string          // what C code has asked for that the simulator does not have
 	Workloads   *wire.Workloads // nil if the cluster has none
-	Outage      bool            // the run had a long one, so the engine is not to build on its input
 
 	// In a search:
 	Cost    wire.Cost     // the executor sets the limit, and the kind if it knows more than the engine
@@ -79,9 +75,9 @@ type Outcome struct {
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 
-	// Of a steered run:
-	Input    []byte   // replays it
-	Prefixes []Prefix // are worth keeping
+	// Of a drawn run:
+	Input []byte // replays it
+	Finds []Find // belong in the corpus
 }
 
 // A Failure is a check that does not hold.
@@ -104,8 +100,8 @@ type Overrun struct {
 	Cut   bool   // it has ended there, without its checks
 }
 
-// A Prefix is an input that leads to a state.
-type Prefix struct {
-	State string
+// A Find is an input that reaches something new.
+type Find struct {
+	For   string // the state that it reaches, or what has made it
 	Input []byte
 }

@@ -22,8 +22,8 @@ func (c *Spec) HasWorkload() bool {
 // nothing is learnt: an input has to mean the same in every search.
 type calls struct {
 	rng    *mutate.RNG
-	swarm  *operation.Swarm
-	before []operation.Call
+	swarm  *swarm
+	before []call
 	last   string // the machine of the latest move
 }
 
@@ -32,16 +32,16 @@ func (c *converter) call(e event) scenario.Action {
 	k := &c.calls
 	if k.swarm == nil {
 		k.rng = mutate.NewRNG(c.seed, 0, 0)
-		k.swarm = operation.NewSwarm(c.Operations, k.rng, new(operation.Tally))
+		k.swarm = newSwarm(c.Operations, k.rng)
 	}
 	*k.rng = *mutate.NewRNG(c.seed, e.choice, int(e.seed))
 	machine := c.Machines[e.machine]
 	if k.last != "" && e.choice%2 == 0 {
 		machine = k.last
 	}
-	call := k.swarm.Next(k.before, machine, k.last)
-	k.before, k.last = append(k.before, call), machine
-	a := call.Action()
+	next := k.swarm.next(k.before, k.last)
+	k.before, k.last = append(k.before, next), machine
+	a := scenario.Action{Verb: scenario.Do, Name: next.Name, Args: next.Args, Target: scenario.Machines(machine), For: scenario.Open}
 	c.redirect(&a, e.machine)
 	return a
 }
@@ -52,7 +52,7 @@ func (c *Spec) redirect(a *scenario.Action, it int) {
 	if o == nil || len(o.Machines) == 0 {
 		return
 	}
-	if near, _ := c.ends(a, it); near&^c.named(o.IsFor) != 0 {
+	if near, _ := c.Ends(a, it); near&^c.named(o.IsFor) != 0 {
 		a.Target = scenario.Machines(o.Machines[bits.TrailingZeros64(near)%len(o.Machines)])
 	}
 }

@@ -17,7 +17,8 @@ const (
 	never = time.Duration(math.MaxInt64)
 )
 
-func (c *Spec) losesOne(seed uint64) bool { return c.WithoutOne && seed%loseOneIn == 0 }
+// LosesOne reports whether the run with a seed leaves a machine down for the checks of WithoutOne.
+func (c *Spec) LosesOne(seed uint64) bool { return c.WithoutOne && seed%loseOneIn == 0 }
 
 // A converter makes a step of each event, within the limits of the cluster.
 type converter struct {
@@ -27,7 +28,6 @@ type converter struct {
 	begun    bool                       // there is a step before this one
 	lose     bool                       // the next machine that crashes stays down, for WithoutOne
 	outage   bool                       // the run has had its outage
-	plain    set                        // see State
 	up       [MaxMachines]time.Duration // when each machine works again
 	versions [MaxMachines]int           // that each runs
 	calls    calls
@@ -35,7 +35,7 @@ type converter struct {
 
 // newConverter returns one for the first event of the schedule.
 func (s *Schedule) newConverter() converter {
-	return converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.losesOne(s.seed)}
+	return converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.LosesOne(s.seed)}
 }
 
 // converter returns one for the event that comes after those of the schedule.
@@ -100,16 +100,6 @@ func (c *converter) step(e event) scenario.Step {
 	return s
 }
 
-// acts reports whether the step of the next event has an effect.
-func (c *converter) acts(s *scenario.Step, e event) bool {
-	if s.Verb == scenario.Wait || e.Shape == fault.Soon && (e.lasts == 0 || c.isPlain(e.machine)) {
-		return false
-	}
-	return c.Acts(&s.Action, e.machine, c.downAt(e.at))
-}
-
-func (c *converter) isPlain(machine int) bool { return c.plain>>uint(machine)&1 != 0 && !c.aimed }
-
 // downAt returns the machines that do no work at some time.
 func (c *converter) downAt(at time.Duration) (down set) {
 	for m, until := range c.up {
@@ -163,21 +153,21 @@ func (c *converter) link(a *scenario.Action, e event) bool {
 	near, far := own, set(0)
 	switch e.Shape {
 	case fault.ToServers:
-		far = c.servers()
+		far = c.Servers()
 	case fault.ToOne:
 		if far = 1 << uint(e.choice%len(c.Machines)); far == own {
-			far = clientsBit
+			far = ClientsBit
 		}
 	case fault.ToOneOrAll:
-		if far = clientsBit; e.choice%(1+len(c.Machines)) > 0 {
+		if far = ClientsBit; e.choice%(1+len(c.Machines)) > 0 {
 			far = 1 << uint(e.choice%(1+len(c.Machines))-1)
 		}
 		if far == own {
-			far = clientsBit | c.servers()&^own
+			far = ClientsBit | c.Servers()&^own
 		}
 	case fault.Isolate:
-		if far = c.servers() &^ own; e.choice/directions%2 == 1 {
-			far |= clientsBit
+		if far = c.Servers() &^ own; e.choice/directions%2 == 1 {
+			far |= ClientsBit
 		}
 		if e.choice%directions != bothWays {
 			a.Verb = scenario.Block
@@ -186,13 +176,13 @@ func (c *converter) link(a *scenario.Action, e event) bool {
 			near, far = far, near
 		}
 	case fault.Halves:
-		near, far = c.servers()&set(e.choice), c.servers()&^set(e.choice)
+		near, far = c.Servers()&set(e.choice), c.Servers()&^set(e.choice)
 	case fault.ToClients:
-		if far = clientsBit; e.choice%2 == inbound {
+		if far = ClientsBit; e.choice%2 == inbound {
 			near, far = far, near
 		}
 	}
-	a.Target, a.Other = c.target(near), c.target(far)
+	a.Target, a.Other = c.Target(near), c.Target(far)
 	return near != 0 && far != 0
 }
 

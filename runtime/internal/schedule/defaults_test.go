@@ -17,10 +17,10 @@ func newFaults(c *Spec) (fills, links int) {
 	}
 	for _, steps := range all {
 		for _, s := range steps {
-			near, far := c.ends(&s.Action, 0)
+			near, far := c.Ends(&s.Action, 0)
 			if m := &fault.Moves[s.Verb]; m.Verb == "fillblocks" {
 				fills++
-			} else if m.Sweep.Clients && (near|far)&clientsBit != 0 {
+			} else if m.Search.Clients && (near|far)&ClientsBit != 0 {
 				links++
 			}
 		}

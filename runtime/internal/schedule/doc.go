@@ -1,6 +1,6 @@
-// Package schedule makes random scenarios for a cluster ([Spec]), of the events in package fault.
-// It decodes them from the bytes that the engine generates ([Spec.Decode]), and draws them one
-// step at a time for the steered search ([Spec.Start], [Spec.Draw]).
+// Package schedule says what a search may choose in a cluster ([Spec], [Spec.Permit]), and decodes schedules
+// of bytes into such scenarios ([Spec.Decode]). Those are the inputs of AFL++, and some stored inputs.
+// The native search draws scenarios itself (package generate).
 //
 // An input is a header and a record for each event. What is missing of the header is zero.
 //
@@ -16,8 +16,6 @@
 //	  byte 4    how long it lasts
 //	  byte 5    seed of all that is random from then on
 //
-// The events for outages are never in an input as the engine makes it. [Spec.Revise] adds them,
-// within the share of the cost that [Outages] allows, and draws again what would have no effect.
 // Byte 4 of a long outage is on a scale of its own, and its gap begins when it is over.
 //
 // A prefix of the events makes a run that begins as the whole one does, up to the time of the

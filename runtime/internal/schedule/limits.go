@@ -9,6 +9,83 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+const (
+	// DefaultOutage and MaxOutage are limits of Spec.LongestOutage. Feedback counts the time of
+	// a run in microseconds, in 32 bits.
+	DefaultOutage = 5 * time.Minute
+	MaxOutage     = time.Hour
+
+	// leastToStayDown is the least limit with which a machine may stay down, since a run may last
+	// over half a minute.
+	leastToStayDown = time.Minute
+)
+
+// A State is what limits the next fault of a run.
+type State struct {
+	Now      time.Duration    // when the step acts
+	Down     uint64           // the machines that do no work, or soon will not; a bit for each index
+	Off      uint64           // those of them that have no process
+	Lost     bool             // one of them stays down
+	Versions [MaxMachines]int // that each runs
+}
+
+// Permit reports whether a search may take an action in some state, and whether that would have an effect.
+// It fits the action to the cluster's limits, as [Spec.Restrict] does. It is the index of the machine of the
+// latest trigger.
+func (c *Spec) Permit(a *scenario.Action, it int, now State) bool {
+	m := &fault.Moves[a.Verb]
+	if a.Verb == scenario.Wait {
+		return true
+	}
+	if !c.Allows(m) || !c.Restrict(a, it) || !c.acts(a, it, now.Off) {
+		return false
+	}
+	near, _ := c.Ends(a, it)
+	if m.Name == fault.Version && !c.isNextVersion(a.Name, near, now) {
+		return false
+	}
+	return !m.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(now.Down|near) <= c.MostDown
+}
+
+// isNextVersion reports whether a set is one machine, which may change to a version. One that is down may
+// not, since it could skip a version without having run it.
+func (c *Spec) isNextVersion(name string, machines set, now State) bool {
+	m := bits.TrailingZeros64(machines)
+	if bits.OnesCount64(machines) != 1 || m >= len(c.Machines) || now.Down&machines != 0 {
+		return false
+	}
+	for _, back := range []bool{false, true} {
+		if v, ok := c.NextVersion(m, now.Versions[m], back); ok && c.Versions[m][v] == name {
+			return true
+		}
+	}
+	return false
+}
+
+// mayStayDown reports whether a machine may stay down until the other faults are over. Those
+// need another one.
+func (c *Spec) mayStayDown() bool { return len(c.Machines) > 1 && c.LongestOutage >= leastToStayDown }
+
+// StayDown makes the crash of a step last until the other faults are over, or in some runs through
+// the checks of WithoutOne. It reports false if the step is no crash of one machine, or the run
+// with the seed cannot afford to lose one. It is the index of the machine of the latest trigger.
+func (c *Spec) StayDown(s *scenario.Step, it int, seed uint64, now State) bool {
+	if !fault.Moves[s.Verb].Has(fault.Permanent) || now.Lost {
+		return false
+	}
+	switch near, _ := c.Ends(&s.Action, it); {
+	case bits.OnesCount64(near) != 1:
+		return false
+	case c.LosesOne(seed):
+		s.For = scenario.Ever
+	case c.mayStayDown():
+		s.For, s.Outage = scenario.Open, true
+	default:
+		return false
+	}
+	return true
+}
+
 // Exceeds reports whether the faults that some steps have injected go beyond what a search may
 // choose: by their kind, their machines, or the number of machines that are down together.
 func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {

@@ -139,6 +139,9 @@ func (s *Schedule) add(r record) event {
 	return e
 }
 
+// outageOf maps a byte to the length of an outage, from 4 s on, where one more is about 4 % more.
+func outageOf(b byte) time.Duration { return (16 + time.Duration(b%16)) << (b / 16) * time.Second / 4 }
+
 // amount returns the one that a byte selects from the range of a kind.
 func (c *Spec) amount(k *kind, b byte) int64 {
 	sign, span := int64(1), k.Amount.Max-k.Amount.Min

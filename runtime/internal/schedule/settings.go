@@ -36,13 +36,6 @@ func SettingsIn(set scenario.Choices) func(Setting) string {
 // plainByte is the highest of the seed.
 const plainByte = 7
 
-// KeepFirstValues changes the seed of an input, so that each setting has its first value.
-func KeepFirstValues(input []byte) {
-	if len(input) > plainByte {
-		input[plainByte] = 0
-	}
-}
-
 // SettingsOf returns the function that chooses the settings of an input, by its seed. Each is
 // independent of the others, so that a new setting changes no more than it has to. A seed whose
 // highest byte is 0, as that of the empty input, chooses the first values.

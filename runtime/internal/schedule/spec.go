@@ -93,8 +93,7 @@ var kinds = func() (all []kind) {
 }()
 
 const (
-	// An aimed search makes randomRuns before it mutates any: a mutant costs a whole run too, and
-	// finds less than a random one while there are shallow bugs left.
+	// randomRuns tells the command that the inputs are those of a cluster. Any positive number would do.
 	randomRuns = 500
 
 	// aimedBoost multiplies the weights of the events that wait for aimed code.
@@ -141,7 +140,7 @@ func (k *kind) describe() ijon.Kind {
 	return d
 }
 
-// generates reports whether the engine is to put a kind of event in its inputs. Revise makes the outages.
+// generates reports whether the engine is to put a kind of event in its inputs. It makes no outages.
 func (c *Spec) generates(k *kind) bool {
 	return c.allowsKind(k) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
 }

@@ -7,12 +7,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A set is some machines, with a bit for each index of Spec.Machines, and clientsBit.
+// A set is some machines, with a bit for each index of Spec.Machines, and ClientsBit.
 type set = uint64
 
-const clientsBit set = 1 << MaxMachines
+// ClientsBit stands for the machine of the clients.
+const ClientsBit set = 1 << MaxMachines
 
-func (c *Spec) servers() set { return 1<<uint(len(c.Machines)) - 1 }
+// Servers returns the set of all servers.
+func (c *Spec) Servers() set { return 1<<uint(len(c.Machines)) - 1 }
 
 // named returns the machines whose names have some property.
 func (c *Spec) named(has func(name string) bool) (s set) {
@@ -22,15 +24,15 @@ func (c *Spec) named(has func(name string) bool) (s set) {
 		}
 	}
 	if has(scenario.Clients) {
-		s |= clientsBit
+		s |= ClientsBit
 	}
 	return s
 }
 
-// target returns the one that names some machines.
-func (c *Spec) target(s set) scenario.Target {
+// Target returns the one that names some machines.
+func (c *Spec) Target(s set) scenario.Target {
 	t := scenario.Machines()
-	if s&clientsBit != 0 {
+	if s&ClientsBit != 0 {
 		t.Names = append(t.Names, scenario.Clients)
 	}
 	for m, name := range c.Machines {
@@ -41,17 +43,17 @@ func (c *Spec) target(s set) scenario.Target {
 	return t
 }
 
-// ends returns the machines of an action that a search has drawn, and the far end of its link.
+// Ends returns the machines of an action that a search has drawn, and the far end of its link.
 // It is the index of the machine of the latest trigger.
-func (c *Spec) ends(a *scenario.Action, it int) (near, far set) {
+func (c *Spec) Ends(a *scenario.Action, it int) (near, far set) {
 	resolve := func(t scenario.Target, peersOf set) set {
 		switch t.Kind {
 		case scenario.It:
 			return 1 << uint(it)
 		case scenario.Peers:
-			return c.servers() &^ peersOf
+			return c.Servers() &^ peersOf
 		case scenario.All:
-			return c.servers()
+			return c.Servers()
 		}
 		return c.named(func(name string) bool {
 			for _, listed := range t.Names {
@@ -104,7 +106,7 @@ func (c *Spec) Restrict(a *scenario.Action, it int) bool {
 	}
 	allow := c.named(func(name string) bool { return c.Own[name]&m.Class != 0 })
 	forbid := c.named(func(name string) bool { _, ok := c.Own[name]; return ok }) &^ allow
-	allNear, allFar := c.ends(a, it)
+	allNear, allFar := c.Ends(a, it)
 	near, far := allNear&^forbid, allFar&^forbid
 	switch {
 	case c.Faults&m.Class != 0:
@@ -114,22 +116,22 @@ func (c *Spec) Restrict(a *scenario.Action, it int) bool {
 		far &= allow
 	}
 	if near != allNear {
-		a.Target = c.target(near)
+		a.Target = c.Target(near)
 	}
 	if m.Link != "" && (near != allNear || far != allFar) { // peers are those of the near end
-		a.Other = c.target(far)
+		a.Other = c.Target(far)
 	}
 	return near != 0 && (m.Link == "" || far != 0)
 }
 
-// Acts reports whether an action that a search has drawn will have an effect, while some machines
+// acts reports whether an action that a search has drawn will have an effect, while some machines
 // have no process. The harness decides that once the step is due (harness/idle.go).
-func (c *Spec) Acts(a *scenario.Action, it int, off uint64) bool {
+func (c *Spec) acts(a *scenario.Action, it int, off uint64) bool {
 	m := &fault.Moves[a.Verb]
 	if m.Bare {
 		return true
 	}
-	near, far := c.ends(a, it)
+	near, far := c.Ends(a, it)
 	switch {
 	case m.By != "" && !m.Optional && a.By == 0 && a.Loss == 0:
 		return false

@@ -8,9 +8,9 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -222,7 +222,7 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 	}
 	c.out.Watch.Visits = true
 	if sites := SitesOf(s); sites.To > 0 && !held {
-		return abi.Trigger{Name: steer.SiteKey(sites.From)}
+		return abi.Trigger{Name: monitor.SiteKey(sites.From)}
 	}
 	if s.Kind == scenario.Func {
 		c.fail(s.Pos, "this build has no site for %v (ijongo replay adds one, in a checkout of the source)", s)

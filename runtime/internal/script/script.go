@@ -7,8 +7,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -41,12 +41,12 @@ type Step struct {
 
 	// Only an executor sets these; a scenario has no words for them.
 	Pause bool // the run waits for the executor when the cue has come
-	Open  bool // it acts at its time, unless its trigger or a wanted state comes before; see steer.Monitor
+	Open  bool // it acts at its time, unless its trigger or a wanted state comes before; see monitor.Monitor
 
 	Cue     cue
 	Trigger abi.Trigger
-	Sites   SiteRange  // that the trigger stands for
-	Callers steer.Text // that it names of a system call
+	Sites   SiteRange    // that the trigger stands for
+	Callers monitor.Text // that it names of a system call
 	On      Target
 	Nth     int
 	Closes  time.Duration // the window
@@ -86,7 +86,7 @@ type Target struct {
 func stepSeed(run, step uint64) uint64 { return ijon.HashUint(run, step) }
 
 // Key returns what stands for the name or value of a state.
-func Key(text string) uint64 { return steer.Key(text) }
+func Key(text string) uint64 { return monitor.Key(text) }
 
 // Move returns the row of its verb.
 func (s *Step) Move() *fault.Move { return &fault.Moves[s.Verb] }

@@ -2,15 +2,15 @@ package script
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // systemCall looks up a rare system call, or one with its callers. Only a run shows whether
 // there are such callers: each machine may have another program.
 func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
-	rare, name := spec.Index(abi.RareCalls[:], s.Name), steer.CallersName(s.Name)
+	rare, name := spec.Index(abi.RareCalls[:], s.Name), monitor.CallersName(s.Name)
 	switch {
 	case s.Value == "" && rare >= 0:
 		return abi.Trigger{Call: uint32(1 + rare)}
@@ -20,8 +20,8 @@ func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
 		c.fail(s.Pos, "no rare system call %q (%s)", s.Name, Choices(s.Name, "write one of", abi.RareCalls[:]))
 	case name == "":
 		c.fail(s.Pos, "no system call %q has callers (%s)", s.Name, Choices(s.Name, "write one of", abi.DiskCalls[:]))
-	case len(s.Value) > steer.MaxText:
-		c.fail(s.Pos, "the callers have %d bytes (write at most %d: any may be left out)", len(s.Value), steer.MaxText)
+	case len(s.Value) > monitor.MaxText:
+		c.fail(s.Pos, "the callers have %d bytes (write at most %d: any may be left out)", len(s.Value), monitor.MaxText)
 	}
 	c.out.Callers = true
 	return abi.Trigger{Name: Key(name), Value: Key(s.Value)}

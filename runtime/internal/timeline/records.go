@@ -16,9 +16,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/steer"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -133,7 +133,7 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		t.missed = f
 		r.Kind, r.Text = wire.Injected, t.MissedStep(new(control.ValueLog)).Text
 	case abi.RecordVisited, abi.RecordCapped:
-		if call := steer.CallOf(name); call != "" {
+		if call := monitor.CallOf(name); call != "" {
 			if r.Name, r.Stack = call, t.census.hashes[f.Count]; f.Kind == abi.RecordVisited {
 				r.Kind = wire.Called
 			}

@@ -1,0 +1,223 @@
+package executor
+
+import (
+	"os"
+	"path"
+	"strconv"
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/search"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A searcher joins the search of a cluster to the engine, which stores its corpus and reports its results.
+type searcher struct {
+	*search.Search
+	cluster *drawnCluster
+	checker checker
+}
+
+func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
+	preempts := defaults.Preemptions.On()
+	c := search.Config{
+		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
+		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
+		Mode: config.Steer, Without: config.Without, Delays: preempts && !e.onlyFaults,
+		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0,
+	}
+	switch config.Goal {
+	case "":
+		c.Features.StandIns = len(ijon.Functions())
+	case ijon.ChangeGoal:
+		c.Features.Aimed = aimedFunctions()
+	}
+	if c.Mode == "" {
+		c.Mode = wire.SteerOff
+	}
+	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), orders: config.AtOnce && config.Goal == "", best: map[ijon.ID]uint64{}}
+	s, err := search.New(cluster, c)
+	return &searcher{Search: s, cluster: cluster, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}, err
+}
+
+// aimedFunctions returns the functions that have a site, and a place at which the search is aimed. Such a
+// place has no name that would outlast a change of the code, so the sites of its function stand for it.
+func aimedFunctions() map[string]bool {
+	packageAt := map[string]string{} // by the name of the file and the line
+	for _, a := range ijon.Annotations() {
+		if i := strings.LastIndexByte(a.Pos, ':'); a.Goal == ijon.ChangeGoal && i >= 0 {
+			packageAt[path.Base(a.Pos[:i])] = a.Package
+		}
+	}
+	functions := map[string]bool{}
+	for _, s := range ijon.Sites() {
+		if p, ok := packageAt[path.Base(s.Pos)]; ok && (strings.HasPrefix(s.Func, p+".") || strings.HasPrefix(s.Func, "main.")) {
+			functions[s.Func] = true
+		}
+	}
+	return functions
+}
+
+// maxValues is how many values of a set are states, unless it says otherwise.
+const maxValues = 256
+
+// falling has the verbs that keep a record, and says whether a smaller value is better.
+var falling = map[ijon.Verb]bool{
+	ijon.VerbMax: false, ijon.VerbStackMax: false, ijon.VerbBits: false, ijon.VerbStrDist: false,
+	ijon.VerbMin: true, ijon.VerbStackMin: true, ijon.VerbDist: true, ijon.VerbCmp: true,
+}
+
+// topics returns the states of a goal. Without one it returns all that do not only observe, and the system calls.
+func topics(goal string) (all []feature.Topic) {
+	most, falls, unnamed := map[string]int{}, map[string]bool{}, map[string]bool{}
+	for _, a := range ijon.Annotations() {
+		most[a.StateName()], falls[a.StateName()] = a.Cap, falling[a.Verb]
+		unnamed[a.StateName()] = a.Goal == ijon.ChangeGoal
+	}
+	suggested := len(ijon.Functions()) > 0
+	for _, d := range script.DeclaredStates() {
+		if goal != "" && d.Goal != goal || d.Observe || unnamed[d.Name] {
+			continue
+		}
+		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested}
+		t.Valued, t.Changes, t.Spans = d.AnyValue || len(d.Bins) > 0, d.Holds && len(d.Bins) > 0, d.Group != 0
+		if d.Near { // every property has one, whether or not it was meant to guide
+			t.Weight = 0.25
+		}
+		if d.Weight > 0 {
+			t.Weight = float64(d.Weight)
+		}
+		if d.Hashed && t.Most == 0 {
+			t.Most = maxValues
+		}
+		all = append(all, t)
+	}
+	if goal != "" {
+		return all
+	}
+	return append(all, feature.SystemCalls()...)
+}
+
+// play makes the run of a request. If the engine has read its input, the search may vary that from then on.
+func (s *searcher) play() (o run.Outcome, err error) {
+	c := s.cluster
+	if c.request.Drawn {
+		return s.draw()
+	}
+	c.played = nil
+	if o, err = c.play(); err != nil || c.played == nil {
+		return o, err
+	}
+	c.noteBest(s.Table())
+	if o.Failure == nil && !o.Played.BeyondLimits && len(c.request.Input) > 0 {
+		s.Search.Adopt(c.played.Clone())
+	}
+	return o, nil
+}
+
+// draw makes a run of the search's own.
+func (s *searcher) draw() (o run.Outcome, err error) {
+	c := s.cluster
+	c.failure = nil
+	r, err := s.Run()
+	if err != nil {
+		return o, err
+	}
+	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Mutator
+	for _, f := range r.Finds {
+		o.Finds = append(o.Finds, run.Find{For: f.For, Input: f.Scenario.Format()})
+	}
+	if c.failure != nil && c.OneProcess {
+		o.Failure, err = s.confirm(o.Input)
+	} else if !c.limiter.overrun.Passed && s.checker.due(c) {
+		err = s.checker.compare(c, o.Input)
+	}
+	return o, err
+}
+
+// Ended gives the table the best values of the run that has just ended, and its interleavings if they guide.
+func (c *drawnCluster) Ended(t *feature.Table, at feature.Point) {
+	c.noteBest(t)
+	if !c.orders {
+		return
+	}
+	all := ijon.Annotations()
+	for _, touch := range (ijon.Run{}).Touched(ijon.Values, nil) {
+		if a := &all[touch.ID]; a.Pos == "" { // the harness has declared it, so it has no visits
+			t.NoteOrder(a.Name, strconv.FormatUint(touch.Element, 10), at)
+		}
+	}
+}
+
+// noteBest takes the best values of the run that has just ended.
+func (c *drawnCluster) noteBest(t *feature.Table) {
+	all := ijon.Annotations()
+	for _, touch := range (ijon.Run{}).Touched(ijon.Slots, nil) {
+		a := &all[touch.ID]
+		if _, ranked := falling[a.Verb]; !ranked {
+			continue
+		}
+		if touch.Value > c.best[touch.ID] {
+			c.best[touch.ID] = touch.Value
+		}
+		t.NoteBest(ijon.Visit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
+	}
+}
+
+// confirm repeats a drawn run that has failed in a process with other runs before it.
+func (s *searcher) confirm(played []byte) (*run.Failure, error) {
+	c := s.cluster
+	j, mistake := script.Prepare(c.Variants, played)
+	if mistake != nil {
+		return nil, mistake
+	}
+	f, _, err := c.inNewProcess(j, c.failure)
+	if err == nil {
+		err = c.takeOver(j)
+	}
+	return f, err
+}
+
+func (s *searcher) Due() bool { return true }
+
+// Adopt takes a scenario that a search has written. Any other input is run first.
+func (s *searcher) Adopt(input []byte) bool {
+	if !scenario.Is(input) {
+		return false
+	}
+	stored, err := scenario.Parse(input)
+	if err != nil || !stored.Watch { // its run says what is wrong with it
+		return false
+	}
+	s.Search.Adopt(stored)
+	return true
+}
+
+func (s *searcher) Describe(r *wire.Stats) {
+	s.Search.Describe(r)
+	r.Checked, r.Equal = r.Checked+s.checker.compared, r.Equal+s.checker.compared-s.checker.differed
+	if r.Steering != nil {
+		r.Steering.Note = s.cluster.cache.off()
+		r.Steering.Compared, r.Steering.Differed, r.Steering.Differs = s.checker.compared, s.checker.differed, s.checker.first
+	}
+	// The engine knows only the values that would guide it, and so none of a failing run, or after until.
+	best := r.Best[:0]
+	for _, b := range r.Best {
+		if s.cluster.best[ijon.ID(b.ID)] == 0 {
+			best = append(best, b)
+		}
+	}
+	for id, a := range ijon.Annotations() {
+		if rank := s.cluster.best[ijon.ID(id)]; rank != 0 {
+			best = append(best, wire.Best{ID: int32(id), Value: a.Format(rank)})
+		}
+	}
+	r.Best = best
+}

@@ -1,0 +1,27 @@
+// Package feature is the coverage model of a cluster's search, and its corpus. It has one [Table] of all
+// that runs have reached, and keeps the cheapest scenario for each such [Feature].
+//
+// # Features
+//
+// A state is a value of a [Topic]: of an annotation, a covergroup's item or a system call. The three best
+// records of a max are states too (records.go). Of the sites of a program (sites.go), log calls, error
+// paths and aimed code are states, and those just before a second lock are gaps. Other new code, and a new
+// result of an operation, are features at which no step can wait.
+//
+// # Priority
+//
+// [Table.Pick] draws a kind of feature by a fixed weight, and takes the feature of that kind whose load is
+// least. The load is the effort that a feature has had, times the runs that have reached it on their own,
+// divided by its weight. So a state that one run in a hundred reaches gets a hundred times the effort of
+// one that all reach. Common states need no prefix: they get their faults in passing ([Table.Watch]).
+//
+// # Crosses
+//
+// A [Cross] counts the tries and hits of pairs, such as a state and a fault. Package generate fills
+// the crosses, and prefers their holes.
+//
+// The ideas are from Go-Explore (Ecoffet et al., Nature 2021), Legolas (Wu et al., NSDI 2024) and
+// IJON (Aschermann et al., S&P 2020).
+//
+// The package is compiled into targets: Go 1.17 syntax, and std only.
+package feature

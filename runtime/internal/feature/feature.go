@@ -1,0 +1,165 @@
+package feature
+
+import (
+	"math"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Kind is a class of features. Each has its share of the search, however many features it has.
+type Kind int
+
+// The kinds.
+const (
+	Written   Kind = iota // a state that the user has annotated, or has aimed at
+	Unwritten             // a system call, log call or error path, or what stands in for annotations
+	Gap                   // a site between two critical sections of one goroutine
+	Code                  // the first new site of a step, or the first new edge or interleaving of a run
+	Result                // the first success of an operation, or a new error of it
+	Stored                // a scenario from the corpus on disk, until it has been played
+	Plain                 // any other site, and any record of a topic; these keep no scenario
+	numKinds
+)
+
+// shares are the weights by which Pick draws a kind.
+var shares = [numKinds]float64{Written: 12, Unwritten: 1.5, Gap: 1, Code: 1.5, Result: 1, Stored: 2}
+
+// A Feature is something that a run can reach.
+type Feature struct {
+	Kind    Kind
+	Topic   *Topic
+	Trigger *scenario.Trigger // at which a step waits for it, or nil; the caller must not change it
+	Entry   *Entry            // the cheapest scenario that has reached it, or nil
+
+	Injections int  // the steps that have acted at it
+	Actions    *Row // its row in the cross of states or of gaps, from its first injection on
+
+	id     int     // its number in the monitor, that of its site, or its index in abi.RareCalls
+	rung   int     // how many other features have led to it, one after the other
+	effort float64 // the cost of the runs from its entries, in usual runs
+	asked  float64 // how often a step has wanted it
+	runs   float64 // that have reached it beyond their prefix; see derivedWeight
+	latest int     // the number of the latest of those
+	offer  int     // the number of the latest run that has offered it a scenario
+	stored float64 // the cost of the scenario that the corpus on disk has, or 0
+
+	rank, by uint64 // of a record, and the instance that has set it
+	once     bool   // it is forgotten after one run
+}
+
+// highestRung bounds the preference for features that the search has reached only by way of others.
+const highestRung = 3
+
+// load orders the features of one kind. The one with the least goes first.
+func (f *Feature) load() float64 {
+	effort := f.effort
+	if f.Kind == Gap {
+		effort += float64(f.Injections)
+	}
+	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + math.Min(float64(f.rung), highestRung))
+}
+
+// weight returns the claim of a feature to effort. A cross of a hundred bins gets ten times that of a cover.
+func (f *Feature) weight() float64 {
+	t := f.Topic
+	switch {
+	case t == nil:
+		return 1
+	case f.rank != 0:
+		return t.Weight * t.levelWeight(f)
+	}
+	return t.Weight / math.Sqrt(math.Max(1, float64(t.states)))
+}
+
+// IsRecord reports whether the feature is a value of a max or its like.
+func (f *Feature) IsRecord() bool { return f.rank != 0 }
+
+// A Run is a scenario that has been played, and what has come of its steps.
+type Run struct {
+	*scenario.Scenario
+	Times []time.Duration // when each step has acted, as far as that is known
+	Roles []Role          // likewise
+}
+
+// A Role says how likely a step is to matter for what its run has reached.
+type Role uint8
+
+// The roles.
+const (
+	Needed    Role = iota // it may well be
+	Unrelated             // its call has nothing to do with the user's annotations
+	Idle                  // its call has failed, or only reads
+)
+
+// Role returns that of a step.
+func (r *Run) Role(step int) Role {
+	if step < len(r.Roles) {
+		return r.Roles[step]
+	}
+	return Needed
+}
+
+// An Entry is the beginning of a run, up to the moment at which it has reached a feature.
+type Entry struct {
+	*Run
+	Length   int  // the steps before that moment
+	Waits    bool // a step after these can wait for the feature's trigger
+	Unplayed bool // it is from the corpus on disk, and this search has not played it yet
+
+	Trims int // the runs that have failed to make it shorter
+
+	cost  float64 // of playing it from the start, in scheduling steps
+	tries float64 // the cost of the runs from it, in usual runs
+}
+
+// patience is the effort after which an entry yields to one that costs twice as much. The cheapest
+// scenario may be a dead end, or be bound to fail.
+const patience = 16
+
+// yieldsTo reports whether a feature is to have another entry, which has some cost.
+func (e *Entry) yieldsTo(cost float64, waits bool) bool {
+	switch {
+	case e == nil:
+		return true
+	case e.Waits != waits:
+		return waits
+	}
+	return cost < e.cost*(1+e.tries/patience)
+}
+
+// Gap returns the time from the step before to step i, which may be the one after the entry.
+func (e *Entry) Gap(i int) time.Duration {
+	const unknown = 100 * time.Millisecond
+	switch {
+	case i < len(e.Steps) && e.Steps[i].When == nil && (e.Steps[i].Relative || i == 0):
+		return e.Steps[i].At
+	case i >= len(e.Times):
+		return unknown
+	case i == 0:
+		return e.Times[0]
+	}
+	return (e.Times[i] - e.Times[i-1]).Round(time.Microsecond)
+}
+
+// Cue returns a step that only waits, until the moment at which the feature's entry ends.
+func (f *Feature) Cue() scenario.Step {
+	step := scenario.Step{Action: scenario.Action{For: scenario.Open}}
+	if f.Entry.Waits {
+		trigger := *f.Trigger
+		step.When = &trigger
+	} else {
+		step.At, step.Relative = f.Entry.Gap(f.Entry.Length), true
+	}
+	return step
+}
+
+// Prefix returns the scenario of the feature's entry. Its last step is the feature's [Feature.Cue].
+func (f *Feature) Prefix() *scenario.Scenario { return f.Entry.Until(f.Entry.Length, f.Cue()) }
+
+// Until returns a scenario with the first n steps of the entry, and one more.
+func (e *Entry) Until(n int, last scenario.Step) *scenario.Scenario {
+	s := *e.Scenario
+	s.Steps = append(append(make([]scenario.Step, 0, 2*n+1), e.Steps[:n]...), last)
+	return &s
+}

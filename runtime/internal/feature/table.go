@@ -1,0 +1,335 @@
+package feature
+
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Config says what a table may hold.
+type Config struct {
+	Topics []Topic
+	Sites  []ijon.Site
+
+	StandIns int             // the first sites are entries of functions that stand in for annotations
+	Aimed    map[string]bool // the functions whose sites count as written states
+	Symptoms bool            // log calls and error paths are states
+	Code     bool            // gaps, new code and new results are features; a goal has only its own
+	Blind    bool            // no feature keeps a scenario
+}
+
+// A Table is all features that the runs of a search have reached.
+type Table struct {
+	Config
+	Known monitor.Known
+
+	kinds  [numKinds][]*Feature // in the order in which they were found
+	topics []*Topic
+	named  map[string]*Topic
+	states []*Feature          // by their number in Known
+	others map[string]*Feature // results and interleavings
+	siteTable
+	edges     []bool
+	edgeLeads []*Feature
+
+	runs            int     // that have begun
+	weight, weights float64 // of the current run, and of all
+	rung            int     // of the features that the current run finds
+	offers          []offer
+	found           [numKinds]int // new features of the current run
+	stored          [numKinds]int // scenarios that the corpus on disk has got
+}
+
+// A Point is a moment of the current run.
+type Point struct {
+	Step   int     // whose cue is awaited
+	Cost   float64 // from the start of the run
+	Prefix bool    // the run is still playing its prefix
+	Over   bool    // it is past its last step
+}
+
+// An offer is a point of the current run that may become the entry of a feature.
+type offer struct {
+	*Feature
+	Point
+	waits bool
+}
+
+// MaxSteps is the length of the longest entry. It leaves room for the steps that end a run.
+const MaxSteps = scenario.MaxSteps - 20
+
+// stepCost is added to the cost of an entry for each step. A short scenario is easier to vary.
+const stepCost = 50
+
+// maxKind bounds the features of a kind that keep a scenario.
+const maxKind = 4096
+
+// New returns an empty table.
+func New(c Config) *Table {
+	t := &Table{Config: c, named: map[string]*Topic{}, others: map[string]*Feature{}}
+	for i := range c.Topics {
+		t.addTopic(c.Topics[i])
+	}
+	t.initSites()
+	return t
+}
+
+func (t *Table) add(f *Feature) *Feature {
+	f.rung = t.rung
+	if len(t.kinds[f.Kind]) == maxKind {
+		f.Kind = Plain
+	}
+	if f.Kind != Plain {
+		t.kinds[f.Kind] = append(t.kinds[f.Kind], f)
+		t.found[f.Kind]++
+	}
+	return f
+}
+
+func (t *Table) remove(f *Feature) {
+	all := t.kinds[f.Kind]
+	for i := range all {
+		if all[i] == f {
+			t.kinds[f.Kind] = append(all[:i], all[i+1:]...)
+			break
+		}
+	}
+	f.Kind, f.Entry = Plain, nil
+}
+
+// derivedWeight is what a run from the scenario of a feature counts for the rarity of those that it reaches.
+// A state is no less rare because the search has found a way to it.
+const derivedWeight = 0.125
+
+// Begin begins a run, which starts from the scenario of a feature unless that is nil.
+func (t *Table) Begin(from *Feature) {
+	t.weight, t.rung = 1, 0
+	if from != nil {
+		t.weight, t.rung = derivedWeight, from.rung+1
+	}
+	t.runs, t.weights = t.runs+1, t.weights+t.weight
+	t.offers, t.found = t.offers[:0], [numKinds]int{}
+}
+
+// Found returns how many new features of a kind the current run has reached.
+func (t *Table) Found(k Kind) int { return t.found[k] }
+
+// reach notes that the current run has reached a feature. Waits says whether a step can wait for it there.
+func (t *Table) reach(f *Feature, at Point, waits bool) {
+	if f.latest != t.runs && !at.Prefix {
+		f.latest = t.runs
+		f.runs += t.weight
+	}
+	at.Cost += stepCost * float64(at.Step)
+	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at.Cost, waits) {
+		f.offer, t.offers = t.runs, append(t.offers, offer{f, at, waits})
+	}
+}
+
+// NoteResult notes that the call before a point has had a result, which a text tells from all others.
+func (t *Table) NoteResult(text string, at Point) {
+	if t.Code {
+		t.reach(t.other(Result, text), at, false)
+	}
+}
+
+// NoteOrder notes an interleaving of a run that is over. The topic is the kind of interleaving.
+func (t *Table) NoteOrder(topic, value string, at Point) {
+	if t.named[topic] == nil {
+		t.named[topic] = &Topic{Name: topic, Weight: 1}
+		t.topics = append(t.topics, t.named[topic])
+	}
+	f := t.other(Code, topic+" "+value)
+	if f.Topic == nil {
+		f.Topic = t.named[topic]
+		f.Topic.states++
+	}
+	t.reach(f, at, false)
+}
+
+func (t *Table) other(k Kind, text string) *Feature {
+	if t.others[text] == nil {
+		t.others[text] = t.add(&Feature{Kind: k})
+	}
+	return t.others[text]
+}
+
+// NoteEdges notes the edges of a run that is over. They cannot be credited to a step, so a new one is a
+// feature only if the run has found nothing else.
+func (t *Table) NoteEdges(counts []byte, at Point) {
+	if len(t.edges) < len(counts) {
+		t.edges = append(t.edges, make([]bool, len(counts)-len(t.edges))...)
+	}
+	for i, n := range counts {
+		if n == 0 || t.edges[i] {
+			continue
+		}
+		t.edges[i] = true
+		if t.Code && t.found == [numKinds]int{} {
+			t.edgeLeads = append(t.edgeLeads, t.add(&Feature{Kind: Code, id: i}))
+		}
+	}
+	for _, f := range t.edgeLeads {
+		if f.id < len(counts) && counts[f.id] != 0 {
+			t.reach(f, at, false)
+		}
+	}
+}
+
+// An Ending says how a run has ended.
+type Ending struct {
+	*Run
+	Usable int  // so many of its steps may be in an entry
+	Failed bool // so its entries may be bound to fail
+}
+
+// End ends a run, and gives features the entries that it offers. It returns the features whose
+// entries belong in the corpus on disk, and reports whether the run has found a new feature.
+func (t *Table) End(e Ending) (store []*Feature, found bool) {
+	var run *Run
+	var furthest *Feature // of the new features that are no states
+	for _, o := range t.offers {
+		f := o.Feature
+		fresh := f.Entry == nil
+		if o.Step > e.Usable || f.Kind == Plain || e.Failed && !fresh {
+			continue
+		}
+		if run == nil {
+			run = e.Run.first(t.longestOffer())
+		}
+		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, cost: o.Cost}
+		if e.Failed {
+			f.Entry.tries = patience
+			f.effort += failedEffort
+		}
+		if f.Kind == Written || f.Kind == Unwritten && !f.isSite() {
+			store = t.store(store, f)
+		} else if fresh && (furthest == nil || o.Step > furthest.Entry.Length) {
+			furthest = f
+		}
+	}
+	if furthest != nil {
+		store = t.store(store, furthest)
+	}
+	return store, t.found != [numKinds]int{}
+}
+
+// failedEffort is charged to a feature for a run that fails after it, which is likely to happen again.
+const failedEffort = 4
+
+func (t *Table) longestOffer() (steps int) {
+	for _, o := range t.offers {
+		if o.Step > steps {
+			steps = o.Step
+		}
+	}
+	return steps
+}
+
+// first returns a copy of a run with n steps and the one after those. It lets go of the later ones.
+func (r *Run) first(n int) *Run {
+	s := *r.Scenario
+	if n < len(s.Steps) {
+		s.Steps = s.Steps[:n+1]
+	}
+	s.Steps = append([]scenario.Step(nil), s.Steps...)
+	return &Run{Scenario: &s, Times: r.Times, Roles: r.Roles}
+}
+
+// maxStored bounds the scenarios that a search adds to the corpus on disk, for each kind.
+const maxStored = 1024
+
+// store appends a feature to a list if the corpus has no scenario for it, or one that costs twice as much.
+func (t *Table) store(list []*Feature, f *Feature) []*Feature {
+	if f.stored != 0 && f.stored < 2*f.Entry.cost || t.stored[f.Kind] == maxStored {
+		return list
+	}
+	f.stored = f.Entry.cost + 1
+	t.stored[f.Kind]++
+	return append(list, f)
+}
+
+// Pick returns the feature whose turn it is, among those that have an entry and suit. It returns nil if
+// there is none.
+func (t *Table) Pick(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature) {
+	sum := 0.0
+	for kind, all := range t.kinds {
+		var best *Feature
+		least := 0.0
+		for _, f := range all {
+			if f.Entry == nil || !suits(f) {
+				continue
+			}
+			if load := f.load(); best == nil || load <= least {
+				best, least = f, load
+			}
+		}
+		if best == nil {
+			continue
+		}
+		sum += shares[kind]
+		if r.Float64()*sum < shares[kind] {
+			picked = best
+		}
+	}
+	return picked
+}
+
+// Any returns a random feature of a kind, or nil if that has no entry.
+func (t *Table) Any(r *mutate.RNG, k Kind) *Feature {
+	if all := t.kinds[k]; len(all) > 0 {
+		if f := all[r.Intn(len(all))]; f.Entry != nil {
+			return f
+		}
+	}
+	return nil
+}
+
+// A Try is what has come of a run from the entry of a feature.
+type Try struct {
+	Effort float64 // its cost, in usual runs
+	Missed bool    // the trigger at the end of the entry has not come
+	Failed bool
+}
+
+// Charge books a run from an entry of a feature.
+func (t *Table) Charge(f *Feature, e *Entry, try Try) {
+	if try.Failed {
+		try.Effort += failedEffort
+	}
+	f.effort += try.Effort
+	e.tries += try.Effort
+	e.Waits, e.Unplayed = e.Waits && !try.Missed, false
+	if f.Topic != nil {
+		f.Topic.effort += try.Effort
+	}
+	if f.once {
+		t.remove(f)
+	}
+}
+
+// Adopt takes a scenario from the corpus on disk, without playing it. If its last step waits for a
+// state that has no entry, it becomes that entry. If it waits for no state, it is played once, and the
+// features that it reaches then get their entries as usual.
+func (t *Table) Adopt(s *scenario.Scenario) {
+	if t.Blind || len(s.Steps) == 0 || len(s.Steps) >= MaxSteps {
+		return
+	}
+	const unknownCost = 1e9 // any run that reaches the state is cheaper
+	e := &Entry{Run: &Run{Scenario: s}, Length: len(s.Steps), Unplayed: true, cost: unknownCost}
+	last := &s.Steps[len(s.Steps)-1]
+	topic := t.topicOf(last.When)
+	if topic == nil || last.Verb != scenario.Wait {
+		if t.Code {
+			t.add(&Feature{Kind: Stored, Entry: e, once: true})
+		}
+		return
+	}
+	e.Length, e.Waits = len(s.Steps)-1, true
+	if topic.Ranked {
+		t.adoptRecord(topic, last.When, e)
+	} else if f := t.state(topic, last.When.Value, IsOnClients(last.When)); f != nil && f.Entry == nil {
+		f.Entry, f.stored = e, 1
+	}
+}

@@ -1,0 +1,213 @@
+package feature
+
+import (
+	"math"
+	"sort"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file chooses the features that may claim the open step of a run. Those with the fewest injections
+// are wanted, so a state that comes a thousand times a second gets few more than one that comes once.
+
+const (
+	// A feature that is wanted in vain is charged one injection for asksPerInjection times. Otherwise
+	// states that come only while a cluster starts would be wanted for ever, and keep the others out.
+	asksPerInjection = 8
+
+	// A state is rare if at most one run in rareOneIn reaches it.
+	rareOneIn = 8
+
+	// maxUnwritten bounds the unwritten states that are compared for one step. They are drawn at random.
+	maxUnwritten = 128
+)
+
+// watchLoad orders the features that a step may want. The one with the least goes first.
+func (f *Feature) watchLoad() float64 {
+	return (float64(f.Injections) + f.asked/asksPerInjection + 1) / f.weight()
+}
+
+// frequency returns the share of the runs that reach a state.
+func (t *Table) frequency(f *Feature) float64 {
+	if f.Topic.RareCall != "" && f.Injections > 0 { // nothing counts its visits
+		return 1
+	}
+	return f.runs / t.weights
+}
+
+// candidates returns the states that a step may want. In half of all cases those are the written ones.
+func (t *Table) candidates(r *mutate.RNG) []*Feature {
+	var all []*Feature
+	for _, f := range t.kinds[Written] {
+		if !f.IsRecord() {
+			all = append(all, f)
+		}
+	}
+	for _, topic := range t.topics {
+		if topic.Ranked && topic.anyRecord.runs > 0 {
+			all = append(all, topic.anyRecord)
+		}
+	}
+	if len(all) > 0 && r.Intn(2) == 0 {
+		return all
+	}
+	unwritten := t.kinds[Unwritten]
+	for _, f := range unwritten {
+		if !f.IsRecord() && r.Intn(len(unwritten)) < maxUnwritten {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// Watch adds the states with the fewest injections to some wants. It adds so many that a usual run
+// reaches a random share of all states among them: with fewer a step mostly waits in vain, and with more
+// it gets only the most frequent.
+func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
+	all, expected := t.candidates(r), 0.0
+	loads := make(map[*Feature]float64, len(all))
+	for _, f := range all {
+		expected += t.frequency(f)
+		loads[f] = f.watchLoad()
+		if t.Blind {
+			loads[f] = r.Float64()
+		}
+	}
+	sort.SliceStable(all, func(i, j int) bool { return loads[all[i]] < loads[all[j]] })
+	quota := math.Max(1, expected/float64(int(2)<<uint(r.Intn(3))))
+	for i := 0; i < len(all) && quota > 0; i++ {
+		quota -= t.frequency(all[i])
+		all[i].asked += t.frequency(all[i])
+		all[i].want(w)
+	}
+}
+
+// WatchRare adds the rare states that the user has written to some wants, and any new state.
+func (t *Table) WatchRare(w *monitor.Wants) {
+	if t.Blind {
+		return
+	}
+	w.Novel = true
+	for _, f := range t.kinds[Written] {
+		if !f.IsRecord() && f.runs*rareOneIn <= t.weights {
+			f.want(w)
+		}
+	}
+}
+
+// WatchRareCalls adds the rare system calls to some wants.
+func (t *Table) WatchRareCalls(w *monitor.Wants) {
+	for _, topic := range t.topics {
+		if topic.RareCall != "" {
+			topic.values[valueOn{}].want(w)
+		}
+	}
+}
+
+func (f *Feature) want(w *monitor.Wants) {
+	switch {
+	case f.isSite():
+		w.Sites = append(w.Sites, int32(f.id))
+	case f.Topic.RareCall != "":
+		w.Calls |= 1 << uint(f.id)
+	default:
+		w.States = append(w.States, f.id)
+	}
+}
+
+// WatchGaps adds the gaps with few delays to some wants, also those that no run has visited yet.
+func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
+	most := 0
+	if all := t.kinds[Gap]; len(all) > 0 {
+		most = int(math.Min(float64(all[r.Intn(len(all))].Injections), float64(all[r.Intn(len(all))].Injections)))
+	}
+	for _, site := range t.gaps {
+		if f := t.bySite[site]; f == nil || f.Injections <= most {
+			w.Sites = append(w.Sites, site)
+		}
+	}
+}
+
+// WatchSites adds a few sites to some wants. They are of one pool, since statements would come before all
+// others, or else from a list that is not empty. Those that are delayed and reached least are preferred.
+func (t *Table) WatchSites(r *mutate.RNG, from []*Feature, w *monitor.Wants) {
+	const drawn, compared = 12, 6
+	if len(from) == 0 {
+		from = t.drawPool(r)
+	}
+	load := func(f *Feature) float64 { return f.watchLoad() * math.Log2(8+f.runs) }
+	for n := 0; n < drawn && n*compared < len(from); n++ {
+		best := from[r.Intn(len(from))]
+		for i := 1; i < compared; i++ {
+			if other := from[r.Intn(len(from))]; load(other) < load(best) {
+				best = other
+			}
+		}
+		best.asked++
+		best.want(w)
+	}
+}
+
+func (t *Table) drawPool(r *mutate.RNG) (drawn []*Feature) {
+	sum := 0
+	for p, share := range poolShares {
+		if len(t.pools[p]) == 0 {
+			continue
+		}
+		sum += share
+		if r.Intn(sum) < share {
+			drawn = t.pools[p]
+		}
+	}
+	return drawn
+}
+
+// WatchTrigger adds the state of a trigger to some wants.
+func (t *Table) WatchTrigger(trigger *scenario.Trigger, w *monitor.Wants) {
+	switch topic := t.topicOf(trigger); {
+	case trigger.Kind == scenario.Func:
+		if site, ok := t.siteOf(trigger); ok {
+			w.Sites = append(w.Sites, int32(site))
+		}
+	case topic == nil:
+	case topic.RareCall != "":
+		topic.values[valueOn{}].want(w)
+	default:
+		w.Name, w.Value, w.Clients = topic.Name, trigger.Value, IsOnClients(trigger)
+	}
+}
+
+// Unwatch removes the state of a trigger from some wants. That of the step before must not claim the next
+// one, because other machines may still be reporting it.
+func (t *Table) Unwatch(trigger *scenario.Trigger, w *monitor.Wants) {
+	topic := t.topicOf(trigger)
+	switch {
+	case trigger.Kind == scenario.Func:
+		site, _ := t.siteOf(trigger)
+		var others []int32
+		for _, s := range w.Sites {
+			if int(s) != site {
+				others = append(others, s)
+			}
+		}
+		w.Sites = others
+		return
+	case topic == nil:
+		return
+	case topic.RareCall != "":
+		w.Calls &^= 1 << uint(topic.values[valueOn{}].id)
+		return
+	case w.Name == topic.Name && w.Value == trigger.Value:
+		w.Name = ""
+	}
+	f := topic.values[valueOn{trigger.Value, IsOnClients(trigger)}]
+	var others []int
+	for _, id := range w.States {
+		if t.states[id] != f {
+			others = append(others, id)
+		}
+	}
+	w.States = others
+}

@@ -1,0 +1,245 @@
+package generate
+
+import (
+	"math"
+	"strings"
+	"unicode"
+
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// argumentsFor draws the arguments of a call on an object. They are new, or vary those of a call that has
+// succeeded: of the latest on that object, as an update would, or of an earlier run.
+func (r *run) argumentsFor(o *op, object int) scenario.Choices {
+	var args scenario.Choices
+	model := r.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
+	switch {
+	case model != nil && r.oneIn(3):
+		args = r.derive(o, model.args, object)
+	case len(o.examples) > 0 && !r.Blind && r.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-r.chance(o))):
+		e := o.examples[r.RNG.Intn(len(o.examples))]
+		args = r.derive(o, o.withObjects(e.args, e.object, object), object)
+	default:
+		return r.newArguments(o, object)
+	}
+	if !r.oneIn(4) {
+		args = r.vary(o, args)
+	}
+	return args
+}
+
+// sharesArguments reports whether a call has an argument of the operation, other than the name of an object.
+func (o *op) sharesArguments(c *call) bool {
+	for _, given := range c.args {
+		if a := o.Arg(given.Name); a != nil && !o.namesObject(a) {
+			return true
+		}
+	}
+	return false
+}
+
+// newArguments draws all required arguments, and some of the optional ones that the scene uses.
+func (r *run) newArguments(o *op, object int) (args scenario.Choices) {
+	for i := range o.Args {
+		if a := &o.Args[i]; !a.Optional {
+			args = append(args, scenario.Choice{Name: a.Name, Value: r.value(o, a, object)})
+		}
+	}
+	for _, a := range r.optionsOf(o) {
+		if r.oneIn(2) {
+			args = append(args, scenario.Choice{Name: a.Name, Value: r.value(o, a, object)})
+		}
+	}
+	return args
+}
+
+// derive returns arguments that have the values of some others, as far as the operation takes those.
+func (r *run) derive(o *op, from scenario.Choices, object int) (args scenario.Choices) {
+	for i := range o.Args {
+		a := &o.Args[i]
+		value, ok := from.Lookup(a.Name)
+		if !ok || !a.Draws(value) || a == o.objectArg {
+			if a.Optional {
+				continue
+			}
+			value = r.value(o, a, object)
+		}
+		args = append(args, scenario.Choice{Name: a.Name, Value: value})
+	}
+	return args
+}
+
+// vary changes, adds or removes one argument. It keeps the object.
+func (r *run) vary(o *op, args scenario.Choices) scenario.Choices {
+	var chosen *operation.Arg
+	l := lottery{run: r}
+	for i := range o.Args {
+		a := &o.Args[i]
+		if _, given := args.Lookup(a.Name); given && a != o.objectArg && l.wins(1) {
+			chosen = a
+		}
+	}
+	if chosen == nil || r.oneIn(2) {
+		if option := r.drawOption(o, func(a *operation.Arg) bool { _, given := args.Lookup(a.Name); return !given }); option != nil {
+			chosen = option
+		}
+	}
+	if chosen == nil {
+		return args
+	}
+	old, given := args.Lookup(chosen.Name)
+	args = args.Without(chosen.Name)
+	if given && chosen.Optional && r.oneIn(3) {
+		return args
+	}
+	value := old
+	for n := 0; n < maxRedraws && value == old; n++ {
+		value = r.value(o, chosen, r.RNG.Intn(r.objects))
+	}
+	return append(args, scenario.Choice{Name: chosen.Name, Value: value})
+}
+
+// optionsOf returns the optional arguments that the scene gives to an operation. Many of them in one call
+// are seldom valid.
+func (r *run) optionsOf(o *op) []*operation.Arg {
+	if r.swarm == nil {
+		return nil
+	}
+	options, ok := r.swarm.options[o]
+	for n := r.oneOf(0, 1, 2, 2, 3, 4, 6); n > 0 && !ok; n-- {
+		a := r.drawOption(o, func(a *operation.Arg) bool {
+			for _, drawn := range options {
+				if drawn == a {
+					return false
+				}
+			}
+			return true
+		})
+		if a != nil {
+			options = append(options, a)
+		}
+	}
+	r.swarm.options[o] = options
+	return options
+}
+
+// drawOption draws one of the optional arguments that suit, by the weights of its values. It may return nil,
+// above all if those are few and mostly fail.
+func (r *run) drawOption(o *op, suits func(*operation.Arg) bool) (drawn *operation.Arg) {
+	const hintWeight = 16
+	var hints []string
+	if len(o.Makes) > 0 {
+		hints = r.hints()
+	}
+	l := lottery{run: r, sum: 1} // for none
+	for i := range o.Args {
+		a := &o.Args[i]
+		if !a.Optional || !suits(a) {
+			continue
+		}
+		weight := 0.0
+		for v := range a.Values {
+			weight += r.valueWeight(o, i, v) / float64(len(a.Values))
+		}
+		if hasWord(a.Name, hints) {
+			weight = hintWeight
+		}
+		if l.wins(weight) {
+			drawn = a
+		}
+	}
+	return drawn
+}
+
+// hints returns the words in the names and errors of the swarm's operations that have never succeeded. Such
+// an operation may need an option of its object that has one of them: PublishAtomic needs AllowAtomic.
+func (r *run) hints() (all []string) {
+	if r.swarm == nil || r.Blind {
+		return nil
+	}
+	for _, o := range r.swarm.ops {
+		if o.succeeded == 0 && o.calls > 0 {
+			all = append(all, wordsOf(o.Name+" "+o.lastError)...)
+		}
+	}
+	return all
+}
+
+// wordsOf returns the longer words of a text or an identifier, in lower case.
+func wordsOf(text string) (words []string) {
+	const shortest = 4
+	start := 0
+	for i, c := range text + " " {
+		if unicode.IsLower(c) {
+			continue
+		}
+		if i-start >= shortest {
+			words = append(words, strings.ToLower(text[start:i]))
+		}
+		if start = i; !unicode.IsLetter(c) {
+			start += len(string(c))
+		}
+	}
+	return words
+}
+
+func hasWord(name string, words []string) bool {
+	if len(words) == 0 {
+		return false
+	}
+	for _, own := range wordsOf(name[strings.LastIndexByte(name, '.')+1:]) {
+		for _, word := range words {
+			if own == word {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// value draws a value for an argument. One that names an object mostly names the given one.
+func (r *run) value(o *op, a *operation.Arg, object int) string {
+	if o.namesObject(a) && object < len(a.Values) && (a == o.objectArg || r.oneIn(2)) {
+		if name := r.calls.renamed[object]; name != "" && a.Draws(name) {
+			return name
+		}
+		return a.Values[object]
+	}
+	arg, drawn := o.indexOf(a), ""
+	l := lottery{run: r}
+	for v, value := range a.Values {
+		if l.wins(r.valueWeight(o, arg, v)) {
+			drawn = value
+		}
+	}
+	for v, value := range a.Rare {
+		if l.wins(r.rareWeight(o, arg, len(a.Values)+v) / float64(len(a.Rare))) {
+			drawn = value
+		}
+	}
+	return drawn
+}
+
+// valueWeight returns the claim of a value to be drawn, by the indexes of its argument and of itself. It is
+// highest while the value is a hole, and then follows the share of its calls that succeed.
+func (r *run) valueWeight(o *op, arg, value int) float64 {
+	const leastWeight = 0.15
+	if r.Blind {
+		return 1
+	}
+	bin := o.arguments.Bin(o.columns[arg][value])
+	if need := bin.Need(); need > 0 {
+		return holeWeight * need
+	}
+	return math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/r.chance(o)))
+}
+
+// rareWeight is valueWeight for all of an argument's rare values together.
+func (r *run) rareWeight(o *op, arg, value int) float64 {
+	const closedWeight = 0.05
+	if r.Blind {
+		return closedWeight
+	}
+	return closedWeight + o.arguments.Bin(o.columns[arg][value]).Need()/2
+}

@@ -1,0 +1,384 @@
+package generate
+
+import (
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A call is a step that calls an operation.
+type call struct {
+	*op
+	args    scenario.Choices
+	object  int // see op.objectOf
+	machine int
+	step    int
+
+	operation.Status
+	late     bool               // it had not returned by the next step
+	prepared bool               // the calls of its recipe have come before it
+	during   []*feature.Feature // at which it was made, or where goroutines were delayed meanwhile
+	topics   []*feature.Topic   // the written ones that its request has visited
+}
+
+// A callLog is the calls of a run.
+type callLog struct {
+	all      []*call
+	byStep   [scenario.MaxSteps]*call
+	returned int    // all calls before this index have
+	focus    int    // the object that the scene works on
+	used     uint64 // the objects that calls have named, a bit for each
+
+	renamed [maxObjects + 1]string // the rare name that an object has in this run, or ""
+}
+
+func (l *callLog) last() *call {
+	if len(l.all) == 0 {
+		return nil
+	}
+	return l.all[len(l.all)-1]
+}
+
+// roles returns that of each step of a run that is over.
+func (r *run) roles() []feature.Role {
+	roles, annotated := make([]feature.Role, len(r.s.Steps)), r.annotated()
+	for i, c := range r.calls.all {
+		switch {
+		case i == len(r.calls.all)-1 || len(c.topics) > 0 && c.Status != operation.Failed:
+		case c.Status == operation.Failed || !r.changes(c.method) && len(c.Makes) == 0:
+			roles[c.step] = feature.Idle
+		case annotated != nil && !annotated[c.op] && !c.isGlobal():
+			roles[c.step] = feature.Unrelated
+		}
+	}
+	return roles
+}
+
+// history calls a function with the calls on an object, from the latest back to the one that has removed
+// the object, until the function returns false.
+func history(calls []*call, object int, visit func(*call) bool) {
+	for i := len(calls) - 1; i >= 0; i-- {
+		c := calls[i]
+		if c.object == object && (c.Status == operation.Succeeded && c.removes() || !visit(c)) {
+			return
+		}
+	}
+}
+
+// latestOn returns the latest call on an object that has some property, or nil.
+func (l *callLog) latestOn(object int, has func(*call) bool) (found *call) {
+	history(l.all, object, func(c *call) bool {
+		if has(c) {
+			found = c
+		}
+		return found == nil
+	})
+	return found
+}
+
+// made reports whether a call on an object has made a resource, or is about to. The resource "" is any.
+func (l *callLog) made(object int, resource string) bool {
+	return l.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.makes(resource) }) != nil
+}
+
+// noteCall adds the call of a step to the log, if it has one.
+func (r *run) noteCall(step int) {
+	s := &r.s.Steps[step]
+	o := r.variant.named[s.Name]
+	if s.Verb != scenario.Do || o == nil {
+		return
+	}
+	c := &call{op: o, args: s.Args, object: o.objectOf(s.Args, r.calls.focus), machine: r.at.It, step: step}
+	for object, name := range r.calls.renamed {
+		if c.object == maxObjects && name != "" && name == o.objectName(s.Args) {
+			c.object = object
+		}
+	}
+	if len(s.Target.Names) > 0 {
+		c.machine = r.indexOf(s.Target.Names[0])
+	}
+	if step < r.prefix {
+		r.calls.focus = c.object
+	}
+	r.calls.all, r.calls.byStep[step] = append(r.calls.all, c), c
+	r.calls.used |= 1 << uint(c.object)
+	r.faults.latest = 1 + c.machine
+}
+
+func (r *run) indexOf(machine string) int {
+	for i, name := range r.Machines {
+		if name == machine {
+			return i
+		}
+	}
+	return -1
+}
+
+// noteResults takes the results of the calls that have returned before a point.
+func (r *run) noteResults(at feature.Point) {
+	l := &r.calls
+	for _, c := range l.all[l.returned:] {
+		if c.Status != operation.Running {
+			continue
+		}
+		result := r.at.Result(c.step)
+		c.Status, c.late = result.Status, c.late || result.Status == operation.Running
+		switch {
+		case c.Status == operation.Succeeded:
+			if r.faults.undisturbedSince(r.at.Times[c.step]) || c.usualTime > result.Took {
+				c.noteLatency(result.Took)
+			}
+			r.Table.NoteResult(c.Name, at)
+		case c.Status == operation.Failed:
+			if class, ok := c.noteError(result.Error()); ok && !c.late {
+				r.Table.NoteResult(c.Name+": "+class, at)
+			}
+		}
+	}
+	for l.returned < len(l.all) && l.all[l.returned].Status != operation.Running {
+		l.returned++
+	}
+}
+
+// creditTopic notes that the request of a step has visited a written topic.
+func (r *run) creditTopic(request int, t *feature.Topic) {
+	c := r.calls.byStep[request-1]
+	if c == nil {
+		return
+	}
+	for _, known := range c.topics {
+		if known == t {
+			return
+		}
+	}
+	c.topics = append(c.topics, t)
+}
+
+// creditSite notes that the request of a step has been the first to visit a site.
+func (r *run) creditSite(request int, site *feature.Feature) {
+	if c := r.calls.byStep[request-1]; c != nil {
+		c.sites = append(c.sites, site)
+	}
+}
+
+// callNext makes the next call of the swarm, after the calls that it needs.
+func (r *run) callNext() {
+	o := r.swarm.next()
+	object := r.objectFor(o)
+	prepared := r.prepare(o, object, 0)
+	if c := r.call(o, r.argumentsFor(o, object)); c != nil {
+		c.prepared = prepared
+	}
+}
+
+// objectFor returns the object of the next call of an operation. That is mostly the one of the scene. An
+// earlier scene may have left evidence on another one, so that is not removed.
+func (r *run) objectFor(o *op) int {
+	focus := r.calls.focus
+	if r.objects < 2 || o.objectArg == nil || o.removes() {
+		return focus
+	}
+	other := (focus + 1 + r.RNG.Intn(r.objects-1)) % r.objects
+	if o.isRoot() && r.calls.made(focus, o.Makes[0]) && !r.calls.made(other, o.Makes[0]) && !r.oneIn(3) || r.oneIn(8) {
+		return other
+	}
+	return focus
+}
+
+// maxDepth bounds a series of resources of which each needs the next.
+const maxDepth = 3
+
+// prepare makes the calls that an operation needs on an object, as far as the run has not made them. It
+// reports whether those were all that the operation's recipe has.
+func (r *run) prepare(o *op, object, depth int) (complete bool) {
+	failed := r.calls.latestOn(object, func(c *call) bool { return c.method == o.method })
+	if failed != nil && failed.Status != operation.Failed {
+		failed = nil
+	}
+	complete = !r.Blind
+	for i := 0; i < len(o.recipe.calls) && !r.Blind; i++ {
+		p := &o.recipe.calls[i]
+		needed, at := r.variant.named[p.name], o.recipe.objectFor(p, object)
+		if needed == nil || r.hasCalled(needed, at, failed) {
+			continue
+		}
+		// A call that is left out may turn out to be needless, and the recipe is then shorter.
+		if (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
+			complete = false
+			continue
+		}
+		args := r.derive(needed, needed.withObjects(p.args, o.recipe.object, object), at)
+		if r.RNG.Float64() < o.freedom() {
+			args, complete = r.argumentsFor(needed, at), false
+		}
+		r.call(needed, args)
+	}
+	if o.Needs != "" && !r.calls.made(object, o.Needs) && depth < maxDepth {
+		r.make(o.Needs, object, depth+1)
+	} else if o.succeeded == 0 && len(o.Makes) == 0 && !r.calls.made(object, "") && depth < maxDepth {
+		r.make("", object, depth+1) // it may find its object by a name, which no field says
+	}
+	return complete
+}
+
+// hasCalled reports whether a call of an operation on an object has not failed. If the call that needs it
+// has failed, only later calls count, unless they make a resource.
+func (r *run) hasCalled(o *op, object int, failed *call) bool {
+	if len(o.Makes) > 0 && r.calls.made(object, o.Makes[0]) {
+		return true
+	}
+	c := r.calls.latestOn(object, func(c *call) bool { return c.method == o.method && c.Status != operation.Failed })
+	return c != nil && (failed == nil || c.step > failed.step)
+}
+
+// make calls an operation that makes a resource. The resource "" is any that needs no other.
+func (r *run) make(resource string, object, depth int) {
+	var maker *op
+	l := lottery{run: r}
+	for _, o := range r.ops {
+		if o.makes(resource) && (o.Needs == "" || resource != "" && o.Needs != resource) && l.wins(o.Weight*r.chance(o)*r.effect(o)) {
+			maker = o
+		}
+	}
+	if maker != nil {
+		r.prepare(maker, object, depth)
+		r.call(maker, r.argumentsFor(maker, object))
+	}
+}
+
+// call makes a call, and plays until the next step. It returns nil if the run cannot go on.
+func (r *run) call(o *op, args scenario.Choices) *call {
+	if !r.going() {
+		return nil
+	}
+	const overlapOneIn, pauseOneIn = 16, 48
+	wait := r.pace.Time(r.RNG)
+	if r.oneIn(pauseOneIn) { // for what servers do later by a timer
+		wait = r.between(200*time.Millisecond, 3*time.Second)
+	} else if !r.oneIn(overlapOneIn) {
+		wait += o.latency() + r.backOff()
+	}
+	step := len(r.s.Steps) - 1
+	r.act(r.callOf(o, args, r.callee(o)), wait)
+	return r.calls.byStep[step]
+}
+
+// rivalCall makes a call at a state, or while goroutines are delayed at some features. It is on the object
+// of the call before, and needs no other call. It returns the wanted feature that has claimed the next step, or nil.
+func (r *run) rivalCall(during []*feature.Feature, o *op, machine int, wait time.Duration, w monitor.Wants) *feature.Feature {
+	object, step := r.calls.focus, len(r.s.Steps)-1
+	if c := r.calls.last(); c != nil {
+		object = c.object
+	}
+	claimant := r.await(r.callOf(o, r.argumentsFor(o, object), machine), wait, w)
+	if c := r.calls.byStep[step]; c != nil {
+		c.during = during
+	}
+	return claimant
+}
+
+// callOf returns the action of a call. It is on another machine if the operation is not for that one.
+func (r *run) callOf(o *op, args scenario.Choices, machine int) scenario.Action {
+	a := scenario.Action{Verb: scenario.Do, Name: o.Name, Args: o.Written(args), Target: r.machine(machine), For: scenario.Open}
+	r.Restrict(&a, machine)
+	return a
+}
+
+// callee returns the machine of a call. That is mostly the one of the latest call that has succeeded, since
+// some operations work only on a leader or where their object is. It is seldom one that is away.
+func (r *run) callee(o *op) int {
+	machine, away := r.RNG.Intn(len(r.Machines)), r.faults.away(r.at.Now)|r.at.Off
+	switch c := r.calls.last(); {
+	case r.oneIn(4):
+	case r.leader.machine >= 0 && (c == nil || c.Status != operation.Succeeded || r.oneIn(4)):
+		machine = r.leader.machine
+	case c != nil && c.Status == operation.Succeeded && c.machine >= 0:
+		machine = c.machine
+	}
+	for n := 0; n < maxRedraws && away>>uint(machine)&1 != 0 && !r.oneIn(16); n++ {
+		machine = r.RNG.Intn(len(r.Machines))
+	}
+	return machine
+}
+
+// While a cluster has faults, each call without an answer doubles the wait for the next.
+const leastBackOff, mostBackOff = 50 * time.Millisecond, 1600 * time.Millisecond
+
+// backOff returns a further wait after a call, if the latest calls have had no answer or have failed
+// although they mostly succeed. The cluster may be electing a leader, and a scene would spend all its
+// calls on that.
+func (r *run) backOff() time.Duration {
+	const tolerated = 1
+	n := 0
+	for i := len(r.calls.all) - 1; i >= 0 && r.calls.all[i].Status != operation.Succeeded && n < 2*maxRedraws; i-- {
+		if c := r.calls.all[i]; c.late || r.chance(c.op) > 0.6 && r.at.Now < r.faults.end+longestOrdinary {
+			n++
+		}
+	}
+	if n <= tolerated {
+		return 0
+	}
+	if wait := leastBackOff << uint(n-tolerated-1); wait < mostBackOff {
+		return wait
+	}
+	return mostBackOff
+}
+
+// timePerCall returns about how long a call of the swarm takes, with the pause after it.
+func (r *run) timePerCall() time.Duration {
+	ops := r.ops
+	if r.swarm != nil {
+		ops = r.swarm.ops
+	}
+	sum := time.Duration(0)
+	for _, o := range ops {
+		sum += o.latency()
+	}
+	return sum/time.Duration(len(ops)+int(oneIf(len(ops) == 0))) + time.Duration(r.pace.Max)/3
+}
+
+// insertedCall returns a new call among planned steps.
+func (r *run) insertedCall() scenario.Action {
+	o, object := r.swarm.next(), r.calls.focus
+	if c := r.calls.last(); c != nil {
+		object = c.object
+	}
+	if r.objects > 1 && (r.oneIn(6) || o.isRoot() && r.calls.made(object, o.Makes[0])) {
+		object = (object + 1 + r.RNG.Intn(r.objects-1)) % r.objects
+	}
+	return r.callOf(o, r.argumentsFor(o, object), r.callee(o))
+}
+
+// variedCall returns a call with another argument, or on another machine.
+func (r *run) variedCall(a scenario.Action) scenario.Action {
+	switch o := r.variant.named[a.Name]; {
+	case o == nil:
+	case len(o.Args) < 2 && o.objectArg != nil || len(o.Args) == 0 || r.oneIn(6):
+		a = r.callOf(o, a.Args, r.RNG.Intn(len(r.Machines)))
+	default:
+		a.Args = o.Written(r.vary(o, a.Args))
+	}
+	return a
+}
+
+// movedCall returns a call whose object has changed places with the next one.
+func (r *run) movedCall(a scenario.Action) scenario.Action {
+	if o := r.variant.named[a.Name]; o != nil {
+		object := o.objectOf(a.Args, 0)
+		a.Args = o.withObjects(a.Args, object, (object+1)%r.objects)
+	}
+	return a
+}
+
+func withoutDigits(text string) string {
+	return strings.Map(func(r rune) rune {
+		if '0' <= r && r <= '9' {
+			return -1
+		}
+		return r
+	}, text)
+}

@@ -1,0 +1,372 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A way is a move with the shape of its target. "It" is the machine of a trigger, or else a random one.
+type way struct {
+	verb    scenario.Verb
+	move    *fault.Move
+	target  scenario.TargetKind // It, Peer, Peers or All
+	far     farEnd
+	inbound bool // the link from the far end fails, and not the one to it
+	soon    bool // a crash comes some milliseconds after its trigger, when what follows that is half done
+	weight  float64
+	column  int // in the cross of states
+}
+
+// A farEnd is the other end of the links that a fault acts on.
+type farEnd int
+
+const (
+	nowhere farEnd = iota
+	toPeers
+	toOnePeer
+	toClients
+	toAll    // its peers and the clients
+	toOthers // the near end has a second server, and the far end has the rest
+)
+
+// The weights of targets and of far ends. The machine at a state is the likeliest to be in the middle of something.
+var (
+	targetWeights = map[scenario.TargetKind]float64{scenario.It: 4, scenario.Peer: 2, scenario.Peers: 0.4, scenario.All: 0.4}
+	farWeights    = [...]float64{nowhere: 1, toPeers: 1, toOnePeer: 0.25, toClients: 0.25, toAll: 0.25, toOthers: 0.5}
+
+	targetNames = map[scenario.TargetKind]string{scenario.It: "it", scenario.Peer: "a peer", scenario.Peers: "its peers", scenario.All: "all"}
+	farNames    = [...]string{toPeers: "the other servers", toOnePeer: "one server", toClients: "the clients", toAll: "all others", toOthers: "the majority"}
+)
+
+// waysOf returns the ways of all moves that a search may make in a cluster. The first one waits.
+func waysOf(c *schedule.Spec, columns *feature.Columns) (all []way) {
+	for v := range fault.Moves {
+		m := &fault.Moves[v]
+		if !c.Allows(m) || m.Search.Skip != "" {
+			continue
+		}
+		for _, target := range targetsOf(m, len(c.Machines)) {
+			for _, w := range linksOf(c, m) {
+				w.verb, w.move, w.target = scenario.Verb(v), m, target
+				w.weight = m.Search.Weight * targetWeights[target] * farWeights[w.far]
+				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same calls all the time
+					w.weight *= backgroundWeight
+				}
+				w.column = columns.Of(w.String())
+				all = append(all, w)
+				if abrupt(m) && target == scenario.It {
+					w.soon, w.weight = true, soonWeight*w.weight
+					w.column = columns.Of(w.String())
+					all = append(all, w)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// soonWeight is that of a crash soon after a trigger, where one at the trigger has 1.
+const soonWeight = 0.7
+
+// abrupt reports whether a move ends a process at an exact instant.
+func abrupt(m *fault.Move) bool { return m.Has(fault.Crashes) && !m.Has(fault.Graceful) }
+
+func targetsOf(m *fault.Move, machines int) []scenario.TargetKind {
+	all := []scenario.TargetKind{scenario.It}
+	if m.Bare || m.Has(fault.OnGoroutine) || machines == 1 {
+		return all
+	}
+	all = append(all, scenario.Peer)
+	if machines > 2 && m.Link == "" && m.Name != fault.Version && m.Name != fault.Operation {
+		all = append(all, scenario.Peers)
+	}
+	if abrupt(m) {
+		all = append(all, scenario.All)
+	}
+	return all
+}
+
+// linksOf returns a way for each far end and direction that suits a move.
+func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
+	if m.Link == "" {
+		return []way{{}}
+	}
+	machines, clients := len(c.Machines), c.Clients || len(c.Operations) > 0
+	add := func(far farEnd, inbound, suits bool) {
+		if suits {
+			all = append(all, way{far: far, inbound: inbound})
+		}
+	}
+	degrades := m.Search.Clients
+	add(toPeers, false, machines > 1)
+	add(toPeers, true, machines > 1 && m.Search.Inbound)
+	add(toOnePeer, false, machines > 2 && !degrades)
+	add(toOthers, false, machines > 4 && m.Has(fault.Symmetric))
+	add(toAll, false, machines > 1 && clients && m.Has(fault.Symmetric))
+	add(toClients, false, (clients || machines == 1) && (!degrades || c.DegradesClientLinks()))
+	add(toClients, true, (clients || machines == 1) && (m.Search.Inbound || degrades && c.DegradesClientLinks()))
+	return all
+}
+
+// String returns the name of the way's column.
+func (w *way) String() string {
+	near, far := targetNames[w.target], farNames[w.far]
+	switch {
+	case w.move.Bare:
+		return w.move.Verb
+	case w.verb == scenario.Do:
+		return "call " + near
+	case w.soon:
+		return w.move.Verb + " it soon after"
+	case w.far == nowhere:
+		return w.move.Verb + " " + near
+	case w.inbound:
+		near, far = far, near
+	}
+	return w.move.Verb + " " + near + " " + w.move.Link + " " + far
+}
+
+// longestOrdinary is how long a fault lasts at most, unless it is an outage.
+const longestOrdinary = longestFault << (tempos - 1)
+
+// faultLength draws how long a fault lasts. Short faults allow more of them for the cost, and long ones let
+// machines fall behind.
+func (r *run) faultLength() time.Duration {
+	return r.between(25*time.Millisecond, longestFault<<r.tempo)
+}
+
+// action returns the action of a way, with random amounts. It is the index of a machine, and the way's peer
+// is so many machines after the next.
+func (r *run) action(w *way, it, peer int) scenario.Action {
+	a := scenario.Action{Verb: w.verb, For: scenario.Open}
+	if w.move.Bare {
+		return a
+	}
+	n := len(r.Machines)
+	near := uint64(1) << uint(it)
+	switch w.target {
+	case scenario.Peer:
+		it = (it + 1 + peer%(n-1)) % n
+		near = 1 << uint(it)
+	case scenario.Peers:
+		near = r.Servers() &^ near
+	case scenario.All:
+		near = r.Servers()
+	}
+	var far uint64
+	switch other := func() uint64 { return 1 << uint((it+1+r.RNG.Intn(n-1))%n) }; w.far {
+	case toPeers:
+		far = r.Servers() &^ near
+	case toOnePeer:
+		far = other()
+	case toClients:
+		far = schedule.ClientsBit
+	case toAll:
+		far = r.Servers()&^near | schedule.ClientsBit
+	case toOthers:
+		near |= other()
+		far = r.Servers() &^ near
+	}
+	if w.inbound {
+		near, far = far, near
+	}
+	if a.Target = r.Target(near); far != 0 {
+		a.Other = r.Target(far)
+	}
+	r.drawAmounts(&a, it)
+	return a
+}
+
+func (r *run) drawAmounts(a *scenario.Action, machine int) {
+	m := &fault.Moves[a.Verb]
+	if amount := m.Search.Amount.Draw(r.RNG, m.Unit); m.Unit == fault.Share {
+		a.Loss = int(amount)
+	} else {
+		a.By = time.Duration(amount)
+	}
+	if m.Lasts != "" {
+		a.For = r.faultLength()
+	}
+	if m.Name != fault.Version {
+		return
+	}
+	if v, ok := r.NextVersion(machine, r.at.Versions[machine], r.oneIn(2)); ok {
+		a.Name = r.Versions[machine][v]
+	}
+}
+
+// permits reports whether the last step may have an action, and fits it to the cluster's limits.
+func (r *run) permits(a *scenario.Action) bool {
+	if a.Verb != scenario.Delay {
+		relative := a.Target.Kind != scenario.Named && !fault.Moves[a.Verb].Bare || a.Other.Kind == scenario.It
+		return !(relative && (r.at.It < 0 || r.at.Clients)) && r.Permit(a, r.at.It, r.at.State)
+	}
+	switch {
+	case !r.at.Triggered || !r.at.Waits || r.at.Clients && !defaults.Preemptions.On():
+		return false
+	case a.By <= preemption:
+		return r.last().When.Kind == scenario.Func || r.mayPause()
+	}
+	return r.mayPause()
+}
+
+// preemption is the longest delay that every correct system survives. A longer one is a pause, which a
+// harness may rule out.
+const preemption = time.Millisecond
+
+// mayPause reports whether the harness allows pauses on the machine of the trigger.
+func (r *run) mayPause() bool {
+	if r.at.Clients {
+		return r.Spec.Faults&fault.Pause != 0
+	}
+	a := scenario.Action{Verb: scenario.Pause, Target: r.machine(r.at.It)}
+	return r.Allows(&fault.Moves[a.Verb]) && r.Restrict(&a, r.at.It)
+}
+
+// maxRedraws bounds the draws of a fault that the cluster's limits allow.
+const maxRedraws = 8
+
+// timedFault draws a fault for a step without a trigger, around a machine. A function returns a factor for
+// the weight of each way. The step only waits if no fault is allowed.
+func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
+	for n := 0; n < maxRedraws; n++ {
+		var drawn *way
+		l := lottery{run: r}
+		for i := range r.ways {
+			w := &r.ways[i]
+			if w.verb != scenario.Wait && w.verb != scenario.Do && w.verb != scenario.Delay && !w.soon && l.wins(w.weight*factor(w)) {
+				drawn = w
+			}
+		}
+		if drawn == nil {
+			break
+		}
+		if a := r.action(drawn, it, r.RNG.Intn(len(r.Machines))); r.Permit(&a, it, r.at.State) {
+			return a
+		}
+	}
+	return nothing
+}
+
+// randomFault draws any fault that the run does not omit. Half of them are around the machine of the
+// latest step that has one.
+func (r *run) randomFault() scenario.Action {
+	it := r.faults.latest - 1
+	if it < 0 || r.oneIn(2) {
+		it = r.RNG.Intn(len(r.Machines))
+	}
+	return r.timedFault(it, func(w *way) float64 {
+		if r.omitted>>uint(w.verb)&1 != 0 {
+			return 0.01 // in case it omits all that the cluster has
+		}
+		return 1
+	})
+}
+
+// injectFault is act for a fault. Some crashes last until the other faults are over. TCP delivers after a
+// partition what was sent during it, so some partitions also reset their connections.
+func (r *run) injectFault(a scenario.Action, wait time.Duration) {
+	const stayDownOneIn = 32
+	if !r.going() {
+		return
+	}
+	step := r.last()
+	step.Action = a
+	mayStay := r.plan.Prefix == nil && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn))
+	if mayStay && r.StayDown(step, r.at.It, r.s.Seed, r.at.State) {
+		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
+		r.faults.staysDown = step.Outage
+	}
+	reset := scenario.Action{Verb: scenario.Reset, Target: a.Target, Other: a.Other, For: scenario.Open}
+	if a.Verb != scenario.Partition || !r.resets || !r.oneIn(2) {
+		r.act(step.Action, wait)
+		return
+	}
+	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
+	if !r.permits(&reset) {
+		reset = nothing
+	}
+	r.act(reset, wait)
+}
+
+// victims returns the servers that an action takes away from the others, a bit for each index.
+func (r *run) victims(a *scenario.Action, it int) uint64 {
+	if awayVerbs[a.Verb] == 0 || a.Target.Kind != scenario.Named && it < 0 {
+		return 0
+	}
+	near, far := r.Ends(a, it)
+	if a.Verb == scenario.Partition && near|far&r.Servers() != r.Servers() {
+		return 0
+	}
+	return near & r.Servers()
+}
+
+// A faultLog is what a run knows of its own faults.
+type faultLog struct {
+	absences  []absence
+	crashes   []time.Duration
+	end       time.Duration // when all are over, but for an outage
+	disturbed time.Duration // when those and all delays are
+	settled   time.Duration // the end that the run has waited for
+	latest    int           // 1 + the index of a server of the latest absence or call, or 0
+
+	outage     bool // the run has had its one outage
+	staysDown  bool // that lasts until the other faults are over
+	outageStep int
+	outageAt   time.Duration
+	outageCost float64
+}
+
+// An absence is a time in which some servers are down, paused or partitioned from the others.
+type absence struct {
+	servers     uint64 // 0 if they are not known
+	from, until time.Duration
+}
+
+// note takes the action of a step, which acts at some time.
+func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
+	lasts := s.For
+	if s.Verb == scenario.Delay {
+		lasts = s.By
+	}
+	if fault.Moves[s.Verb].Has(fault.Crashes) {
+		l.crashes = append(l.crashes, at)
+	}
+	if lasts <= 0 {
+		return
+	}
+	if awayVerbs[s.Verb] > 0 {
+		l.absences = append(l.absences, absence{victims, at, at + lasts})
+	}
+	if at+lasts > l.disturbed {
+		l.disturbed = at + lasts
+	}
+	if at+lasts > l.end && !s.Outage && s.Verb != scenario.Delay {
+		l.end = at + lasts
+	}
+}
+
+// undisturbedSince reports whether no fault or delay has been in force since shortly before some time.
+func (l *faultLog) undisturbedSince(at time.Duration) bool {
+	return l.disturbed == 0 || at > l.disturbed+catchUpTime
+}
+
+func (l *faultLog) beginOutage(step int, at time.Duration) {
+	l.outage, l.outageStep, l.outageAt = true, step, at
+}
+
+// away returns the servers that are known to be away at some time.
+func (l *faultLog) away(at time.Duration) (servers uint64) {
+	for _, a := range l.absences {
+		if a.from <= at && at < a.until {
+			servers |= a.servers
+		}
+	}
+	return servers
+}

@@ -1,0 +1,64 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// follow plays the planned steps of a run, up to the cue of the last one. It reports whether that has come.
+func (r *run) follow(steps []Step) (came bool) {
+	if len(steps) > 0 && len(r.ops) > 0 {
+		r.swarm = r.newSwarm(noFault)
+	}
+	came = true
+	for i := 0; i+1 < len(steps) && r.going(); i++ {
+		a, next := nothing, steps[i+1]
+		if came {
+			a = r.planned(&steps[i])
+		}
+		if steps[i].Edit != Same && next.When == nil && a.Verb == scenario.Do { // it needs time of its own
+			next.At += r.waitAfter(&a)
+		}
+		var w monitor.Wants
+		if next.When != nil {
+			r.Table.WatchTrigger(next.When, &w)
+		}
+		came = r.await(a, next.At, w) != nil || next.When == nil
+	}
+	return came
+}
+
+// waitAfter returns how long a call takes.
+func (r *run) waitAfter(a *scenario.Action) time.Duration {
+	if o := r.variant.named[a.Name]; a.Verb == scenario.Do && o != nil {
+		return o.latency() + r.pace.Time(r.RNG)
+	}
+	return r.pace.Time(r.RNG)
+}
+
+// planned returns the action of a planned step, for the state in which the run is.
+func (r *run) planned(step *Step) scenario.Action {
+	a := step.Action
+	switch {
+	case step.Edit == NewCall && len(r.ops) > 0:
+		return r.insertedCall()
+	case step.Edit == Moved:
+		a = r.movedCall(a)
+	case step.Edit == Varied && a.Verb == scenario.Do:
+		a = r.variedCall(a)
+	case step.Edit == Varied && r.at.Triggered:
+		a, _ = r.faultAt(nil)
+		return a
+	case step.Edit != Same:
+		return r.randomFault()
+	}
+	if a.Verb == scenario.Do && r.variant.named[a.Name] == nil || !r.permits(&a) {
+		return nothing
+	}
+	if r.at.Triggered {
+		r.last().Delay = step.Delay
+	}
+	return a
+}

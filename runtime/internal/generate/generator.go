@@ -1,0 +1,156 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Config describes a generator.
+type Config struct {
+	Cluster Cluster
+	Table   *feature.Table
+	RNG     *mutate.RNG
+	Date    string // of its scenarios
+	Faults  int    // of a scene of random faults; 0 lets the generator draw that
+
+	// Blind makes its choices independent of what earlier runs have shown, but for the time that calls take.
+	Blind bool
+}
+
+// A Generator makes the runs of one search, and learns from them.
+type Generator struct {
+	Config
+	crosses
+	methods  []*method
+	named    map[string]*method
+	variants map[string]*variant // by their settings
+	outages  outages
+
+	wrote, sent int // the successes of all operations that have had these effects
+	setUp       time.Duration
+
+	// The usual costs of the start of a cluster and of its recovery, in scheduling steps.
+	start, recovery mean
+}
+
+// New returns a generator that knows nothing yet.
+func New(c Config) *Generator {
+	return &Generator{Config: c, crosses: newCrosses(), named: map[string]*method{}, variants: map[string]*variant{}}
+}
+
+// A mean follows the recent values of a series. The zero value has none.
+type mean struct{ value, count float64 }
+
+func (m *mean) add(x float64) {
+	const recent = 16
+	if m.count < recent {
+		m.count++
+	}
+	m.value += (x - m.value) / m.count
+}
+
+// FixedCost is what a run costs outside the simulator, in scheduling steps.
+const FixedCost = 500
+
+// overhead returns the cost of a run that has no steps.
+func (g *Generator) overhead() float64 { return g.start.value + g.recovery.value + FixedCost }
+
+// noteSetUp takes the time at which a run was set up. Faults delay that, so a later time counts little.
+func (g *Generator) noteSetUp(at time.Duration) {
+	const drift = 16
+	switch {
+	case at == 0:
+	case g.setUp == 0 || at < g.setUp+g.setUp/drift:
+		g.setUp = at
+	default:
+		g.setUp += g.setUp / drift
+	}
+}
+
+// A variant is the cluster with some settings, and what a run can do there.
+type variant struct {
+	*schedule.Spec
+	ways    []way
+	ops     []*op
+	named   map[string]*op
+	objects int // how many a run can work on
+}
+
+// maxVariants bounds those that a generator keeps.
+const maxVariants = 256
+
+// variant returns the cluster with the settings that a function chooses.
+func (g *Generator) variant(choose func(schedule.Setting) string) (*variant, error) {
+	spec, err := g.Cluster.Variant(choose)
+	if err != nil {
+		return nil, err
+	}
+	key := spec.Chosen().String()
+	if g.variants[key] == nil {
+		if len(g.variants) == maxVariants {
+			g.variants = map[string]*variant{}
+		}
+		v := &variant{Spec: spec, ways: waysOf(spec, &g.states.Columns)}
+		g.addOperations(v)
+		g.variants[key] = v
+	}
+	return g.variants[key], nil
+}
+
+// An Outcome is what has come of a plan.
+type Outcome struct {
+	feature.Ending
+	Cost      float64 // in scheduling steps
+	Total     float64 // what it would have cost without a snapshot
+	Missed    bool    // the trigger at the end of the prefix has not come
+	Workload  Workload
+	Scenario  *scenario.Scenario
+	Settings  []schedule.Setting
+	Snapshots bool // it has gone on from one
+}
+
+// A Workload says how much of a cluster's work is up to the search.
+type Workload int
+
+// The workloads.
+const (
+	NoCalls    Workload = iota // the cluster has no operations
+	Background                 // clients call the same operations all the time
+	SomeCalls                  // there are clients, and a few operations that only the search calls
+	AllCalls                   // most of the servers' code waits for the right calls
+)
+
+// WorkloadOf returns that of a cluster.
+func WorkloadOf(c *schedule.Spec) Workload {
+	const wide = 16 // operations
+	switch {
+	case len(c.Operations) == 0:
+		return NoCalls
+	case !c.HasWorkload():
+		return Background
+	case c.Clients && len(c.Operations) < wide:
+		return SomeCalls
+	}
+	return AllCalls
+}
+
+// Play makes the run of a plan.
+func (g *Generator) Play(p *Plan) (Outcome, error) {
+	choose := func(s schedule.Setting) string { return s.Values[g.RNG.Intn(len(s.Values))] }
+	if p.Prefix != nil {
+		choose = schedule.SettingsIn(p.Prefix.Set)
+	}
+	v, err := g.variant(choose)
+	if err != nil {
+		return Outcome{}, err
+	}
+	r := newRun(g, v, p)
+	if r.play(); r.err != nil {
+		return Outcome{}, r.err
+	}
+	return r.outcome(), nil
+}

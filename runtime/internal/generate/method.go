@@ -1,0 +1,317 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A method is what the generator has learnt of the operations with one name. Settings may change their arguments.
+type method struct {
+	name             string
+	number           int // its column in the crosses of pairs and gaps
+	stateColumn      int // and in the cross of states
+	calls, succeeded int
+	wrote, sent      int // the successes for which a server has written to its disk, and has sent to another
+
+	// The calls that have followed a success on its object, and those of them that have found the object.
+	followed, survived int
+
+	usualTime time.Duration // within which most calls succeed
+	lastError string
+	errors    map[string]bool // without their digits
+
+	turnedBy map[*method]int // how often its result has changed with no other success between two calls than one of that
+
+	recipe   recipe
+	examples []example // the latest calls that have succeeded with a new value of an argument
+	topics   []topicVisits
+	sites    []*feature.Feature // that its requests have been the first to visit
+
+	arguments, situations, pairs *feature.Row
+}
+
+// An example is a call that has succeeded.
+type example struct {
+	name   string
+	args   scenario.Choices
+	object int
+}
+
+// topicVisits counts the calls whose request has visited a written topic.
+type topicVisits struct {
+	*feature.Topic
+	calls int
+}
+
+// An op is an operation of one variant of the cluster.
+type op struct {
+	*operation.Operation
+	*method
+	objectArg    *operation.Arg // the argument that names its object, or nil
+	firstNames   map[string]bool
+	namedRemover bool    // it has an object, and its name says that it removes that
+	columns      [][]int // in its row of the cross of arguments, by argument and value; the rare values follow the others
+}
+
+// maxObjects bounds those that a run works on.
+const maxObjects = 4
+
+// addOperations gives a variant its operations.
+func (g *Generator) addOperations(v *variant) {
+	v.named, v.objects = map[string]*op{}, 1
+	names := firstNamesOf(v.Operations)
+	for _, declared := range v.Operations {
+		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names}
+		for i := range o.Args {
+			a := &o.Args[i]
+			var columns []int
+			for _, value := range append(a.Values[:len(a.Values):len(a.Values)], a.Rare...) {
+				columns = append(columns, o.arguments.Columns.Of(argumentColumn(a.Name, value)))
+			}
+			o.columns = append(o.columns, columns)
+			if o.objectArg == nil && !a.Optional && o.namesObject(a) {
+				o.objectArg = a
+			}
+		}
+		if words := wordsOf(o.Name); len(words) > 0 && o.objectArg != nil {
+			o.namedRemover = hasWord(words[0], removing)
+		}
+		if a := o.objectArg; a != nil && v.objects == 1 {
+			v.objects = len(a.Values)
+		}
+		v.ops, v.named[o.Name] = append(v.ops, o), o
+	}
+	if v.objects > maxObjects {
+		v.objects = maxObjects
+	}
+}
+
+func (g *Generator) method(name string) *method {
+	if g.named[name] == nil {
+		m := &method{name: name, errors: map[string]bool{}, turnedBy: map[*method]int{}}
+		g.addRows(m)
+		g.methods, g.named[name] = append(g.methods, m), m
+	}
+	return g.named[name]
+}
+
+// firstNamesOf returns the first values of the arguments that name objects. Such an argument is the first
+// required one of an operation that makes a resource, and another operation has an argument with the same
+// values. If no operation makes a resource, it may be of any.
+func firstNamesOf(all []*operation.Operation) map[string]bool {
+	users := map[string]int{}
+	for _, o := range all {
+		for i := range o.Args {
+			users[o.Args[i].Values[0]]++
+		}
+	}
+	names := map[string]bool{}
+	for _, anyOperation := range []bool{false, true} {
+		for _, o := range all {
+			if a := firstName(o); a != nil && users[a.Values[0]] > 1 && (anyOperation || len(o.Makes) > 0) {
+				names[a.Values[0]] = true
+			}
+		}
+		if len(names) > 0 {
+			break
+		}
+	}
+	return names
+}
+
+// firstName returns the first required argument whose values may be names, unlike numbers and durations.
+func firstName(o *operation.Operation) *operation.Arg {
+	for i := range o.Args {
+		if a := &o.Args[i]; !a.Optional && operation.IsName(a.Values[0]) {
+			return a
+		}
+	}
+	return nil
+}
+
+func (o *op) namesObject(a *operation.Arg) bool { return o.firstNames[a.Values[0]] }
+
+func (o *op) indexOf(a *operation.Arg) int {
+	for i := range o.Args {
+		if &o.Args[i] == a {
+			return i
+		}
+	}
+	return -1
+}
+
+// objectOf returns the object of a call, which is the index of its name among the argument's values, or else
+// maxObjects. A call that names none is taken to work on the object of its scene.
+func (o *op) objectOf(args scenario.Choices, focus int) int {
+	if o.objectArg == nil {
+		return focus
+	}
+	name := o.objectName(args)
+	for i, value := range o.objectArg.Values {
+		if value == name && i < maxObjects {
+			return i
+		}
+	}
+	return maxObjects
+}
+
+// objectName returns the name that a call gives its object. The operation has an argument for that.
+func (o *op) objectName(args scenario.Choices) string {
+	if name, given := args.Lookup(o.objectArg.Name); given {
+		return name
+	}
+	return o.objectArg.Values[0]
+}
+
+// withObjects returns some arguments in which the names of two objects have changed places.
+func (o *op) withObjects(args scenario.Choices, a, b int) (swapped scenario.Choices) {
+	for _, given := range args {
+		arg := o.Arg(given.Name)
+		if arg == nil || !arg.Draws(given.Value) { // it was of another variant
+			continue
+		}
+		switch names := arg.Values; {
+		case !o.namesObject(arg) || a >= len(names) || b >= len(names):
+		case given.Value == names[a]:
+			given.Value = names[b]
+		case given.Value == names[b]:
+			given.Value = names[a]
+		}
+		swapped = append(swapped, given)
+	}
+	return swapped
+}
+
+// makes reports whether the operation makes a resource. The resource "" is any.
+func (o *op) makes(resource string) bool {
+	for _, made := range o.Makes {
+		if made == resource || resource == "" {
+			return true
+		}
+	}
+	return false
+}
+
+// isRoot reports whether the operation makes an object from nothing.
+func (o *op) isRoot() bool { return len(o.Makes) > 0 && o.Needs == "" && o.objectArg != nil }
+
+// isGlobal reports whether the operation is about no object, as a snapshot or a change of the leader is.
+func (o *op) isGlobal() bool { return o.objectArg == nil && o.Needs == "" && len(o.Makes) == 0 }
+
+// meets reports whether two operations may work on the same resource.
+func (o *op) meets(other *op) bool {
+	switch {
+	case o.Needs == "" && len(o.Makes) == 0, other.Needs == "" && len(other.Makes) == 0:
+		return true
+	case o.Needs != "" && (o.Needs == other.Needs || other.makes(o.Needs)):
+		return true
+	}
+	return other.Needs != "" && o.makes(other.Needs) || len(o.Makes) > 0 && other.makes(o.Makes[0])
+}
+
+// influencedBy reports whether another operation is likely to change what a call does. It has been seen to
+// change the result, or is the same, or is in the recipe.
+func (o *op) influencedBy(other *op) bool {
+	for _, needed := range o.recipe.calls {
+		if needed.name == other.Name && !other.isRoot() {
+			return true
+		}
+	}
+	return o == other || o.turnedBy[other.method] > 0
+}
+
+// chance estimates the share of an operation's calls that succeed.
+func (g *Generator) chance(o *op) float64 {
+	if g.Blind {
+		return 0.5
+	}
+	return o.chance()
+}
+
+func (m *method) chance() float64 { return float64(m.succeeded+1) / float64(m.calls+2) }
+
+// changes reports whether an operation may change state. It does not if servers write for few of its successes.
+// Servers that never write keep all in memory, and then the messages between them tell, if there are any.
+func (g *Generator) changes(m *method) bool {
+	const oneIn = 3
+	switch {
+	case m.succeeded < enoughSuccesses:
+		return true
+	case g.wrote > 0:
+		return oneIn*m.wrote >= m.succeeded
+	}
+	return g.sent == 0 || oneIn*m.sent >= m.succeeded
+}
+
+// enoughSuccesses show whether an operation changes state.
+const enoughSuccesses = 3
+
+// removes reports whether an operation removes its object, so that few calls find that afterwards. Until
+// there have been some, its name decides.
+func (o *op) removes() bool {
+	const enough = 6
+	if o.followed < enough {
+		return o.namedRemover && 2*o.survived <= o.followed
+	}
+	return 3*o.survived < o.followed
+}
+
+// removing are the words that begin the names of such operations.
+var removing = []string{"delete", "remove", "drop", "destroy"}
+
+// The latency of an operation that has never succeeded, and the most that a run waits for one.
+const (
+	unknownLatency = 20 * time.Millisecond
+	longestLatency = 500 * time.Millisecond
+)
+
+// latency returns a time within which most calls of the operation succeed.
+func (m *method) latency() time.Duration {
+	switch {
+	case m.usualTime == 0:
+		return unknownLatency
+	case m.usualTime < longestLatency:
+		return m.usualTime.Round(100 * time.Microsecond)
+	}
+	return longestLatency
+}
+
+// noteLatency moves the estimate up faster than down, so that it settles where one call in eight is slower.
+func (m *method) noteLatency(took time.Duration) {
+	switch {
+	case m.usualTime == 0:
+		m.usualTime = took + took/2 + 1
+	case took > m.usualTime:
+		m.usualTime += m.usualTime/4 + 200*time.Microsecond
+	default:
+		m.usualTime -= m.usualTime / 32
+	}
+}
+
+// maxErrors bounds the classes of an operation's errors. If there are more, they probably quote the input.
+const maxErrors = 32
+
+// noteError returns the class of an error, and reports whether the operation has room for that.
+func (m *method) noteError(text string) (class string, ok bool) {
+	m.lastError, class = text, withoutDigits(text)
+	if len(m.errors) < maxErrors {
+		m.errors[class] = true
+	}
+	return class, m.errors[class]
+}
+
+// Operations returns what has come of the calls of each, for a report.
+func (g *Generator) Operations() (all []wire.Operation) {
+	for _, m := range g.methods {
+		o := wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)}
+		if m.succeeded == 0 {
+			o.Error = m.lastError
+		}
+		all = append(all, o)
+	}
+	return all
+}

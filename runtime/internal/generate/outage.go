@@ -1,0 +1,79 @@
+package generate
+
+import (
+	"math"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+)
+
+// outages decides how long the outages of a search are. The zero value is ready for use.
+//
+// An outage outlasts a class of durations (abi.TimerClass). That is one in which a server has set a timer,
+// or one of a series that doubles up to the limit, since a server may also just compare times. The classes
+// share the cost. So where idle time is cheap all come about equally often, and where servers are always
+// busy the long ones are rare.
+type outages struct {
+	timers        uint64 // the classes of all runs so far, a bit for each
+	spent         [abi.TimerClasses]float64
+	seconds, cost float64 // of all outages
+	class         int     // of the latest one
+}
+
+const (
+	// timerWeight is the cost that a class with a timer gets, where another gets 1.
+	timerWeight = 2
+
+	// shortestOutage is twice as long as other faults get.
+	shortestOutage = 2 * longestOrdinary
+
+	classesPerDoubling = 4
+)
+
+func bound(class int) time.Duration { return time.Duration(abi.TimerBound(class)) }
+
+// draw returns the length of the next outage, or 0 if a limit leaves none.
+func (o *outages) draw(r *mutate.RNG, limit time.Duration) time.Duration {
+	class, ok := o.next(limit)
+	if !ok {
+		return 0
+	}
+	o.class = class
+	if d := bound(class) + fault.Times(time.Second, bound(class)/4).Time(r).Round(time.Second); d < limit {
+		return d
+	}
+	return limit
+}
+
+// next returns the class that will have cost least for its weight after its next outage.
+func (o *outages) next(limit time.Duration) (next int, ok bool) {
+	classes := 0
+	for classes < abi.TimerClasses && bound(classes) < limit {
+		classes++
+	}
+	least := math.Inf(1)
+	for class := 0; class < classes; class++ {
+		after := o.spent[class] + FixedCost + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
+		inSeries := (classes-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
+		if o.timers>>uint(class)&1 != 0 {
+			after /= timerWeight
+		} else if !inSeries {
+			continue
+		}
+		if after < least {
+			next, least, ok = class, after, true
+		}
+	}
+	return next, ok
+}
+
+// note takes the timers of a run, and the cost of its outage, which is 0 if it had none.
+func (o *outages) note(timers uint64, cost float64) {
+	o.timers |= timers
+	if cost > 0 {
+		o.spent[o.class] += cost + FixedCost
+		o.seconds, o.cost = o.seconds+bound(o.class).Seconds(), o.cost+cost
+	}
+}

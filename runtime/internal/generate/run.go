@@ -1,0 +1,332 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A run is one execution of the cluster. Between the calls of its methods it is paused at a step whose
+// action is still to be chosen. Once it cannot go on, those methods do nothing.
+type run struct {
+	*Generator
+	*variant
+	plan *Plan
+	style
+
+	s      *scenario.Scenario // so far
+	at     Stop
+	err    error
+	prefix int     // the steps of the prefix that keep their action
+	begun  float64 // the cost at the end of the prefix
+	missed bool
+
+	watch    Watch
+	watched  *monitor.Wants   // or nil, if they are to be chosen again
+	left     int              // the injections that the scene may still have
+	injected *feature.Feature // the latest
+
+	faults faultLog
+	calls  callLog
+	swarm  *swarm
+	leader leader
+}
+
+// A style is the random choices that hold for a whole run.
+type style struct {
+	tempo   uint        // each doubles the times between faults, and their lengths
+	pace    fault.Range // from the return of a call to the next step
+	density int         // of densityScale steps among faults, so many are calls
+	omitted uint64      // the verbs that the run leaves out, a bit for each
+	resets  bool        // partitions also reset their connections
+}
+
+// The times of a run at the fastest tempo.
+const (
+	tempos       = 5
+	leastThink   = 4 * time.Millisecond
+	longestGap   = 128 * time.Millisecond
+	longestFault = 250 * time.Millisecond
+)
+
+// paces has the times between calls that a run draws from.
+var paces = []fault.Range{
+	fault.Times(200*time.Microsecond, 2*time.Millisecond),
+	fault.Times(200*time.Microsecond, 2*time.Millisecond),
+	fault.Times(200*time.Microsecond, 10*time.Millisecond),
+	fault.Times(time.Millisecond, 100*time.Millisecond),
+}
+
+const densityScale = 16
+
+// densities has those that a run draws from, by what else makes the servers work.
+var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 0, 4}, SomeCalls: {0, 0, 3, 8}, AllCalls: {4, 8, 12, 14}}
+
+func newRun(g *Generator, v *variant, p *Plan) *run {
+	r := &run{Generator: g, variant: v, plan: p, at: Stop{It: -1}, leader: leader{machine: -1}}
+	r.style = style{
+		tempo: uint(r.RNG.Intn(tempos)), pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
+		resets: r.oneIn(2),
+	}
+	if r.oneIn(2) { // a crash, above all, repairs what other faults have done to the memory of a process
+		r.omitted = r.RNG.Next()
+	}
+	return r
+}
+
+func (r *run) oneIn(n int) bool         { return r.RNG.Intn(n) == 0 }
+func (r *run) oneOf(choices ...int) int { return choices[r.RNG.Intn(len(choices))] }
+
+// between returns a time whose logarithm is uniform.
+func (r *run) between(least, most time.Duration) time.Duration {
+	if most <= least {
+		return least
+	}
+	return fault.Times(least, most).Time(r.RNG)
+}
+
+// A lottery draws one of the things that are offered to it, by their weights.
+type lottery struct {
+	*run
+	sum float64
+}
+
+// wins reports whether a thing with some weight replaces the one that has been drawn so far.
+func (l *lottery) wins(weight float64) bool {
+	l.sum += weight
+	return weight > 0 && l.RNG.Float64()*l.sum < weight
+}
+
+// play makes the whole run.
+func (r *run) play() {
+	p := r.plan
+	r.begin()
+	if r.missed {
+		r.end(false)
+		return
+	}
+	r.rewatch()
+	if r.follow(p.Steps) && p.At != nil {
+		r.inject(p.At)
+	}
+	for r.going() && len(p.Scenes) > 0 {
+		written := r.Table.Found(feature.Written)
+		r.rewatch()
+		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
+		// Later calls could erase the evidence of a new state, before the final checks see it.
+		if r.spent(r.plan.Length) || r.faults.outage || r.Table.Found(feature.Written) > written && len(r.calls.all) > 0 && !r.Blind {
+			break
+		}
+	}
+	r.settle()
+	r.end(!p.Thrifty || r.faults.outage || r.RNG.Float64()*r.recovery.value < r.cost()-r.recovery.value/2 || r.oneIn(8))
+}
+
+// prefixTimeout is how long the last step of a prefix waits for its trigger.
+const prefixTimeout = 10 * time.Second
+
+// begin plays the prefix, or starts a new cluster.
+func (r *run) begin() {
+	if r.plan.Prefix == nil {
+		r.s = r.newScenario()
+		r.advance(&monitor.Wants{})
+		r.begun = r.at.Cost
+		r.start.add(r.begun)
+		return
+	}
+	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
+	r.s.Machines, r.s.Watch = r.Machines, true
+	for i := range r.s.Steps[:r.prefix] {
+		r.noteCall(i)
+	}
+	last := r.last()
+	if last.When != nil {
+		last.At, last.Relative = prefixTimeout, true
+	}
+	r.advance(&monitor.Wants{})
+	if last.When != nil {
+		last.At, last.Relative = 0, false
+		r.missed = !r.at.Triggered
+	}
+	r.begun = r.at.Cost
+	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
+		r.faults.note(&r.s.Steps[i], r.at.Times[i], 0)
+	}
+}
+
+// newScenario returns the beginning of a run of a new cluster. Its last step waits until the servers work.
+// In some runs faults come before that.
+func (r *run) newScenario() *scenario.Scenario {
+	const earlyOneIn, joinOneIn, thinkTimes = 8, 12, 3
+	s := &scenario.Scenario{
+		Machines: r.Machines, Set: r.Chosen(), Date: r.Date, Watch: true,
+		Seed: r.RNG.Next(), Think: leastThink << r.tempo << uint(r.RNG.Intn(thinkTimes)),
+	}
+	ready := r.Startup
+	if r.setUp > ready && len(r.ops) > 0 { // calls that wait for the set-up would all be made at once
+		ready = r.setUp.Round(time.Millisecond)
+	}
+	if r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls {
+		s.NearSteps = r.Clients && defaults.NearSteps.On() && !r.oneIn(4)
+	} else if r.oneIn(earlyOneIn) {
+		ready = 0
+	}
+	first := waitStep(ready + r.between(time.Millisecond, longestGap<<r.tempo))
+	first.Relative = false
+	if s.Steps = []scenario.Step{first}; !r.Clients {
+		s.Until = first.At
+	}
+	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faultLength()}
+	if len(r.Machines) > 1 && r.oneIn(joinOneIn) && r.Permit(&join, 0, r.at.State) {
+		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
+		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestGap<<r.tempo)))
+		r.faults.note(&s.Steps[0], first.At, 0)
+	}
+	return s
+}
+
+// nothing is the action of a step that only waits.
+var nothing = scenario.Action{Verb: scenario.Wait, For: scenario.Open}
+
+func waitStep(after time.Duration) scenario.Step {
+	return scenario.Step{At: after, Relative: true, Action: nothing}
+}
+
+// stepSeed returns a seed that is short enough for a reader.
+func (r *run) stepSeed() uint64 { return uint64(r.RNG.Intn(1 << 16)) }
+
+func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
+
+func (r *run) machine(index int) scenario.Target { return scenario.Machines(r.Machines[index]) }
+
+// going reports whether the run can take another step.
+func (r *run) going() bool {
+	overdue := r.faults.staysDown && r.at.Now-r.faults.outageAt > r.LongestOutage/2 // the last steps take less than the other half
+	return r.err == nil && !r.at.Over && !r.at.Full && len(r.s.Steps) < scenario.MaxSteps-1 && !overdue
+}
+
+// cost returns what the run has cost so far.
+func (r *run) cost() float64 { return r.at.Cost - r.at.Saved }
+
+// spent reports whether the steps after the prefix have cost as much as so many starts with their recovery.
+func (r *run) spent(times float64) bool {
+	return r.at.Cost-r.begun-r.faults.outageCost > times*r.overhead()
+}
+
+// act gives the last step an action, and plays until the next one. That comes after some time, or after
+// the injection at a watched state that comes before.
+func (r *run) act(a scenario.Action, wait time.Duration) {
+	if f := r.await(a, wait, r.wants()); f != nil {
+		r.left--
+		r.inject(f)
+	}
+}
+
+// await is like act, but it stops at a wanted state, and returns that.
+func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *feature.Feature {
+	if !r.going() {
+		return nil
+	}
+	step := r.last()
+	step.Action, step.Seed = a, r.stepSeed()
+	r.noteCall(len(r.s.Steps) - 1)
+	r.faults.note(step, r.at.Now+step.Delay, r.victims(&a, r.at.It))
+	if step.When != nil && !step.When.Window() {
+		r.Table.Unwatch(step.When, &w)
+	}
+	r.s.Steps = append(r.s.Steps, waitStep(wait))
+	found := r.Table.Found(feature.Written)
+	r.advance(&w)
+	if r.injected != nil && r.injected.Topic != nil && r.Table.Found(feature.Written) > found {
+		r.injected.Topic.Led++
+	}
+	if r.err != nil || !r.at.Claimed {
+		return nil
+	}
+	f, trigger := r.Table.Claimant(r.at.Monitor, r.at.RareCall, r.point())
+	*r.last() = scenario.Step{When: trigger, Action: nothing}
+	return f
+}
+
+// waitUntil lets time pass until an instant of the run.
+func (r *run) waitUntil(at time.Duration) {
+	for r.going() && r.at.Now < at {
+		r.act(nothing, (at - r.at.Now + time.Millisecond).Round(time.Millisecond))
+	}
+}
+
+// advance plays until the cue of the last step.
+func (r *run) advance(w *monitor.Wants) {
+	w.Known = &r.Table.Known
+	r.observe(r.Cluster.Play(r.s, w))
+}
+
+// end ends the run, with or without the recovery and the final checks.
+func (r *run) end(recover bool) {
+	if r.err != nil || r.at.Over {
+		return
+	}
+	before := r.at.Cost
+	r.observe(r.Cluster.End(r.s, &monitor.Wants{Known: &r.Table.Known}, recover))
+	if recover && !r.at.Failed && !r.faults.outage {
+		r.recovery.add(r.at.Cost - before)
+	}
+}
+
+// point returns where the run is.
+func (r *run) point() feature.Point {
+	p := feature.Point{Step: len(r.s.Steps) - 1, Cost: r.at.Cost, Over: r.at.Over}
+	p.Prefix = r.prefix > 0 && p.Step == r.prefix && r.begun == 0
+	return p
+}
+
+// observe takes what the run has reached since its last stop.
+func (r *run) observe(stop Stop, err error) {
+	if r.err = err; err != nil {
+		return
+	}
+	if stop.Clients && r.at.Clients && !stop.Triggered {
+		stop.It = r.at.It
+	} else if stop.Clients { // that machine never fails, so a server takes its place until the next trigger
+		stop.It = r.RNG.Intn(len(r.Machines))
+	}
+	r.at = stop
+	at := r.point()
+	if at.Over {
+		at.Step++
+	}
+	r.noteResults(at)
+	r.leader.note(&stop)
+	r.Table.NoteStates(stop.Monitor, at, r.creditTopic)
+	r.Table.NoteSites(stop.Sites, at, r.creditSite)
+	if at.Over {
+		r.Table.NoteEdges(stop.Edges, at)
+	}
+}
+
+// outcome learns from a run that is over, and returns what has come of it.
+func (r *run) outcome() Outcome {
+	r.noteSetUp(r.at.SetUp)
+	r.outages.note(r.at.TimerClasses, r.faults.outageCost)
+	r.learn()
+	played := &feature.Run{Scenario: r.s}
+	for i := 0; i < len(r.s.Steps) && i < len(r.at.Times) && r.at.Times[i] != 0; i++ {
+		played.Times = append(played.Times, r.at.Times[i])
+	}
+	played.Roles = r.roles()
+	o := Outcome{
+		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed}, Scenario: r.s, Settings: r.Settings,
+		Cost: r.cost() + FixedCost, Total: r.at.Cost + FixedCost, Snapshots: r.at.Saved > 0, Missed: r.missed, Workload: WorkloadOf(r.Spec),
+	}
+	if r.faults.outage { // each run from there would pay for it again, or lack its machine
+		o.Usable = r.faults.outageStep
+	}
+	if r.missed {
+		o.Usable = r.prefix
+	}
+	return o
+}

@@ -1,0 +1,227 @@
+package generate
+
+import (
+	"math"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Scene is a way to draw some steps of a run. A scene of calls needs a cluster that has operations, and
+// is one of faults in any other.
+type Scene func(*run)
+
+// The scenes.
+var (
+	Faults   Scene = (*run).faultScene   // faults at random times, which overlap, and some calls among them
+	Calls    Scene = (*run).callScene    // calls without a fault; after some, a restart
+	FewCalls Scene = (*run).fewCallScene // a few calls on the object of the latest one; after some, a restart
+	Away     Scene = (*run).awayScene    // calls before, while and after a server is away
+	Outage   Scene = (*run).outageScene  // a server is away for longer than some of its timers
+)
+
+// A run that has cost overspentTimes its length ends its scene early.
+const overspentTimes = 3
+
+func (r *run) faultScene() {
+	n := r.Generator.Faults
+	if n == 0 {
+		n = r.oneOf(8, 25)
+	}
+	if len(r.ops) > 0 {
+		r.swarm = r.newSwarm(replicaAway)
+	}
+	if r.watch == RareCalls { // the other faults would seldom have a turn
+		r.left = 0
+	}
+	for ; n > 0 && r.going() && !r.spent(overspentTimes*math.Max(1, r.plan.Length)); n-- {
+		r.faultOrCall()
+	}
+}
+
+// faultOrCall takes the next steps of a scene of faults.
+func (r *run) faultOrCall() {
+	for r.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() {
+		r.callNext()
+	}
+	gap := r.between(longestGap<<r.tempo/64, longestGap<<r.tempo)
+	switch watching := r.left > 0; {
+	case r.watch == RareCalls && r.Aimed && r.oneIn(2):
+		r.aimedWindow(gap)
+	case r.watch == RareCalls && r.oneIn(4): // what a crash breaks was mostly done just before
+		r.left = 1
+		r.act(nothing, r.faultLength())
+		r.left = 0
+	case watching && r.watch != RareStates && !r.oneIn(3):
+		r.act(nothing, r.between(20*time.Millisecond, time.Second))
+	default:
+		r.injectFault(r.randomFault(), gap)
+	}
+}
+
+// aimedWindow adds a step that delays goroutines in the aimed code for a while, or crashes a machine there.
+// Unlike a trigger, it finds code that has no site.
+func (r *run) aimedWindow(gap time.Duration) {
+	machine := r.RNG.Intn(len(r.Machines))
+	a := scenario.Action{Verb: scenario.Delay, Target: r.machine(machine), By: r.between(16*time.Millisecond, 250*time.Millisecond), For: scenario.Open}
+	var after time.Duration
+	if !r.oneIn(3) {
+		a.Verb, a.By = []scenario.Verb{scenario.Kill, scenario.PowerCut}[r.RNG.Intn(2)], 0
+		after = time.Duration(r.oneOf(0, 1, 1, 1)) * r.between(500*time.Microsecond, 250*time.Millisecond)
+	}
+	if !r.going() || !r.Permit(&a, machine, r.at.State) {
+		r.act(nothing, gap)
+		return
+	}
+	step, opens := r.last(), r.at.Now
+	step.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Aimed}, On: a.Target, Nth: 1, Until: opens + r.between(longestFault, longestFault<<(tempos-1))}
+	step.At, step.Relative, step.Delay = opens, false, after
+	a.Target = scenario.Target{Kind: scenario.It}
+	r.await(a, gap, monitor.Wants{})
+}
+
+func (r *run) callScene() {
+	if len(r.ops) == 0 {
+		r.faultScene()
+		return
+	}
+	r.swarm = r.newSwarm(noFault)
+	r.callMany(r.oneOf(8, 16, 24, 32), 0)
+	if r.oneIn(2) {
+		r.restart()
+	}
+}
+
+func (r *run) fewCallScene() {
+	if len(r.ops) > 0 {
+		r.swarm = r.newSwarm(noFault)
+		r.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
+	}
+	if len(r.ops) > 0 && r.oneIn(3) {
+		r.settle()
+		r.restart()
+	}
+}
+
+// callMany makes about so many calls, or as many as begin before some time if that is not 0.
+func (r *run) callMany(n int, until time.Duration) {
+	for end := len(r.calls.all) + n; len(r.calls.all) < end && r.going() && (until == 0 || r.at.Now < until); {
+		r.callNext()
+	}
+}
+
+// awayVerbs are the faults that take a server away, and their weights.
+var awayVerbs = map[scenario.Verb]float64{scenario.Kill: 2, scenario.Stop: 1, scenario.PowerCut: 1, scenario.Partition: 3, scenario.Pause: 1}
+
+func isAway(w *way) float64 {
+	if w.target != scenario.It || w.far != toPeers && w.far != nowhere {
+		return 0
+	}
+	return awayVerbs[w.verb] / w.weight
+}
+
+func (r *run) awayScene() {
+	if len(r.ops) == 0 || len(r.Machines) == 1 {
+		r.callScene()
+		return
+	}
+	r.swarm = r.newSwarm(replicaAway)
+	r.callMany(r.oneOf(3, 6, 12), 0)
+	victim, n := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48)
+	lasts := time.Duration(n)*r.timePerCall() + r.between(10*time.Millisecond, 500*time.Millisecond)
+	if victim == r.leader.machine || r.oneIn(4) { // time for an election
+		lasts += r.between(time.Second, 3*time.Second)
+	}
+	a := r.timedFault(victim, isAway)
+	if a.Verb == scenario.Wait {
+		return
+	}
+	if a.For = lasts.Round(time.Millisecond); a.For > longestOrdinary {
+		a.For = longestOrdinary
+	}
+	back := r.at.Now + a.For
+	r.injectFault(a, r.between(time.Millisecond, 20*time.Millisecond))
+	r.callMany(n, back)
+	r.waitUntil(back)
+	r.callMany(r.oneOf(0, 0, 2, 6), 0)
+	r.settle()
+	if r.oneIn(4) {
+		r.restart()
+	}
+}
+
+// restart crashes or stops a server for a moment, or all of them, and waits until they work again.
+func (r *run) restart() {
+	victim := r.RNG.Intn(len(r.Machines))
+	if r.at.It >= 0 && r.oneIn(2) {
+		victim = r.at.It
+	}
+	a := r.timedFault(victim, func(w *way) float64 {
+		if w.target == scenario.All {
+			return 8
+		}
+		return oneIf(w.target == scenario.It && w.move.Has(fault.Crashes))
+	})
+	if a.Verb != scenario.Wait {
+		a.For = r.between(10*time.Millisecond, 200*time.Millisecond)
+		r.injectFault(a, a.For)
+		r.settle()
+	}
+}
+
+func oneIf(condition bool) float64 {
+	if condition {
+		return 1
+	}
+	return 0
+}
+
+// settle waits until the faults are over, and then for what comes of them, such as an election or a catch-up.
+func (r *run) settle() {
+	for r.faults.settled < r.faults.end && r.going() {
+		r.faults.settled = r.faults.end
+		r.waitUntil(r.faults.end + r.between(120*time.Millisecond, 2*time.Second))
+	}
+}
+
+// warmUp is how long a new cluster has worked before an outage, at least.
+const warmUp = time.Second
+
+func (r *run) outageScene() {
+	if len(r.ops) > 0 {
+		r.swarm = r.newSwarm(replicaAway)
+		r.callMany(r.oneOf(2, 6, 12), 0)
+	}
+	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {
+		r.faultOrCall()
+	}
+	r.settle()
+	r.waitUntil(r.Startup + warmUp)
+	lasts := r.outages.draw(r.RNG, r.LongestOutage)
+	a := r.timedFault(r.RNG.Intn(len(r.Machines)), func(w *way) float64 {
+		if w.verb == scenario.Block { // it outlasts the timers of one side only
+			return 0.25
+		}
+		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
+	})
+	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
+		return
+	}
+	a.For, r.last().Outage = lasts, true
+	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
+	back, before := r.at.Now+lasts, r.at.Cost
+	r.left = 0
+	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
+	if r.swarm != nil {
+		r.callMany(r.oneOf(0, 4, 16), back)
+	}
+	r.waitUntil(back)
+	r.faults.outageCost = r.at.Cost - before
+	r.rewatch()
+	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
+		r.faultOrCall()
+	}
+	r.waitUntil(back + 2*time.Second) // clients see what comes of its end
+}

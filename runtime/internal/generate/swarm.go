@@ -1,0 +1,330 @@
+package generate
+
+import (
+	"math"
+
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A swarm is the operations that a scene calls.
+type swarm struct {
+	r       *run
+	ops     []*op
+	options map[*op][]*operation.Arg // the optional arguments that the scene gives to each
+}
+
+// Factors for the weight of an operation.
+const (
+	backgroundWeight = 0.25 // clients call it all the time
+	readerWeight     = 0.25 // it has never changed state
+	holeWeight       = 3    // it has a hole in the situation of the scene, or with the other operations
+
+	// An operation that has never succeeded has half its weight after so many calls.
+	halvingCalls = 64
+
+	// In a swarm for the annotations, an operation has this weight if it reaches none of them.
+	unannotatedWeight = 0.003
+)
+
+// newSwarm begins a scene of calls. It chooses the object, and operations that have holes in a situation.
+func (r *run) newSwarm(in situation) *swarm {
+	const largest, renameOneIn = 15, 8
+	w := &swarm{r: r, options: map[*op][]*operation.Arg{}}
+	size := int(3 * math.Pow(largest/3, r.RNG.Float64()))
+	if r.plan.Related {
+		w.addCalled()
+		size = r.oneOf(0, 1, 2, 4)
+	}
+	if !r.plan.Related || len(r.calls.all) == 0 {
+		r.focusOnNewObject()
+	}
+	weights := r.weights(in)
+	for ; size > 0 || len(w.ops) == 0; size-- { // an operation may be drawn twice, so few heavy ones stay among themselves
+		w.draw(func(i int, o *op) float64 { return weights[i] * w.pairWeight(o) })
+	}
+	if r.oneIn(2) {
+		w.draw(func(_ int, o *op) float64 { return oneIf(o.isGlobal()) * o.Weight * r.effect(o) * r.chance(o) })
+	}
+	if r.oneIn(4) { // an object that is made again differs from the one before in ways that servers overlook
+		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.pairWeight(o) })
+	}
+	if r.calls.used>>uint(r.calls.focus)&1 == 0 && r.oneIn(renameOneIn) {
+		r.rename(w.ops[0])
+	}
+	for _, o := range w.ops[:len(w.ops):len(w.ops)] {
+		for i := 0; i < len(o.recipe.calls) && !r.Blind; i++ {
+			if len(o.recipe.calls) <= shortRecipe || r.oneIn(2) {
+				w.add(r.variant.named[o.recipe.calls[i].name])
+			}
+		}
+	}
+	return w
+}
+
+// focusOnNewObject lets the scene work on an object that no call has named, if there is one.
+func (r *run) focusOnNewObject() {
+	l := lottery{run: r}
+	for object := 0; object < r.objects; object++ {
+		if l.wins(1 - 0.99*float64(r.calls.used>>uint(object)&1)) {
+			r.calls.focus = object
+		}
+	}
+}
+
+// rename gives the object of the scene another of the names that an operation takes, such as a constant of
+// the servers. All calls of the run then use that, or they would not meet.
+func (r *run) rename(o *op) {
+	a := o.objectArg
+	if a == nil {
+		return
+	}
+	l := lottery{run: r}
+	for v, name := range append(a.Values[:len(a.Values):len(a.Values)], a.Rare...) {
+		if v >= r.objects && l.wins(r.rareWeight(o, o.indexOf(a), v)/float64(v)) { // the first are the most promising
+			r.calls.renamed[r.calls.focus] = name
+		}
+	}
+}
+
+// addCalled adds the operations of the run's latest calls, and of its planned ones.
+func (w *swarm) addCalled() {
+	const latest = 16
+	annotated := w.r.annotated()
+	suits := func(o *op) bool { return annotated == nil || annotated[o] || o.isGlobal() || w.r.oneIn(16) }
+	for i, c := range w.r.calls.all {
+		if i >= len(w.r.calls.all)-latest && c.Status != operation.Failed && suits(c.op) {
+			w.add(c.op)
+		}
+	}
+	for _, step := range w.r.plan.Steps {
+		if o := w.r.variant.named[step.Name]; step.Verb == scenario.Do && o != nil && suits(o) {
+			w.add(o)
+		}
+	}
+}
+
+// draw adds an operation by some weights, unless those are all 0.
+func (w *swarm) draw(weight func(i int, o *op) float64) {
+	var drawn *op
+	l := lottery{run: w.r}
+	for i, o := range w.r.ops {
+		if l.wins(weight(i, o)) {
+			drawn = o
+		}
+	}
+	w.add(drawn)
+}
+
+func (w *swarm) add(o *op) {
+	if o != nil && !w.has(o) {
+		w.ops = append(w.ops, o)
+	}
+}
+
+func (w *swarm) has(o *op) bool {
+	for _, own := range w.ops {
+		if own == o {
+			return true
+		}
+	}
+	return false
+}
+
+// weights returns the claim of each operation to be in the next swarm. Effort is shared by successes, so an
+// operation that seldom succeeds is called more often. Half of all swarms are for the user's annotations.
+func (r *run) weights(in situation) []float64 {
+	weights, usual := make([]float64, len(r.ops)), 1.0
+	for _, o := range r.ops {
+		usual += float64(o.succeeded) / float64(len(r.ops))
+	}
+	annotated := r.annotationShares()
+	if r.oneIn(2) && !r.plan.Related {
+		annotated = nil
+	}
+	for i, o := range r.ops {
+		w := o.Weight
+		if o.Background {
+			w *= backgroundWeight
+		}
+		switch {
+		case r.Blind:
+		case annotated != nil:
+			w *= (unannotatedWeight + annotated[i]) * r.effect(o) * math.Sqrt(usual/(usual+float64(o.succeeded)))
+		case o.succeeded == 0:
+			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
+		default:
+			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*o.situations.Bin(int(in)).Need())
+		}
+		weights[i] = w
+	}
+	return weights
+}
+
+// annotationShares returns how much each operation has to do with the user's annotations, or nil if no
+// request has visited one. Each topic is divided among the operations by the share of their calls that visit it.
+func (r *run) annotationShares() []float64 {
+	rate := func(o *op, t topicVisits) float64 {
+		const byChance = 0.1 // a replica catches up during any call
+		if rate := float64(t.calls) / float64(o.calls+2); t.calls > 1 && rate > byChance {
+			return rate
+		}
+		return 0
+	}
+	sums := map[*feature.Topic]float64{}
+	for _, o := range r.ops {
+		for _, t := range o.topics {
+			if rate(o, t) > 0 {
+				sums[t.Topic] += rate(o, t)
+			}
+		}
+	}
+	if len(sums) == 0 {
+		return nil
+	}
+	shares := make([]float64, len(r.ops))
+	for i, o := range r.ops {
+		for _, t := range o.topics {
+			shares[i] += t.Weight * rate(o, t) / (0.5 + sums[t.Topic])
+		}
+		shares[i] = math.Sqrt(shares[i])
+	}
+	return shares
+}
+
+// annotated returns the operations that often visit the user's annotations, and those of their recipes. It
+// returns nil if there are none.
+func (r *run) annotated() (all map[*op]bool) {
+	const often = 0.1
+	for i, share := range r.annotationShares() {
+		if share < often {
+			continue
+		}
+		if all == nil {
+			all = map[*op]bool{}
+		}
+		all[r.ops[i]] = true
+		for _, needed := range r.ops[i].recipe.calls {
+			if o := r.variant.named[needed.name]; len(r.ops[i].recipe.calls) <= shortRecipe || o != nil && len(o.Makes) > 0 {
+				all[o] = true
+			}
+		}
+	}
+	return all
+}
+
+// effect returns a factor for the weight of an operation, which is small if that only reads.
+func (r *run) effect(o *op) float64 {
+	if r.Blind || r.changes(o.method) {
+		return 1
+	}
+	return readerWeight
+}
+
+// pairWeight returns a factor for an operation that is to join the swarm. It is high if that would make pairs
+// that are holes, and low if it works on another kind of resource than the swarm so far.
+func (w *swarm) pairWeight(o *op) float64 {
+	const strangerWeight = 0.25
+	holes, related := 0.0, len(w.ops) == 0
+	for _, member := range w.ops {
+		holes += w.r.pairNeed(member, o) + w.r.pairNeed(o, member)
+		related = related || o.meets(member)
+	}
+	weight := 1 + holeWeight*holes/float64(2*len(w.ops)+1)
+	if !related {
+		weight *= strangerWeight
+	}
+	return weight
+}
+
+// pairNeed returns how much the pair of an operation and the next one needs a try.
+func (r *run) pairNeed(first, next *op) float64 {
+	if r.Blind || first.succeeded == 0 || !r.changes(first.method) {
+		return 0
+	}
+	return first.pairs.Bin(next.number).Need()
+}
+
+// next draws the operation of the next call.
+func (w *swarm) next() (drawn *op) {
+	const repeatOneIn, removerWeight, makerWeight = 5, 0.7, 0.7
+	r := w.r
+	before := r.calls.latestOn(r.calls.focus, func(c *call) bool { return c.Status == operation.Succeeded && r.changes(c.method) })
+	if c := r.calls.last(); c != nil && c.Status != operation.Failed && !c.isRoot() && !c.removes() && w.has(c.op) && r.oneIn(repeatOneIn) {
+		return c.op
+	}
+	l := lottery{run: r}
+	for _, o := range w.ops {
+		weight := math.Sqrt(o.Weight * r.effect(o))
+		if before != nil {
+			weight *= 1 + holeWeight*r.pairNeed(before.op, o)
+		}
+		switch {
+		case o.removes():
+			weight *= removerWeight
+		case o.isRoot():
+			weight *= makerWeight
+		}
+		failures := float64(r.failures(o))
+		weight /= 1 + failures*failures/4
+		if l.wins(weight) || drawn == nil {
+			drawn = o
+		}
+	}
+	return drawn
+}
+
+// failures returns how often in a row an operation has failed on the object of the scene.
+func (r *run) failures(o *op) (n int) {
+	history(r.calls.all, r.calls.focus, func(c *call) bool {
+		if c.op == o && c.Status == operation.Failed {
+			n++
+		}
+		return c.op != o || c.Status == operation.Failed
+	})
+	return n
+}
+
+// rivals returns some operations to call at a feature, or while a goroutine is delayed there. They are
+// mostly holes of its row, change state, and have to do with the latest call. One that removes its object
+// comes last, or the others would fail.
+func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
+	const closedWeight, relatedWeight, strangerWeight = 0.1, 8, 0.25
+	weights, annotated, last := make([]float64, len(r.ops)), r.annotationShares(), r.calls.last()
+	for i, o := range r.ops {
+		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
+		switch {
+		case last == nil:
+		case !r.Blind && (last.influencedBy(o) || o.removes()):
+			weights[i] *= relatedWeight
+		case !o.meets(last.op):
+			weights[i] *= strangerWeight
+		}
+		if r.Blind {
+			continue
+		}
+		if annotated != nil && f.Kind == feature.Written {
+			weights[i] *= unannotatedWeight + annotated[i] + 0.05*oneIf(o.isGlobal())
+		}
+		weights[i] *= closedWeight + f.Actions.Bin(o.columnIn(f)).Need()
+	}
+	var remover []*op
+	for ; n > 0; n-- {
+		l, winner := lottery{run: r}, -1
+		for i, weight := range weights {
+			if l.wins(weight) {
+				winner = i
+			}
+		}
+		if winner < 0 {
+			break
+		}
+		if weights[winner] = 0; !r.ops[winner].removes() {
+			drawn = append(drawn, r.ops[winner])
+		} else if len(drawn) == 0 && n == 1 || r.oneIn(3) { // it may erase what the others have broken
+			remover = []*op{r.ops[winner]}
+		}
+	}
+	return append(drawn, remover...)
+}

@@ -1,0 +1,30 @@
+package monitor
+
+import "github.com/ijongo/ijongo/runtime/internal/abi"
+
+// callersNames has the name of a topic for each of abi.DiskCalls. Its values are the callers of that call.
+var callersNames = [len(abi.DiskCalls)]string{
+	"syscall fsync by caller", "syscall rename by caller", "syscall truncate by caller",
+	"syscall unlink by caller", "syscall create by caller", "syscall write by caller",
+}
+
+// CallersName returns the name of the topic whose values are the callers of a system call, or "". It
+// does not allocate.
+func CallersName(call string) string {
+	for i := range abi.DiskCalls {
+		if abi.DiskCalls[i] == call {
+			return callersNames[i]
+		}
+	}
+	return ""
+}
+
+// CallOf is the inverse of [CallersName].
+func CallOf(name string) string {
+	for i := range callersNames {
+		if callersNames[i] == name {
+			return abi.DiskCalls[i]
+		}
+	}
+	return ""
+}

@@ -1,0 +1,12 @@
+// Package search is the loop that searches a simulated cluster:
+//
+//	pick the mutator that lacks most of its share of the cost          package mutator
+//	if it needs one, pick a rare feature and its cheapest scenario     package feature
+//	play the plan; take each open step from it, or draw one            package generate
+//	keep the scenario for each feature that is new, or now cheaper     package feature
+//
+// Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
+// steps and never in time, so one worker with a seed is deterministic while its snapshots fit in memory.
+//
+// The package is compiled into targets: Go 1.17 syntax, and std only.
+package search

@@ -1,0 +1,336 @@
+package search
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/mutator"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Cluster makes the runs of a search.
+type Cluster interface {
+	generate.Cluster
+
+	// Applies reports whether the cluster has all that a scenario names.
+	Applies(s *scenario.Scenario) bool
+	// Ended is called when a run is over. It gives the table what only the end of a run shows.
+	Ended(t *feature.Table, at feature.Point)
+}
+
+// A Config describes a search.
+type Config struct {
+	Features feature.Config
+	Spec     *schedule.Spec // with the first value of each setting
+	RNG      *mutate.RNG
+	Date     string // of its scenarios
+	Faults   int    // as in generate.Config
+
+	Mode    wire.SteerMode
+	Without []string // the mutators that it leaves out
+	Delays  bool     // it may delay goroutines at sites
+	Goal    bool     // the user has said where to look
+	AtOnce  bool     // it uses its corpus from the first run on
+}
+
+// A Search is that of one worker.
+type Search struct {
+	Config
+	cluster   Cluster
+	table     *feature.Table
+	generator *generate.Generator
+	shares    []share
+	workload  generate.Workload // the greatest of any variant so far
+
+	runs  int
+	usual float64 // the mean cost of a run of a new cluster
+	fresh int     // such runs
+	stats wire.Steering
+}
+
+// A share is a mutator, and its part of a search.
+type share struct {
+	*mutator.Mutator
+	owed, cost  float64
+	runs, finds uint64
+}
+
+const (
+	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
+	openingRuns = 12
+
+	// With a goal, the mutators that start from its states have goalWeight times their share.
+	goalWeight = 2
+
+	// Without annotations the scenarios of features say less, so delays have unannotatedWeight times their share.
+	unannotatedWeight = 2.5
+
+	// outageDebt is the number of usual runs that the mutator for outages owes at first, since its runs cost most.
+	outageDebt = 2
+)
+
+// New returns a search of a cluster.
+func New(cluster Cluster, c Config) (*Search, error) {
+	if err := mutator.Check(c.Without); err != nil {
+		return nil, fmt.Errorf("-x without: %w", err)
+	}
+	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
+	c.Features.Blind = blind
+	s := &Search{Config: c, cluster: cluster, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
+	s.generator = generate.New(generate.Config{Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, Blind: blind})
+	for i := range mutator.All {
+		if m := &mutator.All[i]; s.uses(m) {
+			s.shares = append(s.shares, share{Mutator: m})
+		}
+	}
+	return s, nil
+}
+
+// Table returns the features that the search has reached.
+func (s *Search) Table() *feature.Table { return s.table }
+
+// uses reports whether a mutator has a part in the search.
+func (s *Search) uses(m *mutator.Mutator) bool {
+	for _, name := range s.Without {
+		if name == m.Name {
+			return false
+		}
+	}
+	switch {
+	case m.Outages:
+		return s.Spec.LongestOutage > 0
+	case s.Mode == wire.SteerOff:
+		return m.Name == mutator.Random
+	case m.Delays:
+		return s.Delays && !s.Goal && len(s.Features.Sites) > 0
+	}
+	return m.Suits == nil || s.Mode != wire.SteerBlind
+}
+
+// weight returns a mutator's present share of the cost.
+func (s *Search) weight(m *share) float64 {
+	switch {
+	case m.Delays && s.workload == generate.AllCalls && len(s.table.All(feature.Written)) == 0:
+		return unannotatedWeight * m.Weights[s.workload]
+	case m.Suits == nil:
+		return m.Weights[s.workload]
+	case s.runs < openingRuns && !s.AtOnce:
+		return 0
+	case s.Goal:
+		return goalWeight * m.Weights[s.workload]
+	}
+	return m.Weights[s.workload]
+}
+
+// next returns the mutator that lacks most of its share, and the feature that it starts from. A mutator
+// that suits no feature loses its turn.
+func (s *Search) next() (*share, *feature.Feature) {
+	idle := map[*share]bool{}
+	for {
+		var due *share
+		for i := range s.shares {
+			if m := &s.shares[i]; s.weight(m) > 0 && !idle[m] && (due == nil || s.claim(m) > s.claim(due)) {
+				due = m
+			}
+		}
+		if due == nil { // the user has left out all others
+			return &share{Mutator: &mutator.All[0]}, nil
+		}
+		if due.Suits == nil {
+			return due, nil
+		}
+		if f := s.table.Pick(s.RNG, due.Suits); f != nil {
+			return due, f
+		}
+		due.owed, idle[due] = 0, true
+	}
+}
+
+// claim returns the cost that a mutator lacks of its share.
+func (s *Search) claim(m *share) float64 {
+	if m.Outages {
+		return m.owed - outageDebt*s.usual - 1
+	}
+	return m.owed
+}
+
+// charge divides the cost of a run among the shares, and books it for its mutator.
+// A cluster that needs minutes to recover is no fault of the mutator, so such a run counts less.
+func (s *Search) charge(ran *share, cost float64, found bool) {
+	const mostUsualRuns = 3
+	ran.cost += cost
+	if !ran.Outages {
+		cost = math.Min(cost, mostUsualRuns*s.usualCost(cost))
+	}
+	sum := 0.0
+	for i := range s.shares {
+		sum += s.weight(&s.shares[i])
+	}
+	for i := 0; i < len(s.shares) && sum > 0; i++ {
+		s.shares[i].owed += cost * s.weight(&s.shares[i]) / sum
+	}
+	ran.owed, ran.runs = ran.owed-cost, ran.runs+1
+	if found {
+		ran.finds++
+	}
+}
+
+// A Result is what has come of a run.
+type Result struct {
+	Scenario *scenario.Scenario // makes the same run, as far as that went
+	Mutator  string
+	Finds    []Find
+}
+
+// A Find is a scenario that belongs in the corpus on disk.
+type Find struct {
+	For      string // the state that it reaches, or the mutator that has made it
+	Scenario *scenario.Scenario
+}
+
+// Run makes the next run.
+func (s *Search) Run() (Result, error) {
+	m, from := s.next()
+	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Other: func() *feature.Feature { return s.table.Any(s.RNG, from.Kind) }})
+	if s.Mode == wire.SteerOff {
+		plan.Watch = generate.Nothing
+	}
+	var entry *feature.Entry
+	if from != nil {
+		entry = from.Entry // the run may replace it
+	}
+	s.runs++
+	s.table.Begin(from)
+	o, err := s.generator.Play(plan)
+	if err != nil {
+		return Result{}, err
+	}
+	s.note(plan, &o)
+	s.cluster.Ended(s.table, feature.Point{Step: len(o.Scenario.Steps), Cost: o.Total, Over: true})
+	if from != nil {
+		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / s.usualCost(o.Cost), Missed: o.Missed, Failed: o.Failed})
+	}
+	store, found := s.table.End(o.Ending)
+	s.charge(m, o.Cost, found)
+	r := Result{Scenario: o.Scenario, Mutator: m.Name}
+	for _, f := range store {
+		find := Find{For: m.Name, Scenario: f.Prefix()}
+		if f.Topic != nil && f.Trigger != nil {
+			find.For = f.Trigger.String()
+		}
+		r.Finds = append(r.Finds, find)
+	}
+	return r, nil
+}
+
+// usualCost returns that of a run of a new cluster, or another cost if there has been none.
+func (s *Search) usualCost(otherwise float64) float64 {
+	if s.fresh == 0 {
+		return otherwise
+	}
+	return s.usual
+}
+
+// note counts a run for the reports.
+func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
+	if o.Workload > s.workload {
+		s.workload = o.Workload
+	}
+	switch {
+	case p.Prefix == nil:
+		s.fresh++
+		s.usual += (o.Cost - s.usual) / float64(s.fresh)
+		s.countSettings(o.Settings)
+	case o.Snapshots:
+		s.stats.Branches++
+	default:
+		s.stats.Replays++
+	}
+	if p.Unplayed && !o.Missed {
+		s.stats.Adopted++
+	}
+}
+
+func (s *Search) countSettings(settings []schedule.Setting) {
+	for _, setting := range settings {
+		all, i := s.stats.Settings, 0
+		for i < len(all) && (all[i].Name != setting.Name || all[i].Value != setting.Value) {
+			i++
+		}
+		if setting.Manual {
+			continue
+		}
+		if i == len(all) {
+			s.stats.Settings = append(all, wire.Setting{Name: setting.Name, Value: setting.Value})
+		}
+		s.stats.Settings[i].Runs++
+	}
+}
+
+// Adopt takes a scenario from the corpus on disk, without playing it. It ignores one that no longer applies.
+func (s *Search) Adopt(stored *scenario.Scenario) {
+	if s.applies(stored) {
+		stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run = scenario.Build{}, "", "", 0, 0, 0
+		s.table.Adopt(stored)
+	}
+}
+
+// applies reports whether the search could have made a stored scenario.
+func (s *Search) applies(stored *scenario.Scenario) bool {
+	choose := schedule.SettingsIn(stored.Set)
+	c, err := s.cluster.Variant(choose)
+	if err != nil || !s.cluster.Applies(stored) {
+		return false
+	}
+	if len(stored.Machines) > 0 && strings.Join(stored.Machines, " ") != strings.Join(c.Machines, " ") {
+		return false
+	}
+	for _, setting := range c.Settings {
+		if choose(setting) != setting.Value { // -set has fixed another value, or it is an option
+			return false
+		}
+	}
+	for i := range stored.Steps {
+		step := &stored.Steps[i]
+		m := &fault.Moves[step.Verb]
+		if step.Outage || step.For == scenario.Ever || m.Lasts != "" && step.For == scenario.Open && !step.When.Window() {
+			return false // each run from there would pay for it again, or lack its machine
+		}
+		if !c.Allows(m) && step.Verb != scenario.Delay {
+			return false
+		}
+	}
+	return true
+}
+
+// Describe adds the state of the search to a report.
+func (s *Search) Describe(r *wire.Stats) {
+	total := 1.0
+	for i := range s.shares {
+		total += s.shares[i].cost
+	}
+	r.Arms = nil
+	for i := range s.shares {
+		if m := &s.shares[i]; m.Weights[s.workload] > 0 {
+			r.Arms = append(r.Arms, wire.Arm{Name: m.Name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
+		}
+	}
+	if s.Mode == wire.SteerOff {
+		return
+	}
+	all := s.stats
+	all.Runs, all.Operations = uint64(s.runs), s.generator.Operations()
+	all.Settings = append([]wire.Setting(nil), all.Settings...)
+	s.table.Describe(&all)
+	r.Steering, r.Cells = &all, all.States
+}
+
+// Crosses returns the crosses that nobody has written, for a report.
+func (s *Search) Crosses() []wire.Cross { return s.generator.Crosses() }
