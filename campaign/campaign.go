@@ -41,7 +41,7 @@ type Config struct {
 
 	Without []string // the mutators that the search of a cluster leaves out; for measurements
 
-	AtOnce        bool // guide from the first run on, without random ones before
+	AtOnce        bool // guide from the first run on; in a cluster, also by its Orders
 	Unmuted       bool // annotations guide even if they are new in most runs
 	Unminimized   bool // failures stay as they were found, and each key is one
 	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone

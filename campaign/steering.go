@@ -82,7 +82,7 @@ func addOperation(o *wire.Operation, other wire.Operation) {
 	}
 }
 
-// injected returns the part of the progress line about the sweep of states.
+// injected returns the part of the progress line about injections at states.
 func (p Progress) injected() string {
 	if p.Steering == nil || p.Steering.Strikes == 0 {
 		return ""

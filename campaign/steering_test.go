@@ -15,13 +15,13 @@ func TestChooseSteering(t *testing.T) {
 		config  Config
 		cluster bool
 		want    wire.SteerMode
-		mutates bool
+		guided  bool // the channels of the engine guide
 	}{
 		{"a cluster", Config{}, true, wire.SteerOn, false},
 		{"with a goal", Config{Goal: "election", AtOnce: true}, true, wire.SteerOn, false},
 		{"at random", Config{Steer: wire.SteerOff}, true, wire.SteerOff, false},
-		{"aimed", Config{Goal: ijon.ChangeGoal}, true, wire.SteerOff, true},
-		{"guided", Config{AtOnce: true}, true, wire.SteerOff, true},
+		{"aimed", Config{Goal: ijon.ChangeGoal}, true, wire.SteerOn, false},
+		{"guided", Config{AtOnce: true}, true, wire.SteerOn, false},
 		{"a library", Config{}, false, wire.SteerOff, true},
 	} {
 		d := new(wire.Description)
@@ -30,7 +30,7 @@ func TestChooseSteering(t *testing.T) {
 		}
 		c.config.Feedback = []string{"edges"}
 		c.config.fill()
-		if c.config.chooseSteering(d); c.config.Steer != c.want || (c.config.Feedback != nil) != c.mutates {
+		if c.config.chooseSteering(d); c.config.Steer != c.want || (c.config.Feedback != nil) != c.guided {
 			t.Errorf("%s: mode %q with feedback %v", c.name, c.config.Steer, c.config.Feedback)
 		}
 	}

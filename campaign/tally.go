@@ -166,7 +166,7 @@ func (t *tally) progress() Progress {
 	return p
 }
 
-// steering sums up the sweeps of all processes. It is nil if no cluster is steered.
+// steering sums up the reports of all processes. It is nil unless states guide the search of a cluster.
 func (t *tally) steering() *wire.Steering {
 	sum := addSteering(nil, t.past.Steering)
 	for _, s := range t.now {

@@ -158,7 +158,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 		return err
 	})
 	setFlag(fs, &info.Set)
-	fs.BoolVar(&c.AtOnce, "guided", false, "use guidance from the first run; for a cluster, mutate schedules by coverage instead of sweeping states")
+	fs.BoolVar(&c.AtOnce, "guided", false, "use guidance from the first run; for a cluster, go on from the corpus at once, and let its Orders guide")
 	fs.DurationVar(&c.Timeout, "timeout", c.Timeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	fs.Var((*size)(&f.SnapshotMemory), "snapshotmem", "keep up to `SIZE` of snapshots of a simulated cluster in each worker; 0 keeps none")
 	fs.Var((*size)(&info.MemLimit), "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")

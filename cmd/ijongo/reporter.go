@@ -414,7 +414,7 @@ func (o *reporter) result(r *campaign.Result) error {
 		}
 	}
 	for _, line := range steeringLines(r.Steering, suggestCommand(o.target.Package)) {
-		if line != unsteered || len(r.Found) == 0 {
+		if line != noDrawnRun || len(r.Found) == 0 {
 			o.target.Logf("%s", line)
 		}
 	}

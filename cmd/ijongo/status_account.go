@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -134,7 +135,7 @@ func printAccount(w io.Writer, s *campaign.Status) error {
 	}{
 		{[]string{"TASK", "CPU", "SHARE"}, partRows(a.Tasks)},
 		{[]string{"PHASE", "CPU", "SHARE"}, partRows(a.Phases)},
-		{[]string{"KIND OF RUN", "CPU", "SHARE", "RUNS", "EACH"}, partRows(a.Kinds)},
+		{[]string{"KIND OF RUN", "CPU", "SHARE", "RUNS", "EACH", "FINDS"}, kindRows(a.Kinds, s.Progress.Arms)},
 		{[]string{"DEAREST", "SHARE", "KIND", "END", "SCENARIO"}, dearRows(a, s.Dir)},
 		{[]string{"FAULT", "COUNT", "QUIET", "SHARE"}, faultRows(a.Faults)},
 		{[]string{"METHOD", "CALLS", "SHARE", "SUCCEEDED"}, methodRows(a.Calls)},
@@ -153,6 +154,18 @@ func partRows(parts []wire.Part) (rows [][]string) {
 			row = append(row, fmt.Sprint(p.Runs), cmp.Or(roughly(each), each.Round(100*time.Nanosecond)).String())
 		}
 		rows = append(rows, row)
+	}
+	return rows
+}
+
+// kindRows returns the rows of the kinds of runs. A kind that is an arm or a mutator also has its finds.
+func kindRows(kinds []wire.Part, arms []wire.Arm) [][]string {
+	rows := partRows(kinds)
+	for i, kind := range kinds {
+		k := slices.IndexFunc(arms, func(a wire.Arm) bool { return a.Name == kind.Name })
+		if k >= 0 && kind.Runs > 0 {
+			rows[i] = append(rows[i], fmt.Sprint(arms[k].Finds))
+		}
 	}
 	return rows
 }

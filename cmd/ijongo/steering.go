@@ -14,7 +14,7 @@ import (
 // shownTopics is how many names a line of the report on states has. -json has all.
 const shownTopics = 12
 
-const unsteered = "no run was steered: a search begins with random ones (give it more -execs or -time)"
+const noDrawnRun = "the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)"
 
 // steeringLines says at which states a search has injected faults, at which not, and how deep each max
 // got. Suggest is the command that proposes annotations for the package.
@@ -23,9 +23,9 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 		return nil
 	}
 	n := nameTopics(s.Topics)
-	switch runs := plural.Of(s.Runs, "steered run"); {
+	switch runs := plural.Of(s.Runs, "run"); {
 	case s.Runs == 0:
-		lines, n.waiting, n.unseen = []string{unsteered}, nil, nil
+		lines, n.waiting, n.unseen = []string{noDrawnRun}, nil, nil
 	case s.States == 0 && len(n.retired) == 0:
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
 	case s.Strikes == 0:
@@ -37,7 +37,7 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	}{
 		{injections(s), n.injected},
 		{"visited, no injection yet", n.waiting},
-		{"not visited in a steered run", n.unseen},
+		{"not visited", n.unseen},
 		{"records", n.records},
 		{"until has been true", n.retired},
 	} {
@@ -57,7 +57,7 @@ func steeringLines(s *wire.Steering, suggest string) (lines []string) {
 	}
 	if s.Differed > 0 {
 		lines = append(lines, fmt.Sprintf("nondeterministic: %d of %s that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
-			s.Differed, plural.Of(s.Compared, "steered run")))
+			s.Differed, plural.Of(s.Compared, "run")))
 	}
 	return lines
 }
@@ -70,7 +70,7 @@ func fewOf(list []string) []string {
 	return list
 }
 
-// injections sums up the sweep of states.
+// injections says how many states have had an injection.
 func injections(s *wire.Steering) string {
 	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "injection"), s.Struck, plural.Of(s.States, "state"))
 }

@@ -13,21 +13,21 @@ func TestSteeringLines(t *testing.T) {
 		s    wire.Steering
 		want []string
 	}{
-		"only random runs": {
+		"only stored inputs": {
 			wire.Steering{Topics: []wire.Topic{never, {Name: "term", Best: "3"}}},
-			[]string{"no run was steered: a search begins with random ones (give it more -execs or -time)", "records: term 3"},
+			[]string{"the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)", "records: term 3"},
 		},
 		"no states": {
 			wire.Steering{Runs: 60, Topics: []wire.Topic{{Name: "syscall fsync"}, never}},
-			[]string{"no state of a machine was visited in 60 steered runs, so all faults came at random times (annotate the servers: SUGGEST)", "not visited in a steered run: never"},
+			[]string{"no state of a machine was visited in 60 runs, so all faults came at random times (annotate the servers: SUGGEST)", "not visited: never"},
 		},
 		"no injections": {
 			wire.Steering{Runs: 1, States: 1, Topics: []wire.Topic{{Name: "elected", States: 1}}},
-			[]string{"no fault was injected at a state in 1 steered run", "visited, no injection yet: elected"},
+			[]string{"no fault was injected at a state in 1 run", "visited, no injection yet: elected"},
 		},
-		"retired by a random run": {
+		"retired without an injection": {
 			wire.Steering{Runs: 9, Topics: []wire.Topic{{Name: "term", Best: "7", Retired: true}}},
-			[]string{"no fault was injected at a state in 9 steered runs", "records: term 7", "until has been true: term"},
+			[]string{"no fault was injected at a state in 9 runs", "records: term 7", "until has been true: term"},
 		},
 		"trouble": {
 			wire.Steering{
@@ -37,7 +37,7 @@ func TestSteeringLines(t *testing.T) {
 			[]string{
 				"4 injections at 1 of 2 states: term 4 (1 of 2 values)", "records: term 2 after 5 steps",
 				"a snapshot was refused or lost, so its prefix is replayed: no room",
-				"nondeterministic: 1 of 2 steered runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
+				"nondeterministic: 1 of 2 runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
 			},
 		},
 	} {

@@ -40,9 +40,10 @@
 //
 // A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
 // and inject a fault or call an operation ([Cluster.Move]). It also has the settings that the
-// function has asked for ([Cluster.Choose]). Random schedules are bytes, which convert to scenarios. The steered search
-// writes its scenario while the run goes on. Each step reseeds the cluster, and no machine knows of
-// a fault before its time. So a change late in an input leaves the run before it as it was.
+// function has asked for ([Cluster.Choose]). The search writes the scenario while the run goes on.
+// The inputs of AFL++ are schedules of bytes, which convert to scenarios. Each step reseeds the cluster,
+// and no machine knows of a fault before its time. So a change late in an input leaves the run
+// before it as it was.
 //
 // # Data races
 //

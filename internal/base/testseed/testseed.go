@@ -1,6 +1,6 @@
 // Package testseed shifts the seeds of the tests that search or draw, to show whether one passes by luck:
 //
-//	SEED_SHIFT=7 go test ./runtime/internal/steer
+//	SEED_SHIFT=7 go test ./runtime/internal/search
 //
 // Without the variable every seed stays as it is written, so the check is reproducible.
 //

@@ -38,6 +38,7 @@ var nativeOnly = [][2]string{
 	{"-x length", "afl-fuzz only changes inputs that it has"},
 	{"-x snapshots", "afl-fuzz runs every input from its beginning"},
 	{"-x steer", "afl-fuzz mutates schedules"},
+	{"-x without", "afl-fuzz has its own mutators"},
 	{"-why", "afl-fuzz does not say why it keeps an input"},
 }
 

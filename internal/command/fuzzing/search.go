@@ -58,6 +58,9 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 	}
 	c.NoSnapshots = !s.Snapshots
 	c.AtOnce = c.AtOnce || s.Given["-goal"] || s.Given["-x feedback"]
+	if s.Feedback == "none" && !s.Given["-x steer"] { // no channel guides a cluster, so its mode has to say that
+		c.Steer = wire.SteerOff
+	}
 	s.Spec.Info.Timeout, s.Spec.Info.Passes = c.Timeout, c.Which.Known
 	c.Feedback, err = s.channels()
 	if err == nil && s.Engine == AFL {

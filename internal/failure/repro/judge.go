@@ -175,7 +175,7 @@ func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
 
 func isFault(i wire.Idle) bool { return !i.Repair }
 
-// Drawn reports whether a scenario is still as a search drew it: a converted byte input or a steered run that
+// Drawn reports whether a scenario is still as a search drew it: a converted byte input or a drawn run that
 // was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
 // if some steps have none.
 func Drawn(s *scenario.Scenario) bool {

@@ -5,14 +5,14 @@ type SteerMode string
 
 // The modes. The zero value is SteerOff.
 const (
-	SteerOn     SteerMode = "on"     // faults are injected at them, and the search goes on from the rare ones
-	SteerBlind  SteerMode = "blind"  // faults are injected at them, chosen at random; for measurements
+	SteerOn     SteerMode = "on"     // faults and calls come at them, and the search goes on from the rare ones
+	SteerBlind  SteerMode = "blind"  // the same generator without feedback or a corpus; for measurements
 	SteerFaults SteerMode = "faults" // as SteerOn, without operations, settings and interleavings; for measurements
-	SteerCheck  SteerMode = "check"  // as SteerOn, and each steered run is compared with its replay; for tests
-	SteerOff    SteerMode = "off"    // nothing
+	SteerCheck  SteerMode = "check"  // as SteerOn, and each drawn run is compared with its replay; for tests
+	SteerOff    SteerMode = "off"    // nothing: each run draws its steps at random times
 )
 
-// Steering is how far the sweep of states has got.
+// Steering is what the search of a cluster has reached and tried.
 type Steering struct {
 	States  int    // known ones
 	Struck  int    // those at which a fault was injected
@@ -30,10 +30,10 @@ type Steering struct {
 	Preemptions uint64 `json:",omitempty"` // such tries
 
 	Operations []Operation `json:",omitempty"` // that the search may call
-	Settings   []Setting   `json:",omitempty"` // that a steered run has had
+	Settings   []Setting   `json:",omitempty"` // that a drawn run has had
 
-	Runs     uint64 // steered ones; the others are random
-	Compared uint64 // steered runs that were compared with their replay
+	Runs     uint64 // that the search has drawn; the others are of stored inputs
+	Compared uint64 // drawn runs that were compared with their replay
 	Differed uint64 // those that were not equal to it
 	Differs  string `json:",omitempty"` // the scenario of the first one, with a comment on how
 }
@@ -68,7 +68,7 @@ type Setting struct {
 	Runs        uint64 // that began a new cluster with it
 }
 
-// UnstableSteering is in Stats.Unstable if a steered run has differed from its replay.
+// UnstableSteering is in Stats.Unstable if a drawn run has differed from its replay.
 const UnstableSteering = "a steered run and its replay"
 
 // A Topic is an annotation, item or system call whose values are states.
@@ -80,7 +80,7 @@ type Topic struct {
 	Led     uint64 `json:",omitempty"` // new states that have come after those
 
 	// Of max and its like:
-	Best    string `json:",omitempty"` // the record of all runs, steered or not
+	Best    string `json:",omitempty"` // the record of all runs, drawn or stored
 	Rank    uint64 `json:",omitempty"` // a better record has a higher one
 	Steps   int    `json:",omitempty"` // of a scenario that ends at it, if the search has one
 	Retired bool   `json:",omitempty"` // the condition of its until has been true

@@ -206,7 +206,7 @@ type Best struct {
 	Value string
 }
 
-// An Arm is a strategy for generating inputs, and its results.
+// An Arm is a strategy for generating inputs, and its results. In the search of a cluster it is a mutator.
 type Arm struct {
 	Name  string
 	Share float64 // of the cost, now
