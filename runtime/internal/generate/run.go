@@ -25,6 +25,8 @@ type run struct {
 	begun  float64 // the cost at the end of the prefix
 	missed bool
 
+	begunAt time.Duration // the time at the end of the prefix
+
 	watch    Watch
 	watched  *monitor.Wants   // or nil, if they are to be chosen again
 	left     int              // the injections that the scene may still have
@@ -134,7 +136,7 @@ func (r *run) begin() {
 	if r.plan.Prefix == nil {
 		r.s = r.newScenario()
 		r.advance(&monitor.Wants{})
-		r.begun = r.at.Cost
+		r.begun, r.begunAt = r.at.Cost, r.at.Now
 		r.start.add(r.begun)
 		return
 	}
@@ -152,7 +154,7 @@ func (r *run) begin() {
 		last.At, last.Relative = 0, false
 		r.missed = !r.at.Triggered
 	}
-	r.begun = r.at.Cost
+	r.begun, r.begunAt = r.at.Cost, r.at.Now
 	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
 		r.faults.note(&r.s.Steps[i], r.at.Times[i], 0)
 	}
@@ -212,9 +214,15 @@ func (r *run) going() bool {
 // cost returns what the run has cost so far.
 func (r *run) cost() float64 { return r.at.Cost - r.at.Saved }
 
-// spent reports whether the steps after the prefix have cost as much as so many starts with their recovery.
+// longestScenes is the simulated time after which a run draws no further scene or random fault. An idle
+// cluster costs so little that its run would otherwise outlast sessions and TTLs, which only an outage may do.
+const longestScenes = 30 * time.Second
+
+// spent reports whether the steps after the prefix have cost as much as so many starts with their recovery,
+// or have taken too long.
 func (r *run) spent(times float64) bool {
-	return r.at.Cost-r.begun-r.faults.outageCost > times*r.overhead()
+	tooLong := !r.faults.outage && r.at.Now-r.begunAt > longestScenes
+	return tooLong || r.at.Cost-r.begun-r.faults.outageCost > times*r.overhead()
 }
 
 // act gives the last step an action, and plays until the next one. That comes after some time, or after
