@@ -8,21 +8,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// newFaults counts the steps that fill blocks, and those that degrade a link of the clients, among
-// drawn steps and those of arbitrary bytes.
+// newFaults counts the steps of arbitrary bytes that fill blocks, and those that degrade a link of the clients.
 func newFaults(c *Spec) (fills, links int) {
-	all := drawn(c)
-	for seed := 0; seed < 50; seed++ {
-		all["noise"] = append(all["noise"], c.Decode(arbitrary(seed, 200)).Scenario().Steps...)
-	}
-	for _, steps := range all {
-		for _, s := range steps {
-			near, far := c.Ends(&s.Action, 0)
-			if m := &fault.Moves[s.Verb]; m.Verb == "fillblocks" {
-				fills++
-			} else if m.Search.Clients && (near|far)&ClientsBit != 0 {
-				links++
-			}
+	for _, s := range decoded(c) {
+		near, far := c.Ends(&s.Action, 0)
+		if m := &fault.Moves[s.Verb]; m.Verb == "fillblocks" {
+			fills++
+		} else if m.Search.Clients && (near|far)&ClientsBit != 0 {
+			links++
 		}
 	}
 	return fills, links

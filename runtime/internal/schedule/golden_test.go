@@ -111,22 +111,26 @@ func golden(verbs map[scenario.Verb]int) []byte {
 	return b.Bytes()
 }
 
-func TestGolden(t *testing.T) {
-	verbs := map[scenario.Verb]int{}
-	got := strings.Split(string(golden(verbs)), "\n")
-	text, err := os.ReadFile(goldenFile)
+func compareWithFile(t *testing.T, output []byte, file string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := strings.Split(string(text), "\n")
+	got, want := strings.Split(string(output), "\n"), strings.Split(string(text), "\n")
 	if len(got) != len(want) {
-		t.Fatalf("%d lines, and %s has %d", len(got), goldenFile, len(want))
+		t.Fatalf("%d lines, and %s has %d", len(got), file, len(want))
 	}
 	for i := range want {
 		if got[i] != want[i] {
-			t.Errorf("%s:%d:\ngot  %s\nwant %s", goldenFile, i+1, got[i], want[i])
+			t.Errorf("%s:%d:\ngot  %s\nwant %s", file, i+1, got[i], want[i])
 		}
 	}
+}
+
+func TestGolden(t *testing.T) {
+	verbs := map[scenario.Verb]int{}
+	compareWithFile(t, golden(verbs), goldenFile)
 	for verb := scenario.Wait; verb <= scenario.SlowDisk; verb++ {
 		if verbs[verb] == 0 && verb != scenario.Start {
 			t.Errorf("no input has the verb %v", verb)

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -46,19 +45,14 @@ func TestPrefix(t *testing.T) {
 // TestStartup: in most runs nothing fails before the servers work.
 func TestStartup(t *testing.T) {
 	const runs = 400
-	c, r := shape{machines: 3, startup: time.Minute}.spec(fault.All), mutate.NewRNG(testseed.Of(1), 0, 0)
-	early := map[string]int{"decoded": 0, "drawn": 0}
+	c, early := shape{machines: 3, startup: time.Minute}.spec(fault.All), 0
 	for seed := 0; seed < runs; seed++ {
-		for how, s := range map[string]*scenario.Scenario{"decoded": c.Decode(arbitrary(seed, 17)).Scenario(), "drawn": c.Start(r)} {
-			if s.Steps[0].At < c.Startup {
-				early[how]++
-			}
+		if c.Decode(arbitrary(seed, 17)).Scenario().Steps[0].At < c.Startup {
+			early++
 		}
 	}
-	for how, n := range early {
-		if n < runs/16 || n > runs/4 {
-			t.Errorf("in %d of %d %s runs the first event comes early, want one in 8", n, runs, how)
-		}
+	if early < runs/16 || early > runs/4 {
+		t.Errorf("in %d of %d runs the first event comes early, want one in 8", early, runs)
 	}
 }
 
@@ -93,25 +87,68 @@ from 6s to 7s when rare on a: kill it`))
 	}
 }
 
-// TestDraw: every event is drawn as a valid step, but for those that change how a run begins, and
-// none takes down a machine beyond the limit.
-func TestDraw(t *testing.T) {
-	c, r := shape{machines: 3, versions: 2, mostDown: 1}.spec(fault.All), mutate.NewRNG(testseed.Of(1), 0, 0)
-	drawn := map[scenario.Verb]bool{}
-	for n := 0; n < 2000; n++ {
-		s := c.Start(r)
-		s.Steps[0] = c.Draw(r, s.Seed, State{Now: time.Second})
-		if _, err := scenario.Parse(s.Format()); err != nil {
-			t.Fatalf("%v in\n%s", err, s.Format())
-		}
-		drawn[s.Steps[0].Verb] = true
-		if step := c.Draw(r, s.Seed, State{Down: 1}); fault.Moves[step.Verb].Has(fault.Stops) {
-			t.Fatalf("with a down: %v", step)
+// decoded returns the steps of some arbitrary inputs.
+func decoded(c *Spec) (steps []scenario.Step) {
+	for seed := 0; seed < 100; seed++ {
+		steps = append(steps, c.Decode(arbitrary(seed, 200)).Scenario().Steps...)
+	}
+	return steps
+}
+
+func TestLinksOfOneServer(t *testing.T) {
+	got := map[string]bool{}
+	for _, s := range decoded(shapes[0].spec(fault.Slow)) {
+		if s.Other.Kind != scenario.None && s.Other.String() != s.Target.String() {
+			got[fmt.Sprint(s.Verb, s.Target, s.Other)] = true
 		}
 	}
-	for v, m := range fault.Moves {
-		if want := len(m.Events) > 0 && !m.Has(fault.AtStart) && m.Name != fault.Operation; drawn[scenario.Verb(v)] != want {
-			t.Errorf("%s is drawn: %v", m.Verb, !want)
+	if want := map[string]bool{"slow a harness": true, "slow harness a": true}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the links are %v, want %v", got, want)
+	}
+}
+
+func TestOwnFaults(t *testing.T) {
+	c := shapes[2].spec(fault.Kill | fault.Cut)
+	c.LongestOutage, c.Own = DefaultOutage, map[string]fault.Class{"a": fault.Slow, "c": 0, scenario.Clients: fault.Cut}
+	got := map[string]fault.Class{}
+	for _, s := range decoded(c) {
+		if s.When != nil {
+			s.Target = s.When.On
+		}
+		for _, name := range append(s.Target.Names, s.Other.Names...) {
+			got[name] |= fault.Moves[s.Verb].Class
+		}
+	}
+	want := map[string]fault.Class{"a": fault.Slow, "b": fault.Kill | fault.Cut | fault.Slow, scenario.Clients: fault.Cut}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("the machines have the faults %v, want %v", got, want)
+	}
+}
+
+// TestDecodedOutages checks that a schedule has at most one outage, within the limit, and goes on after a long one.
+func TestDecodedOutages(t *testing.T) {
+	for _, limit := range []time.Duration{0, 30 * time.Second, time.Minute} {
+		c, long, rest := shapes[3].spec(masks[0]), 0, 0
+		c.LongestOutage = limit
+		for seed := 0; seed < 200; seed++ {
+			s, before := c.Decode(arbitrary(seed, 161)).Scenario(), long+rest
+			for i, step := range s.Steps {
+				switch end := step.At + step.For; {
+				case !step.Outage:
+				case step.For == scenario.Open:
+					rest++
+				case step.For > limit || s.Steps[i+1].At < end || s.Until < end+LeastTime:
+					t.Fatalf("with the limit %v:\n%s", limit, s.Format())
+				default:
+					long++
+				}
+			}
+			if long+rest > before+1 {
+				t.Fatalf("two outages in\n%s", s.Format())
+			}
+		}
+		if (long > 0) != (limit > 0) || (rest > 0) != (limit >= leastToStayDown) {
+			t.Errorf("with the limit %v there are %d long outages, and %d machines stay down", limit, long, rest)
 		}
 	}
 }
