@@ -219,10 +219,10 @@ func (r *run) cost() float64 { return r.at.Cost - r.at.Saved }
 const longestScenes = 30 * time.Second
 
 // spent reports whether the steps after the prefix have cost as much as so many starts with their recovery,
-// or have taken too long.
+// or have taken too long. It is always true for 0, since a scene may have no steps.
 func (r *run) spent(times float64) bool {
 	tooLong := !r.faults.outage && r.at.Now-r.begunAt > longestScenes
-	return tooLong || r.at.Cost-r.begun-r.faults.outageCost > times*r.overhead()
+	return tooLong || r.at.Cost-r.begun-r.faults.outageCost >= times*r.overhead()
 }
 
 // act gives the last step an action, and plays until the next one. That comes after some time, or after
