@@ -3,6 +3,7 @@ package generate
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -54,11 +55,30 @@ func (r *run) planned(step *Step) scenario.Action {
 	case step.Edit != Same:
 		return r.randomFault()
 	}
-	if a.Verb == scenario.Do && r.variant.named[a.Name] == nil || !r.permits(&a) {
+	if !r.mayRepeat(&a) || !r.permits(&a) {
 		return nothing
 	}
 	if r.at.Triggered {
 		r.last().Delay = step.Delay
 	}
 	return a
+}
+
+// mayRepeat reports whether the run can take an action of another run. A call may be of a variant with other
+// arguments. A machine that has started cannot join, since it would not have started in the replay.
+func (r *run) mayRepeat(a *scenario.Action) bool {
+	if a.Verb != scenario.Do {
+		return !fault.Moves[a.Verb].Has(fault.AtStart)
+	}
+	o := r.variant.named[a.Name]
+	if o == nil {
+		return false
+	}
+	for _, given := range a.Args {
+		arg := o.Arg(given.Name)
+		if arg == nil || !arg.Draws(given.Value) && (arg.Check == nil || arg.Check(given.Value) != nil) {
+			return false
+		}
+	}
+	return true
 }
