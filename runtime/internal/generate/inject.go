@@ -94,7 +94,7 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 	for len(refused) < len(r.ways)-1 {
 		w, rounds := r.leastTried(row, func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) })
 		a := r.action(w, r.at.It, int(row.Bin(w.column).Tries)+len(r.s.Steps)*int(oneIf(row == nil)))
-		if w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers && (!r.at.Clients || w.verb == scenario.Delay) {
+		if w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers && (!r.at.Clients || w.verb == scenario.Delay) && r.suitsAnyServer(&a) {
 			a.Target = scenario.Target{Kind: scenario.It} // the scenario then fails with other seeds too
 		}
 		if w.verb != scenario.Do && !r.permits(&a) {
@@ -112,6 +112,24 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 		return a, w
 	}
 	return nothing, &r.ways[0]
+}
+
+// suitsAnyServer reports whether an action may have the target "it". A change of version may only if all servers
+// have that version.
+func (r *run) suitsAnyServer(a *scenario.Action) bool {
+	if fault.Moves[a.Verb].Name != fault.Version {
+		return true
+	}
+	for _, versions := range r.Versions[:len(r.Machines)] {
+		has := false
+		for _, version := range versions {
+			has = has || version == a.Name
+		}
+		if !has {
+			return false
+		}
+	}
+	return true
 }
 
 // leastTried returns the way that is due in a row of the cross of states, and how often it has been
