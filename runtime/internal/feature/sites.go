@@ -151,6 +151,15 @@ func (t *Table) siteOf(trigger *scenario.Trigger) (site int, ok bool) {
 	return site, ok
 }
 
+// stateSiteOf is like siteOf, for a site that is a state. The trigger may be nil.
+func (t *Table) stateSiteOf(trigger *scenario.Trigger) (site int, ok bool) {
+	if trigger == nil || trigger.Kind != scenario.Func {
+		return 0, false
+	}
+	site, ok = t.siteOf(trigger)
+	return site, ok && t.topicAt(site) != nil
+}
+
 // describeSites lists the sites that are states and have had an injection. The others count as preempted.
 func (t *Table) describeSites(s *wire.Steering) {
 	for _, pool := range t.pools {

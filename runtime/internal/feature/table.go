@@ -320,16 +320,28 @@ func (t *Table) Adopt(s *scenario.Scenario) {
 	e := &Entry{Run: &Run{Scenario: s}, Length: len(s.Steps), Unplayed: true, cost: unknownCost}
 	last := &s.Steps[len(s.Steps)-1]
 	topic := t.topicOf(last.When)
-	if topic == nil || last.Verb != scenario.Wait {
+	site, atSite := t.stateSiteOf(last.When)
+	if topic == nil && !atSite || last.Verb != scenario.Wait {
 		if t.Code {
 			t.add(&Feature{Kind: Stored, Entry: e, once: true})
 		}
 		return
 	}
 	e.Length, e.Waits = len(s.Steps)-1, true
-	if topic.Ranked {
+	var f *Feature
+	switch {
+	case atSite:
+		f = t.site(site)
+	case topic.Ranked:
 		t.adoptRecord(topic, last.When, e)
-	} else if f := t.state(topic, last.When.Value, IsOnClients(last.When)); f != nil && f.Entry == nil {
-		f.Entry, f.stored = e, 1
+	default:
+		f = t.state(topic, last.When.Value, IsOnClients(last.When))
+	}
+	if f == nil || f.Entry != nil {
+		return
+	}
+	f.Entry, f.stored = e, 1
+	if atSite {
+		f.Trigger = t.siteTrigger(site, IsOnClients(last.When))
 	}
 }
