@@ -276,17 +276,23 @@ func (s *Search) countSettings(settings []schedule.Setting) {
 
 // Adopt takes a scenario from the corpus on disk, without playing it. It ignores one that no longer applies.
 func (s *Search) Adopt(stored *scenario.Scenario) {
-	if s.applies(stored) {
-		stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run = scenario.Build{}, "", "", 0, 0, 0
-		s.table.Adopt(stored)
+	if !s.applies(stored) {
+		return
 	}
+	stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run = scenario.Build{}, "", "", 0, 0, 0
+	for i := range stored.Steps {
+		if step := &stored.Steps[i]; fault.Moves[step.Verb].Lasts == "" {
+			step.For = scenario.Open // a decoded schedule has durations that its text, and so a replay, lacks
+		}
+	}
+	s.table.Adopt(stored)
 }
 
 // applies reports whether the search could have made a stored scenario.
 func (s *Search) applies(stored *scenario.Scenario) bool {
 	choose := schedule.SettingsIn(stored.Set)
 	c, err := s.cluster.Variant(choose)
-	if err != nil || !s.cluster.Applies(stored) {
+	if err != nil || !s.cluster.Applies(stored) || c.Exceeds(stored.Steps, nil) {
 		return false
 	}
 	if len(stored.Machines) > 0 && strings.Join(stored.Machines, " ") != strings.Join(c.Machines, " ") {
