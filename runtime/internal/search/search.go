@@ -146,7 +146,8 @@ func (s *Search) next() (*share, *feature.Feature) {
 		if due.Suits == nil {
 			return due, nil
 		}
-		if f := s.table.Pick(s.RNG, due.Suits); f != nil {
+		suits := func(f *feature.Feature) bool { return (s.Delays || f.Kind != feature.Gap) && due.Suits(f) }
+		if f := s.table.Pick(s.RNG, suits); f != nil {
 			return due, f
 		}
 		due.owed, idle[due] = 0, true
