@@ -116,9 +116,12 @@ func (r *run) play() {
 		r.inject(p.At)
 	}
 	for r.going() && len(p.Scenes) > 0 {
-		written := r.Table.Found(feature.Written)
+		written, steps := r.Table.Found(feature.Written), len(r.s.Steps)
 		r.rewatch()
 		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
+		if len(r.s.Steps) == steps { // such a scene costs nothing, so the run might never be spent
+			break
+		}
 		// Later calls could erase the evidence of a new state, before the final checks see it.
 		if r.spent(r.plan.Length) || r.faults.outage || r.Table.Found(feature.Written) > written && len(r.calls.all) > 0 && !r.Blind {
 			break
