@@ -1,0 +1,85 @@
+package generate_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/testcluster"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+func parse(t *testing.T, steps string) *scenario.Scenario {
+	t.Helper()
+	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// follow plays one planned step, while b is down, and returns its action as it was played.
+func follow(t *testing.T, planned string, edit generate.Edit) scenario.Action {
+	t.Helper()
+	model := testcluster.Store()
+	model.Spec.Faults, model.Spec.MostDown, model.Codecs = fault.Kill|fault.Join|fault.Cut|fault.Pause, 1, true
+	step := parse(t, "when often: wait\nwhen often: "+planned).Steps[1]
+	step.When = nil
+	plan := &generate.Plan{
+		Prefix: parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
+		Steps:  []generate.Step{{Step: step, Edit: edit}, {Step: scenario.Step{At: time.Millisecond, Relative: true}}},
+	}
+	return newPlayer(t, model).play(plan).Scenario.Steps[1].Action
+}
+
+func TestAPlannedStepIsCheckedAgainstTheRun(t *testing.T) {
+	for planned, want := range map[string]string{
+		"partition a from c for 1s":       "partition a from c for 1s",
+		"do Put bucket=red size=1 on a":   "do Put bucket=red size=1 on a",
+		"do Compact on c":                 "do Compact on a",
+		"kill a for 1s":                   "wait",
+		"join b in 1s":                    "wait",
+		"partition it from c for 1s":      "wait",
+		"delay it by 1s":                  "wait",
+		"do Rename on a":                  "wait",
+		"do Put bucket=red codec=s2 on a": "wait",
+	} {
+		if got := follow(t, planned, generate.Same).String(); got != want {
+			t.Errorf("%q is played as %q, want %q", planned, got, want)
+		}
+	}
+}
+
+func TestEdits(t *testing.T) {
+	const put = "do Put bucket=red size=1 on a"
+	if got := follow(t, put, generate.Moved).String(); got != "do Put bucket=green size=1 on a" {
+		t.Errorf("the moved call is %q", got)
+	}
+	varied := follow(t, put, generate.Varied)
+	if bucket, _ := varied.Args.Lookup("bucket"); varied.Name != "Put" || bucket != "red" {
+		t.Errorf("the varied call is %q", varied)
+	}
+	if got := follow(t, "wait", generate.NewCall); got.Verb != scenario.Do {
+		t.Errorf("the new call is %q", got)
+	}
+	if got := follow(t, put, generate.NewFault); got.Verb == scenario.Do {
+		t.Errorf("the new fault is %q", got)
+	}
+}
+
+func TestASceneWithoutStepsEndsTheRun(t *testing.T) {
+	plan := &generate.Plan{Prefix: parse(t, "at 1s: wait"), Profile: generate.Profile{Scenes: scenes(generate.FewCalls)}}
+	if steps := newPlayer(t, testcluster.Servers(3, fault.Kill)).play(plan).Scenario.Steps; len(steps) != 1 {
+		t.Errorf("the steps are %v", steps)
+	}
+}
+
+func TestAPrefixWhoseTriggerDoesNotCome(t *testing.T) {
+	for _, prefix := range []string{"at 1s: wait\nwhen exported: wait", "when exported: kill it for 1s\nwhen often: wait"} {
+		o := newPlayer(t, testcluster.Store()).play(&generate.Plan{Prefix: parse(t, prefix), Profile: manyCalls})
+		if !o.Missed || o.Usable > 1 || len(o.Scenario.Steps) != 2 {
+			t.Errorf("missed is %v, and %d steps are usable, in\n%s", o.Missed, o.Usable, o.Scenario.Format())
+		}
+	}
+}
