@@ -144,12 +144,14 @@ func (p *recipe) keepOnly(other []example) {
 	}
 }
 
-// successesOn returns the calls that have changed or made an object. Of many it keeps the latest, and those
-// that have made a resource.
+// successesOn returns the calls that have changed or made an object. Of many it keeps the latest, those that
+// have made a resource, and one of each operation. An operation that is missing would count as needless.
 func (r *run) successesOn(calls []*call, object int) (all []example) {
+	kept := map[*method]bool{}
 	history(calls, object, func(c *call) bool {
-		if c.Status == operation.Succeeded && (r.changes(c.method) || len(c.Makes) > 0) && (len(all) < maxRecipe || len(c.Makes) > 0 && len(all) < 2*maxRecipe) {
-			all = append(all, example{c.Name, c.args, c.object})
+		fits := len(all) < maxRecipe || !kept[c.method] || len(c.Makes) > 0 && len(all) < 2*maxRecipe
+		if c.Status == operation.Succeeded && (r.changes(c.method) || len(c.Makes) > 0) && fits {
+			all, kept[c.method] = append(all, example{c.Name, c.args, c.object}), true
 		}
 		return true
 	})
