@@ -219,7 +219,6 @@ func TestADelayLastsUntilATimerFires(t *testing.T) {
 			}
 		}
 	}
-	t.Log(until, delays)
 	if until < 3 || until < delays/50 {
 		t.Errorf("%d of %d delays after a lease last until its timer", until, delays)
 	}
@@ -263,8 +262,8 @@ func TestHolesCloseOrAreGivenUp(t *testing.T) {
 	}
 	model := testcluster.Store()
 	model.Codecs = true
-	p, round := newPlayer(t, model), 0
-	for ; round < 60 && len(open) > 0; round++ {
+	p := newPlayer(t, model)
+	for round := 0; round < 60 && len(open) > 0; round++ {
 		p.draw(20, manyCalls)
 		p.draw(5, atGaps)
 		p.draw(5, generate.Profile{Scenes: manyCalls.Scenes, Length: 2, Calls: true, Watch: generate.States, Injections: 8})
@@ -275,7 +274,6 @@ func TestHolesCloseOrAreGivenUp(t *testing.T) {
 			}
 		}
 	}
-	t.Log(round)
 	for name := range open {
 		b, ok := bin(p.Crosses(), name[0], name[1], name[2])
 		t.Errorf("%q is still a hole: %+v, reported: %v", name, b, ok)
@@ -286,7 +284,6 @@ func TestOperationsThatNeedOtherCallsSucceed(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
 	p.draw(200, manyCalls)
 	for _, o := range p.Operations() {
-		t.Log(o)
 		if fails := o.Name == "Repair"; fails != (o.Succeeded == 0) || fails != (o.Error != "") || !fails && 5*o.Succeeded < o.Calls {
 			t.Errorf("the operation has %+v", o)
 		}

@@ -27,7 +27,6 @@ func TestAChainCostsTheSumOfItsSteps(t *testing.T) {
 			runs[steps] += len(c.played)
 		}
 	}
-	t.Log(runs)
 	if runs[long] > 5*long/short*runs[short] {
 		t.Errorf("%d steps take %d runs, and %d steps take %d", short, runs[short], long, runs[long])
 	}
@@ -48,7 +47,6 @@ func TestWithoutSnapshotsPrefixesAreReplayed(t *testing.T) {
 func TestAFrequentStateGetsFewMoreInjections(t *testing.T) {
 	c := start(t, testcluster.Lock(100), 1).run(400)
 	often, seldom := c.topic("often").Strikes, c.topic("seldom").Strikes
-	t.Log(often, seldom)
 	if seldom < 10 || often > 8*seldom {
 		t.Errorf("%d injections at a state of every tick, and %d at one of every hundredth", often, seldom)
 	}
@@ -65,7 +63,6 @@ func TestWrittenStatesKeepMuchOfTheEffort(t *testing.T) {
 			crowd, struck = crowd+topic.Strikes, struck+topic.Struck
 		}
 	}
-	t.Log(written, crowd, struck)
 	if 4*written < crowd || struck < model.Crowd/2 {
 		t.Errorf("two written states have %d injections, and %d of %d others have %d", written, struck, model.Crowd, crowd)
 	}
@@ -105,7 +102,6 @@ func TestAGoalShiftsTheOperations(t *testing.T) {
 		exports += c.count(func(s *scenario.Step) bool { return s.Name == "Export" })
 		tags += c.count(func(s *scenario.Step) bool { return s.Name == "Tag" })
 	}
-	t.Log(exports, tags)
 	if 2*exports < 3*tags {
 		t.Errorf("%d calls of the operation that reaches the goal, and %d of one that does not", exports, tags)
 	}
