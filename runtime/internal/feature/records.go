@@ -68,6 +68,7 @@ func (t *Table) record(topic *Topic, n *monitor.News) *Feature {
 	})
 	topic.levels = append(topic.levels, f)
 	topic.states++
+	topic.noteBest(n.Value.String(), n.Rank) // a near miss has no slot from which NoteBest would get it
 	t.keepLevels(topic, func(i int) bool { return i >= len(topic.levels)-maxLevels })
 	return f
 }
@@ -99,13 +100,17 @@ func (t *Table) NoteBest(v ijon.Visit) {
 	if topic == nil || !topic.Ranked {
 		return
 	}
-	if v.Rank >= topic.rank {
-		topic.best, topic.rank = v.Value, v.Rank
-	}
+	topic.noteBest(v.Value, v.Rank)
 	if v.Retired && t.Known.Guides(v.Name, v.By) {
 		t.Known.Retire(v.Name, v.By)
 		topic.retired = true
 		t.keepLevels(topic, func(i int) bool { return t.Known.Guides(v.Name, topic.levels[i].by) })
+	}
+}
+
+func (r *records) noteBest(value string, rank uint64) {
+	if rank >= r.rank {
+		r.best, r.rank = value, rank
 	}
 }
 
