@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -25,7 +26,7 @@ func TestManual(t *testing.T) {
 			action += ", `" + m.Alias + "`"
 		}
 		if m.Search.Skip != "" {
-			effect += ". Not swept: " + m.Search.Skip
+			effect += ". Not drawn at a state, where " + strings.TrimPrefix(m.Search.Skip, "at a state, ")
 		} else if m.Class == 0 {
 			effect += ". No search chooses it"
 		}
