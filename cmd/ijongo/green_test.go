@@ -112,7 +112,11 @@ func (d drawnSearch) check(ts *testscript.TestScript, seed int, failedBefore boo
 	before, args := strikes(ts), d.args(seed)
 	ts.Logf("BUGS=%s OUTAGE=%s ijongo %q", strings.Join(d.bugs, ","), d.outage, args)
 	code := exitCodeOf(ts, "ijongo", args...)
+	// A crash can end the server within one bug, before that fails. If the known bug then fails the run, the
+	// run has other code than the known scenario, and the search has to report it.
+	otherCode := strings.Contains(ts.ReadFile("stdout"), "it needs the faults of a known scenario, but that never does this")
 	after := strikes(ts)
+	otherCode = otherCode && (after["pidFile"] > 0 || after["compaction"] > 0 || after["outage"] > 0)
 	var unaccepted []string
 	for _, b := range plantedBugs {
 		if after[b.name] > before[b.name] && !d.accepts(b) {
@@ -124,7 +128,7 @@ func (d drawnSearch) check(ts *testscript.TestScript, seed int, failedBefore boo
 		ts.Fatalf("exit code 0, although runs have failed by the bugs %q, which nobody has accepted", unaccepted)
 	case code != 1 && failedBefore:
 		ts.Fatalf("exit code %d, although nothing has changed since the search that failed", code)
-	case code == 1 && len(unaccepted) == 0 && !failedBefore:
+	case code == 1 && len(unaccepted) == 0 && !failedBefore && !otherCode:
 		ts.Fatalf("exit code 1, although only accepted bugs have struck")
 	case status != code:
 		ts.Fatalf("status exits with %d, and the search with %d", status, code)
