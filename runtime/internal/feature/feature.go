@@ -33,6 +33,7 @@ type Feature struct {
 	Entry   *Entry            // the cheapest scenario that has reached it, or nil
 
 	Injections int  // the steps that have acted at it
+	Rivals     int  // the calls that were made while a goroutine was delayed at it
 	Actions    *Row // its row in the cross of states or of gaps, from its first injection on
 
 	id     int     // its number in the monitor, that of its site, or its index in abi.RareCalls
@@ -55,9 +56,15 @@ const highestRung = 3
 func (f *Feature) load() float64 {
 	effort := f.effort
 	if f.Kind == Gap {
-		effort += float64(f.Injections)
+		effort += float64(f.delays())
 	}
 	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + math.Min(float64(f.rung), highestRung))
+}
+
+// delays returns how much a gap has been tried. A delay with many calls counts as several.
+func (f *Feature) delays() int {
+	const rivalsPerDelay = 8
+	return f.Injections + f.Rivals/rivalsPerDelay
 }
 
 // weight returns the claim of a feature to effort. A cross of a hundred bins gets ten times that of a cover.

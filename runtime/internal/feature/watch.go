@@ -121,10 +121,10 @@ func (f *Feature) want(w *monitor.Wants) {
 func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 	most := 0
 	if all := t.kinds[Gap]; len(all) > 0 {
-		most = int(math.Min(float64(all[r.Intn(len(all))].Injections), float64(all[r.Intn(len(all))].Injections)))
+		most = int(math.Min(float64(all[r.Intn(len(all))].delays()), float64(all[r.Intn(len(all))].delays())))
 	}
 	for _, site := range t.gaps {
-		if f := t.bySite[site]; f == nil || f.Injections <= most {
+		if f := t.bySite[site]; f == nil || f.delays() <= most {
 			w.Sites = append(w.Sites, site)
 		}
 	}

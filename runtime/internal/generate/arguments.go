@@ -221,6 +221,9 @@ func (r *run) value(o *op, a *operation.Arg, object int) string {
 	return drawn
 }
 
+// usualWeight is that of the first value of a setting or a required argument, which is the usual one.
+const usualWeight = 2
+
 // valueWeight returns the claim of a value to be drawn, by the indexes of its argument and of itself. It is
 // highest while the value is a hole, and then follows the share of its calls that succeed.
 func (r *run) valueWeight(o *op, arg, value int) float64 {
@@ -232,7 +235,11 @@ func (r *run) valueWeight(o *op, arg, value int) float64 {
 	if need := bin.Need(); need > 0 {
 		return holeWeight * need
 	}
-	return math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/r.chance(o)))
+	weight := math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/r.chance(o)))
+	if value == 0 && !o.Args[arg].Optional {
+		weight *= usualWeight
+	}
+	return weight
 }
 
 // rareWeight is valueWeight for all of an argument's rare values together.

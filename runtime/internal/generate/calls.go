@@ -165,13 +165,20 @@ func (r *run) creditSite(request int, site *feature.Feature) {
 	}
 }
 
-// callNext makes the next call of the swarm, after the calls that it needs.
+// callNext makes the next call of the swarm, after the calls that it needs. An object that it removes is mostly
+// made again at once.
 func (r *run) callNext() {
 	o := r.swarm.next()
 	object := r.objectFor(o)
 	prepared := r.prepare(o, object, 0)
-	if c := r.call(o, r.argumentsFor(o, object)); c != nil {
-		c.prepared = prepared
+	maker := r.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && c.isRoot() && r.changes(c.method) })
+	c := r.call(o, r.argumentsFor(o, object))
+	if c == nil {
+		return
+	}
+	c.prepared = prepared
+	if c.Status == operation.Succeeded && o.removes() && maker != nil && !r.oneIn(3) {
+		r.call(maker.op, r.argumentsFor(maker.op, object))
 	}
 }
 
@@ -217,10 +224,11 @@ func (r *run) prepare(o *op, object, depth int) (complete bool) {
 		}
 		r.call(needed, args)
 	}
-	if o.Needs != "" && !r.calls.made(object, o.Needs) && depth < maxDepth {
-		r.make(o.Needs, object, depth+1)
-	} else if o.succeeded == 0 && len(o.Makes) == 0 && !r.calls.made(object, "") && depth < maxDepth {
-		r.make("", object, depth+1) // it may find its object by a name, which no field says
+	// An operation that needs nothing may still find its object by a name, which no field says.
+	mayNeed := o.Needs != "" || o.succeeded == 0 && len(o.Makes) == 0
+	made := r.calls.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.mayMakeFor(o) })
+	if mayNeed && made == nil && depth < maxDepth {
+		r.makeFor(o, object, depth+1)
 	}
 	return complete
 }
@@ -235,12 +243,12 @@ func (r *run) hasCalled(o *op, object int, failed *call) bool {
 	return c != nil && (failed == nil || c.step > failed.step)
 }
 
-// make calls an operation that makes a resource. The resource "" is any that needs no other.
-func (r *run) make(resource string, object, depth int) {
+// makeFor calls an operation that makes what another one needs, or may need.
+func (r *run) makeFor(user *op, object, depth int) {
 	var maker *op
 	l := lottery{run: r}
 	for _, o := range r.ops {
-		if o.makes(resource) && (o.Needs == "" || resource != "" && o.Needs != resource) && l.wins(o.Weight*r.chance(o)*r.effect(o)) {
+		if o.mayMakeFor(user) && l.wins(o.Weight*r.chance(o)*r.effect(o)) {
 			maker = o
 		}
 	}
@@ -328,17 +336,15 @@ func (r *run) backOff() time.Duration {
 	return mostBackOff
 }
 
-// timePerCall returns about how long a call of the swarm takes, with the pause after it.
-func (r *run) timePerCall() time.Duration {
-	ops := r.ops
-	if r.swarm != nil {
-		ops = r.swarm.ops
+// usualLatency returns about how long a call of the swarm takes.
+func (r *run) usualLatency() (sum time.Duration) {
+	if r.swarm == nil {
+		return 0
 	}
-	sum := time.Duration(0)
-	for _, o := range ops {
+	for _, o := range r.swarm.ops {
 		sum += o.latency()
 	}
-	return sum/time.Duration(len(ops)+int(oneIf(len(ops) == 0))) + time.Duration(r.pace.Max)/3
+	return sum / time.Duration(len(r.swarm.ops))
 }
 
 // insertedCall returns a new call among planned steps.

@@ -95,6 +95,7 @@ func (r *run) count(c *call, before []*call) {
 		}
 	}
 	for _, f := range c.during {
+		f.Rivals++
 		if f.Actions != nil {
 			f.Actions.Try(c.columnIn(f), hit)
 		}

@@ -138,9 +138,18 @@ func WorkloadOf(c *schedule.Spec) Workload {
 	return AllCalls
 }
 
+// drawSetting draws a value for a new cluster. Of more than two, the first is preferred.
+func (g *Generator) drawSetting(s schedule.Setting) string {
+	n := len(s.Values)
+	if n > 2 {
+		return s.Values[g.RNG.Intn(n+usualWeight-1)%n]
+	}
+	return s.Values[g.RNG.Intn(n)]
+}
+
 // Play makes the run of a plan.
 func (g *Generator) Play(p *Plan) (Outcome, error) {
-	choose := func(s schedule.Setting) string { return s.Values[g.RNG.Intn(len(s.Values))] }
+	choose := g.drawSetting
 	if p.Prefix != nil {
 		choose = schedule.SettingsIn(p.Prefix.Set)
 	}

@@ -197,9 +197,13 @@ func (r *run) hold(f *feature.Feature) {
 	rivals := r.rivalsOfDelay(f)
 	further := 0
 	if r.watch == Gaps && r.swarm != nil && len(rivals) > 2 {
-		further = r.oneOf(0, 4, 8)
+		further = r.oneOf(0, 6, 12)
 	}
-	a := delayBy(r.delayFor(f, len(rivals)+2*further))
+	busy := time.Duration(further) * 2 * (r.usualLatency() + harnessActs)
+	for _, o := range rivals {
+		busy += o.latency() + harnessActs
+	}
+	a := delayBy(r.delayFor(f, busy))
 	if !r.permits(&a) {
 		r.await(nothing, harnessActs, monitor.Wants{})
 		return
@@ -259,20 +263,20 @@ func (r *run) rivalsOfDelay(f *feature.Feature) []*op {
 	case f.Kind == feature.Written:
 		return r.rivals(f, r.oneOf(1, 2, 3, 6))
 	}
-	return r.rivals(f, r.oneOf(2, 8, 16, 32))
+	return r.rivals(f, r.oneOf(3, 8, 16, 32))
 }
 
-// delayFor returns how long a goroutine is delayed at a feature, with some calls meanwhile.
-func (r *run) delayFor(f *feature.Feature, rivals int) time.Duration {
+// delayFor returns how long a goroutine is delayed at a feature, if the calls meanwhile take some time.
+func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 	if !r.mayPause() {
 		return r.between(20*time.Microsecond, preemption)
 	}
-	lasts := time.Duration(rivals)*r.timePerCall() + r.between(time.Millisecond, 20*time.Millisecond)
+	lasts := busy + r.between(time.Millisecond, 20*time.Millisecond)
 	if timer := r.untilTimer(); timer > 0 && !r.oneIn(4) {
 		return timer
 	}
 	switch {
-	case rivals > 0 && lasts < longestOrdinary:
+	case busy > 0 && lasts < longestOrdinary:
 		return lasts.Round(100 * time.Microsecond)
 	case f.Topic == nil && (f.Kind != feature.Gap || r.oneIn(2)):
 		return r.between(200*time.Microsecond, 500*time.Millisecond) // another request, a shutdown or an election

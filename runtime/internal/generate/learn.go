@@ -174,23 +174,31 @@ func (c *call) noteTopics() {
 	}
 }
 
+// turns counts the pairs of equal calls that an operation has come between, and those whose results differ.
+type turns struct{ pairs, differed int }
+
+func (t turns) plus(differed bool) turns {
+	return turns{t.pairs + 1, t.differed + int(oneIf(differed))}
+}
+
 // noteTurn compares a call with the one before of the same operation and arguments. If only one of them has
-// succeeded, and only one other operation between them, that has changed the state which the call depends on.
+// succeeded, one of the few successes between them has changed the state that the call depends on.
 func (r *run) noteTurn(c *call, before []*call) {
-	var between *method
+	const few = 6
+	between := map[*method]bool{}
 	history(before, c.object, func(earlier *call) bool {
-		switch {
-		case earlier.method == c.method && earlier.args.String() == c.args.String():
-			if between != nil && earlier.Status != c.Status && r.faults.undisturbedSince(r.at.Times[earlier.step]) {
-				c.turnedBy[between]++
+		if earlier.method != c.method || earlier.args.String() != c.args.String() {
+			if earlier.Status == operation.Succeeded {
+				between[earlier.method] = true
 			}
-			return false
-		case earlier.Status != operation.Succeeded || earlier.method == between:
-			return true
+			return len(between) <= few
 		}
-		more := between == nil
-		between = earlier.method
-		return more
+		for m := range between {
+			if !earlier.late && !c.late {
+				c.turns[m] = c.turns[m].plus(earlier.Status != c.Status)
+			}
+		}
+		return false
 	})
 }
 

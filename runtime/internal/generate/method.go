@@ -1,6 +1,8 @@
 package generate
 
 import (
+	"math"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -24,7 +26,7 @@ type method struct {
 	lastError string
 	errors    map[string]bool // without their digits
 
-	turnedBy map[*method]int // how often its result has changed with no other success between two calls than one of that
+	turns map[*method]turns // by the operation that has come between two of its calls
 
 	recipe   recipe
 	examples []example // the latest calls that have succeeded with a new value of an argument
@@ -53,6 +55,7 @@ type op struct {
 	*method
 	objectArg    *operation.Arg // the argument that names its object, or nil
 	firstNames   map[string]bool
+	resource     string  // that it needs, or that its name has, or ""
 	namedRemover bool    // it has an object, and its name says that it removes that
 	columns      [][]int // in its row of the cross of arguments, by argument and value; the rare values follow the others
 }
@@ -77,6 +80,7 @@ func (g *Generator) addOperations(v *variant) {
 				o.objectArg = a
 			}
 		}
+		o.resource = resourceOf(declared, v.Operations)
 		if words := wordsOf(o.Name); len(words) > 0 && o.objectArg != nil {
 			o.namedRemover = hasWord(words[0], removing)
 		}
@@ -92,11 +96,26 @@ func (g *Generator) addOperations(v *variant) {
 
 func (g *Generator) method(name string) *method {
 	if g.named[name] == nil {
-		m := &method{name: name, errors: map[string]bool{}, turnedBy: map[*method]int{}}
+		m := &method{name: name, errors: map[string]bool{}, turns: map[*method]turns{}}
 		g.addRows(m)
 		g.methods, g.named[name] = append(g.methods, m), m
 	}
 	return g.named[name]
+}
+
+// resourceOf returns the resource that an operation needs, or else the longest one in its name, or "".
+func resourceOf(o *operation.Operation, all []*operation.Operation) (resource string) {
+	if o.Needs != "" || len(o.Makes) > 0 {
+		return o.Needs
+	}
+	for _, maker := range all {
+		for _, made := range maker.Makes {
+			if len(made) > len(resource) && strings.Contains(strings.ToLower(o.Name), strings.ToLower(made)) {
+				resource = made
+			}
+		}
+	}
+	return resource
 }
 
 // firstNamesOf returns the first values of the arguments that name objects. Such an argument is the first
@@ -199,29 +218,42 @@ func (o *op) makes(resource string) bool {
 // isRoot reports whether the operation makes an object from nothing.
 func (o *op) isRoot() bool { return len(o.Makes) > 0 && o.Needs == "" && o.objectArg != nil }
 
+// mayMakeFor reports whether the operation makes what another one needs. If that does not say what it needs,
+// its name may, as that of DeleteStream does, and otherwise any resource will do that needs no other.
+func (o *op) mayMakeFor(user *op) bool {
+	if user.resource != "" {
+		return o.makes(user.resource) && o.Needs != user.resource
+	}
+	return len(o.Makes) > 0 && o.Needs == ""
+}
+
 // isGlobal reports whether the operation is about no object, as a snapshot or a change of the leader is.
 func (o *op) isGlobal() bool { return o.objectArg == nil && o.Needs == "" && len(o.Makes) == 0 }
 
 // meets reports whether two operations may work on the same resource.
 func (o *op) meets(other *op) bool {
 	switch {
-	case o.Needs == "" && len(o.Makes) == 0, other.Needs == "" && len(other.Makes) == 0:
+	case o.resource == "" && len(o.Makes) == 0, other.resource == "" && len(other.Makes) == 0:
 		return true
-	case o.Needs != "" && (o.Needs == other.Needs || other.makes(o.Needs)):
+	case o.resource != "" && (o.resource == other.resource || other.makes(o.resource)):
 		return true
 	}
-	return other.Needs != "" && o.makes(other.Needs) || len(o.Makes) > 0 && other.makes(o.Makes[0])
+	return other.resource != "" && o.makes(other.resource) || len(o.Makes) > 0 && other.makes(o.Makes[0])
 }
 
-// influencedBy reports whether another operation is likely to change what a call does. It has been seen to
-// change the result, or is the same, or is in the recipe.
-func (o *op) influencedBy(other *op) bool {
+// influence returns how likely another operation is to change what a call does, from 0 to 1. It does if it is
+// in the recipe, or if the result has often changed with it. It may if it is the same, or removes the object.
+func (o *op) influence(other *op) float64 {
 	for _, needed := range o.recipe.calls {
 		if needed.name == other.Name && !other.isRoot() {
-			return true
+			return 1
 		}
 	}
-	return o == other || o.turnedBy[other.method] > 0
+	if o == other || other.removes() {
+		return 0.25
+	}
+	t := o.turns[other.method]
+	return math.Min(1, math.Pow(3*float64(t.differed)/float64(t.pairs+3), 2)) * oneIf(!other.isRoot())
 }
 
 // chance estimates the share of an operation's calls that succeed.
@@ -302,6 +334,16 @@ func (m *method) noteError(text string) (class string, ok bool) {
 		m.errors[class] = true
 	}
 	return class, m.errors[class]
+}
+
+// Learning reports whether the operations have had too few calls to tell which of them matter.
+func (g *Generator) Learning() bool {
+	const enough = 40 // for each, on average
+	calls := 0
+	for _, m := range g.methods {
+		calls += m.calls
+	}
+	return calls < enough*len(g.methods)
 }
 
 // Operations returns what has come of the calls of each, for a report.

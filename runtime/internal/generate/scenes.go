@@ -128,9 +128,14 @@ func (r *run) awayScene() {
 		return
 	}
 	r.swarm = r.newSwarm(replicaAway)
-	r.callMany(r.oneOf(3, 6, 12), 0)
+	for _, o := range r.swarm.ops { // the server is to know the objects that change while it is away
+		if !r.oneIn(4) {
+			r.prepare(o, r.calls.focus, 0)
+		}
+	}
+	r.callMany(r.oneOf(2, 4, 8), 0)
 	victim, n := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48)
-	lasts := time.Duration(n)*r.timePerCall() + r.between(10*time.Millisecond, 500*time.Millisecond)
+	lasts := time.Duration(n)*(r.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
 	if victim == r.leader.machine || r.oneIn(4) { // time for an election
 		lasts += r.between(time.Second, 3*time.Second)
 	}

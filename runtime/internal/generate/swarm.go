@@ -47,7 +47,7 @@ func (r *run) newSwarm(in situation) *swarm {
 	if r.oneIn(2) {
 		w.draw(func(_ int, o *op) float64 { return oneIf(o.isGlobal()) * o.Weight * r.effect(o) * r.chance(o) })
 	}
-	if r.oneIn(4) { // an object that is made again differs from the one before in ways that servers overlook
+	if r.oneIn(4) || in == replicaAway && r.oneIn(3) { // an object that is made again differs from the one before in ways that servers overlook
 		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.pairWeight(o) })
 	}
 	if r.calls.used>>uint(r.calls.focus)&1 == 0 && r.oneIn(renameOneIn) {
@@ -261,6 +261,8 @@ func (w *swarm) next() (drawn *op) {
 			weight *= 1 + holeWeight*r.pairNeed(before.op, o)
 		}
 		switch {
+		case o.removes() && r.watch == Gaps && r.injected != nil: // it would erase what the rivals have broken
+			weight = 0
 		case o.removes():
 			weight *= removerWeight
 		case o.isRoot():
@@ -290,19 +292,18 @@ func (r *run) failures(o *op) (n int) {
 // mostly holes of its row, change state, and have to do with the latest call. One that removes its object
 // comes last, or the others would fail.
 func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
-	const closedWeight, relatedWeight, strangerWeight = 0.1, 8, 0.25
+	const closedWeight, relatedWeight, strangerWeight = 0.1, 16, 0.25
 	weights, annotated, last := make([]float64, len(r.ops)), r.annotationShares(), r.calls.last()
 	for i, o := range r.ops {
 		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
-		switch {
-		case last == nil:
-		case !r.Blind && (last.influencedBy(o) || o.removes()):
-			weights[i] *= relatedWeight
-		case !o.meets(last.op):
+		if last != nil && !o.meets(last.op) {
 			weights[i] *= strangerWeight
 		}
 		if r.Blind {
 			continue
+		}
+		if last != nil {
+			weights[i] *= 1 + relatedWeight*last.influence(o)
 		}
 		if annotated != nil && f.Kind == feature.Written {
 			weights[i] *= unannotatedWeight + annotated[i] + 0.05*oneIf(o.isGlobal())
@@ -322,9 +323,13 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		}
 		if weights[winner] = 0; !r.ops[winner].removes() {
 			drawn = append(drawn, r.ops[winner])
-		} else if len(drawn) == 0 && n == 1 || r.oneIn(3) { // it may erase what the others have broken
+		} else if len(drawn) < 2 && n == 1 || r.oneIn(8) { // it may erase what the others have broken
 			remover = []*op{r.ops[winner]}
 		}
+	}
+	for i := range drawn { // one rival may undo what another would break, so the heaviest must not always be first
+		j := r.RNG.Intn(i + 1)
+		drawn[i], drawn[j] = drawn[j], drawn[i]
 	}
 	return append(drawn, remover...)
 }

@@ -33,8 +33,11 @@ type Input struct {
 	Other    func() *feature.Feature // returns any feature of its kind that has a scenario, or nil
 }
 
-// Random is the name of the mutator that needs no feedback and no states.
-const Random = "random"
+// The names of the mutators that a search refers to.
+const (
+	Random = "random"
+	Calls  = "calls"
+)
 
 type weights = [generate.AllCalls + 1]float64
 
@@ -43,7 +46,7 @@ type weights = [generate.AllCalls + 1]float64
 var All = []Mutator{
 	{Name: Random, Weights: weights{24, 22, 16, 4}, Plan: random},
 	{Name: "scatter", Weights: weights{24, 22, 18, 12}, Plan: scatter},
-	{Name: "calls", Weights: weights{0, 4, 14, 18}, Plan: calls},
+	{Name: Calls, Weights: weights{0, 4, 14, 18}, Plan: calls},
 	{Name: "gaps", Weights: weights{3, 3, 5, 8}, Plan: gaps, Delays: true},
 	{Name: "sites", Weights: weights{8, 8, 6, 2}, Plan: sites, Delays: true},
 	{Name: "outage", Weights: weights{8, 8, 6, 3}, Plan: outage, Outages: true},
@@ -112,7 +115,7 @@ func scatter(in Input) *generate.Plan { return in.fresh(generate.States, []int{2
 // calls closes the holes of arguments, situations and pairs. It has few faults but those of its scenes.
 func calls(in Input) *generate.Plan {
 	p := in.fresh(generate.RareStates, in.Intn(2))
-	p.Scenes, p.Calls = []generate.Scene{generate.Calls, generate.Away}, true
+	p.Scenes, p.Calls = []generate.Scene{generate.Calls, generate.Away, generate.Away}, true
 	p.Length = in.callLength()
 	return p
 }

@@ -69,8 +69,12 @@ const (
 	// With a goal, the mutators that start from its states have goalWeight times their share.
 	goalWeight = 2
 
-	// Without annotations the scenarios of features say less, so delays have unannotatedWeight times their share.
-	unannotatedWeight = 2.5
+	// While most operations of a wide API are new to it, the mutator for calls has learningWeight times its share.
+	learningWeight = 8
+
+	// Without annotations the scenarios of features say less. With a wide API the mutators that start from
+	// those then have unannotatedWeight times less, and those for delays get what they lose.
+	unannotatedWeight = 2
 
 	// outageDebt is the number of usual runs that the mutator for outages owes at first, since its runs cost most.
 	outageDebt = 2
@@ -116,17 +120,23 @@ func (s *Search) uses(m *mutator.Mutator) bool {
 
 // weight returns a mutator's present share of the cost.
 func (s *Search) weight(m *share) float64 {
+	weight := m.Weights[s.workload]
+	annotated := len(s.table.All(feature.Written)) > 0
 	switch {
-	case m.Delays && s.workload == generate.AllCalls && len(s.table.All(feature.Written)) == 0:
-		return unannotatedWeight * m.Weights[s.workload]
-	case m.Suits == nil:
-		return m.Weights[s.workload]
-	case s.runs < openingRuns && !s.AtOnce:
+	case m.Suits != nil && s.runs < openingRuns && !s.AtOnce:
 		return 0
-	case s.Goal:
-		return goalWeight * m.Weights[s.workload]
+	case m.Suits != nil && s.Goal:
+		return weight * goalWeight
+	case s.workload < generate.AllCalls:
+		return weight
+	case m.Name == mutator.Calls && s.generator.Learning():
+		return weight * learningWeight
+	case m.Suits != nil && !annotated:
+		return weight / unannotatedWeight
+	case m.Delays && !annotated:
+		return weight * unannotatedWeight * unannotatedWeight
 	}
-	return m.Weights[s.workload]
+	return weight
 }
 
 // next returns the mutator that lacks most of its share, and the feature that it starts from. A mutator
