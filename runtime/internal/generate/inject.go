@@ -216,7 +216,7 @@ func (r *run) hold(f *feature.Feature) {
 			r.rivalCall(held, o, machine, o.latency()+harnessActs, monitor.Wants{})
 		}
 	}
-	if len(rivals) == 0 && r.oneIn(2) {
+	if len(rivals) == 0 && !r.spares && !r.oneIn(4) {
 		r.await(r.faultDuringDelay(machine, end), harnessActs, monitor.Wants{})
 	}
 	if rest := end - r.at.Now; rest > 0 && (r.watch != Sites || r.oneIn(2)) {

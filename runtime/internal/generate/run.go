@@ -44,6 +44,7 @@ type style struct {
 	pace    fault.Range // from the return of a call to the next step
 	density int         // of densityScale steps among faults, so many are calls
 	omitted uint64      // the verbs that the run leaves out, a bit for each
+	spares  bool        // no scene of calls ends with a restart, which would erase what is wrong only in memory
 	resets  bool        // partitions also reset their connections
 }
 
@@ -72,7 +73,7 @@ func newRun(g *Generator, v *variant, p *Plan) *run {
 	r := &run{Generator: g, variant: v, plan: p, at: Stop{It: -1}, leader: leader{machine: -1}}
 	r.style = style{
 		tempo: uint(r.RNG.Intn(tempos)), pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
-		resets: r.oneIn(2),
+		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
 	if r.oneIn(2) { // a crash, above all, repairs what other faults have done to the memory of a process
 		r.omitted = r.RNG.Next()

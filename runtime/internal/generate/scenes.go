@@ -89,7 +89,7 @@ func (r *run) callScene() {
 	}
 	r.swarm = r.newSwarm(noFault)
 	r.callMany(r.oneOf(8, 16, 24, 32), 0)
-	if r.oneIn(2) {
+	if !r.spares && !r.oneIn(4) {
 		r.restart()
 	}
 }
@@ -99,7 +99,7 @@ func (r *run) fewCallScene() {
 		r.swarm = r.newSwarm(noFault)
 		r.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
 	}
-	if len(r.ops) > 0 && r.oneIn(3) {
+	if len(r.ops) > 0 && !r.spares && r.oneIn(2) {
 		r.settle()
 		r.restart()
 	}
@@ -152,7 +152,7 @@ func (r *run) awayScene() {
 	r.waitUntil(back)
 	r.callMany(r.oneOf(0, 0, 2, 6), 0)
 	r.settle()
-	if r.oneIn(4) {
+	if !r.spares && r.oneIn(3) {
 		r.restart()
 	}
 }
