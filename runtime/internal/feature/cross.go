@@ -65,7 +65,7 @@ func (b Bin) Need() float64 {
 	return 1 / (1 + float64(b.Tries)/4)
 }
 
-// Bin returns that of a column. The row may be nil.
+// Bin returns the bin of a column. The row may be nil.
 func (r *Row) Bin(column int) Bin {
 	if r == nil || column >= len(r.bins) {
 		return Bin{}

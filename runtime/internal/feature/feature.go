@@ -99,7 +99,7 @@ const (
 	Idle                  // its call has failed, or only reads
 )
 
-// Role returns that of a step.
+// Role returns the role of a step.
 func (r *Run) Role(step int) Role {
 	if step < len(r.Roles) {
 		return r.Roles[step]
@@ -135,8 +135,8 @@ func (e *Entry) yieldsTo(cost float64, waits bool) bool {
 	return cost < e.cost*(1+e.tries/patience)
 }
 
-// Gap returns the time from the step before to step i, which may be the one after the entry.
-func (e *Entry) Gap(i int) time.Duration {
+// After returns the time from the step before to step i, which may be the one after the entry.
+func (e *Entry) After(i int) time.Duration {
 	const unknown = 100 * time.Millisecond
 	switch {
 	case i < len(e.Steps) && e.Steps[i].When == nil && (e.Steps[i].Relative || i == 0):
@@ -156,7 +156,7 @@ func (f *Feature) Cue() scenario.Step {
 		trigger := *f.Trigger
 		step.When = &trigger
 	} else {
-		step.At, step.Relative = f.Entry.Gap(f.Entry.Length), true
+		step.At, step.Relative = f.Entry.After(f.Entry.Length), true
 	}
 	return step
 }

@@ -120,7 +120,7 @@ func (t *Table) adoptRecord(topic *Topic, trigger *scenario.Trigger, e *Entry) {
 	if n := len(topic.levels); n > 0 && !topic.better(trigger.Value, topic.levels[n-1].Trigger.Value) {
 		return
 	}
-	if before := topic.adopted; before != nil {
+	if before := topic.adopted; before != nil && before.Entry != nil {
 		if !topic.better(trigger.Value, before.Trigger.Value) {
 			return
 		}

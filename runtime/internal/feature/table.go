@@ -316,6 +316,7 @@ func (t *Table) Adopt(s *scenario.Scenario) {
 	if t.Blind || len(s.Steps) == 0 || len(s.Steps) >= MaxSteps {
 		return
 	}
+	t.rung = 0
 	const unknownCost = 1e9 // any run that reaches the state is cheaper
 	e := &Entry{Run: &Run{Scenario: s}, Length: len(s.Steps), Unplayed: true, cost: unknownCost}
 	last := &s.Steps[len(s.Steps)-1]

@@ -177,7 +177,8 @@ func wordsOf(text string) (words []string) {
 		if i-start >= shortest {
 			words = append(words, strings.ToLower(text[start:i]))
 		}
-		if start = i; !unicode.IsLetter(c) {
+		start = i
+		if !unicode.IsLetter(c) {
 			start += len(string(c))
 		}
 	}

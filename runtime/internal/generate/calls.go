@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"math/bits"
 	"strings"
 	"time"
 
@@ -29,7 +30,7 @@ type call struct {
 type callLog struct {
 	all      []*call
 	byStep   [scenario.MaxSteps]*call
-	returned int    // all calls before this index have
+	returned int    // all calls before this index have returned
 	focus    int    // the object that the scene works on
 	used     uint64 // the objects that calls have named, a bit for each
 
@@ -43,7 +44,7 @@ func (l *callLog) last() *call {
 	return l.all[len(l.all)-1]
 }
 
-// roles returns that of each step of a run that is over.
+// roles returns the role of each step of a run that is over.
 func (r *run) roles() []feature.Role {
 	roles, annotated := make([]feature.Role, len(r.s.Steps)), r.annotated()
 	for i, c := range r.calls.all {
@@ -97,6 +98,9 @@ func (r *run) noteCall(step int) {
 		if c.object == maxObjects && name != "" && name == o.objectName(s.Args) {
 			c.object = object
 		}
+	}
+	if free := bits.TrailingZeros64(^r.calls.used); c.object == maxObjects && step < r.prefix && free < r.objects {
+		c.object, r.calls.renamed[free] = free, o.objectName(s.Args) // the run of the prefix has renamed it
 	}
 	if len(s.Target.Names) > 0 {
 		c.machine = r.indexOf(s.Target.Names[0])
@@ -263,11 +267,14 @@ func (r *run) call(o *op, args scenario.Choices) *call {
 	if !r.going() {
 		return nil
 	}
-	const overlapOneIn, pauseOneIn = 16, 48
+	const overlapOneIn, pauseOneIn, timerOneIn = 16, 64, 12
 	wait := r.pace.Time(r.RNG)
-	if r.oneIn(pauseOneIn) { // for what servers do later by a timer
+	switch timer := r.untilTimer(-1); {
+	case timer > 0 && r.faults.end <= r.at.Now && r.oneIn(timerOneIn): // the next call races with what the timer does
+		wait += timer - r.between(timer/256, timer/2)
+	case r.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
 		wait = r.between(200*time.Millisecond, 3*time.Second)
-	} else if !r.oneIn(overlapOneIn) {
+	case !r.oneIn(overlapOneIn):
 		wait += o.latency() + r.backOff()
 	}
 	step := len(r.s.Steps) - 1

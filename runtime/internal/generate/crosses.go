@@ -172,6 +172,8 @@ func (c *crosses) addRow(f *feature.Feature) {
 	case f.Actions != nil:
 	case f.Kind == feature.Gap:
 		f.Actions = c.gaps.AddRow(f.Trigger.String(), nil)
+	case f.IsRecord(): // a report would list every record that there has been
+		f.Actions = &feature.Row{Columns: &c.states.Columns}
 	case f.Kind == feature.Written || f.Kind == feature.Unwritten:
 		f.Actions = c.states.AddRow(f.Trigger.String(), nil)
 	}

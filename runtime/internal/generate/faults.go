@@ -48,7 +48,7 @@ var (
 func waysOf(c *schedule.Spec, columns *feature.Columns) (all []way) {
 	for v := range fault.Moves {
 		m := &fault.Moves[v]
-		if !c.Allows(m) || m.Search.Skip != "" {
+		if scenario.Verb(v) != scenario.Wait && !c.Allows(m) || m.Search.Skip != "" {
 			continue
 		}
 		for _, target := range targetsOf(m, len(c.Machines)) {
@@ -83,6 +83,9 @@ func targetsOf(m *fault.Move, machines int) []scenario.TargetKind {
 		return all
 	}
 	all = append(all, scenario.Peer)
+	if m.Class&(fault.Wipe|fault.Corrupt) != 0 && m.Class != fault.Any { // no system survives that on all its replicas
+		return all
+	}
 	if machines > 2 && m.Link == "" && m.Name != fault.Version && m.Name != fault.Operation {
 		all = append(all, scenario.Peers)
 	}
@@ -141,8 +144,8 @@ func (r *run) faultLength() time.Duration {
 	return r.between(25*time.Millisecond, longestFault<<r.tempo)
 }
 
-// action returns the action of a way, with random amounts. It is the index of a machine, and the way's peer
-// is so many machines after the next.
+// action returns the action of a way, with random amounts. The parameter it is the index of a machine, and
+// the way's peer is so many machines after the next one.
 func (r *run) action(w *way, it, peer int) scenario.Action {
 	a := scenario.Action{Verb: w.verb, For: scenario.Open}
 	if w.move.Bare {
@@ -176,7 +179,8 @@ func (r *run) action(w *way, it, peer int) scenario.Action {
 	if w.inbound {
 		near, far = far, near
 	}
-	if a.Target = r.Target(near); far != 0 {
+	a.Target = r.Target(near)
+	if far != 0 {
 		a.Other = r.Target(far)
 	}
 	r.drawAmounts(&a, it)
@@ -279,7 +283,10 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 	step := r.last()
 	step.Action = a
 	mayStay := r.plan.Prefix == nil && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn))
-	if mayStay && r.StayDown(step, r.at.It, r.s.Seed, r.at.State) {
+	if mayStay {
+		mayStay = r.StayDown(step, r.at.It, r.s.Seed, r.at.State)
+	}
+	if mayStay {
 		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
 		r.faults.staysDown = step.Outage
 	}
@@ -295,10 +302,14 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 	r.act(reset, wait)
 }
 
-// victims returns the servers that an action takes away from the others, a bit for each index.
+// victims returns the servers that an action takes away from the others, a bit for each index. The
+// parameter it is the machine of the latest trigger, or -1 if that is not known.
 func (r *run) victims(a *scenario.Action, it int) uint64 {
-	if awayVerbs[a.Verb] == 0 || a.Target.Kind != scenario.Named && it < 0 {
+	if awayVerbs[a.Verb] == 0 || (a.Target.Kind != scenario.Named || a.Other.Kind == scenario.It) && it < 0 {
 		return 0
+	}
+	if it < 0 {
+		it = 0 // the action does not refer to it
 	}
 	near, far := r.Ends(a, it)
 	if a.Verb == scenario.Partition && near|far&r.Servers() != r.Servers() {
@@ -312,7 +323,7 @@ type faultLog struct {
 	absences  []absence
 	crashes   []time.Duration
 	end       time.Duration // when all are over, but for an outage
-	disturbed time.Duration // when those and all delays are
+	disturbed time.Duration // when all faults and delays are over
 	settled   time.Duration // the end that the run has waited for
 	latest    int           // 1 + the index of a server of the latest absence or call, or 0
 

@@ -124,7 +124,7 @@ const (
 	AllCalls                   // most of the servers' code waits for the right calls
 )
 
-// WorkloadOf returns that of a cluster.
+// WorkloadOf returns the workload of a cluster.
 func WorkloadOf(c *schedule.Spec) Workload {
 	const wide = 16 // operations
 	switch {
@@ -158,7 +158,8 @@ func (g *Generator) Play(p *Plan) (Outcome, error) {
 		return Outcome{}, err
 	}
 	r := newRun(g, v, p)
-	if r.play(); r.err != nil {
+	r.play()
+	if r.err != nil {
 		return Outcome{}, r.err
 	}
 	return r.outcome(), nil

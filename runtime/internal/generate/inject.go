@@ -182,6 +182,9 @@ func (r *run) callAt(f *feature.Feature, on scenario.Target) {
 		machine = r.indexOf(on.Names[0])
 	}
 	rivals := r.rivals(f, r.oneOf(1, 1, 2, 4))
+	if len(rivals) == 0 {
+		r.await(nothing, harnessActs, monitor.Wants{})
+	}
 	for i, o := range rivals {
 		wait := harnessActs + r.between(100*time.Microsecond, time.Millisecond)
 		if i == len(rivals)-1 {
@@ -272,8 +275,8 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 		return r.between(20*time.Microsecond, preemption)
 	}
 	lasts := busy + r.between(time.Millisecond, 20*time.Millisecond)
-	if timer := r.untilTimer(); timer > 0 && !r.oneIn(4) {
-		return timer
+	if timer := r.untilTimer(r.at.It); timer > 0 && !r.at.Clients && !r.oneIn(4) {
+		return timer + r.between(200*time.Microsecond, 5*time.Millisecond)
 	}
 	switch {
 	case busy > 0 && lasts < longestOrdinary:
@@ -284,23 +287,24 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 	return fault.Moves[scenario.Delay].Search.Amount.Time(r.RNG)
 }
 
-// untilTimer returns the time until just after a timer of the trigger's machine has fired, or 0 if there is
-// none. It draws from the timers that outlast the call which has set them, such as that of a lease.
-func (r *run) untilTimer() (wait time.Duration) {
-	if r.at.Timers == nil || r.at.Clients {
+// untilTimer returns the time until a timer of a machine fires, or 0 if there is none. The machine -1 is any. It
+// draws from the timers that outlast the call which has set them, such as that of a lease.
+func (r *run) untilTimer(machine int) (wait time.Duration) {
+	if r.at.Timers == nil {
 		return 0
 	}
-	l := lottery{run: r}
+	l, latest := lottery{run: r}, r.calls.last()
 	for _, t := range r.at.Timers() {
 		left, c := t.Due-r.at.Now, r.calls.byStep[t.Step]
-		if t.Machine == r.at.It && left > 0 && left < longestOrdinary && c != nil && c.Status == operation.Succeeded && l.wins(1) {
+		if c == nil || c.Status != operation.Succeeded || left <= 0 || left >= longestOrdinary {
+			continue
+		}
+		// The latest call has also reset the timers of heartbeats and elections.
+		if (t.Machine == machine || machine < 0 && c != latest) && l.wins(1) {
 			wait = left
 		}
 	}
-	if wait == 0 {
-		return 0
-	}
-	return (wait + r.between(200*time.Microsecond, 5*time.Millisecond)).Round(100 * time.Microsecond)
+	return wait.Round(100 * time.Microsecond)
 }
 
 // faultDuringDelay returns a fault for the time until a delay on a machine ends. Half are a SIGTERM, which

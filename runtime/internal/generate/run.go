@@ -30,7 +30,7 @@ type run struct {
 	watch    Watch
 	watched  *monitor.Wants   // or nil, if they are to be chosen again
 	left     int              // the injections that the scene may still have
-	injected *feature.Feature // the latest
+	injected *feature.Feature // the feature of the latest injection
 
 	faults faultLog
 	calls  callLog
@@ -44,7 +44,7 @@ type style struct {
 	pace    fault.Range // from the return of a call to the next step
 	density int         // of densityScale steps among faults, so many are calls
 	omitted uint64      // the verbs that the run leaves out, a bit for each
-	spares  bool        // no scene of calls ends with a restart, which would erase what is wrong only in memory
+	spares  bool        // no restart ends a scene, and no rival removes its object, since both may erase evidence
 	resets  bool        // partitions also reset their connections
 }
 
@@ -52,7 +52,7 @@ type style struct {
 const (
 	tempos       = 5
 	leastThink   = 4 * time.Millisecond
-	longestGap   = 128 * time.Millisecond
+	longestPause = 128 * time.Millisecond
 	longestFault = 250 * time.Millisecond
 )
 
@@ -113,7 +113,8 @@ func (r *run) play() {
 		return
 	}
 	r.rewatch()
-	if r.follow(p.Steps) && p.At != nil {
+	came := r.follow(p.Steps)
+	if came && p.At != nil {
 		r.inject(p.At)
 	}
 	for r.going() && len(p.Scenes) > 0 {
@@ -160,7 +161,8 @@ func (r *run) begin() {
 	}
 	r.begun, r.begunAt = r.at.Cost, r.at.Now
 	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
-		r.faults.note(&r.s.Steps[i], r.at.Times[i], 0)
+		step := &r.s.Steps[i]
+		r.faults.note(step, r.at.Times[i], r.victims(&step.Action, -1))
 	}
 }
 
@@ -181,15 +183,16 @@ func (r *run) newScenario() *scenario.Scenario {
 	} else if r.oneIn(earlyOneIn) {
 		ready = 0
 	}
-	first := waitStep(ready + r.between(time.Millisecond, longestGap<<r.tempo))
+	first := waitStep(ready + r.between(time.Millisecond, longestPause<<r.tempo))
 	first.Relative = false
-	if s.Steps = []scenario.Step{first}; !r.Clients {
+	s.Steps = []scenario.Step{first}
+	if !r.Clients {
 		s.Until = first.At
 	}
 	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faultLength()}
 	if len(r.Machines) > 1 && r.oneIn(joinOneIn) && r.Permit(&join, 0, r.at.State) {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
-		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestGap<<r.tempo)))
+		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)
 	}
 	return s
@@ -298,7 +301,8 @@ func (r *run) point() feature.Point {
 
 // observe takes what the run has reached since its last stop.
 func (r *run) observe(stop Stop, err error) {
-	if r.err = err; err != nil {
+	if err != nil {
+		r.err = err
 		return
 	}
 	if stop.Clients && r.at.Clients && !stop.Triggered {

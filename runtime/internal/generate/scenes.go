@@ -46,10 +46,10 @@ func (r *run) faultOrCall() {
 	for r.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() {
 		r.callNext()
 	}
-	gap := r.between(longestGap<<r.tempo/64, longestGap<<r.tempo)
+	pause := r.between(longestPause<<r.tempo/64, longestPause<<r.tempo)
 	switch watching := r.left > 0; {
 	case r.watch == RareCalls && r.Aimed && r.oneIn(2):
-		r.aimedWindow(gap)
+		r.aimedWindow(pause)
 	case r.watch == RareCalls && r.oneIn(4): // what a crash breaks was mostly done just before
 		r.left = 1
 		r.act(nothing, r.faultLength())
@@ -57,13 +57,13 @@ func (r *run) faultOrCall() {
 	case watching && r.watch != RareStates && !r.oneIn(3):
 		r.act(nothing, r.between(20*time.Millisecond, time.Second))
 	default:
-		r.injectFault(r.randomFault(), gap)
+		r.injectFault(r.randomFault(), pause)
 	}
 }
 
 // aimedWindow adds a step that delays goroutines in the aimed code for a while, or crashes a machine there.
 // Unlike a trigger, it finds code that has no site.
-func (r *run) aimedWindow(gap time.Duration) {
+func (r *run) aimedWindow(pause time.Duration) {
 	machine := r.RNG.Intn(len(r.Machines))
 	a := scenario.Action{Verb: scenario.Delay, Target: r.machine(machine), By: r.between(16*time.Millisecond, 250*time.Millisecond), For: scenario.Open}
 	var after time.Duration
@@ -72,14 +72,14 @@ func (r *run) aimedWindow(gap time.Duration) {
 		after = time.Duration(r.oneOf(0, 1, 1, 1)) * r.between(500*time.Microsecond, 250*time.Millisecond)
 	}
 	if !r.going() || !r.Permit(&a, machine, r.at.State) {
-		r.act(nothing, gap)
+		r.act(nothing, pause)
 		return
 	}
 	step, opens := r.last(), r.at.Now
 	step.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Aimed}, On: a.Target, Nth: 1, Until: opens + r.between(longestFault, longestFault<<(tempos-1))}
 	step.At, step.Relative, step.Delay = opens, false, after
 	a.Target = scenario.Target{Kind: scenario.It}
-	r.await(a, gap, monitor.Wants{})
+	r.await(a, pause, monitor.Wants{})
 }
 
 func (r *run) callScene() {
@@ -143,7 +143,8 @@ func (r *run) awayScene() {
 	if a.Verb == scenario.Wait {
 		return
 	}
-	if a.For = lasts.Round(time.Millisecond); a.For > longestOrdinary {
+	a.For = lasts.Round(time.Millisecond)
+	if a.For > longestOrdinary {
 		a.For = longestOrdinary
 	}
 	back := r.at.Now + a.For
@@ -205,7 +206,16 @@ func (r *run) outageScene() {
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
 	lasts := r.outages.draw(r.RNG, r.LongestOutage)
-	a := r.timedFault(r.RNG.Intn(len(r.Machines)), func(w *way) float64 {
+	victim := r.RNG.Intn(len(r.Machines))
+	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
+		var w monitor.Wants
+		r.Table.Watch(r.RNG, &w)
+		w.Sites = nil
+		if f := r.await(nothing, time.Second, w); f != nil {
+			victim = r.at.It
+		}
+	}
+	a := r.timedFault(victim, func(w *way) float64 {
 		if w.verb == scenario.Block { // it outlasts the timers of one side only
 			return 0.25
 		}

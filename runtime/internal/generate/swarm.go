@@ -261,7 +261,7 @@ func (w *swarm) next() (drawn *op) {
 			weight *= 1 + holeWeight*r.pairNeed(before.op, o)
 		}
 		switch {
-		case o.removes() && r.watch == Gaps && r.injected != nil: // it would erase what the rivals have broken
+		case o.removes() && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
 			weight = 0
 		case o.removes():
 			weight *= removerWeight
@@ -321,9 +321,10 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if winner < 0 {
 			break
 		}
-		if weights[winner] = 0; !r.ops[winner].removes() {
+		weights[winner] = 0
+		if !r.ops[winner].removes() {
 			drawn = append(drawn, r.ops[winner])
-		} else if len(drawn) < 2 && n == 1 || r.oneIn(8) { // it may erase what the others have broken
+		} else if !r.spares && (len(drawn) < 2 && n == 1 || r.oneIn(3)) { // it may erase what the others have broken
 			remover = []*op{r.ops[winner]}
 		}
 	}

@@ -107,7 +107,7 @@ func (m *Monitor) Want(w *Wants) {
 	m.sites.set(w.Sites)
 }
 
-// Visits returns those of known states since the last pause. They are valid until the next one.
+// Visits returns the visits of known states since the last pause. They are valid until the next one.
 func (m *Monitor) Visits() []Visit { return m.visits[:m.numVisits] }
 
 // News is like Visits. It returns the first visit of each new state, and the best record of each topic

@@ -4,6 +4,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -23,7 +24,7 @@ func newDraft(in Input) *draft {
 	e := in.From.Entry
 	d := &draft{Input: in, same: e.Length}
 	for i, step := range append(e.Steps[:e.Length:e.Length], in.From.Cue()) {
-		step.At, step.Relative = e.Gap(i), true
+		step.At, step.Relative = e.After(i), true
 		if step.When.Window() { // its times are absolute
 			step.When, step.Action = nil, scenario.Action{For: scenario.Open}
 		} else if step.When != nil {
@@ -51,7 +52,7 @@ func (d *draft) plan() *generate.Plan {
 		cue.When, cue.At = nil, time.Microsecond
 	}
 	if d.same == 0 {
-		cue.At, cue.Relative = e.Gap(0), false
+		cue.At, cue.Relative = e.After(0), false
 	}
 	p := &generate.Plan{Prefix: e.Until(d.same, cue), Unplayed: e.Unplayed, Steps: steps}
 	p.Scenes, p.Related = []generate.Scene{generate.FewCalls}, true
@@ -128,6 +129,12 @@ var edits = []struct {
 		d.steps[i].Edit = generate.Varied
 	}},
 	{2, func(d *draft, i int) { d.insert(d.position(), d.steps[i]) }}, // a copy
+	{1, func(d *draft, i int) { // a pause before the step
+		if d.steps[i].When == nil && i > 0 {
+			d.touch(i)
+			d.steps[i].At += fault.Times(10*time.Millisecond, time.Second).Time(d)
+		}
+	}},
 	{1, func(d *draft, i int) { // a move
 		if step := d.steps[i]; len(d.steps) > 2 && step.When == nil {
 			d.remove(i)
@@ -141,7 +148,7 @@ var edits = []struct {
 	}},
 }
 
-// vary makes a few edits anywhere in the scenario of a feature: it inserts, changes, copies, moves or removes steps.
+// vary makes a few edits anywhere in the scenario of a feature: it inserts, changes, copies, moves, postpones or removes steps.
 func vary(in Input) *generate.Plan {
 	d := newDraft(in)
 	if d.has(feature.Idle) && d.Intn(4) > 0 {

@@ -30,8 +30,8 @@ type State struct {
 }
 
 // Permit reports whether a search may take an action in some state, and whether that would have an effect.
-// It fits the action to the cluster's limits, as [Spec.Restrict] does. It is the index of the machine of the
-// latest trigger.
+// It fits the action to the cluster's limits, as [Spec.Restrict] does. The parameter it is the index of the
+// machine of the latest trigger.
 func (c *Spec) Permit(a *scenario.Action, it int, now State) bool {
 	m := &fault.Moves[a.Verb]
 	if a.Verb == scenario.Wait {
@@ -68,7 +68,7 @@ func (c *Spec) mayStayDown() bool { return len(c.Machines) > 1 && c.LongestOutag
 
 // StayDown makes the crash of a step last until the other faults are over, or in some runs through
 // the checks of WithoutOne. It reports false if the step is no crash of one machine, or the run
-// with the seed cannot afford to lose one. It is the index of the machine of the latest trigger.
+// with the seed cannot afford to lose one. The parameter it is as for Permit.
 func (c *Spec) StayDown(s *scenario.Step, it int, seed uint64, now State) bool {
 	if !fault.Moves[s.Verb].Has(fault.Permanent) || now.Lost {
 		return false

@@ -241,7 +241,7 @@ func (s *Search) Run() (Result, error) {
 	return r, nil
 }
 
-// usualCost returns that of a run of a new cluster, or another cost if there has been none.
+// usualCost returns the mean cost of a run of a new cluster, or another cost if there has been none.
 func (s *Search) usualCost(otherwise float64) float64 {
 	if s.fresh == 0 {
 		return otherwise
