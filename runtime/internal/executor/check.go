@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"regexp"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
@@ -38,7 +40,7 @@ func (c *checker) due(s *drawnCluster) bool {
 
 // compare replays the drawn run that has just ended, from its text and without snapshots.
 func (c *checker) compare(s *drawnCluster, text []byte) error {
-	drawn := fingerprint{s.head.Summary, groupOf(s.failure), s.output}
+	drawn := s.fingerprint(s.failure, s.output)
 	j, mistake := script.Prepare(s.Variants, text)
 	if mistake != nil {
 		return mistake
@@ -48,7 +50,7 @@ func (c *checker) compare(s *drawnCluster, text []byte) error {
 	if s.meter.comparing = false; err != nil {
 		return err
 	}
-	how := drawn.differs(fingerprint{s.head.Summary, groupOf(f), output})
+	how := drawn.differs(s.fingerprint(f, output))
 	if c.compared++; how == "" {
 		return nil
 	}
@@ -64,6 +66,15 @@ type fingerprint struct {
 	abi.Summary
 	verdict string
 	output  []byte
+}
+
+// fingerprint returns that of the run that has just ended. A process that has made other runs before goes
+// on counting its goroutines, so their numbers in a traceback are left out.
+func (s *drawnCluster) fingerprint(f *run.Failure, output []byte) fingerprint {
+	if s.OneProcess {
+		output = regexp.MustCompile(`goroutine \d+`).ReplaceAll(output, []byte("goroutine N"))
+	}
+	return fingerprint{s.head.Summary, groupOf(f), output}
 }
 
 // differs says in what a replay differs, or returns "".
