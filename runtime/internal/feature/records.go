@@ -51,6 +51,10 @@ func (r *records) levelWeight(f *Feature) float64 {
 // record returns the level of a visit, which is new if the visit is better than all. It returns nil
 // for a lower rank that is no level.
 func (t *Table) record(topic *Topic, n *monitor.News) *Feature {
+	if n.Retired {
+		topic.noteBest(n.Value.String(), n.Rank)
+		t.retire(topic, n.By)
+	}
 	if !t.Known.Guides(topic.Name, n.By) {
 		return nil
 	}
@@ -101,11 +105,19 @@ func (t *Table) NoteBest(v ijon.Visit) {
 		return
 	}
 	topic.noteBest(v.Value, v.Rank)
-	if v.Retired && t.Known.Guides(v.Name, v.By) {
-		t.Known.Retire(v.Name, v.By)
-		topic.retired = true
-		t.keepLevels(topic, func(i int) bool { return t.Known.Guides(v.Name, topic.levels[i].by) })
+	if v.Retired {
+		t.retire(topic, v.By)
 	}
+}
+
+// retire stops the records of an instance from guiding.
+func (t *Table) retire(topic *Topic, by uint64) {
+	if !t.Known.Guides(topic.Name, by) {
+		return
+	}
+	t.Known.Retire(topic.Name, by)
+	topic.retired = true
+	t.keepLevels(topic, func(i int) bool { return t.Known.Guides(topic.Name, topic.levels[i].by) })
 }
 
 func (r *records) noteBest(value string, rank uint64) {

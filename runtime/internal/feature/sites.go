@@ -116,6 +116,11 @@ func (t *Table) NoteSites(v SiteVisits, at Point, credit func(request int, site 
 		if fresh && !onServer {
 			f.Trigger = t.siteTrigger(i, true)
 		}
+		if at.Quiet && f.Topic == &t.symptoms { // it is no symptom of a fault
+			t.remove(f)
+			f.Topic = nil
+			t.symptoms.states--
+		}
 		if fresh && request != 0 {
 			credit(request, f)
 		}

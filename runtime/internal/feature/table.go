@@ -47,6 +47,7 @@ type Point struct {
 	Cost   float64 // from the start of the run
 	Prefix bool    // the run is still playing its prefix
 	Over   bool    // it is past its last step
+	Quiet  bool    // it has had no fault or delay
 }
 
 // An offer is a point of the current run that may become the entry of a feature.

@@ -18,12 +18,13 @@ type run struct {
 	plan *Plan
 	style
 
-	s      *scenario.Scenario // so far
-	at     Stop
-	err    error
-	prefix int     // the steps of the prefix that keep their action
-	begun  float64 // the cost at the end of the prefix
-	missed bool
+	s         *scenario.Scenario // so far
+	at        Stop
+	err       error
+	prefix    int     // the steps of the prefix that keep their action
+	begun     float64 // the cost at the end of the prefix
+	missed    bool
+	disturbed bool // it has had a fault or a delay, or a prefix that may have one
 
 	begunAt time.Duration // the time at the end of the prefix
 
@@ -140,13 +141,14 @@ const prefixTimeout = 10 * time.Second
 func (r *run) begin() {
 	if r.plan.Prefix == nil {
 		r.s = r.newScenario()
+		r.disturbed = len(r.s.Steps) > 1 // a machine joins later
 		r.advance(&monitor.Wants{})
 		r.begun, r.begunAt = r.at.Cost, r.at.Now
 		r.start.add(r.begun)
 		return
 	}
 	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
-	r.s.Machines, r.s.Watch = r.Machines, true
+	r.s.Machines, r.s.Watch, r.disturbed = r.Machines, true, true
 	for i := range r.s.Steps[:r.prefix] {
 		r.noteCall(i)
 	}
@@ -248,6 +250,7 @@ func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *fea
 	}
 	step := r.last()
 	step.Action, step.Seed = a, r.stepSeed()
+	r.disturbed = r.disturbed || a.Verb != scenario.Wait && a.Verb != scenario.Do
 	r.noteCall(len(r.s.Steps) - 1)
 	r.faults.note(step, r.at.Now+step.Delay, r.victims(&a, r.at.It))
 	if step.When != nil && !step.When.Window() {
@@ -294,7 +297,7 @@ func (r *run) end(recover bool) {
 
 // point returns where the run is.
 func (r *run) point() feature.Point {
-	p := feature.Point{Step: len(r.s.Steps) - 1, Cost: r.at.Cost, Over: r.at.Over}
+	p := feature.Point{Step: len(r.s.Steps) - 1, Cost: r.at.Cost, Over: r.at.Over, Quiet: !r.disturbed}
 	p.Prefix = r.prefix > 0 && p.Step == r.prefix && r.begun == 0
 	return p
 }
