@@ -212,7 +212,7 @@ func (c *catalog) addGetters(o *output, t reflect.Type) {
 			o.with(inner, func(c *call, v reflect.Value) { inner.take(c, v.MethodByName(name).Call(nil)[0]) })
 		}
 	}
-	if hasMethod(t, "Err") && !channels && !c.isHandle(t) { // a result that carries its error
+	if hasMethod(t, "Err") && !channels { // a result that carries its error, which may be a handle too
 		o.with(&output{}, func(c *call, v reflect.Value) { c.fail(check(v)) })
 	}
 }

@@ -119,8 +119,7 @@ func (c *Cluster) Now() time.Duration { return harness.Now() }
 
 // Client adds a client. One operation is one call of do, which is called again and
 // again, with short pauses, until the last fault is over. The pauses are longer during an
-// outage, and in a scenario with the line "clients near steps". Package workload has clients
-// and checks for common data types.
+// outage. Package workload has clients and checks for common data types.
 func (c *Cluster) Client(do func()) { c.spec.Clients = append(c.spec.Clients, orMisuse("Client", do)) }
 
 // Always adds a check that has to hold all the time. It is called after each fault,

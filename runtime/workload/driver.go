@@ -65,8 +65,8 @@ func newDriver(c Cluster, name string, o Options) *driver {
 // addClient adds a client to the cluster. A steady one keeps its pace if a scenario has the line
 // "clients near steps".
 func (d *driver) addClient(do func(), steady bool) {
-	if steady && d.inside != nil {
-		d.inside.Steady = append(d.inside.Steady, len(d.inside.Clients))
+	if !steady && d.inside != nil {
+		d.inside.Paced = append(d.inside.Paced, len(d.inside.Clients))
 	}
 	d.cluster.Client(do)
 }

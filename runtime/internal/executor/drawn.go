@@ -88,8 +88,7 @@ func (c *drawnCluster) playUntil(step int) (paused bool, err error) {
 // maxBegun bounds the prefixes that a search remembers.
 const maxBegun = 1 << 14
 
-// launch begins a run, from the latest snapshot of its prefix. The second run with the same prefix leaves a
-// snapshot at its end, if that is cheaper than to play it again.
+// launch begins a run, from the latest snapshot of its prefix. It may leave a snapshot at the end of that.
 func (c *drawnCluster) launch(s *scenario.Scenario, w *monitor.Wants) (generate.Stop, error) {
 	last := len(s.Steps) - 1
 	c.text, c.saved = growingText{}, 0
@@ -111,7 +110,7 @@ func (c *drawnCluster) launch(s *scenario.Scenario, w *monitor.Wants) (generate.
 		return generate.Stop{}, err
 	}
 	if paused && from < last && keys != nil && (s.Steps[last].When == nil || c.current.block.Status.Triggered) {
-		if err := c.keep(keys[last]); err != nil {
+		if err := c.keep(keys[last], s.Steps[last].When != nil); err != nil {
 			return generate.Stop{}, err
 		}
 	}
@@ -141,14 +140,15 @@ func (c *drawnCluster) enterDrawn(j *script.Job, keys []string, w *monitor.Wants
 	return from, nil
 }
 
-// keep takes a snapshot at the end of a prefix, if an earlier run has had the same and if that pays.
-func (c *drawnCluster) keep(key string) (err error) {
+// keep takes a snapshot at the end of a prefix, if that pays. A prefix that ends at a state is likely to be
+// used again, and any other is if an earlier run has had it.
+func (c *drawnCluster) keep(key string, atState bool) (err error) {
 	if len(c.begun) == 0 || len(c.begun) == maxBegun {
 		c.begun = map[string]bool{}
 	}
-	again := c.begun[key]
+	again, replayed := c.begun[key], costOf(c.current.head, true)-c.saved
 	c.begun[key] = true
-	if !again || costOf(c.current.head, true)-c.saved < 2*branchCost {
+	if replayed < snapshotCost || !again && (!atState || replayed < snapshotSpacing) {
 		return nil
 	}
 	before := c.current

@@ -84,6 +84,19 @@ func (r *Row) Try(column int, hit bool) {
 	}
 }
 
+// Tried returns the names of the columns that have a try in some row.
+func (c *Cross) Tried() map[string]bool {
+	tried := map[string]bool{}
+	for _, r := range c.rows {
+		for i, b := range r.bins {
+			if b.Tries > 0 {
+				tried[r.Columns.names[i]] = true
+			}
+		}
+	}
+	return tried
+}
+
 // Describe returns the cross for a report. It has the bins that have a try, and the others that are
 // possible by a function.
 func (c *Cross) Describe(possible func(row *Row, column string) bool) wire.Cross {

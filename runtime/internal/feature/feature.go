@@ -124,15 +124,17 @@ type Entry struct {
 // scenario may be a dead end, or be bound to fail.
 const patience = 16
 
-// yieldsTo reports whether a feature is to have another entry, which has some cost.
-func (e *Entry) yieldsTo(cost float64, waits bool) bool {
+// yieldsTo reports whether a feature is to have another entry, which ends at a point of the current run.
+func (e *Entry) yieldsTo(at Point, waits bool) bool {
 	switch {
 	case e == nil:
 		return true
 	case e.Waits != waits:
 		return waits
+	case at.Prefix: // it may be the same scenario
+		return at.Cost < e.cost
 	}
-	return cost < e.cost*(1+e.tries/patience)
+	return at.Cost < e.cost*(1+e.tries/patience)
 }
 
 // After returns the time from the step before to step i, which may be the one after the entry.

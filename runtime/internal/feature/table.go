@@ -123,7 +123,7 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 		f.runs += t.weight
 	}
 	at.Cost += stepCost * float64(at.Step)
-	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at.Cost, waits) {
+	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at, waits) {
 		f.offer, t.offers = t.runs, append(t.offers, offer{f, at, waits})
 	}
 }
@@ -275,16 +275,6 @@ func (t *Table) Pick(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature)
 		}
 	}
 	return picked
-}
-
-// Any returns a random feature of a kind, or nil if that has no entry.
-func (t *Table) Any(r *mutate.RNG, k Kind) *Feature {
-	if all := t.kinds[k]; len(all) > 0 {
-		if f := all[r.Intn(len(all))]; f.Entry != nil {
-			return f
-		}
-	}
-	return nil
 }
 
 // A Try is what has come of a run from the entry of a feature.

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 )
@@ -83,16 +82,14 @@ func (r *run) count(c *call, before []*call) {
 			c.arguments.Try(c.arguments.Columns.Of(settingPrefix+argumentColumn(s.Name, s.Value)), hit)
 		}
 	}
-	for s, is := range r.situationsAt(r.at.Times[c.step]) {
+	began := r.at.Times[c.step]
+	for s, is := range r.situationsOf(began, began+r.at.Result(c.step).Took) {
 		if is {
 			c.situations.Try(s, hit)
 		}
 	}
-	for i := len(before) - 1; i >= 0; i-- {
-		if previous := before[i]; previous.object == c.object && previous.Status == operation.Succeeded && r.changes(previous.method) {
-			previous.pairs.Try(c.number, hit)
-			break
-		}
+	if previous := r.previous(c, before); previous != nil {
+		previous.pairs.Try(c.number, hit)
 	}
 	for _, f := range c.during {
 		f.Rivals++
@@ -102,54 +99,66 @@ func (r *run) count(c *call, before []*call) {
 	}
 }
 
-// situationsAt returns which situations the run has had at some time.
-func (r *run) situationsAt(at time.Duration) (in [numSituations]bool) {
+// previous returns the call that has changed the object of another one last. It returns nil if that is not
+// certain, because calls have overlapped or one has had no answer in time.
+func (r *run) previous(c *call, before []*call) *call {
+	for i := len(before) - 1; i >= 0 && !c.late; i-- {
+		switch earlier := before[i]; {
+		case earlier.object != c.object:
+		case earlier.late:
+			return nil
+		case earlier.Status == operation.Succeeded && r.changes(earlier.method):
+			return earlier
+		}
+	}
+	return nil
+}
+
+// situationsOf returns the situations of a call that has begun and returned at two times.
+func (r *run) situationsOf(at, returned time.Duration) (in [numSituations]bool) {
+	disturbed := false
 	for _, a := range r.faults.absences {
+		disturbed = disturbed || a.from <= returned && at < a.until
 		if len(r.Machines) > 1 && a.servers != r.Servers() {
-			in[replicaAway] = in[replicaAway] || a.from <= at && at < a.until
+			in[replicaAway] = in[replicaAway] || a.from <= at && returned < a.until
 			in[catchingUp] = in[catchingUp] || a.until <= at && at < a.until+catchUpTime
 		}
 	}
 	for _, change := range r.leader.changes {
 		in[newLeader] = in[newLeader] || change-newLeaderTime/8 <= at && at < change+newLeaderTime // it is noticed late
 	}
-	in[noFault] = in == [numSituations]bool{}
+	in[noFault] = !disturbed && in == [numSituations]bool{}
 	in[restartAfter] = len(r.faults.crashes) > 0 && at < r.faults.crashes[len(r.faults.crashes)-1]
 	return in
 }
 
 // Crosses returns the crosses for a report. An operation that only reads is no hole as the first of a pair,
-// at a gap or at a state, and neither is a situation that the harness rules out.
+// at a gap or at a state. Neither is a situation or a fault that no run has had, since the harness may rule
+// it out.
 func (g *Generator) Crosses() []wire.Cross {
-	var possible [numSituations]bool
 	related := map[[2]string]bool{}
 	for _, v := range g.variants {
-		for i := range v.ways {
-			w := &v.ways[i]
-			possible[replicaAway] = possible[replicaAway] || len(v.Machines) > 1 && isAway(w) > 0
-			possible[restartAfter] = possible[restartAfter] || w.move.Has(fault.Crashes)
-		}
 		for _, a := range v.ops {
 			for _, b := range v.ops {
 				related[[2]string{a.Name, b.Name}] = a.meets(b)
 			}
 		}
 	}
-	possible[noFault], possible[catchingUp] = true, possible[replicaAway]
-	for _, m := range g.methods {
-		possible[newLeader] = possible[newLeader] || m.situations.Bin(int(newLeader)).Tries > 0
-	}
+	situations, actions := g.situations.Tried(), g.states.Tried()
 	writes := func(name string) bool { return g.named[name].succeeded >= enoughSuccesses && g.changes(g.named[name]) }
 	g.addUntriedRows()
 	return []wire.Cross{
 		g.arguments.Describe(func(*feature.Row, string) bool { return true }),
-		g.situations.Describe(func(_ *feature.Row, s string) bool { return possible[g.situations.Columns.Of(s)] }),
+		g.situations.Describe(func(_ *feature.Row, s string) bool { return situations[s] || s == situationNames[noFault] }),
 		g.pairs.Describe(func(first *feature.Row, next string) bool {
 			return writes(first.Name) && g.named[next].succeeded > 0 && related[[2]string{first.Name, next}]
 		}),
 		g.gaps.Describe(func(_ *feature.Row, name string) bool { return writes(name) }),
 		g.states.Describe(func(_ *feature.Row, action string) bool {
-			return !strings.HasPrefix(action, callPrefix) || writes(action[len(callPrefix):])
+			if strings.HasPrefix(action, callPrefix) {
+				return writes(action[len(callPrefix):])
+			}
+			return actions[action]
 		}),
 	}
 }

@@ -352,7 +352,7 @@ func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
 	if lasts <= 0 {
 		return
 	}
-	if awayVerbs[s.Verb] > 0 {
+	if awayVerbs[s.Verb] > 0 && (s.Verb != scenario.Partition || victims != 0) { // other partitions leave the servers connected
 		l.absences = append(l.absences, absence{victims, at, at + lasts})
 	}
 	if at+lasts > l.disturbed {

@@ -211,12 +211,15 @@ func (r *run) hold(f *feature.Feature) {
 		r.await(nothing, harnessActs, monitor.Wants{})
 		return
 	}
-	machine, end := r.at.It, r.at.Now+a.By
+	machine, callee, end := r.at.It, r.at.It, r.at.Now+a.By
+	if c := r.calls.last(); c != nil && c.machine >= 0 && r.oneIn(2) { // the delayed server may be one that only follows
+		callee = c.machine
+	}
 	r.await(a, r.between(harnessActs, 4*harnessActs), monitor.Wants{})
-	held := r.holdFurther(f, further, machine, end)
+	held := r.holdFurther(f, further, callee, end)
 	for _, o := range rivals {
 		if r.at.Now < end {
-			r.rivalCall(held, o, machine, o.latency()+harnessActs, monitor.Wants{})
+			r.rivalCall(held, o, callee, o.latency()+harnessActs, monitor.Wants{})
 		}
 	}
 	if len(rivals) == 0 && !r.spares && !r.oneIn(4) {

@@ -181,7 +181,7 @@ func (r *run) newScenario() *scenario.Scenario {
 		ready = r.setUp.Round(time.Millisecond)
 	}
 	if r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls {
-		s.NearSteps = r.Clients && defaults.NearSteps.On() && !r.oneIn(4)
+		s.NearSteps = r.Paced && defaults.NearSteps.On() && !r.oneIn(4)
 	} else if r.oneIn(earlyOneIn) {
 		ready = 0
 	}

@@ -50,7 +50,7 @@ func (h *Harness) Run() {
 	}
 	h.beginPermits()
 	for i, do := range h.Clients {
-		go h.work(do, h.script.NearSteps && !h.isSteady(i))
+		go h.work(do, h.script.NearSteps && h.isPaced(i))
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)

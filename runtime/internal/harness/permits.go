@@ -53,10 +53,11 @@ func (h *Harness) endPermits() {
 	h.offered = nil
 }
 
-// isSteady reports whether a client keeps its pace, and needs no permits.
-func (h *Harness) isSteady(client int) bool {
-	for _, steady := range h.Steady {
-		if steady == client {
+// isPaced reports whether a client needs permits. Only those of stock workloads do, since nobody knows what
+// a harness's own client has to do in time.
+func (h *Harness) isPaced(client int) bool {
+	for _, paced := range h.Paced {
+		if paced == client {
 			return true
 		}
 	}

@@ -1,7 +1,6 @@
 package mutator
 
 import (
-	"sort"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -129,6 +128,12 @@ var edits = []struct {
 		d.steps[i].Edit = generate.Varied
 	}},
 	{2, func(d *draft, i int) { d.insert(d.position(), d.steps[i]) }}, // a copy
+	{3, func(d *draft, i int) { // a copy of a call, on another object
+		if step := d.steps[i]; step.Verb == scenario.Do {
+			step.Edit = generate.Moved
+			d.insert(d.position()+d.Intn(2), step)
+		}
+	}},
 	{1, func(d *draft, i int) { // a pause before the step
 		if d.steps[i].When == nil && i > 0 {
 			d.touch(i)
@@ -163,33 +168,6 @@ func vary(in Input) *generate.Plan {
 			}
 		}
 		edits[chosen].apply(d, d.position())
-	}
-	return d.plan()
-}
-
-// splice mixes calls into the scenario of a feature, in their order. They are the latest of that scenario on
-// another object, so that two objects go through the same steps, or else those of another feature.
-func splice(in Input) *generate.Plan {
-	const most = 8
-	d, donor, edit := newDraft(in), in.From.Entry, generate.Moved
-	d.removeAll(func(i int) bool { return donor.Role(i) == feature.Idle })
-	if other := in.Other(); other != nil && d.Intn(2) == 0 {
-		donor, edit = other.Entry, []generate.Edit{generate.Same, generate.Moved}[d.Intn(2)]
-	}
-	var calls []generate.Step // the latest first
-	for i := donor.Length - 1; i >= 0 && len(calls) < most; i-- {
-		if donor.Steps[i].Verb == scenario.Do && donor.Role(i) == feature.Needed {
-			calls = append(calls, generate.Step{Step: donor.Steps[i], Edit: edit})
-		}
-	}
-	calls = calls[d.Intn(len(calls)+1)*d.Intn(2):] // sometimes only their beginning
-	positions := make([]int, len(calls))
-	for i := range positions {
-		positions[i] = d.position() + d.Intn(2)
-	}
-	sort.Sort(sort.Reverse(sort.IntSlice(positions)))
-	for i, call := range calls {
-		d.insert(positions[i], call)
 	}
 	return d.plan()
 }

@@ -27,7 +27,7 @@ func inputOf(t *testing.T, seed uint64, steps string, roles ...feature.Role) Inp
 	}
 	trigger := s.Steps[last].When
 	f := &feature.Feature{Topic: new(feature.Topic), Trigger: trigger, Entry: &feature.Entry{Run: run, Length: last, Waits: trigger != nil}}
-	return Input{RNG: mutate.NewRNG(testseed.Of(seed), 0, 0), Workload: generate.AllCalls, From: f, Other: func() *feature.Feature { return nil }}
+	return Input{RNG: mutate.NewRNG(testseed.Of(seed), 0, 0), Workload: generate.AllCalls, From: f}
 }
 
 // callSteps returns steps that call operations A, B and so on, and one that waits.
@@ -112,29 +112,6 @@ func TestEachCutRemovesSomeSteps(t *testing.T) {
 		if !partly {
 			t.Errorf("cut %d removes all steps or none", i)
 		}
-	}
-}
-
-func TestSpliceKeepsTheOrderOfBothScenarios(t *testing.T) {
-	donors := map[string]bool{}
-	for seed := uint64(0); seed < 200; seed++ {
-		in, other := inputOf(t, seed, callSteps(3)), inputOf(t, seed, "at 1s: do X on a; after 1s: do Y on a; after 1s: do Z on a; after 1s: wait")
-		in.Other = func() *feature.Feature { return other.From }
-		plan, own, added := outline(splice(in)), "", ""
-		for _, word := range strings.Fields(strings.Replace(plan, "|", "", 1)) {
-			if len(word) == 1 && word <= "C" {
-				own += word
-			} else {
-				added += word[:1]
-			}
-		}
-		if own != "ABC" || !strings.HasPrefix("ABC", added) && !strings.HasPrefix("XYZ", added) {
-			t.Fatalf("the plan is %s", plan)
-		}
-		donors[added] = true
-	}
-	if !donors["ABC"] || !donors["XYZ"] {
-		t.Errorf("the spliced calls are %v", donors)
 	}
 }
 

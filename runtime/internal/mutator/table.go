@@ -29,8 +29,7 @@ type Mutator struct {
 type Input struct {
 	*mutate.RNG
 	Workload generate.Workload
-	From     *feature.Feature        // or nil
-	Other    func() *feature.Feature // returns any feature of its kind that has a scenario, or nil
+	From     *feature.Feature // or nil
 }
 
 // The names of the mutators that a search refers to.
@@ -53,8 +52,7 @@ var All = []Mutator{
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},
 	{Name: "continue", Weights: weights{2, 3, 5, 5}, Plan: goOn, Suits: func(*feature.Feature) bool { return true }},
-	{Name: "vary", Weights: weights{2, 2, 6, 14}, Plan: vary, Suits: hasSteps},
-	{Name: "splice", Weights: weights{0, 0, 2, 8}, Plan: splice, Suits: hasSteps},
+	{Name: "vary", Weights: weights{2, 2, 8, 22}, Plan: vary, Suits: hasSteps},
 	{Name: "trim", Weights: weights{1, 1, 3, 10}, Plan: trim, Suits: isLong},
 }
 

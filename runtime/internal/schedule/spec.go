@@ -29,6 +29,7 @@ type Spec struct {
 
 	Operations []*operation.Operation // that a search may call
 	Clients    bool                   // the harness has some, beside those
+	Paced      bool                   // a scenario may keep some of them near its steps
 	Settings   []Setting
 }
 

@@ -50,7 +50,7 @@ var shapes = map[string]func(c *testcluster.Cluster){
 		c.Spec.Operations = []*operation.Operation{operation.Named(c.Spec.Operations, "Compact")}
 	},
 	"only the clients' operations": func(c *testcluster.Cluster) {
-		c.Spec.Clients = true
+		c.Spec.Clients, c.Spec.Paced = true, true
 		for _, o := range c.Spec.Operations {
 			o.Background = true
 		}
@@ -106,7 +106,7 @@ func TestLaterRunsChangeNoEarlierScenario(t *testing.T) {
 
 func TestTheSearchFollowsTheRequiredVersion(t *testing.T) {
 	counts := func() (fills, links, delays, near int) {
-		model := shaped(func(c *testcluster.Cluster) { c.Spec.Faults, c.Spec.Clients = fault.Disk|fault.Slow|fault.Pause, true })
+		model := shaped(func(c *testcluster.Cluster) { c.Spec.Faults, c.Spec.Clients, c.Spec.Paced = fault.Disk|fault.Slow|fault.Pause, true, true })
 		c := start(t, model, 1, func(c *Config) { c.Delays, c.Features.Symptoms = defaults.Preemptions.On(), false }).run(200)
 		fills = c.count(func(s *scenario.Step) bool { return s.Verb.String() == "fillblocks" })
 		links = c.count(func(s *scenario.Step) bool {

@@ -209,7 +209,7 @@ type Find struct {
 // Run makes the next run.
 func (s *Search) Run() (Result, error) {
 	m, from := s.next()
-	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Other: func() *feature.Feature { return s.table.Any(s.RNG, from.Kind) }})
+	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from})
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
 	}

@@ -39,7 +39,7 @@ type Spec struct {
 	MayExit  *bool
 
 	Clients                     []func()
-	Steady                      []int // the indexes of the clients that keep their pace, also if a scenario has clients work near steps
+	Paced                       []int // the indexes of the clients that a scenario may keep near its steps; the others may send heartbeats
 	Always, WithoutOne, Finally []Check
 	Setup                       []func() error
 	Operations                  []Operation
@@ -180,7 +180,7 @@ func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.M
 func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
-		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0,
+		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
 	}
 	for i := range c.Machines {
 		s.Versions[i] = c.Machines[i].VersionNames()
