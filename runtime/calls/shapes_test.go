@@ -271,3 +271,18 @@ func TestCallsOfAStreamTakeTurns(t *testing.T) {
 		t.Errorf("after the Send the stream has got %q", got)
 	}
 }
+
+// These have the shapes of a client whose results carry their error, and have further methods that may fail.
+type (
+	commander struct{ *journal }
+	Command   struct{ err error }
+)
+
+func (c *commander) Ping(context.Context) *Command { return &Command{errors.New("no answer")} }
+func (c *Command) Err() error                      { return c.err }
+func (c *Command) Result() (string, error)         { return "", c.err }
+
+func TestAHandleMayCarryTheErrorOfItsCall(t *testing.T) {
+	f := fixtureOf(t, Client{}, func(j *journal) interface{} { return &commander{j} })
+	f.play("Ping", "no answer")
+}

@@ -106,7 +106,9 @@ func TestLaterRunsChangeNoEarlierScenario(t *testing.T) {
 
 func TestTheSearchFollowsTheRequiredVersion(t *testing.T) {
 	counts := func() (fills, links, delays, near int) {
-		model := shaped(func(c *testcluster.Cluster) { c.Spec.Faults, c.Spec.Clients, c.Spec.Paced = fault.Disk|fault.Slow|fault.Pause, true, true })
+		model := shaped(func(c *testcluster.Cluster) {
+			c.Spec.Faults, c.Spec.Clients, c.Spec.Paced = fault.Disk|fault.Slow|fault.Pause, true, true
+		})
 		c := start(t, model, 1, func(c *Config) { c.Delays, c.Features.Symptoms = defaults.Preemptions.On(), false }).run(200)
 		fills = c.count(func(s *scenario.Step) bool { return s.Verb.String() == "fillblocks" })
 		links = c.count(func(s *scenario.Step) bool {
