@@ -39,7 +39,7 @@ type Config struct {
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
-	Without []string // the mutators that the search of a cluster leaves out; for measurements
+	Without string // the mutators that the search of a cluster leaves out, as in "vary,trim"; for measurements
 
 	AtOnce        bool // guide from the first run on; in a cluster, also by its Orders
 	Unmuted       bool // annotations guide even if they are new in most runs

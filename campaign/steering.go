@@ -13,7 +13,7 @@ import (
 // channel of the engine guides it.
 func (c *Config) chooseSteering(d *wire.Description) {
 	if d.Random == 0 || c.AFL != nil {
-		if len(c.Without) > 0 {
+		if c.Without != "" {
 			c.Logf("-x without has no effect: it names mutators of the search of a cluster, and this target is none")
 		}
 		c.Steer = wire.SteerOff

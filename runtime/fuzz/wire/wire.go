@@ -73,7 +73,7 @@ type Config struct {
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
 	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
-	Without     []string `json:",omitempty"` // the mutators that the search of a cluster leaves out
+	Without     string   `json:",omitempty"` // the mutators that the search of a cluster leaves out, with commas between them
 	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted

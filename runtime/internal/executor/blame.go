@@ -63,7 +63,8 @@ const maxUnplayed = 100000
 
 // countInput returns an error if a search makes no runs any more.
 func (e *Executor) countInput() error {
-	if e.unplayed++; e.searches && e.unplayed > maxUnplayed {
+	e.unplayed++
+	if e.searches && e.unplayed > maxUnplayed {
 		return &crash.Error{Detail: fmt.Sprintf("the search has made no run for its last %d inputs", maxUnplayed)}
 	}
 	return nil

@@ -64,7 +64,8 @@ func (e *Executor) newCache(config wire.Config) *snapshotCache {
 	c.free = limits.Host().Free
 	c.reserve = reserveOf(c.free())
 	room, err := fork.Room(filepath.Dir(string(e.dir)))
-	if c.limit.Files = room / 2; config.Workers > 1 {
+	c.limit.Files = room / 2
+	if config.Workers > 1 {
 		c.limit.Files /= int64(config.Workers)
 	}
 	switch {

@@ -31,7 +31,8 @@ func (c *checker) due(s *drawnCluster) bool {
 	if s.cut { // no text says when a run gives up on a trigger, and one process plays every replay to its end
 		return c.all && !s.missed && !s.OneProcess
 	}
-	if c.whole++; c.whole != c.next {
+	c.whole++
+	if c.whole != c.next {
 		return c.all
 	}
 	c.next *= 4
@@ -47,14 +48,17 @@ func (c *checker) compare(s *drawnCluster, text []byte) error {
 	}
 	s.meter.comparing = true
 	f, output, err := s.verdict(s.replay(j))
-	if s.meter.comparing = false; err != nil {
+	s.meter.comparing = false
+	if err != nil {
 		return err
 	}
 	how := drawn.differs(s.fingerprint(f, output))
-	if c.compared++; how == "" {
+	c.compared++
+	if how == "" {
 		return nil
 	}
-	if c.differed++; c.differed == 1 {
+	c.differed++
+	if c.differed == 1 {
 		c.first = fmt.Sprintf("%s# %s\n", text, how)
 	}
 	s.unstable = wire.UnstableSteering

@@ -193,7 +193,8 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	if err == nil && o.Failure != nil {
 		err = e.blameConfinement(o.Failure, denial)
 	}
-	if o.Unstable = e.unstable; err == nil && (e.process == nil || !e.searches) {
+	o.Unstable = e.unstable
+	if err == nil && (e.process == nil || !e.searches) {
 		err = e.clear()
 	}
 	if err == nil {
@@ -230,12 +231,14 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		played.Refused, o.LeftOut = timeline.Mistake(j.Scenario, refused), "no longer applies: "+refused.Msg
 		return o, nil
 	}
-	if o.LeftOut, err = e.foreign(j); o.LeftOut != "" || err != nil {
+	o.LeftOut, err = e.foreign(j)
+	if o.LeftOut != "" || err != nil {
 		return o, err
 	}
 	played.Settings, played.Args = choicesOf(j)
 	if !e.DefaultOutage {
-		if played.LongestOutage = e.LongestOutage; e.LongestOutage == 0 {
+		played.LongestOutage = e.LongestOutage
+		if e.LongestOutage == 0 {
 			played.LongestOutage = -1
 		}
 	}
@@ -252,12 +255,15 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	played.Workloads = e.workloads
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
-	if played.Hash = sum.Hash; j.Written || j.Watch.Census {
+	played.Hash = sum.Hash
+	if j.Written || j.Watch.Census {
 		t := timeline.Read(output, e.Roster(), j.Scenario)
-		if played.Missed = t.MissedStep(&block.Values); played.Missed != nil && block.Status.OnClients {
+		played.Missed = t.MissedStep(&block.Values)
+		if played.Missed != nil && block.Status.OnClients {
 			played.Missed.Text += " (the clients visit it: write on " + spec.HarnessName + ")"
 		}
-		if played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil); j.Watch.Census {
+		played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil)
+		if j.Watch.Census {
 			var reports []wire.Record
 			reports, err = timeline.Packets(e.dir, e.Roster(), nil)
 			played.Records, played.Stacks = t.Census(reports)
@@ -268,7 +274,8 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		o.Timeline, played.Spans, err = e.trace(j, o.Failure, output)
 		played.Records = o.Timeline
 	} else if e.request.Journal && o.Failure != nil {
-		if played.Journal, err = timeline.Journal(e.dir, e.Roster()); played.Journal != nil {
+		played.Journal, err = timeline.Journal(e.dir, e.Roster())
+		if played.Journal != nil {
 			played.Journal.OneProcess = e.OneProcess
 		}
 	}

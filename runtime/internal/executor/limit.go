@@ -38,10 +38,12 @@ func (l *limiter) open(r *run.Request, c *spec.Spec) {
 	if r.Usual == 0 || c.CostLimit <= 0 {
 		return
 	}
-	if l.turns = uint64(r.Usual * float64(c.CostLimit)); l.turns < wire.CostlyTurns {
+	l.turns = uint64(r.Usual * float64(c.CostLimit))
+	if l.turns < wire.CostlyTurns {
 		l.turns = wire.CostlyTurns
 	}
-	if l.terms.Turns = l.turns; !c.CutsRuns {
+	l.terms.Turns = l.turns
+	if !c.CutsRuns {
 		return
 	}
 	if l.excess*excessOneIn > l.total {
@@ -64,7 +66,8 @@ func (l *limiter) ended(limit *control.Limit, turns uint64, healed, failed bool)
 	if l.terms.Turns == 0 {
 		return
 	}
-	if l.terms = (control.Terms{}); limit.Exceeded(turns) { // since the harness last looked
+	l.terms = control.Terms{}
+	if limit.Exceeded(turns) { // since the harness last looked
 		limit.Passed, limit.Healed = true, healed
 	}
 	l.total, l.overrun = l.total+turns, limit.Overrun
@@ -85,14 +88,16 @@ func (l *limiter) spend(kind uint64, failed bool) {
 	if l.played[kind] >= freeOverruns {
 		return
 	}
-	if l.played[kind]++; failed || l.played[kind] == freeOverruns {
+	l.played[kind]++
+	if failed || l.played[kind] == freeOverruns {
 		l.played[kind], l.spent = freeOverruns, append(l.spent, kind)
 	}
 }
 
 // describe adds to the outcome of the request.
 func (l *limiter) describe(o *run.Outcome) {
-	if o.Cost.Limit = l.turns; l.overrun.Passed {
+	o.Cost.Limit = l.turns
+	if l.overrun.Passed {
 		o.Overrun = &run.Overrun{Place: l.overrun.Place(), Cut: l.overrun.Cut}
 	}
 }

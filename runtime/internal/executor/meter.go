@@ -40,7 +40,8 @@ func (m *meter) read(cpu time.Duration) {
 // enter takes a reading, from which on the time is that of a phase.
 func (m *meter) enter(p control.Phase, cpu time.Duration) {
 	m.read(cpu)
-	if m.into = &m.phases[p]; m.comparing {
+	m.into = &m.phases[p]
+	if m.comparing {
 		m.into = &m.compared
 	}
 }

@@ -50,7 +50,8 @@ func (e *Executor) enter(j *script.Job, keys []string, prepare func(*control.Blo
 			continue
 		}
 		e.meterStart()
-		if x = e.branchOf(keys[from]); x != nil {
+		x = e.branchOf(keys[from])
+		if x != nil {
 			e.Spec = j.Cluster
 			script := &x.block.Script
 			script.Settings, script.Length = j.Settings, j.Length
@@ -125,7 +126,8 @@ func (p *prefixRun) keep() (err error) {
 		return nil
 	}
 	before := p.current
-	if p.current, err = before.keep(p.keys[step]); p.current == before {
+	p.current, err = before.keep(p.keys[step])
+	if p.current == before {
 		p.Shared = 0 // it would be refused again
 	}
 	p.saved = cost

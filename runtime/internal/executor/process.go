@@ -47,7 +47,8 @@ func command(test string, env ...string) (*exec.Cmd, error) {
 			cmd.Env = append(cmd.Env, v)
 		}
 	}
-	if cmd.Env = append(cmd.Env, env...); (ijon.Run{}).Race() {
+	cmd.Env = append(cmd.Env, env...)
+	if (ijon.Run{}).Race() {
 		cmd.Env = append(cmd.Env, raceOptions())
 	}
 	cmd.SysProcAttr = attributes()

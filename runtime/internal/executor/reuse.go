@@ -51,7 +51,8 @@ func (e *Executor) processNote() (string, error) {
 	}
 	e.deadline = time.Now().Add(5 * time.Second)
 	text, err := e.pick()
-	if e.deadline = (time.Time{}); errors.Is(err, os.ErrDeadlineExceeded) {
+	e.deadline = time.Time{}
+	if errors.Is(err, os.ErrDeadlineExceeded) {
 		return "all machines share a process", e.clear()
 	}
 	return text, err
@@ -94,7 +95,8 @@ func (e *Executor) inOne(j *script.Job) (f *run.Failure, output []byte, err erro
 	}
 	var first *run.Failure
 	if e.searches && !e.alone {
-		if first, output, err = e.verdict(e.whole(j)); first == nil {
+		first, output, err = e.verdict(e.whole(j))
+		if first == nil {
 			return nil, output, err
 		}
 	}
@@ -104,7 +106,8 @@ func (e *Executor) inOne(j *script.Job) (f *run.Failure, output []byte, err erro
 // inNewProcess makes a run in a new process. First is how it has failed after other runs, or nil.
 func (e *Executor) inNewProcess(j *script.Job, first *run.Failure) (f *run.Failure, output []byte, err error) {
 	t, err := e.settle(j, 1<<63)
-	if f, output, err = e.verdict(t.ended, err); first != nil && f == nil {
+	f, output, err = e.verdict(t.ended, err)
+	if first != nil && f == nil {
 		e.unstable = fmt.Sprintf("the failure %q, which came only after other runs in its process", first.Check)
 		e.unrepeated = &run.Withdrawal{Failure: *first, Class: wire.Dismissed, Why: "only after other runs in its process (look for package variables that outlive a run)"}
 	}
@@ -127,11 +130,13 @@ func (e *Executor) settle(j *script.Job, turns uint64) (t trial, err error) {
 	}
 	for t.attempts = 1; ; t.attempts++ {
 		before := t.Summary
-		if t.ended, err = e.whole(j); t.ended != nil || err != nil {
+		t.ended, err = e.whole(j)
+		if t.ended != nil || err != nil {
 			return t, err
 		}
 		t.Summary = e.head.Summary
-		if t.settled = t.Summary == before; t.settled || e.alone || t.Turns > turns || t.attempts == maxAttempts {
+		t.settled = t.Summary == before
+		if t.settled || e.alone || t.Turns > turns || t.attempts == maxAttempts {
 			return t, nil
 		}
 	}

@@ -30,7 +30,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	c := search.Config{
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
-		Mode: config.Steer, Without: config.Without, Delays: preempts && !e.onlyFaults,
+		Mode: config.Steer, Without: strings.FieldsFunc(config.Without, isComma), Delays: preempts && !e.onlyFaults,
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0,
 	}
 	switch config.Goal {
@@ -112,7 +112,8 @@ func (s *searcher) play() (o run.Outcome, err error) {
 		return s.draw()
 	}
 	c.played = nil
-	if o, err = c.play(); err != nil || c.played == nil {
+	o, err = c.play()
+	if err != nil || c.played == nil {
 		return o, err
 	}
 	c.noteBest(s.Table())
@@ -221,3 +222,5 @@ func (s *searcher) Describe(r *wire.Stats) {
 	}
 	r.Best = best
 }
+
+func isComma(r rune) bool { return r == ',' }

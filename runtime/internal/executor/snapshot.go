@@ -29,7 +29,8 @@ func (x *execution) snapshot() (*snapshot, error) {
 	if err == nil {
 		err = e.cache.makeRoom(frozen)
 	}
-	if e.cache.refused = err; err != nil {
+	e.cache.refused = err
+	if err != nil {
 		return nil, err
 	}
 	if err := os.Mkdir(snapshotsOf(e.dir), 0o700); err != nil && !os.IsExist(err) {

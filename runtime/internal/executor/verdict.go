@@ -35,7 +35,8 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	if failure == nil {
 		failure, err = e.judge(ended, output)
 	}
-	if e.unsimulated = unsimulatedIn(output); failure != nil && e.unsimulated != "" {
+	e.unsimulated = unsimulatedIn(output)
+	if failure != nil && e.unsimulated != "" {
 		failure.Text += "\nin this run " + e.unsimulated
 	}
 	block := control.BlockOf(e.head)
@@ -45,7 +46,8 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	for _, f := range status.Passed.All() {
 		e.passed = append(e.passed, run.Failure{Check: f.Check, State: f.State, Text: describe(&f, "")})
 	}
-	if e.denial = denialIn(output, failure != nil); failure != nil {
+	e.denial = denialIn(output, failure != nil)
+	if failure != nil {
 		err = e.dir.Full()
 	}
 	return failure, output, err

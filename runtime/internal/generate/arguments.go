@@ -70,16 +70,26 @@ func (r *run) derive(o *op, from scenario.Choices, object int) (args scenario.Ch
 	return args
 }
 
+// pickArg draws an argument of an operation by some weights, or nil by another weight.
+func (r *run) pickArg(o *op, none float64, weight func(i int, a *operation.Arg) float64) *operation.Arg {
+	drawn := r.pick(len(o.Args)+1, func(i int) float64 {
+		if i == len(o.Args) {
+			return none
+		}
+		return weight(i, &o.Args[i])
+	})
+	if drawn < 0 || drawn == len(o.Args) {
+		return nil
+	}
+	return &o.Args[drawn]
+}
+
 // vary changes, adds or removes one argument. It keeps the object.
 func (r *run) vary(o *op, args scenario.Choices) scenario.Choices {
-	var chosen *operation.Arg
-	l := lottery{run: r}
-	for i := range o.Args {
-		a := &o.Args[i]
-		if _, given := args.Lookup(a.Name); given && a != o.objectArg && l.wins(1) {
-			chosen = a
-		}
-	}
+	chosen := r.pickArg(o, 0, func(_ int, a *operation.Arg) float64 {
+		_, given := args.Lookup(a.Name)
+		return oneIf(given && a != o.objectArg)
+	})
 	if chosen == nil || r.oneIn(2) {
 		if option := r.drawOption(o, func(a *operation.Arg) bool { _, given := args.Lookup(a.Name); return !given }); option != nil {
 			chosen = option
@@ -126,30 +136,24 @@ func (r *run) optionsOf(o *op) []*operation.Arg {
 
 // drawOption draws one of the optional arguments that suit, by the weights of its values. It may return nil,
 // above all if those are few and mostly fail.
-func (r *run) drawOption(o *op, suits func(*operation.Arg) bool) (drawn *operation.Arg) {
+func (r *run) drawOption(o *op, suits func(*operation.Arg) bool) *operation.Arg {
 	const hintWeight = 16
 	var hints []string
 	if len(o.Makes) > 0 {
 		hints = r.hints()
 	}
-	l := lottery{run: r, sum: 1} // for none
-	for i := range o.Args {
-		a := &o.Args[i]
+	return r.pickArg(o, 1, func(i int, a *operation.Arg) (weight float64) {
 		if !a.Optional || !suits(a) {
-			continue
+			return 0
 		}
-		weight := 0.0
+		if hasWord(a.Name, hints) {
+			return hintWeight
+		}
 		for v := range a.Values {
 			weight += r.valueWeight(o, i, v) / float64(len(a.Values))
 		}
-		if hasWord(a.Name, hints) {
-			weight = hintWeight
-		}
-		if l.wins(weight) {
-			drawn = a
-		}
-	}
-	return drawn
+		return weight
+	})
 }
 
 // hints returns the words in the names and errors of the swarm's operations that have never succeeded. Such
@@ -207,19 +211,17 @@ func (r *run) value(o *op, a *operation.Arg, object int) string {
 		}
 		return a.Values[object]
 	}
-	arg, drawn := o.indexOf(a), ""
-	l := lottery{run: r}
-	for v, value := range a.Values {
-		if l.wins(r.valueWeight(o, arg, v)) {
-			drawn = value
+	arg := o.indexOf(a)
+	drawn := r.pick(len(a.Values)+len(a.Rare), func(v int) float64 {
+		if v < len(a.Values) {
+			return r.valueWeight(o, arg, v)
 		}
+		return r.rareWeight(o, arg, v) / float64(len(a.Rare))
+	})
+	if drawn < len(a.Values) {
+		return a.Values[drawn]
 	}
-	for v, value := range a.Rare {
-		if l.wins(r.rareWeight(o, arg, len(a.Values)+v) / float64(len(a.Rare))) {
-			drawn = value
-		}
-	}
-	return drawn
+	return a.Rare[drawn-len(a.Values)]
 }
 
 // usualWeight is that of the first value of a setting or a required argument, which is the usual one.

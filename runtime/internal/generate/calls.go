@@ -44,6 +44,9 @@ func (l *callLog) last() *call {
 	return l.all[len(l.all)-1]
 }
 
+// uses reports whether a call has named an object.
+func (l *callLog) uses(object int) bool { return l.used>>uint(object)&1 != 0 }
+
 // roles returns the role of each step of a run that is over.
 func (r *run) roles() []feature.Role {
 	roles, annotated := make([]feature.Role, len(r.s.Steps)), r.annotated()
@@ -249,13 +252,7 @@ func (r *run) hasCalled(o *op, object int, failed *call) bool {
 
 // makeFor calls an operation that makes what another one needs, or may need.
 func (r *run) makeFor(user *op, object, depth int) {
-	var maker *op
-	l := lottery{run: r}
-	for _, o := range r.ops {
-		if o.mayMakeFor(user) && l.wins(o.Weight*r.chance(o)*r.effect(o)) {
-			maker = o
-		}
-	}
+	maker := r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) * r.effect(o) })
 	if maker != nil {
 		r.prepare(maker, object, depth)
 		r.call(maker, r.argumentsFor(maker, object))

@@ -117,6 +117,16 @@ func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
 	return all
 }
 
+// startsAtIt reports whether the target of the way's actions is just the machine "it".
+func (w *way) startsAtIt() bool {
+	return w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers
+}
+
+// isTimedFault reports whether the way is a fault that needs no trigger.
+func (w *way) isTimedFault() bool {
+	return w.verb != scenario.Wait && w.verb != scenario.Do && w.verb != scenario.Delay && !w.soon
+}
+
 // String returns the name of the way's column.
 func (w *way) String() string {
 	near, far := targetNames[w.target], farNames[w.far]
@@ -205,16 +215,24 @@ func (r *run) drawAmounts(a *scenario.Action, machine int) {
 	}
 }
 
-// permits reports whether the last step may have an action, and fits it to the cluster's limits.
-func (r *run) permits(a *scenario.Action) bool {
-	if a.Verb != scenario.Delay {
-		relative := a.Target.Kind != scenario.Named && !fault.Moves[a.Verb].Bare || a.Other.Kind == scenario.It
-		return !(relative && (r.at.It < 0 || r.at.Clients)) && r.Permit(a, r.at.It, r.at.State)
+// permit returns an action as the cluster's limits have it, and reports whether the last step may take it.
+func (r *run) permit(a scenario.Action) (scenario.Action, bool) {
+	if a.Verb == scenario.Delay {
+		return a, r.mayDelay(a.By)
 	}
+	relative := a.Target.Kind != scenario.Named && !fault.Moves[a.Verb].Bare || a.Other.Kind == scenario.It
+	if relative && (r.at.It < 0 || r.at.Clients) { // no server is "it"
+		return a, false
+	}
+	return r.Permit(a, r.at.It, r.at.State)
+}
+
+// mayDelay reports whether the last step may delay the goroutine of its trigger for so long.
+func (r *run) mayDelay(by time.Duration) bool {
 	switch {
 	case !r.at.Triggered || !r.at.Waits || r.at.Clients && !defaults.Preemptions.On():
 		return false
-	case a.By <= preemption:
+	case by <= preemption:
 		return r.last().When.Kind == scenario.Func || r.mayPause()
 	}
 	return r.mayPause()
@@ -230,7 +248,8 @@ func (r *run) mayPause() bool {
 		return r.Spec.Faults&fault.Pause != 0
 	}
 	a := scenario.Action{Verb: scenario.Pause, Target: r.machine(r.at.It)}
-	return r.Allows(&fault.Moves[a.Verb]) && r.Restrict(&a, r.at.It)
+	possible := r.Restrict(&a, r.at.It)
+	return possible && r.Allows(&fault.Moves[a.Verb])
 }
 
 // maxRedraws bounds the draws of a fault that the cluster's limits allow.
@@ -240,18 +259,16 @@ const maxRedraws = 8
 // the weight of each way. The step only waits if no fault is allowed.
 func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
 	for n := 0; n < maxRedraws; n++ {
-		var drawn *way
-		l := lottery{run: r}
-		for i := range r.ways {
-			w := &r.ways[i]
-			if w.verb != scenario.Wait && w.verb != scenario.Do && w.verb != scenario.Delay && !w.soon && l.wins(w.weight*factor(w)) {
-				drawn = w
+		drawn := r.pick(len(r.ways), func(i int) float64 {
+			if w := &r.ways[i]; w.isTimedFault() {
+				return w.weight * factor(w)
 			}
-		}
-		if drawn == nil {
+			return 0
+		})
+		if drawn < 0 {
 			break
 		}
-		if a := r.action(drawn, it, r.RNG.Intn(len(r.Machines))); r.Permit(&a, it, r.at.State) {
+		if a, ok := r.Permit(r.action(&r.ways[drawn], it, r.RNG.Intn(len(r.Machines))), it, r.at.State); ok {
 			return a
 		}
 	}
@@ -296,7 +313,8 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 		return
 	}
 	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
-	if !r.permits(&reset) {
+	reset, permitted := r.permit(reset)
+	if !permitted {
 		reset = nothing
 	}
 	r.act(reset, wait)

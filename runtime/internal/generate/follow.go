@@ -55,7 +55,11 @@ func (r *run) planned(step *Step) scenario.Action {
 	case step.Edit != Same:
 		return r.randomFault()
 	}
-	if !r.mayRepeat(&a) || !r.permits(&a) {
+	if !r.mayRepeat(&a) {
+		return nothing
+	}
+	a, permitted := r.permit(a)
+	if !permitted {
 		return nothing
 	}
 	if r.at.Triggered {

@@ -94,10 +94,12 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 	for len(refused) < len(r.ways)-1 {
 		w, rounds := r.leastTried(row, func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) })
 		a := r.action(w, r.at.It, int(row.Bin(w.column).Tries)+len(r.s.Steps)*int(oneIf(row == nil)))
-		if w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers && (!r.at.Clients || w.verb == scenario.Delay) && r.suitsAnyServer(&a) {
+		if w.startsAtIt() && (!r.at.Clients || w.verb == scenario.Delay) && r.suitsAnyServer(&a) {
 			a.Target = scenario.Target{Kind: scenario.It} // the scenario then fails with other seeds too
 		}
-		if w.verb != scenario.Do && !r.permits(&a) {
+		if fitted, ok := r.permit(a); ok {
+			a = fitted
+		} else if w.verb != scenario.Do { // its operation is still to be chosen
 			refused[w] = true
 			continue
 		}
@@ -207,7 +209,7 @@ func (r *run) hold(f *feature.Feature) {
 		busy += o.latency() + harnessActs
 	}
 	a := delayBy(r.delayFor(f, busy))
-	if !r.permits(&a) {
+	if !r.mayDelay(a.By) {
 		r.await(nothing, harnessActs, monitor.Wants{})
 		return
 	}
@@ -246,7 +248,7 @@ func (r *run) holdFurther(first *feature.Feature, calls, machine int, end time.D
 		var w monitor.Wants
 		r.Table.WatchGaps(r.RNG, &w)
 		f := r.rivalCall(held, o, machine, o.latency()+harnessActs, w)
-		if a := delayBy((end - r.at.Now).Round(100 * time.Microsecond)); f != nil && a.By > 0 && r.permits(&a) {
+		if a := delayBy((end - r.at.Now).Round(100 * time.Microsecond)); f != nil && a.By > 0 && r.mayDelay(a.By) {
 			f.Injections++
 			r.addRow(f)
 			held = append(held, f)
@@ -292,22 +294,23 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 
 // untilTimer returns the time until a timer of a machine fires, or 0 if there is none. The machine -1 is any. It
 // draws from the timers that outlast the call which has set them, such as that of a lease.
-func (r *run) untilTimer(machine int) (wait time.Duration) {
+func (r *run) untilTimer(machine int) time.Duration {
 	if r.at.Timers == nil {
 		return 0
 	}
-	l, latest := lottery{run: r}, r.calls.last()
-	for _, t := range r.at.Timers() {
-		left, c := t.Due-r.at.Now, r.calls.byStep[t.Step]
+	timers, latest := r.at.Timers(), r.calls.last()
+	drawn := r.pick(len(timers), func(i int) float64 {
+		left, c := timers[i].Due-r.at.Now, r.calls.byStep[timers[i].Step]
 		if c == nil || c.Status != operation.Succeeded || left <= 0 || left >= longestOrdinary {
-			continue
+			return 0
 		}
 		// The latest call has also reset the timers of heartbeats and elections.
-		if (t.Machine == machine || machine < 0 && c != latest) && l.wins(1) {
-			wait = left
-		}
+		return oneIf(timers[i].Machine == machine || machine < 0 && c != latest)
+	})
+	if drawn < 0 {
+		return 0
 	}
-	return wait.Round(100 * time.Microsecond)
+	return (timers[drawn].Due - r.at.Now).Round(100 * time.Microsecond)
 }
 
 // faultDuringDelay returns a fault for the time until a delay on a machine ends. Half are a SIGTERM, which

@@ -93,16 +93,25 @@ func (r *run) between(least, most time.Duration) time.Duration {
 	return fault.Times(least, most).Time(r.RNG)
 }
 
-// A lottery draws one of the things that are offered to it, by their weights.
-type lottery struct {
-	*run
-	sum float64
+// pick draws an index below n, by the weights that a function returns. It returns -1 if those are all 0.
+func (r *run) pick(n int, weight func(i int) float64) int {
+	drawn, sum := -1, 0.0
+	for i := 0; i < n; i++ {
+		w := weight(i)
+		sum += w
+		if w > 0 && r.RNG.Float64()*sum < w {
+			drawn = i
+		}
+	}
+	return drawn
 }
 
-// wins reports whether a thing with some weight replaces the one that has been drawn so far.
-func (l *lottery) wins(weight float64) bool {
-	l.sum += weight
-	return weight > 0 && l.RNG.Float64()*l.sum < weight
+// pickOp draws one of some operations by their weights. It returns nil if those are all 0.
+func (r *run) pickOp(from []*op, weight func(i int, o *op) float64) *op {
+	if i := r.pick(len(from), func(i int) float64 { return weight(i, from[i]) }); i >= 0 {
+		return from[i]
+	}
+	return nil
 }
 
 // play makes the whole run.
@@ -126,12 +135,23 @@ func (r *run) play() {
 			break
 		}
 		// Later calls could erase the evidence of a new state, before the final checks see it.
-		if r.spent(r.plan.Length) || r.faults.outage || r.Table.Found(feature.Written) > written && len(r.calls.all) > 0 && !r.Blind {
+		hasEvidence := r.Table.Found(feature.Written) > written && len(r.calls.all) > 0 && !r.Blind
+		if hasEvidence || r.faults.outage || r.spent(p.Length) {
 			break
 		}
 	}
 	r.settle()
-	r.end(!p.Thrifty || r.faults.outage || r.RNG.Float64()*r.recovery.value < r.cost()-r.recovery.value/2 || r.oneIn(8))
+	r.end(r.affordsRecovery())
+}
+
+// affordsRecovery reports whether the run ends with the recovery and the final checks. A thrifty run mostly
+// does not if those would be the greater part of its cost.
+func (r *run) affordsRecovery() bool {
+	const anywayOneIn = 8
+	if !r.plan.Thrifty || r.faults.outage || r.oneIn(anywayOneIn) {
+		return true
+	}
+	return r.cost() > r.recovery.value*(0.5+r.RNG.Float64())
 }
 
 // prefixTimeout is how long the last step of a prefix waits for its trigger.
@@ -192,7 +212,8 @@ func (r *run) newScenario() *scenario.Scenario {
 		s.Until = first.At
 	}
 	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faultLength()}
-	if len(r.Machines) > 1 && r.oneIn(joinOneIn) && r.Permit(&join, 0, r.at.State) {
+	join, permitted := r.Permit(join, 0, r.at.State)
+	if permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)

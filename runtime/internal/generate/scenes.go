@@ -71,7 +71,8 @@ func (r *run) aimedWindow(pause time.Duration) {
 		a.Verb, a.By = []scenario.Verb{scenario.Kill, scenario.PowerCut}[r.RNG.Intn(2)], 0
 		after = time.Duration(r.oneOf(0, 1, 1, 1)) * r.between(500*time.Microsecond, 250*time.Millisecond)
 	}
-	if !r.going() || !r.Permit(&a, machine, r.at.State) {
+	a, permitted := r.Permit(a, machine, r.at.State)
+	if !permitted || !r.going() {
 		r.act(nothing, pause)
 		return
 	}
@@ -164,9 +165,10 @@ func (r *run) restart() {
 	if r.at.It >= 0 && r.oneIn(2) {
 		victim = r.at.It
 	}
+	const allWeight = 8 // such a way is rare among random faults, but here no other server may repair the damage
 	a := r.timedFault(victim, func(w *way) float64 {
 		if w.target == scenario.All {
-			return 8
+			return allWeight
 		}
 		return oneIf(w.target == scenario.It && w.move.Has(fault.Crashes))
 	})

@@ -50,7 +50,7 @@ func (r *run) newSwarm(in situation) *swarm {
 	if r.oneIn(4) || in == replicaAway && r.oneIn(3) { // an object that is made again differs from the one before in ways that servers overlook
 		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.pairWeight(o) })
 	}
-	if r.calls.used>>uint(r.calls.focus)&1 == 0 && r.oneIn(renameOneIn) {
+	if !r.calls.uses(r.calls.focus) && r.oneIn(renameOneIn) {
 		r.rename(w.ops[0])
 	}
 	for _, o := range w.ops[:len(w.ops):len(w.ops)] {
@@ -65,12 +65,8 @@ func (r *run) newSwarm(in situation) *swarm {
 
 // focusOnNewObject lets the scene work on an object that no call has named, if there is one.
 func (r *run) focusOnNewObject() {
-	l := lottery{run: r}
-	for object := 0; object < r.objects; object++ {
-		if l.wins(1 - 0.99*float64(r.calls.used>>uint(object)&1)) {
-			r.calls.focus = object
-		}
-	}
+	const usedWeight = 0.01
+	r.calls.focus = r.pick(r.objects, func(object int) float64 { return usedWeight + oneIf(!r.calls.uses(object)) })
 }
 
 // rename gives the object of the scene another of the names that an operation takes, such as a constant of
@@ -80,11 +76,15 @@ func (r *run) rename(o *op) {
 	if a == nil {
 		return
 	}
-	l := lottery{run: r}
-	for v, name := range append(a.Values[:len(a.Values):len(a.Values)], a.Rare...) {
-		if v >= r.objects && l.wins(r.rareWeight(o, o.indexOf(a), v)/float64(v)) { // the first are the most promising
-			r.calls.renamed[r.calls.focus] = name
+	names := append(a.Values[:len(a.Values):len(a.Values)], a.Rare...)
+	drawn := r.pick(len(names), func(v int) float64 {
+		if v < r.objects {
+			return 0
 		}
+		return r.rareWeight(o, o.indexOf(a), v) / float64(v) // the first are the most promising
+	})
+	if drawn >= 0 {
+		r.calls.renamed[r.calls.focus] = names[drawn]
 	}
 }
 
@@ -106,16 +106,7 @@ func (w *swarm) addCalled() {
 }
 
 // draw adds an operation by some weights, unless those are all 0.
-func (w *swarm) draw(weight func(i int, o *op) float64) {
-	var drawn *op
-	l := lottery{run: w.r}
-	for i, o := range w.r.ops {
-		if l.wins(weight(i, o)) {
-			drawn = o
-		}
-	}
-	w.add(drawn)
-}
+func (w *swarm) draw(weight func(i int, o *op) float64) { w.add(w.r.pickOp(w.r.ops, weight)) }
 
 func (w *swarm) add(o *op) {
 	if o != nil && !w.has(o) {
@@ -247,34 +238,41 @@ func (r *run) pairNeed(first, next *op) float64 {
 }
 
 // next draws the operation of the next call.
-func (w *swarm) next() (drawn *op) {
-	const repeatOneIn, removerWeight, makerWeight = 5, 0.7, 0.7
+func (w *swarm) next() *op {
+	const repeatOneIn = 5
 	r := w.r
-	before := r.calls.latestOn(r.calls.focus, func(c *call) bool { return c.Status == operation.Succeeded && r.changes(c.method) })
-	if c := r.calls.last(); c != nil && c.Status != operation.Failed && !c.isRoot() && !c.removes() && w.has(c.op) && r.oneIn(repeatOneIn) {
+	if c := r.calls.last(); c != nil && w.mayRepeat(c) && r.oneIn(repeatOneIn) {
 		return c.op
 	}
-	l := lottery{run: r}
-	for _, o := range w.ops {
-		weight := math.Sqrt(o.Weight * r.effect(o))
-		if before != nil {
-			weight *= 1 + holeWeight*r.pairNeed(before.op, o)
-		}
-		switch {
-		case o.removes() && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
-			weight = 0
-		case o.removes():
-			weight *= removerWeight
-		case o.isRoot():
-			weight *= makerWeight
-		}
-		failures := float64(r.failures(o))
-		weight /= 1 + failures*failures/4
-		if l.wins(weight) || drawn == nil {
-			drawn = o
-		}
+	before := r.calls.latestOn(r.calls.focus, func(c *call) bool { return c.Status == operation.Succeeded && r.changes(c.method) })
+	if o := r.pickOp(w.ops, func(_ int, o *op) float64 { return r.nextWeight(o, before) }); o != nil {
+		return o
 	}
-	return drawn
+	return w.ops[0]
+}
+
+// mayRepeat reports whether the operation of a call is worth calling again at once.
+func (w *swarm) mayRepeat(c *call) bool {
+	return c.Status != operation.Failed && !c.isRoot() && !c.removes() && w.has(c.op)
+}
+
+// nextWeight returns the claim of an operation to follow the latest change of the scene's object, which may be nil.
+func (r *run) nextWeight(o *op, before *call) float64 {
+	const removerWeight, makerWeight = 0.7, 0.7
+	weight := math.Sqrt(o.Weight * r.effect(o))
+	if before != nil {
+		weight *= 1 + holeWeight*r.pairNeed(before.op, o)
+	}
+	switch {
+	case o.removes() && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
+		return 0
+	case o.removes():
+		weight *= removerWeight
+	case o.isRoot():
+		weight *= makerWeight
+	}
+	failures := float64(r.failures(o))
+	return weight / (1 + failures*failures/4)
 }
 
 // failures returns how often in a row an operation has failed on the object of the scene.
@@ -312,12 +310,7 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 	}
 	var remover []*op
 	for ; n > 0; n-- {
-		l, winner := lottery{run: r}, -1
-		for i, weight := range weights {
-			if l.wins(weight) {
-				winner = i
-			}
-		}
+		winner := r.pick(len(weights), func(i int) float64 { return weights[i] })
 		if winner < 0 {
 			break
 		}

@@ -155,18 +155,21 @@ func (c *converter) link(a *scenario.Action, e event) bool {
 	case fault.ToServers:
 		far = c.Servers()
 	case fault.ToOne:
-		if far = 1 << uint(e.choice%len(c.Machines)); far == own {
+		far = 1 << uint(e.choice%len(c.Machines))
+		if far == own {
 			far = ClientsBit
 		}
 	case fault.ToOneOrAll:
-		if far = ClientsBit; e.choice%(1+len(c.Machines)) > 0 {
+		far = ClientsBit
+		if e.choice%(1+len(c.Machines)) > 0 {
 			far = 1 << uint(e.choice%(1+len(c.Machines))-1)
 		}
 		if far == own {
 			far = ClientsBit | c.Servers()&^own
 		}
 	case fault.Isolate:
-		if far = c.Servers() &^ own; e.choice/directions%2 == 1 {
+		far = c.Servers() &^ own
+		if e.choice/directions%2 == 1 {
 			far |= ClientsBit
 		}
 		if e.choice%directions != bothWays {
@@ -178,7 +181,8 @@ func (c *converter) link(a *scenario.Action, e event) bool {
 	case fault.Halves:
 		near, far = c.Servers()&set(e.choice), c.Servers()&^set(e.choice)
 	case fault.ToClients:
-		if far = ClientsBit; e.choice%2 == inbound {
+		far = ClientsBit
+		if e.choice%2 == inbound {
 			near, far = far, near
 		}
 	}

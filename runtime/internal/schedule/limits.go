@@ -29,22 +29,23 @@ type State struct {
 	Versions [MaxMachines]int // that each runs
 }
 
-// Permit reports whether a search may take an action in some state, and whether that would have an effect.
-// It fits the action to the cluster's limits, as [Spec.Restrict] does. The parameter it is the index of the
-// machine of the latest trigger.
-func (c *Spec) Permit(a *scenario.Action, it int, now State) bool {
+// Permit returns an action that is fitted to the cluster's limits, as by [Spec.Restrict]. It reports whether a
+// search may take that action in some state, and whether it would have an effect. The parameter it is the index
+// of the machine of the latest trigger.
+func (c *Spec) Permit(a scenario.Action, it int, now State) (scenario.Action, bool) {
 	m := &fault.Moves[a.Verb]
-	if a.Verb == scenario.Wait {
-		return true
+	if a.Verb == scenario.Wait || !c.Allows(m) {
+		return a, a.Verb == scenario.Wait
 	}
-	if !c.Allows(m) || !c.Restrict(a, it) || !c.acts(a, it, now.Off) {
-		return false
+	possible := c.Restrict(&a, it)
+	if !possible || !c.acts(&a, it, now.Off) {
+		return a, false
 	}
-	near, _ := c.Ends(a, it)
+	near, _ := c.Ends(&a, it)
 	if m.Name == fault.Version && !c.isNextVersion(a.Name, near, now) {
-		return false
+		return a, false
 	}
-	return !m.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(now.Down|near) <= c.MostDown
+	return a, !m.Has(fault.Stops) || c.MostDown == 0 || bits.OnesCount64(now.Down|near) <= c.MostDown
 }
 
 // isNextVersion reports whether a set is one machine, which may change to a version. One that is down may
@@ -112,7 +113,8 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 				down |= earlier.From
 			}
 		}
-		if stops = append(stops, f); bits.OnesCount64(down) > c.MostDown {
+		stops = append(stops, f)
+		if bits.OnesCount64(down) > c.MostDown {
 			return true
 		}
 	}

@@ -110,7 +110,7 @@ func TestPermit(t *testing.T) {
 		{"do compact on it", State{}, "do compact on c"},
 	} {
 		action, got := stepOf(t, test.action).Action, ""
-		if c.Permit(&action, 0, test.now) {
+		if action, ok := c.Permit(action, 0, test.now); ok {
 			got = action.String()
 		}
 		if got != test.want {

@@ -115,7 +115,8 @@ func (s *Schedule) decode(r record) event {
 		e.choice += bothWays - e.choice%directions
 	}
 	if e.Span == fault.Long { // the cluster first has time to get over the events before
-		if e.at, e.lasts = e.at+LeastTime, outageOf(r[lastsByte]); e.lasts > s.spec.LongestOutage {
+		e.at, e.lasts = e.at+LeastTime, outageOf(r[lastsByte])
+		if e.lasts > s.spec.LongestOutage {
 			e.lasts = s.spec.LongestOutage
 		}
 	}

@@ -326,7 +326,8 @@ func (w *swarm) vary(o *operation.Operation, args scenario.Choices) scenario.Cho
 	if chosen == nil {
 		return args
 	}
-	if args = args.Without(chosen.Name); value < 0 {
+	args = args.Without(chosen.Name)
+	if value < 0 {
 		return args
 	}
 	return append(args, scenario.Choice{Name: chosen.Name, Value: chosen.Values[value]})
