@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -48,5 +49,28 @@ func (s *shared) write(ctx context.Context) error {
 			err = errors.Join(err, os.RemoveAll(dir))
 		}
 	}
-	return errors.Join(err, replaceTree(ctx, s.dir, s.files))
+	return errors.Join(err, s.create(ctx))
+}
+
+// create writes the files beside the directory, and renames them unless another process has been faster.
+// Containers may share the cache, so no process can tell whether the unfinished files of another are in use.
+func (s *shared) create(ctx context.Context) (err error) {
+	parent := filepath.Dir(s.dir)
+	if err := os.MkdirAll(parent, 0o777); err != nil {
+		return err
+	}
+	tmp, err := os.MkdirTemp(parent, "unfinished-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }()
+	fresh := filepath.Join(tmp, "new")
+	if err := writeTree(ctx, fresh, s.files); err != nil {
+		return err
+	}
+	err = os.Rename(fresh, s.dir)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	return err
 }

@@ -52,15 +52,22 @@ func replaceTree(ctx context.Context, out string, files map[string]File) (err er
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }()
 	fresh := filepath.Join(tmp, "new")
+	if err := writeTree(ctx, fresh, files); err != nil {
+		return err
+	}
+	return swap(fresh, out, filepath.Join(tmp, "old"))
+}
+
+func writeTree(ctx context.Context, dir string, files map[string]File) error {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if err := files[name].write(filepath.Join(fresh, filepath.FromSlash(name))); err != nil {
+		if err := files[name].write(filepath.Join(dir, filepath.FromSlash(name))); err != nil {
 			return err
 		}
 	}
-	return swap(fresh, out, filepath.Join(tmp, "old"))
+	return nil
 }
 
 // scratch makes a directory to write a copy of that name in, and removes what

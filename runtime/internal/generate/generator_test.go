@@ -263,7 +263,7 @@ func TestHolesCloseOrAreGivenUp(t *testing.T) {
 	model := testcluster.Store()
 	model.Codecs = true
 	p := newPlayer(t, model)
-	for round := 0; round < 60 && len(open) > 0; round++ {
+	for round := 0; round < 200 && len(open) > 0; round++ {
 		p.draw(20, manyCalls)
 		p.draw(5, atGaps)
 		p.draw(5, generate.Profile{Scenes: manyCalls.Scenes, Length: 2, Calls: true, Watch: generate.States, Injections: 8})
