@@ -45,6 +45,8 @@ type Feature struct {
 	offer  int     // the number of the latest run that has offered it a scenario
 	stored float64 // the cost of the scenario that the corpus on disk has, or 0
 
+	gapsBeside int // of a site: the gaps that the build knows in its function
+
 	rank, by uint64 // of a record, and the instance that has set it
 	once     bool   // it is forgotten after one run
 }
@@ -56,15 +58,16 @@ const highestRung = 3
 func (f *Feature) load() float64 {
 	effort := f.effort
 	if f.Kind == Gap {
-		effort += float64(f.delays())
+		effort += f.delays()
 	}
 	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + math.Min(float64(f.rung), highestRung))
 }
 
-// delays returns how much a gap has been tried. A delay with many calls counts as several.
-func (f *Feature) delays() int {
+// delays returns how much a gap has been tried. A delay with many calls counts as several. The gaps of one
+// function mostly have the same state around them, so each of nine gets a third of what a single one gets.
+func (f *Feature) delays() float64 {
 	const rivalsPerDelay = 8
-	return f.Injections + f.Rivals/rivalsPerDelay
+	return float64(f.Injections+f.Rivals/rivalsPerDelay) * math.Sqrt(math.Max(1, float64(f.gapsBeside)))
 }
 
 // weight returns the claim of a feature to effort. A cross of a hundred bins gets ten times that of a cover.

@@ -12,7 +12,8 @@ import (
 type siteTable struct {
 	bySite   []*Feature
 	pools    [numPools][]*Feature
-	gaps     []int32 // those that the build knows, visited or not, and those that runs have shown
+	gaps     []int32        // those that the build knows, visited or not, and those that runs have shown
+	gapsIn   map[string]int // how many the build knows in each function
 	numbered map[scenario.State]int
 
 	// The sites that are states belong to one of these topics.
@@ -48,10 +49,12 @@ type SiteVisits struct {
 
 func (t *Table) initSites() {
 	t.bySite = make([]*Feature, len(t.Sites))
+	t.gapsIn = map[string]int{}
 	t.standIns, t.symptoms, t.aimed = Topic{Weight: 1}, Topic{Weight: 1}, Topic{Weight: 1, Written: true}
 	for i := range t.Sites {
 		if t.Sites[i].Kind == ijon.SiteGap {
 			t.gaps = append(t.gaps, int32(i))
+			t.gapsIn[t.Sites[i].Func]++
 		}
 	}
 }
@@ -76,7 +79,7 @@ func (t *Table) site(site int) *Feature {
 	if f := t.bySite[site]; f != nil {
 		return f
 	}
-	f := &Feature{Kind: Plain, Topic: t.topicAt(site), Trigger: t.siteTrigger(site, false), id: site}
+	f := &Feature{Kind: Plain, Topic: t.topicAt(site), Trigger: t.siteTrigger(site, false), id: site, gapsBeside: t.gapsIn[t.Sites[site].Func]}
 	if f.Topic != nil {
 		f.Kind = f.Topic.kind()
 		f.Topic.states++

@@ -119,9 +119,9 @@ func (f *Feature) want(w *monitor.Wants) {
 
 // WatchGaps adds the gaps with few delays to some wants, also those that no run has visited yet.
 func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
-	most := 0
+	most := 0.0
 	if all := t.kinds[Gap]; len(all) > 0 {
-		most = int(math.Min(float64(all[r.Intn(len(all))].delays()), float64(all[r.Intn(len(all))].delays())))
+		most = math.Min(all[r.Intn(len(all))].delays(), all[r.Intn(len(all))].delays())
 	}
 	for _, site := range t.gaps {
 		if f := t.bySite[site]; f == nil || f.delays() <= most {

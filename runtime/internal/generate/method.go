@@ -57,6 +57,7 @@ type op struct {
 	firstNames   map[string]bool
 	resource     string  // that it needs, or that its name has, or ""
 	namedRemover bool    // it has an object, and its name says that it removes that
+	namedUpdater bool    // likewise, that it changes the settings of that
 	columns      [][]int // in its row of the cross of arguments, by argument and value; the rare values follow the others
 }
 
@@ -82,7 +83,7 @@ func (g *Generator) addOperations(v *variant) {
 		}
 		o.resource = resourceOf(declared, v.Operations)
 		if words := wordsOf(o.Name); len(words) > 0 && o.objectArg != nil {
-			o.namedRemover = hasWord(words[0], removing)
+			o.namedRemover, o.namedUpdater = hasWord(words[0], removing), hasWord(words[0], updating)
 		}
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
@@ -241,9 +242,13 @@ func (o *op) meets(other *op) bool {
 	return other.resource != "" && o.makes(other.resource) || len(o.Makes) > 0 && other.makes(o.Makes[0])
 }
 
-// influence returns how likely another operation is to change what a call does, from 0 to 1. It does if it is
-// in the recipe, or if the result has often changed with it. It may if it is the same, or removes the object.
+// influence returns how likely another operation is to change what a call does, from 0 to 1. It does if it
+// updates the object or is in the recipe, or if the result has often changed with it. It may if it is the same,
+// or removes the object.
 func (o *op) influence(other *op) float64 {
+	if other.namedUpdater && o.meets(other) {
+		return 1
+	}
 	for _, needed := range o.recipe.calls {
 		if needed.name == other.Name && !other.isRoot() {
 			return 1
@@ -292,8 +297,11 @@ func (o *op) removes() bool {
 	return 3*o.survived < o.followed
 }
 
-// removing are the words that begin the names of such operations.
-var removing = []string{"delete", "remove", "drop", "destroy"}
+// The words that begin the names of operations which remove their object, or change its settings.
+var (
+	removing = []string{"delete", "remove", "drop", "destroy"}
+	updating = []string{"update", "alter", "modify", "configure", "reconfigure"}
+)
 
 // The latency of an operation that has never succeeded, and the most that a run waits for one.
 const (

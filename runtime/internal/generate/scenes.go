@@ -135,8 +135,8 @@ func (r *run) awayScene() {
 		}
 	}
 	r.callMany(r.oneOf(2, 4, 8), 0)
-	victim, n := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48)
-	lasts := time.Duration(n)*(r.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
+	victim, n, globals := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48), r.oneOf(0, 1, 2, 3)
+	lasts := time.Duration(n+2*globals)*(r.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
 	if victim == r.leader.machine || r.oneIn(4) { // time for an election
 		lasts += r.between(time.Second, 3*time.Second)
 	}
@@ -151,11 +151,22 @@ func (r *run) awayScene() {
 	back := r.at.Now + a.For
 	r.injectFault(a, r.between(time.Millisecond, 20*time.Millisecond))
 	r.callMany(n, back)
+	r.callGlobals(globals)
 	r.waitUntil(back)
 	r.callMany(r.oneOf(0, 0, 2, 6), 0)
 	r.settle()
 	if !r.spares && r.oneIn(3) {
 		r.restart()
+	}
+}
+
+// callGlobals calls some operations that are about no object. A snapshot, a compaction or a change of the leader
+// decides how a server learns what it has missed, whichever calls those were.
+func (r *run) callGlobals(n int) {
+	for ; n > 0; n-- {
+		if o := r.pickOp(r.ops, r.globalWeight); o != nil {
+			r.call(o, r.argumentsFor(o, r.calls.focus))
+		}
 	}
 }
 

@@ -45,7 +45,7 @@ func (r *run) newSwarm(in situation) *swarm {
 		w.draw(func(i int, o *op) float64 { return weights[i] * w.pairWeight(o) })
 	}
 	if r.oneIn(2) {
-		w.draw(func(_ int, o *op) float64 { return oneIf(o.isGlobal()) * o.Weight * r.effect(o) * r.chance(o) })
+		w.draw(r.globalWeight)
 	}
 	if r.oneIn(4) || in == replicaAway && r.oneIn(3) { // an object that is made again differs from the one before in ways that servers overlook
 		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.pairWeight(o) })
@@ -61,6 +61,11 @@ func (r *run) newSwarm(in situation) *swarm {
 		}
 	}
 	return w
+}
+
+// globalWeight returns the weight of an operation among those that are about no object.
+func (r *run) globalWeight(_ int, o *op) float64 {
+	return oneIf(o.isGlobal()) * o.Weight * r.effect(o) * r.chance(o)
 }
 
 // focusOnNewObject lets the scene work on an object that no call has named, if there is one.
@@ -300,13 +305,15 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if r.Blind {
 			continue
 		}
-		if last != nil {
+		need := f.Actions.Bin(o.columnIn(f)).Need()
+		if last != nil { // one success does not do for such an operation, whose arguments matter
 			weights[i] *= 1 + relatedWeight*last.influence(o)
+			need = math.Max(need, last.influence(o)/2)
 		}
 		if annotated != nil && f.Kind == feature.Written {
 			weights[i] *= unannotatedWeight + annotated[i] + 0.05*oneIf(o.isGlobal())
 		}
-		weights[i] *= closedWeight + f.Actions.Bin(o.columnIn(f)).Need()
+		weights[i] *= closedWeight + need
 	}
 	var remover []*op
 	for ; n > 0; n-- {
