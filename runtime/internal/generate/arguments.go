@@ -20,11 +20,25 @@ func (r *run) argumentsFor(o *op, object int) scenario.Choices {
 	case len(o.examples) > 0 && !r.Blind && r.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-r.chance(o))):
 		e := o.examples[r.RNG.Intn(len(o.examples))]
 		args = r.derive(o, o.withObjects(e.args, e.object, object), object)
+		if len(o.Makes) > 0 && r.oneIn(2) {
+			args = r.redrawRequired(o, args, object)
+		}
 	default:
 		return r.newArguments(o, object)
 	}
 	if !r.oneIn(4) {
 		args = r.vary(o, args)
+	}
+	return args
+}
+
+// redrawRequired gives new values to the required arguments. Examples have the values that succeed most easily,
+// and most objects would otherwise be of the simplest kind.
+func (r *run) redrawRequired(o *op, args scenario.Choices, object int) scenario.Choices {
+	for i := range args {
+		if a := o.Arg(args[i].Name); !a.Optional {
+			args[i].Value = r.value(o, a, object)
+		}
 	}
 	return args
 }
@@ -239,8 +253,8 @@ func (r *run) valueWeight(o *op, arg, value int) float64 {
 		return holeWeight * need
 	}
 	weight := math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/r.chance(o)))
-	if value == 0 && !o.Args[arg].Optional {
-		weight *= usualWeight
+	if value == 0 && !o.Args[arg].Optional { // three replicas succeed less often than one, because faults matter to them
+		return usualWeight * math.Sqrt(weight)
 	}
 	return weight
 }

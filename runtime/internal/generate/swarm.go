@@ -63,9 +63,10 @@ func (r *run) newSwarm(in situation) *swarm {
 	return w
 }
 
-// globalWeight returns the weight of an operation among those that are about no object.
+// globalWeight returns the weight of an operation among those that are about no object. One that removes all
+// objects is left out, because it would erase the evidence.
 func (r *run) globalWeight(_ int, o *op) float64 {
-	return oneIf(o.isGlobal()) * o.Weight * r.effect(o) * r.chance(o)
+	return oneIf(o.isGlobal() && !o.removes()) * o.Weight * r.effect(o) * r.chance(o)
 }
 
 // focusOnNewObject lets the scene work on an object that no call has named, if there is one.
@@ -168,11 +169,12 @@ func (r *run) annotationShares() []float64 {
 		}
 		return 0
 	}
-	sums := map[*feature.Topic]float64{}
+	sums, visits := map[*feature.Topic]float64{}, map[*feature.Topic]int{}
 	for _, o := range r.ops {
 		for _, t := range o.topics {
 			if rate(o, t) > 0 {
 				sums[t.Topic] += rate(o, t)
+				visits[t.Topic] += t.calls
 			}
 		}
 	}
@@ -182,11 +184,22 @@ func (r *run) annotationShares() []float64 {
 	shares := make([]float64, len(r.ops))
 	for i, o := range r.ops {
 		for _, t := range o.topics {
-			shares[i] += t.Weight * rate(o, t) / (0.5 + sums[t.Topic])
+			shares[i] += interest(t.Topic, visits[t.Topic]) * rate(o, t) / (0.5 + sums[t.Topic])
 		}
 		shares[i] = math.Sqrt(shares[i])
 	}
 	return shares
+}
+
+// interest returns the weight of a topic that requests have visited so often. A cover has only one state, so
+// more visits show little that is new, whereas a set may have a value that is still to come.
+func interest(t *feature.Topic, visits int) float64 {
+	const usualVisits = 32
+	if t.Valued {
+		return t.Weight
+	}
+	fading := usualVisits / float64(usualVisits+visits)
+	return t.Weight * fading * fading
 }
 
 // annotated returns the operations that often visit the user's annotations, and those of their recipes. It
