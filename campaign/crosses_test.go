@@ -22,7 +22,7 @@ func (t *target) crosses() {
 		{closed, {Column: "hard", Tries: 4}},
 		{{Column: "hard", Tries: 6, GivenUp: true}, {Column: t.how}},
 	} {
-		t.say(wire.Message{Crosses: []wire.Cross{{Name: "situations", Rows: []wire.CrossRow{{Name: "Put", Bins: bins}}}}})
+		t.say(wire.Message{Crosses: &[]wire.Cross{{Name: "situations", Rows: []wire.CrossRow{{Name: "Put", Bins: bins}}}}})
 	}
 }
 

@@ -92,6 +92,6 @@ func (s *search) sendCrosses(now time.Time) {
 		return
 	}
 	if changes := s.stats.crosses.takeChanges(s.run.searcher.Crosses()); len(changes) > 0 {
-		s.link.send(&wire.Message{Crosses: changes})
+		s.link.send(&wire.Message{Crosses: &changes})
 	}
 }

@@ -94,7 +94,7 @@ func (c *campaign) read(t testing.TB, f *os.File) {
 		case m.Stats != nil:
 			c.last = m.Stats
 		case m.Crosses != nil:
-			c.crosses = append(c.crosses, m.Crosses...)
+			c.crosses = append(c.crosses, *m.Crosses...)
 		case m.Find != nil:
 			c.finds = append(c.finds, m.Find)
 		case m.Covered != nil:

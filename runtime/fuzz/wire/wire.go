@@ -94,7 +94,7 @@ type Message struct {
 	Covered     *Covered     `json:",omitempty"`
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
-	Crosses     []Cross      `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
+	Crosses     *[]Cross     `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
