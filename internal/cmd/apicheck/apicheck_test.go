@@ -23,3 +23,20 @@ func TestScript(t *testing.T) {
 		return nil
 	}})
 }
+
+func TestExposesExecutor(t *testing.T) {
+	const hook = `func Runtime_fuzz__HookExecutor(f *testing.F, e runtime_internal_run__Executor)
+type runtime_internal_run__Executor interface {
+	Run(*runtime_internal_run__Request)
+}
+`
+	for other, want := range map[string]bool{
+		"": false,
+		"func Runtime_fuzz__Last() runtime_internal_run__Outcome\n":                     true,
+		"type Runtime_fuzz__Result struct {\n\tRun *runtime_internal_run__Outcome\n}\n": true,
+	} {
+		if got := exposesExecutor([]byte(hook + other)); got != want {
+			t.Errorf("with %q: got %v, want %v", other, got, want)
+		}
+	}
+}

@@ -28,6 +28,7 @@ import (
 	"go/types"
 	"log"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -52,6 +53,25 @@ func main() {
 
 // newABI is no break: that constant exists to change.
 const newABI = "simulator/abi.Version: value changed "
+
+// executorTypes begins the changes of the types that the parameter of fuzz.HookExecutor exposes. No program can
+// implement that interface, because its methods have internal parameters. So they are no break, unless
+// another declaration exposes them too.
+const executorTypes = "runtime/internal/run."
+
+var declaration = regexp.MustCompile(`(?m)^(?:const|var|func|type) .*(?:\n[\t}].*)*`)
+
+// exposesExecutor reports whether a record has the types of an executor in another place than that parameter.
+func exposesExecutor(record []byte) bool {
+	flat := identifier(strings.TrimSuffix(executorTypes, ".")) + "__"
+	for _, d := range declaration.FindAllString(string(record), -1) {
+		isOwn := strings.HasPrefix(d, "type "+flat) || strings.HasPrefix(d, "func Runtime_fuzz__HookExecutor(")
+		if !isOwn && strings.Contains(d, flat) {
+			return true
+		}
+	}
+	return false
+}
 
 func run(dir, against string, patterns []string) error {
 	pkgs, err := load(dir, patterns)
@@ -79,8 +99,11 @@ func run(dir, against string, patterns []string) error {
 		return err
 	}
 	var broken strings.Builder
+	exposed := exposesExecutor(released)
 	for _, c := range apidiff.Changes(before, after).Changes {
-		if change := unflatten(c.Message); !c.Compatible && !strings.HasPrefix(change, newABI) {
+		change := unflatten(c.Message)
+		harmless := strings.HasPrefix(change, newABI) || strings.HasPrefix(change, executorTypes) && !exposed
+		if !c.Compatible && !harmless {
 			fmt.Fprintf(&broken, "\n\t%s", change)
 		}
 	}
