@@ -31,7 +31,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
 		Mode: config.Steer, Without: strings.FieldsFunc(config.Without, isComma), Delays: preempts && !e.onlyFaults,
-		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0,
+		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 	}
 	switch config.Goal {
 	case "":

@@ -91,6 +91,21 @@ func (t *Table) site(site int) *Feature {
 	return f
 }
 
+// IsPlainSite reports whether a trigger waits for a site that is neither a gap nor a state. The trigger may be nil.
+func (t *Table) IsPlainSite(trigger *scenario.Trigger) bool {
+	if trigger == nil || trigger.Kind != scenario.Func {
+		return false
+	}
+	site, known := t.siteOf(trigger)
+	if !known {
+		return false
+	}
+	if f := t.bySite[site]; f != nil {
+		return f.Kind == Plain
+	}
+	return t.topicAt(site) == nil && t.Sites[site].Kind != ijon.SiteGap
+}
+
 func (t *Table) siteTrigger(site int, clients bool) *scenario.Trigger {
 	s := &t.Sites[site]
 	trigger := &scenario.Trigger{State: scenario.State{Kind: scenario.Func, Name: s.Func, Value: s.After}, Nth: 1}

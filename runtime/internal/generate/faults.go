@@ -224,7 +224,37 @@ func (r *run) permit(a scenario.Action) (scenario.Action, bool) {
 	if relative && (r.at.It < 0 || r.at.Clients) { // no server is "it"
 		return a, false
 	}
-	return r.Permit(a, r.at.It, r.at.State)
+	return r.permitAround(a, r.at.It)
+}
+
+// permitAround is permit for a fault whose target "it" is some machine.
+func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
+	if fault.Moves[a.Verb].Has(fault.Crashes) && r.crashMayKeepLock() {
+		return a, false
+	}
+	return r.Permit(a, it, r.at.State)
+}
+
+// crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex
+// locked. In one process the mutex may be that of a store that outlasts the crash, and the restart would then hang.
+func (r *run) crashMayKeepLock() bool {
+	return r.OneProcess && (r.at.Now <= r.faults.lockedUntil || r.Table.IsPlainSite(r.last().When))
+}
+
+// noteFault takes the action of a step, which acts at some time. The parameter it is as for victims.
+func (r *run) noteFault(s *scenario.Step, at time.Duration, it int) {
+	l := &r.faults
+	l.note(s, at, r.victims(&s.Action, it))
+	lasts := time.Duration(0)
+	switch {
+	case s.Verb == scenario.Delay && r.Table.IsPlainSite(s.When):
+		lasts = s.By
+	case s.Verb == scenario.Pause && (at <= l.lockedUntil || r.Table.IsPlainSite(s.When)): // it prolongs the delay
+		lasts = s.For
+	}
+	if end := at + lasts + harnessActs; lasts > 0 && end > l.lockedUntil {
+		l.lockedUntil = end
+	}
 }
 
 // mayDelay reports whether the last step may delay the goroutine of its trigger for so long.
@@ -268,7 +298,7 @@ func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
 		if drawn < 0 {
 			break
 		}
-		if a, ok := r.Permit(r.action(&r.ways[drawn], it, r.RNG.Intn(len(r.Machines))), it, r.at.State); ok {
+		if a, ok := r.permitAround(r.action(&r.ways[drawn], it, r.RNG.Intn(len(r.Machines))), it); ok {
 			return a
 		}
 	}
@@ -344,6 +374,8 @@ type faultLog struct {
 	disturbed time.Duration // when all faults and delays are over
 	settled   time.Duration // the end that the run has waited for
 	latest    int           // 1 + the index of a server of the latest absence or call, or 0
+
+	lockedUntil time.Duration // a goroutine may be delayed inside a critical section
 
 	outage     bool // the run has had its one outage
 	staysDown  bool // that lasts until the other faults are over

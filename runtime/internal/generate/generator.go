@@ -17,6 +17,8 @@ type Config struct {
 	Date    string // of its scenarios
 	Faults  int    // of a scene of random faults; 0 lets the generator draw that
 
+	OneProcess bool // the machines share their memory, so a mutex may outlast a crash
+
 	// Blind makes its choices independent of what earlier runs have shown, but for the time that calls take.
 	Blind bool
 }

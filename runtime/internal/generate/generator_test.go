@@ -315,3 +315,33 @@ func TestRecipesGetShort(t *testing.T) {
 		t.Errorf("the recipe of Put is %v", recipe)
 	}
 }
+
+// In one process a store may outlast a crash, and its mutex would stay locked.
+func TestInOneProcessNoCrashEndsAGoroutineInACriticalSection(t *testing.T) {
+	for _, oneProcess := range []bool{false, true} {
+		model := testcluster.Store()
+		model.Busy = true
+		p := newPlayer(t, model)
+		p.OneProcess = oneProcess
+		crashes, inside := 0, 0
+		for _, o := range p.draw(100, generate.Profile{Scenes: scenes(generate.Faults), Length: 4, Watch: generate.Sites, Injections: 32}) {
+			var until time.Duration
+			for i, at := range o.Run.Times {
+				s := &o.Scenario.Steps[i]
+				atSite := p.Table.IsPlainSite(s.When)
+				if s.Verb == scenario.Delay && atSite && at+s.By > until {
+					until = at + s.By
+				}
+				if fault.Moves[s.Verb].Has(fault.Crashes) {
+					crashes++
+					if atSite || at < until {
+						inside++
+					}
+				}
+			}
+		}
+		if crashes == 0 || (inside == 0) != oneProcess {
+			t.Errorf("OneProcess %v: %d of %d crashes may be inside a critical section", oneProcess, inside, crashes)
+		}
+	}
+}

@@ -183,8 +183,7 @@ func (r *run) begin() {
 	}
 	r.begun, r.begunAt = r.at.Cost, r.at.Now
 	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
-		step := &r.s.Steps[i]
-		r.faults.note(step, r.at.Times[i], r.victims(&step.Action, -1))
+		r.noteFault(&r.s.Steps[i], r.at.Times[i], -1)
 	}
 }
 
@@ -273,7 +272,7 @@ func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *fea
 	step.Action, step.Seed = a, r.stepSeed()
 	r.disturbed = r.disturbed || a.Verb != scenario.Wait && a.Verb != scenario.Do
 	r.noteCall(len(r.s.Steps) - 1)
-	r.faults.note(step, r.at.Now+step.Delay, r.victims(&a, r.at.It))
+	r.noteFault(step, r.at.Now+step.Delay, r.at.It)
 	if step.When != nil && !step.When.Window() {
 		r.Table.Unwatch(step.When, &w)
 	}

@@ -38,6 +38,8 @@ type Config struct {
 	Delays  bool     // it may delay goroutines at sites
 	Goal    bool     // the user has said where to look
 	AtOnce  bool     // it uses its corpus from the first run on
+
+	OneProcess bool // as in generate.Config
 }
 
 // A Search is that of one worker.
@@ -88,7 +90,9 @@ func New(cluster Cluster, c Config) (*Search, error) {
 	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
 	c.Features.Blind = blind
 	s := &Search{Config: c, cluster: cluster, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
-	s.generator = generate.New(generate.Config{Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, Blind: blind})
+	s.generator = generate.New(generate.Config{
+		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Blind: blind,
+	})
 	for i := range mutator.All {
 		if m := &mutator.All[i]; s.uses(m) {
 			s.shares = append(s.shares, share{Mutator: m})
