@@ -332,8 +332,10 @@ func position(f *campaign.Failure, step int) string {
 	return ""
 }
 
-// chain returns the states that led to a failure, with repetitions counted.
+// chain returns the latest states that led to a failure, with repetitions counted. A run that has not been
+// shrunk may have dozens, which its scenario shows.
 func chain(f *campaign.Failure) (states []string) {
+	const most = 16
 	for rest := f.Chain; len(rest) > 0; {
 		state, n := rest[0], 1
 		for n < len(rest) && rest[n] == state {
@@ -343,6 +345,9 @@ func chain(f *campaign.Failure) (states []string) {
 			state += fmt.Sprintf(" (%d times)", n)
 		}
 		states = append(states, state)
+	}
+	if earlier := len(states) - most; earlier > 1 {
+		return append([]string{fmt.Sprintf("(%d earlier states)", earlier)}, states[earlier:]...)
 	}
 	return states
 }

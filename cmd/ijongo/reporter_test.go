@@ -58,3 +58,11 @@ func TestStepsAfterTheFailure(t *testing.T) {
 		t.Errorf("the report is\n%s", &b)
 	}
 }
+
+func TestALongChainKeepsItsLatestStates(t *testing.T) {
+	states := strings.Split("abcdefghijklmnopqrstt", "")
+	want := "(4 earlier states), e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t (2 times)"
+	if got := strings.Join(chain(&campaign.Failure{Chain: states}), ", "); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
