@@ -169,12 +169,11 @@ func (r *run) annotationShares() []float64 {
 		}
 		return 0
 	}
-	sums, visits := map[*feature.Topic]float64{}, map[*feature.Topic]int{}
+	sums := map[*feature.Topic]float64{}
 	for _, o := range r.ops {
 		for _, t := range o.topics {
 			if rate(o, t) > 0 {
 				sums[t.Topic] += rate(o, t)
-				visits[t.Topic] += t.calls
 			}
 		}
 	}
@@ -184,22 +183,11 @@ func (r *run) annotationShares() []float64 {
 	shares := make([]float64, len(r.ops))
 	for i, o := range r.ops {
 		for _, t := range o.topics {
-			shares[i] += interest(t.Topic, visits[t.Topic]) * rate(o, t) / (0.5 + sums[t.Topic])
+			shares[i] += t.Weight * rate(o, t) / (0.5 + sums[t.Topic])
 		}
 		shares[i] = math.Sqrt(shares[i])
 	}
 	return shares
-}
-
-// interest returns the weight of a topic that requests have visited so often. A cover has only one state, so
-// more visits show little that is new, whereas a set may have a value that is still to come.
-func interest(t *feature.Topic, visits int) float64 {
-	const usualVisits = 32
-	if t.Valued {
-		return t.Weight
-	}
-	fading := usualVisits / float64(usualVisits+visits)
-	return t.Weight * fading * fading
 }
 
 // annotated returns the operations that often visit the user's annotations, and those of their recipes. It
