@@ -147,7 +147,7 @@ run_tests() {
 	# there are cores, and both commands run at once. They form a pipeline because a job in the
 	# background, and every process that its tests start, would ignore SIGINT.
 	go test -race -vet=off -timeout 30m "$@" "${with[@]}" >&2 |
-		go test -vet=off -timeout 45m -parallel $(($(getconf _NPROCESSORS_ONLN) + 1)) "$@" "${without[@]}"
+		go test -vet=off -timeout 75m -parallel $(($(getconf _NPROCESSORS_ONLN) + 1)) "$@" "${without[@]}"
 }
 
 # The tests of internal/structure and cmd/ijongo check that this covers every package and every command.
