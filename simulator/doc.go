@@ -98,6 +98,13 @@
 // that it has released, and has neither taken new work, as in the list above, nor slept in between
 // (_std/runtime/sim_gap.go). None of this takes simulated time, allocates or draws a number.
 //
+// # Locks
+//
+// In a cluster the simulator knows which goroutine holds each sync.Mutex and sync.RWMutex, and where it
+// has taken it (_std/runtime/sim_held.go). It looks for a cycle of waits whenever a goroutine blocks at
+// one. A machine tells the harness who waits for whom when such a cycle forms, before a fault ends its
+// process, and when it is asked (abi.MailExamined). The harness judges that, as only it knows all faults.
+//
 // # The race detector
 //
 // A build with -race reports the races that it would on Linux with one processor. The detector

@@ -173,6 +173,17 @@ var edits = []edit{
 	{file: "runtime/time.go", in: "func timeSleep(ns int64) {", before: "\tgp.sleepWhen = when\n", add: "\tsimSleeps(gp)\n",
 		why: "a loop that sleeps has no gap between its rounds"},
 
+	// Who holds a lock.
+	{file: "sync/mutex.go", in: "func (m *Mutex) Lock(", after: "\tm.mu.Lock()\n", add: "\tsimHolds(m, false)\n", why: "a cycle of waits goes through holders"},
+	{file: "sync/mutex.go", replace: "func (m *Mutex) TryLock() bool {\n\treturn m.mu.TryLock()\n",
+		with: "//go:noinline\nfunc (m *Mutex) TryLock() bool {\n\tif !m.mu.TryLock() {\n\t\treturn false\n\t}\n\tsimHolds(m, false)\n\treturn true\n", why: "the same"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) Lock(", after: "\trw.w.Lock()\n", add: "\tsimHolds(&rw.w, false)\n", why: "the same, with the place in the program"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RLock(", after: "(&rw.readerSem, false, 0)\n\t}\n", add: "\tsimHolds(&rw.w, true)\n", why: "the same"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) TryRLock(", before: "\t\t\treturn true\n", add: "\t\t\tsimHolds(&rw.w, true)\n", why: "the same"},
+	{file: "sync/mutex.go", in: "func (m *Mutex) Unlock(", before: "\tm.mu.Unlock()\n", add: "\tsimReleases(m, false)\n", why: "until they release it"},
+	{file: "sync/rwmutex.go", after: "func (rw *RWMutex) RUnlock() {\n", add: "\tsimReleases(&rw.w, true)\n", why: "the same"},
+	{file: "runtime/sema.go", in: "func semacquire1(", before: "\ts := acquireSudog()\n", add: "\tsimBlocks(addr, reason)\n", why: "a cycle forms when a goroutine blocks"},
+
 	// The collector.
 	{file: "runtime/mgc.go", in: "func (t gcTrigger) test() bool {", after: "func (t gcTrigger) test() bool {\n", add: "\tif simDefersGC(t) {\n\t\treturn false\n\t}\n",
 		why: "collections begin between two turns"},

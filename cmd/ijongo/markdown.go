@@ -29,6 +29,9 @@ func (o *reporter) markdown(r *campaign.Result) error {
 	if text := undecided(r.Workloads, r.Runs); text != "" {
 		b.WriteString("\n\n" + quote.Markdown(text))
 	}
+	for _, line := range noteLines(r.Workloads, r.Runs) {
+		b.WriteString("\n\n" + quote.Markdown(line))
+	}
 	b.WriteString("\n")
 	for i, a := range r.Aside {
 		if i == 0 {

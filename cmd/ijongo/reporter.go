@@ -399,6 +399,9 @@ func (o *reporter) doubts(p campaign.Progress) {
 	if text := undecided(p.Workloads, p.Runs); text != "" {
 		o.target.Logf("%s", text)
 	}
+	for _, line := range noteLines(p.Workloads, p.Runs) {
+		o.target.Logf("%s", line)
+	}
 	for _, a := range p.Aside {
 		o.target.Logf("%s: %s", a.Title(), asideText(a, o.target.Dir, asIs))
 	}

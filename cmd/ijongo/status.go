@@ -126,6 +126,9 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		if text := undecided(p.Workloads, p.Runs); text != "" {
 			row("checks", "%s", text)
 		}
+		for _, line := range noteLines(p.Workloads, p.Runs) {
+			row("note", "%s", line)
+		}
 		for _, line := range workloadLines(p.Workloads) {
 			row("operations", "%s", line)
 		}

@@ -68,12 +68,14 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 	return printOutcome(w, in, o, in.Account(v), describeVerdict(s, v)+more)
 }
 
-// caveat returns a line on the runs of a pass that were not decided, or "".
-func caveat(w *wire.Workloads, runs int) string {
-	if text := undecided(w, uint64(runs)); text != "" {
-		return text + "\n"
+// caveat returns lines on the runs of a pass that were not decided or have notes, or "".
+func caveat(w *wire.Workloads, runs int) (text string) {
+	for _, line := range append(noteLines(w, uint64(runs)), undecided(w, uint64(runs))) {
+		if line != "" {
+			text += line + "\n"
+		}
 	}
-	return ""
+	return text
 }
 
 // caveatOf is the caveat of one run.

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -19,6 +20,39 @@ func workloadLines(w *wire.Workloads) (lines []string) {
 		if !slices.Contains(names, k.Workload) {
 			names, lines = append(names, k.Workload), append(lines, quote.Line(k.Workload+": "+w.Summary(k.Workload)))
 		}
+	}
+	return lines
+}
+
+// viewLines says which answers some runs have compared. w may be nil.
+func viewLines(w *wire.Workloads, runs uint64) []string {
+	if w == nil || w.Views == nil {
+		return nil
+	}
+	v := w.Views
+	var changes []string
+	for _, c := range v.Changes {
+		changes = append(changes, fmt.Sprintf("%s %d", c.Name, c.Runs))
+	}
+	masks := fmt.Sprintf("%s masked in %s", plural.Of(len(v.Masks), "field"), v.File)
+	if v.Unsaved != "" {
+		masks = fmt.Sprintf("%s masked; they were learnt and not saved: %s", plural.Of(len(v.Masks), "field"), v.Unsaved)
+	}
+	return []string{
+		fmt.Sprintf("views in %d of %s: %s", v.Runs, plural.Of(max(runs, v.Runs), "run"), strings.Join(changes, ", ")),
+		quote.Line(fmt.Sprintf("views compare %s of %s: %s", plural.Of(len(v.Fields), "field"), plural.Of(len(v.Methods), "method"), strings.Join(v.Methods, ", "))),
+		quote.Line("views have " + masks),
+	}
+}
+
+// noteLines says what some runs have compared, and what they have seen that has not failed them. w may be nil.
+func noteLines(w *wire.Workloads, runs uint64) (lines []string) {
+	if w == nil {
+		return nil
+	}
+	lines = viewLines(w, runs)
+	for _, n := range w.Notes {
+		lines = append(lines, fmt.Sprintf("in %d of %s %s", n.Runs, plural.Of(max(runs, n.Runs), "run"), quote.Line(n.Text)))
 	}
 	return lines
 }

@@ -13,19 +13,26 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// FuzzAPI calls every method of the JetStream client, and has no check of its own.
+// FuzzAPI calls every method of the JetStream client, and checks no answer.
 func FuzzAPI(f *testing.F) {
-	cluster.Fuzz(f, func(c *cluster.Cluster) {
-		c.Faults = cluster.Kill | cluster.Stop | cluster.Pause | cluster.Cut | cluster.Slow
-		c.Startup = 1200 * time.Millisecond
-		c.Recovery = 2 * time.Minute
-		addServers(c, clustered, "a", "b", "c")
-		callEverything(c)
-	})
+	cluster.Fuzz(f, func(c *cluster.Cluster) { callEverything(c, false) })
 }
 
-// callEverything makes moves of the client's methods, beside a publisher that fills the streams.
-func callEverything(c *cluster.Cluster) {
+// FuzzSame is FuzzAPI with views: the answers have to be the same through every server, and after a restart.
+func FuzzSame(f *testing.F) {
+	cluster.Fuzz(f, func(c *cluster.Cluster) { callEverything(c, true) })
+}
+
+// inMemory names the streams and consumers of which a restart may lose all.
+var inMemory = []string{"Storage=Memory", "MemoryStorage=true"}
+
+// callEverything adds three servers and the client's methods, beside a publisher that fills the streams.
+func callEverything(c *cluster.Cluster, views bool) {
+	c.Faults = cluster.Kill | cluster.Stop | cluster.Pause | cluster.Cut | cluster.Slow
+	c.Startup = 1200 * time.Millisecond
+	c.Recovery = 2 * time.Minute
+	addServers(c, clustered, "a", "b", "c")
+
 	subjects := []string{"s0.a", "s0.b", "s1.a"}
 	calls.Client{
 		Connect: connect,
@@ -42,6 +49,8 @@ func callEverything(c *cluster.Cluster) {
 			"Replicas":                           {"3", "1"},
 			"ConsumerConfig.Replicas":            {"0", "1", "3"}, // 0 is those of the stream
 		},
+		Volatile: inMemory,
+		NoViews:  !views,
 	}.Attach(c)
 
 	var publisher jetStream

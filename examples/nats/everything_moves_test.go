@@ -147,6 +147,9 @@ func (d *deployment) addClusterMoves() {
 	api("RemoveConsumerPeer", "CONSUMER.PEER.REMOVE", removal, streamArg, consumerArg).Weight = 0.5
 	api("RemoveServer", "SERVER.REMOVE", func(call cluster.Call) object {
 		d.removed[call.Machine] = true
+		if d.views { // no answer is promised through it
+			d.MayLeave(call.Machine)
+		}
 		return removal(call)
 	}).Weight = 0.5
 	api("EvacuateStreamPeer", "STREAM.PEER.EVACUATE", peer, streamArg).Weight = 0.5

@@ -24,23 +24,34 @@ import (
 func FuzzEverything(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		d := deploy(c)
-		c.Setup(d.connect)
-		if c.ChooseBool("stocked") {
-			c.Setup(d.stock)
-		}
-		c.Client(d.fill)
-		l := newLedger(d)
-		d.addClientMoves()
-		d.addPublishMoves()
-		d.addOperatorMoves()
-		d.addBackupMoves()
-
+		l := d.addWork(false)
 		d.addChecks(l)
 		if c.ChooseBool("restart") {
 			d.addRestart()
 			d.addChecks(l)
 		}
 	})
+}
+
+// FuzzEverythingSame has the same calls and configurations, with views in place of those checks.
+func FuzzEverythingSame(f *testing.F) {
+	cluster.Fuzz(f, func(c *cluster.Cluster) { deploy(c).addWork(true) })
+}
+
+// addWork adds the clients and the moves.
+func (d *deployment) addWork(views bool) *ledger {
+	d.views = views
+	d.Setup(d.connect)
+	if d.ChooseBool("stocked") {
+		d.Setup(d.stock)
+	}
+	d.Client(d.fill)
+	l := newLedger(d)
+	d.addClientMoves()
+	d.addPublishMoves()
+	d.addOperatorMoves()
+	d.addBackupMoves()
+	return l
 }
 
 // A deployment is the servers, and what the clients know of them.
@@ -51,6 +62,7 @@ type deployment struct {
 	system  *nats.Conn          // of the system account
 	catalog assetHistory
 	filled  int
+	views   bool // the answers are compared
 
 	removals  int             // requests that may cost a server its replicas
 	suspended bool            // a reload has taken JetStream from the account, after which nothing is promised
@@ -137,7 +149,7 @@ func pace(n int) time.Duration {
 // addClientMoves makes a move of each method of the client.
 func (d *deployment) addClientMoves() {
 	replicas := []string{fmt.Sprint(d.replicas()), "1", "2"}
-	calls.Client{
+	client := calls.Client{
 		Connect: func(machine string) (jetstream.JetStream, error) { return d.dial(machine) },
 		Skip: []string{
 			"Conn Options *File PublishMsg*",
@@ -161,5 +173,14 @@ func (d *deployment) addClientMoves() {
 			"Replicas":                           replicas,
 			"ConsumerConfig.Replicas":            {"0", "1", "3"}, // 0 is those of the stream
 		},
-	}.Attach(d.Cluster)
+		Volatile: inMemory,
+		NoViews:  !d.views,
+	}
+	if d.views { // they change the leaders of the streams
+		client.Connect = func(machine string) (js jetStream, err error) {
+			js.JetStream, err = d.dial(machine)
+			return js, err
+		}
+	}
+	client.Attach(d.Cluster)
 }

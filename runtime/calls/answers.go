@@ -10,9 +10,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
-
-const answersCheck = "every server answers"
 
 // findProbes returns the move that the harness names, or else the client's methods that only read,
 // the plainest first.
@@ -54,16 +53,16 @@ func (s *session) everyServerAnswers() error {
 		machine := s.machines[s.asked]
 		err := s.ask(machine)
 		if errors.Is(err, errLocal) && len(s.probe.list) == 0 {
-			fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", answersCheck, machine)
+			fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", spec.AnswersCheck, machine)
 			continue
 		}
 		if err == nil || !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected() {
 			continue
 		}
-		if s.reshaped == "" {
+		if s.cluster.Reshaped == "" {
 			return fmt.Errorf("%s: %v", machine, err)
 		}
-		fmt.Printf("%s: not decided: %s does not answer, after %s\n", answersCheck, machine, s.reshaped)
+		fmt.Printf("%s: not decided: %s does not answer, after %s\n", spec.AnswersCheck, machine, s.cluster.Reshaped)
 	}
 	return nil
 }
@@ -82,15 +81,14 @@ func (s *session) hasConnected() bool {
 
 // ask probes a machine, on a connection that no call has changed.
 func (s *session) ask(machine string) error {
-	fresh := newSession(s.catalog)
-	fresh.mayLeave = s.mayLeave
+	fresh := newSession(s.catalog, s.cluster, s.mayLeave)
 	conn, err := fresh.connectionTo(machine)
 	if err != nil {
 		return err
 	}
 	s.noteConnected()
 	if closer, ok := conn.client.Interface().(io.Closer); ok {
-		defer within(s.timeout, closer.Close) // its error says nothing of the server
+		defer s.within("Close", false, s.timeout, closer.Close) // its error says nothing of the server
 	}
 	err = errLocal
 	for i := 0; i < len(s.probes) && errors.Is(err, errLocal); i++ {
@@ -140,7 +138,7 @@ func (s *session) noteReshaping(m *move, err error) {
 	if (m.removes() || members.in(m.words) && reshaping.in(m.words)) && (err == nil || isSilence(err)) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.reshaped = m.name
+		s.cluster.Reshaped = m.name
 	}
 }
 

@@ -476,7 +476,7 @@ func (s *signature) callback(t reflect.Type, p place) input {
 	gets := s.delivered(s.tupleOf(f.in, p.name), p)
 	return func(c *call) reflect.Value {
 		return reflect.MakeFunc(t, func(args []reflect.Value) (results []reflect.Value) {
-			c.fail(protect(func() error { gets.take(c, reflect.ValueOf(args)); return nil }))
+			c.fail(c.protect(func() error { gets.take(c, reflect.ValueOf(args)); return nil }))
 			for _, out := range f.out {
 				results = append(results, reflect.Zero(out))
 			}

@@ -3,7 +3,6 @@ package calls
 import (
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"sync"
 	"time"
@@ -74,6 +73,7 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 		c.label = c.texts[m.label]
 	}
 	s.allowLeaving(m)
+	s.noteArguments(m, c.arguments)
 	err = c.run(m, receiver)
 	s.noteReshaping(m, err)
 	switch ends := m.last().ends() && !errors.As(err, new(spec.NotCalled)); {
@@ -114,7 +114,10 @@ func (c *call) run(m *move, receiver *handle) error {
 		patience = deadline + c.timeout
 	}
 	c.ctx, c.cancel = context.WithTimeout(context.Background(), deadline) // a handle may keep it until then
-	if err := within(patience, func() error { return c.invokeInTurn(m, receiver) }); err != nil {
+	c.mu.Lock()
+	c.cancels = append(c.cancels, c.cancel)
+	c.mu.Unlock()
+	if err := c.within(m.name, m.last().takesContext(), patience, func() error { return c.invokeInTurn(m, receiver) }); err != nil {
 		c.cancel()
 		return err
 	}
@@ -145,12 +148,20 @@ func (c *call) invokeInTurn(m *move, receiver *handle) error {
 }
 
 func (c *call) invoke(m *move, receiver reflect.Value) error {
+	results, err := c.results(m, receiver)
+	if err == nil {
+		m.result.take(c, reflect.ValueOf(results))
+	}
+	return err
+}
+
+// results calls the chain of a move, and returns the results of its last method.
+func (c *call) results(m *move, receiver reflect.Value) (results []reflect.Value, _ error) {
 	for _, i := range m.fields {
 		if receiver = reflect.Indirect(receiver).Field(i); isNil(receiver) {
-			return spec.NotCalled{Err: errors.New("the field of the client is nil")}
+			return nil, spec.NotCalled{Err: errors.New("the field of the client is nil")}
 		}
 	}
-	var results []reflect.Value
 	for _, l := range m.chain {
 		if l.span.To > 0 && !c.gives(l.span) {
 			continue
@@ -160,15 +171,11 @@ func (c *call) invoke(m *move, receiver reflect.Value) error {
 		}
 		args := l.inputs(c)
 		if _, err := c.progress(); err != nil { // such as a handle that no call has returned
-			return spec.NotCalled{Err: err}
+			return nil, spec.NotCalled{Err: err}
 		}
 		results = l.call(receiver.MethodByName(l.name), args)
 	}
-	if err := errorIn(results); err != nil {
-		return err
-	}
-	m.result.take(c, reflect.ValueOf(results))
-	return nil
+	return results, errorIn(results)
 }
 
 // fail notes an error of the call's arguments or streams, if there is one.
@@ -193,7 +200,7 @@ func (c *call) background(read func() error) {
 	c.streams++
 	c.state.Unlock()
 	go func() {
-		c.fail(protect(read))
+		c.fail(c.protect(read))
 		c.settle()
 	}()
 }
@@ -211,32 +218,4 @@ func (c *call) keepHandle(k *kind, v reflect.Value) {
 		h.turn = make(chan struct{}, 1)
 	}
 	c.addHandle(k, h)
-}
-
-var (
-	errPanic  = errors.New("the client panics")
-	errSilent = errors.New("the call does not return")
-)
-
-// protect returns a panic of f as an error: the client is not under test.
-func protect(f func() error) (err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			err = fmt.Errorf("%w: %v", errPanic, r)
-		}
-	}()
-	return f()
-}
-
-// within calls f, and abandons it after some time.
-func within(d time.Duration, f func() error) error {
-	done, timer := make(chan error, 1), time.NewTimer(d)
-	defer timer.Stop()
-	go func() { done <- protect(f) }()
-	select {
-	case err := <-done:
-		return err
-	case <-timer.C:
-		return errSilent
-	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // A fixture is a session with a fake client.
@@ -28,7 +29,7 @@ func newFixture(t *testing.T, w Client, source ...func() Source) *fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.session = newSession(cat)
+	f.session = newSession(cat, new(spec.Spec), nil)
 	f.mayLeave = func(machine string) { f.left = append(f.left, machine) }
 	return f
 }

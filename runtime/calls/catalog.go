@@ -54,6 +54,7 @@ type move struct {
 	makes   []string
 	mayMake []string // through optional callbacks
 	weight  float64
+	role    role
 }
 
 // A link is one call in the chain of a move.
@@ -110,7 +111,10 @@ func (c *catalog) check() error {
 		return all
 	}
 	c.probes = c.findProbes()
-	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe} {
+	if err := c.assignRoles(); err != nil {
+		return err
+	}
+	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe, &c.reads, &c.neutral, &c.volatile, &c.local} {
 		if err := ps.unmatched(names); err != nil && len(c.methods) == 0 {
 			return fmt.Errorf("%w; parameters and options have names only if the build sees the type of Connect", err)
 		} else if err != nil {

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/executor"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -51,12 +51,31 @@ type Client struct {
 	// Probe is a pattern for the method that each server has to answer in the end. The default is
 	// the plainest that waits for the server and whose name says that it only reads, such as Ping or Status.
 	Probe string
+
+	// The other fields are about views; the documentation of the package says what those are.
+
+	// Reads has patterns for further methods that only read.
+	Reads []string
+
+	// Neutral has patterns for further methods that should change no answer, such as Compact. They
+	// are called between two views, as those are that move the leader.
+	Neutral []string
+
+	// Volatile has patterns for the methods and the fields of results that need not survive a crash or a
+	// restart. "*" says that nothing does. With a value, as in "Storage=Memory", a pattern stands for
+	// the objects whose field has that value.
+	Volatile []string
+
+	// Local is like Volatile, for what may differ between machines. "*" says that they do not replicate.
+	Local []string
+
+	// NoViews turns the views off.
+	NoViews bool
 }
 
 // Attach adds a move for each method, and the final checks. Add the machines first.
 func (w Client) Attach(c *cluster.Cluster) {
 	if machine, _ := harness.Machine(); machine > 0 {
-		locks.Serve()
 		return // a server makes no calls
 	}
 	inside, refuse := spec.Access(c)
@@ -67,8 +86,7 @@ func (w Client) Attach(c *cluster.Cluster) {
 		refuse(fmt.Errorf("%s:%d: calls.Client: %v", filepath.Base(file), line, err))
 		return
 	}
-	s := newSession(cat)
-	s.mayLeave = c.MayLeave
+	s := newSession(cat, inside, c.MayLeave)
 	for _, m := range cat.moves {
 		m := m
 		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
@@ -80,17 +98,20 @@ func (w Client) Attach(c *cluster.Cluster) {
 	for _, text := range recoveredPanics {
 		inside.Patterns = append(inside.Patterns, spec.Pattern{Text: text, Forbidden: true, Recovered: true})
 	}
-	watchLocks(inside)
-	c.Finally(deadlockCheck, func() error { s.checkLocks(inside); return nil })
+	c.Finally(spec.DeadlockCheck, func() error { inside.Run.CheckLocks(); return nil })
 	silent := false
-	c.Finally(answersCheck, func() error {
+	c.Finally(spec.AnswersCheck, func() error {
 		err := s.everyServerAnswers()
 		if err != nil && !silent { // the probe may be the first to wait for a lock that was never released
 			silent = true
-			s.checkLocks(inside)
+			inside.Run.CheckLocks()
 		}
 		return err
 	})
+	inside.AtEnd = append(inside.AtEnd, s.noteUnreturned)
+	if !w.NoViews {
+		inside.AddViews(s, defaults.Views.On() || len(w.Reads)+len(w.Neutral)+len(w.Volatile)+len(w.Local) > 0)
+	}
 }
 
 // recoveredPanics are what a server logs that has recovered from a bug, as net/http does for its handlers.
@@ -101,10 +122,11 @@ var recoveredPanics = []string{
 
 // config is a Client that has been checked.
 type config struct {
-	connect                      reflect.Value
-	timeout                      time.Duration
-	machines                     []string
-	skip, values, require, probe patterns
+	connect                         reflect.Value
+	timeout                         time.Duration
+	machines                        []string
+	skip, values, require, probe    patterns
+	reads, neutral, volatile, local patterns
 	symbols
 }
 
@@ -150,10 +172,30 @@ func (c *config) addPatterns(w Client) (err error) {
 	}
 	add(&c.skip, nil, w.Skip...)
 	add(&c.require, nil, w.Require...)
+	c.reads.field, c.neutral.field, c.volatile.field, c.local.field = "Reads", "Neutral", "Volatile", "Local"
+	add(&c.reads, nil, w.Reads...)
+	add(&c.neutral, nil, w.Neutral...)
+	for _, text := range strings.Fields(strings.Join(w.Volatile, " ")) {
+		pattern, values := splitValue(text)
+		add(&c.volatile, values, pattern)
+	}
+	for _, text := range strings.Fields(strings.Join(w.Local, " ")) {
+		pattern, values := splitValue(text)
+		add(&c.local, values, pattern)
+	}
 	if w.Probe != "" {
 		add(&c.probe, nil, w.Probe)
 	}
 	return err
+}
+
+// splitValue splits "Storage=Memory". A pattern without a value has none.
+func splitValue(text string) (pattern string, values []string) {
+	parts := strings.SplitN(text, "=", 2)
+	if len(parts) == 1 {
+		return text, nil
+	}
+	return parts[0], parts[1:]
 }
 
 // isMaker reports whether f is a function that returns a value, and perhaps an error.

@@ -78,16 +78,17 @@
 //
 // # Failures
 //
-// An error of a call is feedback, and so is a panic of the client or a call that does not return. After
-// Close, and when a connection seems broken, the next call connects again. A step whose method is not
-// called, for lack of a connection or a handle, has no effect: its scenario does not pass.
+// An error of a call is feedback, and so is a panic of the client or a call that does not return. The report
+// notes those two, with their place. After Close, and when a connection seems broken, the next call connects
+// again. A step whose method is not called, for lack of a connection or a handle, has no effect: its scenario
+// does not pass.
 //
 // A run fails if a server panics, exits or violates an assertion. So it does if a server logs a panic that
 // it has recovered from: a handler's in net/http, or an error of Go's runtime such as a nil dereference.
 // There are two final checks:
 //
-//   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex during all of
-//     [cluster.Cluster.Recovery]. The failure has the stacks of those that do.
+//   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex for long. The failure
+//     says who holds the lock.
 //   - "every server answers": [Client.Probe] returns on a new connection. Any error counts as an answer,
 //     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed. If no call of
 //     Connect has succeeded in the run, its error fails the check.
@@ -95,13 +96,23 @@
 // After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks
 // only print "not decided". After a removal it may exit too. -known turns a check off.
 //
+// # Views
+//
+// A view is all that the reading methods say once the cluster is quiet. It has to be the same through every
+// machine, after a change of the leader, and after a restart, as far as the cluster's faults allow one. Fields
+// that differ in nearly every run without faults, such as an uptime, are masked. The first search writes
+// them to testdata/masks, to be read and committed.
+//
+// [Client.Reads] and [Client.Neutral] name the methods that are not recognized, and [Client.Volatile] and
+// [Client.Local] what may differ. docs/views.md in the repository has the rules. A harness that requires the
+// runtime of 3756d54 or earlier has views only if it sets one of these four.
+//
 // # Limitations
 //
-// Nothing checks the answers: add a [github.com/ijongo/ijongo/runtime/workload] on names that the calls
-// do not draw. The calls at a machine share one client and overlap, so it should be safe for that. A panic
-// in one of its own goroutines ends the run. Names are read as English. A type in itself, and what lies
-// more than five structs deep, stays zero. Deadlocks are not looked for with OneProcess, or in programs
-// that are not instrumented.
+// Views do not show that an answer is right, or that an acknowledged write is there: add a
+// [github.com/ijongo/ijongo/runtime/workload] on names that the calls do not draw. The calls at a machine
+// share one client and overlap, so it should be safe for that. A panic in one of its own goroutines ends the
+// run. Names are read as English. A type in itself, and what lies more than five structs deep, stays zero.
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package calls

@@ -8,12 +8,15 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 )
 
 // A session is what the calls of one run have made. The client's own goroutines come here too,
 // through callbacks.
 type session struct {
 	*catalog
+	cluster  *spec.Spec
 	mayLeave func(machine string)
 	asked    int // machines that have passed the final check
 
@@ -23,7 +26,14 @@ type session struct {
 	identifiers map[*pool][]string     // likewise
 	changed     chan struct{}          // closed when there is a new handle
 	connected   bool                   // Connect has succeeded
-	reshaped    string                 // a call that may have changed the members of the cluster
+	abandoned   []*attempt             // that have not returned
+
+	// For views:
+	opened    []*connection // all, also those that are retired
+	cancels   []func()      // of all calls
+	usedNames []string
+	sent      view.Set  // the texts of all arguments, as views have them
+	expiry    time.Time // when the durations among the arguments are over
 }
 
 // A connection is a client for one machine.
@@ -32,7 +42,8 @@ type connection struct {
 	client  reflect.Value
 	err     error
 	ready   chan struct{} // closed when there is one of these
-	errors  int           // of its latest calls, in a row
+	closed  bool
+	errors  int // of its latest calls, in a row
 }
 
 // A handle is a value with methods that a call has returned.
@@ -50,9 +61,9 @@ const (
 	maxErrors      = 8  // in a row, until a connection is replaced
 )
 
-func newSession(c *catalog) *session {
-	return &session{catalog: c, connections: map[string]*connection{}, handles: map[*kind][]*handle{},
-		identifiers: map[*pool][]string{}, changed: make(chan struct{})}
+func newSession(c *catalog, inside *spec.Spec, mayLeave func(string)) *session {
+	return &session{catalog: c, cluster: inside, mayLeave: mayLeave, connections: map[string]*connection{}, handles: map[*kind][]*handle{},
+		identifiers: map[*pool][]string{}, changed: make(chan struct{}), sent: view.Set{}}
 }
 
 // connection returns the one for a machine, which it makes if there is none.
@@ -62,7 +73,7 @@ func (s *session) connectionTo(machine string) (*connection, error) {
 	dials := conn == nil
 	if dials {
 		conn = &connection{machine: machine, ready: make(chan struct{})}
-		s.connections[machine] = conn
+		s.connections[machine], s.opened = conn, append(s.opened, conn)
 	}
 	s.mu.Unlock()
 	if dials {
@@ -82,7 +93,7 @@ const dialTimeouts = 5
 
 func (s *session) dial(machine string) (reflect.Value, error) {
 	clients := make(chan reflect.Value, 1)
-	err := within(dialTimeouts*s.timeout, func() error {
+	err := s.within("Connect", false, dialTimeouts*s.timeout, func() error {
 		results := s.connect.Call([]reflect.Value{reflect.ValueOf(machine)})
 		if err := errorIn(results); err != nil {
 			return err

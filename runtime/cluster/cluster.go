@@ -43,6 +43,7 @@ type Cluster struct {
 	// Upgrade: at most a minute. By default the kill comes within a second, and interrupts many shutdowns.
 	// Set it for a server whose promises hold only after a clean one. If a pause makes a shutdown miss
 	// that deadline, the search does not count the run's failure, unless it may kill that machine anyway.
+	// A shutdown that misses it without any other fault fails the run.
 	Grace time.Duration
 
 	// Startup is how long the servers need until they work, such as to find each other. In most

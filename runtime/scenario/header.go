@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/view"
 )
 
 // A setting is a line of a scenario that is not a step.
@@ -42,6 +44,7 @@ var settings = []setting{
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
 	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return toggle{&s.Watch, "watch", "all"} }},
+	{key: "views", example: "views rolling kill", field: func(s *Scenario) interface{} { return (*changes)(&s.Views) }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) interface{} { return &s.Set }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) interface{} { return &s.Cause }},
@@ -156,6 +159,22 @@ func (n *names) String() string {
 	}
 	return strings.Join(quoted, " ")
 }
+
+// changes are the words of the line "views".
+type changes []string
+
+func (c *changes) read(l *line, example string) {
+	for more := true; more && l.err == nil; more = l.take(",") || l.word() != "" {
+		word := l.word()
+		if view.Named(word) == 0 && (word != view.None || len(*c) > 0) || len(*c) > 0 && (*c)[0] == view.None {
+			l.fail(l.pos(), "unexpected %q (write %s alone, or some of %s, as in: %s)", word, view.None, strings.Join((view.Steps-1).Names(), ", "), example)
+		}
+		l.take(word)
+		*c = append(*c, word)
+	}
+}
+
+func (c *changes) String() string { return strings.Join(*c, " ") }
 
 type decimal uint64
 

@@ -36,6 +36,11 @@ type Scenario struct {
 	// operation when a step acts, and a few when a fault ends. Otherwise their pauses keep doubling.
 	NearSteps bool
 
+	// Views are the changes across which the answers of a calls.Client are compared at the end of the run:
+	// some of "machines", "leader", "rolling", "stop", "kill" and "powercut", or only "none". Nil is all
+	// that the harness's faults allow.
+	Views []string
+
 	Build Build
 	Set   Choices // the settings of the harness; the others have their first value
 	Steps []Step

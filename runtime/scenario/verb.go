@@ -30,6 +30,7 @@ const (
 	Heal                   // all faults end, but machines that are down stay so
 	Do                     // an operation of the harness is called
 	FillBlocks             // FillDisk, but inodes are left: empty files can be created
+	View                   // the answers of the quiet cluster are noted, and have to be the same after the later steps
 )
 
 // move returns the verb's row in the table of moves.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 // A ledger follows unique values from their writes to the reads that return them. Sets,
@@ -111,6 +112,7 @@ type collection struct {
 	*ledger
 	read     func(machine string) ([]string, error)
 	eventual bool
+	forgets  bool                             // an eventual collection may lose a value that it has shown, and not acknowledged
 	inspect  func(read *op, entries []*entry) // further checks, or nil
 }
 
@@ -163,7 +165,7 @@ func (c *collection) complete(at route) (*op, error) {
 		return o, nil
 	}
 	c.check(o, values)
-	return o, c.stale(o, false)
+	return o, c.stale(o, !c.forgets && defaults.ShownValues.On())
 }
 
 // anyReceived reports whether any operation has returned a value that was written.

@@ -10,8 +10,11 @@ type List struct {
 	Read   func(machine string) ([]string, error) // from the first value on
 
 	// Eventual allows a read to be a stale prefix. In the end every machine must have what
-	// was acknowledged.
+	// was acknowledged, and what any read has shown.
 	Eventual bool
+
+	// MayForget lets an eventual list lose a value that a read has shown, if its Append was not acknowledged.
+	MayForget bool
 
 	Options Options
 }
@@ -20,6 +23,7 @@ type List struct {
 func (s List) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "List", s.Options))
 	l.require(s.Append != nil && s.Read != nil, "a function is missing (set Append and Read)")
+	l.require(s.Eventual || !s.MayForget, "MayForget is about stale reads (set Eventual too)")
 	var longest order
 	inspect := func(read *op, entries []*entry) {
 		l.violated(checkOrder, longest.extend(read, entries))
@@ -27,7 +31,7 @@ func (s List) Attach(c Cluster) {
 	}
 	write := l.writer("append", s.Append)
 	l.writers(write).offer(l.stepOf("append", write))
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, inspect: inspect}).attach(write)
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, forgets: s.MayForget, inspect: inspect}).attach(write)
 }
 
 // An order is the longest list that was read.

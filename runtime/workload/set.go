@@ -16,8 +16,13 @@ type Set struct {
 	// After an indeterminate Remove any read may have it or not.
 	Remove func(machine, value string) error
 
-	// Eventual allows stale reads. In the end every machine must have what was acknowledged.
+	// Eventual allows stale reads. In the end every machine must have what was acknowledged, and
+	// what any read has shown.
 	Eventual bool
+
+	// MayForget lets an eventual set lose a value that a read has shown, if its Add was not acknowledged.
+	// Set it for a system whose reads see writes that are not durable or not replicated yet.
+	MayForget bool
 
 	Options Options
 }
@@ -26,6 +31,7 @@ type Set struct {
 func (s Set) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "Set", s.Options))
 	l.require(s.Add != nil && s.Read != nil, "a function is missing (set Add and Read)")
+	l.require(s.Eventual || !s.MayForget, "MayForget is about stale reads (set Eventual too)")
 	add := l.writer("add", s.Add)
 	change := func(at route) *op {
 		if s.Remove != nil && len(l.acked) > 0 && intn(2) == 0 {
@@ -39,7 +45,7 @@ func (s Set) Attach(c Cluster) {
 		writers.offer(s.removal(l))
 		l.finallyTries("remove", func(at route) *op { return s.remove(l, at, l.acked[0]) })
 	}
-	(&collection{ledger: l, read: s.Read, eventual: s.Eventual}).attach(add)
+	(&collection{ledger: l, read: s.Read, eventual: s.Eventual, forgets: s.MayForget}).attach(add)
 }
 
 const addedValue = "a value of a workload's set"

@@ -136,6 +136,7 @@ func (s *system) addCalls() {
 		},
 		Timeout: timeout,
 		Probe:   "Maintenance.Status",
+		NoViews: true, // the model checks every answer
 	}.Attach(s.Cluster)
 }
 

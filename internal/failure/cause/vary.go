@@ -13,7 +13,9 @@ import (
 )
 
 // IsFault reports whether a step does anything but wait or call an operation.
-func IsFault(s scenario.Step) bool { return acts(s) && s.Verb != scenario.Do }
+func IsFault(s scenario.Step) bool {
+	return acts(s) && s.Verb != scenario.Do && s.Verb != scenario.View
+}
 
 // acts reports whether a step is neither a wait nor [inert].
 func acts(s scenario.Step) bool {
@@ -67,7 +69,7 @@ func without(s *scenario.Scenario, gone func(i int, step scenario.Step) bool) *s
 }
 
 // momentary are the verbs that take no duration.
-var momentary = []scenario.Verb{scenario.Wait, scenario.Start, scenario.Delay, scenario.Reset, scenario.Heal, scenario.Do}
+var momentary = []scenario.Verb{scenario.Wait, scenario.Start, scenario.Delay, scenario.Reset, scenario.Heal, scenario.Do, scenario.View}
 
 // openTime is how long a fault without a duration lasts at least.
 const openTime = 2 * time.Second

@@ -36,6 +36,7 @@ const (
 	PhaseStart    = "start" // until the first step that does more than wait, or until a snapshot is restored
 	PhaseFaults   = "faults and moves"
 	PhaseRecovery = "recovery and final checks"
+	PhaseViews    = "views"
 )
 
 // Remainder names what the other parts of a list leave of its total.

@@ -10,6 +10,30 @@ type Workloads struct {
 	Kinds     []OpKind `json:",omitempty"` // in the order of their first operations
 	Undecided uint64   `json:",omitempty"` // runs without a failure in which a check was not decided
 	Why       string   `json:",omitempty"` // in the first of them, and what to change
+	Notes     []Note   `json:",omitempty"`
+	Views     *Views   `json:",omitempty"`
+}
+
+// A Note is something that runs have seen, and that has not failed them, such as a panic of a client's library.
+type Note struct {
+	Key  string // tells notes apart
+	Text string // of the first run that has it
+	Runs uint64
+}
+
+// mostNotes bounds those of a sum.
+const mostNotes = 32
+
+func (w *Workloads) addNote(n Note) {
+	for i := range w.Notes {
+		if w.Notes[i].Key == n.Key {
+			w.Notes[i].Runs += n.Runs
+			return
+		}
+	}
+	if len(w.Notes) < mostNotes {
+		w.Notes = append(w.Notes, n)
+	}
 }
 
 // An OpKind counts the operations of one kind by their results.
@@ -74,7 +98,13 @@ func (w *Workloads) Plus(more *Workloads) *Workloads {
 	} else if more == nil {
 		return w
 	}
-	sum := &Workloads{append([]OpKind(nil), w.Kinds...), w.Undecided + more.Undecided, firstOf(w.Why, more.Why)}
+	sum := &Workloads{
+		Kinds: append([]OpKind(nil), w.Kinds...), Undecided: w.Undecided + more.Undecided, Why: firstOf(w.Why, more.Why),
+		Notes: append([]Note(nil), w.Notes...), Views: w.Views.plus(more.Views),
+	}
+	for _, n := range more.Notes {
+		sum.addNote(n)
+	}
 	for _, m := range more.Kinds {
 		k := sum.Kind(m.Workload, m.Name)
 		k.OK, k.Rejected, k.Indeterminate = k.OK+m.OK, k.Rejected+m.Rejected, k.Indeterminate+m.Indeterminate

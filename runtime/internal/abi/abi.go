@@ -30,7 +30,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 9
+const Version = 10
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -66,6 +66,8 @@ const (
 	OpCredit  // the process follows requests and finds gaps from now on, for the *Crediting a
 	OpRequest // returns the request of the goroutine
 	OpWorkFor // the goroutine works for request a: for good if b is 1, and until it gets other work if b is 0
+
+	OpExamine // the harness asks machine a, which has to be up, for a MailExamined
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -127,8 +129,16 @@ type Plan struct {
 	Planned  uint64 // how many of Faults are in use
 	Names    [Machines][NameSize]byte
 	Watch    Watch
+	Examines Examines
 	Trigger  Trigger // of the step that waits
 	Faults   [MaxFaults]Fault
+}
+
+// Examines says when machines send a MailExamined without being asked. The zero value is never.
+type Examines struct {
+	Cycles     bool  // when a cycle of waits for locks forms
+	LeastWait  int64 // at a crash or a SIGTERM, if a goroutine has waited for a lock for so long
+	LeastGrace int64 // at the deadline of a SIGTERM that has left the process so much time
 }
 
 // Watch says what machines are to observe throughout a run.
@@ -346,11 +356,31 @@ const (
 	MailResume         // from the harness, a Resume
 	MailPublish        // from the harness: faults have changed
 	MailLine           // to the harness: a line with a text of EnvSigns
+
+	MailExamine  // from the harness, by OpExamine
+	MailExamined // to the harness: an occasion, and who waits for locks
+)
+
+// The occasions of a MailExamined. Its text has these lines for each goroutine that waits for a lock:
+//
+//	waiter GOROUTINE SINCE
+//	holder GOROUTINE IN-A-CYCLE FUNCTION FILE:LINE
+//
+// A lock may have any number of holders. One that has ended is goroutine 0, and the position is where
+// it has taken the lock. An empty line and the stacks of those goroutines follow.
+const (
+	ExaminedPart    = iota // the text goes on in the next mail
+	ExaminedAsAsked        // the text may be empty
+	ExaminedAtCycle
+	ExaminedAtFault
+	ExaminedOverdue // it has the stacks of all goroutines
+
+	MaxExamination = 1 << 20 // bytes of all its parts
 )
 
 // A Notice precedes the text of a message that OpHear returns.
 type Notice struct {
-	Kind uint32 // MailTell, MailGone, MailVisit or MailLine
+	Kind uint32 // MailTell, MailGone, MailVisit, MailLine or MailExamined
 	From uint32
 	At   int64 // when it arrived
 }

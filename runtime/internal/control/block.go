@@ -25,6 +25,7 @@ type Block struct {
 	Limit   Limit
 	Values  ValueLog
 	Census  Census
+	Views   ViewOrder
 	Script  script.Script
 }
 

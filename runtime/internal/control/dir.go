@@ -52,7 +52,7 @@ func (d Dir) AppendOverflow(output []byte, machines int) ([]byte, error) {
 // Reset removes what the run before has left.
 func (d Dir) Reset() error {
 	left, _ := filepath.Glob(d.file("disk-*")) // the pattern is right
-	for _, name := range append(left, d.touched()) {
+	for _, name := range append(left, d.touched(), d.views()) {
 		if err := posix.RemoveAll(name); err != nil {
 			return err
 		}

@@ -8,5 +8,6 @@ const (
 	Starting   Phase = iota
 	Acting           // from the first step on that does more than wait
 	Recovering       // from the end of the faults on
+	Viewing          // views are made, or what happens between two
 	NumPhases
 )

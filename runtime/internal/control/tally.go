@@ -11,6 +11,13 @@ type Tally struct {
 	used      int
 	kinds     [48]kindCount // all stock workloads together have fewer
 	undecided [512]byte     // the first reason
+	noted     int
+	notes     [8]note
+}
+
+type note struct {
+	key  shortText
+	text [512]byte
 }
 
 type kindCount struct {
@@ -46,15 +53,32 @@ func (t *Tally) CannotDecide(why string) {
 	}
 }
 
+// Note adds something that does not fail the run, unless a note has its key already or there are many.
+func (t *Tally) Note(key, text string) {
+	for i := range t.notes[:t.noted] {
+		if t.notes[i].key.is(key) {
+			return
+		}
+	}
+	if t.noted < len(t.notes) {
+		t.notes[t.noted].key.set(key)
+		copy(t.notes[t.noted].text[:], text)
+		t.noted++
+	}
+}
+
 // Workloads returns the counts of a run, or nil if there are none. A run that has failed is decided.
 func (t *Tally) Workloads(failed bool) *wire.Workloads {
-	if t.used == 0 && t.undecided[0] == 0 {
+	if t.used == 0 && t.undecided[0] == 0 && t.noted == 0 {
 		return nil
 	}
 	w := new(wire.Workloads)
 	for i := range t.kinds[:t.used] {
 		k := &t.kinds[i]
 		w.Kinds = append(w.Kinds, wire.OpKind{Workload: k.workload.String(), Name: k.name.String(), Results: k.Results, Error: k.err.String()})
+	}
+	for i := range t.notes[:t.noted] {
+		w.Notes = append(w.Notes, wire.Note{Key: t.notes[i].key.String(), Text: script.TextOf(t.notes[i].text[:]), Runs: 1})
 	}
 	if t.undecided[0] != 0 && !failed {
 		w.Undecided, w.Why = 1, script.TextOf(t.undecided[:])

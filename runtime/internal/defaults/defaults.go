@@ -39,6 +39,9 @@ const (
 	CutRuns            Default = "cut runs"
 	NearSteps          Default = "near steps"
 	ServerConstants    Default = "server constants"
+	Hangs              Default = "hangs"
+	Views              Default = "views"
+	ShownValues        Default = "shown values"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -81,6 +84,9 @@ var table = []row{
 	{Default: CutRuns, after: release3756d54, words: "an error if many runs pass the limit of cost"},
 	{Default: ServerConstants, after: release3756d54, words: "arguments from the constants of the servers"},
 	{Default: NearSteps, after: release3756d54, words: "runs in which clients work only near the steps"},
+	{Default: Hangs, after: release3756d54, words: "checks for deadlocks at any time and for shutdowns that outlast their Grace"},
+	{Default: Views, after: release3756d54, words: "the views of package calls"},
+	{Default: ShownValues, after: release3756d54, words: "a check that an eventual set or list keeps what it has shown"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -19,6 +19,7 @@ type drawnCluster struct {
 	*Executor
 	compiler *script.Compiler
 	orders   bool               // new interleavings guide the search
+	learning bool               // its runs only teach masks, and give no feedback
 	best     map[ijon.ID]uint64 // the rank of each max and its like, over all runs and instances
 	begun    map[string]bool    // the keys of the prefixes that runs have begun with
 
@@ -160,6 +161,9 @@ func (c *drawnCluster) keep(key string, atState bool) (err error) {
 }
 
 func (c *drawnCluster) End(s *scenario.Scenario, w *monitor.Wants, recover bool) (generate.Stop, error) {
+	if views := script.ViewsOf(c.Spec, s); views != c.current.block.Script.Views {
+		c.current.block.Script.Views, c.text = views, growingText{}
+	}
 	if err := c.rewrite(s, w); err != nil {
 		return generate.Stop{}, err
 	}
@@ -215,8 +219,8 @@ func (c *drawnCluster) stop(s *scenario.Scenario, paused bool) (generate.Stop, e
 		return stop, err
 	}
 	stop.Failed = c.failure != nil
-	if stop.Failed && c.OneProcess {
-		return stop, nil // what counts is its run in a new process
+	if stop.Failed && c.OneProcess || c.learning {
+		return stop, nil // of a failure in one process, what counts is its run in a new one
 	}
 	stop.Edges = ijon.Counters()
 	return stop, c.takeOver(&script.Job{Script: &x.block.Script, Event: func(time.Duration) int { return 0 }})

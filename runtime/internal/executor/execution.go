@@ -47,6 +47,10 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 	x := e.newExecution()
 	x.block.Metered = e.inSearch
 	x.block.Load(j.Script)
+	if err := e.giveOrder(x.block); err != nil {
+		e.active = nil
+		return nil, err
+	}
 	if e.limiter.impose(&x.block.Limit, j.Written || e.request.Drawn); prepare != nil {
 		prepare(x.block)
 	}

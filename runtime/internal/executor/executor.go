@@ -44,6 +44,7 @@ type Executor struct {
 	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
 
 	limiter limiter // of a search
+	viewing
 
 	// For its account:
 	meter    meter           // of the request in progress
@@ -83,6 +84,9 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 		listed: map[string]bool{}, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
 		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
+	}
+	if err := e.readMasks(); err != nil {
+		return nil, err
 	}
 	cacheInHugePages("/proc/self/exe")
 	for _, m := range c.Machines {
@@ -126,6 +130,7 @@ func (e *Executor) Note() (string, error) {
 	for _, check := range e.TurnedOff {
 		note += fmt.Sprintf("\n-known turns off the check %q, since it matches its name (to keep the check, match words of the failure's message)", check)
 	}
+	note += e.masksNote()
 	if len(uncalled) > 0 {
 		note += fmt.Sprintf("\nthe search never calls %s: an Operation is for scenarios only (if the checks hold whenever it is called, "+
 			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
@@ -172,14 +177,21 @@ func (e *Executor) Searcher() run.Searcher {
 // Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
 // all processes.
 func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
-	e.request, e.unstable, e.unrepeated, e.workloads, e.passed = request, "", nil, nil, nil
+	if e.needsMasks(request) {
+		if err := e.learnMasks(request.Alive); err != nil {
+			return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
+		}
+	}
+	e.request, e.unstable, e.unrepeated, e.workloads, e.passed, e.viewed = request, "", nil, nil, nil, nil
 	play := e.play
 	if e.searcher != nil {
 		play = e.searcher.play
 	}
 	e.limiter.open(request, e.Spec)
 	e.meter = meter{}
-	o, err = play()
+	if o, err = play(); err == nil {
+		o, err = e.discountTime(o)
+	}
 	e.limiter.describe(&o)
 	o.Account = e.account()
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated

@@ -24,7 +24,7 @@ type meter struct {
 	from int  // its first step, if it has gone on from a snapshot
 }
 
-var phaseNames = [control.NumPhases]string{wire.PhaseStart, wire.PhaseFaults, wire.PhaseRecovery}
+var phaseNames = [control.NumPhases]string{wire.PhaseStart, wire.PhaseFaults, wire.PhaseRecovery, wire.PhaseViews}
 
 // read takes a reading of the CPU time. It is too low for a moment if a process is not reaped yet.
 func (m *meter) read(cpu time.Duration) {
@@ -106,7 +106,9 @@ func (e *Executor) account() *wire.Account {
 // addTo adds the CPU time of the request to its account.
 func (m *meter) addTo(a *wire.Account) {
 	for p, cpu := range m.phases {
-		wire.PartOf(&a.Phases, phaseNames[p]).CPU += cpu
+		if cpu > 0 || control.Phase(p) != control.Viewing {
+			wire.PartOf(&a.Phases, phaseNames[p]).CPU += cpu
+		}
 	}
 	wire.PartOf(&a.Tasks, wire.TaskCompare).CPU += m.compared
 }

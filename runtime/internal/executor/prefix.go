@@ -57,7 +57,7 @@ func (e *Executor) enter(j *script.Job, keys []string, prepare func(*control.Blo
 			script.Settings, script.Length = j.Settings, j.Length
 			copy(script.Steps[from:], j.Steps[from:j.Length])
 			prepare(x.block)
-			return x, from, nil
+			return x, from, e.giveOrder(x.block)
 		}
 	}
 	x, err = e.begin(j, prepare)

@@ -47,7 +47,10 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 		e.passed = append(e.passed, run.Failure{Check: f.Check, State: f.State, Text: describe(&f, "")})
 	}
 	e.denial = denialIn(output, failure != nil)
-	if failure != nil {
+	if err == nil {
+		err = e.takeViews()
+	}
+	if failure != nil && err == nil {
 		err = e.dir.Full()
 	}
 	return failure, output, err

@@ -169,4 +169,7 @@ var Moves = [...]Move{{
 	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk, Default: defaults.FullBlocks,
 	Events: []Event{{Position: 31, Weight: 1}},
 	Search: Search{Weight: 1},
+}, {
+	Syntax: Syntax{Verb: "view", Bare: true, Example: "view"},
+	Effect: "ends the work of the clients, and makes [a view](views.md) that the later faults must not change",
 }}

@@ -32,6 +32,8 @@ type Generator struct {
 	variants map[string]*variant // by their settings
 	outages  outages
 
+	viewBudget viewBudget
+
 	wrote, sent int // the successes of all operations that have had these effects
 	setUp       time.Duration
 

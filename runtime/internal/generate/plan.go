@@ -54,7 +54,20 @@ type Profile struct {
 	Calls   bool // the scenes are of calls, so they begin when the servers work, and clients keep near the steps
 	Related bool // swarms keep mostly to the operations that the run has called
 	Thrifty bool // the run may end without the recovery, if that would be most of its cost
+
+	Faultless bool // no machine joins late
+	Views     Viewing
 }
+
+// A Viewing says whether a run ends with views.
+type Viewing int
+
+// The viewings.
+const (
+	SomeViews Viewing = iota // across one change, if the search can afford that
+	NoViews
+	AllViews // across all sorts of change
+)
 
 // A Watch says which states may claim the steps of a run.
 type Watch int

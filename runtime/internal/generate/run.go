@@ -28,6 +28,9 @@ type run struct {
 
 	begunAt time.Duration // the time at the end of the prefix
 
+	viewsFrom float64 // the cost at which it has turned to its views, or 0
+	viewStep  int     // the index of its step "view", or 0
+
 	watch    Watch
 	watched  *monitor.Wants   // or nil, if they are to be chosen again
 	left     int              // the injections that the scene may still have
@@ -141,7 +144,10 @@ func (r *run) play() {
 		}
 	}
 	r.settle()
-	r.end(r.affordsRecovery())
+	if r.affordsViews() {
+		r.chooseViews()
+	}
+	r.end(r.viewsFrom > 0 || r.affordsRecovery())
 }
 
 // affordsRecovery reports whether the run ends with the recovery and the final checks. A thrifty run mostly
@@ -168,7 +174,7 @@ func (r *run) begin() {
 		return
 	}
 	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
-	r.s.Machines, r.s.Watch, r.disturbed = r.Machines, true, true
+	r.s.Machines, r.s.Watch, r.s.Views, r.disturbed = r.Machines, true, r.noViews(), true
 	for i := range r.s.Steps[:r.prefix] {
 		r.noteCall(i)
 	}
@@ -192,7 +198,7 @@ func (r *run) begin() {
 func (r *run) newScenario() *scenario.Scenario {
 	const earlyOneIn, joinOneIn, thinkTimes = 8, 12, 3
 	s := &scenario.Scenario{
-		Machines: r.Machines, Set: r.Chosen(), Date: r.Date, Watch: true,
+		Machines: r.Machines, Set: r.Chosen(), Date: r.Date, Watch: true, Views: r.noViews(),
 		Seed: r.RNG.Next(), Think: leastThink << r.tempo << uint(r.RNG.Intn(thinkTimes)),
 	}
 	ready := r.Startup
@@ -212,7 +218,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	}
 	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faultLength()}
 	join, permitted := r.Permit(join, 0, r.at.State)
-	if permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) {
+	if permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) && !r.plan.Faultless {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)
@@ -310,7 +316,7 @@ func (r *run) end(recover bool) {
 	}
 	before := r.at.Cost
 	r.observe(r.Cluster.End(r.s, &monitor.Wants{Known: &r.Table.Known}, recover))
-	if recover && !r.at.Failed && !r.faults.outage {
+	if recover && !r.at.Failed && !r.faults.outage && r.viewsFrom == 0 {
 		r.recovery.add(r.at.Cost - before)
 	}
 }
@@ -364,6 +370,11 @@ func (r *run) outcome() Outcome {
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine
 		o.Usable = r.faults.outageStep
 	}
+	if r.viewStep > 0 { // the clients do no more from there on
+		o.Usable = r.viewStep
+	}
+	r.viewBudget.total, r.viewBudget.views = r.viewBudget.total+o.Cost, r.viewBudget.views+r.viewCost()
+	o.Cost, o.Total = o.Cost-r.viewCost(), o.Total-r.viewCost() // they are no fault of the mutator
 	if r.missed {
 		o.Usable = r.prefix
 	}

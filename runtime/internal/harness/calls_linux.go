@@ -42,6 +42,12 @@ func answer(machine int, r abi.Resume) error {
 	return os.NewSyscallError("resume", orNil(err))
 }
 
+// askForExamination makes a machine that is up say who waits for locks there.
+func askForExamination(machine int) error {
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpExamine, uintptr(machine), 0)
+	return os.NewSyscallError("examine", orNil(err))
+}
+
 // awaitCue blocks until giveCue, or until some time. Unlike a timer, the deadline has no effect
 // on the run before it has come.
 func awaitCue(deadline time.Duration) { syscall.Syscall(abi.Trap, abi.OpAwait, uintptr(deadline), 0) }

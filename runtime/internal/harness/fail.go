@@ -72,9 +72,8 @@ func (h *Harness) stuck() {
 
 // stacksIn returns those of the goroutines that are in one of some functions.
 func stacksIn(functions ...interface{}) string {
-	buf := make([]byte, 1<<20)
 	var found []string
-	for _, stack := range strings.Split(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
+	for _, stack := range locks.Stacks() {
 		for _, f := range functions {
 			if strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(") {
 				found = append(found, stack)

@@ -22,6 +22,8 @@ type Harness struct {
 	moves
 	outages
 	permits
+	hangs
+	views
 	head     *abi.Head
 	block    *control.Block
 	script   *script.Script
@@ -35,10 +37,11 @@ type Harness struct {
 	overslept time.Duration // what the back-off of attempts has added to the time to recover
 	watchdog  *time.Timer   // calls stuck; set when the last step has acted
 
-	checking    sync.Mutex // a check may wait, though it should not
-	doing       string     // the check in hand
-	returned    bool       // some client has done something
-	readyWaived bool       // clients no longer wait for machines to be ready
+	checking    sync.Mutex      // a check may wait, though it should not
+	operating   []time.Duration // by client: since when it is in its operation, or 0
+	doing       string          // the check in hand
+	returned    bool            // some client has done something
+	readyWaived bool            // clients no longer wait for machines to be ready
 }
 
 // Run plays the script, and makes the checks. It ends the process.
@@ -49,8 +52,9 @@ func (h *Harness) Run() {
 		go h.setUp()
 	}
 	h.beginPermits()
-	for i, do := range h.Clients {
-		go h.work(do, h.script.NearSteps && h.isPaced(i))
+	h.operating = make([]time.Duration, len(h.Clients))
+	for i := range h.Clients {
+		go h.work(i, h.script.NearSteps && h.isPaced(i))
 	}
 	h.end = h.play()
 	h.closeOutages(h.end)
@@ -89,7 +93,7 @@ func New(c *spec.Spec) *Harness {
 	h := &Harness{Spec: c, plan: plan{names: c.Roster()}, shared: shared, head: control.HeadOf(shared), changed: make(chan struct{})}
 	h.block = control.BlockOf(h.head)
 	h.script = &h.block.Script
-	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch}
+	first := &abi.Plan{Machines: uint64(len(c.Machines)), Watch: h.script.Watch, Examines: h.examines()}
 	for k, name := range h.names {
 		copy(first.Names[k][:], name)
 	}
@@ -123,10 +127,13 @@ func (h *Harness) recover() {
 		}
 		h.bringBack(lost)
 	}
+	h.compareWithStep()
 	for _, check := range h.Finally {
 		h.await(check)
 	}
 	h.check(h.Always)
+	h.checkHangs()
+	h.compareViews()
 }
 
 // bringBack starts the machines that were down for ever, and begins the recovery again.
@@ -189,12 +196,14 @@ func (h *Harness) poll(pause time.Duration) {
 
 func sleepUntil(at time.Duration) { time.Sleep(at - Now()) }
 
-// work is a client.
-func (h *Harness) work(do func(), needsPermits bool) {
+// work is the client with some index.
+func (h *Harness) work(client int, needsPermits bool) {
+	do := h.Clients[client]
 	h.awaitSetup()
-	for first := true; first || !h.block.Status.Healed; first = false {
+	for first := true; first || !h.block.Status.Healed && !h.quiet; first = false {
+		h.operating[client] = Now()
 		do()
-		h.returned = true
+		h.operating[client], h.returned = 0, true
 		h.check(h.Always)
 		h.checkCost("")
 		time.Sleep(time.Duration(rand.Int63n(int64(2 * h.script.Think))))
@@ -232,6 +241,8 @@ func (h *Harness) listen() {
 			if at -= abi.MinLatency; !h.obliged(from, at, text) {
 				h.visited(from, at, parseVisit(text))
 			}
+		case abi.MailExamined:
+			h.examined(from, at-abi.MinLatency, text)
 		case abi.MailLine:
 			h.sawLine(from, text)
 		default:

@@ -21,7 +21,7 @@ func (h *Harness) idleness(s *script.Step, at time.Duration, from, to spec.Set) 
 	switch {
 	case s.Amount == 0 && move.By != "":
 		return control.NoAmount
-	case s.Cue >= script.RareWindow || s.Verb == scenario.Wait:
+	case s.Cue >= script.RareWindow || s.Verb == scenario.Wait || s.Verb == scenario.View:
 		return control.Acts
 	case s.Verb == scenario.Heal:
 		return h.idleHeal(at)

@@ -20,9 +20,10 @@ type life struct {
 	ended   time.Duration // when it ended last
 	back    time.Duration // when it starts again, unless a fault holds it
 	version int
-	program abi.Program    // on the heap: the simulator keeps its address
-	pending []func() error // before it does
-	leaves  bool           // it may have been removed from its cluster
+	program abi.Program     // on the heap: the simulator keeps its address
+	pending []func() error  // before it does
+	starts  []time.Duration // all so far
+	leaves  bool            // it may have been removed from its cluster
 
 	provided int      // how many of the cluster's files it has had
 	awaited  []string // what it has yet to print to be ready
@@ -56,6 +57,7 @@ func (h *Harness) boot(m int) {
 	}
 	h.writeFiles(m)
 	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
+	l.starts = append(l.starts, l.began)
 	must(boot(m, &l.program))
 }
 

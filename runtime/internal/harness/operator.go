@@ -26,29 +26,34 @@ func (h *Harness) stepOf(a scenario.Action) *script.Step {
 	return s
 }
 
-// TakeDown kills or stops a machine, and returns when it is down.
-func (h *Harness) TakeDown(verb scenario.Verb, machine string) {
-	a := scenario.Action{Verb: verb, Target: scenario.Machines(machine)}
+// TakeDown kills or stops some machines at once, and returns when they are down.
+func (h *Harness) TakeDown(verb scenario.Verb, machines ...string) {
+	a := scenario.Action{Verb: verb, Target: scenario.Machines(machines...)}
 	if schedule.Hurries(&a, h.Grace) {
 		a.By = h.Grace
 	}
 	h.Operate(a)
-	for l, asked := &h.lives[h.names.Number(machine)], Now(); l.up && l.began <= asked; {
-		h.awaitChange(script.Forever)
+	asked := Now()
+	for _, machine := range machines {
+		for l := &h.lives[h.names.Number(machine)]; l.up && l.began <= asked; {
+			h.awaitChange(script.Forever)
+		}
 	}
 }
 
-// Start starts a machine that is down, and waits until it is ready.
-func (h *Harness) Start(machine string) {
-	h.Operate(scenario.Action{Verb: scenario.Start, Target: scenario.Machines(machine)})
-	m := h.names.Number(machine)
-	l := &h.lives[m]
-	for !l.up && later(l.back, h.held(m, Now())) <= Now() {
-		h.awaitChange(soonest())
-	}
-	if l.starting() {
-		for until := Now() + h.recovery(); l.starting() && Now() < until; {
-			h.awaitChange(until)
+// Start starts some machines that are down, and waits until they are ready.
+func (h *Harness) Start(machines ...string) {
+	h.Operate(scenario.Action{Verb: scenario.Start, Target: scenario.Machines(machines...)})
+	for _, machine := range machines {
+		m := h.names.Number(machine)
+		l := &h.lives[m]
+		for !l.up && later(l.back, h.held(m, Now())) <= Now() {
+			h.awaitChange(soonest())
+		}
+		if l.starting() {
+			for until := Now() + h.recovery(); l.starting() && Now() < until; {
+				h.awaitChange(until)
+			}
 		}
 	}
 }

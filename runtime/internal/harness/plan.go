@@ -94,6 +94,8 @@ func (p *plan) on(machine int, since, until time.Duration) (list []script.Inject
 	return list
 }
 
+func earlier(a, b time.Duration) time.Duration { return a + b - later(a, b) }
+
 func later(a, b time.Duration) time.Duration {
 	if a > b {
 		return a

@@ -54,6 +54,10 @@ func (h *Harness) play() (end time.Duration) {
 			h.resume(last, time.Duration(s.Amount))
 		}
 		h.resume(last, 0)
+		if s.Verb == scenario.View {
+			h.viewAtStep()
+			last = soonest()
+		}
 		if over := s.End(last); s.Cue < script.RareWindow && over < script.Open {
 			end = later(end, over)
 		}
@@ -193,6 +197,7 @@ func (h *Harness) act(s *script.Step, at time.Duration, from, to spec.Set) {
 	}
 	must(publish(at))
 	h.watchFaults()
+	h.noteAfterView(s, from)
 	if s.Verb == scenario.Wait {
 		return
 	}

@@ -6,12 +6,6 @@ import (
 	"strings"
 )
 
-// Port is where a server answers. It lies above the ephemeral ports.
-const Port = 65099
-
-// Env is set for a machine with a program of its own, if that is to call [Serve].
-const Env = "IJONGO_LOCKS"
-
 // Waiters are the stacks of goroutines that wait for locks, as Go prints them.
 type Waiters []string
 
@@ -25,35 +19,20 @@ func Parse(stacks string) (all Waiters) {
 	return all
 }
 
-// Own returns the waiters of this process.
-func Own() Waiters {
+// Stacks returns those of all goroutines of this process.
+func Stacks() []string {
 	for size := 1 << 18; ; size *= 4 {
 		buf := make([]byte, size)
 		if n := runtime.Stack(buf, true); n < size {
-			return Parse(string(buf[:n]))
+			return strings.Split(strings.TrimSpace(string(buf[:n])), "\n\n")
 		}
 	}
 }
+
+// Own returns the waiters of this process.
+func Own() Waiters { return Parse(strings.Join(Stacks(), "\n\n")) }
 
 func (all Waiters) String() string { return strings.Join(all, "\n\n") }
-
-// Still returns those that are at the same place in a later list.
-func (all Waiters) Still(later Waiters) (still Waiters) {
-	for _, a := range all {
-		for _, b := range later {
-			if identity(a) == identity(b) {
-				still = append(still, b)
-			}
-		}
-	}
-	return still
-}
-
-// identity returns a stack without the state of its goroutine, which may say for how long it waits.
-func identity(stack string) string {
-	head, frames := cutLine(stack)
-	return head[:strings.Index(head, " [")] + frames
-}
 
 // Culprit returns the function that most likely takes part in the deadlock, and does not merely
 // wait behind it: of those that wait, one that the fewest goroutines are in.
@@ -64,6 +43,9 @@ func (all Waiters) Culprit() string {
 		f := caller(stack)
 		functions = append(functions, f)
 		count[f]++
+	}
+	if len(functions) == 0 {
+		return ""
 	}
 	sort.Strings(functions)
 	sort.SliceStable(functions, func(i, j int) bool { return count[functions[i]] < count[functions[j]] })

@@ -31,6 +31,10 @@ type Spec struct {
 	Clients    bool                   // the harness has some, beside those
 	Paced      bool                   // a scenario may keep some of them near its steps
 	Settings   []Setting
+
+	Views       bool // runs may end with views
+	ViewSteps   bool // and have the step for one, as no check of the harness needs its clients to go on
+	MovesLeader bool // the client has methods for that
 }
 
 // Allows reports whether a search may make a move, on some machine.

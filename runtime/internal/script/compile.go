@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -40,9 +41,25 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}
 	k.choices(&k.out.Chosen, c.BriefSettings(s.Set), "settings")
+	if k.out.Views = ViewsOf(c, s); k.out.Views != 0 && len(c.Views) == 0 {
+		k.fail(scenario.Pos{Line: 1, Col: 1}, "the line \"views\" "+needsViews)
+	}
 	k.steps(s.Steps, 0)
 	k.checkRoom(s.Steps)
 	return k.out, k.err
+}
+
+const needsViews = "needs a calls.Client without NoViews (add one to the harness, or delete the line)"
+
+// ViewsOf returns the changes with which the run of a scenario ends.
+func ViewsOf(c *spec.Spec, s *scenario.Scenario) (all view.Change) {
+	if s.Views == nil && c.ViewsByDefault {
+		return c.Schedules().Changes()
+	}
+	for _, word := range s.Views {
+		all |= view.Named(word)
+	}
+	return all
 }
 
 // TimeoutOf returns how long a step of a scenario waits for its trigger.
@@ -152,6 +169,9 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	}
 	if copy(out.name[:], a.Name) < len(a.Name) {
 		c.fail(at, "%.20q… is too long (write at most %d bytes)", a.Name, MaxText)
+	}
+	if a.Verb == scenario.View && len(c.Views) == 0 {
+		c.fail(at, "the step \"view\" "+needsViews)
 	}
 	switch m.Name {
 	case fault.FilePattern:

@@ -59,7 +59,7 @@ func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
 // PrefixKeys returns, for each step, a hash of all that a run depends on until its cue has come.
 func (j *Job) PrefixKeys() []string {
 	settings, h := j.Settings, sha256.New()
-	settings.Until = 0 // is read after the last step
+	settings.Until, settings.Views = 0, 0 // are read after the last step
 	fmt.Fprintln(h, settings, j.Scenario.Date)
 	for _, step := range j.Scenario.Steps {
 		if fault.Moves[step.Verb].Has(fault.AtStart) {

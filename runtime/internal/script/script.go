@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -25,12 +26,13 @@ type Settings struct {
 	Seed                  uint64
 	Think, Until, Timeout time.Duration
 	Watch                 abi.Watch
-	Chosen                Packed // the settings of the harness
-	Names                 bool   // a step has a value that may be the name of an enum
-	Callers               bool   // machines report the callers of their disk calls
-	Spans                 bool   // operations and changes of states are recorded
-	NearSteps             bool   // clients work near the steps, and little in between
-	Cut                   bool   // the run ends when the pause does
+	Chosen                Packed      // the settings of the harness
+	Names                 bool        // a step has a value that may be the name of an enum
+	Callers               bool        // machines report the callers of their disk calls
+	Spans                 bool        // operations and changes of states are recorded
+	NearSteps             bool        // clients work near the steps, and little in between
+	Views                 view.Change // at the end of the run
+	Cut                   bool        // the run ends when the pause does
 }
 
 // A Step is a scenario.Step.

@@ -6,7 +6,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A Run is the one in progress, as package workload sees it.
+// A Run is the one in progress, as packages workload and calls see it.
 type Run interface {
 	// Majority returns those of some servers that are up and connected, if they are more than half,
 	// and since when nothing has changed.
@@ -21,7 +21,22 @@ type Run interface {
 	Succeeded(at time.Duration)
 	// CannotDecide reports that a check is not decided.
 	CannotDecide(why string)
+	// Note reports something that does not fail the run. Notes with one key are counted together.
+	Note(key, text string)
+	// CheckLocks is DeadlockCheck. It waits until it knows whether a goroutine of a server is stuck at a lock.
+	CheckLocks()
+	// Calm returns the longest time without a fault since some instant.
+	Calm(since time.Duration) time.Duration
 }
+
+// DeadlockCheck fails if goroutines of a server wait for locks in a cycle, or for long.
+const DeadlockCheck = "no server is deadlocked"
+
+// AnswersCheck fails if a server does not answer the probe of package calls.
+const AnswersCheck = "every server answers"
+
+// Patience is the least time without a fault after which a goroutine that still waits counts as stuck.
+const Patience = 10 * time.Second
 
 // ProgressCheck is the check of a workload that demands progress. No outage excuses its failure.
 const ProgressCheck = "a majority makes progress"

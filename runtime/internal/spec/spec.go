@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -42,6 +43,7 @@ type Spec struct {
 	Paced                       []int // the indexes of the clients that a scenario may keep near its steps; the others may send heartbeats
 	Always, WithoutOne, Finally []Check
 	Setup                       []func() error
+	AtEnd                       []func() // are called when all checks have passed
 	Operations                  []Operation
 	Files                       []File
 	Patterns                    []Pattern
@@ -49,6 +51,12 @@ type Spec struct {
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 	TurnedOff                   []string       // the checks that are left out because Known matches their names
+
+	Views          []view.Client
+	Viewed         Set  // the machines through which they make views
+	ViewsByDefault bool // also if a scenario does not ask for them
+
+	Reshaped string // a call that may have changed the members of the cluster, after which a correct server may be silent
 
 	ValueMakers int // workloads that have made values, each from v1 on
 	Sessions    int // that the clients of workloads have begun
@@ -155,6 +163,21 @@ func (s *Spec) Declares(check string) bool {
 	return false
 }
 
+// hasOwnChecks reports whether there are other checks than those of package calls.
+func (s *Spec) hasOwnChecks() bool {
+	for _, c := range s.Finally {
+		if c.Name != DeadlockCheck && c.Name != AnswersCheck {
+			return true
+		}
+	}
+	return len(s.Always)+len(s.WithoutOne) > 0
+}
+
+// AddViews adds a client that makes views through the machines so far.
+func (s *Spec) AddViews(client view.Client, byDefault bool) {
+	s.Views, s.Viewed, s.ViewsByDefault = append(s.Views, client), s.Viewed|s.Roster().Servers(), s.ViewsByDefault || byDefault
+}
+
 // ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
 const ReadyCheck = "every machine gets ready"
 
@@ -181,6 +204,10 @@ func (c *Spec) Schedules() *schedule.Spec {
 	s := &schedule.Spec{
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
+	}
+	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.hasOwnChecks()
+	for _, client := range c.Views {
+		s.MovesLeader = s.MovesLeader || client.MovesLeader()
 	}
 	for i := range c.Machines {
 		s.Versions[i] = c.Machines[i].VersionNames()

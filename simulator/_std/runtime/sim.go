@@ -75,6 +75,7 @@ func simJoin(newg, parent *g) {
 	if isSystemGoroutine(newg, true) {
 		return
 	}
+	simHandsWork(parent)
 	sim.members++
 	newg.sim, newg.simGroup = sim.members, parent.simGroup
 	newg.simStep = parent.simStep.start()

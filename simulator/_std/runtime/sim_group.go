@@ -125,6 +125,7 @@ func simEndGroup(p unsafe.Pointer) {
 	simSetStill(group, simAllRun)
 	group.ended = true
 	simUnlistTimersOf(int32(group.number))
+	simLocksCrash(group)
 	systemstack(func() {
 		simGather(getg().m.p.ptr())
 		simBuryAll(&simTurn.ready, group)
@@ -269,6 +270,7 @@ func simBeginRun(seed uint64) {
 	getg().simStep = simStep{name: 1}
 	sim.members, sim.hash = 1<<16, 0 // those outside of runs have smaller numbers
 	simSeedRun(seed)
+	simForgetLocks()
 	shared.Summary.Hash, shared.Summary.Turns = 0, -simTurn.n
 	debug.adaptivestackstart, startingStackSize = 0, simStack // few goroutines are left to learn from
 	if f := &simReport; f.open {

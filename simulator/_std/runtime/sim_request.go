@@ -66,6 +66,7 @@ func simGiveWork(gp *g, request uint16) {
 // simPassRequest is called when one goroutine hands work to another one. A timer runs on the
 // system stack, whose g has no request.
 func simPassRequest(from, to *g) {
+	simHandsWork(from)
 	if simFollowed(to) {
 		simGiveWork(to, from.simWorker.request)
 	}
@@ -91,6 +92,7 @@ func simBufferEntry(c *hchan, index uint) (e *simBufferedRequest, found bool) {
 
 // simBufferRequest is called before the value of a sender is put into the buffer of c.
 func simBufferRequest(c *hchan, sender *g) {
+	simHandsWork(sender)
 	if simCredit == nil {
 		return
 	}
@@ -129,6 +131,9 @@ func simReceiveFrom(c *hchan, sender *g) {
 func simListTimer(t *timer, when, period int64) {
 	simUnlistTimer(t)
 	gp := getg()
+	if !t.isChan {
+		simHandsWork(gp)
+	}
 	if !simFollowed(gp) || gp.simWorker.request == 0 || gp.simMachineNumber() == 0 || period != 0 || t.isFake {
 		return
 	}

@@ -18,3 +18,15 @@ func simLocks(lock any, shared bool)
 //go:linkname simUnlocks runtime.simUnlocks
 //go:noescape
 func simUnlocks(lock any)
+
+// simHolds notes that the goroutine has taken a lock.
+//
+//go:linkname simHolds runtime.simHolds
+//go:noescape
+func simHolds(lock any, shared bool)
+
+// simReleases notes that a lock is no longer held.
+//
+//go:linkname simReleases runtime.simReleases
+//go:noescape
+func simReleases(lock any, shared bool)

@@ -73,6 +73,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
 		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
 	}
+	simWatchLocks(noteCycle)
 	simGoKeeper(m.takeMail)
 }
 
@@ -199,6 +200,9 @@ func (m *member) call(a Args) (int, error) {
 		return int(simRequest()), nil
 	case abi.OpWorkFor:
 		return 0, assignRequest(a.B, a.C == 1)
+	case abi.OpExamine:
+		m.post(int(a.B), time.Duration(simNow())+least, abi.MailExamine, nil)
+		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil
 	case abi.OpOrders:

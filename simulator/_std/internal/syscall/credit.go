@@ -21,7 +21,13 @@ func simWorkFor(request uint16)
 //go:linkname simWorkOnlyFor runtime.simWorkOnlyFor
 func simWorkOnlyFor(request uint16)
 
-func init() { callerRequest, workFor = simRequest, simWorkFor }
+func init() { callerRequest, workFor = senderRequest, simWorkFor }
+
+// senderRequest is called for the data that a goroutine writes to a socket.
+func senderRequest() uint16 {
+	simSendsData()
+	return simRequest()
+}
 
 // assignRequest is abi.OpWorkFor.
 func assignRequest(request uintptr, forGood bool) error {

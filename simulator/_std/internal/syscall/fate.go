@@ -13,6 +13,8 @@ type suffering struct {
 	fired    [abi.MaxFaults]bool // of those with a window
 	born     time.Duration       // earlier faults were those of the process before
 	deadline time.Duration       // after a SIGTERM, or 0
+	grace    time.Duration       // from that signal to the deadline
+	cycled   bool                // a cycle of waits for locks has formed
 	stops    []*stop             // visits at which it waits for the harness
 	standing bool
 	skew     uint64
@@ -28,6 +30,10 @@ func (m *member) suffer() {
 	m.born = time.Duration(simNow())
 	rouse := m.rouse
 	for {
+		if m.cycled {
+			m.cycled = false
+			m.examine(abi.ExaminedAtCycle)
+		}
 		now := time.Duration(simNow())
 		next := m.begin(now) // first: a machine that is to crash at a trigger does not resume
 		next = min(next, m.resume(now), m.endure(now))
@@ -58,6 +64,7 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 		return next
 	}
 	if m.deadline <= now {
+		m.examineOverdue()
 		m.crash(Fault{Kind: Kill})
 	}
 	return min(next, m.deadline)
@@ -68,10 +75,11 @@ func (m *member) inject(f Fault) {
 	case Kill, PowerCut:
 		m.crash(f)
 	case FaultKind(abi.Terminate):
+		m.examineAtFault()
 		if m.k.Signal == nil || !m.k.Signal(syscall.SIGTERM) {
-			m.crash(Fault{Kind: Kill}) // the default action
+			m.die("kill", m.leave) // the default action
 		} else if m.deadline == 0 {
-			m.deadline = f.At + time.Duration(f.Arg)
+			m.deadline, m.grace = f.At+time.Duration(f.Arg), time.Duration(f.Arg)
 		}
 	case Disconnect:
 		m.k.net.Disconnect(f.To)
@@ -141,6 +149,7 @@ func (m *member) rouse() {
 }
 
 func (m *member) crash(f Fault) {
+	m.examineAtFault()
 	if f.Kind == Kill || f.Kind == RareKill {
 		m.die("kill", m.leave)
 	}

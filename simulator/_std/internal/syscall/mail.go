@@ -57,8 +57,10 @@ func (m *member) takeMail() {
 			m.refresh()
 		case abi.MailResume:
 			m.answer(message)
-		case abi.MailTell, abi.MailGone, abi.MailVisit, abi.MailLine:
+		case abi.MailTell, abi.MailGone, abi.MailVisit, abi.MailLine, abi.MailExamined:
 			m.keep(noticeOf(kind, from, at, message))
+		case abi.MailExamine:
+			m.examine(abi.ExaminedAsAsked)
 		case abi.MailEnd:
 			m.die("end", nil)
 		}

@@ -1,0 +1,91 @@
+package calls
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"runtime/debug"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/locks"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// The client is not under test, and the search calls it in ways that its authors may have ruled out.
+// So a call that panics or never returns does not fail the run. It is reported in a note.
+
+var (
+	errPanic  = errors.New("the client panics")
+	errSilent = errors.New("the call does not return")
+)
+
+// An attempt is a call that runs in a goroutine of its own.
+type attempt struct {
+	name        string
+	hasDeadline bool // a method without one may wait for ever on purpose, as one that takes the next message does
+	goroutine   int
+	abandoned   time.Duration // when
+	done        chan error
+}
+
+// protect returns a panic of f as an error.
+func (s *session) protect(f func() error) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("%w: %v", errPanic, r)
+			stack := string(debug.Stack())
+			frame, _ := locks.Innermost(stack)
+			s.note("panic "+frame.Func, fmt.Sprintf("the client's library panics %s: %v", locks.Where(stack), r))
+		}
+	}()
+	return f()
+}
+
+func (s *session) note(key, text string) {
+	if run := s.cluster.Run; run != nil {
+		run.Note(key, text)
+	}
+}
+
+// within calls f, and abandons it after some time.
+func (s *session) within(name string, hasDeadline bool, d time.Duration, f func() error) error {
+	a, timer := &attempt{name: name, hasDeadline: hasDeadline, done: make(chan error, 1)}, time.NewTimer(d)
+	defer timer.Stop()
+	go func() {
+		a.goroutine = ownGoroutine()
+		a.done <- s.protect(f)
+	}()
+	select {
+	case err := <-a.done:
+		return err
+	case <-timer.C:
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		a.abandoned, s.abandoned = harness.Now(), append(s.abandoned, a)
+		return errSilent
+	}
+}
+
+func ownGoroutine() int {
+	var head [32]byte
+	return locks.GoroutineOf(string(head[:runtime.Stack(head[:], false)]))
+}
+
+// noteUnreturned reports the calls that have been abandoned long ago, and still run.
+func (s *session) noteUnreturned() {
+	var stacks []string
+	for _, a := range s.abandoned {
+		if len(a.done) > 0 || s.cluster.Run.Calm(a.abandoned) < spec.Patience {
+			continue
+		}
+		if stacks == nil {
+			stacks = locks.Stacks()
+		}
+		for _, stack := range stacks {
+			if locks.GoroutineOf(stack) == a.goroutine && (a.hasDeadline || len(locks.Parse(stack)) > 0) {
+				s.note("unreturned "+a.name, fmt.Sprintf("a call of %s never returns: it waits %s", a.name, locks.Where(stack)))
+			}
+		}
+	}
+}

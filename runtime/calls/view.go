@@ -1,0 +1,203 @@
+package calls
+
+import (
+	"context"
+	"errors"
+	"reflect"
+	"sort"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+)
+
+// A crawl makes one view: it calls the methods that read, of the client and of the handles that those return.
+type crawl struct {
+	*session
+	machine        string
+	masked, learnt view.Set // the fields, and the further methods that read
+	patient        bool     // after a call without an answer it goes on with the other methods
+	silent         bool     // there has been one
+	moving         bool     // it also calls the methods that move the leader
+	moved          []string // those calls that have succeeded
+}
+
+// Bounds of a crawl.
+const (
+	maxNesting      = 3  // of handles
+	maxNames        = 12 // for one argument
+	maxNumbers      = 16 // of a longer range it reads both ends
+	maxCombinations = 32 // of the arguments of one method
+)
+
+func (s *session) newCrawl(machine string, o *view.Order) *crawl {
+	return &crawl{session: s, machine: machine, masked: view.SetOf(o.Fields), learnt: view.SetOf(o.Reads), patient: o.Learn}
+}
+
+// Read is part of [view.Client].
+func (s *session) Read(into *view.Node, machine string, o *view.Order) {
+	s.newCrawl(machine, o).client(into)
+}
+
+// MoveLeader is part of [view.Client]. The arguments come from answers, so it reads too.
+func (s *session) MoveLeader(machine string, o *view.Order) []string {
+	w := s.newCrawl(machine, o)
+	if w.moving = s.MovesLeader(); w.moving {
+		w.client(new(view.Node))
+	}
+	return w.moved
+}
+
+func (w *crawl) client(into *view.Node) {
+	if spec.Index(w.machines, w.machine) < 0 { // it is one of another Client
+		return
+	}
+	conn, err := w.connectionTo(w.machine)
+	if err != nil {
+		n := into.Add(".Connect()", "Connect()")
+		n.Traits, n.Text = view.Call|view.Silent, "no answer: "+err.Error()
+		return
+	}
+	if w.receiver(into, &handle{value: conn.client, connection: conn}, nil, 0); w.silent {
+		w.HangUp(w.machine)
+	}
+}
+
+// receiver calls the methods of the client, or of a handle of some kind. Those with arguments come later,
+// and get the names and numbers that the earlier ones have returned.
+func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
+	methods := w.readsOf(k)
+	sort.SliceStable(methods, func(i, j int) bool { return w.lastSort(methods[i]) < w.lastSort(methods[j]) })
+	found, foundFor := new(findings), fixed
+	for _, m := range methods {
+		if sort := w.lastSort(m); sort != foundFor {
+			found, foundFor = w.findingsIn(n), sort
+		}
+		for _, args := range w.combinations(m, found) {
+			if !w.silent || w.patient && !w.masked[m.name+"()"] {
+				w.read(n, m, h, args, depth)
+			}
+		}
+	}
+	for _, m := range w.moves {
+		if w.moving && m.kind == k && m.role == movesLeader {
+			w.moveLeader(m, h, w.findingsIn(n))
+		}
+	}
+}
+
+// readsOf returns the methods of a kind of handle that a view calls. Nil is the client.
+func (w *crawl) readsOf(k *kind) (methods []*move) {
+	for _, m := range w.moves {
+		if m.kind == k && (m.role == reads || w.learnt[m.name] && m.returnsData()) && !w.masked[m.name+"()"] {
+			methods = append(methods, m)
+		}
+	}
+	return methods
+}
+
+func (w *crawl) moveLeader(m *move, h *handle, found *findings) {
+	for _, args := range w.combinations(m, found) {
+		if w.call(m, h, args, func(*call, []reflect.Value) error { return nil }) == nil {
+			w.moved = append(w.moved, args.describe(m))
+		}
+	}
+}
+
+// call calls a method with a deadline, and passes on its results if it succeeds.
+func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []reflect.Value) error) error {
+	c := &call{session: w.session, arguments: argumentsOf(m.args, args.lookup), machine: w.machine, connection: h.connection}
+	c.ctx, c.cancel = context.WithTimeout(context.Background(), readTimeouts*w.timeout)
+	defer c.cancel()
+	return w.within(m.name, false, (readTimeouts+1)*w.timeout, func() error {
+		results, err := c.results(m, h.value)
+		if err != nil {
+			return err
+		}
+		return take(c, results)
+	})
+}
+
+// readTimeouts is how many timeouts a read of a view may take, with all that it streams.
+const readTimeouts = 2
+
+// read adds the answer to one call.
+func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, depth int) {
+	n, result, err := w.answer(m, h, args)
+	for i := 0; m.kind == nil && isRedirect(err) && i < len(w.machines); i++ { // only the leader may answer
+		if conn, failed := w.connectionTo(w.machines[i]); failed == nil && w.machines[i] != w.machine {
+			h = &handle{value: conn.client, connection: conn}
+			n, result, err = w.answer(m, h, args)
+		}
+	}
+	if errors.As(err, new(spec.NotCalled)) {
+		return
+	}
+	switch k := w.kindOf(m.last().out[0]); {
+	case err != nil && (isSilence(err) || isRedirect(err) || mentions(err, unavailableWords)):
+		n, w.silent = &view.Node{Text: "no answer: " + err.Error(), Traits: view.Silent}, true
+		w.masked[m.name+"()"] = true
+	case err != nil:
+		n = &view.Node{Text: "an error", Traits: view.Failed}
+		n.Add(".error", m.name+"().error").Text = w.impersonal(err.Error())
+	case k != nil && depth < maxNesting && !isNil(result):
+		w.receiver(n, &handle{value: result, connection: h.connection}, k, depth+1)
+	}
+	n.Key, n.Field = "."+args.describe(m), m.name+"()"
+	if n.Traits |= view.Call; args.namesObject() {
+		n.Traits |= view.About
+	}
+	into.Parts = append(into.Parts, n)
+}
+
+// answer makes a call, and returns the node for its results, and the first of them.
+func (w *crawl) answer(m *move, h *handle, args combination) (*view.Node, reflect.Value, error) {
+	n, first := &view.Node{Field: m.name + "()"}, make(chan reflect.Value, 1)
+	err := w.call(m, h, args, func(c *call, results []reflect.Value) error {
+		if first <- results[0]; m.last().mayFail() {
+			results = results[:len(results)-1]
+		}
+		if k := w.kindOf(results[0].Type()); k != nil && len(w.readsOf(k)) > 0 {
+			return nil // what its getters say is older than what its methods do
+		}
+		return reader{c}.tuple(n, results, 0)
+	})
+	if err != nil {
+		return nil, reflect.Value{}, err
+	}
+	return n, <-first, nil
+}
+
+// These errors say that a server cannot answer, or not now.
+var (
+	redirectWords    = []string{"not leader", "not the leader", "not a leader", "notleader", "not primary", "not the primary", "redirect"}
+	unavailableWords = []string{"unavailable", "no leader", "offline"}
+)
+
+func isRedirect(err error) bool { return mentions(err, redirectWords) }
+
+// impersonal returns the text of an error without the names and addresses of machines, and without long
+// numbers, which are mostly ports and the IDs of requests.
+func (w *crawl) impersonal(text string) string {
+	const longNumber = 4
+	isSeparator := func(r rune) bool {
+		return !(r == '-' || r == '.' || r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' || r >= 'a' && r <= 'z')
+	}
+	var b strings.Builder
+	for text != "" {
+		end := strings.IndexFunc(text, isSeparator)
+		if end < 0 {
+			end = len(text)
+		} else if end == 0 {
+			end = 1
+		}
+		word := text[:end]
+		if contains(w.machines, word) || len(word) >= longNumber && strings.ContainsAny(word, "0123456789") {
+			word = "_"
+		}
+		b.WriteString(word)
+		text = text[end:]
+	}
+	return strconv.Quote(b.String())
+}

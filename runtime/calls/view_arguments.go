@@ -1,0 +1,167 @@
+package calls
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+)
+
+// This file has the arguments of the calls in a view.
+
+// An argSort says where the values of a required argument come from in a view. Later sorts need more answers.
+type argSort int
+
+const (
+	fixed      argSort = iota // the first value
+	byName                    // the names that the run has used, and those in the answers
+	byID                      // likewise
+	byPosition                // the range of the counters in the answers
+)
+
+func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
+	r, _ := w.referenceIn(a.Values[0]) // a text that is no reference has no pool
+	switch _, err := strconv.Atoi(a.Values[0]); {
+	case a.Optional:
+		return fixed
+	case r.pool != nil && !r.pool.counter:
+		return byID
+	case r.pool != nil, err == nil && counting.in(w.wordsOf(a.Name)):
+		return byPosition
+	case contains(a.Values, names[0]), err != nil && contains(m.given, a.Name):
+		return byName
+	}
+	return fixed
+}
+
+func (w *crawl) lastSort(m *move) (last argSort) {
+	for _, a := range m.args {
+		if sort := w.sortOf(m, a); sort > last {
+			last = sort
+		}
+	}
+	return last
+}
+
+// findings are what answers offer as arguments.
+type findings struct {
+	names, ids  []string
+	least, most int // of the counters, or 0
+}
+
+func (w *crawl) findingsIn(n *view.Node) *findings {
+	f, names, ids := new(findings), view.Set{}, view.Set{}
+	n.Walk(func(part *view.Node) {
+		if part.Text == "" || part.Has(view.Zero|view.Failed|view.Silent) || w.masked[part.Field] {
+			return
+		}
+		last := lastOf(w.wordsOf(plainName(part.Field)))
+		text, err := strconv.Unquote(part.Text)
+		number, notNumber := strconv.Atoi(part.Text)
+		switch {
+		case opaque.has(last):
+			ids[strings.Trim(part.Text, `"`)] = true
+		case err == nil && (naming.has(last) || strings.HasSuffix(part.Field, "()[]")) && !contains(w.machines, text) && !strings.ContainsAny(text, "*>@"):
+			names[text] = true
+		case notNumber == nil && number > 0 && counting.has(last):
+			if f.least == 0 || number < f.least {
+				f.least = number
+			}
+			if number > f.most {
+				f.most = number
+			}
+		}
+	})
+	f.names, f.ids = names.Sorted(), ids.Sorted()
+	return f
+}
+
+// numbers returns the range of the counters, or both ends of a long one.
+func (f *findings) numbers() (all []string) {
+	if f.least == 0 {
+		return []string{"1"}
+	}
+	for n := f.least; len(all) < maxNumbers && n <= f.most && n > 0; n++ {
+		if all = append(all, strconv.Itoa(n)); len(all) == maxNumbers/2 && n < f.most-maxNumbers/2 {
+			n = f.most - maxNumbers/2
+		}
+	}
+	return all
+}
+
+// valuesOf returns those that a view gives an argument of some sort.
+func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) (values []string) {
+	switch {
+	case sort == byPosition:
+		return found.numbers()
+	case sort == byID:
+		r, _ := w.referenceIn(a.Values[0]) // sortOf has found its pool
+		values = union(w.identifiers[r.pool], found.ids...)
+	case contains(m.given, a.Name): // those may be all that the harness allows
+		values = a.Values
+	default:
+		values = union(union(names, found.names...), w.usedNames...)
+	}
+	var accepted []string
+	for _, value := range values {
+		if len(accepted) < maxNames && a.Check(value) == nil {
+			accepted = append(accepted, value)
+		}
+	}
+	return accepted
+}
+
+// A combination is the arguments of a call in a view, but for those that have their first value.
+type combination []struct {
+	name, value string
+	sort        argSort
+}
+
+// combinations returns those with which a method is called. If there are too many, the last names are left out.
+func (w *crawl) combinations(m *move, found *findings) []combination {
+	all := []combination{nil}
+	for _, a := range m.args {
+		sort := w.sortOf(m, a)
+		if sort == fixed {
+			continue
+		}
+		values := w.valuesOf(m, a, sort, found)
+		if sort == byName && len(all) > 1 { // a pair of names is mostly reached through a handle too
+			values = w.valuesOf(m, a, sort, new(findings))
+		}
+		var longer []combination
+		for _, c := range all {
+			for i := 0; i < len(values) && len(longer) < maxCombinations; i++ {
+				longer = append(longer, append(c[:len(c):len(c)], combination{{a.Name, values[i], sort}}...))
+			}
+		}
+		all = longer
+	}
+	return all
+}
+
+func (c combination) lookup(name string) (string, bool) {
+	for _, a := range c {
+		if a.name == name {
+			return a.value, true
+		}
+	}
+	return "", false
+}
+
+func (c combination) namesObject() bool { return len(c) > 0 }
+
+// describe returns a call as "Get(key=n0)". The kind of a handle is left out, as the call before names it.
+func (c combination) describe(m *move) string {
+	name, args := m.name, make([]string, len(c))
+	if m.kind != nil {
+		name = strings.TrimPrefix(name, m.kind.name+".")
+	}
+	for i, a := range c {
+		if args[i] = nameAfterDot(a.name) + "=" + a.value; strconv.Quote(a.value) != `"`+a.value+`"` {
+			args[i] = nameAfterDot(a.name) + "=" + strconv.Quote(a.value)
+		}
+	}
+	return name + "(" + strings.Join(args, ", ") + ")"
+}

@@ -1,0 +1,275 @@
+package executor
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file keeps noise out of the comparisons of views; package view says how.
+
+// viewing is what an executor knows about views.
+type viewing struct {
+	order    view.Order   // of the next run
+	hasMasks bool         // they have been read or learnt
+	unsaved  error        // why learnt masks are not in their file
+	viewed   *view.Report // of the latest run, or nil
+}
+
+// The simple runs from which masks are learnt. The first ones make no views: they find out how calls succeed,
+// and which methods only read. All have fixed seeds, so every process learns the same.
+const (
+	leastCallRuns = 4
+	mostCallRuns  = 24
+	viewRuns      = 12
+	leastViewRuns = 4 // that have to make views, or the masks are not saved
+)
+
+// readMasks reads the file of the fuzz test, if it has one.
+func (e *Executor) readMasks() error {
+	e.order.File = filepath.Join("testdata", "masks", e.test+".txt")
+	text, err := os.ReadFile(e.order.File)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if e.order.Masks, err = view.Parse(text); err != nil {
+		return fmt.Errorf("%s:%v", e.order.File, err)
+	}
+	e.hasMasks = true
+	return nil
+}
+
+// masksNote returns a line for the beginning of a search, or "".
+func (e *Executor) masksNote() string {
+	if !e.ViewsByDefault {
+		return ""
+	}
+	if !e.hasMasks {
+		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (read and commit it)"
+	}
+	var unknown []string
+	for _, method := range e.order.Reads {
+		if e.OperationIndex(method) < 0 {
+			unknown = append(unknown, method)
+		}
+	}
+	if unknown == nil || len(e.Settings) > 0 { // other settings may have them
+		return ""
+	}
+	return fmt.Sprintf("\n%s has the client read by %s, which it lacks (delete those lines)", e.order.File, strings.Join(unknown, ", "))
+}
+
+// needsMasks reports whether a request makes views, and the masks are not known yet.
+func (e *Executor) needsMasks(r *run.Request) bool {
+	if e.hasMasks || len(e.Views) == 0 {
+		return false
+	}
+	if r.Drawn {
+		return e.ViewsByDefault
+	}
+	j, refused := script.Prepare(e.Variants, r.Input)
+	return refused == nil && (j.Views != 0 || viewStep(j, j.Length) >= 0)
+}
+
+// viewStep returns the index of the last step "view" among the first ones of a job, or -1.
+func viewStep(j *script.Job, among int) int {
+	for among--; among >= 0 && j.Steps[among].Verb != scenario.View; {
+		among--
+	}
+	return among
+}
+
+// learnMasks makes the simple runs, and saves what they show.
+func (e *Executor) learnMasks(alive func([]byte)) error {
+	cluster := e.Spec
+	defer func() { e.Spec, e.order.Learn = cluster, false }()
+	e.request = &run.Request{Alive: func([]byte) { alive(nil) }, Drawn: true}
+	e.order.Learn = true
+	table := feature.New(feature.Config{Sites: ijon.Sites()})
+	g := generate.New(generate.Config{
+		Cluster: &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), learning: true},
+		Table:   table, RNG: mutate.NewRNG(1, 0, 0), OneProcess: e.OneProcess,
+	})
+	var l view.Learner
+	play := func(views generate.Viewing) error {
+		table.Begin(nil)
+		o, err := g.Play(generate.SimplePlan(views))
+		if err == nil {
+			table.End(o.Ending)
+			e.teach(&l, views)
+		}
+		return err
+	}
+	for i := 0; i < leastCallRuns || i < mostCallRuns && g.Learning(); i++ {
+		if err := play(generate.NoViews); err != nil {
+			return err
+		}
+	}
+	e.order.Reads = l.Reads()
+	for i := 0; i < viewRuns; i++ {
+		if err := play(generate.AllViews); err != nil {
+			return err
+		}
+	}
+	if err := e.adoptMasks(&l); err != nil {
+		return err
+	}
+	return e.clear()
+}
+
+// teach gives a learner what the latest simple run has shown.
+func (e *Executor) teach(l *view.Learner, views generate.Viewing) {
+	if e.viewed != nil {
+		l.NoteViews(e.viewed)
+	}
+	b := control.BlockOf(e.head)
+	for i := 0; i < b.Script.Length && views == generate.NoViews; i++ {
+		if b.Status.Results[i].Status == operation.Succeeded {
+			name, effects := e.Operations[b.Script.Steps[i].Amount].Name, b.Effects(i)
+			l.NoteCall(name, e.mayRead(name), effects.Wrote || effects.Sent)
+		}
+	}
+}
+
+func (e *Executor) mayRead(method string) bool {
+	for _, client := range e.Views {
+		if client.MayRead(method) {
+			return true
+		}
+	}
+	return false
+}
+
+// adoptMasks takes those of a learner, and writes their file. A search goes on without the file, and says why.
+func (e *Executor) adoptMasks(l *view.Learner) (err error) {
+	text := l.Format()
+	if e.order.Masks, err = view.Parse(text); err != nil {
+		return fmt.Errorf("the masks that were learnt: %w", err)
+	}
+	e.hasMasks = true
+	if l.Runs < leastViewRuns {
+		e.unsaved = fmt.Errorf("only %d of %d runs without faults have made views", l.Runs, viewRuns)
+	} else {
+		e.unsaved = replaceFile(e.order.File, text)
+	}
+	return nil
+}
+
+// replaceFile writes a file so that no other worker reads a part of it.
+func replaceFile(name string, text []byte) error {
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return err
+	}
+	temporary := fmt.Sprintf("%s.%d", name, os.Getpid())
+	err := os.WriteFile(temporary, text, 0o666)
+	if err == nil {
+		err = os.Rename(temporary, name)
+	}
+	if err != nil {
+		os.Remove(temporary) // it may not be there
+	}
+	return err
+}
+
+// giveOrder tells a run how to make its views.
+func (e *Executor) giveOrder(b *control.Block) error {
+	if len(e.Views) == 0 {
+		return nil
+	}
+	return b.Views.Set(&e.order)
+}
+
+// takeViews adds the report of the run that has just ended to its counts.
+func (e *Executor) takeViews() (err error) {
+	if e.viewed = nil; len(e.Views) == 0 {
+		return nil
+	}
+	if e.viewed, err = e.dir.Views(); e.viewed == nil || e.viewed.Made == 0 {
+		return err
+	}
+	v := &wire.Views{Runs: 1, Methods: e.viewed.Methods, Fields: e.viewed.Fields, Masks: e.order.Fields, File: e.order.File}
+	for _, word := range e.viewed.Made.Names() {
+		v.Changes = append(v.Changes, wire.Change{Name: word, Runs: 1})
+	}
+	if e.unsaved != nil {
+		v.Unsaved = e.unsaved.Error()
+	}
+	e.workloads = e.workloads.Plus(&wire.Workloads{Views: v})
+	return nil
+}
+
+// mostTwins bounds how often one run is repeated for what time changes in it.
+const mostTwins = 3
+
+// discountTime repeats a run whose views differ, if a twin that only waits has differences too. The
+// repetition does not compare those places.
+func (e *Executor) discountTime(o run.Outcome) (_ run.Outcome, err error) {
+	defer func() { e.order.Expired = nil }()
+	input := e.request.Input
+	if e.request.Drawn {
+		input = o.Input
+	}
+	for i := 0; i < mostTwins && err == nil && o.Failure != nil && e.viewed != nil && e.viewed.Failed != nil; i++ {
+		known := len(e.order.Expired)
+		if err = e.playTwin(input, *e.viewed.Failed); err != nil || len(e.order.Expired) == known {
+			break
+		}
+		if e.request.Drawn {
+			o.Failure, err = e.repeat(input)
+		} else {
+			o, err = e.play()
+		}
+	}
+	return o, err
+}
+
+// repeat makes the run of a scenario that the search has drawn, and returns its failure.
+func (e *Executor) repeat(input []byte) (*run.Failure, error) {
+	j, mistake := script.Prepare(e.Variants, input)
+	if mistake != nil {
+		return nil, mistake
+	}
+	f, _, err := e.onceBy(new(wire.Shortcut), j, new(wire.Played))
+	return f, err
+}
+
+// playTwin adds the places that time alone changes by some moment of a run. It goes on from the latest
+// snapshot of that run, if there is one.
+func (e *Executor) playTwin(input []byte, failed view.Moment) error {
+	j, mistake := script.Prepare(e.Variants, input)
+	if mistake != nil {
+		return mistake
+	}
+	if failed.AfterStep {
+		j.Length = 1 + viewStep(j, j.Length)
+		j.Scenario.Steps = j.Scenario.Steps[:j.Length]
+	}
+	request, workloads, passed := e.request, e.workloads, e.passed
+	defer func() { e.request, e.workloads, e.passed, e.order.Twin = request, workloads, passed, nil }()
+	e.request, e.order.Twin = &run.Request{Alive: request.Alive}, &failed
+	if _, _, err := e.onceBy(new(wire.Shortcut), j, new(wire.Played)); err != nil || e.viewed == nil {
+		return err
+	}
+	for _, n := range e.viewed.Noise {
+		e.order.Expired = append(e.order.Expired, n.Place)
+	}
+	return nil
+}

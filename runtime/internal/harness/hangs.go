@@ -1,0 +1,249 @@
+package harness
+
+import (
+	"fmt"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/locks"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// This file judges what hangs: goroutines at locks, shutdowns, and clients. The machines say who waits
+// for whom, and only the harness knows whether a fault explains that.
+
+// shutdownCheck fails if a process has not exited within the cluster's Grace.
+const shutdownCheck = "every shutdown ends within its grace"
+
+const (
+	// remarkableTime is the least wait for a lock that a crash reports. It is also the least deadline
+	// of a shutdown that is reported without a Grace.
+	remarkableTime = 5 * time.Second
+
+	// answerTime is how long a machine that is up takes to answer, with room to spare.
+	answerTime = 4 * abi.MinLatency * time.Nanosecond
+
+	shutdownStacks = 3 // of a failure
+)
+
+// hangs has what machines have said about their goroutines.
+type hangs struct {
+	parts   [1 + spec.MaxMachines]string             // of an examination that has not wholly come
+	answers [1 + spec.MaxMachines]*locks.Examination // to the latest question, or nil
+}
+
+// examines returns when machines are to report without being asked.
+func (h *Harness) examines() abi.Examines {
+	if !defaults.Hangs.On() {
+		return abi.Examines{}
+	}
+	e := abi.Examines{Cycles: true, LeastWait: int64(remarkableTime), LeastGrace: int64(h.Grace)}
+	if h.Grace == 0 {
+		e.LeastGrace = int64(remarkableTime)
+	}
+	return e
+}
+
+// examined takes an abi.MailExamined that a machine has sent at some time.
+func (h *Harness) examined(m int, at time.Duration, message string) {
+	occasion, text := message[0], h.parts[m]+message[1:]
+	if h.parts[m] = ""; occasion == abi.ExaminedPart {
+		h.parts[m] = text
+		return
+	}
+	switch e := locks.Read(text); {
+	case occasion == abi.ExaminedAsAsked:
+		h.answers[m] = e
+	case occasion == abi.ExaminedOverdue:
+		h.judgeShutdown(m, at, e)
+	case !h.judgeLocks(m, at, e):
+		record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(m)}, "", e.Waiters().String())
+	}
+}
+
+// lockPatience returns for how long a goroutine may wait for a lock without a fault.
+func (h *Harness) lockPatience() time.Duration {
+	if !defaults.Hangs.On() {
+		return later(*h.Recovery, spec.Patience)
+	}
+	return later(h.recovery()/2, spec.Patience)
+}
+
+// judgeLocks reports whether an examination shows a deadlock, which fails the run if it is of a server.
+func (h *Harness) judgeLocks(m int, at time.Duration, e *locks.Examination) bool {
+	what := "goroutines wait for locks in a cycle"
+	if !defaults.Hangs.On() || !e.KeepCycles() {
+		patience := h.lockPatience()
+		if len(e.Waits) == 0 || h.calmBetween(e.Waits[0].Since, at, m) < patience {
+			return false
+		}
+		if why := h.reshaped(); why != "" {
+			lifecycle(fmt.Sprintf("%s: not decided: %s waits for a lock, after %s", spec.DeadlockCheck, h.names[m], why))
+			return true
+		}
+		what = fmt.Sprintf("goroutines have waited for locks for %v without a fault", h.calmBetween(e.Waits[0].Since, at, m).Round(time.Second))
+	}
+	if culprit := e.Waiters().Culprit(); m == 0 {
+		h.block.Status.Tally.Note("deadlock "+culprit, "a client is deadlocked: "+strings.SplitN(e.String(), "\n", 2)[0])
+		record(abi.Record{Kind: control.RecordWaiters}, "", e.Waiters().String())
+	} else {
+		Fail(h.Spec, spec.DeadlockCheck, culprit, fmt.Sprintf("%s: %s\n%v", h.names[m], what, e))
+	}
+	return true
+}
+
+// reshaped says what may have changed the members of the cluster, or returns "". A correct server may
+// then wait for one that does not exist.
+func (h *Harness) reshaped() string {
+	for m := 1; m < len(h.names) && h.Reshaped == ""; m++ {
+		if h.lives[m].leaves {
+			return "a request that lets " + h.names[m] + " leave"
+		}
+	}
+	return h.Reshaped
+}
+
+// judgeShutdown takes the examination of a process that is killed at the deadline of a SIGTERM.
+func (h *Harness) judgeShutdown(m int, at time.Duration, e *locks.Examination) {
+	signalled := at
+	for i := range h.faults {
+		if f := &h.faults[i]; f.From.Has(m) && f.Has(fault.Graceful) && h.lives[m].began <= f.At && f.At < signalled {
+			signalled = f.At
+		}
+	}
+	stacks, function := e.Shutdown(), ""
+	text := fmt.Sprintf("%s has not exited %v after SIGTERM", h.names[m], (at - signalled).Round(time.Millisecond))
+	if len(stacks) > 0 {
+		f, _ := locks.Innermost(stacks[0])
+		function, text = f.Short(), text+": it waits "+locks.Where(stacks[0])
+	}
+	if len(stacks) > shutdownStacks {
+		stacks = stacks[:shutdownStacks]
+	}
+	switch calm := h.calmBetween(signalled, at, m) == at-signalled && h.reshaped() == ""; {
+	case calm && h.Grace > 0:
+		Fail(h.Spec, shutdownCheck, function, strings.Join(append([]string{text}, stacks...), "\n\n"))
+	case calm:
+		h.block.Status.Tally.Note("shutdown "+function, text+" (set Cluster.Grace to make that a failure)")
+		fallthrough
+	default:
+		lifecycle(text)
+	}
+}
+
+// checkHangs is the last check of a run.
+func (h *Harness) checkHangs() {
+	if defaults.Hangs.On() && !h.IsKnown(spec.DeadlockCheck) {
+		h.CheckLocks()
+	}
+	for _, do := range h.AtEnd {
+		do()
+	}
+	h.noteStuckClients()
+}
+
+// CheckLocks fails the run if a goroutine of a server that waits for a lock now goes on doing so for too long.
+func (h *Harness) CheckLocks() {
+	if h.OneProcess && !defaults.Hangs.On() {
+		return
+	}
+	began, suspects := Now(), h.upServers()
+	for pause := answerTime; suspects != 0 && Now() < began+2*h.lockPatience(); pause *= 4 {
+		for _, m := range (suspects & h.upServers()).Numbers() {
+			must(askForExamination(m))
+		}
+		h.answers = [1 + spec.MaxMachines]*locks.Examination{}
+		time.Sleep(answerTime)
+		for _, m := range suspects.Numbers() {
+			e := h.answers[m]
+			if e != nil {
+				e.Keep(func(w locks.Wait) bool { return w.Since <= began+answerTime })
+			}
+			if e == nil || len(e.Waits) == 0 || h.judgeLocks(m, Now(), e) {
+				suspects &^= spec.Only(m)
+			}
+		}
+		if most := h.lockPatience() / 10; pause > most {
+			pause = most
+		}
+		if suspects != 0 {
+			h.watchdog.Reset(later(h.untilStuck(), checkTimeout+pause))
+			h.poll(pause)
+		}
+	}
+}
+
+// noteStuckClients reports the clients that have been in one operation for long. A client may wait for
+// ever on purpose, as a consumer does, so that is no failure.
+func (h *Harness) noteStuckClients() {
+	stuck := false
+	for _, since := range h.operating {
+		stuck = stuck || since != 0 && h.Calm(since) >= spec.Patience
+	}
+	if !stuck {
+		return
+	}
+	for _, stack := range strings.Split(stacksIn((*Harness).work), "\n\n") {
+		if f, ok := locks.Innermost(stack); ok {
+			h.block.Status.Tally.Note("client "+f.Func, "a client has not returned from its operation by the end of the run: it waits "+locks.Where(stack))
+		}
+	}
+}
+
+// Calm returns the longest time without a fault since some instant.
+func (h *Harness) Calm(since time.Duration) time.Duration { return h.calmBetween(since, Now(), 0) }
+
+// An interval is a time in which a fault may explain that something waits.
+type interval struct{ from, until time.Duration }
+
+// calmBetween returns the longest time without a fault between two instants. The crashes of one machine
+// do not count, since the process that is examined has not had them yet.
+func (h *Harness) calmBetween(from, until time.Duration, examined int) (longest time.Duration) {
+	busy := append(h.disturbances(examined), interval{until, until})
+	sort.Slice(busy, func(i, j int) bool { return busy[i].from < busy[j].from })
+	for _, b := range busy {
+		if b.from <= until {
+			longest, from = later(longest, b.from-from), later(from, b.until)
+		}
+	}
+	return longest
+}
+
+// disturbances returns the times of all faults and delays, but for the crashes of one machine.
+func (h *Harness) disturbances(except int) (all []interval) {
+	for i := range h.faults {
+		switch f := &h.faults[i]; {
+		case f.HoldsDown():
+			for _, m := range (f.From &^ spec.Only(except)).Numbers() {
+				all = append(all, interval{f.At, h.lives[m].startAfter(f.At)})
+			}
+		case f.Kind != abi.Reseed:
+			all = append(all, interval{f.At, f.Over()})
+		}
+	}
+	for i, at := range h.block.Status.Acted[:h.script.Length] {
+		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) {
+			all = append(all, interval{at, at + time.Duration(s.Amount)})
+		}
+	}
+	for _, m := range h.names.Servers().Numbers() { // it may have joined late
+		all = append(all, interval{0, h.lives[m].startAfter(0)})
+	}
+	return all
+}
+
+// startAfter returns the first start of a machine from some time on, or script.Forever.
+func (l *life) startAfter(at time.Duration) time.Duration {
+	for _, start := range l.starts {
+		if start >= at {
+			return start
+		}
+	}
+	return script.Forever
+}

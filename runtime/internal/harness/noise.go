@@ -1,0 +1,77 @@
+package harness
+
+import (
+	"os"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+)
+
+// This file has the runs that report what differs between their views, and do not fail: twins, and the simple
+// runs from which masks are learnt.
+
+// playTwin waits until a moment, reports what has changed by then, and ends the run.
+func (h *Harness) playTwin(base *baseline, t *view.Moment) {
+	for base != nil && Now() < t.At {
+		h.block.Status.Progress++
+		time.Sleep(later(0, earlier(t.At-Now(), progressTime)))
+	}
+	if base != nil {
+		for _, d := range h.diff(base.of[t.Machine], h.takeView(t.Machine), view.Time) {
+			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: d, By: view.Time})
+		}
+	}
+	h.saveViews()
+	os.Exit(0)
+}
+
+// learnBaseline is agreeingViews for a run that learns. It returns nil if the cluster is not well.
+func (h *Harness) learnBaseline() *baseline {
+	const mostSilent = 3 // methods that may block by design
+	machines := h.viewers()
+	time.Sleep(spec.Patience) // or slow replication would look like noise
+	first := h.takeView(machines[0])
+	if h.noteNoise(first, first, view.Time); len(h.methods) == 0 || len(h.viewed.Noise) > mostSilent {
+		return nil
+	}
+	time.Sleep(2 * time.Second) // a clock may count whole seconds
+	first = h.noteNoise(first, h.takeView(machines[0]), view.Time)
+	base := &baseline{map[string]*view.Node{machines[0]: first}, Now()}
+	for _, machine := range machines[1:] {
+		base.of[machine] = h.learn(first, view.Machines, machine)
+	}
+	return base
+}
+
+// learn is expect for a run that learns. It returns the new view, or ends the run if that lacks an answer.
+func (h *Harness) learn(before *view.Node, c view.Change, machine string) *view.Node {
+	latest := h.takeView(machine)
+	for until, pause := Now()+spec.Patience, 4*firstPause; Now() < until && len(h.diff(before, latest, c)) > 0; pause *= 4 {
+		time.Sleep(earlier(pause, until-Now()))
+		latest = h.takeView(machine)
+	}
+	if latest.Contains(view.Silent) { // it has not made all changes, so it would count against their noise
+		os.Exit(0)
+	}
+	return h.noteNoise(before, latest, c)
+}
+
+// noteNoise reports the differences between two views, and leaves them out for the rest of the run. It
+// returns the second view.
+func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node {
+	for _, d := range h.diff(before, after, c) {
+		if !h.masked[d.Field()] {
+			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: d, By: c})
+		}
+		if d.Silent {
+			h.order.Fields = append(h.order.Fields, d.Field()) // so that it is not called again
+		}
+		if d.Data && c != view.Time {
+			h.expired[d.Place] = true
+		} else {
+			h.masked[d.Field()] = true
+		}
+	}
+	return after
+}

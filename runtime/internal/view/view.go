@@ -1,0 +1,102 @@
+package view
+
+import "time"
+
+// A Change is what happens between two views.
+type Change uint
+
+// The changes, in the order in which a run makes them.
+const (
+	Machines Change = 1 << iota // nothing: the views are through different machines
+	Leader                      // the methods that move the leadership are called
+	Rolling                     // each machine restarts in turn
+	Stop                        // all machines get SIGTERM, and start again
+	Kill
+	PowerCut
+
+	Steps // those of a scenario, after its step "view"
+	Time  // nothing: the views are through one machine
+
+	Restarts = Rolling | Stop | Kill | PowerCut
+)
+
+// None is the word by which a scenario asks for no views.
+const None = "none"
+
+// Words has the names of the changes, by their bits. A scenario may name those before Steps.
+var Words = []string{"machines", "leader", "rolling", "stop", "kill", "powercut", "steps", "time"}
+
+// Named returns the change that a scenario means by a word, or 0.
+func Named(word string) Change {
+	for c, i := Machines, 0; c < Steps; c, i = c<<1, i+1 {
+		if Words[i] == word {
+			return c
+		}
+	}
+	return 0
+}
+
+// Names returns the words for a set of changes.
+func (c Change) Names() (words []string) {
+	for i, word := range Words {
+		if c>>uint(i)&1 != 0 {
+			words = append(words, word)
+		}
+	}
+	return words
+}
+
+// A Client makes the views of one calls.Client.
+type Client interface {
+	// Quiet ends the calls of the run, and closes their connections. It returns how long the durations
+	// that they have sent, such as TTLs, still last.
+	Quiet() time.Duration
+	// Read adds the answers through a machine to a view. It stops at the first call without an answer,
+	// unless the order is to learn.
+	Read(into *Node, machine string, o *Order)
+	// HangUp closes the connection that views have made to a machine.
+	HangUp(machine string)
+
+	// MovesLeader reports whether the client has methods for that, and MoveLeader calls them through a
+	// machine. It returns the calls that have succeeded.
+	MovesLeader() bool
+	MoveLeader(machine string, o *Order) []string
+
+	// Allows reports whether the harness lets a view differ so from another one, by some change.
+	Allows(c Change, before *Node, d Difference) bool
+	// MayRead reports whether a method looks as if it could only read, although its name does not say so.
+	MayRead(method string) bool
+}
+
+// An Order tells a run how to make its views.
+type Order struct {
+	Masks
+	File    string   // that has the masks, for messages
+	Expired []string `json:",omitempty"` // the places that time alone changes in this run
+	Learn   bool     `json:",omitempty"` // the run reports what differs, and does not fail
+	Twin    *Moment  `json:",omitempty"` // the run makes no change, and only reports what differs by then
+}
+
+// A Moment is when a run has made a view that differs, and through which machine.
+type Moment struct {
+	At        time.Duration
+	Machine   string
+	AfterStep bool // the view is compared with that of a step
+}
+
+// A Report is what the views of a run have shown.
+type Report struct {
+	Made    Change   // the changes across which views were compared
+	Methods []string // that have answered
+	Fields  []string // that were compared
+	Filled  []string // those of them that had another value than zero
+
+	Noise  []Noise `json:",omitempty"` // of a run that learns, or of a twin
+	Failed *Moment `json:",omitempty"` // if the run has failed for what time may have done
+}
+
+// Noise is a difference that has not failed a run.
+type Noise struct {
+	Difference
+	By Change
+}

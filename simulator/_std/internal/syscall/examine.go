@@ -1,0 +1,66 @@
+package kernel
+
+import (
+	abi "internal/runtime"
+	"time"
+	_ "unsafe"
+)
+
+//go:linkname simWatchLocks runtime.simWatchLocks
+func simWatchLocks(onCycle func())
+
+//go:linkname simFindWaiters runtime.simFindWaiters
+func simFindWaiters(least int64) bool
+
+//go:linkname simDescribeWaiters runtime.simDescribeWaiters
+//go:noescape
+func simDescribeWaiters(text []byte, all bool) int
+
+//go:linkname simSendsData runtime.simSendsData
+func simSendsData()
+
+// noteCycle is called by the goroutine that closes a cycle of waits for locks, before it blocks.
+func noteCycle() {
+	if m := current(); m.plan.Examines.Cycles {
+		m.cycled = true
+		m.rouse()
+	}
+}
+
+// examine tells the harness who waits for locks on this machine, if there is something to tell or the
+// harness has asked.
+func (m *member) examine(occasion byte) {
+	if m.ending {
+		return
+	}
+	least, overdue := int64(0), occasion == abi.ExaminedOverdue
+	if occasion == abi.ExaminedAtFault || occasion == abi.ExaminedAtCycle {
+		least = m.plan.Examines.LeastWait
+	}
+	var text []byte
+	if simFindWaiters(least) || overdue {
+		text = make([]byte, abi.MaxExamination)
+		text = text[:simDescribeWaiters(text, overdue)]
+	}
+	at := time.Duration(simNow()) + abi.MinLatency
+	for room := abi.MaxMessage - 1; len(text) > room; text = text[room:] {
+		m.post(0, at, abi.MailExamined, append([]byte{abi.ExaminedPart}, text[:room]...))
+	}
+	if len(text) > 0 || occasion == abi.ExaminedAsAsked {
+		m.post(0, at, abi.MailExamined, append([]byte{occasion}, text...))
+	}
+}
+
+// examineAtFault is called before a fault ends the process, which would erase a deadlock.
+func (m *member) examineAtFault() {
+	if m.plan.Examines.LeastWait > 0 {
+		m.examine(abi.ExaminedAtFault)
+	}
+}
+
+// examineOverdue is called when the process has not exited by the deadline of a SIGTERM.
+func (m *member) examineOverdue() {
+	if least := m.plan.Examines.LeastGrace; least > 0 && m.grace >= time.Duration(least) {
+		m.examine(abi.ExaminedOverdue)
+	}
+}

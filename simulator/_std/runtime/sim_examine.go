@@ -1,0 +1,120 @@
+package runtime
+
+import _ "unsafe"
+
+// This file writes the text of an examination; see simabi.MailExamined.
+
+// simExamined are the waiters of the examination in progress.
+var simExamined struct {
+	n       int
+	waiters [64]guintptr
+}
+
+// simFindWaiters looks for the goroutines of the caller's machine that wait for locks. It reports whether
+// one is in a cycle, or has waited for some time. In a process with several machines it reports false
+// if a crash has kept the lock for which one waits, which no real crash would do.
+//
+//go:linkname simFindWaiters
+func simFindWaiters(least int64) (notable bool) {
+	group := getg().simGroup
+	simExamined.n = 0
+	systemstack(func() {
+		forEachGRace(func(gp *g) {
+			if gp.simGroup == group && simLocksCount(gp) && simLockWaitOf(gp).address != 0 {
+				simListWaiter(gp)
+			}
+		})
+	})
+	for _, waiter := range simExamined.waiters[:simExamined.n] {
+		gp := waiter.ptr()
+		notable = notable || simNow()-*simWaitsSince(gp) >= least
+		for i := range simLockTable.locks[:simLockTable.n] {
+			if l := &simLockTable.locks[i]; simLockWaitOf(gp).isFor(l) && l.crashed {
+				return false
+			} else if l.inCycle && l.isHeldBy(gp) {
+				notable = true
+			}
+		}
+	}
+	return notable
+}
+
+// simListWaiter adds a waiter. Requests queue up behind a deadlock, so of those that wait for one lock
+// and hold none it keeps only the first.
+func simListWaiter(gp *g) {
+	e := &simExamined
+	for i := 0; i < e.n && !simHoldsAny(gp); i++ {
+		if other := e.waiters[i].ptr(); simLockWaitOf(other) == simLockWaitOf(gp) && !simHoldsAny(other) {
+			if a, b := *simWaitsSince(gp), *simWaitsSince(other); a < b || a == b && gp.sim < other.sim {
+				e.waiters[i].set(gp)
+			}
+			return
+		}
+	}
+	if e.n < len(e.waiters) {
+		e.waiters[e.n].set(gp)
+		e.n++
+	}
+}
+
+func simHoldsAny(gp *g) bool {
+	for i := range simLockTable.locks[:simLockTable.n] {
+		if simLockTable.locks[i].isHeldBy(gp) {
+			return true
+		}
+	}
+	return false
+}
+
+// simIsExamined reports whether gp is a listed waiter, or holds the lock for which one waits.
+func simIsExamined(gp *g) bool {
+	for _, waiter := range simExamined.waiters[:simExamined.n] {
+		if waiter.ptr() == gp {
+			return true
+		}
+		for i := range simLockTable.locks[:simLockTable.n] {
+			if l := &simLockTable.locks[i]; simLockWaitOf(waiter.ptr()).isFor(l) && l.isHeldBy(gp) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// simDescribeWaiters writes what simFindWaiters has found, or as much as fits, and returns its size. With
+// all it adds the stacks of the machine's other goroutines.
+//
+//go:linkname simDescribeWaiters
+func simDescribeWaiters(text []byte, all bool) (size int) {
+	self := getg()
+	systemstack(func() {
+		g0 := getg()
+		g0.m.traceback, g0.writebuf = 1, text[:0:len(text)] // as in Stack
+		for _, waiter := range simExamined.waiters[:simExamined.n] {
+			simPrintWait(waiter.ptr())
+		}
+		tracebacksomeothers(self, func(gp *g) bool {
+			return simIsExamined(gp) || all && gp.simGroup == self.simGroup && gp.sim != 0 && !gp.simKeeps && !simHidesGoroutine(gp)
+		})
+		size = len(g0.writebuf)
+		g0.m.traceback, g0.writebuf = 0, nil
+	})
+	return size
+}
+
+func simPrintWait(gp *g) {
+	print("waiter ", gp.goid, " ", *simWaitsSince(gp), "\n")
+	for i := range simLockTable.locks[:simLockTable.n] {
+		l := &simLockTable.locks[i]
+		if !simLockWaitOf(gp).isFor(l) {
+			continue
+		}
+		holder := uint64(0)
+		if live := l.liveHolder(); live != nil {
+			holder = live.goid
+		}
+		u, frame := newInlineUnwinder(findfunc(l.pc), l.pc-1)
+		file, line := u.fileLine(frame)
+		print("holder ", holder, " ", l.inCycle, " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
+	}
+}
