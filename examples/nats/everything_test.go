@@ -33,8 +33,8 @@ func FuzzEverything(f *testing.F) {
 	})
 }
 
-// FuzzEverythingSame has the same calls and configurations, with views in place of those checks.
-func FuzzEverythingSame(f *testing.F) {
+// FuzzAllSame has the same calls and configurations, with views in place of those checks.
+func FuzzAllSame(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) { deploy(c).addWork(true) })
 }
 

@@ -50,7 +50,7 @@ func goDuration(d, step time.Duration) string {
 	return fmt.Sprintf("%d * time.Millisecond", d/time.Millisecond)
 }
 
-const header = "ijongo scenario 1\nthink 250ms\n"
+const header = "ijongo scenario 1\nthink 250ms\nviews none\n"
 
 // Calm is the scenario without faults in which [Startup] is measured.
 const Calm = header + "until 20s\n"

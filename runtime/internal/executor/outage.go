@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -79,6 +80,8 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	lasted := (ended - began).Round(time.Second)
 	switch byClient := f.Check == control.HarnessCheck || status.Accused == script.Key(f.Check); {
 	case lasted <= tolerated || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
+		return "", nil
+	case f.Check == spec.DeadlockCheck && defaults.Hangs.On(): // it has left out the time of the outage
 		return "", nil
 	case (byClient || cutsOffClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
 		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil

@@ -63,7 +63,7 @@ func (e *Executor) masksNote() string {
 		return ""
 	}
 	if !e.hasMasks {
-		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (read and commit it)"
+		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
 	}
 	var unknown []string
 	for _, method := range e.order.Reads {

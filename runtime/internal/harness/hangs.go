@@ -173,9 +173,16 @@ func (h *Harness) CheckLocks() {
 			pause = most
 		}
 		if suspects != 0 {
-			h.watchdog.Reset(later(h.untilStuck(), checkTimeout+pause))
+			h.postponeWatchdog(pause)
 			h.poll(pause)
 		}
+	}
+}
+
+// postponeWatchdog keeps a wait of the harness itself from counting as a check that does not return.
+func (h *Harness) postponeWatchdog(wait time.Duration) {
+	if h.watchdog != nil && h.watchdog.Stop() {
+		h.watchdog.Reset(later(h.untilStuck(), checkTimeout+wait))
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -41,6 +42,9 @@ func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 		s := c.Schedules().Decode(input)
 		j.Scenario, j.Event = s.Scenario(), s.EventAt
 		j.Scenario.Date = os.Getenv(abi.EnvDate)
+		if c.ViewsByDefault { // bytes have no word for them
+			j.Scenario.Views = []string{view.None}
+		}
 	}
 	return j, j.Compile(v)
 }

@@ -185,7 +185,7 @@ func Format(before, after string, all []Difference) string {
 	lines := []string{"--- " + before, "+++ " + after}
 	for i, d := range firsts {
 		if i == shownGroups {
-			lines = append(lines, fmt.Sprintf("(%d more fields differ)", len(firsts)-i))
+			lines = append(lines, fmt.Sprintf("(further fields that differ: %d)", len(firsts)-i))
 			break
 		}
 		place := d.Place
