@@ -19,6 +19,8 @@ type Config struct {
 
 	OneProcess bool // the machines share their memory, so a mutex may outlast a crash
 
+	Goal bool // it watches only the few states that the user has chosen
+
 	// Blind makes its choices independent of what earlier runs have shown, but for the time that calls take.
 	Blind bool
 }

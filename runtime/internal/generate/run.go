@@ -36,6 +36,8 @@ type run struct {
 	left     int              // the injections that the scene may still have
 	injected *feature.Feature // the feature of the latest injection
 
+	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
+
 	faults faultLog
 	calls  callLog
 	swarm  *swarm

@@ -54,9 +54,12 @@ func (r *run) faultOrCall() {
 		r.left = 1
 		r.act(nothing, r.faultLength())
 		r.left = 0
-	case watching && r.watch != RareStates && !r.oneIn(3):
+	case watching && r.watch != RareStates && !r.waitedInVain && !r.oneIn(3):
+		left := r.left
 		r.act(nothing, r.between(20*time.Millisecond, time.Second))
+		r.waitedInVain = r.Goal && r.left == left
 	default:
+		r.waitedInVain = false
 		r.injectFault(r.randomFault(), pause)
 	}
 }

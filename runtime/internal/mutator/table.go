@@ -30,6 +30,7 @@ type Input struct {
 	*mutate.RNG
 	Workload generate.Workload
 	From     *feature.Feature // or nil
+	Goal     bool             // the user has said where to look
 }
 
 // The names of the mutators that a search refers to.
@@ -149,7 +150,7 @@ func inject(in Input) *generate.Plan {
 	case in.From.IsRecord() && in.Intn(4) > 0:
 	case in.Workload >= generate.SomeCalls:
 		p.Scenes = []generate.Scene{generate.FewCalls}
-	case in.Intn(3) == 0:
+	case in.Intn(3) == 0 || in.Goal:
 		p.Scenes, p.Watch, p.Injections = faults, generate.States, 8
 	}
 	return p

@@ -66,7 +66,8 @@ type share struct {
 
 const (
 	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
-	openingRuns = 12
+	openingRuns     = 12
+	goalOpeningRuns = 4 // the user has said what is rare
 
 	// With a goal, the mutators that start from its states have goalWeight times their share.
 	goalWeight = 2
@@ -91,7 +92,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 	c.Features.Blind = blind
 	s := &Search{Config: c, cluster: cluster, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
 	s.generator = generate.New(generate.Config{
-		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Blind: blind,
+		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal, Blind: blind,
 	})
 	for i := range mutator.All {
 		if m := &mutator.All[i]; s.uses(m) {
@@ -122,12 +123,23 @@ func (s *Search) uses(m *mutator.Mutator) bool {
 	return m.Suits == nil || s.Mode != wire.SteerBlind
 }
 
+// opening returns how many runs start a new cluster before any goes on from a feature.
+func (s *Search) opening() int {
+	switch {
+	case s.AtOnce:
+		return 0
+	case s.Goal:
+		return goalOpeningRuns
+	}
+	return openingRuns
+}
+
 // weight returns a mutator's present share of the cost.
 func (s *Search) weight(m *share) float64 {
 	weight := m.Weights[s.workload]
 	annotated := len(s.table.All(feature.Written)) > 0
 	switch {
-	case m.Suits != nil && s.runs < openingRuns && !s.AtOnce:
+	case m.Suits != nil && s.runs < s.opening():
 		return 0
 	case m.Suits != nil && s.Goal:
 		return weight * goalWeight
@@ -213,7 +225,7 @@ type Find struct {
 // Run makes the next run.
 func (s *Search) Run() (Result, error) {
 	m, from := s.next()
-	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from})
+	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Goal: s.Goal})
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
 	}
