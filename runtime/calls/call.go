@@ -73,8 +73,8 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 		c.label = c.texts[m.label]
 	}
 	s.allowLeaving(m)
-	s.noteArguments(m, c.arguments)
 	err = c.run(m, receiver)
+	s.noteArguments(m, c.arguments, err == nil || isSilence(err))
 	s.noteReshaping(m, err)
 	switch ends := m.last().ends() && !errors.As(err, new(spec.NotCalled)); {
 	case m.kind != nil && (ends || isClosed(err)):

@@ -12,8 +12,9 @@ import (
 // longestTTL bounds the durations in calls that views wait for. A twin tells what longer ones do.
 const longestTTL = 12 * time.Second
 
-// noteArguments keeps what a call of the run sends: its names, its texts, and how long its durations last.
-func (s *session) noteArguments(m *move, a arguments) {
+// noteArguments keeps what a call of the run has sent: its texts, how long its durations last, and its names
+// if it may have had an effect. Each further name makes all views longer.
+func (s *session) noteArguments(m *move, a arguments, mayHaveActed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, arg := range m.args {
@@ -24,7 +25,7 @@ func (s *session) noteArguments(m *move, a arguments) {
 		if d, err := time.ParseDuration(text); err == nil && d > 0 && d <= longestTTL && time.Until(s.expiry) < d {
 			s.expiry = time.Now().Add(d)
 		}
-		if contains(arg.Values, names[0]) && !strings.Contains(text, ",") && text != previous && text != first {
+		if mayHaveActed && m.role != reads && contains(arg.Values, names[0]) && !strings.Contains(text, ",") && text != previous && text != first {
 			s.usedNames = union(s.usedNames, text)
 		}
 		if v := reflect.New(stringType).Elem(); parseText(v, text) == nil && strings.Trim(text, "-0123456789.") != "" {

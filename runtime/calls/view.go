@@ -40,17 +40,24 @@ func (s *session) Read(into *view.Node, machine string, o *view.Order) {
 	s.newCrawl(machine, o).client(into)
 }
 
-// MoveLeader is part of [view.Client]. The arguments come from answers, so it reads too.
-func (s *session) MoveLeader(machine string, o *view.Order) []string {
+// MoveLeader is part of [view.Client]. A method of a handle needs the calls that return it, and so another view.
+func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []string {
 	w := s.newCrawl(machine, o)
-	if w.moving = s.MovesLeader(); w.moving {
+	for _, m := range s.moves {
+		w.moving = w.moving || m.role == movesLeader && m.kind != nil
+	}
+	if w.moving {
 		w.client(new(view.Node))
+	} else if s.MovesLeader() && contains(s.machines, machine) {
+		if conn, err := s.connectionTo(machine); err == nil { // or else the next view has no answer
+			w.moveLeaders(&handle{value: conn.client, connection: conn}, nil, known)
+		}
 	}
 	return w.moved
 }
 
 func (w *crawl) client(into *view.Node) {
-	if spec.Index(w.machines, w.machine) < 0 { // it is one of another Client
+	if !contains(w.machines, w.machine) { // it is one of another Client
 		return
 	}
 	conn, err := w.connectionTo(w.machine)
@@ -80,10 +87,8 @@ func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 			}
 		}
 	}
-	for _, m := range w.moves {
-		if w.moving && m.kind == k && m.role == movesLeader {
-			w.moveLeader(m, h, w.findingsIn(n))
-		}
+	if w.moving {
+		w.moveLeaders(h, k, n)
 	}
 }
 
@@ -97,10 +102,16 @@ func (w *crawl) readsOf(k *kind) (methods []*move) {
 	return methods
 }
 
-func (w *crawl) moveLeader(m *move, h *handle, found *findings) {
-	for _, args := range w.combinations(m, found) {
-		if w.call(m, h, args, func(*call, []reflect.Value) error { return nil }) == nil {
-			w.moved = append(w.moved, args.describe(m))
+// moveLeaders calls the methods for that of the client, or of a handle of some kind, with arguments from its answers.
+func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
+	for _, m := range w.moves {
+		if m.kind != k || m.role != movesLeader {
+			continue
+		}
+		for _, args := range w.combinations(m, w.findingsIn(answers)) {
+			if w.call(m, h, args, func(*call, []reflect.Value) error { return nil }) == nil {
+				w.moved = append(w.moved, args.describe(m))
+			}
 		}
 	}
 }

@@ -82,7 +82,7 @@ func (e *Executor) needsMasks(r *run.Request) bool {
 	if e.hasMasks || len(e.Views) == 0 {
 		return false
 	}
-	if r.Drawn {
+	if r.Drawn || e.searcher != nil && e.ViewsByDefault { // so a search that ends while it learns has no run, and does not pass
 		return e.ViewsByDefault
 	}
 	j, refused := script.Prepare(e.Variants, r.Input)

@@ -30,7 +30,7 @@ func (h *Harness) moveLeaders(base *baseline) {
 	for _, machine := range h.viewers() {
 		var called []string
 		for _, client := range h.Views {
-			called = append(called, client.MoveLeader(machine, h.order)...)
+			called = append(called, client.MoveLeader(machine, base.of[machine], h.order)...)
 		}
 		if len(called) > 0 {
 			happened := briefly(called) + " on " + machine

@@ -25,7 +25,7 @@ const (
 	faultsCheck   = "faults change no answer"
 )
 
-// A view that differs is made again after firstPause, and then after pauses that grow by half.
+// A view that differs is made again after firstPause, and then after pauses that double.
 const firstPause = 500 * time.Millisecond
 
 // views is the state of a run's comparisons.
@@ -163,6 +163,11 @@ func (h *Harness) saveViews() {
 // viewPatience returns how long a view may take to be right.
 func (h *Harness) viewPatience() time.Duration { return later(h.recovery(), spec.Patience) }
 
+// pauseViews waits before a view is made again. The last one comes just after the patience since some time is over.
+func (h *Harness) pauseViews(began, pause time.Duration) {
+	time.Sleep(earlier(pause, later(began+h.viewPatience()-Now(), 0)+firstPause))
+}
+
 // viewers returns the machines through which views are made.
 func (h *Harness) viewers() []string { return h.names.Of(h.Viewed) }
 
@@ -267,7 +272,7 @@ func (h *Harness) settle(atStep bool) *baseline {
 func (h *Harness) agreeingViews() *baseline {
 	machines, began := h.viewers(), Now()
 	var previous *view.Node
-	for round, pause := 0, firstPause; ; round, pause = round+1, pause+pause/2 {
+	for round, pause := 0, firstPause; ; round, pause = round+1, 2*pause {
 		first := h.takeView(machines[0])
 		base := &baseline{map[string]*view.Node{machines[0]: first}, Now()}
 		found, machine := h.diff(first, first, view.Machines), machines[0] // a call without an answer differs from itself
@@ -296,7 +301,7 @@ func (h *Harness) agreeingViews() *baseline {
 		if previous = first; first.Contains(view.Silent) {
 			previous = nil
 		}
-		time.Sleep(pause)
+		h.pauseViews(began, pause)
 	}
 }
 
@@ -344,14 +349,14 @@ func (h *Harness) expect(base *baseline, c view.Change, machine, happened string
 		base.of[machine] = h.learn(base.of[machine], c, machine)
 		return
 	}
-	for began, pause := Now(), firstPause; ; pause += pause / 2 {
+	for began, pause := Now(), firstPause; ; pause *= 2 {
 		latest := h.takeView(machine)
 		found := h.diff(base.of[machine], latest, c)
 		if len(found) == 0 {
 			return
 		}
 		if Now()-began <= h.viewPatience() {
-			time.Sleep(pause)
+			h.pauseViews(began, pause)
 			continue
 		}
 		d := found[0]

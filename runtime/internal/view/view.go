@@ -58,9 +58,9 @@ type Client interface {
 	HangUp(machine string)
 
 	// MovesLeader reports whether the client has methods for that, and MoveLeader calls them through a
-	// machine. It returns the calls that have succeeded.
+	// machine, with arguments from a view. It returns the calls that have succeeded.
 	MovesLeader() bool
-	MoveLeader(machine string, o *Order) []string
+	MoveLeader(machine string, known *Node, o *Order) []string
 
 	// Allows reports whether the harness lets a view differ so from another one, by some change.
 	Allows(c Change, before *Node, d Difference) bool

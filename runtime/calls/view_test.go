@@ -1,0 +1,116 @@
+package calls
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/view"
+)
+
+// A library is a client with the shapes of results that views read.
+type library struct{ machine string }
+
+type book struct {
+	Title    string
+	Sequence int
+	Lent     time.Time
+	Tags     map[string]int
+}
+
+type rackNames struct{ names chan string }
+
+func (n *rackNames) Name() <-chan string { return n.names }
+func (n *rackNames) Err() error          { return nil }
+
+func (l *library) ListRacks(context.Context) *rackNames {
+	names := make(chan string, 1)
+	names <- "poems"
+	close(names)
+	return &rackNames{names}
+}
+
+// Rack is the handle for a name.
+type Rack struct{}
+
+func (l *library) Rack(_ context.Context, name string) (*Rack, error) {
+	if l.machine != "b" {
+		return nil, errors.New("not the leader")
+	}
+	if name != "poems" {
+		return nil, fmt.Errorf("request 48213 to %s: no such rack", l.machine)
+	}
+	return new(Rack), nil
+}
+
+func (l *library) Fetch(context.Context) (int, error)              { return 1, nil }
+func (l *library) PopBook(context.Context) (book, error)           { return book{}, nil }
+func (l *library) CreateRack(context.Context, string) (int, error) { return 0, nil }
+func (l *library) TransferLeadership(context.Context) error        { return nil }
+func (s *Rack) Info(context.Context) (*book, error) {
+	return &book{Sequence: 2, Tags: map[string]int{"x": 1}}, nil
+}
+func (s *Rack) GetBook(_ context.Context, sequence int) (string, error) {
+	return fmt.Sprint("book ", sequence), nil
+}
+
+func libraryFixture(t *testing.T, w Client) *fixture {
+	w.Connect = func(machine string) (*library, error) { return &library{machine}, nil }
+	return newFixture(t, w, func() Source {
+		const path = "github.com/ijongo/ijongo/runtime/calls."
+		return Source{Methods: map[string][]string{path + "library": {"Rack ctx name"}, path + "Rack": {"GetBook ctx sequence"}}}
+	})
+}
+
+// leaves returns the places of a view that have a value, with that.
+func leaves(n *view.Node, place string) (lines []string) {
+	if place += n.Key; n.Text != "" && !n.Has(view.Zero) && len(n.Parts) == 0 {
+		return []string{place + " = " + n.Text}
+	}
+	for _, part := range n.Parts {
+		lines = append(lines, leaves(part, place)...)
+	}
+	return lines
+}
+
+func TestView(t *testing.T) {
+	f, root := libraryFixture(t, Client{}), new(view.Node)
+	f.Read(root, "a", new(view.Order))
+	const want = `.ListRacks().Name()[poems] = "poems"
+.Rack(name=n0).error = "request _ to _: no such rack"
+.Rack(name=n1).error = "request _ to _: no such rack"
+.Rack(name=poems).Info().Sequence = 2
+.Rack(name=poems).Info().Tags[x] = 1
+.Rack(name=poems).GetBook(sequence=2) = "book 2"`
+	if got := strings.Join(leaves(root, ""), "\n"); got != want {
+		t.Errorf("got:\n%s\nwant:\n%s", got, want)
+	}
+	if !f.MayRead("Fetch") || f.MayRead("PopBook") || f.MayRead("CreateRack") {
+		t.Error("only Fetch may turn out to read")
+	}
+	if moved := f.MoveLeader("a", root, new(view.Order)); fmt.Sprint(moved) != "[TransferLeadership()]" {
+		t.Errorf("the leader is moved by %v", moved)
+	}
+}
+
+func TestViewPatterns(t *testing.T) {
+	f := libraryFixture(t, Client{Volatile: []string{"book.Tags"}, Local: []string{"GetBook"}})
+	tags := view.Difference{Fields: []string{"Rack()", "Rack.Info()", "book.Tags", "book.Tags[]"}}
+	title := view.Difference{Fields: []string{"Rack()", "Rack.GetBook()"}}
+	if none := new(view.Node); !f.Allows(view.Kill, none, tags) || f.Allows(view.Machines, none, tags) || f.Allows(view.Leader, none, tags) ||
+		!f.Allows(view.Machines, none, title) || f.Allows(view.Kill, none, title) {
+		t.Error("Volatile is for restarts alone, and Local for machines")
+	}
+	for want, w := range map[string]Client{
+		`Volatile: "Tag" matches nothing (did you mean Tags?`:    {Volatile: []string{"Tag=1"}},
+		"Reads: TransferLeadership returns nothing but an error": {Reads: []string{"Transfer*"}},
+	} {
+		w.Connect = func(machine string) (*library, error) { return &library{machine}, nil }
+		if _, err := f.describe(w); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
