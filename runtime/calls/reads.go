@@ -34,7 +34,7 @@ func (c *catalog) assignRoles() error {
 	for _, m := range c.moves {
 		m.role = c.roleOf(m)
 		if m.role == reads && !m.returnsData() {
-			return fmt.Errorf("Reads: %s returns nothing but an error (leave it out)", m.name)
+			return fmt.Errorf("%s: %s returns nothing but an error (leave it out)", c.reads.field, m.name)
 		}
 	}
 	if len(c.local.list)+len(c.volatile.list) == 0 {
