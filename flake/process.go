@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -103,7 +104,7 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 			p.killed = rest <= 0
 		}
 		if p.killed {
-			posix.Kill(p.pid, syscall.SIGQUIT) // an error means that it has ended
+			posix.Kill(crash.BusyThread(p.pid), syscall.SIGQUIT) // an error means that it has ended
 			outlasts(grace)
 		}
 		kill()

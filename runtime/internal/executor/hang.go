@@ -1,13 +1,11 @@
 package executor
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -55,7 +53,7 @@ func (e *Executor) explainHang() {
 		who = "this goroutine has the turn"
 	}
 	events := e.lastEvents()
-	syscall.Kill(busyThread(pid), syscall.SIGQUIT) // an error means that it has ended: it says nothing then
+	syscall.Kill(crash.BusyThread(pid), syscall.SIGQUIT) // an error means that it has ended: it says nothing then
 	fmt.Fprintf(os.Stderr, "%s:\n%s\n%s", who, stackIn(output), events)
 	os.Exit(2)
 }
@@ -88,7 +86,7 @@ func (e *Executor) lastEvents() string {
 // dies before it has joined the cluster, or of SIGKILL, keeps the turn for ever. The machine
 // with the turn has a process unless pid is 0.
 func (e *Executor) ownHang(machine, pid int) error {
-	if pid != 0 && wasKilled(pid) {
+	if pid != 0 && crash.WasKilled(pid) {
 		return e.killed(e.Roster()[machine])
 	}
 	output, _ := os.ReadFile(e.dir.Output()) // a run that has ended meanwhile has not crashed
@@ -96,41 +94,6 @@ func (e *Executor) ownHang(machine, pid int) error {
 		return err
 	}
 	return e.dir.Full()
-}
-
-// Indexes into the result of statOf: the fields 3 and 52 of proc_pid_stat(5).
-const statState, statExitCode = 0, 49
-
-// statOf returns the fields of a process or thread from its state on, or none if it is gone.
-func statOf(id int) []string {
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", id))
-	return strings.Fields(string(text[bytes.LastIndexByte(text, ')')+1:]))
-}
-
-// wasKilled reports whether a process has died of SIGKILL, and has not been reaped.
-func wasKilled(pid int) bool {
-	fields := statOf(pid)
-	return len(fields) > statExitCode && fields[statState] == "Z" && fields[statExitCode] == strconv.Itoa(int(syscall.SIGKILL))
-}
-
-// busyThread returns the thread of a process that is most often runnable. Linux gives a signal to the
-// thread whose ID it is sent to, and Go prints no stack of a goroutine that runs on another.
-func busyThread(pid int) int {
-	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid)) // none if it has ended
-	busiest, runnable := pid, map[int]int{}
-	for sample := 0; sample < 20; sample++ {
-		for _, thread := range threads {
-			id, _ := strconv.Atoi(thread.Name())
-			if fields := statOf(id); len(fields) > 0 && fields[statState] == "R" {
-				runnable[id]++
-			}
-			if runnable[id] > runnable[busiest] {
-				busiest = id
-			}
-		}
-		time.Sleep(2 * time.Millisecond)
-	}
-	return busiest
 }
 
 // stackIn waits until a process has printed the stack of its running goroutine.
