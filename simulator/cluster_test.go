@@ -136,3 +136,27 @@ func TestServers(t *testing.T) {
 		t.Errorf("a second run differs:\n%s\nfirst:\n%s", again, first)
 	}
 }
+
+// TestLocksDoNotAllocate: to know who holds a lock must not change when garbage is collected.
+func TestLocksDoNotAllocate(t *testing.T) {
+	t.Setenv("LOCKS", "1000")
+	if out := runCluster(t, build(t, "cluster", true, "build"), 1); !strings.HasSuffix(out, "| 0 allocations\n") {
+		t.Error(out)
+	}
+}
+
+// BenchmarkLocks takes and releases two nested locks: in an ordinary process, and in a cluster,
+// which knows their holders.
+func BenchmarkLocks(b *testing.B) {
+	binary := build(b, "cluster", true, "build")
+	b.Run("ordinary", func(b *testing.B) {
+		b.Setenv("LOCKS", strconv.Itoa(b.N))
+		if r := run(b, binary, "", ""); r.code != 0 {
+			b.Fatal(r.out)
+		}
+	})
+	b.Run("cluster", func(b *testing.B) {
+		b.Setenv("LOCKS", strconv.Itoa(b.N))
+		runCluster(b, binary, 1)
+	})
+}

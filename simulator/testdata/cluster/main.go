@@ -5,7 +5,10 @@ package main
 import (
 	"fmt"
 	"os"
+	"strconv"
+	"sync"
 	"syscall"
+	"testing"
 	"time"
 	"unsafe"
 
@@ -22,11 +25,28 @@ func call(op, a, b uintptr) int {
 }
 
 func main() {
-	if call(abi.OpWho, 0, 0) == 1 {
+	switch n, err := strconv.Atoi(os.Getenv("LOCKS")); {
+	case err == nil:
+		fmt.Println(allocationsOfLocks(n), "allocations")
+	case call(abi.OpWho, 0, 0) == 1:
 		harness()
-	} else {
+	default:
 		machine()
 	}
+}
+
+// allocationsOfLocks takes and releases two nested locks n times.
+func allocationsOfLocks(n int) float64 {
+	var outer sync.Mutex
+	var inner sync.RWMutex
+	return testing.AllocsPerRun(1, func() {
+		for range n / 2 { // the function is called twice
+			outer.Lock()
+			inner.RLock()
+			inner.RUnlock()
+			outer.Unlock()
+		}
+	})
 }
 
 func harness() {
