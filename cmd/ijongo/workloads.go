@@ -34,14 +34,21 @@ func viewLines(w *wire.Workloads, runs uint64) []string {
 	for _, c := range v.Changes {
 		changes = append(changes, fmt.Sprintf("%s %d", c.Name, c.Runs))
 	}
-	masks := fmt.Sprintf("%s masked in %s", plural.Of(len(v.Masks), "field"), v.File)
+	masks := quote.Line(fmt.Sprintf("views have %s masked in %s", plural.Of(len(v.Masks), "field"), v.File))
 	if v.Unsaved != "" {
-		masks = fmt.Sprintf("%s masked; they were learnt and not saved: %s", plural.Of(len(v.Masks), "field"), v.Unsaved)
+		masks = quote.Line(fmt.Sprintf("the masks are not saved in %s: %s", v.File, v.Unsaved))
+	}
+	if v.Runs == 0 {
+		return []string{masks}
+	}
+	compared := fmt.Sprintf("views compare %s of %s: %s", plural.Of(len(v.Fields), "field"), plural.Of(len(v.Methods), "method"), strings.Join(v.Methods, ", "))
+	if len(v.Fields) == 0 {
+		compared = "views have compared no data, since no method that is known to read has returned any (name those in Reads of calls.Client)"
 	}
 	return []string{
 		fmt.Sprintf("views in %d of %s: %s", v.Runs, plural.Of(max(runs, v.Runs), "run"), strings.Join(changes, ", ")),
-		quote.Line(fmt.Sprintf("views compare %s of %s: %s", plural.Of(len(v.Fields), "field"), plural.Of(len(v.Methods), "method"), strings.Join(v.Methods, ", "))),
-		quote.Line("views have " + masks),
+		quote.Line(compared),
+		masks,
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
 // This file ends what the calls of a run have begun, so that views find the cluster quiet.
@@ -25,14 +27,22 @@ func (s *session) noteArguments(m *move, a arguments, mayHaveActed bool) {
 		if d, err := time.ParseDuration(text); err == nil && d > 0 && d <= longestTTL && time.Until(s.expiry) < d {
 			s.expiry = time.Now().Add(d)
 		}
-		if mayHaveActed && m.role != reads && contains(arg.Values, names[0]) && !strings.Contains(text, ",") && text != previous && text != first {
-			s.usedNames = union(s.usedNames, text)
+		if mayHaveActed && m.role != reads && !strings.Contains(text, ",") && text != previous && text != first {
+			if contains(arg.Values, names[0]) {
+				s.usedNames = union(s.usedNames, text)
+			}
+			if contains(m.given, arg.Name) {
+				s.usedGiven[givenKey(arg)] = union(s.usedGiven[givenKey(arg)], text)
+			}
 		}
 		if v := reflect.New(stringType).Elem(); parseText(v, text) == nil && strings.Trim(text, "-0123456789.") != "" {
 			s.sent[quoted(v.String())] = true
 		}
 	}
 }
+
+// givenKey is the same for the arguments to which the harness has given the same values.
+func givenKey(a cluster.Arg) string { return strings.Join(a.Values, "\x00") }
 
 // Quiet is part of [view.Client].
 func (s *session) Quiet() time.Duration {

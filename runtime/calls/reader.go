@@ -135,7 +135,7 @@ func (r reader) object(n *view.Node, v reflect.Value, depth int) error {
 		if isActive(m.result()) || m.result().Kind() == reflect.Chan || m.result().Kind() == reflect.Func {
 			continue
 		}
-		if err := r.value(n.Add("."+m.Name, join(nameOf(t), m.Name)), m.get(v), depth); err != nil {
+		if err := r.value(n.Add("."+m.Name, join(ownerName(t, n.Field), m.Name)), m.get(v), depth); err != nil {
 			return err
 		}
 	}
@@ -153,6 +153,15 @@ func (r reader) object(n *view.Node, v reflect.Value, depth int) error {
 		}
 	}
 	return nil
+}
+
+// ownerName returns what the fields of a struct are named after: its type, or, if that has no name, the field
+// or call that has the struct.
+func ownerName(t reflect.Type, field string) string {
+	if name := nameOf(t); name != "" {
+		return name
+	}
+	return field
 }
 
 // gettersOf returns the methods by which a value of the client's project shows what it has, if it has no fields.

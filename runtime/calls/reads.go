@@ -63,7 +63,7 @@ func (c *catalog) roleOf(m *move) role {
 		return unused
 	case reading.in(m.words), searching.in(m.words), listing.has(strings.ToLower(last.name)):
 		return reads
-	case m.lasting || c.kindOf(last.out[0]) != nil:
+	case m.lasting && !isReader(last.out[0]), c.kindOf(last.out[0]) != nil:
 		return unused
 	}
 	return mayRead
@@ -89,29 +89,31 @@ func (m *move) takesPayload() bool {
 // viewNames returns the names of the methods that may be in a view, and those of the fields of their results.
 func (c *catalog) viewNames() (all []string) {
 	seen := map[reflect.Type]bool{}
-	var add func(t reflect.Type)
-	add = func(t reflect.Type) {
+	var add func(t reflect.Type, field string)
+	add = func(t reflect.Type, field string) {
 		if seen[t] {
 			return
 		}
-		seen[t] = true
+		seen[t] = t.Name() != "" // only such a type can contain itself
 		switch t.Kind() {
 		case reflect.Ptr, reflect.Slice, reflect.Array, reflect.Map, reflect.Chan:
-			add(t.Elem())
+			add(t.Elem(), field)
 		}
 		for _, m := range membersOf(t) {
-			all = append(all, join(nameOf(t), m.Name))
-			add(m.result())
+			name := join(ownerName(t, field), m.Name)
+			all = append(all, name)
+			add(m.result(), name)
 		}
 		for _, f := range c.gettersOf(t) {
-			all = append(all, join(nameOf(t), f.name))
-			add(f.out[0])
+			name := join(nameOf(t), f.name)
+			all = append(all, name)
+			add(f.out[0], name)
 		}
 	}
 	for _, m := range c.moves {
 		for i := 0; (m.role == reads || m.role == mayRead) && i < len(m.last().out); i++ {
 			all = append(all, m.name)
-			add(m.last().out[i])
+			add(m.last().out[i], m.name)
 		}
 	}
 	return all
@@ -128,6 +130,31 @@ func (s *session) MayRead(method string) bool {
 		}
 	}
 	return false
+}
+
+// Lacks is part of [view.Client].
+func (s *session) Lacks(m view.Masks) (lacked view.Masks) {
+	withData := view.Set{}
+	for _, m := range s.moves {
+		withData[m.name] = m.returnsData()
+	}
+	for _, method := range m.Reads {
+		if !withData[method] {
+			lacked.Reads = append(lacked.Reads, method)
+		}
+	}
+	names, types := view.SetOf(s.viewNames()), view.Set{}
+	for name := range names {
+		types[strings.TrimSuffix(name, "."+nameAfterDot(name))] = true
+	}
+	for _, field := range m.Fields {
+		// An interface may hold a type that is not known here, and a call has parts of its own.
+		name := plainName(field)
+		if t := strings.TrimSuffix(name, "."+nameAfterDot(name)); types[t] && !names[name] && !strings.Contains(field, "(") {
+			lacked.Fields = append(lacked.Fields, field)
+		}
+	}
+	return lacked
 }
 
 // MovesLeader is part of [view.Client].

@@ -32,8 +32,9 @@ type session struct {
 	opened    []*connection // all, also those that are retired
 	cancels   []func()      // of all calls
 	usedNames []string
-	sent      view.Set  // the texts of all arguments, as views have them
-	expiry    time.Time // when the durations among the arguments are over
+	usedGiven map[string][]string // the values of arguments that have the harness's, by givenKey
+	sent      view.Set            // the texts of all arguments, as views have them
+	expiry    time.Time           // when the durations among the arguments are over
 }
 
 // A connection is a client for one machine.
@@ -63,7 +64,7 @@ const (
 
 func newSession(c *catalog, inside *spec.Spec, mayLeave func(string)) *session {
 	return &session{catalog: c, cluster: inside, mayLeave: mayLeave, connections: map[string]*connection{}, handles: map[*kind][]*handle{},
-		identifiers: map[*pool][]string{}, changed: make(chan struct{}), sent: view.Set{}}
+		identifiers: map[*pool][]string{}, changed: make(chan struct{}), sent: view.Set{}, usedGiven: map[string][]string{}}
 }
 
 // connection returns the one for a machine, which it makes if there is none.

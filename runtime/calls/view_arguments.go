@@ -98,8 +98,8 @@ func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) 
 	case sort == byID:
 		r, _ := w.referenceIn(a.Values[0]) // sortOf has found its pool
 		values = union(w.identifiers[r.pool], found.ids...)
-	case contains(m.given, a.Name): // those may be all that the harness allows
-		values = a.Values
+	case contains(m.given, a.Name): // those may be all that the harness allows, but a scenario may have others
+		values = union(a.Values, w.usedGiven[givenKey(a)]...)
 	default:
 		values = union(union(names, found.names...), w.usedNames...)
 	}

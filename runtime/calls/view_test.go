@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"time"
@@ -93,6 +94,59 @@ func TestView(t *testing.T) {
 	}
 	if moved := f.MoveLeader("a", root, new(view.Order)); fmt.Sprint(moved) != "[TransferLeadership()]" {
 		t.Errorf("the leader is moved by %v", moved)
+	}
+}
+
+// An archive has a struct without a name, and a method that returns a reader.
+type archive struct{}
+
+type archiveStatus struct{ Self struct{ Name string } }
+
+func (*archive) Status(context.Context) (s archiveStatus, err error) { s.Self.Name = "a"; return }
+func (*archive) Drop(context.Context, string) error                  { return nil }
+func (*archive) Export(_ context.Context, name string) (io.ReadCloser, error) {
+	return io.NopCloser(strings.NewReader("all of " + name)), nil
+}
+
+func archiveFixture(t *testing.T, w Client) *fixture {
+	w.Connect = func(string) (*archive, error) { return new(archive), nil }
+	return newFixture(t, w, func() Source {
+		return Source{Methods: map[string][]string{"github.com/ijongo/ijongo/runtime/calls.archive": {"Drop ctx name", "Export ctx name"}}}
+	})
+}
+
+func TestViewOfReadersAndGivenNames(t *testing.T) {
+	f, root := archiveFixture(t, Client{Values: map[string][]string{"name": {"x"}}}), new(view.Node)
+	if !f.MayRead("Export") {
+		t.Error("Export cannot turn out to read")
+	}
+	for _, m := range f.moves {
+		if m.name == "Drop" {
+			f.noteArguments(m, argumentsOf(m.args, combination{{name: "name", value: "y"}}.lookup), true)
+		}
+	}
+	f.Read(root, "a", &view.Order{Masks: view.Masks{Reads: []string{"Export"}}})
+	const want = `.Status().Self.Name = "a"
+.Export(name=x) = "all of x"
+.Export(name=y) = "all of y"`
+	if got := strings.Join(leaves(root, ""), "\n"); got != want {
+		t.Errorf("got:\n%s\nwant:\n%s", got, want)
+	}
+}
+
+func TestNamesOfMasks(t *testing.T) {
+	const field = "archiveStatus.Self.Name"
+	f, root := archiveFixture(t, Client{Local: []string{"Self.Name"}}), new(view.Node)
+	f.Read(root, "a", new(view.Order))
+	if got := root.Parts[0].Parts[0].Parts[0].Field; got != field {
+		t.Errorf("the field is %s, want %s", got, field)
+	}
+	lacked := f.Lacks(view.Masks{
+		Reads:  []string{"Export", "Drop", "Nope"},
+		Fields: []string{field, "archiveStatus.Slef", "Status()", "Status().error", "Dynamic.Field"},
+	})
+	if got, want := fmt.Sprint(lacked), "{[archiveStatus.Slef] [Drop Nope]}"; got != want {
+		t.Errorf("it lacks %s, want %s", got, want)
 	}
 }
 

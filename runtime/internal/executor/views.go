@@ -65,16 +65,15 @@ func (e *Executor) masksNote() string {
 	if !e.hasMasks {
 		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
 	}
-	var unknown []string
-	for _, method := range e.order.Reads {
-		if e.OperationIndex(method) < 0 {
-			unknown = append(unknown, method)
-		}
+	lacked := e.order.Masks
+	for _, client := range e.Views {
+		lacked = client.Lacks(lacked)
 	}
-	if unknown == nil || len(e.Settings) > 0 { // other settings may have them
+	unknown := strings.Join(append(lacked.Reads, lacked.Fields...), ", ")
+	if unknown == "" {
 		return ""
 	}
-	return fmt.Sprintf("\n%s has the client read by %s, which it lacks (delete those lines)", e.order.File, strings.Join(unknown, ", "))
+	return fmt.Sprintf("\n%s names %s, which no answer of the client has (correct or delete those lines, unless other settings need them)", e.order.File, unknown)
 }
 
 // needsMasks reports whether a request makes views, and the masks are not known yet.
@@ -165,8 +164,9 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 		return fmt.Errorf("the masks that were learnt: %w", err)
 	}
 	e.hasMasks = true
-	if l.Runs < leastViewRuns {
-		e.unsaved = fmt.Errorf("only %d of %d runs without faults have made views", l.Runs, viewRuns)
+	if e.order.Unsure = l.Runs < leastViewRuns; e.order.Unsure {
+		e.unsaved = fmt.Errorf("only %d of the %d runs that learn them got as far as a view with an answer, "+
+			"so only the texts that calls have sent and whether objects exist are compared", l.Runs, viewRuns)
 	} else {
 		e.unsaved = replaceFile(e.order.File, text)
 	}
@@ -202,17 +202,22 @@ func (e *Executor) takeViews() (err error) {
 	if e.viewed = nil; len(e.Views) == 0 {
 		return nil
 	}
-	if e.viewed, err = e.dir.Views(); e.viewed == nil || e.viewed.Made == 0 {
+	if e.viewed, err = e.dir.Views(); err != nil {
 		return err
 	}
-	v := &wire.Views{Runs: 1, Methods: e.viewed.Methods, Fields: e.viewed.Fields, Masks: e.order.Fields, File: e.order.File}
-	for _, word := range e.viewed.Made.Names() {
-		v.Changes = append(v.Changes, wire.Change{Name: word, Runs: 1})
+	v := &wire.Views{Masks: e.order.Fields, File: e.order.File}
+	if e.viewed != nil && e.viewed.Made != 0 {
+		v.Runs, v.Methods, v.Fields = 1, e.viewed.Methods, e.viewed.Fields
+		for _, word := range e.viewed.Made.Names() {
+			v.Changes = append(v.Changes, wire.Change{Name: word, Runs: 1})
+		}
 	}
 	if e.unsaved != nil {
 		v.Unsaved = e.unsaved.Error()
 	}
-	e.workloads = e.workloads.Plus(&wire.Workloads{Views: v})
+	if v.Runs > 0 || v.Unsaved != "" {
+		e.workloads = e.workloads.Plus(&wire.Workloads{Views: v})
+	}
 	return nil
 }
 

@@ -8,16 +8,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// changes has what is done to a quiet cluster, and should change no answer.
+// changes has what is done to a quiet cluster, and should change no answer. The hardest restart comes first,
+// since after a milder one the data is on the disk.
 var changes = []struct {
 	view.Change
 	do func(*Harness, *baseline)
 }{
 	{view.Leader, (*Harness).moveLeaders},
-	{view.Rolling, (*Harness).restartEach},
-	{view.Stop, restartAll(view.Stop, scenario.Stop)},
-	{view.Kill, restartAll(view.Kill, scenario.Kill)},
 	{view.PowerCut, restartAll(view.PowerCut, scenario.PowerCut)},
+	{view.Kill, restartAll(view.Kill, scenario.Kill)},
+	{view.Stop, restartAll(view.Stop, scenario.Stop)},
+	{view.Rolling, (*Harness).restartEach},
 }
 
 const (

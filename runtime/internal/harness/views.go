@@ -215,6 +215,9 @@ next:
 		if d.Silent && !h.order.Learn {
 			return []view.Difference{d}
 		}
+		if h.order.Unsure && !d.Data {
+			continue
+		}
 		for _, client := range h.Views {
 			if client.Allows(c, before, d) {
 				continue next
@@ -333,7 +336,7 @@ func (h *Harness) hint(c view.Change, d view.Difference) string {
 	case !d.Data:
 		return h.maskHint(d)
 	case c == view.Machines:
-		return "\n(if the machines keep their own data, name it in Local of calls.Client)"
+		return "\n(unless the machines are meant to agree on that, name it in Local of calls.Client)"
 	}
 	return "\n(if that need not be durable, name it in Volatile of calls.Client)"
 }

@@ -43,6 +43,8 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 	k.choices(&k.out.Chosen, c.BriefSettings(s.Set), "settings")
 	if k.out.Views = ViewsOf(c, s); k.out.Views != 0 && len(c.Views) == 0 {
 		k.fail(scenario.Pos{Line: 1, Col: 1}, "the line \"views\" "+needsViews)
+	} else if k.out.Views&view.Leader != 0 && !c.Schedules().MovesLeader {
+		k.fail(scenario.Pos{Line: 1, Col: 1}, "\"views leader\" needs a method that moves the leader (name one in Neutral of calls.Client)")
 	}
 	k.steps(s.Steps, 0)
 	k.checkRoom(s.Steps)

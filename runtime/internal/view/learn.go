@@ -136,7 +136,20 @@ func (l *Learner) Format() []byte {
 			compared = append(compared, field)
 		}
 	}
-	return []byte(strings.TrimRight(b.String(), "\n") + "\n" + comment("All other fields are compared. Those runs had these:", compared))
+	return []byte(strings.TrimRight(b.String(), "\n") + "\n" +
+		comment("These methods return data, and are not compared. If one only reads, add the line \"read METHOD\":", l.doubtful()) +
+		comment("All other fields are compared. Those runs had these:", compared))
+}
+
+// doubtful returns the methods that look as if they could only read, and have not been shown to.
+func (l *Learner) doubtful() []string {
+	methods, reads := Set{}, SetOf(l.Reads())
+	for name, h := range l.methods {
+		if h.mayRead && !reads[name] {
+			methods[name] = true
+		}
+	}
+	return methods.Sorted()
 }
 
 // comment returns a paragraph with a title and some words, or "" if there are none.

@@ -5,7 +5,7 @@ import "time"
 // A Change is what happens between two views.
 type Change uint
 
-// The changes, in the order in which a run makes them.
+// The changes. The restarts go from the mildest to the hardest.
 const (
 	Machines Change = 1 << iota // nothing: the views are through different machines
 	Leader                      // the methods that move the leadership are called
@@ -66,6 +66,8 @@ type Client interface {
 	Allows(c Change, before *Node, d Difference) bool
 	// MayRead reports whether a method looks as if it could only read, although its name does not say so.
 	MayRead(method string) bool
+	// Lacks returns those of some masks that certainly name no field or reading method of the client.
+	Lacks(m Masks) Masks
 }
 
 // An Order tells a run how to make its views.
@@ -73,6 +75,7 @@ type Order struct {
 	Masks
 	File    string   // that has the masks, for messages
 	Expired []string `json:",omitempty"` // the places that time alone changes in this run
+	Unsure  bool     `json:",omitempty"` // the masks could not be learnt, so only what is never noise counts
 	Learn   bool     `json:",omitempty"` // the run reports what differs, and does not fail
 	Twin    *Moment  `json:",omitempty"` // the run makes no change, and only reports what differs by then
 }
