@@ -25,6 +25,7 @@ var (
 	searching = vocabulary{"scan", "search", "query", "find", "show", "peek", "stat", "head", "history", "count", "has", "contains", "hash"}
 	listing   = vocabulary{"keys", "members", "leases", "size", "len", "version", "ttl", "timetolive"} // as whole names
 	consuming = vocabulary{"del", "rem", "pop", "push", "incr", "decr", "increment", "take", "next", "watch", "subscribe", "lock", "wait"}
+	acting    = vocabulary{"transaction", "txn", "batch", "exec", "execute", "mutate", "commit", "keep", "renew", "heartbeat"}
 	leading   = vocabulary{"leader", "leadership"}
 	handing   = vocabulary{"move", "transfer", "change"}
 )
@@ -63,6 +64,8 @@ func (c *catalog) roleOf(m *move) role {
 		return unused
 	case reading.in(m.words), searching.in(m.words), listing.has(strings.ToLower(last.name)):
 		return reads
+	case acting.in(m.words): // simple runs may see it only when it has nothing to do
+		return unused
 	case m.lasting && !isReader(last.out[0]), c.kindOf(last.out[0]) != nil:
 		return unused
 	}

@@ -103,6 +103,7 @@ type archive struct{}
 type archiveStatus struct{ Self struct{ Name string } }
 
 func (*archive) Status(context.Context) (s archiveStatus, err error) { s.Self.Name = "a"; return }
+func (*archive) ObjectTransaction(context.Context) (int, error)      { return 0, nil }
 func (*archive) Drop(context.Context, string) error                  { return nil }
 func (*archive) Export(_ context.Context, name string) (io.ReadCloser, error) {
 	return io.NopCloser(strings.NewReader("all of " + name)), nil
@@ -117,8 +118,8 @@ func archiveFixture(t *testing.T, w Client) *fixture {
 
 func TestViewOfReadersAndGivenNames(t *testing.T) {
 	f, root := archiveFixture(t, Client{Values: map[string][]string{"name": {"x"}}}), new(view.Node)
-	if !f.MayRead("Export") {
-		t.Error("Export cannot turn out to read")
+	if !f.MayRead("Export") || f.MayRead("ObjectTransaction") {
+		t.Error("only Export may turn out to read")
 	}
 	for _, m := range f.moves {
 		if m.name == "Drop" {
