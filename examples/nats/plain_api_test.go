@@ -2,6 +2,7 @@ package nats
 
 import (
 	"fmt"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -35,7 +36,7 @@ func TestRemovedFilter(t *testing.T) {
 // TestWrongLastID shows in plain Go that one rejected publish stops a replicated stream. If this fails,
 // nats-server was fixed.
 func TestWrongLastID(t *testing.T) {
-	js := replicated(t, &nats.StreamConfig{Name: "orders", Replicas: 3})
+	js := connectTo(t, replicated(t, &nats.StreamConfig{Name: "orders", Replicas: 3}).servers[2])
 	if _, err := js.Publish("orders", nil, nats.ExpectLastSequence(7)); err == nil {
 		t.Fatal("a wrong sequence is accepted")
 	}
@@ -52,29 +53,114 @@ func TestWrongLastID(t *testing.T) {
 	}
 }
 
-// replicated starts three servers, and creates a stream on them.
-func replicated(t *testing.T, config *nats.StreamConfig) nats.JetStreamContext {
-	const firstPort = 16222
-	var s *server.Server
-	for i := range 3 {
-		var err error
-		s, err = server.NewServer(&server.Options{
-			ServerName: fmt.Sprint("s", i), Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(),
-			Cluster: server.ClusterOpts{Name: "c", Host: "127.0.0.1", Port: firstPort + i},
-			Routes:  server.RoutesFromStr(fmt.Sprintf("nats://127.0.0.1:%d,nats://127.0.0.1:%d", firstPort+(i+1)%3, firstPort+(i+2)%3)),
+// TestRefusedUpdate shows in plain Go that an update which was refused takes effect at the next restart,
+// and that the stream is gone then. If this fails, nats-server was fixed.
+func TestRefusedUpdate(t *testing.T) {
+	for _, refused := range []bool{false, true} {
+		t.Run(fmt.Sprint("refused=", refused), func(t *testing.T) {
+			config := &nats.StreamConfig{Name: "orders", Subjects: []string{"orders", "returns.*"}, Replicas: 3}
+			c := replicated(t, config)
+			js := connectTo(t, c.servers[0])
+			publish(t, js, 3)
+			if refused {
+				config.RePublish = &nats.RePublish{Source: "returns.*"}
+				if _, err := js.UpdateStream(config); err == nil {
+					t.Fatal("the update is accepted")
+				}
+				publish(t, js, 1) // the stream still works
+			}
+			for i := range c.servers {
+				end(c.servers[i])
+			}
+			for i := range c.servers {
+				c.start(i)
+			}
+			js = connectTo(t, c.servers[0])
+			err := eventually(func() error { _, err := js.Publish("orders", nil); return err })
+			if t.Log("a publish after the restart: ", err); (err != nil) != refused {
+				t.Fail()
+			}
 		})
-		if err != nil {
+	}
+}
+
+// TestReplayedMaxAge shows in plain Go that a replica which catches up deletes messages by an age limit
+// that was lifted before they were old enough. If this fails, nats-server was fixed.
+func TestReplayedMaxAge(t *testing.T) {
+	const maxAge = 10 * time.Second
+	config := &nats.StreamConfig{Name: "orders", Replicas: 3}
+	c := replicated(t, config)
+	away := 0
+	for c.servers[away].JetStreamIsLeader() || c.servers[away].JetStreamIsStreamLeader("$G", "orders") {
+		away = (away + 1) % 3
+	}
+	js := connectTo(t, c.servers[(away+1)%3])
+	publish(t, js, 3)
+	time.Sleep(time.Second)
+	end(c.servers[away])
+	for _, config.MaxAge = range []time.Duration{maxAge, 0} {
+		if _, err := js.UpdateStream(config); err != nil {
 			t.Fatal(err)
 		}
-		s.Start()
-		t.Cleanup(s.Shutdown)
 	}
-	js := connectTo(t, s)
-	for end := time.Now().Add(time.Minute); ; time.Sleep(time.Second) {
-		if _, err := js.AddStream(config); err == nil {
-			return js
-		} else if time.Now().After(end) {
-			t.Fatal(err)
+	time.Sleep(maxAge)
+	c.start(away)
+	time.Sleep(maxAge)
+	publish(t, js, 1)
+	time.Sleep(time.Second)
+	for i, s := range c.servers {
+		want := uint64(4)
+		if i == away {
+			want = 1
+		}
+		if info, err := s.Jsz(nil); err != nil || info.Messages != want {
+			t.Errorf("server %d: got %+v, %v; want %d messages", i, info, err, want)
+		}
+	}
+}
+
+// A trio is a cluster of three servers.
+type trio struct {
+	t       *testing.T
+	dir     string
+	servers [3]*server.Server
+}
+
+// replicated starts three servers, and creates a stream on them.
+func replicated(t *testing.T, config *nats.StreamConfig) *trio {
+	c := &trio{t: t, dir: t.TempDir()}
+	for i := range c.servers {
+		c.start(i)
+	}
+	js := connectTo(t, c.servers[2])
+	if err := eventually(func() error { _, err := js.AddStream(config); return err }); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// start starts a server, with the data that it had before.
+func (c *trio) start(i int) {
+	const firstPort = 16222
+	name := fmt.Sprint("s", i)
+	s, err := server.NewServer(&server.Options{
+		ServerName: name, Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: filepath.Join(c.dir, name),
+		Cluster: server.ClusterOpts{Name: "c", Host: "127.0.0.1", Port: firstPort + i},
+		Routes:  server.RoutesFromStr(fmt.Sprintf("nats://127.0.0.1:%d,nats://127.0.0.1:%d", firstPort+(i+1)%3, firstPort+(i+2)%3)),
+	})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	s.Start()
+	c.t.Cleanup(func() { end(s) })
+	c.servers[i] = s
+}
+
+// eventually tries something for up to half a minute, and returns its last error.
+func eventually(try func() error) error {
+	for end := time.Now().Add(30 * time.Second); ; time.Sleep(time.Second) {
+		if err := try(); err == nil || time.Now().After(end) {
+			return err
 		}
 	}
 }
