@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -39,7 +40,7 @@ func FuzzSame(f *testing.F) {
 			Values: map[string][]string{
 				"name":     {"n0", "n1"},
 				"pages":    {"1", "2", "5"},
-				"pageSize": {"512"}, // a second size ends the primary: found/page-size.scenario
+				"pageSize": strings.Split(c.Option("sizes", "512", "512,4096"), ","), // a second size ends the primary
 			},
 			Neutral: []string{"Promote"},
 		}.Attach(c)

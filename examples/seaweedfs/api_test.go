@@ -21,7 +21,10 @@ func FuzzSame(f *testing.F) {
 		// A filer keeps up to a minute of its log in memory, so only a clean shutdown lets its peer catch up.
 		c.Faults = cluster.Stop | cluster.Pause | cluster.Cut | cluster.Slow
 		c.Grace = time.Minute
-		c.Startup = 12 * time.Second
+		c.Startup = 25 * time.Second
+		if c.Option("calls", "synced", "early") == "early" { // while the filers copy each other's trees for the first time
+			c.Startup = 12 * time.Second
+		}
 		c.Recovery = 90 * time.Second
 		c.Machine("a", func() { runFiler("a", "m") })
 		c.Machine("b", func() { runFiler("b", "m") })
@@ -59,6 +62,7 @@ func FuzzSame(f *testing.F) {
 				"Name OldName NewName EntryName":              {"n0", "n1"},
 			},
 			Require: required,
+			Probe:   "LookupDirectoryEntry",
 			Reads:   []string{"Lookup* TraverseBfsMetadata"},
 		}.Attach(c)
 	})

@@ -148,12 +148,11 @@ func (s *session) Lacks(m view.Masks) (lacked view.Masks) {
 	}
 	names, types := view.SetOf(s.viewNames()), view.Set{}
 	for name := range names {
-		types[strings.TrimSuffix(name, "."+nameAfterDot(name))] = true
+		types[nameBeforeDot(name)] = true
 	}
 	for _, field := range m.Fields {
 		// An interface may hold a type that is not known here, and a call has parts of its own.
-		name := plainName(field)
-		if t := strings.TrimSuffix(name, "."+nameAfterDot(name)); types[t] && !names[name] && !strings.Contains(field, "(") {
+		if name := plainName(field); types[nameBeforeDot(name)] && !names[name] && !strings.Contains(field, "(") {
 			lacked.Fields = append(lacked.Fields, field)
 		}
 	}

@@ -163,8 +163,8 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("the masks that were learnt: %w", err)
 	}
-	e.hasMasks = true
-	if e.order.Unsure = l.Runs < leastViewRuns; e.order.Unsure {
+	e.hasMasks, e.order.Unsure = true, l.Runs < leastViewRuns
+	if e.order.Unsure {
 		e.unsaved = fmt.Errorf("only %d of the %d runs that learn them got as far as a view with an answer, "+
 			"so only the texts that calls have sent and whether objects exist are compared", l.Runs, viewRuns)
 	} else {
