@@ -41,15 +41,23 @@ func viewLines(w *wire.Workloads, runs uint64) []string {
 	if v.Runs == 0 {
 		return []string{masks}
 	}
-	compared := fmt.Sprintf("views compare %s of %s: %s", plural.Of(len(v.Fields), "field"), plural.Of(len(v.Methods), "method"), strings.Join(v.Methods, ", "))
-	if len(v.Fields) == 0 {
-		compared = "views have compared no data, since no method that is known to read has returned any (name those in Reads of calls.Client)"
-	}
 	return []string{
 		fmt.Sprintf("views in %d of %s: %s", v.Runs, plural.Of(max(runs, v.Runs), "run"), strings.Join(changes, ", ")),
-		quote.Line(compared),
+		quote.Line(comparedText(v)),
 		masks,
 	}
+}
+
+// comparedText says which answers some views have compared.
+func comparedText(v *wire.Views) string {
+	what := plural.Of(len(v.Fields), "field")
+	switch {
+	case len(v.Fields) == 0:
+		return "views have compared no data, since no method that is known to read has returned any (name those in Reads of calls.Client)"
+	case v.Partial:
+		what = "only a part of the answers"
+	}
+	return fmt.Sprintf("views compare %s of %s: %s", what, plural.Of(len(v.Methods), "method"), strings.Join(v.Methods, ", "))
 }
 
 // noteLines says what some runs have compared, and what they have seen that has not failed them. w may be nil.

@@ -96,9 +96,6 @@ func (s *signature) addChain() {
 
 func nameAfterDot(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
 
-// nameBeforeDot returns the owner of a method or field. A name without an owner is returned as it is.
-func nameBeforeDot(name string) string { return strings.TrimSuffix(name, "."+nameAfterDot(name)) }
-
 // add adds an argument, and returns its index.
 func (s *signature) add(a cluster.Arg) int {
 	a.Name = unique(a.Name, func(name string) bool { return s.names[name] })

@@ -259,7 +259,7 @@ func identity(element *view.Node, c *catalog) string {
 	for depth := 0; depth < 3; depth++ {
 		var next []*view.Node
 		for _, n := range level {
-			words := c.wordsOf(plainName(n.Key))
+			words := c.wordsOf(view.PlainName(n.Key))
 			if n.Text != "" && (depth == 0 && n.Text[0] == '"' || len(words) == 1 && naming.in(words) && !n.Has(view.Zero)) {
 				return strings.Trim(n.Text, `"`)
 			}

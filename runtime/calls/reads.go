@@ -122,9 +122,6 @@ func (c *catalog) viewNames() (all []string) {
 	return all
 }
 
-// plainName returns a field of a view as patterns name it.
-func plainName(field string) string { return strings.NewReplacer("()", "", "[]", "").Replace(field) }
-
 // MayRead is part of [view.Client].
 func (s *session) MayRead(method string) bool {
 	for _, m := range s.moves {
@@ -135,28 +132,14 @@ func (s *session) MayRead(method string) bool {
 	return false
 }
 
-// Lacks is part of [view.Client].
-func (s *session) Lacks(m view.Masks) (lacked view.Masks) {
-	withData := view.Set{}
+// Names is part of [view.Client].
+func (s *session) Names() (fields, methods []string) {
 	for _, m := range s.moves {
-		withData[m.name] = m.returnsData()
-	}
-	for _, method := range m.Reads {
-		if !withData[method] {
-			lacked.Reads = append(lacked.Reads, method)
+		if m.returnsData() {
+			methods = append(methods, m.name)
 		}
 	}
-	names, types := view.SetOf(s.viewNames()), view.Set{}
-	for name := range names {
-		types[nameBeforeDot(name)] = true
-	}
-	for _, field := range m.Fields {
-		// An interface may hold a type that is not known here, and a call has parts of its own.
-		if name := plainName(field); types[nameBeforeDot(name)] && !names[name] && !strings.Contains(field, "(") {
-			lacked.Fields = append(lacked.Fields, field)
-		}
-	}
-	return lacked
+	return s.viewNames(), methods
 }
 
 // MovesLeader is part of [view.Client].
@@ -201,7 +184,7 @@ func (ps *patterns) covers(before *view.Node, d view.Difference) bool {
 
 func (p *pattern) matchesOneOf(fields []string) bool {
 	for _, field := range fields {
-		if p.matches(plainName(field)) {
+		if p.matches(view.PlainName(field)) {
 			return true
 		}
 	}
@@ -214,7 +197,7 @@ func (p *pattern) objectsIn(n *view.Node, name string) (names []string) {
 	if name == "" {
 		name = objectOf(n.Key)
 	}
-	if strings.Trim(n.Text, `"`) == p.values[0] && p.matches(plainName(n.Field)) {
+	if strings.Trim(n.Text, `"`) == p.values[0] && p.matches(view.PlainName(n.Field)) {
 		return []string{name}
 	}
 	for _, part := range n.Parts {

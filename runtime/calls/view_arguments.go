@@ -56,7 +56,7 @@ func (w *crawl) findingsIn(n *view.Node) *findings {
 		if part.Text == "" || part.Has(view.Zero|view.Failed|view.Silent) || w.masked[part.Field] {
 			return
 		}
-		last := lastOf(w.wordsOf(plainName(part.Field)))
+		last := lastOf(w.wordsOf(view.PlainName(part.Field)))
 		text, err := strconv.Unquote(part.Text)
 		number, notNumber := strconv.Atoi(part.Text)
 		switch {

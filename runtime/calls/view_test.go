@@ -142,12 +142,20 @@ func TestNamesOfMasks(t *testing.T) {
 	if got := root.Parts[0].Parts[0].Parts[0].Field; got != field {
 		t.Errorf("the field is %s, want %s", got, field)
 	}
-	lacked := f.Lacks(view.Masks{
-		Reads:  []string{"Export", "Drop", "Nope"},
-		Fields: []string{field, "archiveStatus.Slef", "Status()", "Status().error", "Dynamic.Field"},
-	})
-	if got, want := fmt.Sprint(lacked), "{[archiveStatus.Slef] [Drop Nope]}"; got != want {
-		t.Errorf("it lacks %s, want %s", got, want)
+	const masks = `ijongo masks 1
+read Export
+read Drop
+  read Exprot()
+mask ` + field + `
+mask archiveStatus.Slef[]
+mask Status()
+mask Status().error
+mask Dynamic.Field`
+	const want = `3:1: the client has no method Drop that returns data (correct or delete the line, unless other settings need it)
+4:3: the client has no method Exprot that returns data (did you mean Export? correct or delete the line, unless other settings need it)
+6:1: no answer of the client has the field archiveStatus.Slef (did you mean archiveStatus.Self? correct or delete the line, unless other settings need it)`
+	if got := strings.Join(view.Unknown([]byte(masks), []view.Client{f}), "\n"); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 

@@ -11,6 +11,7 @@ type Views struct {
 	Masks   []string `json:",omitempty"` // the fields that were left out
 	File    string   // that has the masks, relative to the package
 	Unsaved string   `json:",omitempty"` // why the masks that were learnt are not in it
+	Partial bool     `json:",omitempty"` // no masks could be learnt, so only texts and the existence of objects were compared in Fields
 }
 
 // A Change is what has happened between two views, as the line "views" of a scenario names it. "steps" are

@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -25,10 +24,11 @@ import (
 
 // viewing is what an executor knows about views.
 type viewing struct {
-	order    view.Order   // of the next run
-	hasMasks bool         // they have been read or learnt
-	unsaved  error        // why learnt masks are not in their file
-	viewed   *view.Report // of the latest run, or nil
+	order     view.Order   // of the next run
+	hasMasks  bool         // they have been read or learnt
+	masksText []byte       // of their file, if they have been read
+	unsaved   error        // why learnt masks are not in their file
+	viewed    *view.Report // of the latest run, or nil
 }
 
 // The simple runs from which masks are learnt. The first ones make no views: they find out how calls succeed,
@@ -53,11 +53,11 @@ func (e *Executor) readMasks() error {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("%s:%v", e.order.File, err)
 	}
-	e.hasMasks = true
+	e.hasMasks, e.masksText = true, text
 	return nil
 }
 
-// masksNote returns a line for the beginning of a search, or "".
+// masksNote returns lines for the beginning of a search, or "".
 func (e *Executor) masksNote() string {
 	if !e.ViewsByDefault {
 		return ""
@@ -65,15 +65,11 @@ func (e *Executor) masksNote() string {
 	if !e.hasMasks {
 		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
 	}
-	lacked := e.order.Masks
-	for _, client := range e.Views {
-		lacked = client.Lacks(lacked)
+	note := ""
+	for _, message := range view.Unknown(e.masksText, e.Views) {
+		note += "\n" + e.order.File + ":" + message
 	}
-	unknown := strings.Join(append(lacked.Reads, lacked.Fields...), ", ")
-	if unknown == "" {
-		return ""
-	}
-	return fmt.Sprintf("\n%s names %s, which no answer of the client has (correct or delete those lines, unless other settings need them)", e.order.File, unknown)
+	return note
 }
 
 // needsMasks reports whether a request makes views, and the masks are not known yet.
@@ -205,7 +201,7 @@ func (e *Executor) takeViews() (err error) {
 	if e.viewed, err = e.dir.Views(); err != nil {
 		return err
 	}
-	v := &wire.Views{Masks: e.order.Fields, File: e.order.File}
+	v := &wire.Views{Masks: e.order.Fields, File: e.order.File, Partial: e.order.Unsure}
 	if e.viewed != nil && e.viewed.Made != 0 {
 		v.Runs, v.Methods, v.Fields = 1, e.viewed.Methods, e.viewed.Fields
 		for _, word := range e.viewed.Made.Names() {

@@ -20,40 +20,59 @@ const header = "ijongo masks 1"
 // MaxSize bounds the names in a file of masks, in bytes.
 const MaxSize = 16 << 10
 
+// A line is one of a file of masks that has words beside its comment.
+type line struct {
+	place string // line:col
+	words []string
+}
+
+func linesOf(text []byte) (lines []line) {
+	text = bytes.TrimPrefix(text, []byte("\ufeff"))
+	for i, whole := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n") {
+		if words := strings.Fields(strings.SplitN(whole, "#", 2)[0]); len(words) > 0 {
+			indent := len(whole) - len(strings.TrimLeftFunc(whole, unicode.IsSpace))
+			lines = append(lines, line{fmt.Sprintf("%d:%d", i+1, 1+indent), words})
+		}
+	}
+	return lines
+}
+
 // Parse reads a file of masks. An error begins with line:col.
 func Parse(text []byte) (m Masks, err error) {
-	text = bytes.TrimPrefix(text, []byte("\ufeff"))
 	if !utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0 {
 		return m, fmt.Errorf("1:1: the text is not UTF-8 (save it as that)")
 	}
-	begun, size := false, 0
-	for i, line := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n") {
-		line = strings.SplitN(line, "#", 2)[0]
-		words := strings.Fields(line)
-		size += len(strings.Join(words, " "))
+	lines, size := linesOf(text), 0
+	if len(lines) == 0 {
+		return m, fmt.Errorf("1:1: the file is empty (write %q, or delete the file to learn the masks again)", header)
+	}
+	for i, l := range lines {
+		size += len(strings.Join(l.words, " "))
 		wrong := ""
 		switch {
-		case len(words) == 0:
-		case !begun && strings.Join(words, " ") == header:
-			begun = true
-		case !begun && len(words) == 3 && words[0] == "ijongo" && words[1] == "masks":
-			wrong = fmt.Sprintf("masks of version %s (upgrade ijongo, or delete the file to learn them again)", words[2])
-		case !begun:
-			wrong = fmt.Sprintf("not a file of masks (begin with the line %q, or delete the file to learn them again)", header)
+		case i == 0:
+			wrong = checkHeader(l.words)
 		case size > MaxSize:
 			wrong = fmt.Sprintf("more than %d bytes without comments (mask a struct or a method in place of its fields)", MaxSize)
 		default:
-			wrong = m.add(words)
+			wrong = m.add(l.words)
 		}
 		if wrong != "" {
-			indent := len(line) - len(strings.TrimLeftFunc(line, unicode.IsSpace))
-			return Masks{}, fmt.Errorf("%d:%d: %s", i+1, 1+indent, wrong)
+			return Masks{}, fmt.Errorf("%s: %s", l.place, wrong)
 		}
 	}
-	if !begun {
-		return m, fmt.Errorf("1:1: the file is empty (write %q, or delete the file to learn the masks again)", header)
-	}
 	return m, nil
+}
+
+// checkHeader says what is wrong with the words of the first line, or returns "".
+func checkHeader(words []string) (wrong string) {
+	switch {
+	case strings.Join(words, " ") == header:
+		return ""
+	case len(words) == 3 && words[0] == "ijongo" && words[1] == "masks":
+		return fmt.Sprintf("masks of version %s (upgrade ijongo, or delete the file to learn them again)", words[2])
+	}
+	return fmt.Sprintf("not a file of masks (begin with the line %q, or delete the file to learn them again)", header)
 }
 
 // add takes the words of a line, or says what is wrong with them.

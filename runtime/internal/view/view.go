@@ -66,8 +66,8 @@ type Client interface {
 	Allows(c Change, before *Node, d Difference) bool
 	// MayRead reports whether a method looks as if it could only read, although its name does not say so.
 	MayRead(method string) bool
-	// Lacks returns those of some masks that certainly name no field or reading method of the client.
-	Lacks(m Masks) Masks
+	// Names returns the fields that its answers are known to have, without brackets, and its methods that return data.
+	Names() (fields, methods []string)
 }
 
 // An Order tells a run how to make its views.

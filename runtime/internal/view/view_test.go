@@ -88,6 +88,9 @@ func TestLearner(t *testing.T) {
 	if want := (Masks{Fields: []string{"Status.Boot", "Status.Puts"}, Reads: []string{"Dump"}}); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v and %v, want %v", got, err, want)
 	}
+	if text := string(l.Format()); !strings.Contains(text, "add the line \"read METHOD\":\n# Fetch\n") {
+		t.Errorf("the file does not say that Fetch alone may read:\n%s", text)
+	}
 }
 
 func TestNoReadsAreLearntWithoutEffects(t *testing.T) {
