@@ -68,7 +68,7 @@ func (l *visitLog) anchors(s scenario.Step, i int) (all []anchor) {
 		return all
 	}
 	acts, acted := l.acted[i]
-	if !acted || s.Verb == scenario.Delay || s.Verb == scenario.Join {
+	if !acted || s.Verb == scenario.Delay || s.Verb == scenario.Join || s.Verb == scenario.View {
 		return nil
 	}
 	latest, victim := l.around(acts, 0), l.victim(s, acts)
