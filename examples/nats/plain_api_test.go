@@ -3,6 +3,7 @@ package nats
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -81,6 +82,23 @@ func TestRefusedUpdate(t *testing.T) {
 				t.Fail()
 			}
 		})
+	}
+}
+
+// TestRejectedName shows in plain Go that a cluster keeps a consumer whose name it has rejected, and counts
+// that towards the stream's limit. If this fails, nats-server was fixed.
+func TestRejectedName(t *testing.T) {
+	js := connectTo(t, replicated(t, &nats.StreamConfig{Name: "orders", Replicas: 3, MaxConsumers: 1}).servers[0])
+	add := func(name string) error {
+		_, err := js.AddConsumer("orders", &nats.ConsumerConfig{Durable: name, AckPolicy: nats.AckExplicitPolicy})
+		return err
+	}
+	if err := add(strings.Repeat("x", 256)); err == nil || !strings.Contains(err.Error(), "name is too long") {
+		t.Fatalf("the long name gets %v", err)
+	}
+	time.Sleep(5 * time.Second)
+	if err := add("short"); err == nil || !strings.Contains(err.Error(), "maximum consumers") {
+		t.Errorf("the first valid consumer gets %v", err)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -46,16 +47,29 @@ func check(t *testing.T, err error) {
 // A filer is a client that fails the test on an error.
 type filer struct {
 	filer_pb.SeaweedFilerClient
-	t *testing.T
+	t       *testing.T
+	host    string
+	process *exec.Cmd
 }
 
 // launch starts a server, and returns a client in case it is a filer.
-func launch(t *testing.T, host string) filer {
+func launch(t *testing.T, host string) filer { return launchIn(t, host, t.TempDir()) }
+
+func launchIn(t *testing.T, host, dir string) filer {
 	child := exec.Command(must(os.Executable()), "-test.run=^TestServer$")
-	child.Dir, child.Env = t.TempDir(), append(os.Environ(), "SEAWEEDFS_HOST="+host)
+	child.Dir, child.Env = dir, append(os.Environ(), "SEAWEEDFS_HOST="+host)
 	check(t, child.Start())
 	t.Cleanup(func() { child.Process.Kill(); child.Wait() })
-	return filer{filer_pb.NewSeaweedFilerClient(dial(host)), t}
+	return filer{filer_pb.NewSeaweedFilerClient(dial(host)), t, host, child}
+}
+
+// restart shuts the filer down cleanly, and starts it with the same store.
+func (f filer) restart() filer {
+	check(f.t, f.process.Process.Signal(syscall.SIGTERM))
+	f.process.Wait() // package testing turns the exit into an error
+	f = launchIn(f.t, f.host, f.process.Dir)
+	f.await("/")
+	return f
 }
 
 // start starts the servers, and waits until each filer follows the other.
@@ -127,6 +141,22 @@ func TestRenameMakesParent(t *testing.T) {
 	check(t, a.rename("/t/file", "/t/new/file"))
 	a.reach(b)
 	a.expect("/t/new", "/t/new/file")
+	b.expect()
+}
+
+// A filer that subscribes to its peer again repeats the last event of that, and so undoes a later deletion.
+func TestRepeatedEvent(t *testing.T) {
+	a, b := start(t)
+	b.create("/t/file")
+	a.await("/t/file")
+	check(t, filer_pb.DoRemove(t.Context(), a, "/t", "file", false, false, false, false, nil))
+	a.reach(b)
+	a.expect()
+	b.expect()
+
+	a = a.restart()
+	b.reach(a)
+	a.expect("/t/file")
 	b.expect()
 }
 
