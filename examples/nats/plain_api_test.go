@@ -3,6 +3,7 @@ package nats
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -70,12 +71,7 @@ func TestRefusedUpdate(t *testing.T) {
 				}
 				publish(t, js, 1) // the stream still works
 			}
-			for i := range c.servers {
-				end(c.servers[i])
-			}
-			for i := range c.servers {
-				c.start(i)
-			}
+			c.restart()
 			js = connectTo(t, c.servers[0])
 			err := eventually(func() error { _, err := js.Publish("orders", nil); return err })
 			if t.Log("a publish after the restart: ", err); (err != nil) != refused {
@@ -126,35 +122,108 @@ func TestReplayedMaxAge(t *testing.T) {
 	time.Sleep(maxAge)
 	publish(t, js, 1)
 	time.Sleep(time.Second)
-	for i, s := range c.servers {
-		want := uint64(4)
-		if i == away {
-			want = 1
-		}
-		if info, err := s.Jsz(nil); err != nil || info.Messages != want {
-			t.Errorf("server %d: got %+v, %v; want %d messages", i, info, err, want)
-		}
+	want := []uint64{4, 4, 4}
+	want[away] = 1
+	if got := c.messages(); !slices.Equal(got, want) {
+		t.Errorf("the servers have %d messages, want %d", got, want)
 	}
+}
+
+// TestScaledUp shows in plain Go that a crash of all servers erases messages of a stream which has been scaled up
+// from one replica, although every write was synced. If this fails, nats-server was fixed.
+func TestScaledUp(t *testing.T) {
+	for replicas, loses := range map[int]bool{3: false, 1: true} {
+		t.Run(fmt.Sprint("from=", replicas), func(t *testing.T) {
+			config := &nats.StreamConfig{Name: "orders", Replicas: replicas}
+			c := &trio{t: t, dir: t.TempDir(), syncs: true}
+			js := c.begin(config)
+			stop := keepPublishing(js)
+			config.Replicas = 3
+			_, err := js.UpdateStream(config)
+			time.Sleep(5 * time.Second)
+			acknowledged := stop()
+			time.Sleep(time.Second)
+			if err != nil || slices.Min(c.messages()) < acknowledged {
+				t.Fatalf("the update gets %v, and the servers have %d of %d messages", err, c.messages(), acknowledged)
+			}
+
+			c.dir = crash(t, c.dir)
+			c.restart()
+			js = connectTo(t, c.servers[0])
+			err = eventually(func() error { _, err := js.GetMsg("orders", acknowledged); return err })
+			t.Logf("after the crash a read gets %v, and the servers have %d of %d messages", err, c.messages(), acknowledged)
+			if (err != nil) != loses || (slices.Max(c.messages()) < acknowledged) != loses {
+				t.Fail()
+			}
+		})
+	}
+}
+
+// keepPublishing publishes until stop is called, which returns the last sequence that was acknowledged.
+func keepPublishing(js nats.JetStreamContext) (stop func() uint64) {
+	stopped := make(chan uint64)
+	go func() {
+		for last := uint64(0); ; {
+			if ack, err := js.Publish("orders", nil); err == nil {
+				last = ack.Sequence
+			}
+			select {
+			case stopped <- last:
+				return
+			case <-time.After(10 * time.Millisecond):
+			}
+		}
+	}()
+	return func() uint64 { return <-stopped }
 }
 
 // A trio is a cluster of three servers.
 type trio struct {
 	t       *testing.T
 	dir     string
+	syncs   bool // each write
 	servers [3]*server.Server
 }
 
 // replicated starts three servers, and creates a stream on them.
 func replicated(t *testing.T, config *nats.StreamConfig) *trio {
 	c := &trio{t: t, dir: t.TempDir()}
+	c.begin(config)
+	return c
+}
+
+// begin starts the servers, and returns the client that has created a stream on them.
+func (c *trio) begin(config *nats.StreamConfig) nats.JetStreamContext {
 	for i := range c.servers {
 		c.start(i)
 	}
-	js := connectTo(t, c.servers[2])
+	js := connectTo(c.t, c.servers[2])
 	if err := eventually(func() error { _, err := js.AddStream(config); return err }); err != nil {
-		t.Fatal(err)
+		c.t.Fatal(err)
 	}
-	return c
+	return js
+}
+
+// restart shuts all servers down, and then starts them.
+func (c *trio) restart() {
+	for _, s := range c.servers {
+		end(s)
+	}
+	for i := range c.servers {
+		c.start(i)
+	}
+}
+
+// messages returns how many each server has.
+func (c *trio) messages() (counts []uint64) {
+	for _, s := range c.servers {
+		info, err := s.Jsz(nil)
+		if err != nil {
+			c.t.Fatal(err)
+		}
+		counts = append(counts, info.Messages)
+	}
+	return counts
 }
 
 // start starts a server, with the data that it had before.
@@ -162,7 +231,7 @@ func (c *trio) start(i int) {
 	const firstPort = 16222
 	name := fmt.Sprint("s", i)
 	s, err := server.NewServer(&server.Options{
-		ServerName: name, Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: filepath.Join(c.dir, name),
+		ServerName: name, Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: filepath.Join(c.dir, name), SyncAlways: c.syncs,
 		Cluster: server.ClusterOpts{Name: "c", Host: "127.0.0.1", Port: firstPort + i},
 		Routes:  server.RoutesFromStr(fmt.Sprintf("nats://127.0.0.1:%d,nats://127.0.0.1:%d", firstPort+(i+1)%3, firstPort+(i+2)%3)),
 	})
