@@ -37,8 +37,13 @@ func (r *Report) frequency() string {
 	return text + "."
 }
 
+// restartCheck is the check of views that restarts the machines itself, after the steps.
+const restartCheck = "a restart changes no answer"
+
 func (r *Report) withoutFaults() string {
 	switch st := r.Study; {
+	case strings.Contains(r.Key, restartCheck) && (st.Faultless.Hits > 0 || !slices.ContainsFunc(r.Scenario.Steps, cause.IsFault)):
+		return "It needs no other fault than the restart between the views."
 	case !slices.ContainsFunc(r.Scenario.Steps, cause.IsFault):
 		return "No fault is needed: the run has none."
 	case st.Faultless.Hits > 0 && st.NeedsFaults(r.Scenario):

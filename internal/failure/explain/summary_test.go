@@ -20,6 +20,13 @@ func TestSummaryDoubtsWhatPassingRunsHave(t *testing.T) {
 	}
 }
 
+func TestRestartOfViewsIsAFault(t *testing.T) {
+	r := &Report{Key: "violated: a restart changes no answer, Get()", Scenario: new(scenario.Scenario), Study: new(cause.Study)}
+	if got, want := r.withoutFaults(), "It needs no other fault than the restart between the views."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestSummary(t *testing.T) {
 	rate := func(hits int) repro.Rate { return repro.Rate{Hits: hits, Runs: 10} }
 	const kill = "after 1s: kill a\n"
