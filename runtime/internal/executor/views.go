@@ -25,8 +25,7 @@ import (
 // viewing is what an executor knows about views.
 type viewing struct {
 	order     view.Order   // of the next run
-	hasMasks  bool         // they have been read or learnt
-	masksText []byte       // of their file, if they have been read
+	masksText []byte       // as the file of masks has it; nil until they have been read or learnt
 	unsaved   error        // why learnt masks are not in their file
 	viewed    *view.Report // of the latest run, or nil
 }
@@ -53,7 +52,7 @@ func (e *Executor) readMasks() error {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("%s:%v", e.order.File, err)
 	}
-	e.hasMasks, e.masksText = true, text
+	e.masksText = text
 	return nil
 }
 
@@ -62,7 +61,7 @@ func (e *Executor) masksNote() string {
 	if !e.ViewsByDefault {
 		return ""
 	}
-	if !e.hasMasks {
+	if e.masksText == nil {
 		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
 	}
 	note := ""
@@ -74,7 +73,7 @@ func (e *Executor) masksNote() string {
 
 // needsMasks reports whether a request makes views, and the masks are not known yet.
 func (e *Executor) needsMasks(r *run.Request) bool {
-	if e.hasMasks || len(e.Views) == 0 {
+	if e.masksText != nil || len(e.Views) == 0 {
 		return false
 	}
 	if r.Drawn || e.searcher != nil && e.ViewsByDefault { // so a search that ends while it learns has no run, and does not pass
@@ -159,7 +158,7 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("the masks that were learnt: %w", err)
 	}
-	e.hasMasks, e.order.Unsure = true, l.Runs < leastViewRuns
+	e.masksText, e.order.Unsure = text, l.Runs < leastViewRuns
 	if e.order.Unsure {
 		e.unsaved = fmt.Errorf("only %d of the %d runs that learn them got as far as a view with an answer, "+
 			"so only the texts that calls have sent and whether objects exist are compared", l.Runs, viewRuns)
