@@ -35,8 +35,8 @@ var edits = []edit{
 		why: "somebody has to choose"},
 	{file: "runtime/proc.go", in: "func runqput(pp *p, gp *g, next bool) {", replace: "if randomizeScheduler && next && randn(2) == 0 {", with: "if sim.on || randomizeScheduler && next && randn(2) == 0 {",
 		why: "goroutines queue in the order in which they became runnable"},
-	{file: "runtime/proc.go", in: "func park_m(gp *g) {", before: "\tschedule()\n}", add: "\tsimGiveUp(gp)\n",
-		why: "blocking gives up the turn"},
+	{file: "runtime/proc.go", in: "func park_m(gp *g) {", before: "\tschedule()\n}", add: "\tsimGiveUp(gp)\n\tsimParks(gp)\n",
+		why: "blocking gives up the turn, and a report says since when"},
 	{file: "runtime/proc.go", in: "func gosched_m(gp *g) {", before: "\tgoschedImpl(gp, false)\n", add: "\tsimGosched(gp)\n",
 		why: "runtime.Gosched gives up the turn, being preempted does not"},
 	{file: "runtime/proc.go", in: "func goyield_m(gp *g) {", after: "func goyield_m(gp *g) {\n", add: "\tsimYields(gp)\n",
@@ -138,13 +138,13 @@ var edits = []edit{
 	{file: "sync/mutex.go", in: "func (m *Mutex) Lock(", before: "\tm.mu.Lock()\n", add: "\tsimLocks(m, false)\n", why: "an order"},
 	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) Lock(", before: "\trw.w.Lock()\n", add: "\tsimLocks(&rw.readerSem, false)\n", why: "an order"},
 	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RLock(", before: "\tif rw.readerCount.Add(1) < 0 {\n", add: "\tsimLocks(&rw.readerSem, true)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chansend1(", before: "\tchansend(", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chanrecv1(", before: "\tchanrecv(", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chanrecv2(", before: "\t_, received = ", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func closechan(", before: "\tif c == nil {\n", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c)\n", why: "an order"},
-	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c)\n\t}\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chansend1(", before: "\tchansend(", add: "\tsimUsesChan(c, true)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chanrecv1(", before: "\tchanrecv(", add: "\tsimUsesChan(c, false)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func chanrecv2(", before: "\t_, received = ", add: "\tsimUsesChan(c, false)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func closechan(", before: "\tif c == nil {\n", add: "\tsimUsesChan(c, true)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c, true)\n", why: "an order"},
+	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c, false)\n", why: "an order"},
+	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c, casi < nsends)\n\t}\n", why: "an order"},
 
 	// For which request a goroutine works.
 	{file: "runtime/chan.go", in: "func send(", before: "\tgoready(gp, skip+1)\n", add: "\tsimPassRequest(getg(), gp)\n",
@@ -183,6 +183,11 @@ var edits = []edit{
 	{file: "sync/mutex.go", in: "func (m *Mutex) Unlock(", before: "\tm.mu.Unlock()\n", add: "\tsimReleases(m, false)\n", why: "until they release it"},
 	{file: "sync/rwmutex.go", after: "func (rw *RWMutex) RUnlock() {\n", add: "\tsimReleases(&rw.w, true)\n", why: "the same"},
 	{file: "runtime/sema.go", in: "func semacquire1(", before: "\ts := acquireSudog()\n", add: "\tsimBlocks(addr, reason)\n", why: "a cycle forms when a goroutine blocks"},
+
+	// Who can end a wait for a channel or a WaitGroup.
+	{file: "runtime/chan.go", in: "func makechan(", before: "\treturn c\n", add: "\tsimNewChan(c)\n", why: "a new channel may have the address of an old one"},
+	{file: "sync/waitgroup.go", after: "func (wg *WaitGroup) Add(delta int) {\n", add: "\tsimAdds(&wg.sema, delta)\n",
+		why: "a WaitGroup waits for the goroutines that are started after Add"},
 
 	// The collector.
 	{file: "runtime/mgc.go", in: "func (t gcTrigger) test() bool {", after: "func (t gcTrigger) test() bool {\n", add: "\tif simDefersGC(t) {\n\t\treturn false\n\t}\n",
@@ -336,6 +341,8 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "println is output of a machine like any other"},
 	{file: "runtime/print.go", in: "func printunlock(", before: "\tmp.printlock--\n", add: "\tif mp.printlock == 1 {\n\t\tsimPrinted()\n\t}\n",
 		why: "one write for each statement"},
+	{file: "runtime/panic.go", after: "func gopanic(e any) {\n", add: "\tsimNotePanic()\n",
+		why: "a server that recovers from a panic may log it without its stack"},
 
 	// The end.
 	{file: "runtime/proc.go", in: "func runExitHooks(code int) {", replace: "\texithook.Run(code)\n", with: "\tsimExits(code)\n\tcode = simLeft(code)\n\texithook.Run(code)\n\tsimEnds(code, \"exit\")\n",

@@ -12,6 +12,7 @@ type change struct {
 	number           int
 	device           int // see disk.device
 	kind             changeKind
+	spared           bool   // an experiment lets it survive a power cut
 	from, to         string // from is "" if nothing was renamed
 	realFrom, realTo string
 	moved            *inode   // by a rename
@@ -19,7 +20,7 @@ type change struct {
 	hidden           []string // real files that it hides
 }
 
-type changeKind int
+type changeKind uint32
 
 const (
 	created changeKind = iota

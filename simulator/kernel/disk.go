@@ -7,6 +7,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A disk is that of a machine with a directory of its own. The files there are as the
@@ -77,7 +79,7 @@ func sure(n int, err error) int {
 
 // suffers returns the fault of a kind that the machine has now, or nil.
 func (d *disk) suffers(kind FaultKind) *Fault {
-	if d == nil || len(d.f.k.net.Faults) == 0 {
+	if d == nil || len(d.f.k.net.Faults) == 0 || kind != DiskSlow && d.spares(abi.SpareDiskError) {
 		return nil
 	}
 	n, now := d.f.k.net, d.f.k.net.now()
@@ -123,6 +125,7 @@ func (d *disk) renamed(p place, c change) {
 		return
 	}
 	c.number, c.to, c.realTo, c.device = d.count+1, p.name, p.real, d.device(nil, p.name)
+	c.spared = d.spares(abi.SpareLoss)
 	d.changes = append(d.changes, c)
 	d.next()
 	if c.kind != created { // files.make knows the file
@@ -184,7 +187,7 @@ func (d *disk) loseNames(changes []change, seed *uint64) {
 	if draw(seed)%2 == 0 {
 		kept = int(draw(seed) % uint64(len(changes)+1))
 	}
-	for n := len(changes) - 1; n >= kept; n-- {
+	for n := len(changes) - 1; n >= kept && !changes[n].spared; n-- {
 		// If later changes are durable, a link may be where a directory was.
 		if c, t := &changes[n], d.f.tree; t.reaches(c.to) && t.reaches(c.from) {
 			c.undo(t)

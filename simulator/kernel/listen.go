@@ -94,6 +94,7 @@ func (k *Kernel) Accept(fd int) (conn int, from Addr, err error) {
 				from = s.other.local
 				d.wakeWaiting(k.net.present())
 			}
+			s.passive = true
 			return k.add(s), from, nil
 		case d.shut[Read] && !d.nonblock:
 			return -1, Addr{}, syscall.EINVAL

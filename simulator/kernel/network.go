@@ -157,6 +157,9 @@ type Kernel struct {
 	// Report is told by PowerCut which operation was the "last", and which are "lost" or "torn". It may be nil.
 	Report func(fate string, op Operation)
 
+	// Spared returns the faults that the current system call is spared. It may be nil.
+	Spared func() abi.Spare
+
 	// Journal is told of all bytes that go to another machine or to the disk, and of what becomes of
 	// them. It must not keep the Data. It may be nil.
 	Journal func(abi.Entry)

@@ -164,6 +164,7 @@ func (p *pageCache) code(c *codec) {
 	codeList(c, &p.changes, func(ch *change) {
 		codeInt(c, &ch.kind)
 		codeInt(c, &ch.device)
+		c.flag(&ch.spared)
 		c.texts(&ch.from, &ch.to, &ch.realFrom, &ch.realTo, &ch.replaced.link)
 		codeInt(c, &ch.replaced.mode)
 		file(&ch.moved)
@@ -181,6 +182,7 @@ func (i *inode) code(c *codec) {
 		codeInt(c, &w.at, &w.size, &w.from, &w.to)
 		c.bytes(&w.old)
 		c.flag(&w.pinned)
+		c.flag(&w.spared)
 	})
 	codeList(c, &i.unwritten, func(e *extent) {
 		codeInt(c, &e.at)

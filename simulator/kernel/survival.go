@@ -79,7 +79,7 @@ func drawFates(writes []undone, seed *uint64) {
 			each = missing
 		}
 		for part := range w.kept {
-			w.kept[part] = each == whole || each != missing && draw(seed)&1 == 0
+			w.kept[part] = each == whole || each != missing && draw(seed)&1 == 0 || w.spared // the same is drawn without an experiment
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // A write is a change of a file that is not on the disk yet.
@@ -15,6 +17,7 @@ type write struct {
 	old      []byte // what lay there
 	from, to int64  // length of the file
 	pinned   bool   // msync has made it durable, but not those before it
+	spared   bool   // an experiment lets it survive a power cut
 
 	dropped, redone bool // some of it, by inode.redo
 }
@@ -31,7 +34,7 @@ const mostUnwritten = mostDirty / 4
 // before is called before a change of a file: a write of size bytes, or another length,
 // if that is 0. Fd is a descriptor of the file.
 func (d *disk) before(i *inode, fd int, at, size, to int64) {
-	w := write{number: d.next(), at: at, size: size, from: i.length, to: to}
+	w := write{number: d.next(), at: at, size: size, from: i.length, to: to, spared: d.spares(abi.SpareLoss)}
 	if o := d.f.open[fd]; o != nil {
 		i.name = o.name // a directory may have been renamed
 	}

@@ -30,7 +30,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 10
+const Version = 11
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -67,7 +67,11 @@ const (
 	OpRequest // returns the request of the goroutine
 	OpWorkFor // the goroutine works for request a: for good if b is 1, and until it gets other work if b is 0
 
-	OpExamine // the harness asks machine a, which has to be up, for a MailExamined
+	OpExamine  // the harness asks machine a, which has to be up, for a MailExamined
+	OpDescribe // writes such a text about the caller's machine to the b bytes at a; returns the size
+
+	OpCalls // a *func(Call) Spare, or a pointer to nil, is called around each system call of this process
+	OpWhere // completes the *Where a
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -192,6 +196,38 @@ type CallSite struct {
 	Nth, Of int // among its lines that call Callee by name, from 1; both are 0 for an indirect call
 }
 
+// A Where is a place in the code, and the goroutine that is there.
+type Where struct {
+	Stack     uint64 // a hash; see StackDepth
+	Goroutine uint32
+}
+
+// A Call is a system call, as the function of OpCalls hears of it. That is called before each call, with
+// an empty Kind, and its result applies to the call. It is called again if the call has changed or synced the
+// disk, has sent or printed something, or has failed.
+type Call struct {
+	Where
+	Kind     string // one of DiskCalls, CallSend or CallPrint; of another call that has failed, its name
+	Name, To string // the file or the other machine, if that is known; the new name of a rename
+	Errno    int
+}
+
+// The kinds of Call that are not about a disk.
+const (
+	CallSend  = "send"
+	CallPrint = "print"
+)
+
+// A Spare is a set of faults that a system call is spared.
+type Spare uint8
+
+// The faults that a call can be spared.
+const (
+	SpareLoss       Spare = 1 << iota // what it changes on the disk survives a power cut
+	SpareDiskError                    // it meets no DiskError and no DiskFull
+	SpareBrokenPipe                   // a write to a stream that has been reset seems to succeed
+)
+
 // Requests is the bound of a request's number. The request 0 is background work.
 const Requests = 512
 
@@ -285,6 +321,7 @@ const (
 	RecordCrash    // like the report of a panic, which has no Record
 	RecordIdle     // Step has no effect on the machines in the name; Count says why
 	RecordRace     // the race detector has printed the reports before it, which have no Record
+	RecordPanic    // the stack of a recent panic of the goroutine that prints a line with a text of EnvSigns
 )
 
 // An Entry is a line of the journal: a log of the bytes that machines send, receive, write and
@@ -367,15 +404,31 @@ const (
 //	holder GOROUTINE IN-A-CYCLE FUNCTION FILE:LINE
 //
 // A lock may have any number of holders. One that has ended is goroutine 0, and the position is where
-// it has taken the lock. An empty line and the stacks of those goroutines follow.
+// it has taken the lock. A goroutine that waits for a channel, a WaitGroup or a Cond has these lines:
+//
+//	blocked GOROUTINE SINCE OWES-AN-ANSWER
+//	partner GOROUTINE ROLE FUNCTION FILE:LINE
+//
+// It owes an answer if it has read from an accepted connection, and has not used one since. A partner may
+// be able to end the wait; the roles are below. An empty line and the stacks of all goroutines follow.
 const (
 	ExaminedPart    = iota // the text goes on in the next mail
 	ExaminedAsAsked        // the text may be empty
 	ExaminedAtCycle
 	ExaminedAtFault
-	ExaminedOverdue // it has the stacks of all goroutines
+	ExaminedOverdue
 
 	MaxExamination = 1 << 20 // bytes of all its parts
+)
+
+// The roles of a partner in a MailExamined, with what its position is.
+const (
+	RoleSent     = "sent"     // where it last sent on the channel
+	RoleReceived = "received" // where it last received from the channel
+	RoleAdded    = "added"    // where it was added to the WaitGroup
+	RoleTook     = "took"     // where it last received from the channel on which the waiter last sent
+	RoleStarted  = "started"  // where the waiter started it
+	RoleCaller   = "from"     // a caller of the position in the line before
 )
 
 // A Notice precedes the text of a message that OpHear returns.

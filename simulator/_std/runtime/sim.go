@@ -81,6 +81,7 @@ func simJoin(newg, parent *g) {
 	newg.simStep = parent.simStep.start()
 	newg.simRank = simRankOf(newg.simStep.name)
 	simTested(newg)
+	simNoteStart(newg, parent)
 }
 
 // simLeave takes the calling goroutine out: it waits for something that comes

@@ -26,6 +26,16 @@ func simStackHash() (hash uint64) {
 	return hash | 1
 }
 
+// simGoroutine returns the number of the calling goroutine in the simulation.
+//
+//go:linkname simGoroutine
+func simGoroutine() uint32 { return getg().sim }
+
+// simSpared returns the faults that the current system call of the calling goroutine is spared.
+//
+//go:linkname simSpared
+func simSpared() *simabi.Spare { return &getg().simWorker.spared }
+
 // simDescribeCall fills in where a call lies in its function. It reads the machine code, and so
 // needs neither source nor instrumentation.
 //

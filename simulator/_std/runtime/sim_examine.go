@@ -81,21 +81,28 @@ func simIsExamined(gp *g) bool {
 	return false
 }
 
-// simDescribeWaiters writes what simFindWaiters has found, or as much as fits, and returns its size. With
-// all it adds the stacks of the machine's other goroutines.
+// simDescribeWaiters writes what simFindWaiters has found, and then the other waits and stacks of the
+// machine, as far as they fit. It returns the size.
 //
 //go:linkname simDescribeWaiters
-func simDescribeWaiters(text []byte, all bool) (size int) {
+func simDescribeWaiters(text []byte) (size int) {
 	self := getg()
+	ofProgram := func(gp *g) bool {
+		return gp.simGroup == self.simGroup && gp.sim != 0 && !gp.simKeeps && !simHidesGoroutine(gp)
+	}
 	systemstack(func() {
 		g0 := getg()
 		g0.m.traceback, g0.writebuf = 1, text[:0:len(text)] // as in Stack
 		for _, waiter := range simExamined.waiters[:simExamined.n] {
 			simPrintWait(waiter.ptr())
 		}
-		tracebacksomeothers(self, func(gp *g) bool {
-			return simIsExamined(gp) || all && gp.simGroup == self.simGroup && gp.sim != 0 && !gp.simKeeps && !simHidesGoroutine(gp)
+		forEachGRace(func(gp *g) {
+			if ofProgram(gp) && simLocksCount(gp) && readgstatus(gp)&^_Gscan == _Gwaiting && simAwaitsPartner(gp) {
+				simPrintPartners(gp)
+			}
 		})
+		tracebacksomeothers(self, simIsExamined)
+		tracebacksomeothers(self, func(gp *g) bool { return ofProgram(gp) && !simIsExamined(gp) })
 		size = len(g0.writebuf)
 		g0.m.traceback, g0.writebuf = 0, nil
 	})

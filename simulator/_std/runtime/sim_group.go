@@ -271,6 +271,7 @@ func simBeginRun(seed uint64) {
 	sim.members, sim.hash = 1<<16, 0 // those outside of runs have smaller numbers
 	simSeedRun(seed)
 	simForgetLocks()
+	simForgetPartners()
 	shared.Summary.Hash, shared.Summary.Turns = 0, -simTurn.n
 	debug.adaptivestackstart, startingStackSize = 0, simStack // few goroutines are left to learn from
 	if f := &simReport; f.open {

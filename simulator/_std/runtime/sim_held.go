@@ -198,8 +198,8 @@ func (w simLockWait) isFor(l *simHeldLock) bool {
 	return l.address == w.address && l.shared == w.forReaders
 }
 
-// simWaitsSince returns when a goroutine has begun to wait for its lock. It does not sleep meanwhile,
-// so the field for that is free.
+// simWaitsSince returns when a goroutine has begun to wait for a lock or a partner. It does not sleep
+// meanwhile, so the field for that is free.
 func simWaitsSince(gp *g) *int64 { return &gp.sleepWhen }
 
 // simBlocks is called when the calling goroutine is about to wait at a semaphore.

@@ -51,12 +51,18 @@ func simLocks(lock any, shared bool) {
 	}
 }
 
-// simUsesChan is called by the functions that the compiler calls for a channel.
+// simUsesChan is called by the functions that the compiler calls for a channel. To close one counts as sending.
 //
 //go:noinline
-func simUsesChan(c *hchan) {
-	if simOrders.first != nil && c != nil {
+func simUsesChan(c *hchan, sends bool) {
+	if c == nil {
+		return
+	}
+	if simOrders.first != nil {
 		simUses(simChanOrder, unsafe.Pointer(c), simCaller(getfp()), false)
+	}
+	if simLocksCount(getg()) {
+		simNoteChanUser(c, sends, simCaller(getfp()))
 	}
 }
 

@@ -17,6 +17,9 @@ type simWorkerState struct {
 	request  uint16 // 0 is background work
 	fixed    bool   // the goroutine takes no request from others
 	inKernel uint8  // how many of its calls are in the simulated kernel
+
+	owes   bool         // it has read from an accepted connection, and has not used one since
+	spared simabi.Spare // in its current system call
 }
 
 // simBeginCredit is simabi.OpCredit.

@@ -30,3 +30,9 @@ func simHolds(lock any, shared bool)
 //go:linkname simReleases runtime.simReleases
 //go:noescape
 func simReleases(lock any, shared bool)
+
+// simAdds notes who changes the counter of the WaitGroup with a semaphore.
+//
+//go:linkname simAdds runtime.simAdds
+//go:noescape
+func simAdds(semaphore *uint32, delta int)

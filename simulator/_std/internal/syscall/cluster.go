@@ -69,6 +69,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 		m.k.Rare = func() { m.wasRare = true }
 		m.k.Did = func(call string) { m.did = call }
 		m.k.Report = m.reportDisk
+		m.k.Spared = spared
 		m.root()
 	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
 		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
@@ -202,6 +203,14 @@ func (m *member) call(a Args) (int, error) {
 		return 0, assignRequest(a.B, a.C == 1)
 	case abi.OpExamine:
 		m.post(int(a.B), time.Duration(simNow())+least, abi.MailExamine, nil)
+		return 0, nil
+	case abi.OpDescribe:
+		return describe(memory(a.B, a.C)), nil
+	case abi.OpCalls:
+		onCall = *(*func(abi.Call) abi.Spare)(pointer(a.B))
+		return 0, nil
+	case abi.OpWhere:
+		*(*abi.Where)(pointer(a.B)) = where()
 		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil

@@ -2,6 +2,7 @@ package kernel
 
 import (
 	abi "internal/runtime"
+	"syscall"
 	"time"
 	_ "unsafe"
 )
@@ -14,10 +15,26 @@ func simFindWaiters(least int64) bool
 
 //go:linkname simDescribeWaiters runtime.simDescribeWaiters
 //go:noescape
-func simDescribeWaiters(text []byte, all bool) int
+func simDescribeWaiters(text []byte) int
 
 //go:linkname simSendsData runtime.simSendsData
 func simSendsData()
+
+//go:linkname simOwes runtime.simOwes
+func simOwes(answer bool)
+
+// noteRequest notes whether the goroutine of a server owes an answer, after a system call with some result.
+func (m *member) noteRequest(a Args, n uintptr, errno syscall.Errno) {
+	if (a.Trap == syscall.SYS_READ || isWrite(a.Trap)) && Simulated(int(a.A)) {
+		simOwes(a.Trap == syscall.SYS_READ && errno == 0 && n > 0 && m.k.accepted(int(a.A)))
+	}
+}
+
+// describe is abi.OpDescribe.
+func describe(text []byte) int {
+	simFindWaiters(0)
+	return simDescribeWaiters(text)
+}
 
 // noteCycle is called by the goroutine that closes a cycle of waits for locks, before it blocks.
 func noteCycle() {
@@ -40,7 +57,7 @@ func (m *member) examine(occasion byte) {
 	var text []byte
 	if simFindWaiters(least) || overdue {
 		text = make([]byte, abi.MaxExamination)
-		text = text[:simDescribeWaiters(text, overdue)]
+		text = text[:simDescribeWaiters(text)]
 	}
 	at := time.Duration(simNow()) + abi.MinLatency
 	for room := abi.MaxMessage - 1; len(text) > room; text = text[room:] {

@@ -109,9 +109,21 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 		m.k.net.refuse("working directory for each machine in one process")
 		return ^uintptr(0), syscall.ENOSYS, true
 	}
+	watched := onCall != nil && !m.ending
+	var at abi.Where
+	if watched {
+		at = where()
+		*simSpared() = onCall(abi.Call{Where: at})
+	}
 	r, err, done := m.k.Call(a)
-	did, rare := m.did, m.wasRare // other goroutines may run during either report
+	did, rare := m.did, m.wasRare // other goroutines may run during the reports
 	m.did, m.wasRare = "", false
+	if watched {
+		r, err = m.endCall(at, a, did, r, err)
+	}
+	if m.number > 0 {
+		m.noteRequest(a, r, err)
+	}
 	if did != "" {
 		m.creditDiskCall()
 		m.diskCall(did)

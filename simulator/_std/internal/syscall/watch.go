@@ -9,6 +9,9 @@ import (
 //go:linkname simSetOutput runtime.simSetOutput
 func simSetOutput(o *abi.Output, print func(text string))
 
+//go:linkname simRecentPanic runtime.simRecentPanic
+func simRecentPanic() []byte
+
 // outputs returns the part of the shared memory that bounds what machines print.
 func outputs(plan *abi.Plan) *[abi.Machines]abi.Output {
 	return &(*abi.Shared)(unsafe.Add(unsafe.Pointer(plan), -int(unsafe.Offsetof(abi.Shared{}.Plan)))).Output
@@ -30,6 +33,9 @@ func (m *member) frameOutput() {
 func (m *member) watchOutput(texts string) {
 	m.k.files.printed.signs = newSigns(texts, func(line []byte) {
 		m.post(0, time.Duration(simNow())+least, abi.MailLine, line)
+		if stack := simRecentPanic(); len(stack) > 0 {
+			m.record(abi.Record{Kind: abi.RecordPanic}, "", unsafe.String(&stack[0], len(stack))) // printing the line has the same error
+		}
 	})
 }
 

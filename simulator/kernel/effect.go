@@ -1,0 +1,55 @@
+//go:build linux
+
+package kernel
+
+import (
+	"syscall"
+
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// An experiment changes what happens to single system calls. This file says which calls matter to one, and
+// which faults the current call is spared. It allocates nothing, and takes no lock: only a cluster calls it,
+// where one goroutine runs at a time.
+
+func isWrite(trap uintptr) bool {
+	switch trap {
+	case syscall.SYS_WRITE, syscall.SYS_WRITEV, syscall.SYS_PWRITE64, syscall.SYS_PWRITEV, syscall.SYS_SENDTO, syscall.SYS_SENDMSG:
+		return true
+	}
+	return false
+}
+
+// effectOf describes a call that has just ended. Did is the argument of [Kernel.Did], or "". The Kind of
+// the result is empty if the call has neither failed nor had an effect outside the process.
+func (k *Kernel) effectOf(a Args, did string, errno syscall.Errno) abi.Call {
+	c, fd := abi.Call{Errno: int(errno)}, int(int32(a.A))
+	switch d, o := k.descriptor(fd), k.files.open[fd]; {
+	case errno == syscall.EAGAIN || errno == syscall.EINPROGRESS || errno == syscall.EINTR:
+	case did != "":
+		c.Kind, c.Name, c.To = did, k.files.disk.latest.Name, k.files.disk.latest.To
+	case isWrite(a.Trap) && d != nil && d.inet():
+		if c.Kind = abi.CallSend; d.other != nil && d.other.far != nil {
+			c.Name = d.other.k.name
+		}
+	case isWrite(a.Trap) && d == nil && k.files.isOutput(fd):
+		c.Kind = abi.CallPrint
+	case errno != 0 && a.Trap < uintptr(len(table)) && table[a.Trap] != nil:
+		if c.Kind = table[a.Trap].name; o != nil {
+			c.Name = o.name
+		}
+	}
+	return c
+}
+
+// accepted reports whether a descriptor is that of a connection which this machine has accepted.
+func (k *Kernel) accepted(fd int) bool {
+	d := k.descriptor(fd)
+	return d != nil && d.passive
+}
+
+// spares reports whether the current call is spared a kind of fault.
+func (d *disk) spares(kind abi.Spare) bool {
+	k := d.f.k
+	return k.Spared != nil && k.Spared()&kind != 0
+}
