@@ -19,7 +19,7 @@ func Agree(id ID, by, hash uint64) {
 	if !on {
 		return
 	}
-	where, again := differs(id, by, some(hash))
+	where, first, again := differs(id, by, some(hash))
 	if where == "" {
 		nearAgreement(id, by, some(hash), again)
 		return
@@ -29,27 +29,39 @@ func Agree(id ID, by, hash uint64) {
 	if by != 0 {
 		detail += ", by " + keyText(by)
 	}
+	if tracing() {
+		detail += "\n" + bothValues(some(hash), first)
+	}
 	fail(&Violation{Oracle: "agree " + a.Name, Pos: a.Pos, Detail: detail})
 }
 
-// differs notes the first value of a key. It returns where another one was, or "", and
-// whether this process has had the key before.
-func differs(id ID, by, value uint64) (where string, again bool) {
+// bothValues returns the line of a violation with the values that disagree. If the first is that of another
+// process, the reader of the timeline adds it.
+func bothValues(own, first uint64) string {
+	if first == own || first == 0 {
+		return "here it is " + valuesOf(own)
+	}
+	return "here it is " + valuesOf(own) + ", and there " + valuesOf(first)
+}
+
+// differs notes the first value of a key. It returns where another one was, or "", the first
+// value of this process, and whether that has had the key before.
+func differs(id ID, by, value uint64) (where string, firstValue uint64, again bool) {
 	first, fresh := agreed(id, by, value)
 	if fresh && tracing() {
 		traceAgreed(id, by, value)
 	}
 	switch {
 	case !fresh && first.value == value:
-		return "", true
+		return "", value, true
 	case elsewhere != nil:
-		return elsewhere(keyOf(id, by), value), false
+		return elsewhere(keyOf(id, by), value), first.value, false
 	case fresh:
-		return "", false
+		return "", value, false
 	case first.event > 0:
-		return fmt.Sprintf("in event %d", first.event), true
+		return fmt.Sprintf("in event %d", first.event), first.value, true
 	}
-	return "before", true
+	return "before", first.value, true
 }
 
 // agreed returns what this process has had first for a key. If it has had nothing, the value

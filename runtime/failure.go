@@ -15,7 +15,10 @@ func (v *Violation) Error() string {
 		text += " (" + v.Pos + ")"
 	}
 	if v.Detail != "" {
-		text += ": " + v.Detail
+		if v.Detail[0] != '\n' { // the first line is the key of the failure
+			text += ": "
+		}
+		text += v.Detail
 	}
 	return text
 }

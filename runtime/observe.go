@@ -242,7 +242,7 @@ func Always(id ID, ok bool) {
 	}
 	if !ok {
 		a := describe(id)
-		fail(&Violation{Oracle: "always " + a.Name, Pos: a.Pos})
+		fail(&Violation{Oracle: "always " + a.Name, Pos: a.Pos, Detail: takeShown()})
 	}
 }
 

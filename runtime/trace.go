@@ -138,6 +138,39 @@ func bracketed(by uint64) string {
 	return " [" + keyText(by) + "]"
 }
 
+// shown has the operands of the condition of an always that is about to fail.
+var shown struct {
+	sync.Mutex
+	list []string
+}
+
+// Show notes the value of an operand, by its hash, for the message of the next [Always] that fails. It is
+// called only while there is a timeline, and returns true.
+func Show(operand string, hash uint64) bool {
+	text := operand + " = " + valuesOf(hash)
+	shown.Lock()
+	defer shown.Unlock()
+	for _, known := range shown.list {
+		if known == text {
+			return true
+		}
+	}
+	shown.list = append(shown.list, text)
+	return true
+}
+
+// takeShown returns a line with the operands that Show has noted, or "".
+func takeShown() string {
+	shown.Lock()
+	defer shown.Unlock()
+	if len(shown.list) == 0 {
+		return ""
+	}
+	text := "\nhere " + strings.Join(shown.list, ", ")
+	shown.list = nil
+	return text
+}
+
 // Tracing reports whether [Logf] has any effect, so that a harness can skip
 // formatting.
 func Tracing() bool { return trace != nil }

@@ -50,7 +50,7 @@ func (c *caller) call(d *annot.Directive) string {
 	case annot.Cover, annot.Reachable, annot.Unreachable:
 		return c.Invoke(string(d.Verb), idMark)
 	case annot.Always:
-		return c.property("always", args[0], false)
+		return c.showing(args[0]) + c.property("always", args[0], false)
 	case annot.Maybe:
 		return c.Invoke("maybe", idMark, c.Boolean(args[0]))
 	case annot.Agree:

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/waits"
 )
 
 // The client is not under test, and the search calls it in ways that its authors may have ruled out.
@@ -35,8 +35,8 @@ func (s *session) protect(f func() error) (err error) {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("%w: %v", errPanic, r)
 			stack := string(debug.Stack())
-			frame, _ := locks.Innermost(stack)
-			s.note("panic "+frame.Func, fmt.Sprintf("the client's library panics %s: %v", locks.Where(stack), r))
+			frame, _ := waits.Innermost(stack)
+			s.note("panic "+frame.Func, fmt.Sprintf("the client's library panics %s: %v", waits.Where(stack), r))
 		}
 	}()
 	return f()
@@ -69,7 +69,7 @@ func (s *session) within(name string, hasDeadline bool, d time.Duration, f func(
 
 func ownGoroutine() int {
 	var head [32]byte
-	return locks.GoroutineOf(string(head[:runtime.Stack(head[:], false)]))
+	return waits.GoroutineOf(string(head[:runtime.Stack(head[:], false)]))
 }
 
 // noteUnreturned reports the calls that have been abandoned long ago, and still run.
@@ -80,11 +80,11 @@ func (s *session) noteUnreturned() {
 			continue
 		}
 		if stacks == nil {
-			stacks = locks.Stacks()
+			stacks = waits.Stacks()
 		}
 		for _, stack := range stacks {
-			if locks.GoroutineOf(stack) == a.goroutine && (a.hasDeadline || len(locks.Parse(stack)) > 0) {
-				s.note("unreturned "+a.name, fmt.Sprintf("a call of %s never returns: it waits %s", a.name, locks.Where(stack)))
+			if waits.GoroutineOf(stack) == a.goroutine && (a.hasDeadline || waits.AtLock(stack)) {
+				s.note("unreturned "+a.name, fmt.Sprintf("a call of %s never returns: it waits %s", a.name, waits.Where(stack)))
 			}
 		}
 	}

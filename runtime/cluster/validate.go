@@ -56,7 +56,7 @@ func (c *Cluster) complete() error {
 	if c.Recovery == 0 {
 		c.Recovery = 30 * time.Second
 	}
-	if d, err := time.ParseDuration(os.Getenv(abi.EnvRecovery)); err == nil && d < c.Recovery { // while a schedule is made smaller
+	if d, err := time.ParseDuration(os.Getenv(abi.EnvRecovery)); err == nil && d < c.Recovery {
 		c.Recovery = d
 	}
 	switch c.Disks {

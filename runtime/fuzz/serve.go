@@ -32,6 +32,10 @@ func (s *server) next() ([]byte, bool) {
 		s.failed = err
 		return nil, false
 	}
+	if request.Read && s.run.reader != nil {
+		s.link.send(&wire.Message{Outcome: &wire.Outcome{Played: s.run.reader.Read(request.Input)}})
+		return s.next()
+	}
 	s.timeline, s.run.request.Request = nil, request
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {

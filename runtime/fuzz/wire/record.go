@@ -30,7 +30,8 @@ type Played struct {
 
 	Spans []Span `json:",omitempty"` // for a Request with Spans: faults, operations and states, each in order of time
 
-	Stacks [][]Frame `json:",omitempty"` // of the records of a census
+	Trail  []Point   `json:",omitempty"` // for an Experiment with Trail, in order of time
+	Stacks [][]Frame `json:",omitempty"` // of those points, and of the records of a census
 
 	Journal *Journal `json:",omitempty"` // for a Request with Journal, if the failure is about values
 
@@ -109,7 +110,7 @@ const (
 	End        RecordKind = "end"        // the last record, with the hash
 )
 
-// RemarkWaiters is the Name of a Remark on goroutines that wait for a lock at the end of a run.
+// RemarkWaiters is the Name of a Remark on a goroutine that seems to be stuck, or to hold up one that is.
 const RemarkWaiters = "waiters"
 
 // The kinds of record that only a census has.

@@ -240,6 +240,9 @@ type Request struct {
 	// Census asks a simulated cluster for the states that the run visits, and for its scenario.
 	Census bool `json:",omitempty"`
 
+	// Read asks a simulated cluster only for the scenario of the input, without a run.
+	Read bool `json:",omitempty"`
+
 	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
 	Spans bool `json:",omitempty"`
 
@@ -247,6 +250,8 @@ type Request struct {
 	Journal bool `json:",omitempty"`
 
 	Shortcut *Shortcut `json:",omitempty"` // nil is a run from the start
+
+	Experiment *Experiment `json:",omitempty"` // without a Shortcut
 
 	Stop *Stop `json:",omitempty"` // for a debugger
 }

@@ -26,7 +26,9 @@ type Block struct {
 	Values  ValueLog
 	Census  Census
 	Views   ViewOrder
-	Script  script.Script
+
+	Experiment Experiment
+	Script     script.Script
 }
 
 // A status says where a run is.
@@ -89,7 +91,7 @@ func HeadOf(plan *abi.Plan) *abi.Head {
 // sparse file than it needs.
 func (b *Block) Load(s *script.Script) {
 	b.Status, b.Limit, b.Values.used = status{}, Limit{}, 0
-	b.Credit = abi.Credit{}
+	b.Credit, b.Experiment.On, b.Experiment.Sites = abi.Credit{}, false, false
 	b.Monitor.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])

@@ -64,6 +64,10 @@ func (l *Latest) EachSite(f func(SiteVisit)) {
 // beginCensus makes the machines report every site.
 func (b *Block) beginCensus() {
 	b.Census = Census{}
+	b.hearAllSites()
+}
+
+func (b *Block) hearAllSites() {
 	for i := range b.Sites.Heard[:ijon.NumSites()] {
 		b.Sites.Heard[i] = true
 	}

@@ -20,6 +20,9 @@ const (
 	ExitCheck    = wire.ExitCheck
 	HarnessCheck = "the harness ends in order"
 
+	ForbiddenCheck = "no machine prints a forbidden line"
+	RecoveredCheck = "no machine recovers from a panic"
+
 	AnnotationCheck = "the annotations hold" // the key of the failure is that of the annotation
 )
 

@@ -19,8 +19,8 @@ const (
 	RecordUntracked              // its further changes in this process are not recorded
 )
 
-// RecordWaiters is a kind of record. The text is the traceback of a machine's goroutines that wait for
-// locks, at the end of a run that fails after its faults.
+// RecordWaiters is a kind of record. The text has a line on each goroutine of a machine that seems to be
+// stuck, or to hold up one that is.
 const RecordWaiters = 144
 
 // A Completion is how an operation has ended.

@@ -47,6 +47,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 	x := e.newExecution()
 	x.block.Metered = e.inSearch
 	x.block.Load(j.Script)
+	x.block.Prepare(j.Experiment, e.Roster())
 	if err := e.giveOrder(x.block); err != nil {
 		e.active = nil
 		return nil, err

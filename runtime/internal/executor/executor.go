@@ -254,7 +254,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 			played.LongestOutage = -1
 		}
 	}
-	e.played, j.Watch.Census = j.Scenario, e.request.Census
+	e.played, j.Watch.Census, j.Experiment = j.Scenario, e.request.Census, e.request.Experiment
 	var output []byte
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {
 		return o, err
@@ -275,6 +275,9 @@ func (e *Executor) play() (o run.Outcome, err error) {
 			played.Missed.Text += " (the clients visit it: write on " + spec.HarnessName + ")"
 		}
 		played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil)
+		if x := j.Experiment; x != nil && x.Trail {
+			played.Trail, played.Stacks = t.Trail()
+		}
 		if j.Watch.Census {
 			var reports []wire.Record
 			reports, err = timeline.Packets(e.dir, e.Roster(), nil)

@@ -3,10 +3,12 @@ package executor
 import (
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
@@ -71,8 +73,15 @@ func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog
 		return plain, err
 	}
 	annotated, err := e.readLog(j, output)
-	if err != nil || annotated.hash == plain.hash && groupOf(again) == groupOf(f) {
-		return annotated, err
+	if err != nil {
+		return plain, err
+	}
+	same := groupOf(again) == groupOf(f)
+	if violated := annotationOf(f); violated != "" && annotationOf(again) == violated { // only this run knows the values
+		same, f.Text = true, timeline.WithOtherValue(again.Text, annotated.records)
+	}
+	if same && annotated.hash == plain.hash {
+		return annotated, nil
 	}
 	until := agreeUntil(timeline.InOrder(plain.packets), timeline.InOrder(annotated.packets))
 	for _, record := range annotated.records {
@@ -97,6 +106,14 @@ func (e *Executor) annotate(j *script.Job, f *run.Failure, plain runLog) (runLog
 	return plain, nil
 }
 
+// annotationOf returns the beginning of a failure's text that names the annotation which it violates, or "".
+func annotationOf(f *run.Failure) string {
+	if f == nil || f.Check != control.AnnotationCheck {
+		return ""
+	}
+	return strings.SplitN(strings.SplitN(f.Text, "\n", 2)[0], "): ", 2)[0]
+}
+
 // agreeUntil returns the time of the last record with which two lists begin alike.
 func agreeUntil(a, b []wire.Record) (until time.Duration) {
 	for i := 0; i < len(a) && i < len(b) && a[i] == b[i]; i++ {
@@ -109,7 +126,7 @@ func agreeUntil(a, b []wire.Record) (until time.Duration) {
 func ofTimeline(records []wire.Record) []wire.Record {
 	shown := records[:0]
 	for _, r := range records {
-		if r.Kind != wire.Struck {
+		if r.Kind != wire.Struck && r.Kind != wire.RecordFailed {
 			shown = append(shown, r)
 		}
 	}

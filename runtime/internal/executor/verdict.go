@@ -73,6 +73,12 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 	if f.State == "" && (f.Check == control.ExitCheck || f.Check == control.HarnessCheck || f.Check == control.AnnotationCheck) {
 		f.State, report = timeline.LastFault(output)
 	}
+	if f.Check == control.ForbiddenCheck || f.Check == control.RecoveredCheck {
+		if function, stack := timeline.RecoveredPanic(output); function != "" {
+			former, report = ijon.ViolationKey(f.Check, f.State), stack
+			f.State += ", in " + function
+		}
+	}
 	if f.Check == control.HarnessCheck && control.BlockOf(e.head).Status.Violator.Has(0) {
 		f.Check, f.Detail = control.AnnotationCheck, "not on "+spec.HarnessName
 	}
@@ -86,7 +92,7 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 // That of an annotation begins with its own words.
 func describe(f *control.Failure, report string) string {
 	if f.Check == control.AnnotationCheck {
-		return report + "\n\n" + f.Check + ": " + f.Detail
+		return report + "\n\nthe annotation is violated " + strings.TrimPrefix(f.Detail, "not ")
 	}
 	return strings.TrimSuffix(f.Check+": "+f.Detail+"\n"+report, "\n")
 }

@@ -84,6 +84,33 @@ func onDiskCalls(f func(call int, stack uint64)) error {
 
 var diskCallHook func(int, uint64)
 
+// onCalls makes the machines of this process call f around each system call. It may be nil.
+func onCalls(f func(abi.Call) abi.Spare) error {
+	callHook = f
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpCalls, uintptr(unsafe.Pointer(&callHook)), 0)
+	return os.NewSyscallError("calls", orNil(err))
+}
+
+var callHook func(abi.Call) abi.Spare
+
+// where returns the place of the calling goroutine.
+func where() abi.Where {
+	syscall.Syscall(abi.Trap, abi.OpWhere, uintptr(unsafe.Pointer(&ownPlace)), 0) // it cannot fail
+	return ownPlace
+}
+
+var ownPlace abi.Where
+
+// describeOwn returns the text of an examination of the caller's machine.
+func describeOwn() string {
+	text := make([]byte, abi.MaxExamination)
+	n, _, err := syscall.Syscall(abi.Trap, abi.OpDescribe, uintptr(unsafe.Pointer(&text[0])), uintptr(len(text)))
+	if err != 0 {
+		return "" // the goroutine is not simulated
+	}
+	return string(text[:n])
+}
+
 // credit makes the simulator follow requests in this process, and completes c.
 func credit(c *abi.Crediting) error {
 	_, _, err := syscall.Syscall(abi.Trap, abi.OpCredit, uintptr(unsafe.Pointer(c)), 0)

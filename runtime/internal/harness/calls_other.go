@@ -42,3 +42,7 @@ func workFor(int)                         {}
 func workOnlyFor(int)                     {}
 func mark(uint64)                         {}
 func agree(uint64, uint64) string         { return "" }
+
+func onCalls(func(abi.Call) abi.Spare) error { return errSystem }
+func where() abi.Where                       { return abi.Where{} }
+func describeOwn() string                    { return "" }

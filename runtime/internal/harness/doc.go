@@ -3,7 +3,8 @@
 // reports its protocol states to it (visits.go, callers.go), and leaves its feedback when it ends (observe.go).
 // So does machine 0 itself, where only the goroutines of libraries can be delayed (clients.go).
 // It also checks the obligations that any machine opens (obligations.go), retries the final checks
-// (retry.go), and keeps a run of a search within its limit of cost (limit.go).
+// (retry.go), and keeps a run of a search within its limit of cost (limit.go). For an experiment it
+// lets a step act at a single system call or statement (trail.go).
 //
 // A steered run has to equal its replay. So the harness makes the same calls and allocations for
 // an open step as for the one that it turns out to be, and keeps what only the executor needs in

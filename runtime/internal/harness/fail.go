@@ -3,22 +3,14 @@ package harness
 import (
 	"fmt"
 	"os"
-	"reflect"
-	"runtime"
-	"strings"
-	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
-	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
-
-// checkTimeout is for checks that do not return.
-const checkTimeout = time.Minute
 
 // Fail ends the run, unless the failure is known. The state, if there is one, tells the failures
 // of one check apart. The causes, of which the detail is made, may be [Evidence]. Any process of
@@ -31,7 +23,7 @@ func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
 	}
 	journalValues(causes)
 	aside(func() {
-		if m, _ := Machine(); m == 0 && !c.OneProcess && ownBlock().Status.Healed {
+		if m, _ := Machine(); m == 0 && ownBlock().Status.Healed {
 			detail += clientWaiters()
 		}
 	})
@@ -55,66 +47,6 @@ func end(f control.Failure) {
 // giveUp ends a run that the harness cannot finish.
 func giveUp(format string, args ...interface{}) {
 	end(control.Failure{Check: control.HarnessCheck, Detail: fmt.Sprintf(format, args...)})
-}
-
-// stuck ends a run that does not end by itself.
-func (h *Harness) stuck() {
-	what := "a client or check"
-	if h.doing != "" {
-		what = "the check " + h.doing
-	} else if len(h.Setup) > 0 && !h.begun {
-		what = "the set-up"
-	} else if len(h.running) > 0 {
-		what = "the move " + h.running[0].Name
-	}
-	giveUp("%s has not returned for %v (give it a timeout)\n%s", what, checkTimeout, stacksIn((*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call))
-}
-
-// stacksIn returns those of the goroutines that are in one of some functions.
-func stacksIn(functions ...interface{}) string {
-	var found []string
-	for _, stack := range locks.Stacks() {
-		for _, f := range functions {
-			if strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(") {
-				found = append(found, stack)
-				break
-			}
-		}
-	}
-	return strings.TrimSpace(strings.Join(found, "\n\n"))
-}
-
-// clientWaiters records which goroutines of the harness wait for a lock of the clients or their
-// libraries, and returns a line about them, or "". To a check, a client that is stuck looks like a
-// server that does not answer.
-func clientWaiters() string {
-	var waiters locks.Waiters
-	for _, stack := range locks.Own() {
-		for _, f := range crash.Frames(stack) {
-			if f.Standard() {
-				continue
-			}
-			if !f.Own() && !f.Creator {
-				waiters = append(waiters, stack)
-			}
-			break
-		}
-	}
-	if waiters == nil {
-		return ""
-	}
-	record(abi.Record{Kind: control.RecordWaiters}, "", waiters.String())
-	return fmt.Sprintf("\n(the client may be stuck: it waits for a lock in %s)", waiters.Culprit())
-}
-
-// recordWaiters records which goroutines of an ending server wait for locks, if the run has failed.
-// A deadlock has no other sign than that the server does not answer.
-func recordWaiters(dir control.Dir) {
-	aside(func() {
-		if m, _ := Machine(); m > 0 && dir.Failed() {
-			record(abi.Record{Kind: control.RecordWaiters}, "", locks.Own().String())
-		}
-	})
 }
 
 // must ends a run that cannot go on because of the simulation itself.

@@ -7,12 +7,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/locks"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/waits"
 )
 
 // This file judges what hangs: goroutines at locks, shutdowns, and clients. The machines say who waits
@@ -29,13 +28,13 @@ const (
 	// answerTime is how long a machine that is up takes to answer, with room to spare.
 	answerTime = 4 * abi.MinLatency * time.Nanosecond
 
-	shutdownStacks = 3 // of a failure
+	shutdownStarts = 2 // the goroutines from which a failure follows the waits of a shutdown
 )
 
 // hangs has what machines have said about their goroutines.
 type hangs struct {
 	parts   [1 + spec.MaxMachines]string             // of an examination that has not wholly come
-	answers [1 + spec.MaxMachines]*locks.Examination // to the latest question, or nil
+	answers [1 + spec.MaxMachines]*waits.Examination // to the latest question, or nil
 }
 
 // examines returns when machines are to report without being asked.
@@ -57,13 +56,13 @@ func (h *Harness) examined(m int, at time.Duration, message string) {
 		h.parts[m] = text
 		return
 	}
-	switch e := locks.Read(text); {
+	switch e := waits.Read(text); {
 	case occasion == abi.ExaminedAsAsked:
 		h.answers[m] = e
 	case occasion == abi.ExaminedOverdue:
 		h.judgeShutdown(m, at, e)
 	case !h.judgeLocks(m, at, e):
-		record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(m)}, "", e.Waiters().String())
+		recordChain(m, e.Chain(at, e.AtLocks()...))
 	}
 }
 
@@ -76,24 +75,24 @@ func (h *Harness) lockPatience() time.Duration {
 }
 
 // judgeLocks reports whether an examination shows a deadlock, which fails the run if it is of a server.
-func (h *Harness) judgeLocks(m int, at time.Duration, e *locks.Examination) bool {
+func (h *Harness) judgeLocks(m int, at time.Duration, e *waits.Examination) bool {
 	what := "goroutines wait for locks in a cycle"
 	if !defaults.Hangs.On() || !e.KeepCycles() {
 		patience := h.lockPatience()
-		if len(e.Waits) == 0 || h.calmBetween(e.Waits[0].Since, at, m) < patience {
+		if len(e.Locks) == 0 || h.calmBetween(e.Locks[0].Since, at, m) < patience {
 			return false
 		}
 		if why := h.reshaped(); why != "" {
 			lifecycle(fmt.Sprintf("%s: not decided: %s waits for a lock, after %s", spec.DeadlockCheck, h.names[m], why))
 			return true
 		}
-		what = fmt.Sprintf("goroutines have waited for locks for %v without a fault", h.calmBetween(e.Waits[0].Since, at, m).Round(time.Second))
+		what = fmt.Sprintf("goroutines have waited for locks for %v without a fault", h.calmBetween(e.Locks[0].Since, at, m).Round(time.Second))
 	}
-	if culprit := e.Waiters().Culprit(); m == 0 {
-		h.block.Status.Tally.Note("deadlock "+culprit, "a client is deadlocked: "+strings.SplitN(e.String(), "\n", 2)[0])
-		record(abi.Record{Kind: control.RecordWaiters}, "", e.Waiters().String())
+	if culprit, chain := e.Culprit(), e.Chain(at, e.AtLocks()...); m == 0 {
+		h.block.Status.Tally.Note("deadlock "+culprit, "a client is deadlocked: "+strings.SplitN(chain.String(), "\n", 2)[0])
+		recordChain(0, chain)
 	} else {
-		Fail(h.Spec, spec.DeadlockCheck, culprit, fmt.Sprintf("%s: %s\n%v", h.names[m], what, e))
+		Fail(h.Spec, spec.DeadlockCheck, culprit, fmt.Sprintf("%s: %s\n%v", h.names[m], what, chain))
 	}
 	return true
 }
@@ -110,25 +109,25 @@ func (h *Harness) reshaped() string {
 }
 
 // judgeShutdown takes the examination of a process that is killed at the deadline of a SIGTERM.
-func (h *Harness) judgeShutdown(m int, at time.Duration, e *locks.Examination) {
+func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 	signalled := at
 	for i := range h.faults {
 		if f := &h.faults[i]; f.From.Has(m) && f.Has(fault.Graceful) && h.lives[m].began <= f.At && f.At < signalled {
 			signalled = f.At
 		}
 	}
-	stacks, function := e.Shutdown(), ""
+	starts, function := e.Shutdown(), ""
 	text := fmt.Sprintf("%s has not exited %v after SIGTERM", h.names[m], (at - signalled).Round(time.Millisecond))
-	if len(stacks) > 0 {
-		f, _ := locks.Innermost(stacks[0])
-		function, text = f.Short(), text+": it waits "+locks.Where(stacks[0])
+	if len(starts) > 0 {
+		f, _ := waits.Innermost(e.Stack(starts[0]))
+		function, text = f.Short(), text+": it waits "+waits.Where(e.Stack(starts[0]))
 	}
-	if len(stacks) > shutdownStacks {
-		stacks = stacks[:shutdownStacks]
+	if len(starts) > shutdownStarts {
+		starts = starts[:shutdownStarts]
 	}
 	switch calm := h.calmBetween(signalled, at, m) == at-signalled && h.reshaped() == ""; {
 	case calm && h.Grace > 0:
-		Fail(h.Spec, shutdownCheck, function, strings.Join(append([]string{text}, stacks...), "\n\n"))
+		Fail(h.Spec, shutdownCheck, function, strings.TrimSpace(text+"\n"+e.Chain(at, starts...).String()))
 	case calm:
 		h.block.Status.Tally.Note("shutdown "+function, text+" (set Cluster.Grace to make that a failure)")
 		fallthrough
@@ -158,14 +157,14 @@ func (h *Harness) CheckLocks() {
 		for _, m := range (suspects & h.upServers()).Numbers() {
 			must(askForExamination(m))
 		}
-		h.answers = [1 + spec.MaxMachines]*locks.Examination{}
+		h.answers = [1 + spec.MaxMachines]*waits.Examination{}
 		time.Sleep(answerTime)
 		for _, m := range suspects.Numbers() {
 			e := h.answers[m]
 			if e != nil {
-				e.Keep(func(w locks.Wait) bool { return w.Since <= began+answerTime })
+				e.Keep(func(w *waits.Wait) bool { return w.Since <= began+answerTime })
 			}
-			if e == nil || len(e.Waits) == 0 || h.judgeLocks(m, Now(), e) {
+			if e == nil || len(e.Locks) == 0 || h.judgeLocks(m, Now(), e) {
 				suspects &^= spec.Only(m)
 			}
 		}
@@ -196,10 +195,10 @@ func (h *Harness) noteStuckClients() {
 	if !stuck {
 		return
 	}
-	for _, stack := range strings.Split(stacksIn((*Harness).work), "\n\n") {
-		if f, ok := locks.Innermost(stack); ok {
-			h.block.Status.Tally.Note("client "+f.Func, "a client has not returned from its operation by the end of the run: it waits "+locks.Where(stack))
-		}
+	e := waits.Read(describeOwn())
+	for _, g := range goroutinesIn(e, (*Harness).work) {
+		f, _ := waits.Innermost(e.Stack(g))
+		h.block.Status.Tally.Note("client "+f.Func, "a client has not returned from its operation by the end of the run: it waits "+waits.Where(e.Stack(g)))
 	}
 }
 

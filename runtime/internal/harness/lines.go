@@ -6,14 +6,10 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
-)
-
-const (
-	forbiddenCheck = "no machine prints a forbidden line"
-	recoveredCheck = "no machine recovers from a panic"
 )
 
 // sawLine takes a line that has a pattern.
@@ -60,9 +56,9 @@ func (h *Harness) checkLine(machine, line string, crashed bool) {
 		if !s.Forbidden || crashed && s.Recovered || !s.AppliesTo(machine) || !strings.Contains(line, s.Text) {
 			continue
 		}
-		check := forbiddenCheck
+		check := control.ForbiddenCheck
 		if s.Recovered {
-			check = recoveredCheck
+			check = control.RecoveredCheck
 		}
 		Fail(h.Spec, check, logline.Key(line, h.names), machine+": "+logline.Plain(line))
 		return

@@ -122,7 +122,7 @@ func (h *Harness) visited(m int, at time.Duration, v *visitReport) {
 			h.visits++
 		}
 	}
-	if fires && h.visits >= s.Nth {
+	if h.fires(v, fires && h.visits >= s.Nth) {
 		h.block.Status.Trigger = *t
 		h.disarm()
 		if h.it, h.site, h.waiter, h.came = m, v.site, waiter, true; v.Stops {

@@ -41,7 +41,8 @@ func (h *Harness) play() (end time.Duration) {
 		last = later(at, soonest())
 		h.block.Status.Acted[i] = last
 		h.noteStep(s, last)
-		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: s.Seed})
+		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: h.block.Experiment.Seed(i, s.Seed)})
+		h.markActed(s, last, from)
 		why := h.idleness(s, last, from, to)
 		if h.act(s, last, failing(s, from), to); why != control.Acts {
 			h.block.Status.Idle++
@@ -83,6 +84,9 @@ func (h *Harness) openUntil() (end time.Duration) {
 // It makes the same calls for a trigger and for an instant, so that an open step is the same as
 // the one that it turns out to be.
 func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, came bool) {
+	if h.block.Experiment.Moves(s.Number) {
+		return h.cueAtPoint(s)
+	}
 	if at = s.At; s.Relative {
 		at += last
 	}
@@ -142,6 +146,9 @@ func (h *Harness) pause(s *script.Step, due time.Duration, triggered bool) {
 func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
 	if s.Cue == script.RareWindow || s.Cue == script.AimedWindow {
 		return s.On.Machines, 0, true
+	}
+	if h.block.Experiment.Moves(s.Number) {
+		return h.movedTarget(s), 0, true
 	}
 	for deadline := h.stepDeadline(); ; h.awaitChange(deadline) {
 		from = h.choose(s.Target, spec.Only(h.it), s.Seed)

@@ -49,6 +49,7 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 		diskCall = r.diskCall
 	}
 	must(onDiskCalls(diskCall))
+	r.beginTrail()
 	ijon.Run{}.Observe(o)
 	ijon.Run{}.Simulate(worldOf(plan))
 	return r
@@ -107,6 +108,7 @@ func (r *reporter) site(site int) {
 	if m < 0 {
 		return
 	}
+	r.sitePoint(m, site)
 	t, at := &r.plan.Trigger, r.moment(m)
 	if r.plan.Watch.Census { // which is not steered
 		r.countSite(m, l, site)
@@ -129,7 +131,10 @@ func (r *reporter) open() bool { return r.plan.Trigger.Open != 0 && int64(Now())
 func (r *reporter) tell(m int, s visitReport) {
 	t := &r.plan.Trigger
 	matches := s.matches(t)
-	switch s.asks = matches && spec.Set(t.Machines).Has(m); {
+	if s.asks = matches && spec.Set(t.Machines).Has(m); s.asks {
+		r.markTrigger()
+	}
+	switch {
 	case s.asks && m == 0:
 		r.ask(s)
 	case s.asks || s.Changed && r.tracked(s.Name):

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -23,6 +24,8 @@ type Job struct {
 	Scenario *scenario.Scenario
 	Event    func(at time.Duration) int // the one that is current at some time
 	Written  bool                       // the input is the text of the scenario
+
+	Experiment *wire.Experiment // may be nil
 }
 
 // Prepare reads an input: a schedule, or the text of a scenario.

@@ -127,6 +127,10 @@ func (t *transcript) Census(reports []wire.Record) (records []wire.Record, stack
 			if !lines.add(r.Machine, r.Name) {
 				continue
 			}
+		case wire.RecordFailed:
+			if r.Step = steps; !lines.add(r.Machine, fmt.Sprint(r.Name, r.Text, r.Stack)) {
+				continue
+			}
 		case epoch:
 			lines, steps = firstLines{}, r.Step
 			continue

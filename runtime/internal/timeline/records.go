@@ -3,19 +3,16 @@ package timeline
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"sort"
 	"strings"
 	"time"
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -38,6 +35,7 @@ type transcript struct {
 	at       time.Duration // of the latest record
 	gaps     bool          // some machine's records are missing, so that at may be long ago
 	census   census
+	trail    []wire.Point
 }
 
 // A line is the unfinished one of a machine.
@@ -111,7 +109,10 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
-	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked:
+	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked, abi.RecordPanic:
+		return
+	case control.RecordPoint:
+		t.point(f, name, text)
 		return
 	case control.RecordWaiters:
 		t.waiters(r)
@@ -146,6 +147,15 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 		t.idle[r.Step] = wire.Idle{Why: r.Text, Repair: why == control.NoFault || why == control.NotDown}
 	}
 	t.Records = append(t.Records, r)
+}
+
+// waiters adds a remark for each line of a control.RecordWaiters.
+func (t *transcript) waiters(r wire.Record) {
+	for _, line := range strings.Split(r.Text, "\n") {
+		if line != "" {
+			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Text: "(on " + r.Machine + ", " + line + ")"})
+		}
+	}
 }
 
 // actionText returns what a step has done as a scenario says it, with its machines by name.
@@ -227,17 +237,4 @@ func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
 func InOrder(records []wire.Record) []wire.Record {
 	sort.SliceStable(records, func(i, j int) bool { return records[i].At < records[j].At })
 	return records
-}
-
-var number = regexp.MustCompile(`0x[0-9a-f]+|[0-9]+`)
-
-// LastFault finds why a program has ended, if the Go runtime says it: the first line
-// without its numbers, and the report with the first stack.
-func LastFault(output []byte) (kind, report string) {
-	Frames(output, func(text string) {
-		if found := logline.Panic(text); found != "" {
-			report = found
-		}
-	}, func(*abi.Record, string, string) {})
-	return number.ReplaceAllString(strings.SplitN(report, "\n", 2)[0], "N"), crash.Brief(report)
 }

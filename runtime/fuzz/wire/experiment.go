@@ -1,0 +1,83 @@
+package wire
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
+
+// An Experiment asks a simulated cluster for a run in which one thing is changed that a scenario has no words
+// for. Until that change, the run equals that of any other experiment with the same window. The zero value
+// changes nothing.
+type Experiment struct {
+	Trail bool `json:",omitempty"` // answer the points of the run
+
+	// The window. The other fields say what happens in it.
+	Machine     string        `json:",omitempty"`
+	From, Until time.Duration `json:",omitempty"`
+
+	// Sites makes the statements that Machine runs in the window points, too.
+	Sites bool `json:",omitempty"`
+
+	// If Point is not 0, Step acts on Machine when that has reached the point with this number, and not at
+	// its cue. The run ends at Until if the point has not come by then. It is the machine of the step's trigger.
+	Step, Point int    `json:",omitempty"`
+	It          string `json:",omitempty"`
+
+	// The system calls of all machines in the window are spared some faults, unless the hash of their stack is
+	// among the first MaxExceptions of Except.
+	Spare  Spare    `json:",omitempty"`
+	Except []uint32 `json:",omitempty"`
+
+	// Salt changes all that is random from Step on, except what its power cut loses.
+	Salt uint64 `json:",omitempty"`
+}
+
+const (
+	NoPoint       = 1<<31 - 1 // a Point that never comes
+	MaxExceptions = 256
+)
+
+// A Spare is a set of faults that a system call is spared.
+type Spare = abi.Spare
+
+// The faults that a call can be spared.
+const (
+	SpareLoss       = abi.SpareLoss       // what it changes on the disk survives a power cut
+	SpareDiskError  = abi.SpareDiskError  // the disk neither fails nor is full
+	SpareBrokenPipe = abi.SpareBrokenPipe // a write to a connection that has been reset seems to succeed
+)
+
+// A Point is something that a goroutine has just done in the run of an [Experiment], or a mark of a step.
+type Point struct {
+	At        time.Duration
+	Kind      string // one of the constants below, a call that changes or syncs a disk, or another that has failed
+	Machine   string
+	Goroutine uint32 `json:",omitempty"`
+
+	// Number counts the points of the machine at which a step can act, from 1. These are its statements, and
+	// the calls by which it has changed or synced its disk, or has sent something. The other points have 0.
+	Number int `json:",omitempty"`
+
+	Name, To string `json:",omitempty"` // the file, the other machine or the statement; the new name of a rename
+	Err      string `json:",omitempty"` // of a call that has failed
+	Stack    int    `json:",omitempty"` // 1 + an index into Played.Stacks
+	Hash     uint32 `json:",omitempty"` // of that stack
+	Step     int    `json:",omitempty"` // of a mark
+}
+
+// The kinds of Point that are not named after a system call.
+const (
+	PointSend    = abi.CallSend
+	PointPrint   = abi.CallPrint
+	PointSite    = "site"    // the statement Name has run; at the entry of a function Name is empty
+	PointTrigger = "trigger" // a mark: the goroutine visits the state for which Step waits
+	PointActed   = "acted"   // a mark: Step acts on Machine, and its trigger has come on the machine Name
+)
+
+// RecordFailed is the kind of a record in the census of an Experiment: the system call Name has failed with
+// the error Text, for the first time with this stack since Step steps had acted.
+const RecordFailed RecordKind = "failed"
+
+// CallersOf returns the calls of a point outside the standard library, innermost first, or nil.
+func (p *Played) CallersOf(point Point) []Frame { return p.StackOf(Record{Stack: point.Stack}) }

@@ -1,0 +1,108 @@
+package harness
+
+import (
+	"fmt"
+	"reflect"
+	"runtime"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/waits"
+)
+
+// This file chooses the goroutines that a failure shows as stuck. It decides no verdict.
+
+// checkTimeout is for checks that do not return.
+const checkTimeout = time.Minute
+
+// stuck ends a run that does not end by itself.
+func (h *Harness) stuck() {
+	what := "a client or check"
+	if h.doing != "" {
+		what = "the check " + h.doing
+	} else if len(h.Setup) > 0 && !h.begun {
+		what = "the set-up"
+	} else if len(h.running) > 0 {
+		what = "the move " + h.running[0].Name
+	}
+	e := waits.Read(describeOwn())
+	starts := goroutinesIn(e, (*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call)
+	giveUp("%s has not returned for %v (give it a timeout)\n%v", what, checkTimeout, e.Chain(Now(), starts...))
+}
+
+// goroutinesIn returns those that are in one of some functions, and have called code of the user's from there.
+func goroutinesIn(e *waits.Examination, functions ...interface{}) []int {
+	return e.Select(func(stack string, _ *waits.Wait) bool {
+		_, inUser := waits.Innermost(stack)
+		for _, f := range functions {
+			if inUser && strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(") {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// clientWaiters records which goroutines of the clients or their libraries are stuck, and returns a line about
+// them, or "". To a check, a client that is stuck looks like a server that does not answer.
+func clientWaiters() string {
+	e, now := waits.Read(describeOwn()), Now()
+	starts := e.Select(func(stack string, w *waits.Wait) bool {
+		if w == nil || !waitsOutsideIjongo(stack) {
+			return false
+		}
+		return waits.AtLock(stack) || !waits.InSelect(stack) && now-w.Since >= waits.Stuck && isOperation(stack)
+	})
+	if len(starts) == 0 {
+		return ""
+	}
+	recordChain(0, e.Chain(now, starts...))
+	return fmt.Sprintf("\n(the client may be stuck: it waits %s)", waits.Where(e.Stack(starts[0])))
+}
+
+// waitsOutsideIjongo reports whether the innermost call outside the standard library is not one of this module.
+func waitsOutsideIjongo(stack string) bool {
+	for _, f := range crash.Frames(stack) {
+		if !f.Standard() {
+			return !f.Own() && !f.Creator
+		}
+	}
+	return false
+}
+
+// isOperation reports whether this module has called the code of a goroutine. The others are a library's own.
+func isOperation(stack string) bool { return strings.Contains(stack, "\n"+ownModule) }
+
+// handlers are parts of the functions from which servers handle requests that another goroutine has read.
+var handlers = []string{"net/http.HandlerFunc.ServeHTTP(", "net/http.serverHandler.ServeHTTP(", "grpc.(*Server).processUnaryRPC("}
+
+// recordWaiters records which goroutines of an ending server are stuck, if the run has failed: at a lock,
+// or with a request. That has no other sign than that the server does not answer.
+func recordWaiters(dir control.Dir) {
+	aside(func() {
+		if m, _ := Machine(); m <= 0 || !dir.Failed() {
+			return
+		}
+		e, now := waits.Read(describeOwn()), Now()
+		withRequest := e.Select(func(stack string, w *waits.Wait) bool {
+			if _, ofSystem := waits.Innermost(stack); w == nil || !ofSystem || now-w.Since < waits.Stuck {
+				return false
+			}
+			for _, handler := range handlers {
+				if strings.Contains(stack, handler) {
+					return true
+				}
+			}
+			return w.Owes
+		})
+		recordChain(0, e.Chain(now, append(e.AtLocks(), withRequest...)...))
+	})
+}
+
+// recordChain adds a chain to the timeline. Machine 0 is that of the caller.
+func recordChain(machine int, c *waits.Chain) {
+	record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(machine)}, "", c.Lines())
+}

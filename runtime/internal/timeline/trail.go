@@ -1,0 +1,53 @@
+package timeline
+
+import (
+	"os"
+	"sort"
+	"syscall"
+	"time"
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+)
+
+// point takes a control.RecordPoint. For a census it adds a record of a call that has failed, and gives a line
+// of output its stack.
+func (t *transcript) point(f *abi.Record, kind, text string) {
+	var head control.PointHead
+	text = text[copy((*[unsafe.Sizeof(head)]byte)(unsafe.Pointer(&head))[:], text):]
+	p := wire.Point{
+		At: time.Duration(f.At), Kind: kind, Machine: t.names[f.Machine], Goroutine: head.Goroutine, Number: int(f.Step),
+		Name: text[:head.NameSize], To: text[head.NameSize:], Stack: t.census.hashes[f.Count], Hash: f.Count,
+	}
+	switch {
+	case kind == wire.PointTrigger || kind == wire.PointActed:
+		p.Number, p.Step = 0, int(f.Step)
+	case kind == wire.PointSite:
+		p.Name = ijon.Sites()[head.Site-1].After
+	case kind == wire.PointPrint:
+		if last := len(t.Records) - 1; last >= 0 && t.Records[last].Kind == wire.Printed && t.Records[last].Machine == p.Machine {
+			t.Records[last].Stack = p.Stack
+		}
+	case head.Errno != 0:
+		p.Err = syscall.Errno(head.Errno).Error()
+		t.Records = append(t.Records, wire.Record{At: p.At, Kind: wire.RecordFailed, Machine: p.Machine, Name: kind, Text: p.Err, Stack: p.Stack})
+	}
+	t.trail = append(t.trail, p)
+}
+
+// Trail returns the points of an experiment in order of time, and their stacks.
+func (t *transcript) Trail() ([]wire.Point, [][]wire.Frame) {
+	wd, _ := os.Getwd() // without it the names of files stay absolute
+	for i := range t.trail {
+		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && p.Kind != wire.PointActed && p.Name != "" {
+			if p.Name = relative([]byte(p.Name), wd); p.To != "" {
+				p.To = relative([]byte(p.To), wd)
+			}
+		}
+	}
+	sort.SliceStable(t.trail, func(i, j int) bool { return t.trail[i].At < t.trail[j].At })
+	return t.trail, t.census.stacks
+}

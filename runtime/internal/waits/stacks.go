@@ -1,0 +1,132 @@
+package waits
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+)
+
+// This file reads the stack of a goroutine, as Go prints it.
+
+// Stacks returns those of all goroutines of this process.
+func Stacks() []string {
+	for size := 1 << 18; ; size *= 4 {
+		buf := make([]byte, size)
+		if n := runtime.Stack(buf, true); n < size {
+			return strings.Split(strings.TrimSpace(string(buf[:n])), "\n\n")
+		}
+	}
+}
+
+// GoroutineOf returns the number of the goroutine whose stack a text is, or 0.
+func GoroutineOf(stack string) int {
+	if words := strings.Fields(header(stack)); len(words) > 1 {
+		return int(number(words[1]))
+	}
+	return 0
+}
+
+func header(stack string) string { return strings.SplitN(stack, "\n", 2)[0] }
+
+// states has the beginnings of the states in a header, and what a goroutine in such a state waits for.
+var states = []struct{ prefix, awaited string }{
+	{"sync.RWMutex.RLock", "a read lock"}, {"sync.RWMutex.", "a lock"}, {"sync.Mutex.", "a lock"},
+	{"sync.WaitGroup.", "a WaitGroup"}, {"sync.Cond.", "a Cond"},
+	{"chan receive (nil", "a nil channel"}, {"chan send (nil", "a nil channel"}, {"select (no cases)", "ever"},
+	{"chan send", "a receiver"}, {"chan receive", "a sender"}, {"select", "a channel"},
+	{"sleep", "a timer"}, {"IO wait", "the network"},
+}
+
+// awaited returns what a goroutine waits for, or "".
+func awaited(stack string) string {
+	for _, s := range states {
+		if strings.Contains(header(stack), " ["+s.prefix) {
+			return s.awaited
+		}
+	}
+	return ""
+}
+
+// AtLock reports whether a goroutine waits for a sync.Mutex or sync.RWMutex.
+func AtLock(stack string) bool { return strings.HasSuffix(awaited(stack), " lock") }
+
+// InSelect reports whether a goroutine is in a select statement with cases, as most idle ones are.
+func InSelect(stack string) bool { return awaited(stack) == "a channel" }
+
+// ofSystem returns the calls in a stack that are neither of the standard library nor of ijongo.
+func ofSystem(frames []crash.Frame) (calls []crash.Frame) {
+	for _, f := range frames {
+		if !f.Standard() && !f.Own() && !f.Creator && f.Func != "panic" && !strings.HasPrefix(f.Pos, "_testmain.go") {
+			calls = append(calls, f)
+		}
+	}
+	return calls
+}
+
+// Innermost returns the latest call in a stack that is neither of the standard library nor of ijongo,
+// and reports whether there is one.
+func Innermost(stack string) (crash.Frame, bool) {
+	if calls := ofSystem(crash.Frames(stack)); len(calls) > 0 {
+		return calls[0], true
+	}
+	return crash.Frame{}, false
+}
+
+// Where returns the place of [Innermost] in words: "in kv.(*DB).Close (/src/kv/db.go:71)".
+func Where(stack string) string {
+	if f, ok := Innermost(stack); ok {
+		return at(f)
+	}
+	return "in the standard library"
+}
+
+func at(f crash.Frame) string { return fmt.Sprintf("in %s (%s)", f.Short(), f.Pos) }
+
+// lockedBy returns the function that has asked for a lock, without the path of its package.
+func lockedBy(stack string) string {
+	lines := strings.Split(stack, "\n")
+	for i := 1; i < len(lines); i += 2 {
+		if f := lines[i]; !strings.HasPrefix(f, "sync.") && !strings.HasPrefix(f, "internal/") && !strings.HasPrefix(f, "runtime.") {
+			if args := strings.LastIndexByte(f, '('); args > 0 {
+				f = f[:args]
+			}
+			return f[strings.LastIndexByte(f, '/')+1:]
+		}
+	}
+	return ""
+}
+
+// The names of functions that shut a server down have one of these words, and the main function of a
+// machine has one of these callers.
+var (
+	shutdownWords = []string{"shutdown", "stop", "close", "drain", "terminat", "graceful", "halt"}
+	mainFunctions = []string{"main.main", "/harness.MainOf", "/harness.Serve"}
+)
+
+// shutdownDepth counts 2 for each function of a stack that is named like a shutdown, and 1 for a main function.
+func shutdownDepth(stack string) (depth int) {
+	isMain := false
+	for _, f := range crash.Frames(stack) {
+		short := f.Short()
+		name := strings.ToLower(short[strings.LastIndexByte(short, ')')+1:]) // a receiver such as Stopper runs any task
+		if !f.Creator && !f.Own() && containsAny(name, shutdownWords) {
+			depth += 2
+		}
+		isMain = isMain || !f.Creator && containsAny(f.Func, mainFunctions) && !strings.HasPrefix(f.Pos, "_testmain.go")
+	}
+	if isMain {
+		depth++
+	}
+	return depth
+}
+
+func containsAny(text string, parts []string) bool {
+	for _, part := range parts {
+		if strings.Contains(text, part) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,87 @@
+package waits
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+const lock = "sync.Mutex.Lock"
+
+func stack(goroutine int, state, function string) string {
+	return fmt.Sprintf("goroutine %d [%s]:\nsync.(*Mutex).Lock(...)\n\tmutex.go:1\nexample.com/kv.%s(...)\n\tkv.go:1\n\n", goroutine, state, function)
+}
+
+func TestCulprit(t *testing.T) {
+	e := Read("waiter 1 1\nwaiter 2 2\nwaiter 3 3\n\n" + stack(1, lock, "get") + stack(2, lock, "get") + stack(3, lock, "(*DB).swap") + stack(5, "select", "b"))
+	if got := e.Culprit(); got != "kv.(*DB).swap" {
+		t.Errorf("the culprit is %s", got)
+	}
+}
+
+func TestKeepCycles(t *testing.T) {
+	e := Read("waiter 9 30\nholder 2 true example.com/kv.swap /my files/kv.go:7\n" +
+		"waiter 2 20\nholder 1 true example.com/kv.get /my files/kv.go:5\n" +
+		"waiter 1 10\nholder 2 true example.com/kv.swap /my files/kv.go:7\n\n" +
+		stack(1, lock, "get") + stack(2, lock, "swap") + stack(9, lock, "bystander"))
+	const want = "goroutine A waits in kv.swap (kv.go:1) for a lock that goroutine B has taken in kv.get (/my files/kv.go:5)\n" +
+		"goroutine B waits in kv.get (kv.go:1) for a lock that goroutine A has taken in kv.swap (/my files/kv.go:7)\n\n" +
+		"goroutine A [sync.Mutex.Lock]:\n"
+	if !e.KeepCycles() {
+		t.Fatal("there is no cycle")
+	}
+	if got := e.Chain(30, e.AtLocks()...).String(); !strings.HasPrefix(got, want) || strings.Contains(got, "bystander") {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
+// TestChain: a request waits for a lock whose holder waits for a WaitGroup, whose task cannot send.
+func TestChain(t *testing.T) {
+	e := Read("waiter 1 10\nholder 2 false example.com/kv.flush kv.go:7\n" +
+		"waiter 7 20\nholder 2 false example.com/kv.flush kv.go:7\n" +
+		"blocked 2 5 false\npartner 3 added sync.(*WaitGroup).Go wg.go:1\npartner 3 from example.com/kv.flush kv.go:8\n" +
+		"blocked 3 5 false\npartner 0 received example.com/kv.collect kv.go:30\n" +
+		"blocked 8 1 false\n\n" +
+		stack(1, lock, "get") + stack(7, lock, "bystander") + stack(2, "sync.WaitGroup.Wait", "flush") + stack(3, "chan send", "task") + stack(8, "select", "idle"))
+	const want = "goroutine A waits in kv.task (kv.go:1) for a receiver; a goroutine that has ended last received from that channel in kv.collect (kv.go:30)\n" +
+		"goroutine B waits in kv.flush (kv.go:1) for a WaitGroup to which goroutine A was added in kv.flush (kv.go:8)\n" +
+		"goroutine C waits in kv.get (kv.go:1) for a lock that goroutine B has taken in kv.flush (kv.go:7)"
+	if got := e.Chain(time.Minute, e.AtLocks()...).Lines(); got != want {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
+func TestShutdown(t *testing.T) {
+	e := Read("\n" + stack(1, "select", "(*Stopper).run") + stack(2, "select", "(*DB).Close") + stack(3, "select", "serve"))
+	if got := e.Shutdown(); len(got) != 1 || Where(e.Stack(got[0])) != "in kv.(*DB).Close (kv.go:1)" {
+		t.Errorf("got %v", got)
+	}
+}
+
+// TestStates: this release of Go names the states of goroutines as the package expects.
+func TestStates(t *testing.T) {
+	var mu sync.RWMutex
+	var group sync.WaitGroup
+	unread, unwritten := make(chan int), make(chan int)
+	mu.Lock()
+	defer mu.Unlock()
+	group.Add(1)
+	defer group.Done()
+	go mu.RLock()
+	go group.Wait()
+	go func() { unread <- 1 }()
+	go func() { <-unwritten }()
+	for _, want := range []string{"a read lock", "a WaitGroup", "a receiver", "a sender"} {
+		for deadline, found := time.Now().Add(time.Minute), false; !found; runtime.Gosched() {
+			for _, stack := range Stacks() {
+				found = found || awaited(stack) == want
+			}
+			if time.Now().After(deadline) {
+				t.Fatalf("no goroutine waits for %s", want)
+			}
+		}
+	}
+}
