@@ -24,6 +24,13 @@ func (r *Runner) Branch(ctx context.Context, input []byte, s wire.Shortcut) (wir
 // Branches is Each for branches. The inputs go to a few processes in turn, so the nth of each call
 // finds the same snapshots. Runs that the caller no longer wants finish, which keeps the snapshots.
 func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
+	return r.Ask(ctx, func(yield func(wire.Request) bool) {
+		inputs(func(input []byte, s wire.Shortcut) bool { return yield(wire.Request{Input: input, Shortcut: &s}) })
+	})
+}
+
+// Ask is like Branches for any requests, such as those of experiments.
+func (r *Runner) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
 		lanes, n := r.lanes(ctx, cmp.Or(r.Lanes, repro.Lanes())), 0
 		var begun []chan result // in the order of their inputs, one for each busy lane
@@ -38,7 +45,7 @@ func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Sho
 				next()
 			}
 		}()
-		for input, shortcut := range inputs {
+		for request := range requests {
 			if len(begun) == len(lanes) && !yield(next()) {
 				return
 			}
@@ -46,7 +53,7 @@ func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Sho
 			begun, n = append(begun, ended), n+1
 			go func() {
 				defer fatal.OnPanic()
-				o, err := lane.ask(ctx, wire.Request{Input: input, Shortcut: &shortcut})
+				o, err := lane.ask(ctx, request)
 				ended <- result{o, err}
 			}()
 		}

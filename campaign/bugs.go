@@ -239,6 +239,9 @@ func (r *refiner) recall(ctx, limited context.Context, old *Failure, own []byte)
 // returns whose cause it has. It is not settled if that cannot be told.
 func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, settled bool, err error) {
 	c, err := r.refine(ctx, limited, f)
+	if err == nil && c == nil && r.studies(f) {
+		c, err = r.studyAgain(limited, f)
+	}
 	switch {
 	case err != nil:
 		return nil, false, err
@@ -258,7 +261,9 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, se
 	case cause.Different:
 		delete(r.backoffs, f.Key)
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-		return nil, true, r.report(f)
+		diagnosing, stop := r.runner.target.pace.limit(limited, r.Shrink-r.shrinkTime(f))
+		defer stop()
+		return nil, true, errors.Join(r.diagnose(diagnosing, f), r.report(f))
 	case cause.Undecided:
 		return nil, false, nil
 	}
@@ -315,14 +320,19 @@ func (r *refiner) update(f *Failure) error {
 	return err
 }
 
-// study finds the cause of a failure, in the time that shrinking has. It returns nil if the campaign ends first.
-func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, error) {
+// studies reports whether the cause of a failure is looked for.
+func (r *refiner) studies(f *Failure) bool {
+	return f.Scenario != "" && !r.leavesAsFound(f) && r.hasCause(f)
+}
+
+// study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared
+// with other runs until limited ends. It returns nil if that does first.
+func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Cause, error) {
 	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
-	if s == nil || r.leavesAsFound(f) || !r.hasCause(f) {
+	if s == nil {
 		return nil, nil
 	}
-	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
-	defer stop()
+	defer f.stateCause(r.desc)
 	of := cause.Of
 	if !r.apart { // no verdict depends on it, and the report waits
 		of = cause.Briefly
@@ -339,6 +349,14 @@ func (r *refiner) study(limited context.Context, f *Failure) (*cause.Cause, erro
 	}
 	f.Cause = describe(c)
 	return c, err
+}
+
+// studyAgain is study for a failure whose [Config.Shrink] is over, and that has to be told from others. No report
+// waits for it, so it gets that time once more.
+func (r *refiner) studyAgain(limited context.Context, f *Failure) (*cause.Cause, error) {
+	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
+	defer stop()
+	return r.study(bounded, limited, f)
 }
 
 // stateCause writes the cause of a failure into its scenario. It is what -known accepts later.

@@ -34,7 +34,7 @@ type Config struct {
 	KeepGoing bool          // go on after a failure
 	Which     wire.Which    // failures count; the search skips the others
 	Known     []*Known      // scenarios of a cluster whose causes do not count
-	Shrink    time.Duration // for shrinking each failure, and again for finding its cause; 0 is no limit
+	Shrink    time.Duration // for shrinking each failure and finding its cause; 0 is no limit
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -63,7 +64,10 @@ type Failure struct {
 
 	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
 
-	Cause     *Cause    `json:",omitempty"` // of a cluster's failure; nil if it is not known
+	// Diagnosis is what experiments say of a cluster's failure; nil if none was made.
+	Diagnosis *experiment.Diagnosis `json:",omitempty"`
+
+	Cause     *Cause    `json:",omitempty"` // what a cluster's failure needs; nil if it is not known
 	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
 	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
 	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause
@@ -75,14 +79,14 @@ type Failure struct {
 	Input    []byte    `json:"-"`
 	Original []byte    `json:"-"`
 	Dir      string    `json:"-"` // its folder
-	GoFile   string    `json:"-"` // where plain go test finds the input, or ""
+	GoFile   string    `json:"-"` // the input in the format of go test, or ""; in testdata unless it has a scenario
 	Known    bool      `json:"-"` // recorded by an earlier campaign
 	Setting
 	Build *BuildFlags `json:",omitempty"` // nil if they were not recorded: then those of the campaign apply
 
 	// Of a simulated cluster:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
-	Scenario     string        `json:"-"` // the text; unless that is the input, empty until it has been minimised
+	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
 	former    string          // see wire.Outcome.Former

@@ -204,5 +204,5 @@ func (t *triage) establish(ctx context.Context, r *Runner, o wire.Outcome) (*Fai
 	}
 	f := t.newFailure(c.Outcome, o.Input)
 	f.Hits, f.Runs = c.Hits, c.Runs
-	return f, nil
+	return f, t.addScenario(ctx, r, f, c.Outcome)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -118,25 +119,35 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 		err = r.write(f)
 	}
 	r.out <- refined{minimized: f.clone()}
+	if err == nil && c == nil && r.apart && r.studies(f) { // the report has not waited, but later runs need the cause
+		if c, err = r.studyAgain(limited, f); c != nil {
+			changed, err = r.classify(f, c), r.update(f)
+		}
+	}
 	if err != nil || changed == nil {
 		return err
 	}
 	return r.update(changed)
 }
 
-// refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause.
-// Shrinking stops after [Config.Shrink], all work that takes many runs with limited, and the rest with ctx.
-func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause, error) {
-	shrinking, stop := r.runner.target.pace.limit(limited, r.Shrink)
+// refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause. All
+// work that takes many runs shares [Config.Shrink], and stops with limited. The few other runs stop with ctx.
+// The result is nil unless the study of what the failure needs has ended.
+func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cause, err error) {
+	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
 	defer stop()
-	found, asFound := *f, r.leavesAsFound(f)
-	if !asFound {
-		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
-	}
-	task := wire.TaskShrink
+	shrinking, stop := r.runner.target.pace.limit(bounded, r.shrinkTime(f))
+	defer stop()
+	asFound, task := r.leavesAsFound(f), wire.TaskShrink
 	if asFound {
 		task = wire.TaskConfirm
+	} else {
+		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	}
+	if err := r.convert(forTask(ctx, task), f); err != nil && !errors.Is(err, context.Canceled) {
+		return nil, err
+	}
+	found := *f
 	for _, stage := range []struct {
 		ctx  context.Context
 		do   func(context.Context, *Failure) error
@@ -144,10 +155,8 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
 		{ctx, func(ctx context.Context, f *Failure) error { return r.verify(ctx, f, &found) }, false},
-		{ctx, r.convert, f.shrunk},
-		{shrinking, r.shrinkConverted, asFound || f.shrunk},
-		{limited, r.measure, asFound},
-		{limited, r.rateUnfinished, asFound},
+		{bounded, r.measure, asFound},
+		{bounded, r.rateUnfinished, asFound},
 	} {
 		if stage.skip {
 			continue
@@ -162,11 +171,36 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (*cause.Cause
 	if f.FirstMessage == "" && f.Fault == wire.Violated && Reworded(f.Key, found.Text, f.Text) {
 		f.FirstMessage = Message(f.Key, found.Text)
 	}
-	if err := r.saveMeanwhile(f); err != nil {
+	if err := r.saveMeanwhile(f); err != nil || !r.studies(f) {
 		return nil, err
 	}
-	defer f.stateCause(r.desc)
-	return r.study(limited, f)
+	if f.Dir != "" { // another is diagnosed only if it turns out to be new
+		if err := r.diagnose(bounded, f); err != nil {
+			return nil, err
+		}
+	}
+	return r.study(bounded, bounded, f)
+}
+
+// shrinkTime returns the part of [Config.Shrink] that is for shrinking. The rest is for the cause.
+func (r *refiner) shrinkTime(f *Failure) time.Duration {
+	if r.hasCause(f) {
+		return r.Shrink - r.Shrink/3
+	}
+	return r.Shrink
+}
+
+// diagnose makes the experiments on the scenario of a failure.
+func (r *refiner) diagnose(ctx context.Context, f *Failure) (err error) {
+	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	if s == nil {
+		return nil
+	}
+	f.Diagnosis, err = experiment.Diagnose(ctx, r.runner, experiment.Subject{
+		Scenario: s, Same: f.Same(), CausesOnly: true,
+		Progress: func(doing string, runs int) { r.setStatus(repro.Status{Size: len(s.Steps), Runs: runs, Doing: doing}) },
+	})
+	return err
 }
 
 // leavesAsFound reports whether a failure is neither shrunk nor studied.
@@ -184,12 +218,18 @@ func (r *refiner) saveMeanwhile(f *Failure) error {
 // it may do thousands of times a second.
 const savePeriod = time.Second
 
-// shrinkWith calls shrink with the goal of a failure. Each better result is recorded as unfinished,
-// after set has put it into a copy of f.
-func (r *refiner) shrinkWith(ctx context.Context, f *Failure, set func(*Failure, repro.Shrunk), shrink func(repro.Goal) (repro.Shrunk, error)) error {
+// shrink shrinks the input of a failure. Each better result is recorded as unfinished.
+func (r *refiner) shrink(ctx context.Context, f *Failure) error {
+	if !f.Shrinks() || r.desc.IsCluster() && !f.Steps {
+		return nil
+	}
+	set := func(f *Failure, s repro.Shrunk) {
+		f.setInput(s.Input, r.desc)
+		f.Text = cmp.Or(s.Text, f.Text)
+	}
 	var unsaved, unchecked error
 	saved, same := time.Now(), f.counting(r.counts(f))
-	smaller, err := shrink(repro.Goal{
+	smaller, err := r.runner.shrink(ctx, f, r.desc, repro.Goal{
 		Same: func(o wire.Outcome) bool {
 			if !same(o) {
 				return false
@@ -225,39 +265,19 @@ func (r *refiner) keepsItsWay(ctx context.Context, f *Failure, input []byte) (bo
 	return cause.Reaches(ctx, r.second, input, *f.reaches)
 }
 
-func (r *refiner) shrink(ctx context.Context, f *Failure) error {
-	if !f.Shrinks() {
-		return nil
-	}
-	set := func(f *Failure, s repro.Shrunk) {
-		if f.setInput(s.Input, r.desc); s.Text != "" {
-			f.Text = s.Text
-		}
-	}
-	return r.shrinkWith(ctx, f, set, func(g repro.Goal) (repro.Shrunk, error) { return r.runner.shrink(ctx, f, r.desc, g) })
-}
-
-// convert gives the byte input of a cluster's failure its scenario.
+// convert replaces the byte input of a cluster's failure by its scenario, if that fails too. It makes the same
+// run, and only a scenario can be shrunk to steps that outlast a change of the code.
 func (r *refiner) convert(ctx context.Context, f *Failure) error {
-	if f.Steps || !r.hasCause(f) {
+	if f.Steps || f.Scenario == "" || f.shrunk || !f.Shrinks() {
 		return nil
 	}
-	s, _, err := r.Folder.info.Scenario(ctx, r.runner, r.Target.Dir, f.Input)
-	if err != nil {
+	o, err := r.runner.Run(ctx, []byte(f.Scenario), false)
+	if err != nil || !o.FailsWith(f.Key) && !f.Flaky() {
 		return err
 	}
-	s.Expect = f.Key
-	f.setScenario(s)
+	f.setInput([]byte(f.Scenario), r.desc)
+	f.Found = f.Size
 	return r.saveMeanwhile(f)
-}
-
-// shrinkConverted makes the scenario of a byte input name states.
-func (r *refiner) shrinkConverted(ctx context.Context, f *Failure) error {
-	if f.Scenario == "" || f.Steps {
-		return nil
-	}
-	set := func(f *Failure, s repro.Shrunk) { f.setScenario(repro.ScenarioOf(s.Input, r.desc)) }
-	return r.shrinkWith(ctx, f, set, func(g repro.Goal) (repro.Shrunk, error) { return repro.Shrink(ctx, r.harness(), []byte(f.Scenario), g) })
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:
@@ -286,8 +306,8 @@ func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error)
 			return false, err
 		}
 		if o.FailsWith(f.Key) {
-			if f.Timeline, f.Records = o.Timeline, o.Records(); o.Played != nil {
-				f.Text = o.Text // that of a cluster's shrunk input may be from a run with less time to recover
+			if f.Timeline, f.Records = o.Timeline, o.Records(); o.Played != nil || f.InCopy {
+				f.Text = o.Text // only a run with a timeline knows the values of an annotation
 			}
 			return true, nil
 		}

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"iter"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 func (r *Runner) harness(d *wire.Description) repro.Harness {
@@ -25,8 +23,8 @@ func Replay(ctx context.Context, r *Runner, input []byte, d *wire.Description) (
 // Minimize looks for a smaller input that fails as f does ([Failure.Same]), and with a text that
 // counts, unless counts is nil. It sets the text of f to that of the result. If the failure is
 // flaky, each candidate runs several times, so many that an equally flaky candidate is missed once
-// in twenty times. It reports each smaller size to shrunk. When ctx ends, Minimize returns its
-// error and the smallest input so far.
+// in twenty times. The result of a cluster is the text of a scenario. It reports each smaller size to shrunk.
+// When ctx ends, Minimize returns its error and the smallest input so far.
 func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, counts func(text string) bool, shrunk func(size int)) ([]byte, error) {
 	if !f.Shrinks() {
 		return f.Input, nil
@@ -38,10 +36,7 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 
 // shrink shrinks the input of a failure. It completes the goal.
 func (r *Runner) shrink(ctx context.Context, f *Failure, d *wire.Description, g repro.Goal) (repro.Shrunk, error) {
-	quick := NewRunner(r.target, r.Timeout)
-	quick.target.Env, quick.Note = append(slices.Clone(r.target.Env), abi.EnvRecovery+"=4s"), r.note
-	defer quick.Fresh()
-	g.Fault, g.Tries, g.Quick = f.Fault, f.tries(), quick
+	g.Fault, g.Tries = f.Fault, f.tries()
 	return repro.Shrink(ctx, r.harness(d), f.Input, g)
 }
 

@@ -141,9 +141,6 @@ func scenariosBeside(inputs string) string {
 
 // publishScenario writes the scenario beside the directory of the inputs for go test.
 func (f *Failure) publishScenario(inputs string) error {
-	if f.Scenario == "" {
-		return nil
-	}
 	dir := scenariosBeside(inputs)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err

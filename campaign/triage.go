@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -187,6 +188,24 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
 	}
 	v.failure = f
+	return t.addScenario(ctx, t.runner, f, c.Outcome)
+}
+
+// addScenario gives the byte input of a cluster's failure its scenario. That takes no run, so a hang has one too.
+func (t *triage) addScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
+	if f.Scenario != "" || !t.desc.IsCluster() {
+		return nil
+	}
+	read, err := r.ask(ctx, wire.Request{Input: f.Input, Read: true})
+	if err != nil || read.Played == nil { // the harness may not work with these settings
+		return err
+	}
+	if s := repro.ScenarioOf([]byte(read.Played.Scenario), t.desc); s != nil {
+		o.Played = cmp.Or(o.Played, read.Played)
+		t.Folder.info.Stamp(s, t.Target.Dir, o)
+		s.Expect = f.Key
+		f.setScenario(s)
+	}
 	return nil
 }
 
@@ -396,9 +415,11 @@ func (t *triage) write(f *Failure) error {
 	if t.Testdata == "" || f.committed || f.Fault == wire.Memory { // plain go test would have no limit of memory
 		return nil
 	}
-	err := f.publish(t.Testdata, t.desc)
-	if err == nil && !t.NoScenarios {
-		err = f.publishScenario(t.Testdata)
+	var err error
+	if f.Scenario != "" && !t.NoScenarios {
+		f.GoFile, err = filepath.Join(f.Dir, goFile), f.publishScenario(t.Testdata)
+	} else {
+		err = f.publish(t.Testdata, t.desc)
 	}
 	if err != nil {
 		return fmt.Errorf("%w (the failure is in %s)", err, f.Dir)

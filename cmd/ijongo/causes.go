@@ -28,7 +28,7 @@ func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
 // shrinkFlag is the flag -shrink.
 func shrinkFlag(fs *flag.FlagSet, c *campaign.Config) {
 	c.Shrink = campaign.DefaultShrink
-	fs.Func("shrink", "shrink each failure for at most `D`; 0 or off is not at all (default 2m)", func(text string) (err error) {
+	fs.Func("shrink", "shrink each failure and look for its cause for at most `D` in all; 0 or off is not at all (default 2m)", func(text string) (err error) {
 		if text == "off" {
 			text = "0"
 		}
@@ -40,10 +40,10 @@ func shrinkFlag(fs *flag.FlagSet, c *campaign.Config) {
 	})
 }
 
-// causeRemarks returns what the report of a failure says of its cause.
+// causeRemarks returns what the report of a failure says of what it needs, and of other failures that need the same.
 func causeRemarks(f *campaign.Failure) (list []remark) {
 	if f.Cause != nil {
-		list = append(list, remark{"cause", f.Cause.Text})
+		list = append(list, remark{"needs", f.Cause.Text})
 	}
 	for _, s := range f.Symptoms {
 		list = append(list, remark{"also", fmt.Sprintf("%s (%s)", s.Key, near(filepath.Join(filepath.Dir(f.Dir), s.Name)))})
@@ -65,7 +65,7 @@ func causeOf(f *campaign.Failure) string {
 	case f.SymptomOf != "":
 		return "a symptom of " + f.SymptomOf
 	case f.Cause != nil:
-		return "cause: " + f.Cause.Text
+		return "needs: " + f.Cause.Text
 	}
 	return ""
 }

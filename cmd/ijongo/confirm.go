@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -15,6 +16,8 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	arg, flags := newInputArg("confirm", stderr)
 	n := flags.Int("n", 0, "try `N` inputs (default enough to miss a failure as frequent as before once in 1000 times)")
 	withFlag(flags, (*list)(&arg.With))
+	out := printer{Writer: stdout}
+	out.flag(flags)
 	if err := arg.parse(argv); err != nil {
 		return err
 	}
@@ -27,24 +30,31 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	}
 	defer in.Close()
 	v, ofScenario, err := in.Confirm(ctx, *n)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case ofScenario:
-		return printVerdict(stdout, in, v, nil, "")
+	} else if ofScenario {
+		return printVerdict(ctx, out, in, v, nil, "")
+	}
+	var text, again string
+	switch key := quote.Line(v.Outcome.Key); {
 	case v.Result == repro.Passes:
-		_, err := io.WriteString(stdout, describeFix(repro.Rate(in.Recorded.Near), v.Tried-1))
-		return err
+		text = describeFix(repro.Rate(in.Recorded.Near), v.Tried-1)
 	case v.Result == repro.FailsOtherwise:
-		return printFound(stdout, "not confirmed: %s fails in another way: %s\n", near(in.Path), quote.Line(v.Outcome.Key))
+		text = fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
 	case v.Tried == 1:
-		return printFound(stdout, "not fixed: %s fails as before: %s\n", near(in.Path), quote.Line(v.Outcome.Key))
+		text = fmt.Sprintf("not fixed: %s fails as before: %s\n", near(in.Path), key)
+	default:
+		again = in.Path + ".again"
+		if err := in.Save(again, v.Outcome.Input); err != nil {
+			return err
+		}
+		text = fmt.Sprintf("not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", v.Tried-1, key, arg.command(again, "replay"))
 	}
-	path := in.Path + ".again"
-	if err := in.Save(path, v.Outcome.Input); err != nil {
-		return err
-	}
-	return printFound(stdout, "not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", v.Tried-1, quote.Line(v.Outcome.Key), arg.command(path, "replay"))
+	account := in.Account(v)
+	account.Silent = 0 // similar inputs that are not decided have not failed either
+	record := recordOf(in, v.Outcome, account, text)
+	record.Again = again
+	return cmp.Or(out.print("verdict", record, text), exitBy(record.Verdict))
 }
 
 // describeFix says what it is worth that n similar inputs have passed.

@@ -63,7 +63,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	case *funcs && len(p.Edges) == 0:
 		err = noEdges("ijongo cover: -func")
 	case *funcs:
-		err = table.Funcs(stdout, p)
+		err = table.Funcs(stdout, localEdges(p, sourcesOf(ctx, p, fs.Args())))
 	default:
 		err = printSummary(stdout, p, fs.Args())
 	}

@@ -60,11 +60,11 @@ func exportFormats(ctx context.Context) []*exportFormat {
 		{name: "html", usage: "write a report to `FILE`, one page with all", write: func(w io.Writer, p *cover.Profile, paths []string) error {
 			return writeHTML(ctx, w, p, paths)
 		}},
-		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, _ []string) error {
-			return lines.WriteLCOV(w, p, sources{cache: moduleCache(ctx)}.path)
+		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, paths []string) error {
+			return lines.WriteLCOV(w, p, exportedPaths(sourcesOf(ctx, p, paths)))
 		}},
-		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, _ []string) error {
-			return lines.WriteCobertura(w, p, ".", sources{cache: moduleCache(ctx)}.path)
+		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, paths []string) error {
+			return lines.WriteCobertura(w, p, ".", exportedPaths(sourcesOf(ctx, p, paths)))
 		}},
 		{name: "json", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return p.WriteJSON(w) }},
 		{name: "ucis", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return ucis.Write(w, p) }},

@@ -20,9 +20,8 @@ import (
 // writeHTML writes the report of a profile that was read from paths. The report of a
 // single campaign has its growth and failures.
 func writeHTML(ctx context.Context, w io.Writer, p *cover.Profile, paths []string) error {
-	s := sources{module: p.Module, root: moduleRoot(p.Module, paths), cache: moduleCache(ctx)}
 	d := page.Data{
-		Title: p.Module, Profile: p, Source: s.read,
+		Title: p.Module, Profile: p, Source: sourcesOf(ctx, p, paths).Read,
 		Command: func(first string) string { return again(paths, first) },
 	}
 	if len(paths) == 1 {

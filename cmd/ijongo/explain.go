@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/explain"
 )
@@ -13,7 +12,10 @@ import (
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("explain", stderr)
 	runs := flags.Int("n", 0, "make up to `N` runs for each failure rate (default 200, or 20 for a simulated cluster)")
-	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("print everything, not only state changes, %d lines after each event, and the last %d", explain.FirstRows, explain.LastRows))
+	long := flags.Bool("long", false, "print more than one screen: the rates with other seeds, all suspects, the lives of values, and a diagram")
+	out := printer{Writer: stdout}
+	out.flag(flags)
+	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, with every line in the diagram, not only state changes, %d lines after each event, and the last %d", explain.FirstRows, explain.LastRows))
 	files := explainFileFlags(flags)
 	if err := arg.parse(argv); err != nil {
 		return err
@@ -25,37 +27,40 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
+	if out.json && files.takeStdout() {
+		return errors.New("ijongo explain: -json has standard output (write the other form to a file)")
+	}
 	in, err := arg.open(ctx)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	report, err := explain.Of(ctx, in, explain.Options{Runs: *runs, Progress: explainProgress(in.Target.Logf)})
+	progress := progressOf(stderr)
+	*long = *long || arg.Whole
+	report, err := explain.Of(ctx, in, explain.Options{
+		Runs: *runs, Long: *long || files.needStudy(),
+		Progress: func(doing string, runs int) { progress(fmt.Sprintf("run %d: %s", runs, doing)) },
+	})
 	if errors.Is(err, explain.ErrPasses) {
 		return fmt.Errorf("ijongo explain: %s does not fail (ijongo replay -n 100 says whether it ever does)", flags.Arg(0))
 	} else if err != nil {
 		return err
 	}
-	if !files.takeStdout() {
-		if err := report.WriteText(stdout, arg.Whole); err != nil || len(files) == 0 {
-			return err
-		}
+	switch {
+	case files.takeStdout():
+	case out.json:
+		err = out.print("explanation", report.Record(), "")
+	case *long:
+		err = report.WriteText(stdout, arg.Whole)
+	default:
+		err = report.WriteScreen(stdout, "More: "+selfCommand("explain", "-long", pathArg(in.Path))+" (or -html FILE, -markdown FILE)")
+	}
+	if err != nil || len(files) == 0 {
+		return err
 	}
 	command, _ := versions(buildInfo())
 	if err := report.AddDetails(ctx, in, command); err != nil {
 		return err
 	}
 	return files.write(report, stdout)
-}
-
-// explainProgress returns a function that logs what is being done, every few seconds.
-func explainProgress(logf func(string, ...any)) func(doing string, runs int) {
-	const every = 3 * time.Second
-	last := time.Now()
-	return func(doing string, runs int) {
-		if time.Since(last) >= every {
-			last = time.Now()
-			logf("run %d: %s", runs, doing)
-		}
-	}
 }

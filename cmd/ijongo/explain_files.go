@@ -20,6 +20,7 @@ type explainFile struct {
 	flag, usage string
 	write       func(io.Writer, *explain.Report) error
 	prose       bool   // people read it as it is, so on standard output it is escaped like any text
+	charts      bool   // it shows the chances of the failure
 	path        string // where to; empty is not at all
 }
 
@@ -27,7 +28,7 @@ type explainFiles []*explainFile
 
 func explainFileFlags(fs *flag.FlagSet) explainFiles {
 	files := explainFiles{
-		{flag: "html", usage: "write a page with a chart and the whole timeline", write: page.Write},
+		{flag: "html", usage: "write a page with a chart and the whole timeline", charts: true, write: page.Write},
 		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return r.WriteMarkdown(w) }},
 	}
 	for _, f := range files {
@@ -65,6 +66,11 @@ func sameFile(a, b string) bool {
 		return os.SameFile(x, y)
 	}
 	return a != filepath.Dir(a) && filepath.Base(a) == filepath.Base(b) && sameFile(filepath.Dir(a), filepath.Dir(b))
+}
+
+// needStudy reports whether one of the files shows what only a long explanation measures.
+func (files explainFiles) needStudy() bool {
+	return slices.ContainsFunc(files, func(f *explainFile) bool { return f.charts })
 }
 
 // takeStdout reports whether one of the files is standard output, which then has no room for the text.

@@ -92,6 +92,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), with(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
 	out := &reporter{target: t, aim: opened.Aim, comment: f.markdown, causes: manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: c.KeepGoing && !f.ui && !f.markdown}
 	out.unshrunk, out.unpublished, out.printed = c.Unminimized, c.NoScenarios, map[string]*campaign.Failure{}
+	out.pace.w, out.sources = stderr, t.Sources(ctx)
 	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)
 	if member != nil {

@@ -28,11 +28,12 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
 	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
 	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, only that, for the harness in the directory of -o (default harness, or the current one)")
-	timeout := timeoutFlag(fs)
+	timeout, out := timeoutFlag(fs), printer{Writer: stdout}
+	out.flag(fs)
 	if err := parseInOrder(fs, args); err != nil { // flags after PROGRAM are the server's
 		return err
 	}
-	m := &meter{timeout: *timeout, stdout: stdout, stderr: stderr}
+	m := &meter{timeout: *timeout, stdout: out, stderr: stderr}
 	describes := fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(files)+len(variables) > 0
 	switch {
 	case *again && *workflow:
@@ -91,11 +92,16 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
-	_, err = fmt.Fprintf(m.stdout, "\n%s:\n\n    %s\n    %s\n", nextStep(mod), measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir)))
-	if err == nil && !withWorkflow {
-		_, err = fmt.Fprintf(m.stdout, "\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
+	record := struct {
+		Dir, File string
+		Next      string   // what is left to do
+		Commands  []string // that follow
+	}{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}}
+	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, indent(strings.Join(record.Commands, "\n")))
+	if !withWorkflow {
+		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
 	}
-	return err
+	return m.stdout.print("harness", record, text)
 }
 
 // harnessDir returns the absolute directory of a new harness, given the value of -o.

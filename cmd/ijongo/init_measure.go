@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -20,8 +21,9 @@ import (
 
 // A meter makes the runs in which ijongo init measures a harness.
 type meter struct {
-	timeout        time.Duration
-	stdout, stderr io.Writer
+	timeout time.Duration
+	stdout  printer
+	stderr  io.Writer
 }
 
 // report shows how the cluster in dir starts, and prints its times. It writes them into a
@@ -38,7 +40,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return printOutcome(m.stdout, in, calm, in.AccountOf(calm), "that was a run without faults\n")
+		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "that was a run without faults\n")
 	}
 	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
@@ -46,7 +48,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
-	if err := printOutcome(m.stdout, in, calm, in.AccountOf(calm), shown+caveatOf(calm)); err != nil {
+	if err := printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), shown+caveatOf(calm)); err != nil {
 		return err
 	}
 	var schedules [][]byte
@@ -54,12 +56,14 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		schedules = scaffold.Schedules(in.Layout)
 	}
 	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
-	random, err := times.Measure(run, calm.Played.Machines, schedules, func(t scaffold.Trial) { m.print(ctx, in, t) })
-	if err != nil {
+	var unwritten error
+	random, err := times.Measure(run, calm.Played.Machines, schedules, func(t scaffold.Trial) { unwritten = cmp.Or(unwritten, m.print(ctx, in, t)) })
+	if err = cmp.Or(err, unwritten); err != nil {
 		return err
 	}
+	text, written := "", false
 	if len(random) > 0 {
-		fmt.Fprintf(m.stdout, "after %d of %d random schedules all checks hold within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
+		text = fmt.Sprintf("after %d of %d random schedules all checks hold within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
 	}
 	what := "to copy into the harness"
 	if fresh != nil {
@@ -67,32 +71,41 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 			return err
 		}
 		times.Recovery = 0 // the workload is yet to be written or completed
-		if done, err := fresh.SetTimes(times); err != nil {
+		if written, err = fresh.SetTimes(times); err != nil {
 			return err
-		} else if done {
+		} else if written {
 			what = "written to the harness"
 		}
 	}
-	_, err = fmt.Fprintf(m.stdout, "\nTimes %s:\n\n%s\n", what, indent(strings.Join(times.Statements(), "\n")))
-	return err
+	record := struct {
+		scaffold.Times
+		Statements []string
+		Written    bool
+	}{times, times.Statements(), written}
+	return m.stdout.print("times", record, text+fmt.Sprintf("\nTimes %s:\n\n%s\n", what, indent(strings.Join(record.Statements, "\n"))))
 }
 
 // print reports a trial. It saves a random schedule, which has failed, in the campaign directory.
-func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) {
+func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) error {
+	record := struct {
+		Action, Key, Text, File string        `json:",omitempty"`
+		Recovery                time.Duration `json:",omitempty"`
+	}{Action: t.Action, Key: t.Key, Text: t.Text}
+	text := fmt.Sprintf("after %q the run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", t.Action, indent(firstLine(t.Outcome)))
 	switch {
 	case t.Action == "":
-		fmt.Fprintf(m.stdout, "after random faults a run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", indent(headline(t.Outcome)))
+		text = fmt.Sprintf("after random faults a run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", indent(firstLine(t.Outcome)))
 		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
 		if err := saveScenario(ctx, in, t.Input, file); err != nil {
 			in.Target.Logf("the run is not saved: %v", err)
 		} else {
-			fmt.Fprintln(m.stdout, indent(selfCommand("replay", pathArg(file))))
+			record.File, text = file, text+indent(selfCommand("replay", pathArg(file)))+"\n"
 		}
-	case t.Fault != wire.OK:
-		fmt.Fprintf(m.stdout, "after %q the run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", t.Action, indent(headline(t.Outcome)))
-	default:
-		fmt.Fprintf(m.stdout, "after %q all checks hold within %v\n", t.Action, scaffold.Recovery(t.Records()).Round(time.Millisecond))
+	case t.Fault == wire.OK:
+		record.Recovery = scaffold.Recovery(t.Records())
+		text = fmt.Sprintf("after %q all checks hold within %v\n", t.Action, record.Recovery.Round(time.Millisecond))
 	}
+	return m.stdout.print("trial", record, text)
 }
 
 // saveScenario writes the scenario that makes the same run as input.
@@ -104,8 +117,8 @@ func saveScenario(ctx context.Context, in *stored.Input, input []byte, file stri
 	return wholefile.Write(file, converted.Format(), 0o644)
 }
 
-// headline says in one line how a run failed.
-func headline(o wire.Outcome) string {
+// firstLine says in one line how a run failed.
+func firstLine(o wire.Outcome) string {
 	line, _, _ := strings.Cut(o.Text, "\n")
 	return quote.Line(line)
 }

@@ -46,7 +46,7 @@ var commandGroups = []struct {
 	}},
 	{"Examine the results:", []command{
 		{"replay", "[flags] FILE", "print the timeline of an input, or of a run without faults", runReplay},
-		{"explain", "[flags] FILE", "say why a run fails, and draw it", runExplain},
+		{"explain", "[flags] FILE", "say why a run fails: its cause, with the source", runExplain},
 		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
 		{"convert", "[flags] FILE", "print the byte input of a cluster as a scenario", runConvert},
 		{"confirm", "[flags] FILE", "check a fix against a failing input and similar ones", runConfirm},
@@ -105,7 +105,9 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// Much of what commands print comes from the code under test.
 	stdout, stderr := quote.NewWriter(os.Stdout), quote.NewWriter(os.Stderr)
+	stdout.Before, stderr.Before = transient.erase, transient.erase
 	code := run(ctx, os.Args[1:], stdout, stderr)
+	transient.erase()
 	stop()
 	if err := errors.Join(stdout.Flush(), stderr.Flush()); err != nil {
 		fmt.Fprintln(os.Stderr, "ijongo:", err)

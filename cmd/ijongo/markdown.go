@@ -10,7 +10,9 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -59,15 +61,18 @@ func (o *reporter) markdown(r *campaign.Result) error {
 }
 
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {
-	fmt.Fprintf(b, "\n### %s\n\n%s\n", quote.Markdown(f.Key), quote.Fence("text", f.Text))
+	title, message := f.Key, f.Text
+	if f.Scenario != "" {
+		title, message = symptom.Headline(f.Key, f.Oracle), symptom.Text(symptom.Message(f.Text, symptom.AllCalls))
+	}
+	fmt.Fprintf(b, "\n### %s\n", quote.Markdown(title))
+	if len(f.Diagnosis.Confirmed()) > 0 {
+		lines := explain.CauseLines(f.Diagnosis, o.sources, reportedCallers)
+		fmt.Fprintf(b, "\n**Cause:** %s\n\n%s\n", quote.Sentence(lines[0]), quote.Fence("text", source.Public(strings.Join(lines[1:], "\n"))))
+	}
+	fmt.Fprintf(b, "\n%s\n", quote.Fence("text", source.Public(strings.TrimSuffix(message, "\n"))))
 	for _, r := range append(remarks(f), causeRemarks(f)...) {
 		fmt.Fprintf(b, "\n**%s:** %s\n", r.label, quote.Markdown(r.text))
-	}
-	if len(f.Chain) > 0 {
-		b.WriteString("\nThe states that led to it:\n\n")
-	}
-	for i, state := range chain(f) {
-		fmt.Fprintf(b, "%d. %s\n", i+1, quote.Code(state))
 	}
 	if len(f.Timeline) > 0 {
 		fmt.Fprintf(b, "\n<details><summary>What happens, in %s</summary>\n\n", f.Length())

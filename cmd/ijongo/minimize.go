@@ -17,7 +17,9 @@ import (
 
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("minimize", stderr)
-	out := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
+	out := printer{Writer: stdout}
+	out.flag(flags)
+	file := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
 	limit := flags.Duration("time", 0, "stop after `D`, without the build, and keep the best result so far (default no limit)")
 	if err := arg.parse(argv); err != nil {
 		return err
@@ -30,37 +32,43 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		return err
 	}
 	defer in.Close()
+	if err := in.UseScenario(ctx); err != nil {
+		return err
+	}
 	path := in.Path + ".min"
 	if in.Kind == stored.CampaignScenario { // the result has its own settings
 		path += campaign.ScenarioExt
 	}
-	path = cmp.Or(*out, path)
-	smaller, err := shrinkInto(ctx, in, path, *limit)
+	path = cmp.Or(*file, path)
+	smaller, err := shrinkInto(ctx, in, path, *limit, progressOf(stderr))
 	if err != nil {
 		return err
 	}
 	before, unit := campaign.Size(in.Data, in.Description)
 	after, _ := campaign.Size(smaller.Input, in.Description)
+	record := struct {
+		File, Scenario string `json:",omitempty"`
+		Unit           string
+		Before, After  int
+		Fails, Seeds   int          `json:",omitempty"`
+		Passes         []repro.Pass `json:",omitempty"`
+	}{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
-	if in.IsScenario() {
-		size = summary(smaller.Scenario)
+	if s := smaller.Scenario; s != nil {
+		size, record.Unit, record.Scenario, record.Fails, record.Seeds = summary(s), "steps", string(smaller.Input), s.Fails, s.Seeds
 	} else if bytes.Equal(smaller.Input, in.Data) {
-		_, err := fmt.Fprintf(stdout, "%s: no smaller one found\n", size)
-		return err
+		return out.print("minimized", record, size+": no smaller one found\n")
 	}
 	if err := in.Save(path, smaller.Input); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(stdout, "%s, %d before: %s\n", size, before, near(path))
-	return err
+	record.File = path
+	return out.print("minimized", record, fmt.Sprintf("%s, %d before: %s\n", size, before, near(path)))
 }
-
-// statusEvery is the longest time between two progress lines of minimize, unless a run takes longer.
-const statusEvery = 5 * time.Second
 
 // shrinkInto shrinks an input within a limit, unless that is 0. The file always has the best scenario
 // so far, and shrinking ends if it cannot be written.
-func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.Duration) (repro.Shrunk, error) {
+func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.Duration, progress func(string)) (repro.Shrunk, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	if limit > 0 {
@@ -68,20 +76,13 @@ func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.D
 		defer stop()
 	}
 	var unsaved error
-	var shown repro.Status
-	var shownAt time.Time
 	smaller, err := in.Shrink(ctx, stored.Watcher{
 		Better: func(s repro.Shrunk) {
 			if unsaved = cmp.Or(unsaved, in.Save(path, s.Input)); unsaved != nil {
 				stop()
 			}
 		},
-		Status: func(s repro.Status) {
-			if s.Size != shown.Size || time.Since(shownAt) >= statusEvery {
-				shown, shownAt = s, time.Now()
-				in.Target.Logf("%v", s)
-			}
-		},
+		Status: func(s repro.Status) { progress(s.String()) },
 	})
 	return smaller, cmp.Or(unsaved, err)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
@@ -35,6 +37,25 @@ func verbatim(w io.Writer) io.Writer {
 func isTerminal(w io.Writer) bool {
 	f, ok := unescaped(w).(*os.File)
 	return ok && screen.IsTerminal(f)
+}
+
+// A printer is the standard output of a command that has the flag -json.
+type printer struct {
+	io.Writer
+	json bool
+}
+
+func (o *printer) flag(fs *flag.FlagSet) {
+	fs.BoolVar(&o.json, "json", false, "print JSON on standard output, one object per line")
+}
+
+// print prints a result: as a text, or as a line of JSON with a record of some kind.
+func (o printer) print(kind string, record any, text string) error {
+	if o.json {
+		return format.JSON{W: o.Writer}.Line(kind, record)
+	}
+	_, err := io.WriteString(o.Writer, text)
+	return err
 }
 
 // logTo prints a message. Line breaks in its arguments are indented, so that what follows them

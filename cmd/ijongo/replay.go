@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,12 +17,13 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	arg.searchFlags()
 	n := flags.Int("n", 1, "run it `N` times and print how often it fails, and whether all runs are the same")
 	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
-	flags.BoolVar(&arg.Whole, "all", false, "print all of a long timeline (simulated clusters only)")
+	flags.BoolVar(&arg.Whole, "all", false, "print all of a long timeline, with its repetitions (simulated clusters only)")
 	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
 	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
 	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
-	stop := stopFlags(flags)
+	stop, out := stopFlags(flags), printer{Writer: stdout}
+	out.flag(flags)
 	switch err := arg.parse(argv); {
 	case err != nil:
 		return err
@@ -31,6 +33,8 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
 	case *diff && *rate:
 		return errors.New("ijongo replay: -diff and -rate (write one of them)")
+	case out.json && stop.Machine != "":
+		return errors.New("ijongo replay: -debug and -json (write one of them)")
 	case *seeds == 0 && givenFlags(flags)["seeds"]:
 		logTo(stderr, "-seeds 0 means the default (the fewest is -seeds 1)")
 	case *diff && (*n > 1 || *seeds > 0):
@@ -48,18 +52,22 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	defer in.Close()
 	switch {
 	case stop.Machine != "":
-		return replayDebug(ctx, in, *stop, stdout)
+		return replayDebug(ctx, in, *stop, out)
 	case *diff:
-		return replayDiff(ctx, in, stdout)
+		return replayDiff(ctx, in, out)
 	case *rate:
-		return replayRate(ctx, in, *seeds, stdout)
+		return replayRate(ctx, in, *seeds, out)
 	}
 	r, err := in.Replay(ctx, *n, *seeds, !*quiet)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	if in.IsCluster() && !arg.Whole && !out.json {
+		r.Timeline = foldRepetitions(r.Timeline)
+	}
+	switch {
 	case r.Verdict == nil:
-		return printOutcome(stdout, in, r.Outcome, in.AccountOf(r.Outcome), repeated(r.Repeated, *n)+caveatOf(r.Outcome))
+		return printOutcome(ctx, out, in, r.Outcome, in.AccountOf(r.Outcome), repeated(r.Repeated, *n)+caveatOf(r.Outcome))
 	case r.Diverged:
 		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
 			arg.command(in.Path, "replay", "-diff")))
@@ -68,7 +76,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if r.Repeated != nil {
 		more = "with its own seed it " + repeated(r.Repeated, *n)
 	}
-	if err := printVerdict(stdout, in, r.Verdict, r.Timeline, more); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
+	if err := printVerdict(ctx, out, in, r.Verdict, r.Timeline, more); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
 		return err
 	}
 	logTo(stderr, "that proves little: a byte input does not record its aims and machines "+
@@ -105,7 +113,7 @@ func repeated(all *campaign.Repeated, n int) string {
 }
 
 // replayRate prints with how many other seeds a scenario fails as it expects.
-func replayRate(ctx context.Context, in *stored.Input, seeds int, stdout io.Writer) error {
+func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) error {
 	if in.Scenario == nil {
 		return fmt.Errorf("ijongo replay: -rate is for a scenario, and %s is none (-n repeats any input)", in.Path)
 	}
@@ -114,28 +122,33 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, stdout io.Writ
 		return err
 	}
 	if rate.Hits > 0 {
-		return printFound(stdout, "fails %d of %d\n", rate.Hits, rate.Runs)
+		record := struct{ Fails, Seeds int }{rate.Hits, rate.Runs}
+		return cmp.Or(out.print("rate", record, fmt.Sprintf("fails %d of %d\n", rate.Hits, rate.Runs)), error(errFound))
 	}
 	in.Target.Logf("it fails as it expects with none of %d other seeds", rate.Runs)
 	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
 	if err != nil {
 		return err
 	}
-	return printVerdict(stdout, in, v, nil, "")
+	return printVerdict(ctx, out, in, v, nil, "")
 }
 
 // replayDiff prints the first decision in which two runs differ.
-func replayDiff(ctx context.Context, in *stored.Input, stdout io.Writer) error {
+func replayDiff(ctx context.Context, in *stored.Input, out printer) error {
 	turns, d, err := in.Diff(ctx)
 	if err != nil {
 		return err
 	}
-	if d != nil {
-		return printFound(stdout, "the runs diverge on machine %s. In their last common scheduling step,\n%sthen in one run\n%sand in the other\n%s",
-			d.Process, describeTurn(d.Last), describeTurn(d.One), describeTurn(d.Other))
+	record := struct {
+		Turns      int
+		Divergence *stored.Divergence `json:",omitempty"`
+	}{turns, d}
+	if d == nil {
+		return out.print("diff", record, fmt.Sprintf("ok: both runs are the same, all %d turns\n", turns))
 	}
-	_, err = fmt.Fprintf(stdout, "ok: both runs are the same, all %d turns\n", turns)
-	return err
+	text := fmt.Sprintf("the runs diverge on machine %s. In their last common scheduling step,\n%sthen in one run\n%sand in the other\n%s",
+		d.Process, describeTurn(d.Last), describeTurn(d.One), describeTurn(d.Other))
+	return cmp.Or(out.print("diff", record, text), error(errFound))
 }
 
 func describeTurn(t *flake.Turn) string {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -41,7 +40,7 @@ func checkStop(flags *flag.FlagSet, stop *wire.Stop) error {
 }
 
 // replayDebug runs an input with a stop for a debugger, and says whether that was the same run.
-func replayDebug(ctx context.Context, in *stored.Input, stop wire.Stop, stdout io.Writer) error {
+func replayDebug(ctx context.Context, in *stored.Input, stop wire.Stop, stdout printer) error {
 	o, hash, err := in.Debug(ctx, stop, func(at wire.Stopped) {
 		in.Target.Logf("%s has stopped at %.6fs, and goes on when the debugger continues or detaches:\n\n\tdlv attach %d\n", stop.Machine, at.At.Seconds(), at.PID)
 		warnOfPtrace(in.Target.Logf)
@@ -50,9 +49,9 @@ func replayDebug(ctx context.Context, in *stored.Input, stop wire.Stop, stdout i
 		return err
 	}
 	if o.Played.Hash != hash {
-		return printOutcome(stdout, in, o, in.AccountOf(o), fmt.Sprintf("the debugger has changed the run: its hash is %016x, not %016x\n", o.Played.Hash, hash))
+		return printOutcome(ctx, stdout, in, o, in.AccountOf(o), fmt.Sprintf("the debugger has changed the run: its hash is %016x, not %016x\n", o.Played.Hash, hash))
 	}
-	return printOutcome(stdout, in, o, in.AccountOf(o), fmt.Sprintf("the run is the same as without the debugger: %016x\n", hash))
+	return printOutcome(ctx, stdout, in, o, in.AccountOf(o), fmt.Sprintf("the run is the same as without the debugger: %016x\n", hash))
 }
 
 // warnOfPtrace says if Linux will refuse the debugger. At level 1 the machine allows it itself.

@@ -12,15 +12,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// TestProgressThinsOut: lines get rarer, but a failure and the end are shown at once.
+// TestProgressThinsOut: in a log the lines get rarer, and the last is that of the end.
 func TestProgressThinsOut(t *testing.T) {
 	var b strings.Builder
-	o := &reporter{target: &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: func(format string, args ...any) { logTo(&b, format, args...) }}, stdout: &b, stderr: &b}
+	o := &reporter{target: &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: func(format string, args ...any) { logTo(&b, format, args...) }}, stdout: &b, stderr: &b, pace: progress{w: &b}}
 	var p campaign.Progress
-	for p.Elapsed < 75*time.Second {
-		if p.Elapsed += time.Second; p.Elapsed == 20*time.Second {
-			p.Failures++
-		}
+	for p.Elapsed < 1000*time.Second {
+		p.Elapsed += time.Second
 		o.progress(p)
 	}
 	if err := o.end(&campaign.Result{Progress: p}); err != nil {
@@ -30,7 +28,7 @@ func TestProgressThinsOut(t *testing.T) {
 	for _, m := range regexp.MustCompile(`elapsed: (\w+)`).FindAllStringSubmatch(b.String(), -1) {
 		times = append(times, m[1])
 	}
-	if got, want := strings.Join(times, " "), "1s 2s 3s 4s 5s 7s 9s 12s 15s 19s 20s 25s 32s 40s 50s 1m0s 1m10s 1m15s"; got != want {
+	if got, want := strings.Join(times, " "), "10s 20s 40s 1m20s 2m40s 5m20s 10m20s 15m20s 16m40s"; got != want {
 		t.Errorf("lines at\n%s, want\n%s", got, want)
 	}
 }
@@ -54,15 +52,7 @@ func TestStepsAfterTheFailure(t *testing.T) {
 		Records:  []wire.Record{{At: 2 * time.Second}},
 		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
 	})
-	if want := "kill a for 1s\n        (and 2 steps after the failure)\n"; !strings.HasSuffix(b.String(), want) {
+	if want := "steps:    at 1s: kill a for 1s\n    scenario: "; !strings.Contains(b.String(), want) {
 		t.Errorf("the report is\n%s", &b)
-	}
-}
-
-func TestALongChainKeepsItsLatestStates(t *testing.T) {
-	states := strings.Split("abcdefghijklmnopqrstt", "")
-	want := "(4 earlier states), e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t (2 times)"
-	if got := strings.Join(chain(&campaign.Failure{Chain: states}), ", "); got != want {
-		t.Errorf("got %s, want %s", got, want)
 	}
 }

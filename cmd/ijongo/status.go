@@ -193,7 +193,7 @@ func printFailures(w io.Writer, failures []*campaign.Failure) error {
 	}
 	for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
 		fmt.Fprintf(t, "    %s\t%s\t%s\t%s\t%s\n", f.Fault, quote.Line(f.Key), f.Confirmation(), f.Length(),
-			strings.TrimSpace(near(filepath.Join(f.Dir, "input"))+"  "+quote.Line(causeOf(f))))
+			strings.TrimSpace(near(fileOf(f))+"  "+quote.Line(causeOf(f))))
 	}
 	return t.Flush()
 }

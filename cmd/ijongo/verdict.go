@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -23,10 +25,43 @@ func printFound(w io.Writer, format string, args ...any) error {
 	return cmp.Or(err, error(errFound))
 }
 
+// A verdictRecord is what -json says of an input that has been run.
+type verdictRecord struct {
+	Test    string
+	Verdict verdict.Verdict
+	Runs    uint64
+	Seed    *uint64 `json:",omitempty"` // of the scenario's run that has failed
+
+	Key, Headline, Text string   `json:",omitempty"`
+	Notes               []string `json:",omitempty"` // the sentences that follow the verdict in the text
+	Timeline            []string `json:",omitempty"`
+	Again               string   `json:",omitempty"` // the file of a similar input that still fails
+}
+
+// recordOf returns the record of a run, and of the runs like it. More has further lines.
+func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more string) verdictRecord {
+	r := verdictRecord{Test: in.Target.Name, Verdict: account.Verdict(), Runs: account.Runs, Timeline: o.Timeline}
+	if r.Verdict == verdict.Failed {
+		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
+		if in.IsCluster() {
+			r.Headline = symptom.Headline(o.Key, o.Oracle)
+		}
+		if s := repro.ScenarioOf(o.Input, in.Description); s != nil {
+			r.Seed = &s.Seed
+		}
+	}
+	for line := range strings.Lines(more) {
+		r.Notes = append(r.Notes, strings.TrimSpace(line))
+	}
+	return r
+}
+
 // printOutcome prints the timeline of a run, how it and the runs like it have ended, and what else there is to say.
-func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, account verdict.Account, more string) error {
-	v, result := account.Verdict(), fmt.Sprintf("ok: %s does not fail", in.Target.Name)
-	switch {
+func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outcome, account verdict.Account, more string) error {
+	r, result := recordOf(in, o, account, more), fmt.Sprintf("ok: %s does not fail", in.Target.Name)
+	switch v := r.Verdict; {
+	case v == verdict.Failed && in.IsCluster():
+		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(r.Headline), indent(symptom.Text(symptom.Message(o.Text, symptom.AllCalls))))
 	case v == verdict.Failed:
 		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(o.Key), indent(o.Text))
 	case v == verdict.Inconclusive && o.Skipped:
@@ -36,25 +71,29 @@ func printOutcome(w io.Writer, in *stored.Input, o wire.Outcome, account verdict
 	case in.InFailure:
 		result += " any more"
 	}
-	if v == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
+	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", unchecked)
 	}
-	_, err := fmt.Fprintf(w, "%s%s\n%s", asLines(o.Timeline), result, more)
-	return cmp.Or(err, exitBy(v))
+	text := asLines(o.Timeline) + result + "\n" + more
+	if in.IsCluster() {
+		text = in.Target.Sources(ctx).Localize(text)
+	}
+	return cmp.Or(w.print("verdict", r, text), exitBy(r.Verdict))
 }
 
 func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n") }
 
 // printVerdict prints the verdict on a scenario, after the timeline of the run that it is about,
 // and then what else there is to say.
-func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []string, more string) error {
-	s, o := in.Scenario.Scenario, v.Outcome
+func printVerdict(ctx context.Context, w printer, in *stored.Input, v *repro.Verdict, timeline []string, more string) error {
+	s, o, account := in.Scenario.Scenario, v.Outcome, in.Account(v)
+	o.Timeline = timeline
 	for _, change := range changes(s, v) {
 		in.Target.Logf("%s", change)
 	}
 	if err := in.Inconclusive(v); err != nil { // the timeline shows why, such as a server that has exited
-		_, unwritten := io.WriteString(w, asLines(timeline)+more)
-		return cmp.Or(unwritten, withCode(in.Account(v).Verdict().ExitCode(), err))
+		unwritten := w.print("verdict", recordOf(in, o, account, more+shortPaths(err.Error())), asLines(timeline)+more)
+		return cmp.Or(unwritten, withCode(account.Verdict().ExitCode(), err))
 	}
 	if !repro.Drawn(s) { // of which the timeline says it
 		for _, idle := range in.IdleSteps(v) {
@@ -64,8 +103,7 @@ func printVerdict(w io.Writer, in *stored.Input, v *repro.Verdict, timeline []st
 	if known := in.Target.Info.Passes; known != "" && v.Result == repro.Passes {
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
-	o.Timeline = timeline
-	return printOutcome(w, in, o, in.Account(v), describeVerdict(s, v)+more)
+	return printOutcome(ctx, w, in, o, account, describeVerdict(s, v)+more)
 }
 
 // caveat returns lines on the runs of a pass that were not decided or have notes, or "".
@@ -104,7 +142,7 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 	} else if s.Tool != "" && s.Tool != campaign.Version() {
 		what = fmt.Sprintf("the code or the harness has changed, or ijongo (it was %s, and is %s)", s.Tool, campaign.Version())
 	}
-	return append(lines, fmt.Sprintf("seed %d does not make the recorded run: %s", s.Seed, what))
+	return append(lines, fmt.Sprintf("seed %d does not make the recorded run: %s (that is normal after a fix: other seeds are tried too)", s.Seed, what))
 }
 
 // describeVerdict says what the runs have shown.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -67,4 +68,12 @@ func (t *Target) Modules(ctx context.Context, b *build.Binary) ([]*Module, error
 		sorted = append(sorted, modules[key])
 	}
 	return sorted, nil
+}
+
+// Sources returns what finds the files that the target's positions name. It is nil for a bundle.
+func (t *Target) Sources(ctx context.Context) *source.Finder {
+	if t.bundled != nil {
+		return nil
+	}
+	return source.New(t.Context(ctx), t.Package.Module.Dir)
 }

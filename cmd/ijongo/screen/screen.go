@@ -17,6 +17,14 @@ type Screen struct{ program *tea.Program }
 // IsTerminal reports whether a Screen can be shown on f.
 func IsTerminal(f *os.File) bool { return term.IsTerminal(f.Fd()) }
 
+// Width returns the columns of a terminal, or 80 if it does not say.
+func Width(f *os.File) int {
+	if width, _, err := term.GetSize(f.Fd()); err == nil && width > 2 {
+		return width
+	}
+	return 80
+}
+
 // New returns the screen of a campaign. Below the title it shows where and how the campaign
 // runs. The key that ends the campaign calls stop.
 func New(out io.Writer, title, place string, stop func()) *Screen {

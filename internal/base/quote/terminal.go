@@ -72,6 +72,8 @@ func escape(char string) string {
 // A Writer applies [Terminal] and [Workflow] to all that is written to it. It is
 // safe for concurrent use.
 type Writer struct {
+	Before func() // is called before each Write, unless it is nil
+
 	mu      sync.Mutex
 	w       io.Writer
 	partial string // the first bytes of a character that the next Write may complete
@@ -88,6 +90,9 @@ func (w *Writer) Unwrap() io.Writer { return w.w }
 func (w *Writer) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if w.Before != nil {
+		w.Before()
+	}
 	s := w.partial + string(p)
 	end := len(s)
 	for i := max(end-utf8.UTFMax+1, 0); i < end; i++ {

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -18,7 +19,22 @@ const flakyRuns = 20
 // A Watcher follows shrinking. Its functions may be nil.
 type Watcher struct {
 	Better func(repro.Shrunk) // gets each scenario that is better than the one before
-	Status func(repro.Status) // is called after each run of a scenario
+	Status func(repro.Status) // is called after each run of a scenario, and with each smaller byte input
+}
+
+// UseScenario replaces the byte input of a cluster by its scenario, which makes the same run. Only that can be shrunk
+// to a few steps that fail with most seeds.
+func (in *Input) UseScenario(ctx context.Context) error {
+	if in.Kind != Bytes || !in.IsCluster() {
+		return nil
+	}
+	s, _, err := in.Convert(ctx, in.Data)
+	if err != nil {
+		return err
+	}
+	in.Scenario, in.Data = &target.Scenario{Scenario: s, Path: in.Path}, s.Format()
+	in.Kind, in.text = CampaignScenario, in.Data
+	return nil
 }
 
 // Shrink looks for a smaller input with the same failure, on all cores. When ctx ends, it returns
@@ -35,8 +51,13 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
 		return repro.Shrunk{}, in.errorf("%s does not fail (in %d runs)", in.Path, flakyRuns)
 	}
 	in.Target.Logf("shrinking %s, which fails in %d of %d runs", quote.Line(all.First.Key), all.Hits, flakyRuns)
+	runs := 0 // that have failed
 	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Data}
-	smaller, err := campaign.Minimize(ctx, in.runner, f, in.Description, nil, func(size int) { in.Target.Logf("%d left", size) })
+	smaller, err := campaign.Minimize(ctx, in.runner, f, in.Description, nil, func(size int) {
+		if runs++; w.Status != nil {
+			w.Status(repro.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
+		}
+	})
 	return repro.Shrunk{Input: smaller}, in.ended(ctx, all.First, f.Text, err)
 }
 
@@ -60,7 +81,7 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}
-		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text}
+		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text, Passes: r.Passes}
 	}
 	if o.Played != nil {
 		s.Machines = o.Played.Machines

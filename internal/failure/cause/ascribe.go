@@ -41,7 +41,7 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte
 		}
 		c := causes[i]
 		if len(c.Moves) == 0 {
-			return c.claim(ctx, h, causes, r, without(r.scenario, func(_ int, s scenario.Step) bool { return IsFault(s) }))
+			return c.claim(ctx, h, causes, r, Without(r.scenario, func(_ int, s scenario.Step) bool { return IsFault(s) }))
 		}
 		rest = c.avoid(r)
 		input = rest.Format()
@@ -124,5 +124,5 @@ func (c *Cause) avoid(r *run) *scenario.Scenario {
 			rarest, fewest = m, steps
 		}
 	}
-	return without(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
+	return Without(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
 }

@@ -197,7 +197,7 @@ func (c *Cause) withoutNeedless() *scenario.Scenario {
 	needless := func(i int, s scenario.Step) bool {
 		return IsFault(s) && !c.NeedsStep(i)
 	}
-	rest := without(c.Scenario, needless)
+	rest := Without(c.Scenario, needless)
 	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
 		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
 		return nil
@@ -344,6 +344,6 @@ func (c *Cause) Better(than *Cause) bool {
 		return false
 	}
 	return c.Known() && !than.Known() && steps <= before ||
-		clearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
+		ClearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
 		steps < before && 2*steps <= before && c.Rate.Hits*than.Rate.Runs >= than.Rate.Hits*c.Rate.Runs
 }

@@ -36,7 +36,7 @@ func TestClearlyBelow(t *testing.T) {
 		low, high, runs int
 		want            bool
 	}{{0, 3, 3, false}, {0, 4, 8, true}, {0, 3, 8, false}, {0, 5, 20, true}, {0, 4, 20, false}, {6, 20, 20, true}, {8, 20, 20, false}, {0, 0, 20, false}} {
-		if got := clearlyBelow(repro.Rate{Hits: c.low, Runs: c.runs}, repro.Rate{Hits: c.high, Runs: c.runs}); got != c.want {
+		if got := ClearlyBelow(repro.Rate{Hits: c.low, Runs: c.runs}, repro.Rate{Hits: c.high, Runs: c.runs}); got != c.want {
 			t.Errorf("%d against %d of %d: %v", c.low, c.high, c.runs, got)
 		}
 	}
@@ -98,7 +98,7 @@ func TestWithoutKeepsTheLength(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := without(s, func(int, scenario.Step) bool { return true })
+	got := Without(s, func(int, scenario.Step) bool { return true })
 	const want = "[at 1s: partition harness from harness for 2m0s, outage at 2s: partition harness from harness for 3s when acked: wait]"
 	if _, err := scenario.Parse(got.Format()); fmt.Sprint(got.Steps) != want || err != nil || slices.ContainsFunc(got.Steps, IsFault) {
 		t.Errorf("got %v, %v", got.Steps, err)

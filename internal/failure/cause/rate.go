@@ -6,9 +6,9 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 )
 
-// clearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives
+// ClearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives
 // so large a difference a probability below 5 %.
-func clearlyBelow(low, high repro.Rate) bool {
+func ClearlyBelow(low, high repro.Rate) bool {
 	if low.Runs == 0 || high.Hits == 0 || 3*low.Hits*high.Runs > high.Hits*low.Runs {
 		return false
 	}
@@ -34,6 +34,6 @@ type rates struct{ own, any repro.Rate }
 // below reports whether the failure is clearly less frequent in t than in high. If pooled is set, other
 // failures count towards the significance: one bug often fails several checks, and some of them seldom.
 func (t rates) below(high rates, pooled bool) bool {
-	return clearlyBelow(t.own, high.own) ||
-		pooled && clearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
+	return ClearlyBelow(t.own, high.own) ||
+		pooled && ClearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
 }

@@ -74,7 +74,7 @@ func (st *Study) NeedsStep(i int) bool {
 // NeedsFaults reports whether the failure is clearly less frequent without faults, or needs a certain fault.
 // A false result does not show that the failure needs no fault; only Faultless.Hits does.
 func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
-	return clearlyBelow(st.Faultless, st.Rate) || slices.ContainsFunc(st.Needs, func(n Need) bool {
+	return ClearlyBelow(st.Faultless, st.Rate) || slices.ContainsFunc(st.Needs, func(n Need) bool {
 		return n.Needed && n.Step >= 0 && IsFault(s.Steps[n.Step])
 	})
 }
@@ -220,7 +220,7 @@ func (m *measurement) step(i int, repeats ...int) Need {
 			n = near
 		}
 	}
-	n.without = m.instead(n, byStep, without(s, func(j int, _ scenario.Step) bool { return slices.Contains(n.Steps(), j) }))
+	n.without = m.instead(n, byStep, Without(s, func(j int, _ scenario.Step) bool { return slices.Contains(n.Steps(), j) }))
 	n.With, n.Without, n.Needed = n.with.own, n.without.own, m.lowers(n.without, n)
 	if !n.Needed || !triggered(s.Steps[i]) {
 		return n
@@ -272,7 +272,7 @@ func (m *measurement) faultless() repro.Rate {
 			return m.Needs[i].Without
 		}
 	}
-	rest := without(s, func(_ int, step scenario.Step) bool { return IsFault(step) })
+	rest := Without(s, func(_ int, step scenario.Step) bool { return IsFault(step) })
 	return m.rate(byAll, m.seeds, m.fresh(rest), first+1).own
 }
 

@@ -56,9 +56,9 @@ func reseeded(s *scenario.Scenario, i, n int) *scenario.Scenario {
 	return c
 }
 
-// without returns s without the actions of the steps that gone selects. Their cues and seeds stay, so that
+// Without returns s without the actions of the steps that gone selects. Their cues and seeds stay, so that
 // the other steps keep their times and targets, and the runs are equal up to the first removed action.
-func without(s *scenario.Scenario, gone func(i int, step scenario.Step) bool) *scenario.Scenario {
+func Without(s *scenario.Scenario, gone func(i int, step scenario.Step) bool) *scenario.Scenario {
 	c := s.Clone()
 	for i, step := range c.Steps {
 		if gone(i, step) {
@@ -136,7 +136,7 @@ func delayed(s *scenario.Scenario, i int, by time.Duration) *scenario.Scenario {
 // replace.
 func (n Need) advanced(s *scenario.Scenario, to Need) *scenario.Scenario {
 	from, cues := n.Steps(), to.Steps()
-	c := without(s, func(j int, _ scenario.Step) bool { return slices.Contains(from, j) })
+	c := Without(s, func(j int, _ scenario.Step) bool { return slices.Contains(from, j) })
 	for k, i := range cues {
 		step := s.Steps[from[min(k, len(from)-1)]]
 		c.Steps[i].Action, c.Steps[i].Outage = step.Action, step.Outage

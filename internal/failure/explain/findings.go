@@ -32,7 +32,8 @@ type Finding struct {
 	Machine, Text string
 	Value         string       // that the text calls "it"
 	Stack         []wire.Frame // innermost first
-	Lead          bool         // it is the likeliest cause, or decides the fate of a value
+	Source        []SourceLine // around the first of Stack, if it is part of a cause or the main suspect
+	Lead          bool         // it is part of the cause, is the main suspect if none is confirmed, or decides the fate of a value
 
 	Failing, Passing repro.Rate // the runs that have it, if they were compared
 
@@ -40,19 +41,18 @@ type Finding struct {
 	foreign bool // its time is of a run that is not nearly the same, so it gets no line of its own
 }
 
-// Evidence returns what failing runs share, the lives of values, and what machines did before the
+// Evidence returns the causes, what failing runs share, the lives of values, and what machines did before the
 // needed faults.
 func (r *Report) Evidence() (all []Evidence) {
+	all = r.evidenceOfCauses()
 	if len(r.Shared) > 0 {
-		e := r.comparison(fmt.Sprintf("What %s share, and passing ones lack", plural.Of(r.Failing, "failing run")))
+		e := r.comparison(fmt.Sprintf("Suspects: what %s share, and passing ones lack", plural.Of(r.Failing, "failing run")))
 		for _, s := range r.Shared {
-			rank := sharedRank
-			if s.Likeliest {
-				rank = causeRank
-			}
-			f := r.finding(s.Sighting, rank)
+			f := r.finding(s.Sighting, sharedRank)
 			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
-			f.Lead = s.Likeliest
+			if s.Likeliest {
+				f.Source, f.rank, f.Lead = r.sourceAround(s.Pos), causeRank, len(r.Diagnosis.Confirmed()) == 0
+			}
 			e.Findings = append(e.Findings, f)
 		}
 		all = append(all, e)

@@ -30,7 +30,7 @@ type rank int
 const (
 	failureRank rank = iota // the violation, or the beginning of a panic
 	stepRank                // a step that the failure needs
-	causeRank               // its likeliest cause, or the end of a value
+	causeRank               // its cause, its main suspect, or the end of a value
 	accusedRank             // an operation that the failure names, or a goroutine that waits for a lock
 	diskRank                // what a power cut has lost
 	sharedRank              // what failing runs share, or what a value went through
@@ -190,8 +190,12 @@ func dropDigit(r rune) rune {
 	return r
 }
 
-// Needed reports whether the failure is clearly less frequent without a step.
+// Needed reports whether the failure is clearly less frequent without a step. Without a study it reports
+// whether the run passes then.
 func (r *Report) Needed(step int) bool {
+	if len(r.Summary) == 0 {
+		return r.Diagnosis != nil && slices.Contains(r.Diagnosis.Needed, step)
+	}
 	return r.Study != nil && r.Study.NeedsStep(step)
 }
 

@@ -8,6 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -24,10 +26,12 @@ func (r *Report) WriteMarkdown(w io.Writer) error {
 	}
 	for room := maxIssue / 4; ; room /= 2 {
 		m := &bugReport{Report: r, room: room}
+		m.writeTitle()
+		m.writeCause()
 		m.writeFailure()
 		m.writePicture()
 		m.writeInput()
-		m.writeCause()
+		m.writeStudy()
 		m.writeLines(lines)
 		m.writeVersions()
 		m.writeReplay()
@@ -57,7 +61,7 @@ func (m *bugReport) paragraph(format string, args ...any) { fmt.Fprintf(m, "\n"+
 
 // public returns a text without local paths, cut to some characters.
 func (m *bugReport) public(text string, most int) string {
-	return quote.Cut(m.paths.hide(text), min(most, m.room))
+	return quote.Cut(source.Public(m.paths.hide(text)), min(most, m.room))
 }
 
 func (m *bugReport) code(text string) string { return quote.Code(m.public(text, longestLine)) }
@@ -99,14 +103,59 @@ func (m *bugReport) sentences(all []string) {
 	m.list(items)
 }
 
+// writeTitle names the symptom of a cluster, and the function in which its cause is.
+func (m *bugReport) writeTitle() {
+	title := m.Test + ": " + m.Key
+	if m.Cluster {
+		title = m.Headline()
+		title = strings.ToUpper(title[:1]) + title[1:] + m.occasion()
+	}
+	fmt.Fprintf(m, "# %s\n", quote.Sentence(m.public(title, longestTitle)))
+}
+
+// occasions has how a title ends, by the kind of the first cause.
+var occasions = map[experiment.Kind]string{
+	experiment.Error: " (after an I/O error in %s)", experiment.Loss: " (after a power cut that follows %s)",
+	experiment.Delay: " (after a delay in %s)", experiment.Crash: " (after a crash in %s)",
+}
+
+func (m *bugReport) occasion() string {
+	if causes := m.Diagnosis.Confirmed(); len(causes) > 0 && len(causes[0].Places[0].Stack) > 0 {
+		return fmt.Sprintf(occasions[causes[0].Kind], causes[0].Places[0].Callers()[0].Func)
+	}
+	return ""
+}
+
+// writeCause writes what the screen of a cluster has on its cause, with more callers.
+func (m *bugReport) writeCause() {
+	if !m.Cluster {
+		return
+	}
+	m.paragraph("## Cause")
+	for _, part := range [][]string{m.causeLines(mostCallers), m.waits(mostDetail), m.suspectLines(mostDetail)} {
+		for len(part) > 0 { // a sentence, and the indented lines below it
+			end := 1
+			for end < len(part) && strings.HasPrefix(part[end], " ") {
+				end++
+			}
+			sentence := strings.TrimPrefix(part[0], "Cause: ")
+			m.paragraph("%s", quote.Sentence(m.public(strings.ToUpper(sentence[:1])+sentence[1:], longestSentence)))
+			if end > 1 {
+				m.block(strings.ReplaceAll(strings.Join(part[1:end], "\n"), "\n    ", "\n")[len("    "):])
+			}
+			part = part[end:]
+		}
+	}
+	m.paragraph("## Failure")
+}
+
 func (m *bugReport) writeFailure() {
-	fmt.Fprintf(m, "# %s\n", quote.Sentence(m.public(m.Test+": "+m.Key, longestTitle)))
 	how := "a fuzzer"
 	if m.Scenario != nil || len(m.Records) > 0 {
 		how = "a deterministic simulator that injects faults"
 	}
 	m.paragraph("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)
-	m.block(m.Text)
+	m.block(m.Message())
 }
 
 func (m *bugReport) writePicture() {
@@ -136,15 +185,10 @@ func (m *bugReport) inputName(scenario, bytes string) string {
 	return bytes
 }
 
-func (m *bugReport) writeCause() {
-	var shared strings.Builder
-	m.writeShared(&shared)
-	if len(m.Summary) > 0 || shared.Len() > 0 {
-		m.paragraph("## Cause")
-	}
-	m.sentences(m.Summary)
-	if shared.Len() > 0 {
-		m.block(shared.String())
+func (m *bugReport) writeStudy() {
+	if len(m.Summary) > 0 {
+		m.paragraph("## With other seeds")
+		m.sentences(m.Summary)
 	}
 	for _, l := range m.Lives {
 		m.paragraph("## %s", quote.Sentence(m.public(l.Title(), longestTitle)))

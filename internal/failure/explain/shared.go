@@ -16,11 +16,11 @@ const (
 	mostCallers = 6   // of a crash or a last disk call
 )
 
-// writeShared lists the traits that failing runs share. If the likeliest cause is not a place in the code, it
+// writeShared lists the traits that failing runs share. If the main suspect is not a place in the code, it
 // adds what the machines were doing when the needed faults came.
 func (r *Report) writeShared(b *strings.Builder) {
 	if len(r.Shared) > 0 {
-		fmt.Fprintf(b, "What %s of it share, and the nearest passing ones lack (> is the likeliest cause):\n\n", plural.Of(r.Failing, "failing run"))
+		fmt.Fprintf(b, "Suspects: what %s of it share, and the nearest passing ones lack (> is the main one):\n\n", plural.Of(r.Failing, "failing run"))
 		b.WriteString("  failing passing\n")
 		for _, s := range r.Shared {
 			mark, callers := " ", 0

@@ -185,7 +185,7 @@ func (r *Report) difference() []string {
 	case i < 0:
 		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
 	}
-	sentences := []string{"The likeliest cause: " + describe(r.Shared[i])}
+	sentences := []string{"The main suspect: " + describe(r.Shared[i])}
 	if r.Alike {
 		sentences = append(sentences, "As the failing runs begin alike, they may share that by chance (ijongo minimize looks for a scenario that fails with more seeds).")
 	} else if !r.Shared[i].Significant() {

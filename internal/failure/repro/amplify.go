@@ -97,6 +97,21 @@ func (k *shrinker) otherPaces(w witness, _ int) (all []*scenario.Scenario) {
 	return all
 }
 
+// longerLoad proposes scenarios in which the clients work for longer after the last step. The damage may show only
+// in an operation that they seldom make.
+func (k *shrinker) longerLoad(w witness, _ int) (all []*scenario.Scenario) {
+	end := w.Until
+	for i := range w.reached() {
+		end = max(end, w.over(i))
+	}
+	for _, more := range []time.Duration{tail, 5 * tail} {
+		c := w.Clone()
+		c.Until = round(end + more)
+		all = append(all, c)
+	}
+	return all
+}
+
 // otherTimes proposes scenarios in which step i comes sooner or later.
 func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 	s := w.Steps[i]
@@ -108,6 +123,9 @@ func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 		func(d time.Duration) time.Duration { return round(min(3*d, d+tail)) },
 	} {
 		all = append(all, w.changed(i, func(s *scenario.Step) { s.At, s.Delay = scale(s.At), scale(s.Delay) }))
+	}
+	if s.When == nil && s.At < settle/3 { // the clients may have done too little by then
+		all = slices.Insert(all, 0, w.changed(i, func(s *scenario.Step) { s.At = settle }))
 	}
 	if triggered(s) {
 		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = 2*s.When.Nth + 1 }))

@@ -14,6 +14,7 @@
 //	race.go      replaces a race that came by luck with delays
 //	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
 //	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
+//	passes.go    counts what each kind of edit costs and gains, and tries the best ones first
 //
 // A scenario is edited without the settings and arguments that have their first value, and is stored with all
 // of them. values.go converts between the two forms.

@@ -14,7 +14,7 @@ type edit struct {
 	perStep bool // the edit is made for each step, and not just once
 }
 
-// The edits, each list in the order in which it is tried.
+// The edits, each list in the order in which it is tried at first.
 var (
 	shortenings = []edit{
 		{"leaving out the faults", (*shrinker).callsAlone, false},
@@ -26,11 +26,13 @@ var (
 		{"naming machines by their roles", (*shrinker).byRoles, false},
 		{"moving steps to states", (*shrinker).atStates, true},
 		{"varying the clients' pace", (*shrinker).otherPaces, false},
+		{"letting the clients work on", (*shrinker).longerLoad, false},
 		{"making faults longer", (*shrinker).longer, true},
 		{"varying the times of steps", (*shrinker).otherTimes, true},
 		{"delaying the states before the failure", (*shrinker).withDelays, false},
 	}
-	namings = []edit{
+	needless = shortenings[2:3]
+	namings  = []edit{
 		{"naming states in place of instants", (*shrinker).atNearStates, true},
 	}
 )
@@ -38,8 +40,11 @@ var (
 // furtherSeeds is how many seeds are tried for a failure that is so rare that no candidate has had it.
 const furtherSeeds = 48
 
+// mostRounds bounds how often all edits are made.
+const mostRounds = 4
+
 // improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
-// says no more than it has to.
+// says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
 func (k *shrinker) improve() {
 	k.measure()
 	if k.chance < rare {
@@ -50,16 +55,23 @@ func (k *shrinker) improve() {
 	if k.amplify() {
 		k.shortenLikely()
 	}
-	if k.chance < likelyEnough { // few runs have decided so far, and mistakes are frequent at such a chance
-		k.patience = 3
+	for round := 1; round < mostRounds && k.err == nil; round++ {
+		k.patience = 3 // few runs have decided so far, and mistakes are frequent at a middling chance
 		k.measure()
+		before := k.best.Scenario
+		if k.chance >= likelyEnough {
+			break
+		}
 		k.shorten()
-		k.amplify()
-		k.patience = 1
+		if k.amplify(); same(before, k.best.Scenario) {
+			break
+		}
 	}
+	k.patience = 1
 	k.apply(asLikely, namings...)
-	k.repeat()
 	k.simplify()
+	k.apply(asLikely, needless...) // the other edits may have taken their place
+	k.repeat()
 	k.tryFurtherSeeds()
 }
 
@@ -117,7 +129,7 @@ func (k *shrinker) amplify() bool { return k.apply(likelier, amplifications...) 
 
 // apply makes edits, at each step from the last to the first, and reports whether one has met the aim.
 func (k *shrinker) apply(a aim, edits ...edit) (changed bool) {
-	for _, e := range edits {
+	for _, e := range k.byYield(edits) {
 		k.status.Doing = e.doing
 		i := 0
 		if e.perStep {

@@ -80,7 +80,7 @@ func (m *minimizer) rate(ctx context.Context) (err error) {
 		m.status.Rate = Rate{rated.Fails, rated.Seeds}
 	}
 	if rated.Seeds > 0 && (err == nil || rated.Seeds > m.best.Scenario.Seeds) {
-		m.publish(Shrunk{rated.Format(), rated, m.best.Text})
+		m.publish(Shrunk{Input: rated.Format(), Scenario: rated, Text: m.best.Text})
 	}
 	return err
 }
@@ -178,7 +178,7 @@ func (k *shrinker) show(w witness) {
 		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
 	Complete(s, w.choices)
-	k.publish(Shrunk{s.Format(), s, w.text})
+	k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: w.text})
 }
 
 // visits returns the visits of the best scenario's failing run. After an error the log is empty.

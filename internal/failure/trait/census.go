@@ -68,7 +68,7 @@ const dying = 5 * time.Millisecond
 
 func (r *reader) record(i int, rec wire.Record) {
 	stepped := r.first >= 0 && rec.At >= r.firstAt
-	if rec.Kind == wire.Reached || rec.Kind == wire.Logged { // machines begin anew just before the step's time
+	if rec.Kind == wire.Reached || rec.Kind == wire.Logged || rec.Kind == wire.RecordFailed { // machines begin anew just before the step's time
 		stepped = r.first >= 0 && rec.Step > r.first
 	}
 	if stepped && r.phase == Always {
@@ -140,7 +140,15 @@ func sightings(p *wire.Played, i int) []Sighting {
 		s.Kind, s.Name, s.Text = Log, rec.Name, "prints "+strings.TrimSpace(rec.Text)
 		if site, ok := printer(p.Records, i); ok {
 			s.Func, s.Pos = short(site.Name), site.Pos
+		} else if stack = OutsideLoggers(stack); len(stack) > 0 {
+			s.place(stack)
 		}
+	case wire.RecordFailed:
+		if len(stack) == 0 {
+			return nil
+		}
+		s.Kind, s.Name, s.Text = Error, rec.Name+" "+rec.Text+" "+stack[0].Pos, "calls "+rec.Name+", which fails: "+rec.Text
+		s.place(stack)
 	case wire.Disk:
 		if rec.Name != wire.DiskLost && rec.Name != wire.DiskTorn {
 			return nil
@@ -157,10 +165,24 @@ func sightings(p *wire.Played, i int) []Sighting {
 
 // place sets where a sighting is to the top of a stack.
 func (s *Sighting) place(stack []wire.Frame) {
-	s.Func, s.Pos, s.Callers = short(stack[0].Func), stack[0].Pos, nil
-	for _, f := range stack[1:] {
-		s.Callers = append(s.Callers, wire.Frame{Func: short(f.Func), Pos: f.Pos})
+	s.Func, s.Pos, s.Callers = short(stack[0].Func), stack[0].Pos, Shorten(stack[1:])
+}
+
+// logging matches the functions of logging libraries and their wrappers, by their short names.
+var logging = regexp.MustCompile(`(?i)^(\w*log(ger|ging|rus|r|fmt)?|zap\w*|level|color\w*)(/v\d+)?\.|\(\*?\w*logger\)\.|\.(log|debug|info|notice|warn|warning|error|fatal|panic|print|output)(f|ln|w)?(\.func\d+)?$|\.\w*logcall$`)
+
+// OutsideLoggers returns a stack without the calls at its top that only print, unless those are all.
+func OutsideLoggers(stack []wire.Frame) []wire.Frame {
+	first := slices.IndexFunc(stack, func(f wire.Frame) bool { return !logging.MatchString(short(f.Func)) })
+	return stack[max(first, 0):]
+}
+
+// Shorten returns a stack with the last element of each import path.
+func Shorten(stack []wire.Frame) (shorter []wire.Frame) {
+	for _, f := range stack {
+		shorter = append(shorter, wire.Frame{Func: short(f.Func), Pos: f.Pos})
 	}
+	return shorter
 }
 
 // ending returns how the process of the first record ends. A system promises more of an exit than of a crash.

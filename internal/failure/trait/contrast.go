@@ -214,8 +214,8 @@ func (s Shared) Follows(earlier Shared) bool {
 	return s.Machine == earlier.Machine && s.At-earlier.At < burst
 }
 
-// observed reports whether a trait only records what the harness has seen. Such a trait cannot be the cause.
-func observed(s Shared) bool {
+// Observed reports whether a trait only records what the harness has seen. Such a trait cannot be the cause.
+func (s Shared) Observed() bool {
 	return s.Machine == scenario.Clients && (s.Kind == Log && s.Pos == "" || strings.Contains(s.Pos, "_test.go:"))
 }
 
@@ -223,10 +223,10 @@ func observed(s Shared) bool {
 // same burst that is more telling or stronger. It returns false if all traits are only observations of the
 // harness.
 func markLikeliest(all []Shared) bool {
-	unfit := observed
-	if slices.ContainsFunc(all, func(s Shared) bool { return !observed(s) && s.OfPassing > 1 && s.Significant() }) {
+	unfit := Shared.Observed
+	if slices.ContainsFunc(all, func(s Shared) bool { return !s.Observed() && s.OfPassing > 1 && s.Significant() }) {
 		// That one passing run lacks a trait says little, but a lost write speaks for itself.
-		unfit = func(s Shared) bool { return observed(s) || s.OfPassing == 1 && s.Kind != Loss }
+		unfit = func(s Shared) bool { return s.Observed() || s.OfPassing == 1 && s.Kind != Loss }
 	}
 	least := bestOf(slices.DeleteFunc(slices.Clone(all), unfit)) - alike
 	strong := func(s Shared) bool { return !unfit(s) && s.strength() >= least }
@@ -257,7 +257,7 @@ func shorten(all []Shared) []Shared {
 		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
 		if s.Likeliest || s.Kind == Stack {
 			cost[s.Trait] = -1
-		} else if observed(s) {
+		} else if s.Observed() {
 			cost[s.Trait] = math.Inf(1)
 		}
 	}

@@ -16,7 +16,7 @@ type Kind string
 const (
 	State Kind = "state" // a value of an annotation
 	Site  Kind = "site"  // a place in the code
-	Error Kind = "error" // a site at which a function begins to handle an error
+	Error Kind = "error" // a site at which a function begins to handle an error, or a system call that fails
 	Call  Kind = "call"  // a disk call, by its callers
 	Log   Kind = "log"   // a line of output, without its data
 	Loss  Kind = "loss"  // what a power cut has lost

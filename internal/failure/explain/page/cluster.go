@@ -19,7 +19,8 @@ var rowKinds = map[wire.RecordKind]string{
 	explain.FindingLine: "finding", explain.ValueLine: "value",
 }
 
-func (x *run) addCluster(r *explain.Report, lines []explain.Line) {
+func (x *run) addCluster(r *explain.Report, evidence []explain.Evidence) {
+	lines := r.Lines(evidence)
 	for _, name := range r.Machines {
 		x.machine(name)
 	}
@@ -33,8 +34,8 @@ func (x *run) addCluster(r *explain.Report, lines []explain.Line) {
 		x.Violation = &step{At: x.Rows.At[last], Text: quote.Line(r.Key), Row: last}
 	}
 	x.First = x.Violation.Row
-	if i := slices.IndexFunc(x.Marks, func(m mark) bool { return m.Lead }); i >= 0 {
-		x.First = x.Marks[i].Row
+	if row, ok := x.lead(evidence); ok {
+		x.First = row
 	} else if i := slices.IndexFunc(x.Steps, func(s step) bool { return s.Needed }); i >= 0 {
 		x.First = x.Steps[i].Row
 	}
@@ -47,6 +48,18 @@ func (x *run) addCluster(r *explain.Report, lines []explain.Line) {
 	}
 	x.chooseStates(r.Scenario)
 	x.Focus = x.focus()
+}
+
+// lead returns the row of the first finding that leads. The evidence begins with the cause.
+func (x *run) lead(evidence []explain.Evidence) (row int, ok bool) {
+	for _, e := range evidence {
+		for _, f := range e.Findings {
+			if row, shown := x.findings[f]; shown && f.Lead {
+				return row, true
+			}
+		}
+	}
+	return 0, false
 }
 
 // focus returns where the first view ends if most of the run is a wait for the recovery, or else 0.

@@ -60,9 +60,9 @@ func Write(w io.Writer, r *explain.Report) error {
 
 // Failure returns the text of the failure, without a first line that repeats the title.
 func (p *page) Failure() string {
-	first, rest, _ := strings.Cut(p.Text, "\n")
+	first, rest, _ := strings.Cut(p.Message(), "\n")
 	if strings.TrimPrefix(first, "violated: ") != strings.TrimPrefix(p.Key, "violated: ") {
-		rest = p.Text
+		rest = p.Message()
 	}
 	return strings.TrimRight(rest, "\n")
 }
@@ -73,7 +73,7 @@ func (p *page) Sentences() []string {
 	if len(sentences) > 0 { // the first is on the margin of a diagram
 		sentences[0] = fmt.Sprintf("The chance of failure at each event is that of %d random continuations.", p.Runs)
 	}
-	return slices.Concat(p.Summary, sentences)
+	return slices.Concat(p.Verdict(), p.Summary, sentences)
 }
 
 // A need is a row of the table of steps and settings.

@@ -107,7 +107,7 @@ func runOf(r *explain.Report, evidence []explain.Evidence) *run {
 		Key: []int{}, Marks: []mark{}, Steps: []step{}, Chances: []chance{}, Faults: []fault{}, States: []*state{}, Operations: operations{At: []micros{}},
 	}
 	if len(r.Records) > 0 {
-		x.addCluster(r, r.Lines(evidence))
+		x.addCluster(r, evidence)
 	} else {
 		x.addLibrary(r)
 	}

@@ -1,0 +1,46 @@
+package source
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+func TestFinder(t *testing.T) {
+	dir := t.TempDir()
+	for name, text := range map[string]string{
+		"harness/go.mod":    "module example.com/harness\n\nreplace example.com/tiny => ../\n",
+		"harness/a_test.go": "package a\n",
+		"store/store.go":    "package store\r\n\r\nvar x = 1\r\n",
+	} {
+		path := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Chdir(dir)
+	f := New(t.Context(), filepath.Join(dir, "harness"))
+	const replaced = "example.com/tiny" + noVersion + "store/store.go:3"
+	for text, want := range map[string]string{
+		"in f (" + replaced + ":2)":         "in f (store/store.go:3:2)",
+		"example.com/tiny/store/store.go:3": "store/store.go:3",
+		"example.com/harness/a_test.go:1":   "harness/a_test.go:1",
+		"a_test.go:1":                       "harness/a_test.go:1",
+		"a| a_test.go:1: a line of a log":   "a| a_test.go:1: a line of a log",
+		"example.com/gone@v1.0.0/x.go:7":    "example.com/gone@v1.0.0/x.go:7",
+	} {
+		if got := f.Localize(text); got != want {
+			t.Errorf("%s is %s, want %s", text, got, want)
+		}
+	}
+	if lines, first := f.Lines(replaced, 1); first != 2 || !slices.Equal(lines, []string{"", "var x = 1", ""}) {
+		t.Errorf("lines %q from %d", lines, first)
+	}
+	if lines, _ := f.Lines("a_test.go:9", 0); lines != nil {
+		t.Errorf("lines %q beyond the end", lines)
+	}
+}

@@ -1,0 +1,99 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// crashHorizon is how much later than in the failing run a crash is tried.
+const crashHorizon = 3 * time.Second
+
+// A slide is a step that can act at any of some points.
+type slide struct {
+	probe
+	free   variant // the run in which the step does not act
+	trail  trail   // of that run
+	points []wire.Point
+}
+
+// slideOf makes the run in which a step never acts, and selects its points from those of the step's machine.
+func (p probe) slideOf(free variant, selects func(wire.Point) bool) *slide {
+	free.Step, free.Point = p.step, wire.NoPoint
+	s := &slide{probe: p, free: free, trail: p.trail(free)}
+	s.points = s.trail.points(func(point wire.Point) bool {
+		return point.Number > 0 && point.Machine == free.Machine && point.At > p.base.armed(p.step) && selects(point)
+	})
+	return s
+}
+
+// at returns the run in which the step acts after the point with some index.
+func (s *slide) at(i int) variant {
+	v := s.free
+	v.Point = s.points[i].Number
+	return v
+}
+
+// A window is the points of a slide at which the step makes the run fail.
+type window struct {
+	first, last, known int  // indexes; known is that of the failing run
+	begins, ends       bool // the step has been harmless at the point before the first, or after the last
+}
+
+// windowAt finds the window around a point, and reports whether the step makes the run fail there.
+func (s *slide) windowAt(point int) (w window, ok bool) {
+	fails := func(i int) bool { return 0 <= i && i < len(s.points) && s.fails(s.at(i)) }
+	if w.known = point; !fails(w.known) {
+		if w.known++; !fails(w.known) { // it may have come in the midst of a call
+			return w, false
+		}
+	}
+	w.first, w.begins = edge(w.known, -1, fails)
+	w.last, w.ends = edge(w.known, len(s.points), fails)
+	return w, true
+}
+
+// crash finds the two system calls between which a machine must not end. What only changes its memory makes
+// no difference to a crash.
+func (l *lab) crash(step int) *Cause {
+	marks := l.base.acted(step)
+	if len(marks) != 1 || l.Scenario.Steps[step].When.Window() || len(l.Confirmed()) > 0 && l.Scenario.Steps[step].When == nil {
+		return nil
+	}
+	p, steady := l.probeOf(l.unchanged(), step)
+	if !steady {
+		return nil
+	}
+	mark := marks[0]
+	free := variant{l.Scenario, wire.Experiment{Machine: mark.Machine, It: mark.Name, Until: mark.At + crashHorizon}}
+	s := p.slideOf(free, func(wire.Point) bool { return true })
+	w, ok := s.windowAt(lastUntil(s.points, mark.At))
+	if !ok {
+		return nil
+	}
+	if !w.ends {
+		return s.restart(w)
+	}
+	c := &Cause{Kind: Crash, Step: step, Change: "if it ends one system call later"}
+	before, passing := s.trail.place("before", s.points[w.last+1]), []variant{s.at(w.last + 1)}
+	c.Sentence, c.Places = fmt.Sprintf("%s ends before the %s in %s", mark.Machine, s.points[w.last+1].Kind, before.function()), []Place{before}
+	if w.begins {
+		after := s.trail.place("after", s.points[w.first])
+		c.Sentence = fmt.Sprintf("%s ends between the %s in %s and the %s in %s", mark.Machine, s.points[w.first].Kind, after.function(), s.points[w.last+1].Kind, before.function())
+		c.Change, c.Places, passing = "if it ends one system call sooner or later", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
+	}
+	return l.confirm(c, s.at(w.known), passing...)
+}
+
+// restart returns what is known of a crash that does harm however late it comes.
+func (s *slide) restart(w window) *Cause {
+	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("the moment at which %s ends does not matter", s.free.Machine)}
+	if w.begins {
+		c.Places = []Place{s.trail.place("after", s.points[w.first])}
+		c.Sentence += ", once it is after this call"
+		s.twins = append(s.twins, twins{s.step, s.at(w.first), []variant{s.at(w.first - 1)}})
+	}
+	return c
+}

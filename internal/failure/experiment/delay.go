@@ -1,0 +1,148 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// nearby is how far from its trigger a delay is tried. A goroutine that takes longer has waited anyway.
+const nearby = 20 * time.Millisecond
+
+// delay finds the statements between which a goroutine must not be delayed, and what has to run meanwhile.
+func (l *lab) delay(step int) *Cause {
+	marks := l.base.acted(step)
+	if len(marks) != 1 {
+		return nil
+	}
+	mark := marks[0]
+	triggers := l.base.points(func(p wire.Point) bool {
+		return p.Kind == wire.PointTrigger && p.Step == step && p.Machine == mark.Machine && p.At <= mark.At
+	})
+	p, steady := l.probeOf(l.unchanged(), step)
+	if len(triggers) == 0 || !steady {
+		return nil
+	}
+	trigger := triggers[len(triggers)-1]
+	c := &Cause{Kind: Delay, Step: step, Change: "if the delay ends before that"}
+	p.addWindow(c, trigger)
+	l.doing = "shortening the delay"
+	enough, short, rival := p.rival(trigger, mark.At)
+	if rival == nil {
+		c.Change = "without the delay"
+	} else {
+		c.Places = slices.Insert(c.Places, 1, *rival)
+		c.Sentence += ", and meanwhile " + rival.function() + " runs"
+	}
+	return l.confirm(c, enough, short)
+}
+
+// addWindow moves the delay along the statements of its goroutine, and adds to c where it does harm.
+func (p probe) addWindow(c *Cause, trigger wire.Point) {
+	free := variant{p.Scenario, wire.Experiment{Machine: trigger.Machine, It: trigger.Machine, From: trigger.At - nearby, Until: trigger.At + nearby, Sites: true}}
+	s := p.slideOf(free, func(point wire.Point) bool { return point.Goroutine == trigger.Goroutine && point.At >= free.From })
+	after := p.base.place("after", trigger)
+	after.What = p.Scenario.Steps[p.step].When.State.String()
+	w, ok := s.windowAt(s.lastBefore(trigger))
+	if ok && w.begins {
+		after = s.trail.place("after", s.points[w.first])
+	}
+	c.Places, c.Sentence = []Place{after}, fmt.Sprintf("a goroutine of %s is delayed in %s", trigger.Machine, after.function())
+	if ok && w.ends {
+		c.Places = append(c.Places, s.trail.place("before", s.points[w.last+1]))
+		c.Sentence = fmt.Sprintf("a goroutine of %s is delayed between two statements of %s", trigger.Machine, around(after, c.Places[1]))
+	}
+}
+
+// lastBefore returns the index of the point that precedes the visit of a trigger. Statements take no simulated
+// time, so only their order tells.
+func (s *slide) lastBefore(trigger wire.Point) int {
+	last := -1
+	for _, p := range s.trail.Trail {
+		if p.Kind == wire.PointTrigger && p.At == trigger.At && p.Goroutine == trigger.Goroutine {
+			break
+		}
+		if last+1 < len(s.points) && p == s.points[last+1] {
+			last++
+		}
+	}
+	return last
+}
+
+// around returns the innermost function that two places are both in.
+func around(a, b Place) string {
+	for _, f := range a.Stack {
+		if slices.ContainsFunc(b.Stack, func(g wire.Frame) bool { return g.Func == f.Func }) {
+			return f.Func
+		}
+	}
+	return a.function()
+}
+
+// rival shortens the delay, which begins at some instant, until the run passes. It returns the last variant that
+// fails, the first that passes, and what only the first lets run. It bisects over the system calls of all
+// machines first, and then over the statements between two of them, of which there are too many to record all.
+func (p probe) rival(trigger wire.Point, begins time.Duration) (enough, short variant, rival *Place) {
+	lasting := func(until time.Duration) variant {
+		return p.unchanged().edited(p.step, func(s *scenario.Step) { s.By = until - begins })
+	}
+	from, until := begins, begins+p.Scenario.Steps[p.step].By
+	t, enough, short := p.base, p.unchanged(), p.without(p.step)
+	var others []wire.Point
+	for _, sites := range []bool{false, true} {
+		if sites {
+			t = p.trail(variant{p.Scenario, wire.Experiment{Machine: trigger.Machine, From: from, Until: until, Sites: true}})
+		}
+		others = t.points(func(o wire.Point) bool {
+			return from <= o.At && o.At < until && o.Stack != 0 && (o.Machine != trigger.Machine || o.Goroutine != trigger.Goroutine)
+		})
+		ends := endsOfTurns(others)
+		n := sort.Search(len(ends), func(n int) bool { return p.fails(lasting(ends[n])) })
+		if n > 0 {
+			from, short = ends[n-1], lasting(ends[n-1])
+		}
+		if n < len(ends) {
+			until, enough = ends[n], lasting(ends[n])
+		}
+	}
+	others = slices.DeleteFunc(others, func(o wire.Point) bool { return o.At < from || o.At >= until })
+	if len(others) == 0 {
+		return enough, short, nil
+	}
+	return enough, short, new(t.telling(others, p.base.place("", trigger)))
+}
+
+// endsOfTurns returns an instant after each series of points of one goroutine, in order.
+func endsOfTurns(points []wire.Point) (ends []time.Duration) {
+	for i, p := range points {
+		if i+1 == len(points) || points[i+1].Goroutine != p.Goroutine || points[i+1].Machine != p.Machine || points[i+1].At > p.At+time.Millisecond {
+			ends = append(ends, p.At+1)
+		}
+	}
+	return slices.Compact(ends)
+}
+
+// telling returns the point of a rival that is likeliest to touch what the delayed goroutine does: the last one
+// of those that are in the same file, or else of those with the deepest stack.
+func (t trail) telling(points []wire.Point, delayed Place) Place {
+	file := func(f wire.Frame) string { return f.Pos[:max(strings.LastIndexByte(f.Pos, ':'), 0)] }
+	score := func(p wire.Point) int {
+		stack := t.CallersOf(p)
+		if len(delayed.Stack) > 0 && file(stack[0]) == file(delayed.Stack[0]) {
+			return 100 + len(stack)
+		}
+		return len(stack)
+	}
+	best := points[0]
+	for _, p := range points {
+		if score(p) >= score(best) {
+			best = p
+		}
+	}
+	return t.place("meanwhile", best)
+}

@@ -1,0 +1,106 @@
+package experiment
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"sort"
+
+	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Subject is a failure to diagnose.
+type Subject struct {
+	Scenario *scenario.Scenario      // it fails with its own seed
+	Same     func(wire.Outcome) bool // reports whether a run has the failure
+
+	CausesOnly bool // no runs are made for suspects
+
+	Progress func(doing string, runs int) // is called after each run; may be nil
+}
+
+// examinations are the experiments for each kind of fault, in the order in which they are made. An error or a
+// lost write is cheap to find, and says most.
+var examinations = []struct {
+	doing   string
+	verbs   []scenario.Verb
+	examine func(l *lab, step int) *Cause
+}{
+	{"letting calls succeed", []scenario.Verb{scenario.FailDisk, scenario.FillDisk, scenario.FillBlocks}, (*lab).diskError},
+	{"letting writes survive", []scenario.Verb{scenario.PowerCut}, (*lab).lostWrite},
+	{"moving the delay", []scenario.Verb{scenario.Delay}, (*lab).delay},
+	{"letting messages seem sent", []scenario.Verb{scenario.Reset, scenario.Kill, scenario.PowerCut, scenario.Stop}, (*lab).brokenPipe},
+	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut}, (*lab).crash},
+}
+
+const (
+	mostCauses   = 2
+	mostExamined = 3 // the last needed steps of each kind
+)
+
+// Diagnose makes the experiments. If ctx ends, the result has what is known by then, and there is no error.
+func Diagnose(ctx context.Context, r Runner, s Subject) (*Diagnosis, error) {
+	l := &lab{Subject: s, ctx: ctx, runner: r, known: map[string]result{}, doing: "recording the run"}
+	if l.base = l.trail(l.unchanged()); l.base.fails {
+		l.LastWords = l.base.lastWords()
+		l.findNeeded()
+		l.findCauses()
+		if !s.CausesOnly {
+			l.findSuspects()
+		}
+	}
+	if errors.Is(l.err, context.Canceled) || errors.Is(l.err, context.DeadlineExceeded) {
+		l.Unfinished, l.err = true, nil
+	}
+	return &l.Diagnosis, l.err
+}
+
+// findNeeded leaves out each step that acts. Of a long scenario it only finds the last one that is needed.
+func (l *lab) findNeeded() {
+	l.doing = "leaving out steps"
+	steps := slices.DeleteFunc(cause.Acting(l.Scenario), func(i int) bool { return i >= len(l.base.Acted) })
+	if len(steps) > cause.MostSteps {
+		n := sort.Search(len(steps), func(n int) bool { return l.run(l.without(steps[n:]...))[0].fails })
+		if l.err == nil {
+			l.Needed, l.Needless = steps[max(n-1, 0):n], steps[n:]
+		}
+		return
+	}
+	var variants []variant
+	for _, i := range steps {
+		variants = append(variants, l.without(i))
+	}
+	for n, r := range l.run(variants...) {
+		switch {
+		case l.err != nil:
+		case r.fails:
+			l.Needless = append(l.Needless, steps[n])
+		default:
+			l.Needed = append(l.Needed, steps[n])
+		}
+	}
+}
+
+// findCauses examines the needed faults, the last ones first.
+func (l *lab) findCauses() {
+	for _, e := range examinations {
+		l.doing = e.doing
+		steps := slices.DeleteFunc(slices.Clone(l.Needed), func(i int) bool { return !slices.Contains(e.verbs, l.Scenario.Steps[i].Verb) })
+		for _, i := range slices.Backward(steps[max(0, len(steps)-mostExamined):]) {
+			if len(l.Confirmed()) == mostCauses || slices.ContainsFunc(l.Confirmed(), func(c Cause) bool { return c.Step == i }) {
+				continue
+			}
+			if c := e.examine(l, i); c != nil && l.err == nil {
+				l.Causes = append(l.Causes, *c)
+			}
+		}
+	}
+	if confirmed := l.Confirmed(); len(confirmed) > 0 {
+		l.Causes = confirmed
+	}
+	l.Causes = l.Causes[:min(len(l.Causes), mostCauses)]
+	slices.SortStableFunc(l.Causes, func(a, b Cause) int { return cmp.Compare(a.Step, b.Step) })
+}

@@ -1,0 +1,90 @@
+package experiment
+
+import (
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Diagnosis is what experiments on one failing run have shown.
+type Diagnosis struct {
+	Causes   []Cause        `json:",omitempty"` // in the order of their steps
+	Suspects []trait.Shared `json:",omitempty"` // what only the failing twins do, in order of time
+
+	Needed   []int `json:",omitempty"` // the steps without which the run passes
+	Needless []int `json:",omitempty"` // the steps without which it fails too
+
+	LastWords *Place `json:",omitempty"` // where a machine has printed the line that the failure quotes
+
+	Runs       int
+	Unfinished bool `json:",omitempty"` // the time was over
+}
+
+// Confirmed returns the causes that are.
+func (d *Diagnosis) Confirmed() []Cause {
+	if d == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(d.Causes), func(c Cause) bool { return !c.Confirmed })
+}
+
+// A Kind says which experiment has found a cause.
+type Kind string
+
+// The kinds of cause.
+const (
+	Error Kind = "error"
+	Loss  Kind = "loss"
+	Delay Kind = "delay"
+	Crash Kind = "crash"
+
+	// Restart is a crash whose moment does not matter, once it is late enough. That locates no fault, so it is
+	// never confirmed.
+	Restart Kind = "restart"
+)
+
+// A Cause is where the fault of a step does its harm.
+type Cause struct {
+	Kind     Kind
+	Step     int
+	Sentence string  // what happens, without positions
+	Places   []Place // in order of time
+
+	// The twins:
+	With, Without repro.Rate
+	Change        string // what the passing twin has instead, such as "if that write survives"
+	Confirmed     bool
+}
+
+// A Place is a statement or a system call that is part of a cause.
+type Place struct {
+	Role    string // its part, such as "lost", "after" or "before"
+	At      time.Duration
+	Machine string
+	What    string       // such as "rename log.tmp to log"
+	Call    bool         `json:",omitempty"` // it is a system call, and not a statement
+	Stack   []wire.Frame // outside the standard library, innermost first, with short names; may be empty
+}
+
+// wrapper matches the functions that only pass a system call on, by their short names.
+var wrapper = regexp.MustCompile(`^unix\.|^(vfs|afero|z)\.|[wW]riter\)\.|\.(Write|WriteAt|WriteString|WriteTo|Sync|SyncData|F(data)?sync|Flush|Rename|Remove|Create|Truncate)(\.func\d+)?$`)
+
+// Callers returns the stack of a place from the first function on that is more than a wrapper of its call.
+func (p Place) Callers() []wire.Frame {
+	if !p.Call {
+		return p.Stack
+	}
+	return p.Stack[max(0, slices.IndexFunc(p.Stack, func(f wire.Frame) bool { return !wrapper.MatchString(f.Func) })):]
+}
+
+// function returns the first of its Callers.
+func (p Place) function() string {
+	if len(p.Stack) == 0 {
+		return "the standard library"
+	}
+	return p.Callers()[0].Func
+}

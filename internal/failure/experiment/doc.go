@@ -1,0 +1,31 @@
+// Package experiment finds the cause of a cluster's failure by changing one thing in the failing run.
+//
+// Code that failing runs share is only a suspect. A deterministic simulator can do better: it repeats the run
+// with one change, and sees whether the failure goes away (Fariha et al., "Causality-guided adaptive
+// interventional debugging", SIGMOD 2020). [Diagnose] first leaves out each step, and then examines the faults
+// that are needed:
+//
+//	the failure needs   the experiment                            the cause
+//	an error            lets the calls of some stacks succeed     the calls whose failure matters (spare.go)
+//	a power cut         lets the writes of some stacks survive    the writes that had to be synced (spare.go)
+//	a delay             moves and shortens it                     its window, and what runs in it (delay.go)
+//	a crash             moves it from one system call to another  the calls between which it does harm (crash.go)
+//
+// # Luck
+//
+// Any change makes the rest of a run different, so a failure that needs luck may go away for no reason. The
+// search for a cause therefore ends with two twins, which differ in that one thing. Each twin runs several
+// times, and each time all that is random from the step on has another seed. The cause is confirmed if the one
+// twin never fails, and the other does so often that Fisher's exact test finds the difference significant.
+//
+// What only the failing twins do is a suspect (suspects.go), and so is a cause that has not been confirmed.
+//
+// # Limits
+//
+//   - A cause says where the fault does its harm. The mistake may be in the code that recovers from it.
+//   - A crash is moved only if it ends one machine, and at most three seconds beyond its time.
+//   - Calls with the same stack are spared together, and the stack includes only the innermost 64 calls.
+//   - Only errors of the disk, and writes to a connection that has been reset, can be made to succeed.
+//     A partition, a pause and a call have suspects only.
+//   - Statements are known only in instrumented code. Elsewhere a delay is known by its system calls.
+package experiment

@@ -1,0 +1,164 @@
+package experiment
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// The experiments of this file spare system calls a fault. If the run passes when all are spared, they look for
+// the fewest stacks whose calls have to meet the fault.
+
+// mostCulprits is how many stacks a cause names. If the failure needs more, none of them says much.
+const mostCulprits = 3
+
+// diskError finds the calls that have to fail while a disk is full or broken.
+func (l *lab) diskError(step int) *Cause {
+	return l.failedCalls(step, wire.SpareDiskError, syscall.EIO, syscall.ENOSPC)
+}
+
+// brokenPipe finds the writes that have to fail after a connection has been reset.
+func (l *lab) brokenPipe(step int) *Cause {
+	return l.failedCalls(step, wire.SpareBrokenPipe, syscall.EPIPE, syscall.ECONNRESET)
+}
+
+func (l *lab) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *Cause {
+	from, until := l.base.Acted[step], time.Duration(math.MaxInt64)
+	if s := l.Scenario.Steps[step]; spare == wire.SpareDiskError && s.For > 0 {
+		until = from + s.For
+	}
+	failed := l.base.points(func(p wire.Point) bool {
+		return from <= p.At && p.At < until && (spare == wire.SpareDiskError || p.Kind == wire.PointSend) &&
+			slices.ContainsFunc(errors, func(e syscall.Errno) bool { return p.Err == e.Error() })
+	})
+	spared := variant{l.Scenario, wire.Experiment{From: from, Until: until, Spare: spare}}
+	culprits, only := l.culprits(step, spared, failed)
+	if culprits == nil {
+		return nil
+	}
+	c := &Cause{Kind: Error, Step: step, Change: "if no call fails"}
+	for _, p := range culprits {
+		c.Places = append(c.Places, l.base.place("fails", p))
+	}
+	c.Sentence = fmt.Sprintf("a %s in %s fails (%s), and that is enough: the error is ignored or handled wrongly", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+	if len(culprits) > 1 {
+		c.Sentence = fmt.Sprintf("a %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+	}
+	return l.confirm(c, only, spared)
+}
+
+// lostWrite finds the changes of the disk that a power cut has to lose.
+func (l *lab) lostWrite(step int) *Cause {
+	marks := l.base.acted(step)
+	if len(marks) == 0 || l.Scenario.Steps[step].When.Window() {
+		return nil
+	}
+	spared := variant{l.Scenario, wire.Experiment{Until: marks[0].At + 1, Spare: wire.SpareLoss}}
+	for i, s := range l.Scenario.Steps[:step] { // what an earlier power cut loses stays lost
+		if s.Verb == scenario.PowerCut && slices.ContainsFunc(l.base.acted(i), func(p wire.Point) bool { return onAny(marks, p) }) {
+			spared.From = l.base.Acted[i]
+		}
+	}
+	changes := l.base.points(func(p wire.Point) bool {
+		return p.Number > 0 && p.Kind != wire.PointSend && spared.From <= p.At && p.At < spared.Until && onAny(marks, p)
+	})
+	culprits, only := l.culprits(step, spared, unsynced(changes))
+	if culprits == nil {
+		return nil
+	}
+	c := &Cause{Kind: Loss, Step: step, Change: "if it loses nothing"}
+	for _, p := range culprits {
+		c.Places = append(c.Places, l.base.place("lost", p))
+	}
+	first := culprits[0]
+	c.Sentence = fmt.Sprintf("the power cut loses a %s of %s in %s, which nothing has synced", first.Kind, first.Name, c.Places[0].function())
+	if next, ok := reliesOn(changes, culprits[len(culprits)-1]); ok {
+		c.Places = append(c.Places, l.base.place("then", next))
+		c.Sentence += fmt.Sprintf(" before the %s in %s", next.Kind, c.Places[len(culprits)].function())
+	}
+	return l.confirm(c, only, spared)
+}
+
+func onAny(marks []wire.Point, p wire.Point) bool {
+	return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mark.Machine == p.Machine })
+}
+
+func isSync(p wire.Point) bool { return p.Kind == "fsync" || p.Kind == "sync" }
+
+// unsynced returns the changes that a power cut may lose, the latest first. It leaves out the writes to a
+// file that is synced later.
+func unsynced(changes []wire.Point) (left []wire.Point) {
+	type file struct{ machine, name string }
+	synced := map[file]bool{}
+	for _, p := range slices.Backward(changes) {
+		switch f := (file{p.Machine, p.Name}); {
+		case isSync(p):
+			synced[f] = true
+		case p.Kind == "rename":
+			synced[f], synced[file{p.Machine, p.To}] = synced[file{p.Machine, p.To}], false
+			left = append(left, p)
+		case p.Kind != "write" || !synced[f]:
+			left = append(left, p)
+		}
+	}
+	return left
+}
+
+// reliesOn returns the rename or removal that the goroutine of a lost write makes next. The write should have
+// been durable by then.
+func reliesOn(changes []wire.Point, lost wire.Point) (wire.Point, bool) {
+	for _, p := range changes {
+		if p.Machine == lost.Machine && p.Goroutine == lost.Goroutine && p.Number > lost.Number && (p.Kind == "rename" || p.Kind == "unlink") {
+			return p, lost.Kind == "write"
+		}
+	}
+	return wire.Point{}, false
+}
+
+// culprits returns one call of each stack that has to meet a fault, in order of time, and the run in which only
+// those do. It prefers the first of the candidates. It returns nil if the run fails although all are spared.
+func (l *lab) culprits(step int, spared variant, candidates []wire.Point) ([]wire.Point, variant) {
+	seen := map[uint32]bool{}
+	candidates = slices.DeleteFunc(slices.Clone(candidates), func(p wire.Point) bool {
+		repeated := seen[p.Hash]
+		seen[p.Hash] = true
+		return repeated || len(seen) > wire.MaxExceptions
+	})
+	if len(candidates) == 0 || l.run(spared)[0].fails {
+		return nil, spared
+	}
+	only := func(points []wire.Point) variant {
+		v := spared
+		for _, p := range points {
+			v.Except = append(v.Except, p.Hash)
+		}
+		slices.Sort(v.Except)
+		return v
+	}
+	p, _ := l.probeOf(l.unchanged(), step)
+	fails := func(points []wire.Point) bool { return p.fails(only(points)) }
+	if fails(nil) || !fails(candidates) {
+		return nil, spared
+	}
+	needed := fewest(candidates, mostCulprits, fails)
+	slices.SortFunc(needed, func(a, b wire.Point) int { return int(a.At - b.At) })
+	return needed, only(needed)
+}
+
+// fewest returns a minimal subset of some candidates that fails, or nil if that would have more than most.
+// All candidates fail together. Each round bisects for the last one that the subset needs.
+func fewest[T any](candidates []T, most int, fails func([]T) bool) (needed []T) {
+	for len(needed) < most {
+		n, _ := edge(0, len(candidates), func(n int) bool { return !fails(slices.Concat(needed, candidates[:n])) })
+		needed, candidates = append(needed, candidates[n]), candidates[:n]
+		if len(candidates) == 0 || fails(needed) {
+			return needed
+		}
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package experiment
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A trail is the points of one run.
+type trail struct {
+	*wire.Played
+	result
+	text string // of its failure
+}
+
+// trail runs a variant for its points. After an error the trail is empty.
+func (l *lab) trail(v variant) trail {
+	v.Trail = true
+	for _, o := range l.ask(v.request()) {
+		if l.known[v.key()] = l.resultOf(o); o.Played != nil {
+			return trail{o.Played, l.resultOf(o), o.Text}
+		}
+	}
+	return trail{Played: new(wire.Played)}
+}
+
+// points returns those that a function selects.
+func (t trail) points(selects func(wire.Point) bool) (points []wire.Point) {
+	for _, p := range t.Trail {
+		if selects(p) {
+			points = append(points, p)
+		}
+	}
+	return points
+}
+
+// acted returns a mark for each machine on which a step has acted.
+func (t trail) acted(step int) []wire.Point {
+	return t.points(func(p wire.Point) bool { return p.Kind == wire.PointActed && p.Step == step })
+}
+
+// armed returns when a step has begun to wait for its cue.
+func (t trail) armed(step int) time.Duration {
+	if step == 0 {
+		return 0
+	}
+	return t.Acted[step-1]
+}
+
+// lastUntil returns the index of the last of some points that is no later than an instant, or -1.
+func lastUntil(points []wire.Point, at time.Duration) int {
+	n, _ := slices.BinarySearchFunc(points, at+1, func(p wire.Point, at time.Duration) int { return int(p.At - at) })
+	return n - 1
+}
+
+// place returns a point for a reader.
+func (t trail) place(role string, p wire.Point) Place {
+	return Place{Role: role, At: p.At, Machine: p.Machine, What: describe(p), Call: p.Kind != wire.PointSite && p.Kind != wire.PointTrigger, Stack: trait.Shorten(t.CallersOf(p))}
+}
+
+// describe says what a goroutine has done at a point.
+func describe(p wire.Point) string {
+	text := strings.TrimSpace(p.Kind + " " + p.Name)
+	switch {
+	case p.Kind == wire.PointSite && p.Name == "":
+		text = "the call of the function"
+	case p.Kind == wire.PointSite:
+		text = quote.Code(p.Name)
+	case p.Kind == wire.PointSend && p.Name == scenario.Clients:
+		text = "send to a client"
+	case p.Kind == wire.PointSend && p.Name != "":
+		text = "send to " + p.Name
+	case p.To != "":
+		text += " to " + p.To
+	}
+	if p.Err != "" {
+		text += ": " + p.Err
+	}
+	return text
+}
+
+// lastWords returns where a machine has printed its last line, if the failure is that it has exited or has
+// printed that line.
+func (t trail) lastWords() *Place {
+	forbidden := strings.Contains(t.text, "a forbidden line") && !strings.Contains(t.text, "recovered from a panic") // which has its stack
+	if exited := strings.Contains(t.text, wire.ExitCheck) && strings.Contains(t.text, ": exit "); !forbidden && !exited {
+		return nil
+	}
+	for _, p := range slices.Backward(t.Trail) {
+		if p.Kind == wire.PointPrint && p.Stack != 0 && strings.Contains(t.text, ": "+p.Machine+": ") {
+			place := t.place("prints", p)
+			place.What, place.Stack = "its last line", trait.Shorten(trait.OutsideLoggers(t.CallersOf(p)))
+			return &place
+		}
+	}
+	return nil
+}

@@ -1,0 +1,50 @@
+package explain
+
+import (
+	"github.com/ijongo/ijongo/internal/failure/experiment"
+	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A Record is a report for programs. docs/failures.md describes its fields.
+type Record struct {
+	Test, Key, Headline, Text string
+
+	Scenario string   `json:",omitempty"`
+	Steps    []string `json:",omitempty"`
+	Needed   []int    `json:",omitempty"`
+	Needless []int    `json:",omitempty"`
+
+	Causes    []experiment.Cause `json:",omitempty"`
+	Suspects  []trait.Shared     `json:",omitempty"`
+	LastWords *experiment.Place  `json:",omitempty"`
+	Waits     []string           `json:",omitempty"`
+	Lives     []life.Life        `json:",omitempty"`
+	Cycle     *wire.Cycle        `json:",omitempty"`
+
+	Summary []string `json:",omitempty"`
+	Chances []int    `json:",omitempty"`
+	Runs    int      `json:",omitempty"`
+}
+
+// Record returns the report for programs.
+func (r *Report) Record() Record {
+	rec := Record{
+		Test: r.Test, Key: r.Key, Headline: r.Headline(), Text: r.Text,
+		Suspects: r.Suspects(), Waits: r.Waits(), Lives: r.Lives, Cycle: r.Cycle, Summary: append(r.Conclusion(), r.Summary...), Chances: r.Chances,
+	}
+	if len(r.Chances) > 0 {
+		rec.Runs = r.Runs
+	}
+	if r.Scenario != nil {
+		rec.Scenario = string(r.Scenario.Format())
+		for _, step := range r.Scenario.Steps {
+			rec.Steps = append(rec.Steps, step.String())
+		}
+	}
+	if d := r.Diagnosis; d != nil {
+		rec.Needed, rec.Needless, rec.Causes, rec.LastWords = d.Needed, d.Needless, d.Causes, d.LastWords
+	}
+	return rec
+}

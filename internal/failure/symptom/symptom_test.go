@@ -1,0 +1,72 @@
+package symptom
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestHeadline(t *testing.T) {
+	for _, test := range []struct{ key, check, want string }{
+		{"no machine ends by itself, the log is damaged", "no machine ends by itself", "a machine ends by itself: the log is damaged"},
+		{"there is no G1c anomaly", "there is no G1c anomaly", "there is a G1c anomaly"},
+		{"always n > 0", "always n > 0", `the annotation "always n > 0" is violated`},
+		{"a, b and c agree", "a, b and c agree", `the check "a, b and c agree" fails`},
+		{"hang", "", "hang"},
+	} {
+		if got := Headline(test.key, test.check); got != test.want {
+			t.Errorf("the headline of %q is %q, want %q", test.key, got, test.want)
+		}
+	}
+}
+
+// TestEveryCheckHasBadNews reads the names of the checks from the constants of the runtime.
+func TestEveryCheckHasBadNews(t *testing.T) {
+	constant, found := regexp.MustCompile(`(?m)^\s*(?:const )?\w*[cC]heck\w* += "(.*?)"`), 0
+	err := filepath.WalkDir("../../../runtime", func(path string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+			return err
+		}
+		text, err := os.ReadFile(path)
+		for _, match := range constant.FindAllStringSubmatch(string(text), -1) {
+			if found++; badNews[match[1]] == "" && match[1] != "the annotations hold" { // which is never a key
+				t.Errorf("%s: the check %q is not in the table", path, match[1])
+			}
+		}
+		return err
+	})
+	if err != nil || found < len(badNews)-5 {
+		t.Errorf("found %d checks: %v", found, err)
+	}
+}
+
+func TestMessage(t *testing.T) {
+	const text = `panic: boom
+
+goroutine N [running]:
+runtime/debug.Stack()
+	/go/src/runtime/debug/stack.go:26 +0xN
+example.com/kv.(*DB).put(...)
+	/src/kv/db.go:12 +0xN
+example.com/kv.serve(...)
+	/src/kv/serve.go:7 +0xN
+created by example.com/kv.Listen in goroutine N
+	/src/kv/serve.go:3 +0xN
+
+goroutine B [select]:
+net.(*conn).Read(...)
+	/go/src/net/net.go:1
+`
+	const want = `panic: boom
+    in kv.(*DB).put  /src/kv/db.go:12
+    from kv.serve  /src/kv/serve.go:7
+goroutine B:
+    in net.(*conn).Read  /go/src/net/net.go:1
+`
+	if got := Message(text, 2); Text(got) != want || got[1].Pos != "/src/kv/db.go:12" {
+		t.Errorf("got %q", got)
+	}
+}
