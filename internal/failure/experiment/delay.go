@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -46,6 +47,7 @@ func (l *lab) delay(step int) *Cause {
 func (p probe) addWindow(c *Cause, trigger wire.Point) {
 	free := variant{p.Scenario, wire.Experiment{Machine: trigger.Machine, It: trigger.Machine, From: trigger.At - nearby, Until: trigger.At + nearby, Sites: true}}
 	s := p.slideOf(free, func(point wire.Point) bool { return point.Goroutine == trigger.Goroutine && point.At >= free.From })
+	s.endAtNextTask(trigger)
 	after := p.base.place("after", trigger)
 	after.What = p.Scenario.Steps[p.step].When.State.String()
 	w, ok := s.windowAt(s.lastBefore(trigger))
@@ -55,7 +57,17 @@ func (p probe) addWindow(c *Cause, trigger wire.Point) {
 	c.Places, c.Sentence = []Place{after}, fmt.Sprintf("a goroutine of %s is delayed in %s", trigger.Machine, after.function())
 	if ok && w.ends {
 		c.Places = append(c.Places, s.trail.place("before", s.points[w.last+1]))
-		c.Sentence = fmt.Sprintf("a goroutine of %s is delayed between two statements of %s", trigger.Machine, around(after, c.Places[1]))
+		c.Sentence = fmt.Sprintf("a goroutine of %s is delayed %s", trigger.Machine, between(after, c.Places[1]))
+	}
+}
+
+// endAtNextTask drops the points from which on the goroutine of a trigger begins anew with its outermost
+// function. It then serves another request, or has the same number in a process that has been restarted.
+func (s *slide) endAtNextTask(trigger wire.Point) {
+	if i := slices.IndexFunc(s.points, func(p wire.Point) bool {
+		return p.At > trigger.At && p.Kind == wire.PointSite && p.Name == "" && len(s.trail.CallersOf(p)) == 1
+	}); i >= 0 {
+		s.points = s.points[:i]
 	}
 }
 
@@ -74,14 +86,15 @@ func (s *slide) lastBefore(trigger wire.Point) int {
 	return last
 }
 
-// around returns the innermost function that two places are both in.
-func around(a, b Place) string {
-	for _, f := range a.Stack {
-		if slices.ContainsFunc(b.Stack, func(g wire.Frame) bool { return g.Func == f.Func }) {
-			return f.Func
+// between names the function that two places are both in, or else the function of each.
+func between(a, b Place) string {
+	const near = 2 // a caller that is further out says nothing of the place
+	for _, f := range a.Stack[:min(len(a.Stack), near)] {
+		if slices.ContainsFunc(b.Stack[:min(len(b.Stack), near)], func(g wire.Frame) bool { return g.Func == f.Func }) {
+			return "between two statements of " + f.Func
 		}
 	}
-	return a.function()
+	return "between " + a.function() + " and " + b.function()
 }
 
 // rival shortens the delay, which begins at some instant, until the run passes. It returns the last variant that
@@ -132,7 +145,7 @@ func endsOfTurns(points []wire.Point) (ends []time.Duration) {
 func (t trail) telling(points []wire.Point, delayed Place) Place {
 	file := func(f wire.Frame) string { return f.Pos[:max(strings.LastIndexByte(f.Pos, ':'), 0)] }
 	score := func(p wire.Point) int {
-		stack := t.CallersOf(p)
+		stack := trait.OutsideLoggers(t.CallersOf(p))
 		if len(delayed.Stack) > 0 && file(stack[0]) == file(delayed.Stack[0]) {
 			return 100 + len(stack)
 		}
@@ -144,5 +157,9 @@ func (t trail) telling(points []wire.Point, delayed Place) Place {
 			best = p
 		}
 	}
-	return t.place("meanwhile", best)
+	place := t.place("meanwhile", best)
+	if outside := trait.Shorten(trait.OutsideLoggers(t.CallersOf(best))); len(outside) < len(place.Stack) {
+		place.What, place.Stack = "a call of the logger", outside
+	}
+	return place
 }

@@ -45,9 +45,9 @@ func (l *lab) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *
 	for _, p := range culprits {
 		c.Places = append(c.Places, l.base.place("fails", p))
 	}
-	c.Sentence = fmt.Sprintf("a %s in %s fails (%s), and that is enough: the error is ignored or handled wrongly", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and that is enough: the error is ignored or handled wrongly", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	if len(culprits) > 1 {
-		c.Sentence = fmt.Sprintf("a %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+		c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	}
 	return l.confirm(c, only, spared)
 }
@@ -76,7 +76,7 @@ func (l *lab) lostWrite(step int) *Cause {
 		c.Places = append(c.Places, l.base.place("lost", p))
 	}
 	first := culprits[0]
-	c.Sentence = fmt.Sprintf("the power cut loses a %s of %s in %s, which nothing has synced", first.Kind, first.Name, c.Places[0].function())
+	c.Sentence = fmt.Sprintf("the power cut loses the %s of %s in %s, which nothing has synced", first.Kind, first.Name, c.Places[0].function())
 	if next, ok := reliesOn(changes, culprits[len(culprits)-1]); ok {
 		c.Places = append(c.Places, l.base.place("then", next))
 		c.Sentence += fmt.Sprintf(" before the %s in %s", next.Kind, c.Places[len(culprits)].function())

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/failure/trait"
@@ -164,7 +165,7 @@ func (r *Report) suspectLines(d detail) (lines []string) {
 	if len(r.Diagnosis.Confirmed()) > 0 {
 		most = min(most, 3)
 	}
-	for _, s := range mainSuspects(r.Suspects(), most) {
+	for _, s := range mainSuspects(slices.DeleteFunc(slices.Clone(r.Suspects()), r.isInCause), most) {
 		text := quote.Cut(s.Text, widest)
 		if s.Phase == trait.AfterRestart {
 			text = string(s.Phase) + ", " + text
@@ -178,6 +179,14 @@ func (r *Report) suspectLines(d detail) (lines []string) {
 		return nil
 	}
 	return slices.Insert(lines, 0, "Suspects, which the failing runs have and the nearest passing ones lack:")
+}
+
+// isInCause reports whether a suspect only repeats a confirmed cause.
+func (r *Report) isInCause(s trait.Shared) bool {
+	return slices.ContainsFunc(r.Diagnosis.Confirmed(), func(c experiment.Cause) bool {
+		return c.Kind == experiment.Crash && s.Kind == trait.Stack ||
+			slices.ContainsFunc(c.Places, func(p experiment.Place) bool { return len(p.Stack) > 0 && p.Stack[0].Pos == s.Pos })
+	})
 }
 
 // mainSuspects returns the likeliest suspect, and then those that are places in the code, in order of time.
@@ -204,6 +213,9 @@ func (r *Report) steps(d detail) (lines []string) {
 		return nil
 	}
 	steps, title := cause.Acting(r.Scenario), "Steps:"
+	if len(steps) > 1 && r.Diagnosis != nil && len(r.Diagnosis.Needed) == len(steps) {
+		title = "Steps, each of which the run needs to fail:"
+	}
 	if most := 3 + int(d); len(steps) > most {
 		end := len(steps)
 		if r.Diagnosis != nil && len(r.Diagnosis.Needed) > 0 {

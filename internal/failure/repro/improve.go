@@ -63,6 +63,7 @@ func (k *shrinker) improve() {
 			break
 		}
 		k.shorten()
+		k.simplify() // a slow pace, for one, can keep the other edits from helping
 		if k.amplify(); same(before, k.best.Scenario) {
 			break
 		}
