@@ -13,7 +13,7 @@ func TestFailedCompaction(t *testing.T) {
 	if err := readAfterCompaction(t, "unrelated"); err != nil {
 		t.Fatalf("after a compaction that succeeds: %v", err)
 	}
-	// The flush creates the first table. This file keeps the compaction from creating the second, as a full disk does.
+	// The flush creates the first table. This file keeps the compaction from creating the second.
 	if err := readAfterCompaction(t, "000002.sst"); err != badger.ErrKeyNotFound {
 		t.Fatalf("after a compaction that fails: got %v, want the key to be lost", err)
 	}

@@ -79,7 +79,10 @@ func (l *lab) lostWrite(step int) *Cause {
 	c.Sentence = fmt.Sprintf("the power cut loses the %s of %s in %s, which nothing has synced", first.Kind, first.Name, c.Places[0].function())
 	if next, ok := reliesOn(changes, culprits[len(culprits)-1]); ok {
 		c.Places = append(c.Places, l.base.place("then", next))
-		c.Sentence += fmt.Sprintf(" before the %s in %s", next.Kind, c.Places[len(culprits)].function())
+		c.Sentence += " before the " + next.Kind
+		if f := c.Places[len(culprits)].function(); f != c.Places[0].function() {
+			c.Sentence += " in " + f
+		}
 	}
 	return l.confirm(c, only, spared)
 }

@@ -181,11 +181,14 @@ func (r *Report) suspectLines(d detail) (lines []string) {
 	return slices.Insert(lines, 0, "Suspects, which the failing runs have and the nearest passing ones lack:")
 }
 
-// isInCause reports whether a suspect only repeats a confirmed cause.
+// isInCause reports whether a suspect only repeats a confirmed cause, or a machine's last words.
 func (r *Report) isInCause(s trait.Shared) bool {
+	isAt := func(p experiment.Place) bool { return len(p.Stack) > 0 && p.Stack[0].Pos == s.Pos }
+	if d := r.Diagnosis; d != nil && d.LastWords != nil && isAt(*d.LastWords) {
+		return true
+	}
 	return slices.ContainsFunc(r.Diagnosis.Confirmed(), func(c experiment.Cause) bool {
-		return c.Kind == experiment.Crash && s.Kind == trait.Stack ||
-			slices.ContainsFunc(c.Places, func(p experiment.Place) bool { return len(p.Stack) > 0 && p.Stack[0].Pos == s.Pos })
+		return c.Kind == experiment.Crash && s.Kind == trait.Stack || slices.ContainsFunc(c.Places, isAt)
 	})
 }
 
