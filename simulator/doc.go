@@ -105,6 +105,17 @@
 // one. A machine tells the harness who waits for whom when such a cycle forms, before a fault ends its
 // process, and when it is asked (abi.MailExamined). The harness judges that, as only it knows all faults.
 //
+// A channel or a WaitGroup has no holder, so the simulator notes a partner: the goroutine that has last used the
+// other end, or that was started after a call of Add (_std/runtime/sim_partner.go). It also keeps the stack of
+// the latest panic, for a server that recovers and logs only the value (_std/runtime/sim_recover.go).
+//
+// # Experiments
+//
+// On request, a machine reports each system call that fails or has an effect outside its process, with a hash
+// of its stack (abi.OpCalls). Before a call it asks whether that call is spared a fault: its write then survives
+// a power cut, or its disk does not fail (kernel/effect.go). All else that is random is drawn as before, so two
+// runs differ in that one thing.
+//
 // # The race detector
 //
 // A build with -race reports the races that it would on Linux with one processor. The detector

@@ -63,7 +63,7 @@ func (o *reporter) markdown(r *campaign.Result) error {
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {
 	title, message := f.Key, f.Text
 	if f.Scenario != "" {
-		title, message = symptom.Headline(f.Key, f.Oracle), symptom.Text(symptom.Message(f.Text, symptom.AllCalls))
+		title, message = symptom.Headline(f.Key, f.Oracle, f.Text), symptom.Text(symptom.Message(f.Text, symptom.AllCalls))
 	}
 	fmt.Fprintf(b, "\n### %s\n", quote.Markdown(title))
 	if len(f.Diagnosis.Confirmed()) > 0 {

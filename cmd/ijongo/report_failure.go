@@ -58,7 +58,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	o.target.Logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 	if then != "" && f.Scenario != "" && !o.json {
 		lines := symptom.Message(strings.TrimPrefix(f.Text, "violated: "+f.Key+"\n"), reportedCalls)
-		text := symptom.Headline(f.Key, f.Oracle) + "\n" + symptom.Text(lines[:min(len(lines), firstLines)])
+		text := symptom.Headline(f.Key, f.Oracle, f.Text) + "\n" + symptom.Text(lines[:min(len(lines), firstLines)])
 		fmt.Fprintf(o.stderr, "%s\n    this scenario has it already, and gets shorter: %s\n", o.sources.Localize(indent(text)), near(f.ScenarioPath()))
 	}
 }
@@ -119,7 +119,7 @@ func (o *reporter) showInput(f *campaign.Failure) {
 // showScenario is show for the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
 func (o *reporter) showScenario(f *campaign.Failure, s *scenario.Scenario) {
 	message := symptom.Text(symptom.Message(f.Text, reportedCalls))
-	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.Name, quote.Line(symptom.Headline(f.Key, f.Oracle)), o.sources.Localize(indent(message)))
+	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.Name, quote.Line(symptom.Headline(f.Key, f.Oracle, f.Text)), o.sources.Localize(indent(message)))
 	o.field("steps", stepLines(f, s)...)
 	if confirmed := f.Diagnosis.Confirmed(); len(confirmed) > 0 {
 		o.field("cause", explain.CauseLines(f.Diagnosis, o.sources, reportedCallers)...)

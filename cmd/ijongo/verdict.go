@@ -44,7 +44,7 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 	if r.Verdict == verdict.Failed {
 		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
 		if in.IsCluster() {
-			r.Headline = symptom.Headline(o.Key, o.Oracle)
+			r.Headline = symptom.Headline(o.Key, o.Oracle, o.Text)
 		}
 		if s := repro.ScenarioOf(o.Input, in.Description); s != nil {
 			r.Seed = &s.Seed

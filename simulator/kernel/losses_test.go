@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"testing"
 	"testing/synctest"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // What a power cut reports is what the next process finds.
@@ -52,5 +54,37 @@ func TestLosses(t *testing.T) {
 		if !seen[want] {
 			t.Errorf("no seed reports %q", want)
 		}
+	}
+}
+
+// A power cut keeps a write that is spared, and may still lose the one after it.
+func TestSparedWriteSurvives(t *testing.T) {
+	losses := 0
+	for seed := range uint64(30) {
+		synctest.Test(t, func(t *testing.T) {
+			own, dir := t.TempDir(), t.TempDir()
+			k := boot(t, own)
+			spared := abi.SpareLoss
+			k.Spared = func() abi.Spare { return spared }
+			kept := must[int](t)(call(k, syscall.SYS_OPENAT, atCWD, dir+"/kept", syscall.O_CREAT|syscall.O_WRONLY, 0o600))
+			other := must[int](t)(call(k, syscall.SYS_OPENAT, atCWD, dir+"/other", syscall.O_CREAT|syscall.O_WRONLY, 0o600))
+			must[int](t)(call(k, syscall.SYS_WRITE, kept, "data", 4))
+			spared = 0
+			must[int](t)(call(k, syscall.SYS_WRITE, other, "data", 4))
+			k.PowerCut(seed)
+			end(k)
+			k = boot(t, own)
+			defer end(k)
+			size := func(name string) int {
+				return int(length(must[int](t)(call(k, syscall.SYS_OPENAT, atCWD, dir+"/"+name, syscall.O_RDONLY, 0))))
+			}
+			check(t, "the size of the spared file", size("kept"), 4)
+			if size("other") == 0 {
+				losses++
+			}
+		})
+	}
+	if losses == 0 {
+		t.Error("no seed loses the write that is not spared")
 	}
 }

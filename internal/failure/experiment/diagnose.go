@@ -46,7 +46,9 @@ func Diagnose(ctx context.Context, r Runner, s Subject) (*Diagnosis, error) {
 	l := &lab{Subject: s, ctx: ctx, runner: r, known: map[string]result{}, doing: "recording the run"}
 	if l.base = l.trail(l.unchanged()); l.base.fails {
 		l.LastWords = l.base.lastWords()
+		l.dropUnplayed()
 		l.findNeeded()
+		slices.Sort(l.Needless)
 		l.findCauses()
 		if !s.CausesOnly {
 			l.findSuspects()
@@ -58,6 +60,15 @@ func Diagnose(ctx context.Context, r Runner, s Subject) (*Diagnosis, error) {
 	return &l.Diagnosis, l.err
 }
 
+// dropUnplayed takes the actions from the steps that come after the failure. They would give a run from which
+// the cause has been taken another chance to fail.
+func (l *lab) dropUnplayed() {
+	late := slices.DeleteFunc(cause.Acting(l.Scenario), func(i int) bool { return i < len(l.base.Acted) })
+	if v := l.without(late...); len(late) > 0 && l.run(v)[0].fails {
+		l.Scenario, l.Needless = v.scenario, late
+	}
+}
+
 // findNeeded leaves out each step that acts. Of a long scenario it only finds the last one that is needed.
 func (l *lab) findNeeded() {
 	l.doing = "leaving out steps"
@@ -65,7 +76,7 @@ func (l *lab) findNeeded() {
 	if len(steps) > cause.MostSteps {
 		n := sort.Search(len(steps), func(n int) bool { return l.run(l.without(steps[n:]...))[0].fails })
 		if l.err == nil {
-			l.Needed, l.Needless = steps[max(n-1, 0):n], steps[n:]
+			l.Needed, l.Needless = steps[max(n-1, 0):n], append(l.Needless, steps[n:]...)
 		}
 		return
 	}
@@ -88,12 +99,15 @@ func (l *lab) findNeeded() {
 func (l *lab) findCauses() {
 	for _, e := range examinations {
 		l.doing = e.doing
-		steps := slices.DeleteFunc(slices.Clone(l.Needed), func(i int) bool { return !slices.Contains(e.verbs, l.Scenario.Steps[i].Verb) })
+		steps := slices.DeleteFunc(slices.Clone(l.Needed), func(i int) bool {
+			return !slices.Contains(e.verbs, l.Scenario.Steps[i].Verb) || l.isRepeated(i)
+		})
 		for _, i := range slices.Backward(steps[max(0, len(steps)-mostExamined):]) {
 			if len(l.Confirmed()) == mostCauses || slices.ContainsFunc(l.Confirmed(), func(c Cause) bool { return c.Step == i }) {
 				continue
 			}
-			if c := e.examine(l, i); c != nil && l.err == nil {
+			// What is not confirmed of an earlier step is mostly luck.
+			if c := e.examine(l, i); c != nil && l.err == nil && (c.Confirmed || i == steps[len(steps)-1]) {
 				l.Causes = append(l.Causes, *c)
 			}
 		}
@@ -103,4 +117,11 @@ func (l *lab) findCauses() {
 	}
 	l.Causes = l.Causes[:min(len(l.Causes), mostCauses)]
 	slices.SortStableFunc(l.Causes, func(a, b Cause) int { return cmp.Compare(a.Step, b.Step) })
+}
+
+// isRepeated reports whether a step at a state is needed again later. The earlier one has then missed its chance,
+// and only sets the scene.
+func (l *lab) isRepeated(step int) bool {
+	s := l.Scenario.Steps[step]
+	return s.When != nil && slices.ContainsFunc(l.Needed, func(i int) bool { return i > step && l.Scenario.Steps[i].String() == s.String() })
 }

@@ -193,8 +193,8 @@ func dropDigit(r rune) rune {
 // Needed reports whether the failure is clearly less frequent without a step. Without a study it reports
 // whether the run passes then.
 func (r *Report) Needed(step int) bool {
-	if len(r.Summary) == 0 {
-		return r.Diagnosis != nil && slices.Contains(r.Diagnosis.Needed, step)
+	if len(r.Summary) == 0 && r.Diagnosis != nil {
+		return slices.Contains(r.Diagnosis.Needed, step)
 	}
 	return r.Study != nil && r.Study.NeedsStep(step)
 }

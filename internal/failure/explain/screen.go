@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,7 +30,7 @@ func (r *Report) Headline() string {
 	if !r.Cluster {
 		return r.Key
 	}
-	return symptom.Headline(r.Key, r.Check)
+	return symptom.Headline(r.Key, r.Check, r.Text)
 }
 
 // WriteScreen writes what matters most of the report, with the cause first. The last line is more, which says
@@ -104,15 +105,22 @@ func (r *Report) causeLines(d detail) []string {
 }
 
 // Waits returns the sentences on the goroutines that were stuck at the end of the run, each after those for
-// which it waits.
+// which it waits. A handler that serves a stream waits at a channel in every run, so unless the failure is
+// that something takes too long, only the waits for locks count.
 func (r *Report) Waits() (sentences []string) {
 	for _, rec := range r.Records {
-		if rec.Kind == wire.Remark && rec.Name == wire.RemarkWaiters && !slices.Contains(sentences, rec.Text[1:len(rec.Text)-1]) {
-			sentences = append(sentences, rec.Text[1:len(rec.Text)-1])
+		if rec.Kind != wire.Remark || rec.Name != wire.RemarkWaiters {
+			continue
+		}
+		sentence := rec.Text[1 : len(rec.Text)-1]
+		if !slices.Contains(sentences, sentence) && (takesTooLong.MatchString(r.Text) || strings.Contains(sentence, " for a lock")) {
+			sentences = append(sentences, sentence)
 		}
 	}
 	return sentences
 }
+
+var takesTooLong = regexp.MustCompile(`(?i)no answer|not answer|stuck|time[d ]*out|deadline|has not (returned|exited)|no progress|not ready`)
 
 func (r *Report) waits(d detail) (lines []string) {
 	if strings.Contains(r.Text, "\ngoroutine A ") { // the message has them
@@ -167,6 +175,9 @@ func (r *Report) suspectLines(d detail) (lines []string) {
 	}
 	for _, s := range mainSuspects(slices.DeleteFunc(slices.Clone(r.Suspects()), r.isInCause), most) {
 		text := quote.Cut(s.Text, widest)
+		if text == trait.Entered { // the function is on the next line
+			text = "enters the function"
+		}
 		if s.Phase == trait.AfterRestart {
 			text = string(s.Phase) + ", " + text
 		}

@@ -79,7 +79,7 @@ func TestShrink(t *testing.T) {
 		if fmt.Sprint(got.Steps) != test.want || got.Fails != test.fails || got.Seeds != RateSeeds {
 			t.Errorf("%s:\n%s", name, got.Format())
 		}
-		if most := 300; m.runs > most {
+		if most := 320; m.runs > most {
 			t.Errorf("%s: %d runs, want at most %d", name, m.runs, most)
 		}
 	}

@@ -69,11 +69,16 @@ var badNews = map[string]string{
 var (
 	anomaly    = regexp.MustCompile(`^there is no (.* anomaly)$`)
 	annotation = regexp.MustCompile(`^(always|agree|never|unreachable|eventually) `)
+	unanswered = regexp.MustCompile(`^(violated: .*\n)?.*: \S+ does not answer(\n|$)`)
 )
 
-// Headline says what has gone wrong in a cluster whose failure has a key. If the run has violated a check, the
-// key is that check and the state in which it was.
-func Headline(key, check string) string {
+// evidence has what the message of a check contains if its bad news is true. Any other failure of that check
+// is an error of its read.
+var evidence = map[string]string{"what was written is there": " lacks "}
+
+// Headline says what has gone wrong in a cluster whose failure has a key and a message. If the run has violated a
+// check, the key is that check and the state in which it was.
+func Headline(key, check, message string) string {
 	state, isCheck := strings.CutPrefix(key, check)
 	if check == "" || !isCheck {
 		return key
@@ -82,7 +87,9 @@ func Headline(key, check string) string {
 		state = ": " + state
 	}
 	switch {
-	case badNews[check] != "":
+	case unanswered.MatchString(message) && !strings.Contains(badNews[check], "answer"):
+		return `the check "` + check + `" gets no answer` + state
+	case badNews[check] != "" && strings.Contains(message, evidence[check]):
 		return badNews[check] + state
 	case anomaly.MatchString(check):
 		return anomaly.ReplaceAllString(check, "there is a $1") + state

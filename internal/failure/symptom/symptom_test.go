@@ -17,8 +17,21 @@ func TestHeadline(t *testing.T) {
 		{"a, b and c agree", "a, b and c agree", `the check "a, b and c agree" fails`},
 		{"hang", "", "hang"},
 	} {
-		if got := Headline(test.key, test.check); got != test.want {
+		if got := Headline(test.key, test.check, ""); got != test.want {
 			t.Errorf("the headline of %q is %q, want %q", test.key, got, test.want)
+		}
+	}
+}
+
+func TestHeadlineClaimsNoLossWithoutOne(t *testing.T) {
+	const check = "what was written is there"
+	for message, want := range map[string]string{
+		"#9 lacks v1":                     "an acknowledged write is missing",
+		"a does not answer\n#9 read at a": `the check "` + check + `" gets no answer`,
+		"no server leads":                 `the check "` + check + `" fails`,
+	} {
+		if got := Headline(check, check, "violated: "+check+"\n"+check+": "+message); got != want {
+			t.Errorf("the headline of %q is %q, want %q", message, got, want)
 		}
 	}
 }

@@ -216,7 +216,7 @@ func short(function string) string {
 func statement(site wire.Record) string {
 	switch {
 	case site.Text == "":
-		return "is entered"
+		return Entered
 	case site.Site == ijon.SiteError:
 		return "takes the error path " + quote.Code(site.Text)
 	case strings.HasSuffix(site.Text, "{") || strings.HasSuffix(site.Text, ":"):

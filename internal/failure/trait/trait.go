@@ -40,6 +40,9 @@ type Trait struct {
 	Phase Phase `json:",omitempty"`
 }
 
+// Entered is the text of a sighting at the entry of a function.
+const Entered = "is entered"
+
 // A Sighting is the first occurrence of a trait in a run.
 type Sighting struct {
 	Trait

@@ -3,6 +3,8 @@ package page
 import (
 	"bytes"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -11,8 +13,11 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/web/browsertest"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // TestBrowser uses the page as people do. One tab serves all of it, so the tests that change the
@@ -24,7 +29,7 @@ func TestBrowser(t *testing.T) {
 		run  func(tab)
 	}{
 		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"Links", testLinks}, {"Hostile", testHostile},
-		{"Cycle", testCycle}, {"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
+		{"Cause", testCause}, {"Cycle", testCycle}, {"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			p.T = t
@@ -148,6 +153,24 @@ func testFilter(p tab) {
 	if keys := p.texts(".row .text"); !strings.Contains(keys, "event 1: powercut b for 2s") {
 		p.Errorf("the key lines are\n%s", keys)
 	}
+}
+
+// The page opens at a confirmed cause, and shows its source.
+func testCause(p tab) {
+	file := filepath.Join(p.TempDir(), "log.go")
+	if err := os.WriteFile(file, []byte("func save() {\n\twrite(\"<b>\")\n}\n"), 0o600); err != nil {
+		p.Fatal(err)
+	}
+	r := clusterReport(p.T, 300)
+	r.Sources = new(source.Finder)
+	r.Diagnosis = &experiment.Diagnosis{Causes: []experiment.Cause{{
+		Kind: experiment.Loss, Sentence: "the power cut loses a write", Confirmed: true,
+		Places: []experiment.Place{{Role: "lost", At: 3500 * ms, Machine: "b", What: "write log", Stack: []wire.Frame{{Func: "kv.save", Pos: file + ":2"}}}},
+	}}}
+	p.open(r)
+	p.Look("cause")
+	p.shows(".row[aria-selected=true] .text", "[finding] kv.save (log.go:2): lost: write log")
+	p.shows("#evidence .source .at", "2    write(\"<b>\")\n")
 }
 
 func testLinks(p tab) {

@@ -34,8 +34,10 @@ func (x *run) addCluster(r *explain.Report, evidence []explain.Evidence) {
 		x.Violation = &step{At: x.Rows.At[last], Text: quote.Line(r.Key), Row: last}
 	}
 	x.First = x.Violation.Row
-	if row, ok := x.lead(evidence); ok {
+	if row, ok := x.lead(evidence); ok && len(r.Diagnosis.Confirmed()) > 0 {
 		x.First = row
+	} else if i := slices.IndexFunc(x.Marks, func(m mark) bool { return m.Lead }); i >= 0 {
+		x.First = x.Marks[i].Row
 	} else if i := slices.IndexFunc(x.Steps, func(s step) bool { return s.Needed }); i >= 0 {
 		x.First = x.Steps[i].Row
 	}

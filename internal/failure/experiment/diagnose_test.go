@@ -1,0 +1,147 @@
+package experiment
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A model is a machine that makes one write every 10 ms. Write n is in the function fN.
+type model struct {
+	window [2]int // a kill does harm after the writes from the first to the last
+	needed int    // a power cut does harm if it loses this write
+	lucky  bool   // only the run's own luck makes it fail
+}
+
+const (
+	modelWrites = 20
+	modelPace   = 10 * time.Millisecond
+)
+
+func (m model) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		for r := range requests {
+			s, err := scenario.Parse(r.Input)
+			if err != nil || ctx.Err() != nil {
+				yield(wire.Outcome{}, context.Cause(ctx))
+				return
+			}
+			if !yield(m.run(s, *r.Experiment), nil) {
+				return
+			}
+		}
+	}
+}
+
+// run ends at the first step that does harm.
+func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
+	o := wire.Outcome{Played: new(wire.Played)}
+	for n := 1; n <= modelWrites; n++ {
+		o.Played.Stacks = append(o.Played.Stacks, []wire.Frame{{Func: fmt.Sprint("m.f", n), Pos: fmt.Sprint("m.go:", n)}})
+		o.Played.Trail = append(o.Played.Trail, wire.Point{
+			At: time.Duration(n) * modelPace, Kind: "write", Name: fmt.Sprint("file", n), Machine: "a", Number: n, Stack: n, Hash: uint32(n),
+		})
+	}
+	for i, step := range s.Steps {
+		after := int(step.At / modelPace)
+		if x.Point != 0 && x.Step == i {
+			after = x.Point
+		}
+		o.Played.Acted = append(o.Played.Acted, step.At)
+		o.Played.Trail = append(o.Played.Trail, wire.Point{At: step.At, Kind: wire.PointActed, Machine: "a", Step: i})
+		lost := x.Spare&wire.SpareLoss == 0 || step.At >= x.Until || slices.Contains(x.Except, uint32(m.needed))
+		harms := step.Verb == scenario.Kill && m.window[0] <= after && after <= m.window[1] ||
+			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
+		if harms && (!m.lucky || x.Salt == 0) {
+			o.Fault = wire.Violated
+			break
+		}
+	}
+	return o
+}
+
+func diagnose(ctx context.Context, t *testing.T, m model, steps string) *Diagnosis {
+	t.Helper()
+	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, err := Diagnose(ctx, m, Subject{Scenario: s, Same: func(o wire.Outcome) bool { return o.Fault != wire.OK }, CausesOnly: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return d
+}
+
+func TestDiagnose(t *testing.T) {
+	const kill, powerCut = "at 75ms: kill a for 1ms\n", "at 75ms: powercut a for 1ms\n"
+	for _, test := range []struct {
+		name string
+		model
+		steps, want string // want is the confirmed cause
+		needless    []int
+	}{
+		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
+		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
+		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},
+		{"a needless step", model{needed: 3}, "at 15ms: kill a for 1ms\n" + powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{0}},
+		{"a second chance", model{needed: 3}, powerCut + "at 95ms: powercut a for 1ms\n", "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{1}},
+		{"a lucky crash", model{window: [2]int{5, 9}, lucky: true}, kill, "", nil},
+		{"a lucky loss", model{needed: 3, lucky: true}, powerCut, "", nil},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			d, got := diagnose(t.Context(), t, test.model, test.steps), ""
+			for _, c := range d.Confirmed() {
+				got += c.Sentence
+			}
+			if got != test.want || !slices.Equal(d.Needless, test.needless) || len(d.Needed) != 1 {
+				t.Errorf("got %q, which needs %v and not %v; want %q, which does not need %v", got, d.Needed, d.Needless, test.want, test.needless)
+			}
+		})
+	}
+}
+
+func TestDiagnoseEndsWithItsContext(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	stop()
+	if d := diagnose(ctx, t, model{needed: 3}, "at 75ms: powercut a for 1ms\n"); !d.Unfinished || len(d.Causes) > 0 {
+		t.Errorf("got %+v, want an unfinished diagnosis without a cause", d)
+	}
+}
+
+func TestEdge(t *testing.T) {
+	const end = 40
+	for want := range end {
+		last, found := edge(0, end, func(i int) bool { return i <= want })
+		if last != want || found != (want < end-1) {
+			t.Errorf("upwards to %d: got %d, %v", want, last, found)
+		}
+		last, found = edge(end-1, -1, func(i int) bool { return i >= want })
+		if last != want || found != (want > 0) {
+			t.Errorf("downwards to %d: got %d, %v", want, last, found)
+		}
+	}
+}
+
+func TestFewest(t *testing.T) {
+	candidates := []int{1, 2, 3, 4, 5, 6, 7, 8, 9}
+	for _, test := range []struct{ needs, want []int }{
+		{[]int{1}, []int{1}},
+		{[]int{9}, []int{9}},
+		{[]int{7, 2}, []int{7, 2}},
+		{[]int{8, 5, 3, 1}, nil}, // too many
+	} {
+		got := fewest(candidates, mostCulprits, func(some []int) bool {
+			return !slices.ContainsFunc(test.needs, func(n int) bool { return !slices.Contains(some, n) })
+		})
+		if !slices.Equal(got, test.want) {
+			t.Errorf("if %v are needed: got %v, want %v", test.needs, got, test.want)
+		}
+	}
+}
