@@ -251,7 +251,7 @@ func detail(f *campaign.Failure) string {
 	case f.SymptomOf != "":
 		text += ", a symptom of " + quote.Line(f.SymptomOf)
 	case f.Cause != nil:
-		text += ", cause: " + quote.Line(f.Cause.Text)
+		text += ", needs: " + quote.Line(f.Cause.Text)
 	}
 	return dim.Render(text)
 }

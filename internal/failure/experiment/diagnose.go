@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"reflect"
 	"slices"
 	"sort"
 
@@ -46,9 +47,7 @@ func Diagnose(ctx context.Context, r Runner, s Subject) (*Diagnosis, error) {
 	l := &lab{Subject: s, ctx: ctx, runner: r, known: map[string]result{}, doing: "recording the run"}
 	if l.base = l.trail(l.unchanged()); l.base.fails {
 		l.LastWords = l.base.lastWords()
-		l.dropUnplayed()
 		l.findNeeded()
-		slices.Sort(l.Needless)
 		l.findCauses()
 		if !s.CausesOnly {
 			l.findSuspects()
@@ -60,23 +59,29 @@ func Diagnose(ctx context.Context, r Runner, s Subject) (*Diagnosis, error) {
 	return &l.Diagnosis, l.err
 }
 
-// dropUnplayed takes the actions from the steps that come after the failure. They would give a run from which
+// dropLast takes the actions from the last steps, as far as the run still fails. They would give a run from which
 // the cause has been taken another chance to fail.
-func (l *lab) dropUnplayed() {
-	late := slices.DeleteFunc(cause.Acting(l.Scenario), func(i int) bool { return i < len(l.base.Acted) })
-	if v := l.without(late...); len(late) > 0 && l.run(v)[0].fails {
-		l.Scenario, l.Needless = v.scenario, late
+func (l *lab) dropLast() {
+	steps := cause.Acting(l.Scenario)
+	played := sort.SearchInts(steps, len(l.base.Acted))
+	kept, _ := edge(played, -1, func(n int) bool { return l.run(l.without(steps[n:]...))[0].fails })
+	if kept == len(steps) {
+		return
+	}
+	v := l.without(steps[kept:]...)
+	if t := l.trail(v); t.fails {
+		l.Scenario, l.base, l.Needless = v.scenario, t, steps[kept:]
 	}
 }
 
-// findNeeded leaves out each step that acts. Of a long scenario it only finds the last one that is needed.
+// findNeeded leaves out each step that acts. Of a long scenario only the last one is known to be needed.
 func (l *lab) findNeeded() {
 	l.doing = "leaving out steps"
-	steps := slices.DeleteFunc(cause.Acting(l.Scenario), func(i int) bool { return i >= len(l.base.Acted) })
+	l.dropLast()
+	steps := slices.DeleteFunc(cause.Acting(l.Scenario), func(i int) bool { return i >= len(l.base.Acted) || slices.Contains(l.Needless, i) })
 	if len(steps) > cause.MostSteps {
-		n := sort.Search(len(steps), func(n int) bool { return l.run(l.without(steps[n:]...))[0].fails })
 		if l.err == nil {
-			l.Needed, l.Needless = steps[max(n-1, 0):n], append(l.Needless, steps[n:]...)
+			l.Needed = steps[len(steps)-1:]
 		}
 		return
 	}
@@ -93,6 +98,7 @@ func (l *lab) findNeeded() {
 			l.Needed = append(l.Needed, steps[n])
 		}
 	}
+	slices.Sort(l.Needless)
 }
 
 // findCauses examines the needed faults, the last ones first.
@@ -107,7 +113,7 @@ func (l *lab) findCauses() {
 				continue
 			}
 			// What is not confirmed of an earlier step is mostly luck.
-			if c := e.examine(l, i); c != nil && l.err == nil && (c.Confirmed || i == steps[len(steps)-1]) {
+			if c := e.examine(l, i); c != nil && l.err == nil && (c.Confirmed || i == steps[len(steps)-1]) && !l.has(c) {
 				l.Causes = append(l.Causes, *c)
 			}
 		}
@@ -117,6 +123,13 @@ func (l *lab) findCauses() {
 	}
 	l.Causes = l.Causes[:min(len(l.Causes), mostCauses)]
 	slices.SortStableFunc(l.Causes, func(a, b Cause) int { return cmp.Compare(a.Step, b.Step) })
+}
+
+// has reports whether a cause is known already. Faults that overlap may do their harm at the same place.
+func (l *lab) has(c *Cause) bool {
+	return slices.ContainsFunc(l.Causes, func(known Cause) bool {
+		return known.Confirmed == c.Confirmed && len(c.Places) > 0 && reflect.DeepEqual(known.Places, c.Places)
+	})
 }
 
 // isRepeated reports whether a step at a state is needed again later. The earlier one has then missed its chance,

@@ -16,6 +16,7 @@ import (
 type model struct {
 	window [2]int // a kill does harm after the writes from the first to the last
 	needed int    // a power cut does harm if it loses this write
+	late   bool   // the failure shows only after all steps
 	lucky  bool   // only the run's own luck makes it fail
 }
 
@@ -39,7 +40,6 @@ func (m model) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Se
 	}
 }
 
-// run ends at the first step that does harm.
 func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 	o := wire.Outcome{Played: new(wire.Played)}
 	for n := 1; n <= modelWrites; n++ {
@@ -60,6 +60,8 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
 		if harms && (!m.lucky || x.Salt == 0) {
 			o.Fault = wire.Violated
+		}
+		if o.Fault != wire.OK && !m.late {
 			break
 		}
 	}
@@ -92,6 +94,7 @@ func TestDiagnose(t *testing.T) {
 		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},
 		{"a needless step", model{needed: 3}, "at 15ms: kill a for 1ms\n" + powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{0}},
 		{"a second chance", model{needed: 3}, powerCut + "at 95ms: powercut a for 1ms\n", "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{1}},
+		{"a second chance that is taken", model{window: [2]int{5, 9}, late: true}, kill + "at 85ms: kill a for 1ms\n", "a ends between the write in m.f5 and the write in m.f10", []int{1}},
 		{"a lucky crash", model{window: [2]int{5, 9}, lucky: true}, kill, "", nil},
 		{"a lucky loss", model{needed: 3, lucky: true}, powerCut, "", nil},
 	} {

@@ -60,7 +60,12 @@ func lastUntil(points []wire.Point, at time.Duration) int {
 
 // place returns a point for a reader.
 func (t trail) place(role string, p wire.Point) Place {
-	return Place{Role: role, At: p.At, Machine: p.Machine, What: describe(p), Call: p.Kind != wire.PointSite && p.Kind != wire.PointTrigger, Stack: trait.Shorten(t.CallersOf(p))}
+	return Place{Role: role, At: p.At, Machine: p.Machine, What: describe(p), Call: p.Kind != wire.PointSite && p.Kind != wire.PointTrigger, Stack: trait.Shorten(t.callers(p))}
+}
+
+// callers returns the stack of a point without the functions that annotations are turned into.
+func (t trail) callers(p wire.Point) []wire.Frame {
+	return slices.DeleteFunc(slices.Clone(t.CallersOf(p)), func(f wire.Frame) bool { return strings.Contains(f.Func, ".ijongo_") })
 }
 
 // describe says what a goroutine has done at a point.

@@ -221,25 +221,27 @@ func mainSuspects(all []trait.Shared, most int) (chosen []trait.Shared) {
 	})
 }
 
-// steps lists the steps that act. Of a long scenario it lists the last ones up to that which is needed.
+// steps lists the steps that act. If they are too many, it leaves out those that the failure does not need, and
+// then the first ones.
 func (r *Report) steps(d detail) (lines []string) {
 	if r.Scenario == nil {
 		return nil
 	}
-	steps, title := cause.Acting(r.Scenario), "Steps:"
-	if len(steps) > 1 && r.Diagnosis != nil && len(r.Diagnosis.Needed) == len(steps) {
-		title = "Steps, each of which the run needs to fail:"
+	var needed, needless []int
+	if r.Diagnosis != nil {
+		needed, needless = r.Diagnosis.Needed, r.Diagnosis.Needless
 	}
-	if most := 3 + int(d); len(steps) > most {
-		end := len(steps)
-		if r.Diagnosis != nil && len(r.Diagnosis.Needed) > 0 {
-			end = max(slices.Index(steps, slices.Max(r.Diagnosis.Needed))+1, most)
-		}
-		steps, title = steps[end-most:end], fmt.Sprintf("Steps, %d of %d (ijongo minimize finds fewer):", most, len(steps))
+	steps, title := cause.Acting(r.Scenario), "Steps:"
+	if all, most := len(steps), 3+int(d); all > most || len(needless) > 2 {
+		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
+		steps = steps[max(len(steps)-most, 0):]
+		title = fmt.Sprintf("Steps, %d of %d (the scenario has the others):", len(steps), all)
+	} else if all > 1 && len(needed) == all {
+		title = "Steps, each of which the run needs to fail:"
 	}
 	for _, i := range steps {
 		line := "    " + quote.Line(quote.Cut(r.Scenario.Steps[i].String(), widest))
-		if r.Diagnosis != nil && slices.Contains(r.Diagnosis.Needless, i) {
+		if slices.Contains(needless, i) {
 			line += "  # the run fails without it too"
 		}
 		lines = append(lines, line)

@@ -169,7 +169,7 @@ func testCause(p tab) {
 	}}}
 	p.open(r)
 	p.Look("cause")
-	p.shows(".row[aria-selected=true] .text", "[finding] kv.save (log.go:2): lost: write log")
+	p.shows(".row[aria-selected=true] .text", "kv.save (log.go:2): lost: write log")
 	p.shows("#evidence .source .at", "2    write(\"<b>\")\n")
 }
 
