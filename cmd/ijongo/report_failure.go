@@ -26,6 +26,7 @@ const (
 	reportedCalls   = 8  // of each stack in its message
 	reportedCallers = 1  // of each place of its cause
 	reportedSteps   = 12 // the last ones
+	reportedWaits   = 4  // the first ones
 	firstLines      = 8  // of its message, before it is shrunk
 )
 
@@ -121,6 +122,7 @@ func (o *reporter) showScenario(f *campaign.Failure, s *scenario.Scenario) {
 	message := symptom.Text(symptom.Message(f.Text, reportedCalls))
 	fmt.Fprintf(o.stdout, "--- FAIL: %s: %s\n%s\n\n", o.target.Name, quote.Line(symptom.Headline(f.Key, f.Oracle, f.Text)), o.sources.Localize(indent(message)))
 	o.field("steps", stepLines(f, s)...)
+	o.field("waits", waitLines(f)...)
 	if confirmed := f.Diagnosis.Confirmed(); len(confirmed) > 0 {
 		o.field("cause", explain.CauseLines(f.Diagnosis, o.sources, reportedCallers)...)
 	} else {
@@ -139,6 +141,15 @@ func (o *reporter) field(label string, lines ...string) {
 	for label += ":"; len(lines) > 0; lines, label = lines[1:], "" {
 		fmt.Fprintf(o.stdout, "    %-9s %s\n", label, o.sources.Localize(lines[0]))
 	}
+}
+
+// waitLines says who waits for whom, unless the message does.
+func waitLines(f *campaign.Failure) (lines []string) {
+	waits := symptom.Waits(f.Records, f.Text)
+	for _, sentence := range waits[:min(len(waits), reportedWaits)] {
+		lines = append(lines, quote.Line(sentence))
+	}
+	return lines
 }
 
 // noCause says why a report has no cause, unless a remark does.
@@ -225,6 +236,9 @@ func flakiness(f *campaign.Failure) []remark {
 func (o *reporter) scenarioRemarks(f *campaign.Failure, s *scenario.Scenario) (list []remark) {
 	if o.unpublished {
 		list = append(list, remark{"note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there"})
+	}
+	if !f.Unfinished && f.Diagnosis != nil && len(f.Diagnosis.Needless) > 0 {
+		list = append(list, remark{"note", "this run does not need every step; they make the failure likelier with other seeds"})
 	}
 	if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
 		list = append(list, remark{"note", "it rests on one seed; the input before shrinking may fail more reliably: " + near(filepath.Join(f.Dir, "original"))})

@@ -145,7 +145,7 @@ func (o *reporter) doubts(p campaign.Progress) {
 		o.target.Logf("%s", text)
 	}
 	for _, line := range noteLines(p.Workloads, p.Runs) {
-		o.target.Logf("%s", line)
+		o.target.Logf("%s", o.sources.Localize(line))
 	}
 	for _, a := range p.Aside {
 		o.target.Logf("%s: %s", a.Title(), asideText(a, o.target.Dir, asIs))

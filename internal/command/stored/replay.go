@@ -90,11 +90,17 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 		return nil, err
 	}
 	r := &Replay{Outcome: v.Outcome, Verdict: v}
-	if !timeline || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
+	hasValues := strings.Contains(r.Text, "ijon: violated: ") // only a run with a timeline records those of an annotation
+	if !timeline && !hasValues || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
 	traced, err := in.Run(ctx, r.Input, true)
-	r.Timeline = traced.Timeline
-	r.Diverged = traced.Key != r.Key || traced.Played != nil && r.Played != nil && traced.Played.Hash != r.Played.Hash
+	if hasValues && traced.Key == r.Key {
+		r.Text, v.Outcome.Text = traced.Text, traced.Text
+	}
+	if timeline {
+		r.Timeline = traced.Timeline
+		r.Diverged = traced.Key != r.Key || traced.Played != nil && r.Played != nil && traced.Played.Hash != r.Played.Hash
+	}
 	return r, err
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // crashHorizon is how much later than in the failing run a crash is tried.
@@ -73,18 +74,33 @@ func (l *lab) crash(step int) *Cause {
 	if !ok {
 		return nil
 	}
-	if !w.ends {
+	if !w.ends || s.failsIfLonger(w.last+1) {
 		return s.restart(w)
 	}
-	c := &Cause{Kind: Crash, Step: step, Change: "if it ends one system call later"}
+	ends := "ends"
+	if l.Scenario.Steps[step].Verb == scenario.Stop {
+		ends = "gets SIGTERM"
+	}
+	c := &Cause{Kind: Crash, Step: step, Change: "if it " + ends + " one system call later"}
 	before, passing := s.trail.place("before", s.points[w.last+1]), []variant{s.at(w.last + 1)}
-	c.Sentence, c.Places = fmt.Sprintf("%s ends before the %s in %s", mark.Machine, s.points[w.last+1].Kind, before.function()), []Place{before}
+	c.Sentence, c.Places = fmt.Sprintf("%s %s before the %s in %s", mark.Machine, ends, s.points[w.last+1].Kind, before.function()), []Place{before}
 	if w.begins {
 		after := s.trail.place("after", s.points[w.first])
-		c.Sentence = fmt.Sprintf("%s ends between the %s in %s and the %s in %s", mark.Machine, s.points[w.first].Kind, after.function(), s.points[w.last+1].Kind, before.function())
-		c.Change, c.Places, passing = "if it ends one system call sooner or later", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
+		c.Sentence = fmt.Sprintf("%s %s between the %s in %s and the %s in %s", mark.Machine, ends, s.points[w.first].Kind, after.function(), s.points[w.last+1].Kind, before.function())
+		c.Change, c.Places, passing = "if it "+ends+" one system call sooner or later", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
+	}
+	if !slices.ContainsFunc(c.Places, func(p Place) bool { return len(p.Stack) > 0 }) { // it would point at no code
+		return nil
 	}
 	return l.confirm(c, s.at(w.known), passing...)
+}
+
+// failsIfLonger reports whether a crash after a harmless point does harm if the machine stays down for longer. What
+// matters then is that others miss the machine, and not what it has left undone.
+func (s *slide) failsIfLonger(point int) bool {
+	const long = time.Second
+	down := s.Scenario.Steps[s.step].For
+	return 0 < down && down < long && s.fails(s.at(point).edited(s.step, func(step *scenario.Step) { step.For = long }))
 }
 
 // restart returns what is known of a crash that does harm however late it comes.

@@ -34,7 +34,7 @@ var examinations = []struct {
 	{"letting writes survive", []scenario.Verb{scenario.PowerCut}, (*lab).lostWrite},
 	{"moving the delay", []scenario.Verb{scenario.Delay}, (*lab).delay},
 	{"letting messages seem sent", []scenario.Verb{scenario.Reset, scenario.Kill, scenario.PowerCut, scenario.Stop}, (*lab).brokenPipe},
-	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut}, (*lab).crash},
+	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop}, (*lab).crash},
 }
 
 const (

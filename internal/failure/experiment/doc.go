@@ -23,7 +23,9 @@
 // # Limits
 //
 //   - A cause says where the fault does its harm. The mistake may be in the code that recovers from it.
-//   - A crash is moved only if it ends one machine, and at most three seconds beyond its time.
+//   - A crash or a stop is moved only if it ends one machine, and at most three seconds beyond its time.
+//   - A write that survives keeps the earlier ones to its sector, so a cause may name a harmless write beside
+//     the one that matters.
 //   - Calls with the same stack are spared together, and the stack includes only the innermost 64 calls.
 //   - Only errors of the disk, and writes to a connection that has been reset, can be made to succeed.
 //     A partition, a pause and a call have suspects only.

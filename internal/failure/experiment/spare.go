@@ -3,7 +3,9 @@ package experiment
 import (
 	"fmt"
 	"math"
+	"path"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -75,16 +77,59 @@ func (l *lab) lostWrite(step int) *Cause {
 	for _, p := range culprits {
 		c.Places = append(c.Places, l.base.place("lost", p))
 	}
-	first := culprits[0]
-	c.Sentence = fmt.Sprintf("the power cut loses the %s of %s in %s, which nothing has synced", first.Kind, first.Name, c.Places[0].function())
-	if next, ok := reliesOn(changes, culprits[len(culprits)-1]); ok {
-		c.Places = append(c.Places, l.base.place("then", next))
-		c.Sentence += " before the " + next.Kind
-		if f := c.Places[len(culprits)].function(); f != c.Places[0].function() {
-			c.Sentence += " in " + f
+	c.Sentence = l.describeLoss(c, culprits, changes)
+	return l.confirm(c, only, spared)
+}
+
+// describeLoss returns the sentence of a cause with some lost changes. It adds the call that would have synced the
+// last one, or else the call that relies on it.
+func (l *lab) describeLoss(c *Cause, lost, changes []wire.Point) string {
+	last, function := lost[len(lost)-1], c.Places[len(lost)-1].function()
+	what := fmt.Sprintf("the %s of %s in %s", last.Kind, last.Name, function)
+	if len(lost) > 1 {
+		what = "the changes below, in " + strings.Join(functionsOf(c.Places), " and ")
+	}
+	with := func(role string, t trail, p wire.Point) string {
+		c.Places = append(c.Places, t.place(role, p))
+		if f := c.Places[len(lost)].function(); f != function {
+			return " in " + f
+		}
+		return ""
+	}
+	text, uncut := "the power cut loses "+what, l.trail(l.without(c.Step))
+	if sync, ok := syncAfter(uncut.Trail, last); ok && len(lost) == 1 {
+		return "the power fails between " + what + " and its fsync" + with("would sync", uncut, sync)
+	}
+	text += ", which nothing has synced"
+	if next, ok := reliesOn(changes, last); ok {
+		text += " before the " + next.Kind + with("then", l.base, next)
+	}
+	if len(lost) > 1 && slices.ContainsFunc(lost[:len(lost)-1], func(p wire.Point) bool { return p.Name == last.Name }) {
+		text += " (changes of one file are lost together, so one of them may be harmless)"
+	}
+	return text
+}
+
+// functionsOf returns those of some places, each once.
+func functionsOf(places []Place) (functions []string) {
+	for _, p := range places {
+		if !slices.Contains(functions, p.function()) {
+			functions = append(functions, p.function())
 		}
 	}
-	return l.confirm(c, only, spared)
+	return functions
+}
+
+// syncAfter returns the call by which the goroutine of a change syncs it, in a run without the power cut. It
+// reports false if the goroutine first does anything else than to write.
+func syncAfter(trail []wire.Point, change wire.Point) (wire.Point, bool) {
+	for _, p := range trail {
+		if p.Machine != change.Machine || p.Goroutine != change.Goroutine || p.Number <= change.Number || p.Kind == "write" {
+			continue
+		}
+		return p, isSync(p) && (p.Kind == "sync" || p.Name == change.Name || change.Kind != "write" && p.Name == path.Dir(change.Name))
+	}
+	return wire.Point{}, false
 }
 
 func onAny(marks []wire.Point, p wire.Point) bool {

@@ -115,15 +115,20 @@ func (m *bugReport) writeTitle() {
 
 // occasions has how a title ends, by the kind of the first cause.
 var occasions = map[experiment.Kind]string{
-	experiment.Error: " (after an I/O error in %s)", experiment.Loss: " (after a power cut that follows %s)",
-	experiment.Delay: " (after a delay in %s)", experiment.Crash: " (after a crash in %s)",
+	experiment.Error: ", after an I/O error in %s", experiment.Loss: ", after a power cut that follows %s",
+	experiment.Delay: ", after a delay in %s", experiment.Crash: ", after a crash in %s",
 }
 
 func (m *bugReport) occasion() string {
-	if causes := m.Diagnosis.Confirmed(); len(causes) > 0 && len(causes[0].Places[0].Stack) > 0 {
-		return fmt.Sprintf(occasions[causes[0].Kind], causes[0].Places[0].Callers()[0].Func)
+	causes := m.Diagnosis.Confirmed()
+	if len(causes) == 0 {
+		return ""
 	}
-	return ""
+	places := causes[0].Places
+	if len(places[0].Stack) == 0 || len(places) > 1 && places[1].Role == places[0].Role { // none of several stands for all
+		return ""
+	}
+	return fmt.Sprintf(occasions[causes[0].Kind], places[0].Callers()[0].Func)
 }
 
 // writeCause writes what the screen of a cluster has on its cause, with more callers.

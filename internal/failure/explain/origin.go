@@ -62,7 +62,7 @@ func (r *Replay) Needs(code func(string) string) string {
 	const ask = " Ask for its module if that is not attached."
 	c := r.Checkout
 	if c == nil {
-		return text + ", which is in no git repository." + ask
+		return text + ", which is not committed to a git repository." + ask
 	}
 	where := "at the top"
 	if c.Dir != "" {

@@ -3,7 +3,6 @@ package explain
 import (
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/failure/trait"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -104,28 +102,10 @@ func (r *Report) causeLines(d detail) []string {
 	return lines
 }
 
-// Waits returns the sentences on the goroutines that were stuck at the end of the run, each after those for
-// which it waits. A handler that serves a stream waits at a channel in every run, so unless the failure is
-// that something takes too long, only the waits for locks count.
-func (r *Report) Waits() (sentences []string) {
-	for _, rec := range r.Records {
-		if rec.Kind != wire.Remark || rec.Name != wire.RemarkWaiters {
-			continue
-		}
-		sentence := rec.Text[1 : len(rec.Text)-1]
-		if !slices.Contains(sentences, sentence) && (takesTooLong.MatchString(r.Text) || strings.Contains(sentence, " for a lock")) {
-			sentences = append(sentences, sentence)
-		}
-	}
-	return sentences
-}
-
-var takesTooLong = regexp.MustCompile(`(?i)no answer|not answer|stuck|time[d ]*out|deadline|has not (returned|exited)|no progress|not ready`)
+// Waits returns the sentences on the goroutines that were stuck at the end of the run.
+func (r *Report) Waits() []string { return symptom.Waits(r.Records, r.Text) }
 
 func (r *Report) waits(d detail) (lines []string) {
-	if strings.Contains(r.Text, "\ngoroutine A ") { // the message has them
-		return nil
-	}
 	for i, sentence := range r.Waits() {
 		if lines = append(lines, "    "+quote.Line(sentence)); i == 0 {
 			lines = append(lines, sourceLine(r.Sources, firstPosition(sentence), "      ")...)

@@ -5,8 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 func TestHeadline(t *testing.T) {
@@ -81,5 +84,22 @@ goroutine B:
 `
 	if got := Message(text, 2); Text(got) != want || got[1].Pos != "/src/kv/db.go:12" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestWaitsLeaveOutStreams(t *testing.T) {
+	const stream, lock = "on a, goroutine A waits in serve for a sender", "on a, goroutine B waits in get for a read lock that it has taken in put"
+	var timeline []wire.Record
+	for _, sentence := range []string{stream, lock, lock} {
+		timeline = append(timeline, wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Text: "(" + sentence + ")"})
+	}
+	for message, want := range map[string][]string{
+		"#9 lacks v1":                   {lock},
+		"no answer within 5s":           {stream, lock},
+		"deadlocked\ngoroutine A waits": nil,
+	} {
+		if got := Waits(timeline, message); !slices.Equal(got, want) {
+			t.Errorf("with %q: got %q, want %q", message, got, want)
+		}
 	}
 }

@@ -164,6 +164,11 @@ func (t *trail) unread() string {
 func (t *trail) inMemory(hosts []*host, names []string) string {
 	text := fmt.Sprintf("It was last seen in the memory of %s, with no crash since", list(names))
 	h := t.host(names[0])
+	for _, other := range hosts { // a proxy has had the value, but another machine was to keep it
+		if other.lost != nil && (h.lost == nil || other.lost.At > h.lost.At) {
+			h = other
+		}
+	}
 	if len(hosts) == 1 && !h.sent && t.shows(func(p place) bool { return p.machine == h.name && inMessages(p) }) {
 		text += "; " + h.name + " never sent it on, as it did other values"
 	} else if len(names) == 1 && h.lost == nil {
