@@ -43,8 +43,8 @@ func TestEach(t *testing.T) {
 	}
 }
 
-// TestMinimizeAhead: to try several candidates at a time changes nothing in the result.
-func TestMinimizeAhead(t *testing.T) {
+// The bytes of a cluster whose run tells no scenario shrink like any others.
+func TestMinimizeBytes(t *testing.T) {
 	r := runner(t, "fails")
 	f := &Failure{Key: "Leader completeness!", Fault: wire.Violated, Hits: 1, Runs: 1, Input: []byte(strings.Repeat("a", 30) + "X" + strings.Repeat("b", 50))}
 	for _, cluster := range []bool{false, true} {

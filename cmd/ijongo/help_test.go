@@ -124,9 +124,11 @@ func parseExample(t *testing.T, command string, args []string) error {
 func TestHelpLayout(t *testing.T) {
 	const want = `
 Output:
+  -long       print more
   -all        print everything
   -html       a page
   -markdown   a report
+  -json       for programs
 Runs:
   -n N        try N random continuations after each event, and do so at such length that the line is
               broken (default 200)
@@ -136,6 +138,8 @@ Runs:
 `
 	fs := flag.NewFlagSet("explain", flag.ContinueOnError)
 	fs.Bool("all", false, "print everything")
+	fs.Bool("long", false, "print more")
+	fs.Bool("json", false, "for programs")
 	fs.Bool("html", false, "a page")
 	fs.Bool("markdown", false, "a report")
 	fs.Int("n", 200, "try `N` random continuations after each event, and do so at such length that the line is broken")

@@ -2,6 +2,7 @@ package repro
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"sort"
@@ -50,6 +51,8 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 	return o, err
 }
 
+var errNoScenario = errors.New("the run did not end in order")
+
 // Convert returns the scenario of an input, and the outcome of its run. If the run fails, the scenario
 // expects the same failure.
 func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, wire.Outcome, error) {
@@ -58,7 +61,7 @@ func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, w
 		return nil, o, err
 	}
 	if o.Played == nil || o.Played.Scenario == "" {
-		return nil, o, fmt.Errorf("the run did not end in order: %s", o.Key)
+		return nil, o, fmt.Errorf("%w: %s", errNoScenario, o.Key)
 	}
 	s, err := scenario.Parse([]byte(o.Played.Scenario))
 	if err != nil {

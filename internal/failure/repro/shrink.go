@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
 
@@ -67,15 +68,11 @@ func (s Status) String() string {
 func Shrink(ctx context.Context, h Harness, input []byte, g Goal) (Shrunk, error) {
 	m := &minimizer{Harness: h, Goal: g, best: Shrunk{Input: input}, size: Size(input, h.Description), runs: shrinkRuns}
 	m.status = Status{Size: m.size, Doing: "leaving out parts"}
-	var err error
-	switch s := ScenarioOf(input, h.Description); {
+	s, err := m.scenario(ctx)
+	switch {
+	case err != nil:
 	case s != nil:
 		err = m.steps(ctx, s)
-	case h.IsCluster():
-		if s, _, err = Convert(ctx, h, input); err == nil {
-			m.best.Input = s.Format()
-			err = m.steps(ctx, s)
-		}
 	case Fatal(g.Fault):
 		m.runs = shrinkFatalRuns
 		fallthrough
@@ -96,6 +93,21 @@ type minimizer struct {
 
 	status Status
 	passes []Pass
+}
+
+// scenario returns the input as a scenario, or nil if it has none. The bytes of a cluster are converted, unless
+// their run ends before it can tell its steps.
+func (m *minimizer) scenario(ctx context.Context) (*scenario.Scenario, error) {
+	if s := ScenarioOf(m.best.Input, m.Description); s != nil || !m.IsCluster() {
+		return s, nil
+	}
+	s, _, err := Convert(ctx, m.Harness, m.best.Input)
+	if errors.Is(err, errNoScenario) {
+		return nil, nil
+	} else if err == nil {
+		m.best.Input = s.Format()
+	}
+	return s, err
 }
 
 func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
