@@ -199,10 +199,15 @@ func (k *shrinker) keepFallback() {
 	if k.chance < rare/2 {
 		return
 	}
-	if t := k.repeated(); t != nil {
-		k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), likelyEnough), t.rate(trialSeeds)
-		k.show(*t.first)
+	if t := k.repeated(); t != nil && min(t.estimate(), likelyEnough) >= k.fallback.chance {
+		k.fallBackTo(t)
 	}
+}
+
+// fallBackTo makes a candidate that has failed the result, until a scenario is as likely to fail.
+func (k *shrinker) fallBackTo(t *tally) {
+	k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), likelyEnough), t.rate(trialSeeds)
+	k.show(*t.first)
 }
 
 // repeat replaces the best scenario by one with repeated steps, unless the failure is likely enough already.

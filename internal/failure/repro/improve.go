@@ -47,7 +47,9 @@ const mostRounds = 4
 // says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
 func (k *shrinker) improve() {
 	k.measure()
-	if k.chance < rare {
+	if k.chance < rare/2 && k.apply(likelier, fromNothing) {
+		k.fallBackTo(k.tallyOf(k.best.Scenario))
+	} else if k.chance < rare {
 		k.amplify()
 	}
 	k.shorten()
