@@ -34,9 +34,7 @@ func (k *shrinker) crashesAlone(w witness, _ int) (all []*scenario.Scenario) {
 		left--
 		add(w.Steps[i])
 		for _, a := range k.anchors(w, l, i) {
-			if c, at := l.anchored(w.Scenario, i, a, true); c != nil {
-				add(c.Steps[at])
-			}
+			add(l.cued(w.Steps[i], a, 0, true))
 		}
 	}
 	return all

@@ -16,7 +16,11 @@ func TestCrashAlone(t *testing.T) {
 		for i, step := range s.Steps {
 			lucky := rand.New(rand.NewPCG(s.Seed, uint64(i))).IntN(3) == 0
 			if isCrash(step) && (others && s.Seed == 77 || !others && triggered(step) && lucky) {
-				return outcome("lost")
+				o := outcome("lost")
+				for _, played := range s.Steps {
+					o.Played.Acted = append(o.Played.Acted, played.At)
+				}
+				return o
 			}
 		}
 		return outcome("")
