@@ -105,10 +105,10 @@ func (s *slide) failsIfLonger(point int) bool {
 
 // restart returns what is known of a crash that does harm however late it comes.
 func (s *slide) restart(w window) *Cause {
-	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("the moment at which %s ends does not matter", s.free.Machine)}
+	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("the run also fails if %s ends later", s.free.Machine)}
 	if w.begins {
 		c.Places = []Place{s.trail.place("after", s.points[w.first])}
-		c.Sentence += ", once it is after this call"
+		c.Sentence += ", but not if it ends before this call"
 		s.twins = append(s.twins, twins{s.step, s.at(w.first), []variant{s.at(w.first - 1)}})
 	}
 	return c

@@ -38,7 +38,7 @@ func (l *lab) delay(step int) *Cause {
 		c.Change = "without the delay"
 	} else {
 		c.Places = slices.Insert(c.Places, 1, *rival)
-		c.Sentence += ", and meanwhile " + rival.function() + " runs"
+		c.Sentence += ", and meanwhile " + method(*rival) + " runs"
 	}
 	return l.confirm(c, enough, short)
 }
@@ -158,8 +158,22 @@ func (t trail) telling(points []wire.Point, delayed Place) Place {
 		}
 	}
 	place := t.place("meanwhile", best)
-	if outside := trait.Shorten(trait.OutsideLoggers(t.CallersOf(best))); len(outside) < len(place.Stack) {
-		place.What, place.Stack = "a call of the logger", outside
+	for i := len(place.Stack) - 2; i >= 0; i-- { // the outermost call of a logger
+		if len(trait.OutsideLoggers(place.Stack[i:])) < len(place.Stack[i:]) {
+			place.What, place.Stack = "a call of the logger", place.Stack[i+1:]
+			break
+		}
 	}
 	return place
+}
+
+// method returns the innermost method among the first calls of a place. Plain functions are mostly helpers.
+func method(p Place) string {
+	const near = 4
+	for _, f := range p.Callers()[:min(len(p.Callers()), near)] {
+		if strings.Contains(f.Func, ".(") {
+			return f.Func
+		}
+	}
+	return p.function()
 }

@@ -132,9 +132,9 @@ func (l *lab) has(c *Cause) bool {
 	})
 }
 
-// isRepeated reports whether a step at a state is needed again later. The earlier one has then missed its chance,
+// isRepeated reports whether a power cut or a step at a state is needed again later. The earlier one has then missed its chance,
 // and only sets the scene.
 func (l *lab) isRepeated(step int) bool {
 	s := l.Scenario.Steps[step]
-	return s.When != nil && slices.ContainsFunc(l.Needed, func(i int) bool { return i > step && l.Scenario.Steps[i].String() == s.String() })
+	return (s.When != nil || s.Verb == scenario.PowerCut) && slices.ContainsFunc(l.Needed, func(i int) bool { return i > step && l.Scenario.Steps[i].String() == s.String() })
 }

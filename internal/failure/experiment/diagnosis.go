@@ -42,7 +42,7 @@ const (
 	Delay Kind = "delay"
 	Crash Kind = "crash"
 
-	// Restart is a crash whose moment does not matter, once it is late enough. That locates no fault, so it is
+	// Restart is a crash that also does harm at the later moments that were tried. That locates no fault, so it is
 	// never confirmed.
 	Restart Kind = "restart"
 )

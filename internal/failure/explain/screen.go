@@ -131,7 +131,9 @@ func (r *Report) value(d detail) []string {
 	}
 	l := &r.Lives[0]
 	lines := []string{fmt.Sprintf("%s is %s. %s", quote.Line(l.Value), l.Fate, quote.Line(quote.Cut(l.Conclusion, longestLine)))}
-	decisive := slices.DeleteFunc(slices.Clone(l.Events), func(e life.Event) bool { return !e.Decisive || len(e.Callers) == 0 })
+	decisive := slices.DeleteFunc(slices.Clone(l.Events), func(e life.Event) bool { // those that the conclusion names
+		return !e.Decisive || len(e.Callers) == 0 || !strings.Contains(l.Conclusion, e.Text)
+	})
 	if n := len(decisive); n > 0 && d > 1 {
 		e := decisive[n-1]
 		lines = append(lines, fmt.Sprintf("    %s %s, at %.6f", e.Machine, quote.Line(e.Text), e.At.Seconds()))

@@ -92,7 +92,11 @@ func Headline(key, check, message string) string {
 	case badNews[check] != "" && strings.Contains(message, evidence[check]):
 		return badNews[check] + state
 	case anomaly.MatchString(check):
-		return anomaly.ReplaceAllString(check, "there is a $1") + state
+		name := anomaly.FindStringSubmatch(check)[1]
+		if strings.ContainsRune("aeiou", rune(name[0])) {
+			return "there is an " + name + state
+		}
+		return "there is a " + name + state
 	case annotation.MatchString(check):
 		return `the annotation "` + check + `" is violated` + state
 	}

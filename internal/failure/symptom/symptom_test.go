@@ -16,6 +16,7 @@ func TestHeadline(t *testing.T) {
 	for _, test := range []struct{ key, check, want string }{
 		{"no machine ends by itself, the log is damaged", "no machine ends by itself", "a machine ends by itself: the log is damaged"},
 		{"there is no G1c anomaly", "there is no G1c anomaly", "there is a G1c anomaly"},
+		{"there is no internal anomaly", "there is no internal anomaly", "there is an internal anomaly"},
 		{"always n > 0", "always n > 0", `the annotation "always n > 0" is violated`},
 		{"a, b and c agree", "a, b and c agree", `the check "a, b and c agree" fails`},
 		{"hang", "", "hang"},

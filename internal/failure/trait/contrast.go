@@ -26,7 +26,7 @@ const (
 )
 
 // Contrast returns the traits of the first failing run that nearly all failing runs have, and few
-// passing ones, in order of time. Of the traits of one function it keeps one, and it marks the likeliest cause.
+// passing ones, in order of time. Of the traits of one function it keeps one, and it marks the main suspect.
 func Contrast(failing, passing []Run) []Shared {
 	if len(failing) == 0 || len(passing) == 0 {
 		return nil
@@ -219,7 +219,7 @@ func (s Shared) Observed() bool {
 	return s.Machine == scenario.Clients && (s.Kind == Log && s.Pos == "" || strings.Contains(s.Pos, "_test.go:"))
 }
 
-// markLikeliest marks the likeliest cause. That is the earliest of the strongest traits, or a trait of the
+// markLikeliest marks the main suspect. That is the earliest of the strongest traits, or a trait of the
 // same burst that is more telling or stronger. It returns false if all traits are only observations of the
 // harness.
 func markLikeliest(all []Shared) bool {

@@ -103,5 +103,5 @@ type Shared struct {
 	OfFailing, OfPassing int // runs that were compared
 
 	Within    int  `json:",omitempty"` // for a Stack, how many of its Callers tell the runs apart as well
-	Likeliest bool `json:",omitempty"` // this trait is the likeliest cause
+	Likeliest bool `json:",omitempty"` // this trait is the main suspect
 }

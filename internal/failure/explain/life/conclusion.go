@@ -155,7 +155,7 @@ func (t *trail) unread() string {
 	case h.knows == nil:
 		return fmt.Sprintf(" But %s had not read it from there since it %s at %s.", h.name, endings[h.forgot.Note][1], seconds(h.forgot.At))
 	case h.knows.Kind == wire.EntryRead:
-		return fmt.Sprintf(" And %s had read it from there after it %s at %s.", h.name, endings[h.forgot.Note][1], seconds(h.forgot.At))
+		return fmt.Sprintf(" And %s had read it from there after it %s at %s and started again.", h.name, endings[h.forgot.Note][1], seconds(h.forgot.At))
 	}
 	return ""
 }

@@ -81,7 +81,7 @@ In the end it was in log on a.`},
 		}, `
 a| is killed before it has synced log
 a| reads it from log
-In the end it was in log on a. And a had read it from there after it was killed at 104.`},
+In the end it was in log on a. And a had read it from there after it was killed at 104 and started again.`},
 
 		"a rename without fsync": {func(r *run) {
 			r.sync("log")
