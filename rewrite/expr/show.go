@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"strings"
 )
 
 // showing returns the statement that precedes an always, or "". In a run with a timeline it notes the operands
@@ -57,5 +58,6 @@ func (m *meter) note(e ast.Expr) string {
 	if x.Text = m.text(e); x.Value != nil || !x.Kind.Number() && x.Kind != String {
 		return ""
 	}
-	return m.Invoke("show", fmt.Sprintf("%q", types.ExprString(e)), m.Hash(x)) + " && "
+	name := strings.ReplaceAll(types.ExprString(e), m.Package.Prefix+"it.", "") // the annotation of a field names no receiver
+	return m.Invoke("show", fmt.Sprintf("%q", name), m.Hash(x)) + " && "
 }
