@@ -16,6 +16,7 @@ type Injected struct {
 	Module      string       // path of the main module
 	Manifest    string       // first 16 hex digits of sha256 over manifest.json
 	Counters    int          // edge counters of the program
+	Unguiding   int          // so many of them come first, and only count for reports
 	Changed     []int        // those in functions that have changed, or at which a search is aimed
 	Declares    bool         // whether code of the program uses this package by itself
 	Annotations []Annotation // indexed by ID
@@ -26,10 +27,15 @@ type Injected struct {
 	NumSites int      // in that
 	StandIns int      // so many of them are entries that stand in for annotations
 	Harness  []string // the packages of the harness's own code
+	Servers  []string // those of the code under test
 
 	// The constants of a cluster's code that its moves may have as arguments, the most promising first.
 	Names  []string
 	Limits []constants.Limit
+
+	// In a build for ijongo mutants:
+	Mutants  int
+	MutantID ID // of the annotation MutantState; the next is MutantPlace
 
 	// Deprecated: The entries of functions are among Sites.
 	Functions []string
@@ -52,6 +58,9 @@ func init() {
 	defaults.Required = injected.Runtime
 	constants.Found.Names, constants.Found.Limits = injected.Names, injected.Limits
 }
+
+// ServerPackages returns the import paths of the code under test. The caller must not modify them.
+func ServerPackages() []string { return injected.Servers }
 
 // ChangedCounters lists the edge counters that belong to [ChangeGoal].
 func ChangedCounters() []int { return append([]int(nil), injected.Changed...) }

@@ -51,6 +51,10 @@ func (Run) Touched(m Map, buf []Touch) []Touch { return maps[m].read(buf) }
 // process declared are ignored.
 func (Run) Add(m Map, t Touch) { maps[m].add(t) }
 
+// GuidingCounters returns those of [Counters] that guide the search of a cluster. The others are in
+// packages that nobody has asked to instrument.
+func (Run) GuidingCounters() []Counter { return Counters()[injected.Unguiding:] }
+
 // work is what SetWork has said of the run.
 var work uint64
 

@@ -18,10 +18,11 @@ type Cluster struct {
 	Faults Faults
 
 	// LongestOutage is how long the search may keep a machine down, paused or partitioned: at most
-	// an hour, and by default five minutes. Runs with an outage of many seconds get a tenth of the
-	// search. From a minute on, a machine may also stay down until the other faults are over. A
-	// negative value turns off both. If go.mod requires the runtime of release 1b1ab79 or an earlier
-	// one, the default is to have neither.
+	// an hour. By default it is five minutes, or as much of an hour as it takes to outlast a timer that
+	// a server has set. Runs with an outage of many seconds get a tenth of the search. From a minute on,
+	// a machine may also stay down until the other faults are over. A negative value turns off both. If
+	// go.mod requires the runtime of release 3756d54, the default is five minutes whatever the timers;
+	// with 1b1ab79 or an earlier one it is to have no outages.
 	//
 	// An outage may outlast a lease, session or TTL that a harness relies on. So by default a failure
 	// that clients or checks find after one of over ten seconds does not count if

@@ -107,6 +107,7 @@ func (c *Cluster) overridden() map[defaults.Default]bool {
 		defaults.StopAndJoin:        !c.spec.DefaultFaults,
 		defaults.Outages:            c.LongestOutage != 0,
 		defaults.InconclusiveOutage: c.LongestOutage != 0,
+		defaults.TimerOutages:       c.LongestOutage != 0,
 		defaults.CutRuns:            c.CostLimit != 0,
 		defaults.ClientLinks:        ownLinks,
 	}

@@ -83,6 +83,7 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 			r.use(e)
 		} else {
 			r.serveLegacy()
+			r.mutate(config.Mutant)
 			r.known.start()
 		}
 		d, err := newDriver(r, config, link)
@@ -140,6 +141,7 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 		Counters:    len(ijon.Counters()),
 		Annotations: ijon.Annotations(),
 		Items:       ijon.Items(),
+		Servers:     ijon.ServerPackages(),
 		Layout:      layoutOf(ijon.Declared()),
 		Defaults:    defaults.Names(),
 	}

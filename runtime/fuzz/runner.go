@@ -44,6 +44,8 @@ type runner struct {
 	res    wire.Outcome
 	known  passing
 
+	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
+
 	// Of a target that has an executor:
 	reader   run.Reader   // or nil
 	searcher run.Searcher // or nil
@@ -116,6 +118,10 @@ func (r *runner) begin(input []byte) {
 	r.scratch = append(r.scratch[:0], input...)
 	for i := range r.counters {
 		r.counters[i] = 0
+	}
+	if r.mutants != nil {
+		r.mutants.Reset()
+		r.outcome.Mutants = r.mutants.Uses()
 	}
 	ijon.Begin(seedOf(input))
 	r.shared.Start(input, r.causes)

@@ -41,6 +41,8 @@ type search struct {
 	keys            map[string]bool // of failures that have been reported
 	violated        map[string]int  // states of each oracle
 
+	reaches []mutantCount // by mutant
+
 	stats  stats
 	skips  skipping
 	failed error
@@ -184,6 +186,9 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	c.again = false
 	cost := s.account(c, again)
 	s.classify(c, o)
+	if !again {
+		s.reportMutants(c.input, o)
+	}
 	if err := s.skips.count(o, len(s.pool.all)); err != nil {
 		s.failed, s.ended = err, true
 	}
@@ -391,7 +396,7 @@ func (s *search) store(e *entry, found finds, reasons []string) {
 		s.failed, s.ended = err, true
 		return
 	}
-	s.link.send(&wire.Message{Find: &wire.Find{File: name, Why: found.String(), For: reasons}})
+	s.link.send(&wire.Message{Find: &wire.Find{File: name, Why: found.String(), For: reasons, Runs: s.stats.execs}})
 	s.seen.finds.add(found)
 }
 

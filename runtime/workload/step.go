@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -38,6 +39,9 @@ func (t *team) offer(s step) {
 	}
 	m := c.Move(s.name, func(call cluster.Call) error { return t.call(&s, call) }, s.args...)
 	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
+	if t.inside != nil {
+		spec.Detail(m, operation.Details{OfWorkload: true})
+	}
 	if s.makes != "" {
 		m.Makes = []string{s.makes}
 	}

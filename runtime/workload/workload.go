@@ -3,6 +3,8 @@ package workload
 import (
 	"errors"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Cluster is what a workload is attached to: a *cluster.Cluster.
@@ -89,7 +91,7 @@ func (r rejection) Is(target error) bool { return target == ErrRejected }
 // The names of the checks, by which failures are grouped and -known selects them.
 const (
 	checkWrites    = "writes succeed after the faults"
-	checkDecided   = "the history is decided"
+	checkDecided   = wire.DecidedCheck
 	checkWritten   = "only what was written is read"
 	checkOnce      = "no value appears twice"
 	checkFresh     = "reads never go back"

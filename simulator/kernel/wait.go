@@ -37,7 +37,7 @@ type sleeper struct {
 }
 
 func newSleeper() *sleeper {
-	w := &sleeper{timer: time.NewTimer(time.Hour)}
+	w := &sleeper{timer: time.NewTimer(time.Second)} // a longer one would pass for a timer of the server
 	w.timer.Stop()
 	return w
 }

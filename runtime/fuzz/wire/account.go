@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// An Account says where the CPU time of a search has gone, and what its calls and faults have achieved.
+// An Account says what a search has tested, and where its CPU time has gone.
 // It is for people and measurements, and decides nothing.
 type Account struct {
 	// CPU is that of all processes of a campaign, without the build. It is the sum of Tasks.
@@ -18,8 +18,16 @@ type Account struct {
 
 	// Of a cluster:
 	Dearest []DearRun    `json:",omitempty"` // the dearest first
-	Calls   []Operation  `json:",omitempty"` // by method, without their errors
-	Faults  []FaultCount `json:",omitempty"` // if the harness has moves or workloads
+	Calls   []Operation  `json:",omitempty"` // by method
+	Faults  []FaultCount `json:",omitempty"` // of every kind, also those that are off
+	Errors  []ErrorCount `json:",omitempty"` // of calls, and of the operations of workloads
+	Checks  []Check      `json:",omitempty"` // those that the harness has declared
+	Timers  []Timer      `json:",omitempty"` // the long ones of the servers, the shortest first
+
+	Machines      []string      `json:",omitempty"` // the servers
+	Simulated     time.Duration `json:",omitempty"` // in all runs
+	LongestOutage time.Duration `json:",omitempty"` // for which a machine has been down, paused or partitioned
+	OutageLimit   time.Duration `json:",omitempty"` // the longest that the harness allows
 }
 
 // The names of tasks.
@@ -67,10 +75,14 @@ func (r *DearRun) Total() time.Duration { return r.CPU + r.Confirming }
 // MaxDearest is how many runs an Account lists.
 const MaxDearest = 5
 
-// A FaultCount counts the faults of one kind that last for some time.
+// A FaultCount counts the faults of one kind.
 type FaultCount struct {
-	Name  string // the verb in a scenario
-	Count uint64
+	Name     string // the verb in a scenario
+	Allowed  bool   // the harness lets the search choose it, with some settings
+	Injected uint64
+
+	// If the harness has moves or workloads:
+	Count uint64 // the faults that last for some time
 	Quiet uint64 // those during which no call, and no operation of a workload, has succeeded
 }
 
@@ -128,11 +140,17 @@ func (a *Account) Add(more *Account) {
 	for _, o := range more.Calls {
 		sum := a.Method(o.Name)
 		sum.Calls, sum.Succeeded = sum.Calls+o.Calls, sum.Succeeded+o.Succeeded
+		sum.OfWorkload = sum.OfWorkload || o.OfWorkload
+		if sum.Error = firstOf(o.Error, sum.Error); sum.Succeeded > 0 {
+			sum.Error = ""
+		}
 	}
 	for _, f := range more.Faults {
 		sum := a.Fault(f.Name)
 		sum.Count, sum.Quiet = sum.Count+f.Count, sum.Quiet+f.Quiet
+		sum.Allowed, sum.Injected = sum.Allowed || f.Allowed, sum.Injected+f.Injected
 	}
+	a.addTested(more)
 }
 
 func addParts(list *[]Part, more []Part) {

@@ -60,6 +60,8 @@ type Operation struct {
 	Calls     uint64 // that have returned
 	Succeeded uint64
 	Error     string `json:",omitempty"` // the latest, if none has succeeded
+
+	OfWorkload bool `json:",omitempty"` // in an Account: it is a step of a workload, which also counts it
 }
 
 // A Setting is a value of a harness's setting.

@@ -82,6 +82,8 @@ type Config struct {
 
 	SnapshotMemory int64 `json:",omitempty"` // of a simulated cluster, in bytes; 0 is DefaultSnapshotMemory
 
+	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
+
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
 }
@@ -95,6 +97,7 @@ type Message struct {
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
 	Crosses     *[]Cross     `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
+	Reach       *MutantReach `json:",omitempty"` // in a build with mutants, none of which is on
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
 	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
@@ -118,6 +121,7 @@ type Description struct {
 	Annotations      []ijon.Annotation // indexed by ID
 	Items            []ijon.Item       // what has bins, in the order of the bins
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
+	Servers          []string          `json:",omitempty"` // the packages of the code under test
 	Layout
 
 	Defaults []string `json:",omitempty"` // see Has
@@ -219,6 +223,7 @@ type Find struct {
 	File string   // its name, as package corpus has it
 	Why  string   // channels, and how many new elements in each
 	For  []string `json:",omitempty"` // annotations, at most a few
+	Runs uint64   // of this process until then
 }
 
 // Covered is what a run of an input covers: one that has been added to the

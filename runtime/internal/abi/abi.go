@@ -30,7 +30,7 @@ const (
 )
 
 // Version is that of the calls and layouts below.
-const Version = 11
+const Version = 12
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -235,6 +235,7 @@ const Requests = 512
 type Credit struct {
 	Effects [Requests]Effects
 	Packets [Machines]uint64 // with data, that each server has sent to other servers
+	Answers [Machines]uint64 // the same, to the clients
 	Timers  [32]Timer        // if there are more, those that are due first
 }
 
@@ -454,7 +455,9 @@ type Head struct {
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
 	Desk    [1 << 16]uint64 // the control block of executor and harness
-	DeskEnd [3 << 16]uint64 // the rest of it
+	DeskEnd [4 << 16]uint64 // the rest of it
+
+	LongTimers [TimerClasses]LongTimer // one of each class that the State of some machine has
 
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit
@@ -562,6 +565,12 @@ type State struct {
 	Turns   uint64 // of its process, until it last passed the turn
 	Timers  uint64 // the TimerClass of each timer, sleep and deadline of a server, as a bit
 	_       [8]byte
+}
+
+// A LongTimer is a timer, sleep or deadline of a server that has a TimerClass.
+type LongTimer struct {
+	Lasts int64     // in nanoseconds
+	Func  [120]byte // that has set it, as a stack trace names it; a zero byte follows a shorter name
 }
 
 // TimerClasses is how many classes of duration there are: four for each doubling, from 4 s on.

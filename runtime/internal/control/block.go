@@ -26,6 +26,7 @@ type Block struct {
 	Values  ValueLog
 	Census  Census
 	Views   ViewOrder
+	Mutants ijon.Mutants
 
 	Experiment Experiment
 	Script     script.Script
@@ -62,6 +63,8 @@ type status struct {
 	Idle  int // steps that have had no effect
 	Tally Tally
 
+	Readings Readings
+
 	// Of a run with an outage:
 	Progress  uint32        // rises with the simulated time
 	FaultsEnd time.Duration // or 0, until the last step has acted
@@ -93,12 +96,16 @@ func (b *Block) Load(s *script.Script) {
 	b.Status, b.Limit, b.Values.used = status{}, Limit{}, 0
 	b.Credit, b.Experiment.On, b.Experiment.Sites = abi.Credit{}, false, false
 	b.Monitor.Reset()
+	b.Mutants.Reset()
 	b.Script.Settings, b.Script.Length = s.Settings, s.Length
 	copy(b.Script.Steps[:], s.Steps[:s.Length])
 	if b.forgetSites(); s.Watch.Census {
 		b.beginCensus()
 	}
 }
+
+// Await notes the step whose cue the harness awaits from now on.
+func (b *Block) Await(step int) { b.Status.Step, b.Mutants.Step = step, uint16(step) }
 
 // Want prepares the block for the time until the next pause of a steered run. The harness adds the
 // sites of its triggers to those that are heard.

@@ -13,6 +13,7 @@ type Tally struct {
 	undecided [512]byte     // the first reason
 	noted     int
 	notes     [8]note
+	Errors    Errors
 }
 
 type note struct {
@@ -40,10 +41,13 @@ func (t *Tally) Count(workload, name string, r wire.Result, err error) {
 		k.workload.Set(workload)
 		k.name.Set(name)
 	}
-	if err != nil && k.err.View() == "" {
-		k.err.Set(err.Error())
+	if k.Count(r); err == nil {
+		return
 	}
-	k.Count(r)
+	message := err.Error()
+	if t.Errors.Count(message); k.err.View() == "" {
+		k.err.Set(message)
+	}
 }
 
 // CannotDecide notes why a check is not decided, unless another is not.

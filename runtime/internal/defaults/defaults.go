@@ -42,6 +42,7 @@ const (
 	Hangs              Default = "hangs"
 	Views              Default = "views"
 	ShownValues        Default = "shown values"
+	TimerOutages       Default = "timer outages"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -87,6 +88,7 @@ var table = []row{
 	{Default: Hangs, after: release3756d54, words: "checks for deadlocks at any time and for shutdowns that outlast their Grace"},
 	{Default: Views, after: release3756d54, words: "the views of package calls"},
 	{Default: ShownValues, after: release3756d54, words: "a check that an eventual set or list keeps what it has shown"},
+	{Default: TimerOutages, after: release3756d54, words: "outages of up to an hour that outlast a server's timer"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

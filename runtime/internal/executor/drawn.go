@@ -222,7 +222,7 @@ func (c *drawnCluster) stop(s *scenario.Scenario, paused bool) (generate.Stop, e
 	if stop.Failed && c.OneProcess || c.learning {
 		return stop, nil // of a failure in one process, what counts is its run in a new one
 	}
-	stop.Edges = ijon.Counters()
+	stop.Edges = ijon.Run{}.GuidingCounters()
 	return stop, c.takeOver(&script.Job{Script: &x.block.Script, Event: func(time.Duration) int { return 0 }})
 }
 

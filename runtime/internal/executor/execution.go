@@ -45,7 +45,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 		return nil, err
 	}
 	x := e.newExecution()
-	x.block.Metered = e.inSearch
+	x.block.Metered, x.block.Mutants.On = e.inSearch, e.mutant
 	x.block.Load(j.Script)
 	x.block.Prepare(j.Experiment, e.Roster())
 	if err := e.giveOrder(x.block); err != nil {

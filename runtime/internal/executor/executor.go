@@ -35,6 +35,7 @@ type Executor struct {
 	cache      *snapshotCache
 	inSearch   bool   // and not a replay
 	onlyFaults bool   // the search chooses no other moves
+	mutant     int    // as in wire.Config
 	dismiss    func() // ends the janitor
 
 	request  *run.Request       // in progress
@@ -49,6 +50,7 @@ type Executor struct {
 	// For its account:
 	meter    meter           // of the request in progress
 	listed   map[string]bool // the methods that it has
+	timers   uint64          // the classes of the timers that it has
 	observed bool            // the cluster has moves or workloads, so a success can be seen
 
 	memLimit int64  // of each process; 0 is none
@@ -81,7 +83,7 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	removeStale()
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
-		listed: map[string]bool{}, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
+		listed: map[string]bool{}, mutant: config.Mutant, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
 		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
@@ -193,7 +195,9 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		o, err = e.discountTime(o)
 	}
 	e.limiter.describe(&o)
-	o.Account = e.account()
+	if o.Account = e.account(); o.Account != nil {
+		o.Mutants = append(o.Mutants, control.BlockOf(e.head).Mutants.Uses()...)
+	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
 	denial := e.denial // review may make another run
 	if err == nil {

@@ -5,10 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
-	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/posix"
-	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
 // A meter divides the CPU time of a request among the phases of its runs. The time between runs is in none.
@@ -82,27 +79,6 @@ func (e *Executor) meterEnd() {
 	}
 }
 
-// account returns that of the request's run, which has to be the latest, or nil if there was none.
-func (e *Executor) account() *wire.Account {
-	if !e.meter.ran || e.head == nil {
-		return nil
-	}
-	a, block := new(wire.Account), control.BlockOf(e.head)
-	e.listMethods(a)
-	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil
-	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
-		step := &block.Script.Steps[i]
-		if status := block.Status.Results[i].Status; status != operation.Running {
-			o := a.Method(e.Operations[step.Amount].Name)
-			o.Calls, o.Succeeded = o.Calls+1, o.Succeeded+oneIf(status == operation.Succeeded)
-		} else if e.observed && lasts(step) {
-			f := a.Fault(step.Verb.String())
-			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
-		}
-	}
-	return a
-}
-
 // addTo adds the CPU time of the request to its account.
 func (m *meter) addTo(a *wire.Account) {
 	for p, cpu := range m.phases {
@@ -111,27 +87,4 @@ func (m *meter) addTo(a *wire.Account) {
 		}
 	}
 	wire.PartOf(&a.Tasks, wire.TaskCompare).CPU += m.compared
-}
-
-// listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.
-func (e *Executor) listMethods(a *wire.Account) {
-	for i := range e.Operations {
-		if o := &e.Operations[i]; o.Searched && !e.listed[o.Name] {
-			e.listed[o.Name] = true
-			a.Method(o.Name)
-		}
-	}
-}
-
-// lasts reports whether a step is a fault with a duration. One in a window may never come, and is left out.
-func lasts(s *script.Step) bool {
-	move := s.Move()
-	return s.Cue < script.RareWindow && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "")
-}
-
-func oneIf(condition bool) uint64 {
-	if condition {
-		return 1
-	}
-	return 0
 }

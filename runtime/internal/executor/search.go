@@ -83,7 +83,7 @@ func topics(goal string) (all []feature.Topic) {
 	}
 	suggested := len(ijon.Functions()) > 0
 	for _, d := range script.DeclaredStates() {
-		if goal != "" && d.Goal != goal || d.Observe || unnamed[d.Name] {
+		if goal != "" && d.Goal != goal || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
 			continue
 		}
 		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested}

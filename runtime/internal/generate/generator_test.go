@@ -180,6 +180,28 @@ func TestSomePartitionsResetTheirConnections(t *testing.T) {
 	}
 }
 
+func TestOutagesPassTheDefaultLimitOnlyForTimers(t *testing.T) {
+	const timer = 10 * time.Minute
+	class, _ := abi.TimerClass(int64(timer))
+	for _, c := range []struct {
+		timers   uint64
+		outlasts bool
+		want     bool
+	}{{1 << uint(class), true, true}, {1 << uint(class), false, false}, {0, true, false}} {
+		model := testcluster.Servers(3, testcluster.UsualFaults)
+		model.Spec.LongestOutage, model.Spec.OutlastsTimers, model.Timers = 5*time.Minute, c.outlasts, c.timers
+		beyond := false
+		for _, s := range stepsOf(newPlayer(t, model).draw(300, generate.Profile{Scenes: scenes(generate.Outage)})) {
+			if beyond = beyond || s.For > model.Spec.LongestOutage; s.For > model.Spec.LongestOutage && s.For < timer {
+				t.Errorf("%+v: an outage of %v passes the limit, and not the timer", c, s.For)
+			}
+		}
+		if beyond != c.want {
+			t.Errorf("%+v: an outage passes the limit: %v", c, beyond)
+		}
+	}
+}
+
 func TestOutagesOutlastTimers(t *testing.T) {
 	const timer = 22 * time.Second
 	class, _ := abi.TimerClass(int64(timer))

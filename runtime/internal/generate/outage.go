@@ -7,18 +7,20 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 )
 
 // outages decides how long the outages of a search are. The zero value is ready for use.
 //
 // An outage outlasts a class of durations (abi.TimerClass). That is one in which a server has set a timer,
-// or one of a series that doubles up to the limit, since a server may also just compare times. The classes
-// share the cost. So where idle time is cheap all come about equally often, and where servers are always
-// busy the long ones are rare.
+// or one of a series that doubles up to Spec.LongestOutage, since a server may also just compare times. The
+// classes share the cost of their runs. So where idle time is cheap all come about equally often, and where servers are
+// always busy the long ones are rare.
 type outages struct {
 	timers        uint64 // the classes of all runs so far, a bit for each
 	spent         [abi.TimerClasses]float64
 	seconds, cost float64 // of all outages
+	rest, runs    float64 // what else their runs have cost, and their number
 	class         int     // of the latest one
 }
 
@@ -34,13 +36,25 @@ const (
 
 func bound(class int) time.Duration { return time.Duration(abi.TimerBound(class)) }
 
+// classesBelow returns how many classes an outage can outlast within a limit.
+func classesBelow(limit time.Duration) (n int) {
+	for n < abi.TimerClasses && bound(n) < limit {
+		n++
+	}
+	return n
+}
+
 // draw returns the length of the next outage, or 0 if a limit leaves none.
-func (o *outages) draw(r *mutate.RNG, limit time.Duration) time.Duration {
-	class, ok := o.next(limit)
+func (o *outages) draw(r *mutate.RNG, c *schedule.Spec) time.Duration {
+	class, ok := o.next(c)
 	if !ok {
 		return 0
 	}
 	o.class = class
+	limit := c.LongestOutage
+	if bound(class) >= limit {
+		limit = c.OutageLimit()
+	}
 	if d := bound(class) + fault.Times(time.Second, bound(class)/4).Time(r).Round(time.Second); d < limit {
 		return d
 	}
@@ -48,15 +62,11 @@ func (o *outages) draw(r *mutate.RNG, limit time.Duration) time.Duration {
 }
 
 // next returns the class that will have cost least for its weight after its next outage.
-func (o *outages) next(limit time.Duration) (next int, ok bool) {
-	classes := 0
-	for classes < abi.TimerClasses && bound(classes) < limit {
-		classes++
-	}
-	least := math.Inf(1)
-	for class := 0; class < classes; class++ {
-		after := o.spent[class] + FixedCost + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
-		inSeries := (classes-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
+func (o *outages) next(c *schedule.Spec) (next int, ok bool) {
+	series, least := classesBelow(c.LongestOutage), math.Inf(1)
+	for class := 0; class < classesBelow(c.OutageLimit()); class++ {
+		after := o.spent[class] + FixedCost + o.rest/math.Max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
+		inSeries := class < series && (series-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
 		if o.timers>>uint(class)&1 != 0 {
 			after /= timerWeight
 		} else if !inSeries {
@@ -69,11 +79,12 @@ func (o *outages) next(limit time.Duration) (next int, ok bool) {
 	return next, ok
 }
 
-// note takes the timers of a run, and the cost of its outage, which is 0 if it had none.
-func (o *outages) note(timers uint64, cost float64) {
+// note takes the timers of a run, the cost of its outage, which is 0 if it had none, and its whole cost.
+func (o *outages) note(timers uint64, cost, whole float64) {
 	o.timers |= timers
 	if cost > 0 {
-		o.spent[o.class] += cost + FixedCost
+		o.spent[o.class] += whole + FixedCost
+		o.rest, o.runs = o.rest+whole-cost, o.runs+1
 		o.seconds, o.cost = o.seconds+bound(o.class).Seconds(), o.cost+cost
 	}
 }

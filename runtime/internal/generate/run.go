@@ -358,7 +358,7 @@ func (r *run) observe(stop Stop, err error) {
 // outcome learns from a run that is over, and returns what has come of it.
 func (r *run) outcome() Outcome {
 	r.noteSetUp(r.at.SetUp)
-	r.outages.note(r.at.TimerClasses, r.faults.outageCost)
+	r.outages.note(r.at.TimerClasses, r.faults.outageCost, r.cost())
 	r.learn()
 	played := &feature.Run{Scenario: r.s}
 	for i := 0; i < len(r.s.Steps) && i < len(r.at.Times) && r.at.Times[i] != 0; i++ {

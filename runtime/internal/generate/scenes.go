@@ -221,7 +221,7 @@ func (r *run) outageScene() {
 	}
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
-	lasts := r.outages.draw(r.RNG, r.LongestOutage)
+	lasts := r.outages.draw(r.RNG, r.Spec)
 	victim := r.RNG.Intn(len(r.Machines))
 	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
 		var w monitor.Wants

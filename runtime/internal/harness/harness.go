@@ -169,7 +169,9 @@ func (h *Harness) await(c spec.Check) {
 	for {
 		h.doing = c.Name
 		h.countCheck(control.RecordChecking, c.Name)
+		h.block.Status.Readings.Begin(&h.block.Credit)
 		err := c.Holds()
+		h.block.Status.Readings.End(c.Name, &h.block.Credit)
 		h.countCheck(control.RecordChecked, c.Name)
 		h.doing = ""
 		if err == nil {

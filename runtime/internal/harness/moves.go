@@ -111,7 +111,9 @@ func (h *Harness) call(c *call) {
 		h.noteNotCalled(c, err)
 	default:
 		message := err.Error()
-		result.Fail(message)
+		if result.Fail(message); !c.OfWorkload {
+			h.block.Status.Tally.Errors.Count(message)
+		}
 		how = control.Indeterminate
 		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": "+message)
 	}

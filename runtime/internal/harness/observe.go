@@ -44,6 +44,9 @@ func observe(oneProcess bool) *reporter {
 		ijon.Trace(traceLine)
 	}
 	beginHistory(control.BlockOf(control.HeadOf(plan)).Script.Spans)
+	if machine, _ := Machine(); machine > 0 || oneProcess { // the clients may share code with the servers
+		ijon.Run{}.Mutate(&control.BlockOf(control.HeadOf(plan)).Mutants)
+	}
 	r := watchStates(plan, oneProcess)
 	seen, err := watchOrders()
 	must(err)

@@ -26,7 +26,7 @@ func (h *Harness) play() (end time.Duration) {
 	last := time.Duration(0)               // when the step before acted
 	for i := 0; i < h.script.Length; i++ { // a pause may change the script
 		s := &h.script.Steps[i]
-		h.block.Status.Step = i
+		h.block.Await(i)
 		at, came := h.cue(s, last)
 		var from, to spec.Set
 		if came {
@@ -64,7 +64,7 @@ func (h *Harness) play() (end time.Duration) {
 		}
 		end = later(end, later(last, s.Closes))
 	}
-	h.block.Status.Step = h.script.Length
+	h.block.Await(h.script.Length)
 	return later(end, later(h.script.Until, h.openUntil()))
 }
 

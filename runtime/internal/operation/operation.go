@@ -18,8 +18,9 @@ type Operation struct {
 	Details
 }
 
-// Details are what package calls knows of its moves, beyond the fields of a cluster.Move.
+// Details are what packages calls and workload know of their moves, beyond the fields of a cluster.Move.
 type Details struct {
+	OfWorkload   bool // its workload counts its calls, with those that the clients make by themselves
 	Implications []Implication
 	Unfilled     []string // the parameters for which every call has an empty value, each with its type
 }

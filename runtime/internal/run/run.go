@@ -5,6 +5,7 @@ package run
 import (
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -72,6 +73,8 @@ type Outcome struct {
 	Cost    wire.Cost     // the executor sets the limit, and the kind if it knows more than the engine
 	Overrun *Overrun      // it has passed that limit
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
+
+	Mutants []ijon.MutantUse // by number
 
 	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
 

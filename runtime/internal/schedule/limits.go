@@ -4,16 +4,16 @@ import (
 	"math/bits"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 const (
-	// DefaultOutage and MaxOutage are limits of Spec.LongestOutage. Feedback counts the time of
-	// a run in microseconds, in 32 bits.
+	// DefaultOutage and MaxOutage are limits of Spec.LongestOutage.
 	DefaultOutage = 5 * time.Minute
-	MaxOutage     = time.Hour
+	MaxOutage     = wire.MaxOutage
 
 	// leastToStayDown is the least limit with which a machine may stay down, since a run may last
 	// over half a minute.

@@ -25,7 +25,8 @@ type Spec struct {
 	WithoutOne bool // it has such checks
 	Aimed      bool // the search is aimed at some code
 
-	LongestOutage time.Duration // 0: there are none
+	LongestOutage  time.Duration // 0: there are none
+	OutlastsTimers bool          // an outage may last up to MaxOutage if a server has such a timer
 
 	Operations []*operation.Operation // that a search may call
 	Clients    bool                   // the harness has some, beside those
@@ -35,6 +36,14 @@ type Spec struct {
 	Views       bool // runs may end with views
 	ViewSteps   bool // and have the step for one, as no check of the harness needs its clients to go on
 	MovesLeader bool // the client has methods for that
+}
+
+// OutageLimit returns how long any outage may last.
+func (c *Spec) OutageLimit() time.Duration {
+	if c.OutlastsTimers {
+		return MaxOutage
+	}
+	return c.LongestOutage
 }
 
 // Allows reports whether a search may make a move, on some machine.

@@ -11,6 +11,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -205,6 +206,7 @@ func (c *Spec) Schedules() *schedule.Spec {
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
 	}
+	s.OutlastsTimers = c.DefaultOutage && defaults.TimerOutages.On()
 	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.hasOwnChecks()
 	for _, client := range c.Views {
 		s.MovesLeader = s.MovesLeader || client.MovesLeader()

@@ -80,7 +80,7 @@ func (w *world) checkLimits(s *scenario.Step, it int) error {
 		{s.Verb == scenario.Join && near&^w.joiners != 0, "its machine has run since the start, and would not in a replay"},
 		{s.For > longestOrdinary && !s.Outage, "it is too long for a fault that is no outage"},
 		{m.Lasts != "" && s.For == scenario.Open && !s.Outage && !s.When.Window(), "it has no end"},
-		{s.Outage && (w.outage != nil || c.LongestOutage == 0 || s.For > c.LongestOutage), "it is beyond the limit of outages"},
+		{s.Outage && (w.outage != nil || c.LongestOutage == 0 || s.For > c.OutageLimit()), "it is beyond the limit of outages"},
 		{s.For == scenario.Ever && (!c.WithoutOne || now.Lost), "the cluster cannot lose the machine"},
 	} {
 		if rule.broken {

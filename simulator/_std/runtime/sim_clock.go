@@ -94,9 +94,39 @@ func simNoteTimer(when int64) {
 	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || gp.simMachineNumber() == 0 {
 		return
 	}
-	if class, ok := simabi.TimerClass(when - simClock.now); ok {
-		c.shared.State[c.machine].Timers |= 1 << class
+	lasts, seen := when-simClock.now, &c.shared.State[c.machine].Timers
+	if class, ok := simabi.TimerClass(lasts); ok && *seen&(1<<class) == 0 {
+		*seen |= 1 << class
+		simNameTimer(&c.shared.LongTimers[class], lasts)
 	}
+}
+
+// simTimerPackages set timers on behalf of their callers.
+var simTimerPackages = [...]string{"runtime.", "time.", "context.", "internal/", "syscall.", "os.", "io.", "bufio.", "net.", "crypto/tls."}
+
+// simNameTimer describes the timer that the calling goroutine sets.
+//
+//go:noinline
+func simNameTimer(t *simabi.LongTimer, lasts int64) {
+	var pcs [32]uintptr
+	name := ""
+	for _, pc := range pcs[:callers(0, pcs[:])] {
+		if f := findfunc(pc - 1); f.valid() && (name == "" || simOnlySetsTimers(name)) {
+			u, at := newInlineUnwinder(f, pc-1)
+			name = u.srcFunc(at).name()
+		}
+	}
+	*t = simabi.LongTimer{Lasts: lasts}
+	copy(t.Func[:], name)
+}
+
+func simOnlySetsTimers(function string) bool {
+	for _, prefix := range &simTimerPackages {
+		if len(function) >= len(prefix) && function[:len(prefix)] == prefix {
+			return true
+		}
+	}
+	return false
 }
 
 // simFireTimers runs the timers whose time has come, and calls those who were late.

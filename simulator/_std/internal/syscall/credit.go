@@ -51,7 +51,11 @@ func (m *member) creditDiskCall() {
 
 // creditPacket is called for each packet that gets through to another machine.
 func (m *member) creditPacket(to int, p *packet) {
-	if c := simSharedCredit(); c != nil && m.number > 0 && to > 0 && len(p.data) > 0 {
+	switch c := simSharedCredit(); {
+	case c == nil || m.number == 0 || len(p.data) == 0:
+	case to == 0:
+		c.Answers[m.number]++
+	case to > 0:
 		c.Packets[m.number]++
 		c.Effects[p.request].Sent = true
 	}

@@ -1,0 +1,49 @@
+package fuzz
+
+import (
+	"math/bits"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// mutate gives a target without an executor its switch, if it has mutants. On is as in wire.Config.
+func (r *runner) mutate(on int) {
+	if m := (&ijon.Mutants{On: on}); len(m.Uses()) > 0 {
+		r.mutants = m
+		ijon.Run{}.Mutate(m)
+	}
+}
+
+// A mutantCount counts the runs that have visited a mutant, and those in which it differs.
+type mutantCount struct{ visited, differs uint64 }
+
+// reportMutants reports the run in hand if it is among those to try some mutant with.
+func (s *search) reportMutants(input []byte, o *wire.Outcome) {
+	ran := &s.run.outcome
+	if len(ran.Mutants) == 0 || s.config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
+		return
+	}
+	if s.reaches == nil {
+		s.reaches = make([]mutantCount, len(ran.Mutants))
+	}
+	var reached []wire.ReachedMutant
+	for number, use := range ran.Mutants {
+		count := &s.reaches[number].visited
+		if use.Differs {
+			count = &s.reaches[number].differs
+		} else if !use.Visited || s.reaches[number].differs > 0 {
+			continue
+		}
+		if *count++; isReported(*count) {
+			reached = append(reached, wire.ReachedMutant{Number: number, Differs: use.Differs, Step: int(use.Step)})
+		}
+	}
+	if len(reached) > 0 {
+		s.link.send(&wire.Message{Reach: &wire.MutantReach{Input: input, Work: ijon.Run{}.Work(), Mutants: reached}})
+	}
+}
+
+// isReported reports whether the nth run that reaches a mutant is reported. Those are the first 16, and
+// eight in each doubling after that.
+func isReported(n uint64) bool { return bits.Len64(n)-bits.TrailingZeros64(n) <= 4 }

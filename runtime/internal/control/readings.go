@@ -1,0 +1,59 @@
+package control
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// Readings says which servers have sent data to the clients during each final check of a run. It has no
+// pointers, and does not allocate.
+type Readings struct {
+	before [abi.Machines]uint64 // Credit.Answers when the attempt in hand began
+	used   int
+	checks [64]reading
+}
+
+type reading struct {
+	check    uint64 // the script.Key of its name
+	answered spec.Set
+}
+
+// Begin is called before an attempt of a check.
+func (r *Readings) Begin(c *abi.Credit) { r.before = c.Answers }
+
+// End is called after it.
+func (r *Readings) End(check string, c *abi.Credit) {
+	own := r.find(check)
+	if own == nil && r.used == len(r.checks) {
+		return
+	}
+	if own == nil {
+		own = &r.checks[r.used]
+		own.check = script.Key(check)
+		r.used++
+	}
+	for machine := range c.Answers {
+		if c.Answers[machine] != r.before[machine] {
+			own.answered |= spec.Only(machine)
+		}
+	}
+}
+
+// Of returns the servers that have answered during a check, and reports whether that was made.
+func (r *Readings) Of(check string) (answered spec.Set, made bool) {
+	if own := r.find(check); own != nil {
+		return own.answered, true
+	}
+	return 0, false
+}
+
+func (r *Readings) find(check string) *reading {
+	key := script.Key(check)
+	for i := range r.checks[:r.used] {
+		if r.checks[i].check == key {
+			return &r.checks[i]
+		}
+	}
+	return nil
+}

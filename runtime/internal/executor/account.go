@@ -1,0 +1,131 @@
+package executor
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// account returns that of the request's run, which has to be the latest, or nil if there was none.
+func (e *Executor) account() *wire.Account {
+	if !e.meter.ran || e.head == nil {
+		return nil
+	}
+	block := control.BlockOf(e.head)
+	a := &wire.Account{Machines: e.Roster()[1:], Simulated: time.Duration(e.head.Summary.Now), LongestOutage: e.longestOutage()}
+	if e.meter.from > 0 {
+		a.Simulated -= block.Status.Acted[e.meter.from-1]
+	}
+	e.listMethods(a)
+	e.listFaults(a)
+	e.listTimers(a)
+	e.countSteps(a, block)
+	e.countChecks(a, &block.Status.Readings)
+	block.Status.Tally.Errors.AddTo(a)
+	return a
+}
+
+// listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.
+func (e *Executor) listMethods(a *wire.Account) {
+	for i := range e.Operations {
+		if o := &e.Operations[i]; o.Searched && !e.listed[o.Name] {
+			e.listed[o.Name] = true
+			a.Method(o.Name).OfWorkload = o.OfWorkload
+		}
+	}
+}
+
+// listFaults adds every kind of fault, and what the settings of the run allow.
+func (e *Executor) listFaults(a *wire.Account) {
+	limits := e.Schedules()
+	a.OutageLimit = limits.OutageLimit()
+	for i := range fault.Moves {
+		if m := &fault.Moves[i]; isFault(m) {
+			a.Fault(m.Verb).Allowed = limits.Allows(m)
+		}
+	}
+}
+
+// listTimers adds a timer of each class that no account has had yet.
+func (e *Executor) listTimers(a *wire.Account) {
+	before := e.timers
+	for m := range e.head.State[:1+len(e.Machines)] {
+		e.timers |= e.head.State[m].Timers
+	}
+	for class := range e.head.LongTimers {
+		if t := &e.head.LongTimers[class]; (e.timers&^before)>>uint(class)&1 != 0 {
+			a.AddTimer(wire.Timer{Lasts: time.Duration(t.Lasts).Round(time.Second), Func: script.TextOf(t.Func[:])})
+		}
+	}
+}
+
+// countSteps adds the calls and faults of the steps that the run has not taken from a snapshot. A fault in a
+// window may never come, and is left out.
+func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
+	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil
+	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
+		step, result := &block.Script.Steps[i], &block.Status.Results[i]
+		if result.Status != operation.Running {
+			o := a.Method(e.Operations[step.Amount].Name)
+			o.Calls, o.Succeeded, o.Error = o.Calls+1, o.Succeeded+oneIf(result.Status == operation.Succeeded), result.Message()
+		}
+		move := step.Move()
+		if !isFault(move) || step.Cue >= script.RareWindow {
+			continue
+		}
+		f := a.Fault(move.Verb)
+		if f.Injected++; e.observed && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "") {
+			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
+		}
+	}
+}
+
+// countChecks adds the checks of the harness, and the servers that have answered during each.
+func (e *Executor) countChecks(a *wire.Account, readings *control.Readings) {
+	for _, c := range e.Always {
+		a.Check(c.Name)
+	}
+	for _, list := range [][]spec.Check{e.Finally, e.WithoutOne} {
+		for _, c := range list {
+			answered, made := readings.Of(c.Name)
+			check := a.Check(c.Name)
+			check.Final, check.Runs = true, oneIf(made)
+			for _, machine := range e.Roster().Of(answered) {
+				check.Answered[machine] = 1
+			}
+		}
+	}
+}
+
+// longestOutage returns how long a machine has been down, paused or partitioned in the latest run.
+func (e *Executor) longestOutage() (longest time.Duration) {
+	steps := &control.BlockOf(e.head).Script.Steps
+	for _, f := range e.head.Plan.Faults[:e.head.Plan.Planned] {
+		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= script.RareWindow || !steps[f.Step].Move().Has(fault.Lasting) {
+			continue
+		}
+		if f.Until > e.head.Summary.Now {
+			f.Until = e.head.Summary.Now
+		}
+		if lasted := time.Duration(f.Until - f.At); lasted > longest {
+			longest = lasted
+		}
+	}
+	return longest
+}
+
+// isFault reports whether a move is a fault that a harness can allow, unlike a call or a repair.
+func isFault(m *fault.Move) bool { return m.Class != 0 && m.Class != fault.Any }
+
+func oneIf(condition bool) uint64 {
+	if condition {
+		return 1
+	}
+	return 0
+}
