@@ -94,6 +94,10 @@ func (prog *program) planChange(f *file, c change.Change) {
 	if f.excluded(c.Before) {
 		return
 	}
+	if prog.cfg.Mutants { // an annotation around a condition would leave no room for them
+		f.changed = append(f.changed, c.Node)
+		return
+	}
 	prog.changed[function{f.pkg.PkgPath, c.Func}] = true
 	at := f.spot(c.Func, c.In, c.Before)
 	if c.Condition {

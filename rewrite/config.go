@@ -65,6 +65,10 @@ type Config struct {
 	// is a *scenario.Error.
 	Places []scenario.State
 
+	// Mutants puts faults into the servers' code, each behind a switch; see package mutant. With Before they
+	// are only in what has changed, and nothing aims the search at that.
+	Mutants bool
+
 	Dictionaries []string // files with words for the dictionary, in AFL's format
 
 	Skip       []string // packages and files to leave out: import path patterns, and names or globs that end in .go

@@ -115,6 +115,7 @@ func (prog *program) manifest() *Manifest {
 		Annotations: []Annotation{},
 		Groups:      []covergroup.Info{},
 		Skipped:     append([]Skipped{}, prog.skipped...),
+		Mutants:     prog.mutants,
 	}
 	for _, p := range prog.pkgs {
 		m.Packages = append(m.Packages, p.PkgPath)

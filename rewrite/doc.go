@@ -8,6 +8,7 @@
 //
 //	edge         which edges of the control flow need a counter
 //	site         where a goroutine of a cluster can be delayed
+//	mutant       where a fault can be put in, to test a harness
 //	expr         whether an expression of an annotation may stand somewhere, and as what text
 //	covergroup   the spec of a covergroup, and the text that samples it
 //	antithesis   what the calls of the Antithesis SDK become

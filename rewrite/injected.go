@@ -17,6 +17,7 @@ func (prog *program) injectedFile(manifest []byte) []byte {
 		Counters: len(prog.counters), Changed: prog.changedCounters(), Declares: prog.declares, Dictionary: prog.words.Words,
 		Sites: ijon.EncodeSites(prog.sites), NumSites: len(prog.sites), Harness: prog.harness, Runtime: prog.Main.Runtime,
 		Names: prog.constants.Names(), Limits: prog.constants.Limits(),
+		Unguiding: prog.unguiding, Servers: prog.serverPaths(), Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
 	}
 	if prog.standsIn {
 		all.StandIns = prog.entries

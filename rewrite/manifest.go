@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -25,7 +26,8 @@ type Manifest struct {
 	Skipped     []Skipped
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
-	StandIns    *StandIns `json:",omitempty"` // if the program has no annotations of its own
+	StandIns    *StandIns       `json:",omitempty"` // if the program has no annotations of its own
+	Mutants     []mutant.Mutant `json:",omitempty"` // by number; see Config.Mutants
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
 	Race       bool     // as in Config

@@ -20,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -39,6 +40,9 @@ type program struct {
 	harness  []string          // its own packages, as a stack trace names them
 
 	counters    []*cover.Edge
+	unguiding   int // the first counters, which are in sited packages
+	mutants     []mutant.Mutant
+	mutantID    int // of the first annotation that they report to
 	changed     map[function]bool
 	annotations *annotations
 	adopted     []*Directive // what the code says to other tools
@@ -83,6 +87,7 @@ type file struct {
 	drawn    map[ast.Expr]bool   // generators that are replaced
 	omitted  []*annot.Region     // functions that sidecars exclude
 	regions  []*annot.Region     // these, and what directives exclude
+	changed  []ast.Node          // with Config.Mutants, what Config.Before lacks
 	skipped  string              // why the configuration leaves it out; empty if it does not
 }
 

@@ -82,6 +82,7 @@ func (p *Plan) Write(ctx context.Context) error {
 // files of the copy come last.
 func (prog *program) plan(ctx context.Context) error {
 	var errs annot.Errors
+	prog.countServers()
 	for _, p := range prog.pkgs {
 		for _, f := range p.files {
 			errs = append(errs, prog.planFile(f)...)
@@ -134,6 +135,9 @@ func (prog *program) plan(ctx context.Context) error {
 		prog.planTests()
 	}
 	if err := prog.planSites(); err != nil {
+		return err
+	}
+	if err := prog.planMutants(); err != nil {
 		return err
 	}
 	if err := prog.planWords(); err != nil {

@@ -30,6 +30,8 @@ type Options struct {
 	Dictionary  string   // file of words in AFL's format, or ""
 	Target      string   // the fuzz function that the binary runs for AFL++ by default, or ""
 
+	Mutants bool // as in rewrite.Config
+
 	More     []string // sidecar files beside Annotations
 	Packages []string // that they annotate
 
@@ -155,6 +157,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Atomics:    p.orders,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
 		Places:     o.Places,
+		Mutants:    o.Mutants,
 		Compiler:   compiler,
 	}
 	c.Sites = p.Simulated && !c.NoCounters

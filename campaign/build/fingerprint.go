@@ -23,7 +23,7 @@ import (
 // fingerprint returns a text that changes when anything changes that goes into the binary.
 func fingerprint(ctx context.Context, p *Package, o Options) (string, error) {
 	h := sha256.New()
-	fmt.Fprintf(h, "%q %q %q %q %q %q\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target)
+	fmt.Fprintf(h, "%q %q %q %q %q %q %v\n", o.Annotations, o.Instrument, o.Skip, o.Changed, o.Aims, o.Target, o.Mutants)
 	for _, s := range o.Places {
 		fmt.Fprintln(h, s)
 	}

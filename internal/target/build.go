@@ -120,7 +120,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary
 
 func (t *Target) options() build.Options {
 	i := &t.Info
-	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Target: t.Name}
+	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Target: t.Name, Mutants: t.Mutants}
 	if i.Instrument != "" {
 		o.Instrument = strings.Split(i.Instrument, ",")
 	}

@@ -25,6 +25,8 @@ type Spec struct {
 	Dir      string // the campaign directory; empty is the default
 	Suffix   string // of the default directory
 	Campaign string // the name of the campaign in the directory, or ""
+
+	Mutants bool // the build has them
 }
 
 // For returns the spec of one function.
@@ -40,6 +42,7 @@ type Target struct {
 	Campaign string // the name of the campaign in it, or ""
 	Info     campaign.Info
 	Scenario *Scenario // that it is built for, or nil
+	Mutants  bool      // it is built with them
 	Logf     func(format string, args ...any)
 
 	env     goenv.Env       // of its go commands and its processes
@@ -80,7 +83,7 @@ func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
 			return nil, fmt.Errorf("-changed %s: %w (write a branch, tag or commit, FILE.diff or FILE.patch, or MODULE@VERSION of a dependency)", info.Changed, err)
 		}
 	}
-	t.Campaign = spec.Campaign
+	t.Campaign, t.Mutants = spec.Campaign, spec.Mutants
 	t.adoptSettings()
 	return t, nil
 }

@@ -25,8 +25,11 @@ var text string
 //go:embed places.txt
 var placesText string // for near misses, and for what is adopted from other tools
 
+//go:embed mutants.txt
+var mutantsText string // see package mutant
+
 // known are the declarations by name, without the prefix ijongo_.
-var known = parse(text + "\n" + placesText)
+var known = parse(text + "\n" + placesText + "\n" + mutantsText)
 
 func parse(text string) map[string]string {
 	decls := map[string]string{}

@@ -54,6 +54,12 @@ func calledName(n ast.Node) (name string, args int) {
 	return name, len(call.Args)
 }
 
+// Logs reports whether a statement only calls a function of a logger.
+func Logs(s ast.Stmt) bool {
+	name, args := calledName(s)
+	return args > 0 && logName.MatchString(name)
+}
+
 // hasLock reports whether a statement takes a lock, outside of its function literals.
 func hasLock(s ast.Stmt) (found bool) {
 	ast.Inspect(s, func(n ast.Node) bool {
@@ -87,7 +93,7 @@ func (w *walker) effectOf(s ast.Stmt) (e effect) {
 	switch name, args := calledName(s); {
 	case args == 0 && lockMethods[name] != none:
 		return lockMethods[name]
-	case args > 0 && logName.MatchString(name):
+	case Logs(s):
 		return logs
 	}
 	if _, later := s.(*ast.DeferStmt); later {

@@ -1,0 +1,16 @@
+// Package mutant finds the places at which a small fault can be put into a function, and says what text
+// puts it there behind a switch. The faults are of the kinds that break distributed systems:
+//
+//	f.Sync()            ijongo_sync(1, f.Sync)()                     a dropped fsync
+//	if err != nil {     if ijongo_failed(2, err != nil) {            an ignored error
+//	s.term = t          if ijongo_keep(3) { s.term = t }             a dropped assignment
+//	out <- m            if ijongo_keep(4) { out <- m }               a dropped send
+//	mu.Lock()           if ijongo_keep(5) { mu.Lock() }              a dropped lock, with its unlocks
+//	a == b              ijongo_negate(6, a == b)                     a negated comparison
+//	a < b               ijongo_lti(7, ijongo_i64(a), ijongo_i64(b))  a comparison that is off by one
+//
+// With the switch off the code does what it did, in the same order and the same frames.
+//
+// It leaves out what would say little about a harness: assignments to local variables, comparisons with nil,
+// the conditions of counting loops, conditions that only decide what is logged, and methods that format.
+package mutant

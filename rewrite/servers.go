@@ -1,0 +1,59 @@
+package rewrite
+
+import (
+	"go/ast"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// servers returns the packages of the code under test, each after its imports. Those are the packages that
+// have sites or counters: of the Programs if a harness has some, and else all but its own.
+func (prog *program) servers() []*pkg {
+	all := slices.DeleteFunc(slices.Concat(prog.pkgs, prog.sited), func(p *pkg) bool {
+		return !prog.links(p.PkgPath) || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 || len(prog.serverFiles(p)) == 0
+	})
+	slices.SortStableFunc(all, prog.byImports)
+	return all
+}
+
+// serverFiles returns the files of a package that are no part of a harness.
+func (prog *program) serverFiles(p *pkg) []*file {
+	return slices.DeleteFunc(slices.Clone(p.files), func(f *file) bool {
+		return prog.order[p.ID] == 0 && slices.ContainsFunc(f.ast.Imports, isForHarnesses)
+	})
+}
+
+// harnessImports are the packages of the runtime that only a harness needs.
+var harnessImports = []string{"cluster", "workload", "calls", "history", "sim"}
+
+func isForHarnesses(spec *ast.ImportSpec) bool {
+	path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+	name, ok := strings.CutPrefix(path, module.Runtime+"/")
+	return ok && slices.Contains(harnessImports, name)
+}
+
+func (prog *program) serverPaths() (paths []string) {
+	for _, p := range prog.servers() {
+		paths = append(paths, p.PkgPath)
+	}
+	return paths
+}
+
+// countServers gives counters to the servers that nobody has asked to instrument, so that a search can say
+// how much of their code has run. It comes first, so these are the first counters.
+func (prog *program) countServers() {
+	for _, p := range prog.servers() {
+		if !prog.cfg.Sites || !slices.Contains(prog.sited, p) {
+			continue
+		}
+		for _, f := range p.files {
+			if !ast.IsGenerated(f.ast) {
+				prog.planCounters(f)
+			}
+		}
+	}
+	prog.unguiding = len(prog.counters)
+}
