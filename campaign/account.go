@@ -44,7 +44,10 @@ func (m *meter) account() *wire.Account {
 		return cmp.Or(cmp.Compare(y.Calls, x.Calls), strings.Compare(x.Name, y.Name))
 	})
 	slices.SortFunc(a.Faults, func(x, y wire.FaultCount) int {
-		return cmp.Or(cmp.Compare(y.Count, x.Count), strings.Compare(x.Name, y.Name))
+		return cmp.Or(cmp.Compare(y.Count, x.Count), cmp.Compare(y.Injected, x.Injected), strings.Compare(x.Name, y.Name))
+	})
+	slices.SortFunc(a.Errors, func(x, y wire.ErrorCount) int {
+		return cmp.Or(cmp.Compare(y.Count, x.Count), strings.Compare(x.Cause, y.Cause))
 	})
 	return a
 }

@@ -50,8 +50,12 @@ type Config struct {
 	// and the next search would take what this one has found for one of them.
 	NoScenarios bool
 
+	NoSeeds     bool // leave out the inputs of f.Add and testdata
 	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
+
+	// Inputs are added to the corpus, as the seeds of the target are.
+	Inputs [][]byte
 
 	// Suspects are failing runs of the target from before the campaign. It confirms them first.
 	Suspects []wire.Outcome
@@ -67,6 +71,7 @@ type Config struct {
 	// These functions are called during the campaign. Each may be nil.
 	Received  func(wire.Message)       // with messages of workers; Spent is the sum over the processes of the worker
 	Progress  func(Progress)           // about once a second and at the end
+	Reached   func(*wire.MutantReach)  // in a build with mutants, none of which is on
 	Suspected func(*Failure)           // when a failure has been saved, before it is confirmed
 	Failed    func(*Failure)           // when it has been confirmed and recorded
 	Minimized func(*Failure)           // when it has been minimized, or the campaign ends before
@@ -137,6 +142,20 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	return r, errors.Join(err, covered.close())
 }
 
+// RunInTemp is like [Run] in a directory that lasts as long as the campaign.
+func RunInTemp(ctx context.Context, c Config) (_ *Result, err error) {
+	dir, err := os.MkdirTemp("", "ijongo-campaign-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if c.Folder, err = Open(dir, "", Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+		return nil, err
+	}
+	defer c.Folder.Close() // it only releases the lock
+	return Run(ctx, c)
+}
+
 func (c *Config) fill() {
 	c.Workers = max(1, c.Workers)
 	for _, limit := range []uint64{c.Execs, c.Events} {
@@ -149,6 +168,7 @@ func (c *Config) fill() {
 	}
 	orNothing(&c.Received)
 	orNothing(&c.Progress)
+	orNothing(&c.Reached)
 	orNothing(&c.Suspected)
 	orNothing(&c.Failed)
 	orNothing(&c.Minimized)
@@ -201,7 +221,11 @@ func (c *Config) seed(d *wire.Description) error {
 	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)
 	}
-	for _, seed := range d.Seeds {
+	seeds := c.Inputs
+	if !c.NoSeeds {
+		seeds = slices.Concat(d.Seeds, seeds)
+	}
+	for _, seed := range seeds {
 		if len(seed) > wire.MaxInput {
 			return &TargetError{What: fmt.Sprintf("a seed of %d bytes: the longest input is %d", len(seed), wire.MaxInput)}
 		}

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -67,7 +68,7 @@ func (p *Progress) runsOf(class wire.Class) (n uint64) {
 
 // untested returns a sentence for each kind of operation that a search has tried in vain.
 func untested(p *Progress, d *wire.Description) (list []string) {
-	if calls, succeeded := p.Steering.Calls(); calls >= enoughCalls && succeeded == 0 {
+	if calls, succeeded := p.Steering.Calls(); calls >= enoughCalls && succeeded == 0 && !p.workloadSucceeds() {
 		return []string{"no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)"}
 	}
 	if p.Workloads == nil || !d.Has(wire.FailingOperations) {
@@ -80,6 +81,11 @@ func untested(p *Progress, d *wire.Description) (list []string) {
 		}
 	}
 	return list
+}
+
+// workloadSucceeds reports whether any operation of a workload has. Its steps may all have found its clients busy.
+func (p *Progress) workloadSucceeds() bool {
+	return p.Workloads != nil && slices.ContainsFunc(p.Workloads.Kinds, func(k wire.OpKind) bool { return k.OK > 0 })
 }
 
 // toldNothing says why no run of a search has got through its checks.

@@ -40,6 +40,9 @@ type Target struct {
 	// 0 is wire.DefaultSnapshotMemory, and with a negative number it keeps none.
 	SnapshotMemory int64
 
+	// Mutant is the switch of all runs, in a build with mutants; see On in the runtime's type Mutants.
+	Mutant int
+
 	pace  *pace  // holds back the runs of its Runners; may be nil
 	meter *meter // counts the CPU time of its processes; may be nil
 	lanes int    // how many processes a Runner may have; 0 until that is known
@@ -75,7 +78,7 @@ func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) 
 	if p.meter, p.tab.task = t.meter, wire.Remainder; config.Mode == wire.Search {
 		p.tab.task = wire.TaskSearch
 	}
-	config.Target, config.MemLimit = t.Name, t.MemLimit
+	config.Target, config.MemLimit, config.Mutant = t.Name, t.MemLimit, t.Mutant
 	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {
 		path, err := tempFile()

@@ -57,13 +57,17 @@ type Progress struct {
 	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
 	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster
 	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
-	Account     *wire.Account   `json:",omitempty"` // where the CPU time has gone; nil if afl-fuzz searches
+	Account     *wire.Account   `json:",omitempty"` // what it has tested, and where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find
 	LastFail    time.Duration   // elapsed at the last failure, or 0
 
 	// Crosses has the totals of each automatic cross, with what earlier campaigns in the directory have hit.
 	// Bins and Wanted do not count their bins.
 	Crosses []cover.CrossTotal `json:",omitempty"`
+
+	LastFindRun uint64  `json:",omitempty"` // how many runs had been made at the last find
+	LateFinds   int     `json:",omitempty"` // finds in the last quarter of the runs
+	Tested      *Tested `json:",omitempty"`
 
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
 	// It follows from Runs, Failures and the next three counts.
@@ -92,14 +96,14 @@ type Instances struct {
 // briefFinds is the number of finds in a line of stats.jsonl.
 const briefFinds = 3
 
-// brief returns the part of p for stats.jsonl, with or without the long list of methods.
-func (p Progress) brief(methods bool) *Progress {
+// brief returns the part of p for stats.jsonl, with or without the long lists of methods and states.
+func (p Progress) brief(lists bool) *Progress {
 	p.Mutators = nil
-	if p.Account != nil && !methods {
+	if p.Account != nil && !lists {
 		short := *p.Account
 		short.Calls, p.Account = nil, &short
 	}
-	if p.Steering != nil {
+	if p.Steering != nil && !lists {
 		totals := *p.Steering
 		totals.Topics, totals.Operations, totals.Settings, p.Steering = nil, nil, nil, &totals
 	}

@@ -24,7 +24,7 @@ import (
 const (
 	statsDense   = 60 // reports at the start that are all written
 	statsEvery   = 5  // of the later ones, one of these is written
-	methodsEvery = 60 // of the reports, one in so many has the calls of each method, and so does the last
+	methodsEvery = 60 // of the reports, one in so many has each method and state, and so does the last
 	whyFirst     = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
 )
 
@@ -36,6 +36,7 @@ type event struct {
 	afl     *afl.Stats // of an instance of AFL++, with stats
 	find    *wire.Find
 	covered *wire.Covered
+	reach   *wire.MutantReach
 	crosses []wire.Cross
 	failure *wire.Outcome
 	aside   *wire.Aside
@@ -245,6 +246,8 @@ func (s *search) receive(e event) {
 		s.cover.receiveCrosses(e.crosses)
 	case e.find != nil:
 		s.tally.found(e.worker, e.find)
+	case e.reach != nil:
+		s.Reached(e.reach)
 	case e.watched != nil:
 		s.receiveObserver(e.watched)
 	case e.covered != nil:
@@ -466,7 +469,9 @@ func (s *search) report() Progress {
 		p.Account = s.Target.meter.account()
 	}
 	judge(&p, s.desc, s.ended)
-	s.cover.show(&p)
+	if s.cover.show(&p); s.last {
+		p.Tested = testedOf(s.cover.profile, s.desc)
+	}
 	s.locate(p.Unstable)
 	p.setDeprecated()
 	if s.lines < statsDense || s.lines%statsEvery == 0 || s.tally.alive == 0 {

@@ -26,6 +26,7 @@ type tally struct {
 	renewed  int // because they held too much memory
 	failures int
 	finds    []Find
+	findRuns []uint64 // how many runs all workers had made at each find
 	lastFind time.Duration
 	lastFail time.Duration
 	lastRuns uint64
@@ -83,7 +84,12 @@ const lastFinds = 8
 
 // found notes an input that a worker kept.
 func (t *tally) found(worker int, f *wire.Find) {
-	t.lastFind = time.Since(t.begin)
+	t.ran(worker, f.Runs)
+	runs := t.past.Execs
+	for i := range t.now {
+		runs += t.now[i].Execs
+	}
+	t.findRuns, t.lastFind = append(t.findRuns, runs), time.Since(t.begin)
 	t.finds = append(t.finds, Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
 	t.finds = t.finds[max(0, len(t.finds)-lastFinds):]
 }
@@ -158,6 +164,10 @@ func (t *tally) progress() Progress {
 	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
 	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
 	p.Unsimulated, p.Workloads, p.Silent = sum.Unsimulated, sum.Workloads, sum.Silent
+	if n := len(t.findRuns); n > 0 {
+		early, _ := slices.BinarySearch(t.findRuns, p.Runs-p.Runs/4+1)
+		p.LastFindRun, p.LateFinds = t.findRuns[n-1], n-early
+	}
 	p.Steering = t.steering()
 	p.Best = t.best()
 	p.Skipped = t.skipped()

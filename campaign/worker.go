@@ -176,6 +176,8 @@ func (w *worker) receive(m wire.Message, end *ending) {
 		w.events <- event{worker: w.index, aside: m.Aside}
 	case m.Crosses != nil:
 		w.events <- event{worker: w.index, crosses: *m.Crosses}
+	case m.Reach != nil:
+		w.events <- event{worker: w.index, reach: m.Reach}
 	case m.Find != nil:
 		w.events <- event{worker: w.index, find: m.Find}
 	case m.Covered != nil:

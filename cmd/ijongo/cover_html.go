@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
+	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 )
 
@@ -60,6 +61,9 @@ func addCampaign(d *page.Data, dir string) error {
 	for _, p := range progress {
 		d.Samples = append(d.Samples, sampleOf(p))
 	}
+	if err := addAccount(d, dir); err != nil {
+		return err
+	}
 	failures, err := campaign.LoadFailures(dir)
 	if notThere(err) != nil {
 		return err
@@ -79,6 +83,20 @@ func addCampaign(d *page.Data, dir string) error {
 			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})
 	}
+	return nil
+}
+
+// addAccount adds that of the last search in dir, if it has ended.
+func addAccount(d *page.Data, dir string) error {
+	all, err := campaign.ReadStatus(dir)
+	if err != nil || all[0].Progress == nil || all[0].Progress.Tested == nil {
+		return err
+	}
+	p := all[0].Progress
+	for label, text := range account.Of(p).All() {
+		d.Account = append(d.Account, page.Fact{Label: label, Text: text})
+	}
+	d.Missed = p.Tested.Largest
 	return nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/story"
@@ -56,8 +57,23 @@ func (o *reporter) markdown(r *campaign.Result) error {
 	for _, line := range lines {
 		fmt.Fprintf(&b, "- %s\n", quote.Markdown(line))
 	}
+	b.WriteString(markdownAccount(account.Of(&r.Progress)))
 	_, err = o.stdout.Write([]byte(b.String()))
 	return err
+}
+
+// mostAccount is the longest account that a comment has, in bytes.
+const mostAccount = 8000
+
+// markdownAccount returns the short form of an account, and folded away the long one.
+func markdownAccount(a account.Account) string {
+	short, long := a.Short(), a.Long()
+	text := "\nWhat the search has tested:\n\n" + quote.Fence("text", strings.TrimSuffix(short, "\n")) + "\n"
+	if long == short {
+		return text
+	}
+	long = quote.Cut(strings.TrimSuffix(long, "\n"), mostAccount)
+	return text + "\n<details><summary>All of it, with the holes</summary>\n\n" + quote.Fence("text", long) + "\n\n</details>\n"
 }
 
 func (o *reporter) markdownFailure(b *strings.Builder, f *campaign.Failure) error {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
@@ -124,7 +124,7 @@ func (o *reporter) doubts(p campaign.Progress) {
 		{"nondeterministic, so their inputs are not kept", p.Unstable},
 	} {
 		list := slices.DeleteFunc(slices.Clone(d.list), func(what string) bool {
-			return what == wire.UnstableSteering || // no input is dropped for that; see steeringLines
+			return what == wire.UnstableSteering || // no input is dropped for that; see steeringNotes
 				slices.ContainsFunc(o.aim.Annotations, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
 		})
 		if len(list) > 0 {
@@ -161,21 +161,10 @@ func (o *reporter) result(r *campaign.Result) error {
 		o.doubts(r.Progress)
 		return o.markdown(r)
 	}
-	if !o.atOnce {
-		for _, f := range r.Found {
-			o.show(f)
-		}
-	}
-	for _, line := range steeringLines(r.Steering, suggestCommand(o.target.Package)) {
+	for _, line := range steeringNotes(r.Steering, suggestCommand(o.target.Package)) {
 		if line != noDrawnRun || len(r.Found) == 0 {
 			o.target.Logf("%s", line)
 		}
-	}
-	for _, line := range workloadLines(r.Workloads) {
-		o.target.Logf("%s", line)
-	}
-	if len(r.Crosses) > 0 {
-		o.target.Logf("automatic crosses: %s", crossesText(r.Crosses, pathArg(filepath.Join(o.target.Dir, o.target.Campaign))))
 	}
 	if o.unshrunk && o.atOnce && slices.ContainsFunc(r.Found, func(f *campaign.Failure) bool { return f.Scenario != "" }) {
 		o.target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
@@ -184,11 +173,28 @@ func (o *reporter) result(r *campaign.Result) error {
 	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
 		o.blame(r.Progress)
 	}
+	o.account(r)
+	if !o.atOnce { // after the account, so that a failure is what remains on the screen
+		for _, f := range r.Found {
+			o.show(f)
+		}
+	}
 	lines, err := o.differences(r)
 	for _, line := range lines {
 		fmt.Fprintln(o.stdout, line)
 	}
 	return err
+}
+
+// account prints what the search has tested.
+func (o *reporter) account(r *campaign.Result) {
+	title := "what the search has tested"
+	more := fmt.Sprintf(" (more: %s)", selfCommand("status", "-account", pathArg(o.target.Dir)))
+	if len("ijongo: "+title+more) < account.Columns {
+		title += more
+	}
+	o.target.Logf("%s:", title)
+	fmt.Fprint(o.stderr, account.Of(&r.Progress).Short())
 }
 
 // abort prints the failures that a campaign had found before an error ended it, and returns the error.
@@ -209,7 +215,8 @@ func (o *reporter) end(r *campaign.Result) error {
 		o.line("end", struct {
 			campaign.Progress
 			Interrupted bool
-		}{r.Progress, r.Interrupted})
+			Advice      string
+		}{r.Progress, r.Interrupted, account.Advice(&r.Progress)})
 	} else if err := o.result(r); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -28,7 +29,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
 	why := flags.Bool("why", false, "print which annotations helped instead")
-	account := flags.Bool("account", false, "print where the CPU time has gone instead, and all calls and faults")
+	accounts := flags.Bool("account", false, "print instead all that the search has tested, and where its CPU time has gone")
 	byVerdict := flags.Bool("verdict", false, "exit as the search of a directory did, whichever runtime its module requires")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
@@ -39,13 +40,13 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 		return errors.New("ijongo status: no directory (name that of a campaign, such as .ijongo/FuzzXxx)")
 	}
 	switch inStore := slices.ContainsFunc(flags.Args(), bucket.IsURL); {
-	case inStore && (flags.NArg() > 1 || *ui || *why || *account || *asJSON && *markdown):
+	case inStore && (flags.NArg() > 1 || *ui || *why || *accounts || *asJSON && *markdown):
 		return errors.New("ijongo status: a store is shown alone, as text, -json or -markdown")
 	case inStore:
 		return printStoreStatus(ctx, flags.Arg(0), *job, *asJSON, *markdown, stdout)
 	case *markdown || *job != "":
 		return errors.New("ijongo status: -markdown and -job are for a store (give its URL)")
-	case *account && (*why || *ui):
+	case *accounts && (*why || *ui):
 		return errors.New("ijongo status: -account with -why or -ui (write one of them)")
 	case *ui && flags.NArg() > 1:
 		return errors.New("ijongo status: -ui shows one directory")
@@ -69,7 +70,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)
-			case *account:
+			case *accounts:
 				err = printAccount(stdout, s)
 			case *why && s.Why == nil:
 				err = fmt.Errorf("ijongo status: %s: it is not known yet which annotations helped", filepath.Join(s.Dir, s.Name))
@@ -82,7 +83,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 				return err
 			}
 		}
-		if !*asJSON && !*why && !*account {
+		if !*asJSON && !*why && !*accounts {
 			if err := printFailures(stdout, all[0].Failures); err != nil {
 				return err
 			}
@@ -91,7 +92,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			damaged = append(damaged, d)
 		}
 	}
-	if len(damaged) > 0 || *why || *account { // neither of these reports is a result
+	if len(damaged) > 0 || *why || *accounts { // neither of these reports is a result
 		return errors.Join(damaged...)
 	}
 	return exitBy(sum)
@@ -129,8 +130,8 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		for _, line := range noteLines(p.Workloads, p.Runs) {
 			row("note", "%s", line)
 		}
-		for _, line := range workloadLines(p.Workloads) {
-			row("operations", "%s", line)
+		for _, line := range account.Workloads(p.Workloads) {
+			row("operations", "%s", quote.Line(line))
 		}
 		row("covered", "%s", covered(p))
 		for _, g := range p.Groups {
@@ -145,7 +146,7 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 			return t.Flush()
 		}
 		if p.Steering != nil {
-			row("steering", "%s", injections(p.Steering))
+			row("steering", "%s", account.Injections(p.Steering))
 		}
 		row("best", "%s", cmp.Or(best(p), "none"))
 		row("finds", "%s", cmp.Or(p.NewIn(), "none"))

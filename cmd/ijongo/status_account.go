@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -42,8 +43,8 @@ func accountRows(row func(name, format string, args ...any), a *wire.Account) {
 	if calls, succeeded := wire.CountCalls(a.Calls); calls > 0 {
 		row("calls", "%d, of which %s succeeded; %s", calls, percentOf(succeeded, calls), methodShares(a.Calls, calls))
 	}
-	if len(a.Faults) > 0 {
-		row("quiet faults", "%s", quietFaults(a.Faults))
+	if faults := lasting(a.Faults); len(faults) > 0 {
+		row("quiet faults", "%s", quietFaults(faults))
 	}
 }
 
@@ -109,6 +110,11 @@ func methodShares(methods []wire.Operation, calls uint64) string {
 	return fmt.Sprintf("most are %s; no success in %d of %s", strings.Join(most, ", "), vain, plural.Of(len(methods), "method"))
 }
 
+// lasting returns the kinds of fault of which some have lasted while operations could succeed.
+func lasting(faults []wire.FaultCount) []wire.FaultCount {
+	return slices.DeleteFunc(slices.Clone(faults), func(f wire.FaultCount) bool { return f.Count == 0 })
+}
+
 // quietFaults says during how many faults nothing has succeeded, in all and for the most frequent kinds.
 func quietFaults(faults []wire.FaultCount) string {
 	var count, quiet uint64
@@ -121,7 +127,7 @@ func quietFaults(faults []wire.FaultCount) string {
 	return fmt.Sprintf("nothing succeeded during %s of %d: %s", percentOf(quiet, count), count, strings.Join(kinds, ", "))
 }
 
-// printAccount prints the whole account of a campaign, as tables.
+// printAccount prints the whole account of a campaign: what it has tested, and tables of its cost.
 func printAccount(w io.Writer, s *campaign.Status) error {
 	if s.Progress == nil || s.Progress.Account == nil {
 		return fmt.Errorf("ijongo status: %s has no account: its search has not reported yet, or was made by afl-fuzz or an earlier ijongo", filepath.Join(s.Dir, s.Name))
@@ -129,6 +135,7 @@ func printAccount(w io.Writer, s *campaign.Status) error {
 	a := s.Progress.Account
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s of %s in %s: %v of CPU time\n", s.Target, s.Package, filepath.Join(s.Dir, s.Name), roughly(a.CPU))
+	b.WriteString(account.Of(s.Progress).Long())
 	for _, table := range []struct {
 		head []string
 		rows [][]string
@@ -137,7 +144,7 @@ func printAccount(w io.Writer, s *campaign.Status) error {
 		{[]string{"PHASE", "CPU", "SHARE"}, partRows(a.Phases)},
 		{[]string{"KIND OF RUN", "CPU", "SHARE", "RUNS", "EACH", "FINDS"}, kindRows(a.Kinds, s.Progress.Arms)},
 		{[]string{"DEAREST", "SHARE", "KIND", "END", "SCENARIO"}, dearRows(a, s.Dir)},
-		{[]string{"FAULT", "COUNT", "QUIET", "SHARE"}, faultRows(a.Faults)},
+		{[]string{"FAULT", "COUNT", "QUIET", "SHARE"}, faultRows(lasting(a.Faults))},
 		{[]string{"METHOD", "CALLS", "SHARE", "SUCCEEDED"}, methodRows(a.Calls)},
 	} {
 		columns(&b, table.head, table.rows)

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-func TestSteeringLines(t *testing.T) {
+func TestSteeringNotes(t *testing.T) {
 	never := wire.Topic{Name: "never"}
 	for name, c := range map[string]struct {
 		s    wire.Steering
@@ -15,19 +15,19 @@ func TestSteeringLines(t *testing.T) {
 	}{
 		"only stored inputs": {
 			wire.Steering{Topics: []wire.Topic{never, {Name: "term", Best: "3"}}},
-			[]string{"the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)", "records: term 3"},
+			[]string{"the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)"},
 		},
 		"no states": {
 			wire.Steering{Runs: 60, Topics: []wire.Topic{{Name: "syscall fsync"}, never}},
-			[]string{"no state of a machine was visited in 60 runs, so all faults came at random times (annotate the servers: SUGGEST)", "not visited: never"},
+			[]string{"no state of a machine was visited in 60 runs, so all faults came at random times (annotate the servers: SUGGEST)"},
 		},
 		"no injections": {
 			wire.Steering{Runs: 1, States: 1, Topics: []wire.Topic{{Name: "elected", States: 1}}},
-			[]string{"no fault was injected at a state in 1 run", "visited, no injection yet: elected"},
+			[]string{"no fault was injected at a state in 1 run"},
 		},
 		"retired without an injection": {
 			wire.Steering{Runs: 9, Topics: []wire.Topic{{Name: "term", Best: "7", Retired: true}}},
-			[]string{"no fault was injected at a state in 9 runs", "records: term 7", "until has been true: term"},
+			[]string{"no fault was injected at a state in 9 runs"},
 		},
 		"trouble": {
 			wire.Steering{
@@ -35,13 +35,12 @@ func TestSteeringLines(t *testing.T) {
 				Topics: []wire.Topic{{Name: "term", States: 2, Struck: 1, Strikes: 4, Best: "2", Steps: 5}},
 			},
 			[]string{
-				"4 injections at 1 of 2 states: term 4 (1 of 2 values)", "records: term 2 after 5 steps",
 				"a snapshot was refused or lost, so its prefix is replayed: no room",
 				"nondeterministic: 1 of 2 runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
 			},
 		},
 	} {
-		if got := steeringLines(&c.s, "SUGGEST"); !slices.Equal(got, c.want) {
+		if got := steeringNotes(&c.s, "SUGGEST"); !slices.Equal(got, c.want) {
 			t.Errorf("%s:\ngot  %q\nwant %q", name, got, c.want)
 		}
 	}

@@ -2,27 +2,12 @@ package main
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
-
-// workloadLines counts the operations of each workload by kind and result. w may be nil.
-func workloadLines(w *wire.Workloads) (lines []string) {
-	if w == nil {
-		return nil
-	}
-	var names []string
-	for _, k := range w.Kinds {
-		if !slices.Contains(names, k.Workload) {
-			names, lines = append(names, k.Workload), append(lines, quote.Line(k.Workload+": "+w.Summary(k.Workload)))
-		}
-	}
-	return lines
-}
 
 // viewLines says which answers some runs have compared. w may be nil.
 func viewLines(w *wire.Workloads, runs uint64) []string {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -18,6 +18,8 @@ type page struct {
 	Profile  *cover.Profile
 	Score    cover.Score
 	Edges    cover.Score
+	Account  []Fact
+	Missed   []*function // the largest that have never run
 	HoleSets []*holeSet
 	Breaches []breach // never bins that were hit
 	Crosses  []*cross // the automatic crosses
@@ -70,6 +72,7 @@ func newPage(d *Data) *page {
 	b := &builder{data: d, first: make(map[string]string), items: make(map[*cover.Item]*item)}
 	p := &page{
 		Title: cmp.Or(d.Title, d.Profile.Module), Profile: d.Profile, Fixed: d.Fixed,
+		Account: d.Account, Missed: functions(d.Missed),
 		Score: d.Profile.Score(), Edges: cover.EdgeScore(d.Profile.Edges),
 	}
 	for _, f := range d.Failures {
@@ -86,7 +89,7 @@ func newPage(d *Data) *page {
 	p.HoleSets = holeSets(b.all)
 	p.Breaches = breaches(b.all)
 	p.Files, p.LeftOut = b.files()
-	b.link(p.Packages)
+	b.link(p)
 	p.Growth = newGrowth(d.Samples)
 	p.bundle = newBundle(p.Growth != nil)
 	return p
@@ -115,7 +118,7 @@ func (b *builder) command(first string) string {
 }
 
 func (b *builder) pkg(from *cover.Package, n int) *pkg {
-	p := &pkg{N: n, Path: from.Path, Score: cover.ScoreOf(from.Items()), Edges: cover.EdgeScore(from.Edges), Funcs: functions(from.Edges)}
+	p := &pkg{N: n, Path: from.Path, Score: cover.ScoreOf(from.Items()), Edges: cover.EdgeScore(from.Edges), Funcs: functions(cover.Functions(from.Edges))}
 	for _, g := range from.Groups {
 		to := &group{Name: g.Name, Score: cover.ScoreOf(g.Items)}
 		for _, i := range g.Items {
@@ -139,33 +142,28 @@ func breaches(items []*item) (all []breach) {
 
 // A function is one function and its edges.
 type function struct {
-	Name    string
-	Pos     string
-	Link    string // anchor of its first edge, empty if it is not on the page
-	Edges   int
-	Covered int
+	cover.Function
+	Link string // anchor of its first edge, empty if it is not on the page
 }
 
-func functions(all []*cover.Edge) (list []*function) {
-	key := func(e *cover.Edge) [2]string {
-		file, _, _ := cover.SplitPos(e.Pos)
-		return [2]string{file, e.Func} // init and literals may be in several files
-	}
-	for _, edges := range ordered.Groups(all, key) {
-		list = append(list, &function{Name: edges[0].Func, Pos: edges[0].Pos, Edges: len(edges), Covered: cover.EdgeScore(edges).Covered})
+func functions(all []cover.Function) (list []*function) {
+	for _, f := range all {
+		list = append(list, &function{Function: f})
 	}
 	return list
 }
 
 // link links items and functions to their lines of source.
-func (b *builder) link(packages []*pkg) {
+func (b *builder) link(p *page) {
 	for _, i := range b.all {
 		i.Link = b.lines[lineOf(i.Pos)]
 	}
-	for _, p := range packages {
-		for _, f := range p.Funcs {
-			f.Link = b.lines[lineOf(f.Pos)]
-		}
+	all := slices.Clone(p.Missed)
+	for _, pkg := range p.Packages {
+		all = append(all, pkg.Funcs...)
+	}
+	for _, f := range all {
+		f.Link = b.lines[lineOf(f.Pos)]
 	}
 }
 

@@ -19,6 +19,9 @@ type Data struct {
 	Failures []Failure // that it found
 	Fixed    []Failure // that earlier campaigns found, and that no longer happen
 
+	Account []Fact           // what the last search has tested
+	Missed  []cover.Function // of the code under test, the largest that have never run
+
 	// Command returns the command that runs the first input or test of a bin again,
 	// or "" if there is none.
 	Command func(first string) string
@@ -27,6 +30,9 @@ type Data struct {
 	// The report shows the error if there is one.
 	Source func(file string) ([]byte, error)
 }
+
+// A Fact is a row of the account of a search. Its label is empty if it is that of the row before.
+type Fact struct{ Label, Text string }
 
 // A Sample is the state of a campaign at one moment.
 type Sample struct {

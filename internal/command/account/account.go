@@ -1,0 +1,180 @@
+package account
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// Of returns the account of a search, given its last report.
+func Of(p *campaign.Progress) Account {
+	s := searchOf(p)
+	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.errors, s.checks, s.code, s.crosses, s.finds, s.timers} {
+		add()
+	}
+	s.say("improve", Advice(p), 0, 0, 0)
+	return s.rows
+}
+
+// A search is a report in which nothing is nil, and the rows that have been made of it.
+type search struct {
+	*campaign.Progress
+	account   *wire.Account
+	workloads *wire.Workloads
+	tested    *campaign.Tested
+	rows      Account
+}
+
+func searchOf(p *campaign.Progress) *search {
+	return &search{
+		Progress: p, account: cmp.Or(p.Account, new(wire.Account)),
+		workloads: cmp.Or(p.Workloads, new(wire.Workloads)), tested: cmp.Or(p.Tested, new(campaign.Tested)),
+	}
+}
+
+func (s *search) isCluster() bool { return len(s.account.Machines) > 0 }
+
+// say adds a row without a list.
+func (s *search) say(label, text string, ranks ...int) {
+	s.rows = append(s.rows, row{label: label, lead: text, ranks: ranks})
+}
+
+// list adds a row, unless its list is empty.
+func (s *search) list(r row, ranks ...int) {
+	if r.ranks = ranks; len(r.items) > 0 {
+		s.rows = append(s.rows, r)
+	}
+}
+
+func (s *search) runs() {
+	text := fmt.Sprintf("%d in %v", s.Runs, rounded(s.Elapsed))
+	if s.isCluster() {
+		text += fmt.Sprintf(", with %v of simulated time", rounded(s.account.Simulated))
+	}
+	if n := s.Undecided(); n > 0 {
+		text += fmt.Sprintf("; %d not decided", n)
+	}
+	s.say("runs", text, 0)
+}
+
+func (s *search) faults() {
+	var total uint64
+	var injected, waiting, off []string
+	byNumber := func(a, b wire.FaultCount) int { return cmp.Compare(b.Injected, a.Injected) }
+	for _, f := range slices.SortedStableFunc(slices.Values(s.account.Faults), byNumber) {
+		switch total += f.Injected; {
+		case f.Injected > 0:
+			injected = append(injected, fmt.Sprint(f.Name, " ", f.Injected))
+		case f.Allowed:
+			waiting = append(waiting, f.Name)
+		default:
+			off = append(off, f.Name)
+		}
+	}
+	s.list(row{label: "faults", lead: fmt.Sprint(total, ": "), items: injected}, 0, 2, 6)
+	if len(waiting) > 0 && len(off) > 0 { // they share a line
+		off[len(off)-1] += "; not injected yet: " + waiting[0]
+		off, waiting = append(off, waiting[1:]...), nil
+	}
+	s.list(row{label: "faults", lead: "off: ", items: off}, 0, 5)
+	s.list(row{label: "faults", lead: "not injected yet: ", items: waiting}, 0, 5)
+}
+
+func (s *search) code() {
+	t := s.tested
+	switch {
+	case s.Tested == nil: // the search has not ended
+		return
+	case t.Edges == 0:
+		s.say("code", "not counted: it is in test files, has a @VERSION, or is left out by a flag", 0)
+		return
+	}
+	lead := fmt.Sprintf("%d %% ran, %d of %s%s", 100*t.Covered/t.Edges, t.Covered, plural.Of(t.Edges, "edge"), s.withEarlier())
+	if t.Missed == 0 {
+		s.say("code", lead+", and every function", 0)
+		return
+	}
+	var names []string
+	for _, f := range t.Largest {
+		names = append(names, fmt.Sprintf("%s (%d)", nameOf(f), f.Edges))
+	}
+	lead += fmt.Sprintf("; %s did not: ", plural.Of(t.Missed, "function"))
+	s.list(row{label: "code", lead: lead, items: names, unlisted: t.Missed - len(names)}, 0, 1, 6)
+}
+
+// withEarlier follows a figure that includes what earlier searches in the directory have covered.
+func (s *search) withEarlier() string {
+	if s.Before == 0 {
+		return ""
+	}
+	return " with earlier searches"
+}
+
+func (s *search) crosses() {
+	var parts []string
+	if s.Wanted > 0 {
+		parts = append(parts, fmt.Sprintf("declared: %d of %s hit", s.Bins, plural.Of(s.Wanted, "bin")))
+	}
+	if len(s.Crosses) > 0 {
+		parts = append(parts, "automatic: "+table.Total(cover.SumTotals(s.Crosses)))
+	}
+	s.list(row{label: "crosses", items: parts, sep: "; "}, 0)
+}
+
+func (s *search) finds() {
+	switch {
+	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
+		s.say("new", fmt.Sprint("the last find was after ", rounded(s.LastFind)), 0)
+	case s.LastFindRun == 0:
+		s.say("new", "nothing: no run has added to the corpus", 0)
+	case s.LateFinds > 0:
+		s.say("new", fmt.Sprintf("still being found: %s in the last quarter of the runs, the last in run %d", plural.Of(s.LateFinds, "find"), s.LastFindRun), 0)
+	default:
+		s.say("new", fmt.Sprintf("nothing since run %d", s.LastFindRun), 0)
+	}
+}
+
+func (s *search) timers() {
+	var names []string
+	for _, t := range s.longTimers() {
+		names = append(names, timerText(t))
+	}
+	lead := fmt.Sprintf("beyond the longest outage of %v: ", rounded(s.account.LongestOutage))
+	s.list(row{label: "timers", lead: lead, items: names}, 0, 4)
+}
+
+// longTimers returns the timers of the servers that no outage has outlasted, the shortest first.
+func (s *search) longTimers() []wire.Timer {
+	return slices.DeleteFunc(slices.Clone(s.account.Timers), func(t wire.Timer) bool { return t.Lasts < s.account.LongestOutage })
+}
+
+func timerText(t wire.Timer) string { return fmt.Sprintf("%v in %s", t.Lasts, withoutPath(t.Func)) }
+
+func nameOf(f cover.Function) string { return withoutPath(f.Package + "." + f.Name) }
+
+// majorVersion matches the last element of an import path that is not the name of its package.
+var majorVersion = regexp.MustCompile(`/v[0-9]+\.`)
+
+// withoutPath leaves the name of a function's package, without the rest of its import path.
+func withoutPath(function string) string {
+	name, _, _ := strings.Cut(function, "[")
+	return path.Base(majorVersion.ReplaceAllString(name, "."))
+}
+
+// rounded returns a duration in whole seconds, unless it is short.
+func rounded(d time.Duration) time.Duration {
+	if d < 10*time.Second {
+		return d.Round(100 * time.Millisecond)
+	}
+	return d.Round(time.Second)
+}

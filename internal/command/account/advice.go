@@ -1,0 +1,143 @@
+package account
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// rules return advice, or "" if they do not apply. What keeps a search from noticing any bug comes first, then
+// what keeps it from reaching some, and last what only makes it slower.
+var rules = []func(*search) string{
+	(*search).fixFailure,
+	(*search).addChecks,
+	(*search).fixOperation,
+	(*search).readAllMachines,
+	(*search).decideRuns,
+	(*search).getAnswers,
+	(*search).makeEnoughRuns,
+	(*search).reachMuchCode,
+	(*search).outlastTimer,
+	(*search).annotate,
+	(*search).searchLonger,
+	(*search).reachFunction,
+}
+
+// Advice returns the one thing that would most improve the harness of a search, given its last report.
+func Advice(p *campaign.Progress) string {
+	s := searchOf(p)
+	for _, rule := range rules {
+		if advice := rule(s); advice != "" {
+			return advice
+		}
+	}
+	return "run ijongo mutants, which measures whether the checks would notice a bug in the code that has run"
+}
+
+func when(applies bool, format string, args ...any) string {
+	if !applies {
+		return ""
+	}
+	return fmt.Sprintf(format, args...)
+}
+
+func (s *search) fixFailure() string {
+	return when(s.Failures > 0, "fix what has failed, or accept it with -known: a failure hides those that would come after it")
+}
+
+func (s *search) addChecks() string {
+	final := slices.ContainsFunc(s.account.Checks, func(c wire.Check) bool { return c.Final })
+	if s.Unchecked {
+		return "attach a workload, or add c.Client and c.Finally: nothing calls the servers or checks their answers"
+	}
+	return when(s.isCluster() && !final, "add c.Finally, or attach a workload: nothing checks that the servers recover with their data")
+}
+
+// enoughTries is how often an operation has to fail before that is unlikely to be bad luck.
+const enoughTries = 10
+
+func (s *search) fixOperation() string {
+	for _, k := range s.workloads.Kinds {
+		if k.OK == 0 && k.Total() >= enoughTries {
+			return fmt.Sprintf("make %s of the workload %s succeed; it fails with: %s", k.Name, k.Workload, shortened(wire.CauseOf(k.Error)))
+		}
+	}
+	for _, o := range s.moves() {
+		if o.Succeeded == 0 && o.Calls >= enoughTries {
+			return fmt.Sprintf("give the move %s what it needs to succeed, or leave it out; it fails with: %s", o.Name, shortened(wire.CauseOf(o.Error)))
+		}
+	}
+	return ""
+}
+
+func (s *search) readAllMachines() string {
+	unread := s.unread()
+	return when(len(unread) > 0, "let a final check read %s: a server that no check reads can lose its data unnoticed", strings.Join(unread, " and "))
+}
+
+func (s *search) decideRuns() string {
+	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), s.workloads.Why)
+}
+
+func (s *search) getAnswers() string {
+	for _, k := range s.workloads.Kinds {
+		if 2*k.Indeterminate > k.Total() && k.Total() >= enoughTries {
+			return fmt.Sprintf("%d %% of the calls of %s are indeterminate, which no check can hold against the servers: fix their errors, "+
+				"or return workload.Rejected for those that have had no effect", 100*k.Indeterminate/k.Total(), k.Name)
+		}
+	}
+	return ""
+}
+
+// fewRuns are too few to blame the harness for what they have not reached.
+const fewRuns = 50
+
+func (s *search) makeEnoughRuns() string {
+	return when(s.Runs < fewRuns, "search longer: %s cannot show what the harness lacks", plural.Of(s.Runs, "run"))
+}
+
+func (s *search) reachMuchCode() string {
+	const manyEdges = 20 // one in so many
+	t := s.tested
+	if len(t.Largest) == 0 || 2*t.Covered >= t.Edges && t.Largest[0].Edges*manyEdges < t.Edges {
+		return ""
+	}
+	return s.reachFunction()
+}
+
+func (s *search) reachFunction() string {
+	const leastEdges = 2 // a function without a branch is mostly an accessor
+	if len(s.tested.Largest) == 0 || s.tested.Largest[0].Edges < leastEdges {
+		return ""
+	}
+	f := s.tested.Largest[0]
+	return fmt.Sprintf("add an operation or a setting that runs %s, the largest function that never ran (%s)", nameOf(f), lineOf(f.Pos))
+}
+
+// lineOf returns the name of a position's file, and its line.
+func lineOf(pos string) string {
+	return pos[strings.LastIndexByte(pos, '/')+1 : strings.LastIndexByte(pos, ':')]
+}
+
+// outlastTimer is for a timer that may well be one of the protocol. An hour is the limit of any outage.
+func (s *search) outlastTimer() string {
+	for _, t := range s.longTimers() {
+		if t.Lasts >= s.account.OutageLimit && t.Lasts < wire.MaxOutage && !strings.HasPrefix(t.Func, "net/") {
+			return fmt.Sprintf("shorten the timer of %s, or raise c.LongestOutage: no outage may last until it fires", timerText(t))
+		}
+	}
+	return ""
+}
+
+func (s *search) annotate() string {
+	return when(s.isCluster() && !s.tested.Annotated && s.tested.Edges > 0,
+		"annotate the roles and the steps of recovery, so that faults come at them (ijongo suggest proposes annotations)")
+}
+
+func (s *search) searchLonger() string {
+	return when(s.LateFinds > 0, "search longer: new things were still being found")
+}

@@ -1,0 +1,57 @@
+package account
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// checks names the checks, and the machines that each has read.
+func (s *search) checks() {
+	var reading, others []string
+	for _, c := range s.account.Checks {
+		switch name, read := strconv.Quote(c.Name), s.readBy(c); {
+		case c.Name == wire.DecidedCheck: // it only concludes the other checks of its workload
+		case len(read) > 0:
+			reading = append(reading, name+" reads "+strings.Join(read, " "))
+		case c.Final && c.Runs == 0:
+			others = append(others, name+" was never made")
+		default:
+			others = append(others, name)
+		}
+	}
+	if n := s.tested.Assertions; n > 0 {
+		others = append(others, plural.Of(n, "annotation"))
+	}
+	all, lead := slices.Concat(reading, others), ""
+	if unread := s.unread(); len(unread) > 0 {
+		lead = fmt.Sprintf("none reads %s; ", strings.Join(unread, " "))
+	}
+	if len(all) == 0 && s.isCluster() {
+		s.say("checks", "none is declared; exits, panics, deadlocks and what clients report fail a run", 0)
+	}
+	s.list(row{label: "checks", lead: lead, items: all, sep: "; "}, 0, 1, 3)
+	s.list(row{label: "checks", lead: "never evaluated: ", items: s.tested.Vacuous}, 2)
+}
+
+// readBy returns the machines from which a check has heard.
+func (s *search) readBy(c wire.Check) []string {
+	return slices.DeleteFunc(slices.Clone(s.account.Machines), func(machine string) bool { return !c.Reads(machine) })
+}
+
+// unread returns the machines from which no check has heard. If that goes for all, it returns none: the checks
+// may read their memory, or what they say.
+func (s *search) unread() []string {
+	unread := slices.Clone(s.account.Machines)
+	for _, c := range s.account.Checks {
+		unread = slices.DeleteFunc(unread, c.Reads)
+	}
+	if len(unread) == len(s.account.Machines) {
+		return nil
+	}
+	return unread
+}
