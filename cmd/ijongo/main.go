@@ -53,6 +53,7 @@ var commandGroups = []struct {
 		{"bisect", "-module MODULE FILE", "find the versions of a dependency with which an input fails", runBisect},
 		{"status", "[flags] DIR…", "show how a campaign is doing, or how it ended", runStatus},
 		{"cover", "[flags] DIR|FILE…", "report coverage: bins hit, holes, differences, HTML", runCover},
+		{"mutants", "[flags] PACKAGE", "score a harness: which bugs in the servers would it notice?", runMutants},
 		{"merge", "[-o DIR] DIR…", "merge the directories of several campaigns", runMerge},
 		{"cmin", "[flags] DIR|PACKAGE", "drop inputs from a corpus that add nothing to it", runCmin},
 	}},

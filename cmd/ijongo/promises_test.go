@@ -20,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/command/mutants"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/target"
@@ -152,6 +153,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 		"status":        filled[*campaign.Status](),
 		"status-store":  &storeStatus{Job: filled[*fleet.Job](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
 		"shard:event":   filled[shard.Event](),
+		"mutants":       filled[*mutants.Report](),
 		"list":          filled[*listing](),
 		"cover":         filled[*table.Report](),
 		"cover-gaps":    filled[[]table.Gap](),

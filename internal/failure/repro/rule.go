@@ -34,10 +34,16 @@ func (r Rate) Least() float64 {
 	if r.Hits == 0 {
 		return 0
 	}
-	const z = 1.645
-	n := float64(r.Runs)
-	p := float64(r.Hits) / n
-	return (p + z*z/(2*n) - z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))) / (1 + z*z/n)
+	const oneSided = 1.645
+	least, _ := Wilson(float64(r.Hits)/float64(r.Runs), float64(r.Runs), oneSided)
+	return least
+}
+
+// Wilson returns the score interval of a share p that n trials have shown, for the quantile z of the
+// normal distribution.
+func Wilson(p, n, z float64) (low, high float64) {
+	middle, half := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
+	return (middle - half) / (1 + z*z/n), (middle + half) / (1 + z*z/n)
 }
 
 // Tries returns how often to repeat a flaky input so that its failure is missed only once in twenty times.

@@ -1,0 +1,170 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/command/mutants"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/rewrite/mutant"
+)
+
+// A mutantsPrinter prints what ijongo mutants has to say, for a person.
+type mutantsPrinter struct {
+	w       io.Writer
+	target  *target.Target
+	sources *source.Finder
+}
+
+// list prints mutants that have no verdict.
+func (p mutantsPrinter) list(list []mutant.Mutant) error {
+	var b strings.Builder
+	var all []*mutants.Verdict
+	for _, m := range list {
+		all = append(all, &mutants.Verdict{Mutant: m})
+	}
+	p.byFunction(&b, all)
+	_, err := io.WriteString(p.w, b.String())
+	return err
+}
+
+// report prints the survivors, and last the score.
+func (p mutantsPrinter) report(r *mutants.Report) error {
+	var b strings.Builder
+	survivors := r.With(mutants.NotNoticed, mutants.NeverReached)
+	p.byFunction(&b, survivors)
+	fmt.Fprintf(&b, "%s of %s: %s\n", r.Target, r.Package, sampleText(r))
+	if len(r.Verdicts) > 0 {
+		fates(&b, r)
+		fmt.Fprintf(&b, "score: %s\n", scoreText(r.Score))
+	}
+	if r.NeedFault.Judged > 0 && r.NeedFault != r.Score {
+		fmt.Fprintf(&b, "without those that are %s: %s\n", fateText(r, mutants.CaughtPlainly), scoreText(r.NeedFault))
+	}
+	if len(survivors) > 0 {
+		fmt.Fprintf(&b, "A survivor is a gap in the harness, or harmless: %s says how to tell, and how to mark it.\n", selfCommand("help", "mutants"))
+	}
+	for _, f := range r.Failures {
+		fmt.Fprintf(&b, "--- FAIL: without a mutant: %s\n    %s\n", quote.Line(f.Key), p.howToSee(f))
+	}
+	if len(r.Failures) > 0 {
+		b.WriteString("With such a bug a mutant may be caught by chance, or not at all. Fix it, or hide it with -set or -known.\n")
+	}
+	_, err := io.WriteString(p.w, b.String())
+	return err
+}
+
+// byFunction prints mutants in the order of the source, each with the line that it changes.
+func (p mutantsPrinter) byFunction(b *strings.Builder, all []*mutants.Verdict) {
+	slices.SortStableFunc(all, func(x, y *mutants.Verdict) int {
+		file, line, column := cover.SplitPos(x.Pos)
+		other, n, c := cover.SplitPos(y.Pos)
+		return cmp.Or(strings.Compare(file, other), line-n, column-c, strings.Compare(string(x.Kind), string(y.Kind)))
+	})
+	for i, v := range all {
+		if i == 0 || v.Func != all[i-1].Func {
+			fmt.Fprintln(b, quote.Line(v.Func))
+		}
+		file, line, _ := cover.SplitPos(v.Pos)
+		what := string(v.Kind)
+		if v.Fate != "" {
+			what += ", " + string(v.Fate)
+		}
+		if v.Fate == mutants.NeverReached && v.Executed {
+			what += ": its line runs, but with the same result"
+		}
+		fmt.Fprintf(b, "  %s:%d: %s (%s)\n    - %s\n", quote.Line(near(p.sources.Path(file))), line, what, v.Name, codeLine(v.Line))
+		if !strings.HasPrefix(v.Changed, "// ") {
+			fmt.Fprintf(b, "    + %s\n", codeLine(v.Changed))
+		}
+		if i == len(all)-1 || v.Func != all[i+1].Func {
+			b.WriteByte('\n')
+		}
+	}
+}
+
+func codeLine(text string) string { return quote.Line(quote.Cut(text, 160)) }
+
+// sampleText says how many mutants have a verdict, of how many.
+func sampleText(r *mutants.Report) string {
+	text := fmt.Sprintf("%d of %s judged, with seed %d and up to %s each", len(r.Verdicts), plural.Of(r.Mutants, "mutant"), r.Seed, plural.Of(r.Execs, "run"))
+	switch lacking := r.Sample - len(r.Verdicts); {
+	case r.Sample == 0:
+		text = "no mutant to judge"
+	case lacking > 0:
+		text += fmt.Sprintf("; %d of the sample are left", lacking)
+	}
+	if r.Harmless > 0 {
+		text += fmt.Sprintf("; %d marked as harmless", r.Harmless)
+	}
+	return text
+}
+
+// fates prints how many mutants have each, and the checks that have caught them.
+func fates(b *strings.Builder, r *mutants.Report) {
+	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
+	for _, fate := range []mutants.Fate{mutants.CaughtPlainly, mutants.Caught, mutants.NotNoticed, mutants.NeverReached} {
+		all := r.With(fate)
+		fmt.Fprintf(t, "  %s\t%3d%s\n", fateText(r, fate), len(all), checksText(all))
+	}
+	t.Flush() // a strings.Builder takes all
+}
+
+// fateText names a fate. Only the inputs of a cluster are known to have faults.
+func fateText(r *mutants.Report, fate mutants.Fate) string {
+	switch {
+	case fate == mutants.CaughtPlainly && !r.Cluster:
+		return "caught by the seed inputs"
+	case fate == mutants.Caught && !r.Cluster:
+		return "caught by the search"
+	case fate == mutants.Caught:
+		return "caught with faults"
+	}
+	return string(fate)
+}
+
+// checksText counts the catches of each check, the most first.
+func checksText(all []*mutants.Verdict) string {
+	catches := map[string]int{}
+	for _, v := range all {
+		if v.Check != "" {
+			catches[v.Check]++
+		}
+	}
+	var parts []string
+	for _, check := range slices.SortedFunc(maps.Keys(catches), func(a, b string) int { return cmp.Or(catches[b]-catches[a], strings.Compare(a, b)) }) {
+		parts = append(parts, fmt.Sprint(strconv.Quote(check), " ", catches[check]))
+	}
+	return strings.TrimRight("  "+strings.Join(parts, ", "), " ")
+}
+
+func scoreText(s mutants.Score) string {
+	text := fmt.Sprintf("%.0f %%, %d of %d", s.Percent, s.Caught, s.Judged)
+	if s.Low < s.High {
+		text += fmt.Sprintf(" (95 %% interval: %.0f to %.0f %%)", s.Low, s.High)
+	}
+	return text
+}
+
+// howToSee says how to get at a failure that needs no mutant.
+func (p mutantsPrinter) howToSee(f mutants.Failure) string {
+	if _, err := os.Stat(f.File); err == nil {
+		return "replay: " + selfCommand("replay", pathArg(f.File))
+	}
+	args := []string{"fuzz", "-run", p.target.Name}
+	if f.Func != "" {
+		args = append(args, "-aim", f.Func)
+	}
+	return "search for it, with the settings of this command: " + selfCommand(append(args, pathArg(p.target.Package.Dir))...)
+}

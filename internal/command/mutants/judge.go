@@ -1,0 +1,215 @@
+package mutants
+
+import (
+	"cmp"
+	"context"
+	"hash/fnv"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A trial is the work on one mutant.
+type trial struct {
+	*Session
+	Verdict
+	base    *baseline
+	on, off *campaign.Runner // off visits the mutant's states, and changes nothing
+}
+
+// judge returns the verdict on a mutant. One whose code no run of the baseline executes takes no run.
+func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdict, error) {
+	runs, differs := base.reaching(m, s.Seed)
+	t := &trial{Session: s, base: base, Verdict: Verdict{Mutant: m.Mutant, Fate: NeverReached, Executed: len(runs) > 0}}
+	if len(runs) == 0 {
+		return &t.Verdict, nil
+	}
+	t.on, t.off = s.runner(1+m.number), s.runner(-1-m.number)
+	defer t.on.Fresh()
+	defer t.off.Fresh()
+	runs = runs[:min(uint64(len(runs)), 1+s.Execs/4)]
+	if differs {
+		t.Fate = NotNoticed
+		if err := t.replay(ctx, runs); err != nil {
+			return nil, err
+		}
+	}
+	for !t.caught() && t.Runs < t.budget() {
+		if err := t.aim(ctx, runs); err != nil {
+			return nil, err
+		}
+	}
+	return &t.Verdict, nil
+}
+
+// budget returns how many runs the mutant gets. One that has yet to make a difference gets a third, since most
+// of those handle errors that no fault causes.
+func (t *trial) budget() uint64 {
+	if t.Fate == NeverReached {
+		return 1 + (t.Execs-1)/3
+	}
+	return t.Execs
+}
+
+func (s *Session) runner(mutant int) *campaign.Runner {
+	target := s.Config.Target
+	target.Mutant = mutant
+	return campaign.NewRunner(target, s.Config.Timeout)
+}
+
+// plain returns the inputs without a fault: the empty one of a cluster, and of another target those that
+// go test runs.
+func (s *Session) plain() [][]byte {
+	if s.desc.IsCluster() {
+		return [][]byte{nil}
+	}
+	return s.desc.Seeds
+}
+
+// replay tries the mutant without a fault, and then with some runs of the baseline.
+func (t *trial) replay(ctx context.Context, runs []reach) error {
+	inputs := slices.Clone(t.plain())
+	for _, r := range runs {
+		if len(r.Input) > 0 {
+			inputs = append(inputs, r.Input)
+		}
+	}
+	for i, input := range inputs {
+		t.Runs++
+		if err := t.try(ctx, input, i < len(t.plain())); err != nil || t.caught() {
+			return err
+		}
+	}
+	return nil
+}
+
+// try runs an input with the mutant. If that fails, it finds out whether the mutant is the cause, and whether
+// the faults of the input are needed.
+func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
+	o, failed, err := t.play(ctx, t.on, input)
+	if err != nil || !failed || t.base.fails(&o) && !plain {
+		return err
+	}
+	if control, failed, err := t.play(ctx, t.off, input); err != nil || failed {
+		t.noteUnrelated(&control)
+		return err
+	}
+	t.Fate, t.Check = Caught, cmp.Or(o.Oracle, checkNames[o.Fault], o.Key)
+	if s := repro.ScenarioOf(input, t.desc); s != nil {
+		t.Scenario = string(input)
+		if _, plain, err = t.play(ctx, t.on, withoutFaults(s, actedIn(&o)).Format()); err != nil {
+			return err
+		}
+	}
+	if plain {
+		t.Fate = CaughtPlainly
+	}
+	return nil
+}
+
+// actedIn returns when the steps of a run have acted. A run that hangs, or ends its process, does not say.
+func actedIn(o *wire.Outcome) []time.Duration {
+	if o.Played == nil {
+		return nil
+	}
+	return o.Played.Acted
+}
+
+// checkNames stand for a check if a run fails without one.
+var checkNames = map[wire.Fault]string{wire.Panic: "panic", wire.Crash: "crash", wire.Exit: "exit", wire.Hang: "hang", wire.Memory: "memory"}
+
+// play makes a run, and reports whether it fails in a way that is not known.
+func (t *trial) play(ctx context.Context, r *campaign.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
+	o, err = r.Run(ctx, input, false)
+	if failed = err == nil && o.Fault != wire.OK; failed {
+		r.Fresh() // the run may have left a lock or a goroutine behind
+	}
+	return o, failed && t.selects(&o), err
+}
+
+// noteUnrelated keeps a failure that has needed no mutant, unless its key is known.
+func (t *trial) noteUnrelated(o *wire.Outcome) {
+	if o.Fault == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
+		return
+	}
+	f := Failure{Key: o.Key, Func: t.Func}
+	if scenario.Is(o.Input) {
+		f.Scenario = string(o.Input)
+	}
+	t.Unrelated = append(t.Unrelated, f)
+}
+
+// aim searches with the mutant on until a run fails, or its runs are used up. The search of a cluster has
+// the mutant's place as its goal, and so injects faults there.
+func (t *trial) aim(ctx context.Context, runs []reach) error {
+	searching, stop := context.WithCancel(ctx)
+	defer stop()
+	name := fnv.New64a()
+	name.Write([]byte(t.Name))
+	c := t.Config
+	c.Target, c.Seed, c.Workers, c.Execs = t.on.Target(), t.Seed+name.Sum64()+t.Runs, 1, t.budget()-t.Runs
+	c.Testdata, c.Edges, c.Logf = "", nil, nil
+	c.NoSeeds, c.AtOnce, c.Unminimized, c.ConfirmOnce = true, true, true, true
+	for _, r := range runs {
+		c.Inputs = append(c.Inputs, t.upToMutant(r))
+	}
+	if t.desc.IsCluster() {
+		c.Goal = ijon.MutantGoal
+	}
+	var failure *wire.Outcome
+	c.Received = func(m wire.Message) {
+		if since := m.Spent.Since; since != nil && since.Reached[ijon.MutantState] > 0 {
+			t.Fate = NotNoticed
+		}
+		if failure == nil && m.Failure != nil { // try confirms it with fewer runs than the campaign would
+			failure = m.Failure
+			stop()
+		}
+	}
+	r, err := campaign.RunInTemp(searching, c)
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return err
+	}
+	if t.Runs += max(r.Runs, 1); failure == nil {
+		return nil
+	}
+	return t.try(ctx, failure.Input, false)
+}
+
+// upToMutant returns the input of a run, and of a cluster's run the scenario that ends where it first reaches
+// the mutant. Until then the mutant has changed nothing, so that scenario gets there with the mutant too.
+func (t *trial) upToMutant(r reach) []byte {
+	if !t.desc.IsCluster() {
+		return r.Input
+	}
+	s := cmp.Or(repro.ScenarioOf(r.Input, t.desc), new(scenario.Scenario))
+	state := scenario.State{Name: ijon.MutantPlace}
+	if r.Differs {
+		state.Name = ijon.MutantState
+	}
+	s.Steps = append(s.Steps[:min(r.Step, len(s.Steps))], scenario.Step{When: &scenario.Trigger{State: state, Nth: 1}})
+	s.Watch = true // so that the search goes on from it, and does not run it first
+	return s.Format()
+}
+
+// withoutFaults returns a scenario that makes the same calls as another at the same times, and waits in place of
+// its faults. Acted says when the steps of that have, as far as its run got.
+func withoutFaults(s *scenario.Scenario, acted []time.Duration) *scenario.Scenario {
+	steps := s.Steps[:min(len(s.Steps), len(acted))]
+	s.Steps, s.Views = nil, []string{"none"} // views restart the servers
+	end := time.Duration(0)
+	for i, step := range steps {
+		end = max(end, acted[i]+step.For)
+		if step.Verb != scenario.Do && step.Verb != scenario.View {
+			step = scenario.Step{At: acted[i], Seed: step.Seed} // without the faults its state may never come
+		}
+		s.Steps = append(s.Steps, step)
+	}
+	s.Until = max(s.Until, end)
+	return s
+}

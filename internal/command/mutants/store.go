@@ -1,0 +1,91 @@
+package mutants
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+)
+
+// Format is the version of verdicts, baselines and reports.
+const Format = 1
+
+// A Store keeps the verdicts: a directory, or the bucket that shards share. A missing object is [fs.ErrNotExist].
+type Store interface {
+	Get(ctx context.Context, key string, limit int64) ([]byte, error)
+	Put(ctx context.Context, key string, data []byte) error
+	String() string
+}
+
+// A store is the part of a Store for one program, harness and seed.
+type store struct {
+	Store
+	dir string
+}
+
+// key names all that a verdict depends on. It has no path of this machine, so shards agree on it.
+func (s *Session) key() string {
+	h, i := sha256.New(), &s.Target.Info
+	fmt.Fprintf(h, "%q %q %q %d %d\n", s.Version, s.Target.Name, s.Config.Code, s.Seed, s.Execs)
+	fmt.Fprintf(h, "%q %q %q %q %q %v %v %v\n", i.Set, i.Env, i.Passes, i.Date, i.Tags, i.Race, i.Timeout, i.MemLimit)
+	fmt.Fprintln(h, s.desc.Seeds, s.inputs, s.desc.Counters, s.desc.Defaults)
+	for _, m := range s.Binary.Manifest.Mutants {
+		fmt.Fprintln(h, m.Name)
+	}
+	return fmt.Sprintf("mutants/%.8x", h.Sum(nil))
+}
+
+const baselineName = "baseline.json"
+
+// verdictName is a hash, since a function's name may have letters that a store does not take.
+func verdictName(mutant string) string {
+	return fmt.Sprintf("%.8x.json", sha256.Sum256([]byte(mutant)))
+}
+
+func (s *store) verdict(ctx context.Context, mutant string) (*Verdict, error) {
+	return get[Verdict](ctx, s, verdictName(mutant))
+}
+
+func (s *store) baseline(ctx context.Context) (*baseline, error) {
+	return get[baseline](ctx, s, baselineName)
+}
+
+// An object is what the store has under a name.
+type object[T any] struct {
+	Format int
+	Value  *T
+}
+
+// mostBytes bounds an object. A baseline has the inputs of many runs.
+const mostBytes = 1 << 30
+
+// get returns nil if the store has no such object.
+func get[T any](ctx context.Context, s *store, name string) (*T, error) {
+	key := path.Join(s.dir, name)
+	data, err := s.Get(ctx, key, mostBytes)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var o object[T]
+	switch err := json.Unmarshal(data, &o); {
+	case o.Format > Format:
+		return nil, fmt.Errorf("%s/%s: format %d, this ijongo reads up to %d (upgrade ijongo)", s, key, o.Format, Format)
+	case err != nil || o.Value == nil:
+		return nil, fmt.Errorf("%s/%s is damaged (delete it; the command makes it again)", s, key)
+	}
+	return o.Value, nil
+}
+
+func (s *store) put(ctx context.Context, name string, value any) error {
+	data, err := json.Marshal(object[any]{Format, &value})
+	if err != nil {
+		return err
+	}
+	return s.Put(ctx, path.Join(s.dir, name), append(data, '\n'))
+}
