@@ -12,10 +12,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// mostUnseen is how many writes a suggested watch may miss. Every build warns of each.
-const mostUnseen = 3
-
-// check leaves out what cannot be instrumented, such as a field whose writes cannot be seen.
+// check leaves out what cannot be instrumented. It replaces a watch of which each build would warn.
 func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
 	temp, err := os.MkdirTemp("", "ijongo-suggest-")
 	if err != nil {
@@ -41,10 +38,23 @@ func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, 
 			bad[lines[d.Pos.Line-1]] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(list), func(s Suggestion) bool {
-		if s.field != nil && s.field.setter == nil && p.Unseen(s.Package, s.field.owner, s.field.Name()) > mostUnseen {
-			return true
+	for _, e := range p.Faults {
+		if e.Pos.Filename == name && e.Pos.Line > 0 {
+			bad[lines[e.Pos.Line-1]] = true
 		}
-		return slices.ContainsFunc(s.lines(), func(line string) bool { return bad[line] })
-	}), nil
+	}
+	replaced := false
+	for _, s := range list {
+		switch {
+		case slices.ContainsFunc(s.lines(), func(line string) bool { return bad[line] }):
+		case !s.watches() || !s.warns(p, loaded.Packages):
+			good = append(good, s)
+		case s.unwatched != nil:
+			good, replaced = append(good, *s.unwatched), true
+		}
+	}
+	if replaced {
+		return o.check(ctx, loaded, dir, patterns, good)
+	}
+	return good, nil
 }

@@ -30,6 +30,7 @@ func interleave(ranked []Suggestion, own map[string]bool) (all []Suggestion) {
 	}
 	modules = modules[:min(len(modules), mostDependencies)]
 	outside = slices.DeleteFunc(outside, func(s Suggestion) bool { return !slices.Contains(modules, s.Module) })
+	inside, outside = inTurns(inside), inTurns(outside)
 	for i := range max(len(inside), len(outside)) {
 		for _, list := range [][]Suggestion{inside, outside} {
 			if i < len(list) {

@@ -23,6 +23,15 @@ type field struct {
 	setter  *ast.FuncDecl       // a method that writes it through a pointer
 	ordered int                 // comparisons with < and the like
 	special map[string]*special // constants and fields beside it that it is compared with
+	writes  []write
+	course
+}
+
+// A write is a statement that assigns to a field.
+type write struct {
+	fn   *ast.FuncDecl
+	stmt ast.Stmt
+	to   ast.Expr
 }
 
 // A special value is one that the code distinguishes from all others.
@@ -138,11 +147,11 @@ func (f *facts) of(e ast.Expr) *field {
 func (f *facts) visit(fn *ast.FuncDecl, n ast.Node) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
-		for _, to := range n.Lhs {
-			f.writes(fn, to)
+		for i, to := range n.Lhs {
+			f.writes(write{fn, n, to}, n.Tok, n.Rhs[min(i, len(n.Rhs)-1)])
 		}
 	case *ast.IncDecStmt:
-		f.writes(fn, n.X)
+		f.writes(write{fn, n, n.X}, n.Tok, nil)
 	case *ast.IfStmt:
 		f.decides(fn, n.Cond)
 	case *ast.ForStmt:
@@ -165,15 +174,18 @@ func (f *facts) visit(fn *ast.FuncDecl, n ast.Node) {
 
 // writes notes that a function changes a field. One that makes the struct, or a functional
 // option for it, only sets it up.
-func (f *facts) writes(fn *ast.FuncDecl, to ast.Expr) {
-	if x := f.of(to); x != nil && !f.makes(fn, x) {
-		x.writers[fn] = true
-		x.lives = x.lives || f.livesOn(fn, root(to), x.owner)
+func (f *facts) writes(w write, op token.Token, value ast.Expr) {
+	x := f.of(w.to)
+	if x == nil || f.makes(w.fn, x) {
+		return
 	}
+	f.moves(x, op, value)
+	x.writers[w.fn], x.writes = true, append(x.writes, w)
+	x.lives = x.lives || f.livesOn(w.fn, root(w.to), x.owner)
 }
 
-// messages are ends of names of types that are filled in, and then sent or passed on.
-var messages = regexp.MustCompile(`(?i)(request|response|message|msg|packet|header|args|reply|event|config|options|params|settings)$`)
+// messages are ends of names of types that are filled in, and then sent, passed on or only used.
+var messages = regexp.MustCompile(`(?i)(request|response|message|msg|packet|header|args|reply|event|config|options|params|settings|logger)$`)
 
 // livesOn reports whether a variable of a function leads to something that was there before
 // the function and may be there after it.
@@ -284,6 +296,7 @@ func (f *facts) compares(x ast.Expr, op token.Token, y ast.Expr) {
 		if f.TypesInfo.Types[y].Value == nil {
 			to.ordered++
 		}
+		to.limited = to.limited || f.isLimit(y)
 	case token.EQL, token.NEQ:
 		if v := f.TypesInfo.Types[y]; v.IsNil() {
 			to.compared("nil", "nil")

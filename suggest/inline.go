@@ -20,7 +20,9 @@ import (
 func Write(list []Suggestion) (written map[string]int, err error) {
 	byFile := map[string][]Suggestion{}
 	for _, s := range list {
-		byFile[s.Pos.Filename] = append(byFile[s.Pos.Filename], s)
+		for _, s := range append([]Suggestion{s}, s.also...) {
+			byFile[s.Pos.Filename] = append(byFile[s.Pos.Filename], s)
+		}
 	}
 	files := map[string][]byte{}
 	written = map[string]int{}
@@ -56,7 +58,7 @@ func annotate(name string, list []Suggestion) ([]byte, error) {
 	places := map[int]dst.Node{} // by line
 	dst.Inspect(file, func(n dst.Node) bool {
 		switch n.(type) {
-		case *dst.Field, *dst.FuncDecl, *dst.AssignStmt:
+		case *dst.Field, *dst.FuncDecl, *dst.AssignStmt, *dst.IncDecStmt, *dst.ExprStmt:
 			line := d.Fset.Position(d.Ast.Nodes[n].Pos()).Line
 			if places[line] == nil {
 				places[line] = n
@@ -79,9 +81,9 @@ func annotate(name string, list []Suggestion) ([]byte, error) {
 			for _, text := range s.Directives {
 				n.Decs.Start.Append("//ijon:" + text + s.when(text))
 			}
-		case *dst.AssignStmt:
+		case dst.Stmt:
 			for _, text := range s.Directives {
-				n.Decs.End.Append("\n", "//ijon:"+text)
+				n.Decorations().End.Append("\n", "//ijon:"+text)
 			}
 		default:
 			return nil, fmt.Errorf("%s: %s is not there any more", s.Pos, s.Place)

@@ -49,5 +49,10 @@ func (s *Suggestion) lines() (lines []string) {
 	if s.Dropped != "" {
 		lines[0] += " ; observe" // the members of a group inherit it
 	}
+	for _, other := range s.also {
+		if other.Dropped = s.Dropped; !slices.Contains(lines, other.lines()[0]) { // a line matches equal statements
+			lines = append(lines, other.lines()...)
+		}
+	}
 	return lines
 }

@@ -1,6 +1,8 @@
 package suggest
 
 import (
+	"slices"
+
 	"golang.org/x/tools/go/packages"
 )
 
@@ -8,9 +10,10 @@ import (
 const mostStandIns = 8
 
 // StandIns returns the best suggestions for loaded packages, unchecked and each as a sidecar,
-// for [rewrite.Plan.WithStandIns].
+// for [rewrite.Plan.WithStandIns]. Steps and branches are left out: a search finds the rare
+// functions by its runs.
 func StandIns(loaded []*packages.Package) (sidecars []string) {
-	all := ranked(loaded)
+	all := slices.DeleteFunc(ranked(loaded), func(s Suggestion) bool { return s.class != ofState })
 	for _, s := range all[:min(len(all), mostStandIns)] {
 		s.Module = "" // its package is instrumented already
 		sidecars = append(sidecars, Sidecar([]Suggestion{s}))

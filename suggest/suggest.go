@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"go/ast"
+	"go/format"
 	"go/token"
 	"go/types"
 	"maps"
 	"slices"
 	"strings"
 	"unicode"
-
-	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -27,8 +27,11 @@ type Suggestion struct {
 	Directives      []string       // what would follow //ijon:
 	Reason          string
 	Dropped         string // why it only observes, after [Trial.Drop]; or ""
+	class           class
 	score           int
-	field           *field // that it is about, or nil
+	field           *field       // that it is about, or nil
+	unwatched       *Suggestion  // the same without a watch, or nil
+	also            []Suggestion // its directive at other places
 }
 
 // Options say where suggestions are found.
@@ -58,7 +61,9 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 		return nil, err
 	}
 	all := ranked(loaded.Packages)
-	if o.Dependencies {
+	if !o.Dependencies {
+		all = inTurns(all)
+	} else {
 		all = interleave(all, system.Own)
 		// The others need not be planned.
 		patterns = nil
@@ -80,17 +85,8 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 	return good[:min(n, len(good))], nil
 }
 
-// ranked returns the suggestions for packages, the best first.
-func ranked(loaded []*packages.Package) (all []Suggestion) {
-	for _, p := range loaded {
-		all = append(all, suggestions(p)...)
-	}
-	slices.SortStableFunc(all, func(a, b Suggestion) int { return cmp.Compare(b.score, a.score) })
-	return all
-}
-
-func suggestions(p *packages.Package) (all []Suggestion) {
-	f := gather(p)
+// states suggests the fields that matter.
+func (f *facts) states() (all []Suggestion) {
 	for _, x := range f.order {
 		if !x.matters() {
 			continue
@@ -99,7 +95,7 @@ func suggestions(p *packages.Package) (all []Suggestion) {
 			all = append(all, *s)
 		}
 	}
-	return append(all, f.switches()...)
+	return all
 }
 
 // The weights of what a field may be, for each branch that it decides. Enumerations come
@@ -133,14 +129,16 @@ func (f *facts) field(x *field) *Suggestion {
 	case basic != nil && basic.Kind() == types.Bool:
 		s.score = otherWeight * x.decides
 		s.Directives = []string{"point"}
-	case basic != nil && basic.Info()&types.IsNumeric != 0 && x.ordered > 0:
-		s.score = specialWeight * x.ordered
+	case basic != nil && basic.Info()&types.IsNumeric != 0 && x.countsTrouble():
+		s.score = specialWeight * max(x.ordered, 1)
 		s.Directives = []string{"max " + x.Name()}
 	default:
 		return nil
 	}
 	if s.field = x; x.setter != nil {
 		f.atSetter(x, s)
+	} else {
+		s.unwatched = f.atWrites(*s)
 	}
 	return s
 }
@@ -176,6 +174,16 @@ func (f *facts) suggestion(pos token.Pos) *Suggestion {
 		s.Module = f.Module.Path
 	}
 	return s
+}
+
+// after places s after a statement. It reports whether a sidecar can name that.
+func (f *facts) after(s *Suggestion, fn *ast.FuncDecl, stmt ast.Stmt) bool {
+	var text strings.Builder
+	if err := format.Node(&text, f.Fset, stmt); err != nil || strings.ContainsAny(text.String(), "\n`") {
+		return false
+	}
+	s.Pos, s.Place = f.Fset.Position(stmt.Pos()), "after `"+text.String()+"` in "+annot.FuncName(fn)
+	return true
 }
 
 // bins are those for the values that a field is compared with, the most frequent first, and

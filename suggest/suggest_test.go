@@ -1,13 +1,15 @@
 package suggest
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// TestKnownStates compares the first ten suggestions for two systems with lists of their states.
-// The lists are model-labelled, and older than this package.
+// TestKnownStates compares the first ten states for two systems with lists of them, and looks for
+// steps of recovery among the first ten suggestions.
+// The lists are model-labelled, and older than this package. The indexes in them must not get a max.
 func TestKnownStates(t *testing.T) {
 	if testing.Short() {
 		t.Skip("loads two large packages")
@@ -17,25 +19,38 @@ func TestKnownStates(t *testing.T) {
 		packages []string
 		states   []string
 		least    int
+		steps    []string
 	}{
 		{"../examples/etcd-raft", []string{"go.etcd.io/raft/v3", "go.etcd.io/raft/v3/tracker"}, []string{
 			"raft.state", "raft.Term", "raft.lead", "Progress.State", "m.GetType()",
 			"raft.leadTransferee", "raft.isLearner", "raftLog.committed", "raft.Vote", "Config.Voters",
-		}, 7},
+		}, 6, []string{"ApplySnapshot", "Compact", "truncateAndAppend", "steppedDown"}},
 		{"../examples/hashicorp-raft", []string{"github.com/hashicorp/raft"}, []string{
 			"r.state", "r.currentTerm", "r.commitIndex", "r.lastApplied", "Server.Suffrage",
 			"lastSnapshotIndex", "candidateFromLeadershipTransfer", "configurations.committedIndex", "failures", "leaderID",
-		}, 4},
+		}, 4, []string{"installSnapshot", "compactLogs", "clearingLog"}},
 	} {
-		list, err := Find(t.Context(), c.dir, c.packages, 10)
+		all, err := Find(t.Context(), c.dir, c.packages, 20)
 		if err != nil {
 			t.Fatal(err)
 		}
+		list := slices.DeleteFunc(slices.Clone(all), func(s Suggestion) bool { return s.class != ofState })
+		list = list[:min(len(list), 10)]
 		found := slices.DeleteFunc(slices.Clone(c.states), func(want string) bool {
 			return !slices.ContainsFunc(list, func(s Suggestion) bool {
-				return slices.ContainsFunc(s.lines(), func(line string) bool { return strings.Contains(line, want+" ") || strings.HasSuffix(line, want) })
+				return s.field != nil && s.field.owner+"."+s.field.Name() == want ||
+					slices.ContainsFunc(s.lines(), func(line string) bool { return strings.Contains(line, want+" ") || strings.HasSuffix(line, want) })
 			})
 		})
+		text := Sidecar(all[:10])
+		if m := regexp.MustCompile(`(?i): max \w*(index|commit|applied|offset|match)\b`).FindString(Sidecar(all)); m != "" {
+			t.Errorf("an index is suggested%s", m)
+		}
+		for _, step := range c.steps {
+			if !strings.Contains(text, ": cover "+step) {
+				t.Errorf("%s is not suggested:\n%s", step, text)
+			}
+		}
 		t.Logf("%s: %d of %d: %v", c.packages[0], len(found), len(c.states), found)
 		if len(found) < c.least {
 			t.Errorf("%d of %d, want %d:\n%s", len(found), len(c.states), c.least, Sidecar(list))

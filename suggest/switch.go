@@ -3,7 +3,6 @@ package suggest
 import (
 	"fmt"
 	"go/ast"
-	"go/format"
 	"go/token"
 	"go/types"
 	"slices"
@@ -58,16 +57,11 @@ func (f *facts) place(s *Suggestion, fn *ast.FuncDecl, tag ast.Expr) bool {
 		return ok && f.TypesInfo.Defs[v] != nil && f.TypesInfo.Defs[v] == f.TypesInfo.Uses[id]
 	}
 	for a := range gocode.Nodes[*ast.AssignStmt](fn.Body) {
-		if a.Tok != token.DEFINE || !slices.ContainsFunc(a.Lhs, declares) {
-			continue
-		}
-		var text strings.Builder
-		if err := format.Node(&text, f.Fset, a); err == nil && !strings.ContainsAny(text.String(), "\n`") {
-			s.Pos = f.Fset.Position(a.Pos())
-			s.Place = "after `" + text.String() + "` in " + annot.FuncName(fn)
+		if a.Tok == token.DEFINE && slices.ContainsFunc(a.Lhs, declares) {
+			return f.after(s, fn, a)
 		}
 	}
-	return s.Place != ""
+	return false
 }
 
 // prints reports whether a function only makes a text.

@@ -27,6 +27,7 @@ const (
 )
 
 // Drop sets Dropped in the suggestions that cannot steer a search, and in all but n of the others.
+// Steps of recovery and rare branches need no visit: it takes a search to reach them.
 func (t *Trial) Drop(list []Suggestion, n int) error {
 	states, err := t.states()
 	if err != nil {
@@ -36,11 +37,11 @@ func (t *Trial) Drop(list []Suggestion, n int) error {
 	for i := range list {
 		s := &list[i]
 		var names []string
-		for k := range s.Directives {
+		for k := range s.lines() {
 			names = append(names, states[first[i]+k]...)
 		}
 		switch {
-		case !slices.ContainsFunc(names, func(name string) bool { return t.Visited[name] }):
+		case s.class == ofState && !slices.ContainsFunc(names, func(name string) bool { return t.Visited[name] }):
 			s.Dropped = Unvisited
 		case strings.HasPrefix(s.Directives[0], "max ") && slices.ContainsFunc(names, t.rises):
 			s.Dropped = Rising

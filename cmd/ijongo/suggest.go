@@ -62,7 +62,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return err
 	}
 	if len(list) == 0 {
-		return errors.New("ijongo suggest: no field there that changes and decides a branch (name the package with the state of your system)")
+		return errors.New("ijongo suggest: no field there that changes and decides a branch, and no step of recovery (name the package with the state of your system)")
 	}
 	switch {
 	case len(kept(list)) == 0:
