@@ -25,7 +25,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	fs.Var(&variables, "env", "give each machine a variable, `KEY=VALUE`; may be repeated")
 	const usual = 3
 	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
-	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o")
+	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o, and write them into it")
 	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
 	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, only that, for the harness in the directory of -o (default harness, or the current one)")
 	timeout, out := timeoutFlag(fs), printer{Writer: stdout}

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -26,8 +27,8 @@ type meter struct {
 	stderr  io.Writer
 }
 
-// report shows how the cluster in dir starts, and prints its times. It writes them into a
-// module that is new.
+// report shows how the cluster in dir starts, measures its times, and writes them into the
+// harness. Fresh is its module if that is new.
 func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffold.Module) error {
 	in, err := stored.Open(ctx, stored.Package(dir, function), stored.Options{Command: "init", Source: ownSource(m.stderr), Whole: true, Timeout: m.timeout})
 	if err != nil {
@@ -42,7 +43,11 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
 		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "that was a run without faults\n")
 	}
-	times := scaffold.Times{Startup: scaffold.Startup(calm.Records())}
+	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
+	var times scaffold.Times
+	if times.Startup, err = scaffold.MeasureStartup(run, calm); err != nil {
+		return err
+	}
 	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
 	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
@@ -55,34 +60,46 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	if fresh == nil { // a new harness has no checks yet
 		schedules = scaffold.Schedules(in.Layout)
 	}
-	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
 	var unwritten error
 	random, err := times.Measure(run, calm.Played.Machines, schedules, func(t scaffold.Trial) { unwritten = cmp.Or(unwritten, m.print(ctx, in, t)) })
 	if err = cmp.Or(err, unwritten); err != nil {
 		return err
 	}
-	text, written := "", false
+	text := ""
 	if len(random) > 0 {
 		text = fmt.Sprintf("after %d of %d random schedules all checks hold within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
 	}
-	what := "to copy into the harness"
 	if fresh != nil {
 		if err := dropCandidates(ctx, fresh, in, times); err != nil {
 			return err
 		}
 		times.Recovery = 0 // the workload is yet to be written or completed
-		if written, err = fresh.SetTimes(times); err != nil {
-			return err
-		} else if written {
-			what = "written to the harness"
-		}
 	}
+	return m.write(in, times, text, fresh == nil)
+}
+
+// write sets the times in the harness, and prints them after some text, also if that fails.
+func (m *meter) write(in *stored.Input, times scaffold.Times, text string, listChanges bool) error {
+	changes, err := times.Write(in.Target.Function)
+	written := err == nil && !slices.ContainsFunc(changes, func(c scaffold.Change) bool { return !c.Written })
 	record := struct {
 		scaffold.Times
 		Statements []string
 		Written    bool
-	}{times, times.Statements(), written}
-	return m.stdout.print("times", record, text+fmt.Sprintf("\nTimes %s:\n\n%s\n", what, indent(strings.Join(record.Statements, "\n"))))
+		Changes    []scaffold.Change
+	}{times, times.Statements(), written, changes}
+	what := "measured"
+	if written {
+		what = "written to the harness"
+	}
+	text += fmt.Sprintf("\nTimes %s:\n\n%s\n", what, indent(strings.Join(record.Statements, "\n")))
+	if len(changes) > 0 && (listChanges || !written) {
+		text += "\n"
+		for _, c := range changes {
+			text += fmt.Sprintf("%s:%d: %s\n", near(c.File), c.Line, c.Text)
+		}
+	}
+	return errors.Join(m.stdout.print("times", record, text), err)
 }
 
 // print reports a trial. It saves a random schedule, which has failed, in the campaign directory.

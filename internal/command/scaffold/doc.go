@@ -1,6 +1,6 @@
 // Package scaffold writes the module that ijongo init starts a user with: a go.mod that
 // builds a server as its own module would, a harness, and a sidecar.
-// It also measures the times that a harness has to state.
+// It also measures the times that a harness has to state, and writes them into its source.
 //
 // The harness has a module of its own, so the server's go.mod stays as it is. The replace
 // lines of that file are repeated, and the other modules of the server's workspace are
@@ -14,5 +14,6 @@
 // A [Workflow] runs the harness in GitHub Actions, and [MissingInClone] says what would keep it from
 // building there.
 //
-// Nothing that exists is overwritten: the directory must be new, or have only hidden files.
+// Nothing of the user's is overwritten: the directory must be new, or have only hidden files, and
+// [Times.Write] replaces only values that it has written.
 package scaffold

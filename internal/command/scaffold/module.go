@@ -33,8 +33,6 @@ type Module struct {
 	Config
 	Kept        []string             // modules, with versions, that have a replace line to stay as the server has them
 	Suggestions []suggest.Suggestion // in the sidecar
-
-	source string // of the harness, as written
 }
 
 // The files of a module that users edit.
@@ -111,10 +109,11 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := requireRuntime(ctx, m.Dir, m.Runtime, checkout()); err != nil {
 		return err
 	}
-	if m.source, err = m.harness(unmeasured); err != nil {
+	source, err := m.harness(unmeasured)
+	if err != nil {
 		return err
 	}
-	if err := create(m.path(HarnessFile), m.source); err != nil {
+	if err := create(m.path(HarnessFile), source); err != nil {
 		return err
 	}
 	if err := m.tidy(ctx, want); err != nil {
@@ -159,18 +158,6 @@ func (m *Module) SetSuggestions(list []suggest.Suggestion) (done bool, err error
 	}
 	m.Suggestions = list
 	return true, wholefile.Write(m.path(SidecarFile), []byte(suggest.Sidecar(list)), 0o644)
-}
-
-// SetTimes writes the times into the harness, unless the user has edited it meanwhile.
-func (m *Module) SetTimes(t Times) (done bool, err error) {
-	old, err := os.ReadFile(m.path(HarnessFile))
-	if err != nil || string(old) != m.source {
-		return false, err
-	}
-	if m.source, err = m.harness(t.Statements()); err != nil {
-		return false, err
-	}
-	return true, wholefile.Write(m.path(HarnessFile), []byte(m.source), 0o644)
 }
 
 // create writes a file that must not exist.

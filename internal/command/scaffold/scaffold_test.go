@@ -50,6 +50,7 @@ func TestStartup(t *testing.T) {
 		"election":     {[]wire.Record{line(1, "a", "listening"), line(1900, "a", "leader of term 1")}, 1900},
 		"heartbeats":   {[]wire.Record{line(1, "a", "00:01 beat 7f3a"), line(1000, "a", "00:02 beat 9c01")}, 1},
 		"later upkeep": {[]wire.Record{line(1, "a", "listening"), line(15000, "a", "compacting")}, 1},
+		"early upkeep": {[]wire.Record{line(1, "a", "listening"), line(1859, "a", "compacted at 20"), line(1900, "b", "installed a snapshot")}, 1},
 		"clients":      {[]wire.Record{line(1, "a", "listening"), line(900, "harness", "add")}, 1},
 		"slow start":   {[]wire.Record{line(1, "a", "loading"), ready, line(9000, "a", "leader")}, 9000},
 	} {

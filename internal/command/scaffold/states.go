@@ -100,6 +100,10 @@ func Try(ctx context.Context, t *target.Target, candidates []suggest.Suggestion,
 		if calm.Fault != wire.OK {
 			return errors.New("a run without faults fails (ijongo replay of the package shows it)")
 		}
-		return Times{Startup: Startup(calm.Records())}.Drop(ctx, runner.Census, b, Schedules(d.Layout), candidates, n)
+		startup, err := MeasureStartup(func(input []byte) (wire.Outcome, error) { return runner.Run(ctx, input, true) }, calm)
+		if err != nil {
+			return err
+		}
+		return Times{Startup: startup}.Drop(ctx, runner.Census, b, Schedules(d.Layout), candidates, n)
 	})
 }

@@ -19,10 +19,6 @@ type Times struct {
 	Recovery time.Duration // from the end of a fault until all checks hold; 0 if none did
 }
 
-// unmeasured are the statements of a harness whose times are yet to be measured. Without a workload, the time
-// that servers take to restart says nothing about when the checks will hold.
-var unmeasured = []string{"c.Recovery = 5 * time.Minute // not measured: that takes a workload"}
-
 // A search finds worse faults than those measured, after which a cluster may depend on upkeep that
 // runs every minute or so. A limit that is too low reports false failures, and one that is too high
 // only costs time in runs that fail. So Recovery has a margin, and a high floor.
@@ -31,29 +27,67 @@ const (
 	leastRecovery = 2 * time.Minute
 )
 
-// Statements returns the lines of a harness that set the times.
-func (t Times) Statements() []string {
-	startup := fmt.Sprintf("c.Startup = %s // measured: %v", goDuration(t.Startup, 100*time.Millisecond), t.Startup.Round(time.Millisecond))
-	if t.Recovery == 0 {
-		return append([]string{startup}, unmeasured...)
-	}
-	limit := goDuration(max(margin*t.Recovery, leastRecovery), time.Second)
-	return []string{startup, fmt.Sprintf("c.Recovery = %s // measured: %v, plus a margin", limit, t.Recovery.Round(time.Millisecond))}
+// A timeSetting is one of the [Times], as a field of the cluster.
+type timeSetting struct {
+	field    string
+	measured time.Duration // in whole milliseconds, so that the note determines the value
 }
 
-// goDuration writes d as Go, rounded up to a multiple of step.
-func goDuration(d, step time.Duration) string {
-	d = (d + step - 1).Truncate(step)
-	if d%time.Second == 0 {
-		return fmt.Sprintf("%d * time.Second", d/time.Second)
-	}
-	return fmt.Sprintf("%d * time.Millisecond", d/time.Millisecond)
+func (t Times) settings() []timeSetting {
+	return []timeSetting{{"Startup", roundUp(t.Startup, time.Millisecond)}, {"Recovery", roundUp(t.Recovery, time.Millisecond)}}
 }
+
+func roundUp(d, step time.Duration) time.Duration { return (d + step - 1).Truncate(step) }
+
+// Without a workload, the time that servers take to restart says nothing about when the checks will hold.
+const notMeasured = "not measured: that takes a workload"
+
+func (s timeSetting) unknown() bool { return s.field == "Recovery" && s.measured == 0 }
+
+// value returns the time to set as Go, given the qualifier of package time.
+func (s timeSetting) value(qualifier string) string {
+	d := roundUp(s.measured, 100*time.Millisecond)
+	if s.field == "Recovery" {
+		d = roundUp(max(margin*s.measured, leastRecovery), time.Second)
+	}
+	switch {
+	case s.unknown():
+		return "5 * " + qualifier + "Minute"
+	case d%time.Second == 0:
+		return fmt.Sprintf("%d * %sSecond", d/time.Second, qualifier)
+	}
+	return fmt.Sprintf("%d * %sMillisecond", d/time.Millisecond, qualifier)
+}
+
+// note returns the comment that follows the value.
+func (s timeSetting) note() string {
+	switch {
+	case s.unknown():
+		return "// " + notMeasured
+	case s.field == "Recovery":
+		return fmt.Sprintf("// measured: %v, plus a margin", s.measured)
+	}
+	return fmt.Sprintf("// measured: %v", s.measured)
+}
+
+// Statements returns the lines of a harness that set the times.
+func (t Times) Statements() (list []string) {
+	for _, s := range t.settings() {
+		list = append(list, fmt.Sprintf("c.%s = %s %s", s.field, s.value("time."), s.note()))
+	}
+	return list
+}
+
+// unmeasured are the statements of a harness that has not run yet.
+var unmeasured = []string{"c.Startup = 0 * time.Second // not measured", Times{}.Statements()[1]}
 
 const header = "ijongo scenario 1\nthink 250ms\nviews none\n"
 
 // Calm is the scenario without faults in which [Startup] is measured.
 const Calm = header + "until 20s\n"
+
+// idle is like Calm, but clients pause for long after each operation.
+const idle = "ijongo scenario 1\nthink 30s\nviews none\nuntil 20s\n"
 
 // Faults returns the actions after which [Recovery] is measured: a cold start, and a
 // partition and an outage that are long enough for peers to give each other up.
@@ -142,8 +176,22 @@ const quiet = 3 * time.Second
 // variable matches a word of a log line that may differ each time: one with a digit.
 var variable = regexp.MustCompile(`\S*[0-9]\S*`)
 
+// upkeep matches the lines of work that a server also does long after its start.
+var upkeep = regexp.MustCompile(`(?i)compact|snapshot|checkpoint|\b(flush|rotat|vacuum|purg|prun|garbage|gc\b)`)
+
+// MeasureStartup returns the [Startup] of a run of Calm, or that with idle clients if it is shorter.
+// What a workload causes for the first time, such as a full log, is no part of the start.
+func MeasureStartup(run func(input []byte) (wire.Outcome, error), calm wire.Outcome) (time.Duration, error) {
+	o, err := run([]byte(idle))
+	if err != nil || o.Fault != wire.OK { // a check may need more operations
+		return Startup(calm.Records()), err
+	}
+	return min(Startup(calm.Records()), Startup(o.Records())), nil
+}
+
 // Startup returns when all machines of a run were ready and had logged their last new kind of
 // line before a pause. Servers log their elections and joins, and later only repeat themselves.
+// Upkeep does not count.
 func Startup(records []wire.Record) (at time.Duration) {
 	for _, r := range records {
 		if r.Kind == wire.Lifecycle && strings.HasSuffix(r.Text, " is ready") {
@@ -155,7 +203,7 @@ func Startup(records []wire.Record) (at time.Duration) {
 		if r.At > at+quiet {
 			break
 		}
-		if r.Kind != wire.Printed || r.Machine == scenario.Clients {
+		if r.Kind != wire.Printed || r.Machine == scenario.Clients || upkeep.MatchString(r.Text) {
 			continue
 		}
 		if kind := [2]string{r.Machine, variable.ReplaceAllString(r.Text, "")}; !seen[kind] {
