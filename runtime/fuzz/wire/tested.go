@@ -24,6 +24,7 @@ func CauseOf(message string) string {
 	if end := strings.IndexByte(message, '\n'); end > 0 {
 		message = message[:end]
 	}
+	message = strings.TrimRight(message, ": ") // it may have wrapped the empty body of a response
 	for end := len(message); ; {
 		end = strings.LastIndex(message[:end], ": ")
 		if end < 0 {

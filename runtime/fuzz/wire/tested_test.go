@@ -13,6 +13,7 @@ func TestCauseOf(t *testing.T) {
 		`Put "http://a:7000/kv/v12": dial tcp 10.0.0.1:7000: connect: connection refused`: "connection refused",
 		`Get "http://b:7000/kv": EOF`:       "EOF",
 		"reading: key not found: k12":       "key not found: k12",
+		"502 Bad Gateway: ":                 "502 Bad Gateway",
 		"nats: timeout":                     "nats: timeout",
 		"got the answer to another request": "got the answer to another request",
 		"2 errors: the first\n\tand: more":  "the first",

@@ -246,6 +246,8 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 		return all
 	}
 	for m := range head.State[:1+len(c.Machines)] {
-		stop.TimerClasses |= head.State[m].Timers
+		if stop.TimerClasses |= head.State[m].Timers; m > 0 {
+			stop.TimersOf = append(stop.TimersOf, head.State[m].Timers)
+		}
 	}
 }

@@ -51,7 +51,8 @@ type Stop struct {
 	Sent   []uint64              // the packets that each server has sent to other servers
 	Timers func() []Timer        // that requests have set on servers
 
-	TimerClasses uint64 // of all timers of the servers, as in abi.State
+	TimerClasses uint64   // of all timers of the servers, as in abi.State
+	TimersOf     []uint64 // the same for each server, if it has a process of its own
 
 	schedule.State
 }

@@ -61,6 +61,20 @@ func (o *outages) draw(r *mutate.RNG, c *schedule.Spec) time.Duration {
 	return limit
 }
 
+// awaitsTimer reports whether the latest outage is for a timer that earlier runs have set, and this one has not.
+func (o *outages) awaitsTimer(set uint64) bool { return (o.timers&^set)>>uint(o.class)&1 != 0 }
+
+// victim returns the first server, from a drawn one on, that has not set the timer of the latest outage. A crash
+// of one that has would end the timer. If all have, it returns the drawn one.
+func (o *outages) victim(drawn int, timersOf []uint64) int {
+	for i := range timersOf {
+		if m := (drawn + i) % len(timersOf); timersOf[m]>>uint(o.class)&1 == 0 {
+			return m
+		}
+	}
+	return drawn
+}
+
 // next returns the class that will have cost least for its weight after its next outage.
 func (o *outages) next(c *schedule.Spec) (next int, ok bool) {
 	series, least := classesBelow(c.LongestOutage), math.Inf(1)

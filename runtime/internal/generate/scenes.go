@@ -222,7 +222,11 @@ func (r *run) outageScene() {
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
 	lasts := r.outages.draw(r.RNG, r.Spec)
-	victim := r.RNG.Intn(len(r.Machines))
+	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
+	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && r.outages.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
+		r.waitUntil(r.at.Now + pause)
+	}
+	victim := r.outages.victim(r.RNG.Intn(len(r.Machines)), r.at.TimersOf)
 	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
 		var w monitor.Wants
 		r.Table.Watch(r.RNG, &w)
@@ -254,5 +258,6 @@ func (r *run) outageScene() {
 	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
 		r.faultOrCall()
 	}
-	r.waitUntil(back + 2*time.Second) // clients see what comes of its end
+	// Clients see what comes of its end. Servers with long timeouts also have slow heartbeats, so they get longer.
+	r.waitUntil(back + 2*time.Second + lasts/50)
 }
