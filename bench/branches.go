@@ -12,7 +12,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/campaign"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -87,7 +86,7 @@ func compareBranches(ctx context.Context, t campaign.Target, d *wire.Description
 func compareSteered(ctx context.Context, t campaign.Target, _ *wire.Description, n int, seed uint64) (string, int, error) {
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
-	r, err := runner.RunInTemp(searching, campaign.Config{
+	r, err := campaign.RunInTemp(searching, campaign.Config{
 		Target: t, Seed: seed, Timeout: clusterTimeout, Steer: wire.SteerCheck,
 		KeepGoing: true, Unminimized: true, ConfirmOnce: true,
 		Progress: func(p campaign.Progress) {

@@ -25,9 +25,12 @@ func timeCommand(ctx context.Context, dir, name string, args ...string) ([]byte,
 	cmd.Dir, cmd.Stderr = dir, &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return out, 0, fmt.Errorf("%s %v: %w\n%s%s", filepath.Base(name), args, err, out, &stderr)
+		err = fmt.Errorf("%s %v: %w\n%s%s", filepath.Base(name), args, err, out, &stderr)
 	}
-	return out, cpuOf(cmd), nil
+	if cmd.ProcessState == nil { // it has not started
+		return out, 0, err
+	}
+	return out, cpuOf(cmd), err
 }
 
 // cpuOf is the CPU time of a command that has ended, and of its children.

@@ -56,6 +56,7 @@ func subcommands() (list []subcommand) {
 		{"coverage", coverage, "which states of etcd/raft its own tests cover, and what a campaign adds"},
 		{"shrink", shrinking, "how short and how likely twelve real failures are after shrinking"},
 		{"causes", explanations, "what ijongo explain says of real failures with known causes, and what that costs"},
+		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
 		{"finds", finds, "search for the inputs of shrink again"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
 		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},

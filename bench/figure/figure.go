@@ -84,6 +84,10 @@ var Figures = []Figure{
 		list: func() ([]runner.Subject, error) { return readKnown(knownFile) }, tables: (*report).rates,
 	},
 	{
+		Name: "mutants", About: "the mutants of hashicorp/raft that only faults show",
+		Sets: []string{Mutants}, Arms: againstRandom, Limit: seconds(20), list: caughtSubjects, tables: (*report).bugs,
+	},
+	{
 		Name: "unknown", About: "further failures of the systems of the field trial",
 		Sets: []string{Unknown}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
 	},

@@ -15,6 +15,8 @@ import (
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -63,6 +65,7 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzi
 	s.Spec.Package, s.Spec.Run, s.Spec.Dir = pkg, "^"+subject.Test+"$", dir
 	info, c := &s.Spec.Info, &s.Config
 	info.Annotations, info.Instrument, info.With = sidecars, strings.Join(subject.Build.Instrument, ","), subject.Build.With
+	info.Skip, s.Spec.Mutants = subject.Build.Skip, subject.Mutant != ""
 	info.Set, info.Date = subject.Settings, abi.FixedDate
 	info.Aims, info.Changed = j.Arm.aim(subject)
 	c.Workers, c.KeepGoing, c.Unminimized, c.ConfirmOnce, c.Which = 1, true, true, true, subject.which()
@@ -99,10 +102,20 @@ func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error)
 	folder := opened.Config.Folder
 	j.Config = opened.Config
 	j.Config.Folder, j.Config.Target.Env = nil, slices.Concat(j.Config.Target.Env, j.Subject.Env)
-	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.identify()); err != nil {
+	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.mutate(opened.Binary.Manifest), j.identify()); err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}
 	return folder, nil
+}
+
+// mutate turns on the subject's mutant, if it has one.
+func (j *Job) mutate(m *rewrite.Manifest) error {
+	name := j.Subject.Mutant
+	j.Config.Target.Mutant = 1 + slices.IndexFunc(m.Mutants, func(m mutant.Mutant) bool { return m.Name == name })
+	if name != "" && j.Config.Target.Mutant == 0 {
+		return fmt.Errorf("the build has no mutant %s (go run ./bench mutants -save lists them again)", name)
+	}
+	return nil
 }
 
 // identify sets Setup. The binary has the search, and Code also stands for the programs of a cluster.

@@ -53,7 +53,11 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout), inputs: map[string][]byte{}}
 	defer replays.runner.Fresh()
 	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
-	if j.Subject.Control != nil {
+	if j.Subject.Mutant != "" {
+		j.Control = c.Target
+		j.Control.Mutant = 0
+	}
+	if j.Control.Binary != "" {
 		control := campaign.NewRunner(j.Control, c.Timeout)
 		defer control.Fresh()
 		w.control = func(input []byte) (wire.Outcome, error) { return control.Run(ctx, input, false) }
@@ -66,7 +70,7 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 			stop()
 		}
 	}
-	result, err := RunInTemp(searching, c)
+	result, err := campaign.RunInTemp(searching, c)
 	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
 		return nil, err
 	}
@@ -84,21 +88,6 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 		}
 	}
 	return &w.Record, nil
-}
-
-// RunInTemp runs a campaign in this process, and in a directory that lasts as long. It is for checks of
-// the simulator, which need no record.
-func RunInTemp(ctx context.Context, c campaign.Config) (_ *campaign.Result, err error) {
-	dir, err := os.MkdirTemp("", "ijongo-bench-")
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if c.Folder, err = campaign.Open(dir, "", campaign.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
-		return nil, err
-	}
-	defer c.Folder.Close() // it only releases the lock
-	return campaign.Run(ctx, c)
 }
 
 // FindPath returns where the last failure that looked like a bug is kept: with the extension .input

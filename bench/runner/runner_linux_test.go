@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/isolate"
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -104,7 +105,7 @@ func traceOf(t *testing.T, j Job) (all trace, reached map[string]uint64) {
 			all.Note, all.Steering = s.Note, [...]uint64{s.Runs, s.Strikes, s.Preemptions, s.Branches, uint64(s.States), uint64(s.Sites)}
 		}
 	}
-	if _, err := RunInTemp(t.Context(), c); err != nil {
+	if _, err := campaign.RunInTemp(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}
 	return all, reached

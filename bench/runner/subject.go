@@ -24,6 +24,9 @@ type Subject struct {
 	// Control is the harness without the bugs, or nil. An input that violates the same check there is no find.
 	Control *Build
 
+	// Mutant names one of ijongo mutants, which is on in all runs. The control is the same build with none on.
+	Mutant string
+
 	Aims    []string // as for -aim, in the arms that are told functions
 	Changed string   // as for -changed, in the arms that are told a change
 
@@ -41,6 +44,7 @@ type Build struct {
 	With       []string // MODULE@VERSION
 	Sidecars   []string // without any, those in Dir
 	Instrument []string // further packages
+	Skip       []string // as for -skip
 }
 
 // A Bug is a kind of failure. Its patterns are regular expressions.

@@ -9,8 +9,9 @@
 //	POST /voters/b     lets server b vote
 //	DELETE /voters/b   and not any more; it is still sent all that is written
 //	POST /snapshot     makes this server take a snapshot
+//	GET /raft/status   returns its Status
 //
-// Any server answers the third and the last. To the others all but the leader say 421,
+// Any server answers the third and the last two. To the others all but the leader say 421,
 // Misdirected Request.
 package kv
 
@@ -51,7 +52,7 @@ const timeout = time.Second
 // Serve takes part in the cluster, and answers requests at an address.
 func (s *Server) Serve(address string) error {
 	data := &data{values: map[string]string{}, restored: s.Restored}
-	r, err := s.start(data)
+	r, log, err := s.start(data)
 	if err != nil {
 		return err
 	}
@@ -90,6 +91,7 @@ func (s *Server) Serve(address string) error {
 	})
 	mux.HandleFunc("POST /snapshot", func(w http.ResponseWriter, q *http.Request) { answer(w, "", r.Snapshot().Error()) })
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, q *http.Request) { answer(w, data.String(), nil) })
+	mux.Handle("GET /raft/status", &reporter{raft: r, log: log})
 	return http.ListenAndServe(address, mux)
 }
 
@@ -105,26 +107,27 @@ func answer(w http.ResponseWriter, body string, err error) {
 }
 
 // start starts raft with what is on the disk.
-func (s *Server) start(data raft.FSM) (*raft.Raft, error) {
+func (s *Server) start(data raft.FSM) (*raft.Raft, log, error) {
 	logger := hclog.New(&hclog.LoggerOptions{Level: hclog.Info, DisableTime: true})
 	s.Config.Logger = logger
 	snapshots, err := raft.NewFileSnapshotStoreWithLogger(s.Folder, 2, logger)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	address, err := net.ResolveTCPAddr("tcp", s.Address)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	transport, err := raft.NewTCPTransportWithLogger(s.Address, address, 3, timeout, logger)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	log, err := s.openLog(snapshots, transport)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return raft.NewRaft(s.Config, data, log, log, snapshots, transport)
+	r, err := raft.NewRaft(s.Config, data, log, log, snapshots, transport)
+	return r, log, err
 }
 
 // A log is where raft keeps its entries, and what it has voted.

@@ -71,6 +71,9 @@ func FuzzServers(f *testing.F) {
 			},
 			Options: workload.Options{Writers: 1},
 		}.Attach(c)
+		if s.allChecks {
+			checkRaft(c, s)
+		}
 	})
 }
 

@@ -12,7 +12,7 @@ import (
 type settings struct {
 	wal, failingDisks, operator     bool // that the search draws
 	noSnapshots, noSync, localReads bool // that only -set and scenarios choose
-	searchedOrders                  bool
+	searchedOrders, allChecks       bool
 }
 
 // choose declares the settings. If the variable KV is set, its words replace their first values,
@@ -39,8 +39,10 @@ func choose(c *cluster.Cluster) (s settings) {
 	s.localReads = is(c.Option, "reads", "localreads", "leader", "local")
 	if fixed {
 		s.searchedOrders = is(c.Option, "orders", "operator", "scenarios", "search")
+		s.allChecks = is(c.Option, "checks", "checks", "data", "all")
 	} else {
 		s.searchedOrders = c.Option("orders", "search", "scenarios") == "search"
+		s.allChecks = c.Option("checks", "all", "data") == "all"
 	}
 	return s
 }

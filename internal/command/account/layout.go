@@ -62,12 +62,14 @@ func (r row) fit(lines int) []string {
 	return text[:min(lines, len(text))]
 }
 
-// wrap breaks a text into lines, between words if it can.
+// wrap breaks a text into lines: between items if that leaves a line more than half full, or else between words.
 func wrap(text string) (lines []string) {
 	for utf8.RuneCountInString(text) > textWidth {
 		line := string([]rune(text)[:textWidth+1])
 		end := strings.LastIndexByte(line, ' ')
-		if end <= 0 {
+		if item := max(strings.LastIndex(line, ", "), strings.LastIndex(line, "; ")); item > len(line)/2 {
+			end = item + 1
+		} else if end <= 0 {
 			end = len(string([]rune(text)[:textWidth]))
 		}
 		lines, text = append(lines, text[:end]), strings.TrimLeft(text[end:], " ")
