@@ -53,7 +53,7 @@ func (Run) Add(m Map, t Touch) { maps[m].add(t) }
 
 // GuidingCounters returns those of [Counters] that guide the search of a cluster. The others are in
 // packages that nobody has asked to instrument.
-func (Run) GuidingCounters() []Counter { return Counters()[injected.Unguiding:] }
+func (Run) GuidingCounters() []byte { return Counters()[injected.Unguiding:] }
 
 // work is what SetWork has said of the run.
 var work uint64

@@ -454,7 +454,7 @@ type Head struct {
 	Desk    [1 << 16]uint64 // the control block of executor and harness
 	DeskEnd [4 << 16]uint64 // the rest of it
 
-	LongTimers [TimerClasses]LongTimer // one of each class that the State of some machine has
+	LongTimers [TimerClasses]LongTimer // the first of each class; Lasts is 0 if there was none
 
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit

@@ -54,12 +54,9 @@ func (e *Executor) listFaults(a *wire.Account) {
 
 // listTimers adds a timer of each class that no account has had yet.
 func (e *Executor) listTimers(a *wire.Account) {
-	before := e.timers
-	for m := range e.head.State[:1+len(e.Machines)] {
-		e.timers |= e.head.State[m].Timers
-	}
 	for class := range e.head.LongTimers {
-		if t := &e.head.LongTimers[class]; (e.timers&^before)>>uint(class)&1 != 0 {
+		if t, bit := &e.head.LongTimers[class], uint64(1)<<uint(class); t.Lasts != 0 && e.timers&bit == 0 {
+			e.timers |= bit
 			a.AddTimer(wire.Timer{Lasts: time.Duration(t.Lasts).Round(time.Second), Func: script.TextOf(t.Func[:])})
 		}
 	}

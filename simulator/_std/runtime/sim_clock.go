@@ -94,30 +94,38 @@ func simNoteTimer(when int64) {
 	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || gp.simMachineNumber() == 0 {
 		return
 	}
-	lasts, seen := when-simClock.now, &c.shared.State[c.machine].Timers
-	if class, ok := simabi.TimerClass(lasts); ok && *seen&(1<<class) == 0 {
-		*seen |= 1 << class
-		simNameTimer(&c.shared.LongTimers[class], lasts)
+	lasts := when - simClock.now
+	class, ok := simabi.TimerClass(lasts)
+	if !ok {
+		return
+	}
+	c.shared.State[c.machine].Timers |= 1 << class
+	if t := &c.shared.LongTimers[class]; t.Lasts == 0 {
+		simNameTimer(t, lasts)
 	}
 }
 
 // simTimerPackages set timers on behalf of their callers.
 var simTimerPackages = [...]string{"runtime.", "time.", "context.", "internal/", "syscall.", "os.", "io.", "bufio.", "net.", "crypto/tls."}
 
-// simNameTimer describes the timer that the calling goroutine sets.
+// simNameTimer describes the timer that the calling goroutine sets, unless only those packages are
+// on its stack, as when the kernel waits to send a packet again.
 //
 //go:noinline
 func simNameTimer(t *simabi.LongTimer, lasts int64) {
 	var pcs [32]uintptr
-	name := ""
 	for _, pc := range pcs[:callers(0, pcs[:])] {
-		if f := findfunc(pc - 1); f.valid() && (name == "" || simOnlySetsTimers(name)) {
-			u, at := newInlineUnwinder(f, pc-1)
-			name = u.srcFunc(at).name()
+		f := findfunc(pc - 1)
+		if !f.valid() {
+			continue
+		}
+		u, at := newInlineUnwinder(f, pc-1)
+		if name := u.srcFunc(at).name(); !simOnlySetsTimers(name) {
+			t.Lasts = lasts
+			copy(t.Func[:], name)
+			return
 		}
 	}
-	*t = simabi.LongTimer{Lasts: lasts}
-	copy(t.Func[:], name)
 }
 
 func simOnlySetsTimers(function string) bool {
