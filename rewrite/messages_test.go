@@ -15,23 +15,24 @@ import (
 // unreached are messages that no input brings about: they guard against a
 // mistake of a caller or of these packages, or need a go command that fails.
 var unreached = map[string]bool{
-	"verb %s cannot be injected":                            true,
-	"no output directory named":                             true, // the command checks first
-	"no runtime sources given":                              true,
-	"%s: format %q, want %q (instrument again)":             true, // a campaign shows it
-	"go list -m: %w":                                        true,
-	"go list -m: no module has %s":                          true,
-	" is in no module":                                      true, // callers go on without it
-	"go env GOCACHE: %w":                                    true,
-	"cgo's translation of this file lost an annotation":     true,
-	"too many sites: statements from here on have none":     true,
-	"leave out packages with -skip":                         true,
-	"more than %d annotations":                              true,
-	"%d edges to count, more than %d (name fewer packages)": true,
-	"the type has %d constants, more than %d":               true, // as many would not fit on a page
-	"no packages named (write ./... for all of the module)": true, // the command checks first
-	"not an expression: %v":                                 true, // go/parser gives a list
-	"not one statement":                                     true, // the message says what is none
+	"verb %s cannot be injected":                               true,
+	"no output directory named":                                true, // the command checks first
+	"no runtime sources given":                                 true,
+	"%s: format %q, want %q (instrument again)":                true, // a campaign shows it
+	"go list -m: %w":                                           true,
+	"go list -m: no module has %s":                             true,
+	" is in no module":                                         true, // callers go on without it
+	"go env GOCACHE: %w":                                       true,
+	"cgo's translation of this file lost an annotation":        true,
+	"too many sites: statements from here on have none":        true,
+	"leave out packages with -skip":                            true,
+	"more than %d annotations":                                 true,
+	"%d edges to count, more than %d (name fewer packages)":    true,
+	"%d mutants, more than %d (leave out packages with -skip)": true,
+	"the type has %d constants, more than %d":                  true, // as many would not fit on a page
+	"no packages named (write ./... for all of the module)":    true, // the command checks first
+	"not an expression: %v":                                    true, // go/parser gives a list
+	"not one statement":                                        true, // the message says what is none
 	"without its directives the file would mean something else, from %q at byte %d on": true,
 
 	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // see TestExportDataOfANewerGo

@@ -51,11 +51,10 @@ func (r row) text(n int) string {
 
 // fit returns as much of the row as some lines hold.
 func (r row) fit(lines int) []string {
-	n := len(r.items)
-	for n > 1 && len(wrap(r.text(n))) > lines {
-		n--
+	text := wrap(r.text(len(r.items)))
+	for n := min(len(r.items)-1, lines*textWidth/len("a, ")); n > 0 && len(text) > lines; n-- {
+		text = wrap(r.text(n))
 	}
-	text := wrap(r.text(n))
 	if len(text) > lines {
 		text[lines-1] = quote.Cut(strings.Join(text[lines-1:], " "), textWidth-1)
 	}
