@@ -3,6 +3,7 @@ package runtime
 import (
 	"internal/abi"
 	simabi "internal/runtime"
+	"internal/stringslite"
 	_ "unsafe"
 )
 
@@ -90,51 +91,63 @@ func simTimers(local *timers) *timers {
 // simNoteTimer notes how long a server of a cluster is ready to wait. Machines that share
 // the process of the harness note it in the State of that.
 func simNoteTimer(when int64) {
-	c, gp := &simCluster, getg()
-	if !c.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || gp.simMachineNumber() == 0 {
+	if class, ok := simTimerClass(when - simClock.now); ok {
+		simCluster.shared.State[simCluster.machine].Timers |= 1 << class
+		simNameTimer(when - simClock.now)
+	}
+}
+
+// simTimerClass returns the class of a timer, if that is long and the calling goroutine is a server's.
+func simTimerClass(lasts int64) (class int, ok bool) {
+	if gp := getg(); !simCluster.on || gp.sim == 0 || gp.simKeeps || gp.bubble != nil || gp.simMachineNumber() == 0 {
+		return 0, false
+	}
+	return simabi.TimerClass(lasts)
+}
+
+// simNameTimer describes a timer or deadline that the calling goroutine sets, if it is the first of its class.
+//
+//go:linkname simNameTimer
+func simNameTimer(lasts int64) {
+	class, ok := simTimerClass(lasts)
+	if !ok || simCluster.shared.LongTimers[class].Lasts != 0 || getg().simWorker.inKernel > 0 {
 		return
 	}
-	lasts := when - simClock.now
-	class, ok := simabi.TimerClass(lasts)
-	if !ok {
-		return
-	}
-	c.shared.State[c.machine].Timers |= 1 << class
-	if t := &c.shared.LongTimers[class]; t.Lasts == 0 {
-		simNameTimer(t, lasts)
+	if name := simTimerOwner(); name != "" {
+		t := &simCluster.shared.LongTimers[class]
+		t.Lasts = lasts
+		copy(t.Func[:], name)
 	}
 }
 
 // simTimerPackages set timers on behalf of their callers.
-var simTimerPackages = [...]string{"runtime.", "time.", "context.", "internal/", "syscall.", "os.", "io.", "bufio.", "net.", "crypto/tls."}
+var simTimerPackages = [...]string{"runtime.", "time.", "context.", "internal/poll.", "os.", "net.", "crypto/tls."}
 
-// simNameTimer describes the timer that the calling goroutine sets, unless only those packages are
-// on its stack, as when the kernel waits to send a packet again.
+// simTimerOwner returns the function for which those are setting a timer. It returns "" if that is the kernel's,
+// which waits for a packet or injects a delay.
 //
 //go:noinline
-func simNameTimer(t *simabi.LongTimer, lasts int64) {
-	var pcs [32]uintptr
+func simTimerOwner() string {
+	var pcs [16]uintptr
+frames:
 	for _, pc := range pcs[:callers(0, pcs[:])] {
 		f := findfunc(pc - 1)
 		if !f.valid() {
 			continue
 		}
 		u, at := newInlineUnwinder(f, pc-1)
-		if name := u.srcFunc(at).name(); !simOnlySetsTimers(name) {
-			t.Lasts = lasts
-			copy(t.Func[:], name)
-			return
+		name := u.srcFunc(at).name()
+		for _, prefix := range &simTimerPackages {
+			if stringslite.HasPrefix(name, prefix) {
+				continue frames
+			}
 		}
-	}
-}
-
-func simOnlySetsTimers(function string) bool {
-	for _, prefix := range &simTimerPackages {
-		if len(function) >= len(prefix) && function[:len(prefix)] == prefix {
-			return true
+		if stringslite.HasPrefix(name, "internal/") {
+			break
 		}
+		return name
 	}
-	return false
+	return ""
 }
 
 // simFireTimers runs the timers whose time has come, and calls those who were late.

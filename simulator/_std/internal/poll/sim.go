@@ -99,12 +99,16 @@ func runtime_pollWaitCanceled(ctx uintptr, mode int) {
 	}
 }
 
+//go:linkname simNameTimer runtime.simNameTimer
+func simNameTimer(lasts int64)
+
 //go:linkname runtime_pollSetDeadline internal/poll.simPollSetDeadline
 func runtime_pollSetDeadline(ctx uintptr, d int64, mode int) {
 	if !simulated(ctx) {
 		realPollSetDeadline(ctx, d, mode)
 		return
 	}
+	simNameTimer(d)
 	defer kernel.Leave(kernel.Enter())
 	if mode != 'w' {
 		kernel.Machine().SetDeadline(int(ctx), kernel.Read, time.Duration(d))
