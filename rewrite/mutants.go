@@ -66,9 +66,10 @@ func (prog *program) planMutantsOf(f *file) {
 
 // hasChanged reports whether a mutant is in code that has changed.
 func (f *file) hasChanged(p mutant.Place) bool {
-	return slices.ContainsFunc(p.Edits, func(e mutant.Edit) bool {
-		return slices.ContainsFunc(f.changed, func(n ast.Node) bool { return n.Pos() < e.Node.End() && e.Node.Pos() < n.End() })
-	})
+	overlaps := func(from, to token.Pos) bool {
+		return slices.ContainsFunc(f.changed, func(n ast.Node) bool { return n.Pos() < to && from < n.End() })
+	}
+	return overlaps(p.From, p.To) || slices.ContainsFunc(p.Edits, func(e mutant.Edit) bool { return overlaps(e.Node.Pos(), e.Node.End()) })
 }
 
 // hasRoom reports whether the text of a mutant is sure to nest with what else is inserted. At the ends of an

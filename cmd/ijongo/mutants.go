@@ -61,6 +61,7 @@ func runMutants(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
+	printer.locate(r.Verdicts)
 	if f.json {
 		err = format.JSON{W: stdout}.Line("mutants", r)
 	} else {
@@ -101,6 +102,7 @@ func (f *mutantsFlags) parse(args []string) (operands []string, err error) {
 	knownFlag(fs, &c.Which.Known)
 	fs.Float64Var(&f.failUnder, "fail-under", 0, "exit with 1 if the score is below `PERCENT`")
 	fs.BoolVar(&f.json, "json", false, "print the report as one line of JSON")
+	fs.BoolVar(&f.Again, "again", false, "discard the stored verdicts, as when the harness reads a file outside testdata that has changed")
 	fs.BoolVar(&f.list, "list", false, "print the sample, and judge nothing")
 	err = parseFlags(fs, args)
 	if given := givenFlags(fs); given["time"] && !given["n"] {
@@ -129,6 +131,8 @@ func (f *mutantsFlags) prepare(ctx context.Context, args []string) error {
 		return errors.New("-timeout must be positive, since a mutant may never end")
 	case f.shard != "" && f.failUnder > 0:
 		return errors.New("-fail-under needs the whole sample (run the shards without it, and then the command without -shard)")
+	case f.shard != "" && f.Again:
+		return errors.New("-again would discard the verdicts of other shards (give the shards a new -store or -dir)")
 	case f.list && f.json:
 		return errors.New("-list prints text (leave out -json)")
 	}
@@ -167,7 +171,7 @@ func (f *mutantsFlags) verdict(r *mutants.Report, logf func(string, ...any)) err
 	case r.Sample > 0 && len(r.Verdicts) == 0 && f.Shard <= r.Sample:
 		a.Untested++
 		logf("inconclusive: no mutant was judged (give it more -time, or fewer -execs)")
-	case r.Sample > 0 && r.Score.Percent < f.failUnder:
+	case r.Score.Judged > 0 && r.Score.Percent < f.failUnder:
 		a.Failures++
 		logf("the score of %.1f %% is below -fail-under %v", r.Score.Percent, f.failUnder)
 	}

@@ -34,9 +34,18 @@ func (p mutantsPrinter) list(list []mutant.Mutant) error {
 	for _, m := range list {
 		all = append(all, &mutants.Verdict{Mutant: m})
 	}
+	p.locate(all)
 	p.byFunction(&b, all)
 	_, err := io.WriteString(p.w, b.String())
 	return err
+}
+
+// locate gives each verdict the path of its file.
+func (p mutantsPrinter) locate(all []*mutants.Verdict) {
+	for _, v := range all {
+		file, _, _ := cover.SplitPos(v.Pos)
+		v.File = near(p.sources.Path(file))
+	}
 }
 
 // report prints the survivors, and last the score.
@@ -45,12 +54,12 @@ func (p mutantsPrinter) report(r *mutants.Report) error {
 	survivors := r.With(mutants.NotNoticed, mutants.NeverReached)
 	p.byFunction(&b, survivors)
 	fmt.Fprintf(&b, "%s of %s: %s\n", r.Target, r.Package, sampleText(r))
-	if len(r.Verdicts) > 0 {
+	if r.Score.Judged > 0 {
 		fates(&b, r)
 		fmt.Fprintf(&b, "score: %s\n", scoreText(r.Score))
 	}
 	if r.NeedFault.Judged > 0 && r.NeedFault != r.Score {
-		fmt.Fprintf(&b, "without those that are %s: %s\n", fateText(r, mutants.CaughtPlainly), scoreText(r.NeedFault))
+		fmt.Fprintf(&b, "leaving out the %d %s: %s\n", r.Score.Judged-r.NeedFault.Judged, fateText(r, mutants.CaughtPlainly), scoreText(r.NeedFault))
 	}
 	if len(survivors) > 0 {
 		fmt.Fprintf(&b, "A survivor is a gap in the harness, or harmless: %s says how to tell, and how to mark it.\n", selfCommand("help", "mutants"))
@@ -76,7 +85,7 @@ func (p mutantsPrinter) byFunction(b *strings.Builder, all []*mutants.Verdict) {
 		if i == 0 || v.Func != all[i-1].Func {
 			fmt.Fprintln(b, quote.Line(v.Func))
 		}
-		file, line, _ := cover.SplitPos(v.Pos)
+		_, line, _ := cover.SplitPos(v.Pos)
 		what := string(v.Kind)
 		if v.Fate != "" {
 			what += ", " + string(v.Fate)
@@ -84,7 +93,7 @@ func (p mutantsPrinter) byFunction(b *strings.Builder, all []*mutants.Verdict) {
 		if v.Fate == mutants.NeverReached && v.Executed {
 			what += ": its line runs, but with the same result"
 		}
-		fmt.Fprintf(b, "  %s:%d: %s (%s)\n    - %s\n", quote.Line(near(p.sources.Path(file))), line, what, v.Name, codeLine(v.Line))
+		fmt.Fprintf(b, "  %s:%d: %s (%s)\n    - %s\n", quote.Line(v.File), line, what, v.Name, codeLine(v.Line))
 		if !strings.HasPrefix(v.Changed, "// ") {
 			fmt.Fprintf(b, "    + %s\n", codeLine(v.Changed))
 		}
@@ -104,6 +113,9 @@ func sampleText(r *mutants.Report) string {
 		text = "no mutant to judge"
 	case lacking > 0:
 		text += fmt.Sprintf("; %d of the sample are left", lacking)
+	}
+	if n := len(r.With(mutants.Invalid)); n > 0 {
+		text += fmt.Sprintf("; %d left out for unlocking a mutex that is not locked", n)
 	}
 	if r.Harmless > 0 {
 		text += fmt.Sprintf("; %d marked as harmless", r.Harmless)

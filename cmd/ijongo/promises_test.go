@@ -172,7 +172,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 
 	var out bytes.Buffer
-	o := &reporter{json: true, warned: true, stdout: &out, target: &target.Target{Function: target.Function{Package: filled[*build.Package](), Name: "x"}, Dir: "x", Logf: t.Logf}}
+	o := &reporter{json: true, warned: true, stdout: &out, stderr: new(bytes.Buffer), target: &target.Target{Function: target.Function{Package: filled[*build.Package](), Name: "x"}, Dir: "x", Logf: t.Logf}}
 	o.start(filled[*campaign.Config](), filled[*rewrite.Manifest]())
 	o.progress(filled[campaign.Progress]())
 	o.failed(filled[*campaign.Failure]())

@@ -159,6 +159,7 @@ func (o *reporter) result(r *campaign.Result) error {
 	}
 	if o.comment {
 		o.doubts(r.Progress)
+		o.account(r)
 		return o.markdown(r)
 	}
 	for _, line := range steeringNotes(r.Steering, suggestCommand(o.target.Package)) {
@@ -209,6 +210,7 @@ func (o *reporter) abort(r *campaign.Result, err error) error {
 
 func (o *reporter) end(r *campaign.Result) error {
 	if o.json {
+		o.account(r)
 		if r.Why != nil {
 			o.line("why", r.Why)
 		}

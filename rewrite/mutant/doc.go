@@ -12,5 +12,6 @@
 // With the switch off the code does what it did, in the same order and the same frames.
 //
 // It leaves out what would say little about a harness: assignments to local variables, comparisons with nil,
-// the conditions of counting loops, conditions that only decide what is logged, and methods that format.
+// the conditions of counting loops, conditions that only decide what is logged, methods that format, and
+// code that runs while packages are initialized.
 package mutant

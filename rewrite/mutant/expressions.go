@@ -40,9 +40,9 @@ func (w *walker) comparison(x *ast.BinaryExpr) {
 	}
 	if sign := w.signOf(x); c.glue != "" && sign != "" {
 		convert := "@" + sign + "64("
-		w.add(OffByOne, with(c.near), Edit{Node: x, Open: "@" + c.glue + sign + "(#, " + convert, Operator: "), " + convert, Close: "))"})
+		w.add(OffByOne, x, with(c.near), Edit{Node: x, Open: "@" + c.glue + sign + "(#, " + convert, Operator: "), " + convert, Close: "))"})
 	}
-	w.add(Negated, with(c.opposite), Edit{Node: x, Open: "@negate(#, ", Close: ")"})
+	w.add(Negated, x, with(c.opposite), Edit{Node: x, Open: "@negate(#, ", Close: ")"})
 }
 
 // signOf returns i or u if the operands of a comparison are signed or unsigned integers, and else "".
@@ -76,9 +76,9 @@ func (w *walker) errorTest(x *ast.BinaryExpr) {
 		return
 	}
 	if x.Op == token.NEQ {
-		w.add(IgnoredError, "false", Edit{Node: x, Open: "@failed(#, ", Close: ")"})
+		w.add(IgnoredError, x, "false", Edit{Node: x, Open: "@failed(#, ", Close: ")"})
 	} else {
-		w.add(IgnoredError, "true", Edit{Node: x, Open: "@succeeded(#, ", Close: ")"})
+		w.add(IgnoredError, x, "true", Edit{Node: x, Open: "@succeeded(#, ", Close: ")"})
 	}
 }
 
@@ -105,5 +105,11 @@ func (w *walker) sync(call *ast.CallExpr) {
 	default:
 		return
 	}
-	w.places = append(w.places, Place{Kind: DroppedSync, Node: call, With: "error(nil)", Edits: []Edit{{Node: call.Fun, Open: glue, Close: ")"}}})
+	edit := Edit{Node: call.Fun, Open: glue, Close: ")"}
+	switch s := w.open[len(w.open)-2].(type) {
+	case *ast.ExprStmt, *ast.DeferStmt, *ast.GoStmt:
+		w.add(DroppedSync, s, "", edit)
+	default:
+		w.add(DroppedSync, call, "error(nil)", edit)
+	}
 }

@@ -28,7 +28,7 @@ const (
 
 // A Mutant is a fault that a build has behind a switch.
 type Mutant struct {
-	// Name is that of the function, and a hash of the code that the mutant changes. It outlasts edits elsewhere.
+	// Name is that of the function, and a hash of the statement that the mutant changes. It outlasts edits elsewhere.
 	Name    string
 	Kind    Kind
 	Func    string // as a stack trace names it
@@ -41,8 +41,12 @@ type Mutant struct {
 type Place struct {
 	Kind  Kind
 	Node  ast.Node // that the fault changes
-	With  string   // what it puts in the place of that
+	With  string   // what it puts in the place of that; "" drops a statement
 	Edits []Edit   // of a lock, one for each statement
+
+	// From and To enclose the code that the mutant is about: the statement of the node without its blocks, and
+	// the one before if that sets the error which the node tests.
+	From, To token.Pos
 }
 
 // An Edit puts text around a node. In that text # stands for the number of the mutant, and @name for a
@@ -69,21 +73,41 @@ func (f *File) Places(fn *ast.FuncDecl) []Place {
 
 // Describe returns the mutants at all places of a function, which is in the file that reports call name.
 func (f *File) Describe(pkg, name string, fn *ast.FuncDecl, places []Place) []Mutant {
-	mutants, seen := make([]Mutant, len(places)), map[string]int{}
 	function := pkg + annot.FuncName(fn)
+	keyOf := func(p Place) string {
+		return fmt.Sprint(function, p.Kind, strings.Fields(f.between(p.From, p.To)), strings.Fields(f.text(p.Node)))
+	}
+	// Equal statements go by their order. One more of them renames all, or a name would pass to another.
+	equal, seen := map[string]int{}, map[string]int{}
+	for _, p := range places {
+		equal[keyOf(p)]++
+	}
+	mutants := make([]Mutant, len(places))
 	for i, p := range places {
-		key := fmt.Sprintf("%s\n%s\n%s", function, p.Kind, strings.Join(strings.Fields(f.text(p.Node)), " "))
+		key := keyOf(p)
 		seen[key]++
-		hash, at := sha256.Sum256(fmt.Append(nil, key, seen[key])), f.Tok.PositionFor(p.Node.Pos(), false)
+		hash, at := sha256.Sum256(fmt.Append(nil, key, seen[key], " of ", equal[key])), f.Tok.PositionFor(p.Node.Pos(), false)
 		before, own, after := f.lineOf(p.Node)
-		with, _, _ := strings.Cut(p.With, "\n")
 		mutants[i] = Mutant{
 			Name: fmt.Sprintf("%s-%x", fn.Name.Name, hash[:4]), Kind: p.Kind, Func: function,
 			Pos:  fmt.Sprintf("%s:%d:%d", name, at.Line, at.Column),
-			Line: strings.TrimSpace(before + own + after), Changed: strings.TrimSpace(before + with + after),
+			Line: strings.TrimSpace(before + own + after), Changed: changed(p.With, before, own, after),
 		}
 	}
 	return mutants
+}
+
+// changed returns a line with some text in the place of a node. A statement that is dropped becomes a comment.
+func changed(with, before, own, after string) string {
+	rest := strings.TrimSpace(after)
+	switch with, _, _ = strings.Cut(with, "\n"); {
+	case with != "":
+	case strings.TrimSpace(before) == "" && (rest == "" || strings.HasPrefix(rest, "//")):
+		with = "// " + own
+	default:
+		with = "/* " + own + " */"
+	}
+	return strings.TrimSpace(before + with + after)
 }
 
 func (f *File) text(n ast.Node) string { return f.between(n.Pos(), n.End()) }

@@ -60,7 +60,9 @@ func mutantsOf(t *testing.T, imports types.Importer, above, body string) []Mutan
 func TestPlaces(t *testing.T) {
 	imports := importer.Default()
 	for body, want := range map[string][]string{
-		"s.file.Sync()":                       {"dropped fsync: error(nil)"},
+		"s.file.Sync()":                       {"dropped fsync: // s.file.Sync()"},
+		"defer s.file.Sync()":                 {"dropped fsync: // defer s.file.Sync()"},
+		"s.n++; a = b":                        {"dropped assignment: /* s.n++ */; a = b"},
 		"if s.fs.Sync() != nil { return }":    {"dropped fsync: if error(nil) != nil { return }", "ignored error: if false { return }"},
 		"if err == nil { return }":            {"ignored error: if true { return }"},
 		"if a < b { return }":                 {"off by one: if a <= b { return }", "negated comparison: if a >= b { return }"},
@@ -94,6 +96,26 @@ func TestPlaces(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s:\ngot  %q\nwant %q", body, got, want)
 		}
+	}
+}
+
+// A name that passed to other code would hide that, if the user had marked it as harmless.
+func TestNoNamePassesToOtherCode(t *testing.T) {
+	imports := importer.Default()
+	const first, second, test = `err = os.Remove("1")`, `err = os.Remove("2")`, "\nif err != nil { return }\n"
+	for before, after := range map[string]string{
+		first + test:   second + test,
+		"s.n++\ns.n++": "s.n++\ns.n++\ns.n++",
+		"if " + first + "; err != nil { return }": "if " + second + "; err != nil { return }",
+	} {
+		for _, old := range mutantsOf(t, imports, "", before) {
+			if slices.ContainsFunc(mutantsOf(t, imports, "", after), func(m Mutant) bool { return m.Name == old.Name }) {
+				t.Errorf("%s of %q is also in %q", old.Name, before, after)
+			}
+		}
+	}
+	if old, now := mutantsOf(t, imports, "", first+test), mutantsOf(t, imports, "", second+test+first+test); old[0].Name != now[1].Name {
+		t.Errorf("the test of an error is renamed by another above it")
 	}
 }
 

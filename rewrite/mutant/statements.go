@@ -20,7 +20,7 @@ func dropping(s ast.Stmt) Edit { return Edit{Node: s, Open: "if @keep(#) { ", Cl
 // statement adds the place of a statement in a list, if that changes shared state or sends.
 func (w *walker) statement(s ast.Stmt) {
 	if kind := w.kindOf(s); kind != "" {
-		w.add(kind, "// "+w.text(s), dropping(s))
+		w.add(kind, s, "", dropping(s))
 	}
 }
 
@@ -117,7 +117,7 @@ func (w *walker) locks(body *ast.BlockStmt) {
 			}
 		}
 		if whole && released {
-			w.add(DroppedLock, "// "+w.text(first.call), edits...)
+			w.add(DroppedLock, edits[0].Node, "", edits...)
 		}
 		uses = slices.DeleteFunc(slices.Clone(uses), own)
 	}

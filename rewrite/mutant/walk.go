@@ -2,6 +2,7 @@ package mutant
 
 import (
 	"go/ast"
+	"go/token"
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
@@ -12,26 +13,66 @@ import (
 type walker struct {
 	*File
 	ignored map[ast.Node]bool // conditions in which a fault says little
+	open    []ast.Node        // the nodes around the one in hand, and that itself
 	places  []Place
 }
 
-func (w *walker) add(kind Kind, with string, edits ...Edit) {
-	w.places = append(w.places, Place{Kind: kind, Node: edits[0].Node, With: with, Edits: edits})
+// add adds the place of a node that is in hand, or is a statement of that.
+func (w *walker) add(kind Kind, node ast.Node, with string, edits ...Edit) {
+	p := Place{Kind: kind, Node: node, With: with, Edits: edits, From: node.Pos(), To: node.End()}
+	if _, ok := node.(ast.Stmt); !ok {
+		w.widen(&p)
+	}
+	w.places = append(w.places, p)
+}
+
+// widen sets the code that a place in the expression in hand is about.
+func (w *walker) widen(p *Place) {
+	for i, n := range slices.Backward(w.open) {
+		s, ok := n.(ast.Stmt)
+		if !ok {
+			continue
+		}
+		p.From, p.To = s.Pos(), headerEnd(s)
+		list := annot.Statements(w.open[i-1])
+		if test, ok := s.(*ast.IfStmt); ok && test.Init == nil && p.Kind == IgnoredError && slices.Index(list, s) > 0 {
+			if before, ok := list[slices.Index(list, s)-1].(*ast.AssignStmt); ok {
+				p.From = before.Pos()
+			}
+		}
+		return
+	}
+}
+
+// headerEnd returns where the blocks of a statement begin, or its end.
+func headerEnd(s ast.Stmt) token.Pos {
+	switch s := s.(type) {
+	case *ast.IfStmt:
+		return s.Body.Lbrace
+	case *ast.ForStmt:
+		return s.Body.Lbrace
+	case *ast.RangeStmt:
+		return s.Body.Lbrace
+	case *ast.SwitchStmt:
+		return s.Body.Lbrace
+	case *ast.CaseClause:
+		return s.Colon
+	}
+	return s.End()
 }
 
 func (w *walker) walk(fn *ast.FuncDecl) {
-	var open []ast.Node
 	ast.Inspect(fn, func(n ast.Node) bool {
 		if n == nil {
-			w.leave(open[len(open)-1])
-			open = open[:len(open)-1]
+			w.leave(w.open[len(w.open)-1])
+			w.open = w.open[:len(w.open)-1]
 			return false
 		}
 		if w.ignored[n] {
 			return false
 		}
 		w.enter(n)
-		open = append(open, n)
+		w.open = append(w.open, n)
 		return true
 	})
 }

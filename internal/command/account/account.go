@@ -167,8 +167,7 @@ var majorVersion = regexp.MustCompile(`/v[0-9]+\.`)
 
 // withoutPath leaves the name of a function's package, without the rest of its import path.
 func withoutPath(function string) string {
-	name, _, _ := strings.Cut(function, "[")
-	return path.Base(majorVersion.ReplaceAllString(name, "."))
+	return path.Base(majorVersion.ReplaceAllString(strings.ReplaceAll(function, "[...]", ""), "."))
 }
 
 // rounded returns a duration in whole seconds, unless it is short.

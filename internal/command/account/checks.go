@@ -29,7 +29,7 @@ func (s *search) checks() {
 	}
 	all, lead := slices.Concat(reading, others), ""
 	if unread := s.unread(); len(unread) > 0 {
-		lead = fmt.Sprintf("none reads %s; ", strings.Join(unread, " "))
+		lead = fmt.Sprintf("no check reads %s; ", strings.Join(unread, " or "))
 	}
 	if len(all) == 0 && s.isCluster() {
 		s.say("checks", "none is declared; exits, panics, deadlocks and what clients report fail a run", 0)

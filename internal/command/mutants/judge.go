@@ -5,10 +5,13 @@ import (
 	"context"
 	"hash/fnv"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -39,7 +42,7 @@ func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdic
 			return nil, err
 		}
 	}
-	for !t.caught() && t.Runs < t.budget() {
+	for !t.settled() && t.Runs < t.budget() {
 		if err := t.aim(ctx, runs); err != nil {
 			return nil, err
 		}
@@ -81,7 +84,7 @@ func (t *trial) replay(ctx context.Context, runs []reach) error {
 	}
 	for i, input := range inputs {
 		t.Runs++
-		if err := t.try(ctx, input, i < len(t.plain())); err != nil || t.caught() {
+		if err := t.try(ctx, input, i < len(t.plain())); err != nil || t.settled() {
 			return err
 		}
 	}
@@ -99,18 +102,28 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		t.noteUnrelated(&control)
 		return err
 	}
-	t.Fate, t.Check = Caught, cmp.Or(o.Oracle, checkNames[o.Fault], o.Key)
+	if t.Kind == mutant.DroppedLock && strings.Contains(o.Text, "nlock of unlocked") { // package sync also has Unlock and RUnlock there
+		t.Fate = Invalid
+		return nil
+	}
 	if s := repro.ScenarioOf(input, t.desc); s != nil {
-		t.Scenario = string(input)
-		if _, plain, err = t.play(ctx, t.on, withoutFaults(s, actedIn(&o)).Format()); err != nil {
+		calm, failed, err := t.play(ctx, t.on, withoutFaults(s, actedIn(&o)).Format())
+		if err != nil {
 			return err
 		}
+		if plain = failed; plain {
+			o = calm
+		}
+		t.Scenario = string(o.Input)
 	}
-	if plain {
+	if t.Fate, t.Check, t.Text = Caught, cmp.Or(o.Oracle, checkNames[o.Fault], o.Key), quote.Cut(o.Text, mostText); plain {
 		t.Fate = CaughtPlainly
 	}
 	return nil
 }
+
+// mostText bounds the text of a failure in a verdict. That of a hang has all goroutines.
+const mostText = 2000
 
 // actedIn returns when the steps of a run have acted. A run that hangs, or ends its process, does not say.
 func actedIn(o *wire.Outcome) []time.Duration {

@@ -16,22 +16,28 @@ const (
 	NotNoticed    Fate = "reached but not noticed"
 	Caught        Fate = "caught"
 	CaughtPlainly Fate = "caught without a fault"
+
+	// Invalid is a dropped lock that other code unlocks. Every harness would catch that, so it is in no score.
+	Invalid Fate = "invalid"
 )
 
 // A Verdict is a mutant with its fate.
 type Verdict struct {
 	mutant.Mutant
+	File     string `json:",omitempty"` // of Pos, as a path on the machine that has printed the report
 	Fate     Fate
 	Executed bool   // its code has run, if only with values for which it is the same as the original
 	Runs     uint64 // that it was tried with, without those that confirm a failure
 
 	Check    string `json:",omitempty"` // that has caught it, or panic, hang and so on
-	Scenario string `json:",omitempty"` // of that run, in a cluster
+	Text     string `json:",omitempty"` // of that failure
+	Scenario string `json:",omitempty"` // of that run, in a cluster; "" if it has no steps
 
 	Unrelated []Failure `json:",omitempty"` // that its runs have had without it too
 }
 
-func (v *Verdict) caught() bool { return v.Fate == Caught || v.Fate == CaughtPlainly }
+// settled reports whether further runs cannot change the verdict.
+func (v *Verdict) settled() bool { return v.Fate != NeverReached && v.Fate != NotNoticed }
 
 // A Report is the result of a session, and of the earlier ones and other shards that share its store.
 type Report struct {
@@ -47,8 +53,8 @@ type Report struct {
 	Verdicts []*Verdict // of the sample, in its order; fewer if the time was up, or other shards have not ended
 	Failures []Failure  `json:",omitempty"` // that need no mutant
 
-	Score     Score // of all verdicts
-	NeedFault Score // of those that are not CaughtPlainly
+	Score     Score `json:",omitzero"` // of all verdicts
+	NeedFault Score `json:",omitzero"` // of those that are not CaughtPlainly
 
 	Interrupted bool `json:",omitempty"`
 }
@@ -75,8 +81,8 @@ func (r *Report) With(fates ...Fate) []*Verdict {
 }
 
 func (r *Report) conclude() {
-	judged, caught, plainly := len(r.Verdicts), len(r.With(Caught)), len(r.With(CaughtPlainly))
-	unseen := float64(r.Mutants-judged) / float64(max(r.Mutants-1, 1))
+	judged, caught, plainly := len(r.Verdicts)-len(r.With(Invalid)), len(r.With(Caught)), len(r.With(CaughtPlainly))
+	unseen := float64(r.Mutants-len(r.Verdicts)) / float64(max(r.Mutants-1, 1))
 	r.Score, r.NeedFault = scoreOf(caught+plainly, judged, unseen), scoreOf(caught, judged-plainly, unseen)
 }
 

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -33,6 +34,7 @@ type Options struct {
 	Time          time.Duration // 0 is no limit
 	Shard, Shards int           // from 1; 0 without shards
 	Store         Store
+	Again         bool   // what the store has for this program is deleted first
 	Version       string // of the command, whose verdicts another one does not take over
 
 	Progress func(text string)
@@ -64,7 +66,8 @@ type subject struct {
 // a report on all that have a verdict. c is the target, built with mutants.
 func Run(ctx context.Context, c *fuzzing.Campaign, o Options) (*Report, error) {
 	s := &Session{Options: o, Campaign: c}
-	report := &Report{Format: Format, Target: c.Target.Name, Package: c.Target.Package.ImportPath, Seed: o.Seed}
+	report := &Report{Format: Format, Target: c.Target.Name, Package: c.Target.Package.ImportPath, Seed: o.Seed, Verdicts: []*Verdict{}}
+	report.Cluster = c.Target.Package.Simulated
 	sample, err := s.draw(report)
 	if err != nil || len(sample) == 0 {
 		return report, err
@@ -154,13 +157,17 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 	if s.inputs, err = readCorpus(s.Corpus); err != nil {
 		return fmt.Errorf("-corpus: %w", err)
 	}
-	s.store = &store{s.Store, s.key()}
-	return nil
+	key, err := s.key()
+	if s.store = (&store{s.Store, key}); err == nil && s.Again {
+		err = s.store.clear(ctx)
+	}
+	return err
 }
 
 // work judges the mutants of this shard that have no verdict.
 func (s *Session) work(ctx context.Context, sample []subject) error {
 	var open []subject
+	judged := 0
 	for i, m := range sample {
 		if s.Shards > 0 && i%s.Shards != s.Shard-1 {
 			continue
@@ -169,7 +176,13 @@ func (s *Session) work(ctx context.Context, sample []subject) error {
 			return err
 		} else if v == nil {
 			open = append(open, m)
+		} else {
+			judged++
 		}
+	}
+	all := judged + len(open)
+	if judged > 0 {
+		s.Target.Logf("%d of %s have a verdict from before (-again judges them again)", judged, plural.Of(all, "mutant"))
 	}
 	if len(open) == 0 {
 		return nil
@@ -179,7 +192,6 @@ func (s *Session) work(ctx context.Context, sample []subject) error {
 		return err
 	}
 	var mu sync.Mutex
-	judged := 0
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(s.Workers)
 	for _, m := range open {
@@ -190,7 +202,7 @@ func (s *Session) work(ctx context.Context, sample []subject) error {
 			}
 			mu.Lock()
 			judged++
-			s.Progress(fmt.Sprintf("%d of %d mutants are judged", judged, len(open)))
+			s.Progress(fmt.Sprintf("%d of %d mutants are judged", judged, all))
 			mu.Unlock()
 			return s.store.put(ctx, verdictName(m.Name), v)
 		})

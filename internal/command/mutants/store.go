@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"os"
 	"path"
 )
 
@@ -17,6 +19,8 @@ const Format = 1
 type Store interface {
 	Get(ctx context.Context, key string, limit int64) ([]byte, error)
 	Put(ctx context.Context, key string, data []byte) error
+	Delete(ctx context.Context, key string) error
+	List(ctx context.Context, dir string) ([]string, error)
 	String() string
 }
 
@@ -27,7 +31,7 @@ type store struct {
 }
 
 // key names all that a verdict depends on. It has no path of this machine, so shards agree on it.
-func (s *Session) key() string {
+func (s *Session) key() (string, error) {
 	h, i := sha256.New(), &s.Target.Info
 	fmt.Fprintf(h, "%q %q %q %d %d\n", s.Version, s.Target.Name, s.Config.Code, s.Seed, s.Execs)
 	fmt.Fprintf(h, "%q %q %q %q %q %v %v %v\n", i.Set, i.Env, i.Passes, i.Date, i.Tags, i.Race, i.Timeout, i.MemLimit)
@@ -35,7 +39,33 @@ func (s *Session) key() string {
 	for _, m := range s.Binary.Manifest.Mutants {
 		fmt.Fprintln(h, m.Name)
 	}
-	return fmt.Sprintf("mutants/%.8x", h.Sum(nil))
+	err := addTestdata(h, s.Target.Package.Dir)
+	return fmt.Sprintf("mutants/%.8x", h.Sum(nil)), err
+}
+
+// addTestdata hashes the files that a harness may read, such as the configuration of its servers.
+func addTestdata(h io.Writer, dir string) error {
+	files := os.DirFS(dir)
+	return fs.WalkDir(files, "testdata", func(name string, d fs.DirEntry, err error) error {
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil
+		}
+		if err != nil || !d.Type().IsRegular() || name == HarmlessFile {
+			return err
+		}
+		data, err := fs.ReadFile(files, name)
+		fmt.Fprintf(h, "%q %x\n", name, sha256.Sum256(data))
+		return err
+	})
+}
+
+// clear deletes the baseline and all verdicts.
+func (s *store) clear(ctx context.Context) error {
+	names, err := s.List(ctx, s.dir)
+	for _, name := range names {
+		err = errors.Join(err, s.Delete(ctx, path.Join(s.dir, name)))
+	}
+	return err
 }
 
 const baselineName = "baseline.json"
