@@ -25,7 +25,7 @@ type baseline struct {
 	Failures []Failure
 
 	byMutant map[int][]reach
-	dear     uint64 // the work beyond which a run is tried last
+	dear     uint64 // the median work; dearer runs are tried last
 }
 
 // A Failure is one that needs no mutant.
@@ -104,7 +104,7 @@ func (b *baseline) index() {
 		work = append(work, run.Work)
 	}
 	if slices.Sort(work); len(work) > 0 {
-		b.dear = 2 * work[len(work)/2]
+		b.dear = work[len(work)/2]
 	}
 }
 

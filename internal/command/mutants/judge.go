@@ -79,7 +79,7 @@ func (t *trial) replay(ctx context.Context, runs []reach) error {
 	inputs := slices.Clone(t.plain())
 	for _, r := range runs {
 		if len(r.Input) > 0 {
-			inputs = append(inputs, r.Input)
+			inputs = append(inputs, t.impatient(r.Input))
 		}
 	}
 	for i, input := range inputs {
@@ -89,6 +89,20 @@ func (t *trial) replay(ctx context.Context, runs []reach) error {
 		}
 	}
 	return nil
+}
+
+// triggerTimeout is more than nearly all steps of a search have waited for their trigger.
+const triggerTimeout = 5 * time.Second
+
+// impatient returns the input with that timeout, if it is a scenario. A mutant changes the course of a run, so
+// a trigger often does not come, and the default would make such runs the dearest.
+func (t *trial) impatient(input []byte) []byte {
+	s := repro.ScenarioOf(input, t.desc)
+	if s == nil || !s.Watch { // a person may have written it
+		return input
+	}
+	s.Timeout = triggerTimeout
+	return s.Format()
 }
 
 // try runs an input with the mutant. If that fails, it finds out whether the mutant is the cause, and whether
