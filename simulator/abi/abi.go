@@ -452,7 +452,8 @@ type Head struct {
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
 	Desk    [1 << 16]uint64 // the control block of executor and harness
-	DeskEnd [4 << 16]uint64 // the rest of it
+	DeskEnd [3 << 16]uint64 // more of it
+	_       [1 << 16]uint64 // the rest of it: the lengths above are released, and cannot grow
 
 	LongTimers [TimerClasses]LongTimer // the first of each class; Lasts is 0 if there was none
 

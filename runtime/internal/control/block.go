@@ -79,8 +79,8 @@ func (s *status) Times() (all []time.Duration) {
 	return all
 }
 
-// A Block has to fit.
-var _ [unsafe.Sizeof(abi.Head{}.Desk) + unsafe.Sizeof(abi.Head{}.DeskEnd) - unsafe.Sizeof(Block{})]byte
+// A Block has to fit between Desk and the next field that is in use.
+var _ [unsafe.Offsetof(abi.Head{}.LongTimers) - unsafe.Offsetof(abi.Head{}.Desk) - unsafe.Sizeof(Block{})]byte
 
 // BlockOf returns the control block in the shared memory of a run.
 func BlockOf(head *abi.Head) *Block { return (*Block)(unsafe.Pointer(&head.Desk)) }
