@@ -216,9 +216,9 @@ func (o *reporter) end(r *campaign.Result) error {
 		}
 		o.line("end", struct {
 			campaign.Progress
-			Interrupted bool
 			Advice      string
-		}{r.Progress, r.Interrupted, account.Advice(&r.Progress)})
+			Interrupted bool
+		}{r.Progress, account.Advice(&r.Progress), r.Interrupted})
 	} else if err := o.result(r); err != nil {
 		return err
 	}
