@@ -106,6 +106,7 @@ func TestAdvice(t *testing.T) {
 		"shorten the timer of 1m30s": func(p *campaign.Progress) { p.Account.OutageLimit = time.Minute },
 		"annotate the roles":         func(p *campaign.Progress) { p.Tested.Annotated = false },
 		"search longer: new things":  func(p *campaign.Progress) { p.LateFinds = 1 },
+		"name the code under test":   func(p *campaign.Progress) { p.Tested = new(campaign.Tested) },
 	} {
 		p := sound()
 		if spoil(p); !strings.HasPrefix(Advice(p), want) {

@@ -25,6 +25,7 @@ var rules = []func(*search) string{
 	(*search).annotate,
 	(*search).searchLonger,
 	(*search).reachFunction,
+	(*search).countCode,
 }
 
 // Advice returns the one thing that would most improve the harness of a search, given its last report.
@@ -140,4 +141,9 @@ func (s *search) annotate() string {
 
 func (s *search) searchLonger() string {
 	return when(s.LateFinds > 0, "search longer: new things were still being found")
+}
+
+func (s *search) countCode() string {
+	return when(s.Tested != nil && s.tested.Edges == 0,
+		"name the code under test with -instrument, and keep it out of test files: only then is it counted, and has mutants")
 }

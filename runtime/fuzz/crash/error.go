@@ -191,7 +191,7 @@ func (p Process) lack(report string) (lack Resource, detail string) {
 	case OutOfMemory(report) && p.hostRefused(line, lead):
 		return Memory, line
 	case strings.Contains(before(report, "\n\n"), "SIGBUS") && isBug(report):
-		return Space, "SIGBUS: no page is left for a file that ijongo has mapped from " + SharedMemory()
+		return Space, SharedMemory() + " is full: no page is left for a file that ijongo has mapped (set " + EnvShared + " to a directory with more room)"
 	}
 	return "", ""
 }
