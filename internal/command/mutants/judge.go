@@ -214,7 +214,8 @@ func (t *trial) upToMutant(r reach) []byte {
 	if !t.desc.IsCluster() {
 		return r.Input
 	}
-	s := cmp.Or(repro.ScenarioOf(r.Input, t.desc), new(scenario.Scenario))
+	// The last trigger does not come either if only the final checks reach the mutant.
+	s := cmp.Or(repro.ScenarioOf(t.impatient(r.Input), t.desc), &scenario.Scenario{Timeout: triggerTimeout})
 	state := scenario.State{Name: ijon.MutantPlace}
 	if r.Differs {
 		state.Name = ijon.MutantState
