@@ -20,10 +20,10 @@ func pageBlocks(page []byte, language string) (text string) {
 }
 
 // TestPageOfCoverageLanguage parses the examples of
-// docs/coverage-language.md: there is one for every verb, clause and form of
+// docs/reference/coverage-language.md: there is one for every verb, clause and form of
 // bins. Whether they can be injected is for package rewrite to test.
 func TestPageOfCoverageLanguage(t *testing.T) {
-	page, err := os.ReadFile("../docs/coverage-language.md")
+	page, err := os.ReadFile("../docs/reference/coverage-language.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,10 +53,10 @@ func TestPageOfCoverageLanguage(t *testing.T) {
 }
 
 // TestTablesOfCoverageLanguage checks that the tests which the tables of
-// docs/coverage-language.md name are there, and that every construct has one
+// docs/reference/coverage-language.md name are there, and that every construct has one
 // that is not left out.
 func TestTablesOfCoverageLanguage(t *testing.T) {
-	page, err := os.ReadFile("../docs/coverage-language.md")
+	page, err := os.ReadFile("../docs/reference/coverage-language.md")
 	if err != nil {
 		t.Fatal(err)
 	}

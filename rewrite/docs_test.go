@@ -28,10 +28,10 @@ func blocks(t *testing.T, page string) (text map[string]string) {
 	return text
 }
 
-// TestPageOfAnnotations instruments the examples of docs/annotations.md: there
+// TestPageOfAnnotations instruments the examples of docs/reference/annotations.md: there
 // is one for every verb and clause, and nothing to complain of.
 func TestPageOfAnnotations(t *testing.T) {
-	text := instrumentPage(t, "../docs/annotations.md")
+	text := instrumentPage(t, "../docs/reference/annotations.md")
 	all := text["go"] + text["ijon"]
 	for _, verb := range strings.Fields("max min set inc state action ctx xor dist cmp bits strdist stackmax stackmin cover always eventually fulfill waive sometimes maybe reachable unreachable buggify off on skip") {
 		if !regexp.MustCompile("(//ijon:| : )" + verb + `\b`).MatchString(all) {
@@ -45,9 +45,9 @@ func TestPageOfAnnotations(t *testing.T) {
 	}
 }
 
-// TestPageOfCoverage instruments the examples of docs/coverage-language.md.
+// TestPageOfCoverage instruments the examples of docs/reference/coverage-language.md.
 // That there is one of everything is tested in package annot.
-func TestPageOfCoverage(t *testing.T) { instrumentPage(t, "../docs/coverage-language.md") }
+func TestPageOfCoverage(t *testing.T) { instrumentPage(t, "../docs/reference/coverage-language.md") }
 
 // instrumentPage instruments the examples of a page, which must give no cause
 // for complaint, and returns them by language.

@@ -13,7 +13,7 @@ import (
 )
 
 // deprecated is the usage of a flag that works but is not advertised.
-// docs/compatibility.md lists them.
+// docs/reference/compatibility.md lists them.
 const deprecated = ""
 
 // deprecatedFlags defines the experiments that were flags of their own.

@@ -18,7 +18,7 @@ func TestDocs(t *testing.T) {
 		t.Skip("builds targets")
 	}
 	for name, least := range map[string]int{"commands.md": 7, "coverage.md": 7} {
-		page, err := os.ReadFile(filepath.Join("../../docs", name))
+		page, err := os.ReadFile(filepath.Join("../../docs/reference", name))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,6 +1,6 @@
 // Ijongo finds failures of Go systems that need an unlucky order of events.
 //
-// Ijongo help lists its commands, and docs/commands.md describes them. The exit code
+// Ijongo help lists its commands, and docs/reference/commands.md describes them. The exit code
 // is 0 if all is well, 1 if the code under test has failed, and 2 for every other
 // error.
 package main
@@ -196,7 +196,7 @@ func (c command) start(ctx context.Context, args []string, stdout, stderr io.Wri
 	return c.run(ctx, args, stdout, stderr)
 }
 
-// usage prints what docs/commands.md begins with.
+// usage prints what docs/reference/commands.md begins with.
 func usage(w io.Writer) {
 	fmt.Fprintln(w, "usage: ijongo COMMAND [arguments]")
 	for _, g := range commandGroups {

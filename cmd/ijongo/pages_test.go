@@ -19,7 +19,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "docs/*.md", "bench/README.md", "examples/README.md", "examples/*/README.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "examples/README.md", "examples/*/README.md"} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -90,11 +90,11 @@ var (
 	namedFlag = regexp.MustCompile("`-([\\w-]+)[^`]*`")
 )
 
-// TestManual: docs/commands.md has a section on every command, and names no
+// TestManual: docs/reference/commands.md has a section on every command, and names no
 // flag that no command has. That it begins with what ijongo help prints is part
 // of TestDocs.
 func TestManual(t *testing.T) {
-	page := pages(t)["docs/commands.md"]
+	page := pages(t)["docs/reference/commands.md"]
 	sections := anchors(page)
 	flags := map[string]bool{}
 	for _, g := range commandGroups {
@@ -155,9 +155,9 @@ func TestExcerpts(t *testing.T) {
 		blocks         int
 		examples       []string
 	}{
-		{"docs/servers.md", "go", 2, []string{"register/register_test.go"}},
-		{"docs/library.md", "go", 3, []string{"small-raft/raft_test.go"}},
-		{"docs/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
+		{"docs/reference/servers.md", "go", 2, []string{"register/register_test.go"}},
+		{"docs/guides/libraries.md", "go", 3, []string{"small-raft/raft_test.go"}},
+		{"docs/reference/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {
@@ -220,7 +220,7 @@ func TestNoCommitHashes(t *testing.T) {
 		t.Fatalf("commitHashes(%q) = %q, want %q", sample, got, want)
 	}
 	for name, page := range pages(t) {
-		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/compatibility.md" {
+		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/reference/compatibility.md" {
 			t.Errorf("%s names commits %q", name, hashes)
 		}
 	}
@@ -231,11 +231,11 @@ var (
 	fileName = regexp.MustCompile(`^[\w.-]+(/[\w.-]+)*$`)
 )
 
-// TestMap: every path that docs/internals.md names exists, and it names every
+// TestMap: every path that docs/internals/README.md names exists, and it names every
 // package that has a doc.go. A path begins with a directory of the repository.
 func TestMap(t *testing.T) {
 	root := os.DirFS("../..")
-	page := pages(t)["docs/internals.md"]
+	page := pages(t)["docs/internals/README.md"]
 	for _, c := range code.FindAllStringSubmatch(page, -1) {
 		name := strings.TrimPrefix(c[1], "./")
 		first, _, _ := strings.Cut(name, "/")
@@ -254,7 +254,7 @@ func TestMap(t *testing.T) {
 		for _, p := range packages {
 			p = path.Dir(p)
 			if !strings.HasPrefix(p, "bench/") && !strings.HasPrefix(p, "examples/") && !strings.Contains(page, p+"`") && !strings.Contains(page, p+":") {
-				t.Errorf("docs/internals.md does not name %s", p)
+				t.Errorf("docs/internals/README.md does not name %s", p)
 			}
 		}
 	}

@@ -104,7 +104,7 @@
 // them to testdata/masks, to be read and committed.
 //
 // [Client.Reads] and [Client.Neutral] name the methods that are not recognized, and [Client.Volatile] and
-// [Client.Local] what may differ. docs/views.md in the repository has the rules. A harness that requires the
+// [Client.Local] what may differ. docs/reference/views.md in the repository has the rules. A harness that requires the
 // runtime of 3756d54 or earlier has views only if it sets one of these four.
 //
 // # Limitations

@@ -10,7 +10,7 @@
 //	expect "the members agree"
 //
 // Steps happen in order. Each waits for a time or a trigger, and then takes an action.
-// docs/scenarios.md is the reference.
+// docs/reference/scenarios.md is the reference.
 //
 // The package knows syntax only. Package cluster checks the names against a harness
 // and plays the steps. It is compiled into targets: Go 1.17 syntax, and the standard

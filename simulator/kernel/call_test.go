@@ -93,7 +93,7 @@ func TestCallWithoutRowIsRefused(t *testing.T) {
 
 // The manual lists the calls that are not refused.
 func TestManualListsCalls(t *testing.T) {
-	const page, begin, end = "../../docs/simulator.md", "<!-- calls -->\n", "<!-- end of calls -->"
+	const page, begin, end = "../../docs/reference/simulator.md", "<!-- calls -->\n", "<!-- end of calls -->"
 	before, rest, _ := strings.Cut(string(must[[]byte](t)(os.ReadFile(page))), begin)
 	_, after, found := strings.Cut(rest, end)
 	if !found {

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A Record is a report for programs. docs/failures.md describes its fields.
+// A Record is a report for programs. docs/reference/failures.md describes its fields.
 type Record struct {
 	Test, Key, Headline, Text string
 

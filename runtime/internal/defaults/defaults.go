@@ -6,7 +6,7 @@
 // line. The code is always that of the ijongo command. What a harness sets itself, and what a scenario
 // says, applies with every version.
 //
-// To add a default, give it a constant, a row in the table and a row in docs/compatibility.md, and
+// To add a default, give it a constant, a row in the table and a row in docs/reference/compatibility.md, and
 // let the code ask [Default.On].
 package defaults
 

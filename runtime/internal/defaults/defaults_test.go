@@ -79,7 +79,7 @@ func TestAdvise(t *testing.T) {
 }
 
 func TestTheManualHasEveryRow(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/compatibility.md")
+	manual, err := os.ReadFile("../../../docs/reference/compatibility.md")
 	if os.IsNotExist(err) {
 		t.Skip("this module is not in its repository")
 	} else if err != nil {
@@ -92,7 +92,7 @@ func TestTheManualHasEveryRow(t *testing.T) {
 			commit = commit[:7]
 		}
 		if want := "| " + commit + " | " + r.words; !strings.Contains(text, want) {
-			t.Errorf("docs/compatibility.md has no row that begins with %q", want)
+			t.Errorf("docs/reference/compatibility.md has no row that begins with %q", want)
 		}
 	}
 }

@@ -6,7 +6,7 @@
 //	package schedule  decodes it from bytes, as AFL++ writes them   (Events)
 //	package generate  draws it, at a state or at a random time      (Search)
 //
-// The table of actions in docs/scenarios.md is generated: go test -update.
+// The table of actions in docs/reference/scenarios.md is generated: go test -update.
 //
 // To add a fault, append a row to table.go, and write its kernel code: a kind in simulator/abi, and
 // its effect in simulator/kernel. Then run go generate ./simulator/abi and go test -update. Its event

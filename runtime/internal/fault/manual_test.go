@@ -11,7 +11,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the manual's table of actions")
 
-const manual = "../../../docs/scenarios.md"
+const manual = "../../../docs/reference/scenarios.md"
 
 var actionTable = regexp.MustCompile(`(?m)^\| action \| effect \|\n(\|.*\n)+`)
 
