@@ -1,15 +1,16 @@
-// Package annot is the annotation language: it turns directives in Go
-// comments and sidecar files into [Directive] values with the place where they
-// take effect, or into errors with positions.
+// Package annot parses annotations, which it calls directives, from Go comments and sidecar files.
+// It returns each as a [Directive] with the place where it takes effect, or reports an error with
+// its position.
 //
-// A directive is the line comment //ijon:VERB …, or the same as a block
-// comment on one line. It is the whole comment: there is no comment inside a
-// directive. Everything is worked out from the comments of the syntax tree and
-// from the source bytes, never from the text of ast.Comment, which has lost its
-// carriage returns, so strings, struct tags and C code are never mistaken for
-// directives and every offset and column counts bytes of the file.
+// This package is a part of the ijongo tool. A harness need not import it.
 //
-// # What is sound
+// A directive is the line comment //ijon:VERB …, or the same as a block comment on one line. It is
+// the whole comment: there is no comment inside a directive. The package finds comments in the
+// syntax tree, so it never mistakes a string, a struct tag or C code for a directive. It reads
+// their text from the source bytes, because ast.Comment drops carriage returns. So every offset and
+// column counts bytes of the file.
+//
+// # Guarantees
 //
 // A comment that has the form of a directive is placed or reported, never
 // dropped. A placed directive can be inserted at its offset, on the line
@@ -17,16 +18,17 @@
 // gives the text. Nothing is ever placed between a label and its loop, after a
 // terminating statement or fallthrough, or before the first case.
 //
-// # What is not
+// # Limitations
 //
-// The package knows syntax, not types. It rejects what cannot be free of side
-// effects by its syntax alone (assignment, send, receive, func literal);
-// names, types and calls are checked where they stand by package rewrite. A
-// call of a function that shadows panic is taken for the built-in one: a
-// directive after it is reported as unreachable although it is not.
-// Names of groups, points and bins are read and not looked up: [Groups] only
-// finds the group that a directive without one belongs to.
-// A near miss, a comment that was probably meant as a directive, is a warning;
-// where the comment could as well be prose ("// ijon: a tool") it is only one
-// if the rest of it parses as a directive.
+// The package knows syntax, not types. It rejects the side effects that syntax shows: assignments,
+// sends, receives and function literals. Package rewrite checks names, types and calls. A function
+// that shadows panic is taken for the builtin, so a directive after its call is wrongly reported as
+// unreachable.
+//
+// Names of groups, points and bins are not looked up. [Groups] only finds the group of a directive
+// that names no group.
+//
+// A comment that was probably meant as a directive gets a warning. If the comment could also be
+// prose, such as "// ijon: a tool", it gets the warning only if the rest of it parses as a
+// directive.
 package annot

@@ -1,5 +1,7 @@
-// Package campaign searches a target for failures with many processes, and keeps
-// what they find in a directory.
+// Package campaign runs a search in many processes, and keeps what they find in a directory. It
+// calls such a search a campaign, and the instrumented test binary the target.
+//
+// This package is a part of the ijongo tool. A harness need not import it.
 //
 // # Processes
 //
@@ -34,14 +36,14 @@
 // runtime ends the process and prints the stack that asked for more. A process that
 // holds more than half of the limit between runs ends, and a new one goes on.
 //
-// Failures are grouped by key. That is the violated oracle, or the message of the
-// runtime and the first function of the user on the stack. Each failure is recorded
-// as it was found, and again when it has been minimized. A smaller input counts only
-// if it fails with the same key and a similar message ([Failure.Same]); if the words change
-// all the same, the failure keeps the first ones too. For a flaky failure each candidate runs several
-// times, so many that an equally flaky candidate is missed once in twenty times.
-// Minimizing stops with the context, after [Config.Shrink], or five seconds after [Config.Time]. Each
-// better result is recorded, that of a byte target once a second.
+// Failures are grouped by key. That is the violated check, or the message of the runtime and the
+// first function of the user on the stack. Each failure is recorded as it was found, and again when
+// it has been minimized. A smaller input counts only if it fails with the same key and a similar
+// message ([Failure.Same]); if the message still changes, the failure keeps the original message
+// too. For a flaky failure each candidate runs several times, so many that an equally flaky
+// candidate is missed once in twenty times. Minimizing stops with the context, after
+// [Config.Shrink], or five seconds after [Config.Time]. Each better result is recorded, that of a
+// byte target once a second.
 //
 // Failures are minimized one after the other, in processes that no confirmation waits for. While
 // workers search on, those processes run for at most half as long as the workers' together, which is a
@@ -52,32 +54,38 @@
 //
 // # Causes
 //
-// One key of a cluster may have several causes ([Cause]; package internal/failure/cause has the rules and their
-// limits). With [Config.KeepGoing] or [Config.Known], workers report every failing run. Up to 64 of each key
-// wait, behind the first failures of other keys. If the search is bounded by runs, the first 128 do, and then
-// 64 each time that their number doubles. The shortest is examined first. It is ascribed to a failure if it
-// makes its moves and passes without them. Otherwise it is minimized and compared: it is a further failure,
-// or a further way to the old one, which takes its scenario if that is clearly better. While that finds
-// nothing new, up to 31 such runs are left out between two.
+// One key of a cluster may have several causes ([Cause]; package internal/failure/cause has the
+// rules and their limits). With [Config.KeepGoing] or [Config.Known], workers report every failing
+// run. These runs wait in a queue, behind the first failures of other keys. The queue holds up to
+// 64 runs of each key. In a search that is bounded by runs, it takes the first 128, and 64 more
+// each time that the number of failing runs doubles.
+//
+// The shortest run is examined first. It is ascribed to an earlier failure if it has the faults and
+// operations of that failure's cause, and passes without them. Otherwise it is minimized and
+// compared again. It is then either a new failure, or another way to reach the earlier failure,
+// whose scenario it replaces if it is clearly better. As long as this finds nothing new, up to 31
+// runs are skipped between two that are examined.
 //
 // A search that has no failure yet leaves out no run that may have a known cause, since it could not pass
 // then. Its workers wait while more such runs are queued than there are workers.
 //
-// The first failure of another key is always recorded. If its cause is that of an earlier one, it is among
-// the [Failure.Symptoms] of that, and not in [Result.Found]; if its run shows that, it is not minimized. A
-// known scenario covers only the keys with which it fails itself. Runs that end their process are told apart
-// by their keys alone, and so are all in a campaign that leaves minimizing to another ([Config.MayShrink]).
+// The first failure of another key is always recorded. If it has the same cause as an earlier
+// failure, it is listed in that failure's [Failure.Symptoms] and not in [Result.Found]. If the
+// original run already shows the common cause, it is not minimized. A known scenario covers only
+// the keys with which it fails itself. Runs that end their process are told apart by their keys
+// alone, and so are all in a campaign that leaves minimizing to another ([Config.MayShrink]).
 //
-// A failure of a cluster never replaces one that is stored, or a scenario in testdata. If an earlier one of
-// its key still fails, the campaign reports that, and compares the new run with it. If not, the new one gets
-// another name.
+// A failure of a cluster never replaces a stored failure or a scenario in testdata. If an earlier
+// failure with the same key still fails, the campaign reports it, and compares the new run with it.
+// Otherwise the new failure gets a different name.
 //
 // # Verdicts
 //
-// A failing run that is not reported as a failure, nor ascribed to one, is set aside: [Progress.Aside] counts
-// these by class and key, and the first of each is kept. [Progress.Verdict] follows from the counts by the
-// rule of package internal/base/verdict. At its end a search runs the failures of earlier ones that it has not come
-// across: each is marked as fixed, or is reported again.
+// A failing run that is not reported as a failure, nor ascribed to one, is set aside:
+// [Progress.Aside] counts these by class and key, and the first of each is kept. [Progress.Verdict]
+// follows from the counts by the rule of package internal/base/verdict. At its end a search runs
+// the failures of earlier searches that it has not found again: each is marked as fixed, or is
+// reported again.
 //
 // # The account
 //

@@ -1,11 +1,12 @@
 // Package cover is the model of functional coverage: what there is to cover,
 // what was covered, and what was not.
 //
-// A [Profile] has items, and each item has bins. The bins of a coverpoint are
-// the classes of its values, those of a cross are their products, those of
-// transitions and sequences are orders of events, and those of a property, such
-// as sometimes, are its outcomes. A profile also has the bins that were never
-// hit, so that holes are visible.
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// A [Profile] has items, and each item has bins. A bin is a situation that is counted. A coverpoint
+// has a bin for each class of its values, and a cross for each combination of such classes. The
+// bins of transitions and sequences are orders of events. A property, such as sometimes, has a bin
+// for each outcome. A profile also has the bins that were never hit, so that holes are visible.
 //
 // A profile has the edges of the control flow graph as well. They are never
 // counted together with bins: an edge says that code was reached, a bin that a

@@ -1,6 +1,8 @@
 // Package flake runs ordinary tests deterministically under many seeds, and explains
 // why one fails only under some.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // A test binary built with the overlay of package simulator and started with
 // IJONGO_SEED in its environment is a world: its goroutine schedule, clock, network
 // and random numbers are determined by the seed. The seed also injects disturbances,
@@ -27,11 +29,12 @@
 // needed to fail in the same place are kept. They are shown beside the log of the
 // passing run that lacks the last of them.
 //
-// The delays that are left are shortened, and the variations of clock, pools and listings are
-// left out one by one (vary.go). What remains is checked against controls (control.go). If nothing
-// remains, the deciding [Choice] is searched (lost.go). If a stall remains, more seeds look for the
-// same failure without one; each cause is a [Flake] of its own (cause.go). A failure of tests that
-// run together is first shrunk to the tests that it takes (together.go).
+// Next, the remaining delays are shortened, and the variations of the clock, pools and directory
+// listings are removed one by one (vary.go). Control runs check the result (control.go). If the
+// test fails without any disturbance, the package looks for the [Choice] that decides the outcome
+// (lost.go). If the failure needs a stall, it tries more seeds for the same failure without a
+// stall. Each cause is a separate [Flake] (cause.go). If tests fail only together, the package
+// first finds which tests are needed (together.go).
 //
 // A run that a bug of the simulator or a lack of the host's resources has spoiled is an error, and
 // ends the search (blame.go).

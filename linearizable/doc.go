@@ -1,12 +1,12 @@
-// Package linearizable checks histories with porcupine
-// (https://github.com/anishathalye/porcupine), for a harness with a data type of its own.
-// The register of package workload does not need it.
+// Package linearizable checks that a history is linearizable: that every operation appears to take
+// effect at one instant between its call and its return. Use it for a data type that package
+// workload does not cover. workload.Register has its own check, and does not need this package.
 //
-// It is a module of its own so that the runtime module has no requirements. It does not
-// require the runtime either, and so works with any version of it:
+// The package uses porcupine (https://github.com/anishathalye/porcupine). It is a separate module,
+// so that the runtime module stays free of dependencies. It works with any version of the runtime:
 //
 //	go get github.com/ijongo/ijongo/linearizable
 //
-// The limit of [Check] is a number of steps and not a time, since computing takes no time in a
-// simulation, and a verdict must not depend on the host.
+// [Check] gives up after a number of steps instead of a timeout, because computing takes no
+// simulated time, and because the result must not depend on the speed of the host.
 package linearizable

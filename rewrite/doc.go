@@ -2,9 +2,11 @@
 // plans which edits each file gets, and writes a tree that the plain go command
 // builds.
 //
-// A file of the copy is the user's file with text inserted: it is never printed
-// again from its syntax tree, and everything keeps its position. What there is to
-// say of one kind of edit is in the package that makes it:
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// A file of the copy is the user's file with text inserted: it is never printed again from its
+// syntax tree, and everything keeps its position. Each kind of edit is documented in the package
+// that makes it:
 //
 //	edge         which edges of the control flow need a counter
 //	site         where a goroutine of a cluster can be delayed
@@ -20,11 +22,11 @@
 // Increments are not atomic: goroutines may lose counts to each other. The race
 // detector is not told of them, see package runtime.
 //
-// A watch is a function after the declaration of the type, which the writes to
-// the field call. A context is left by text at the end of its block and at the
-// branches out of it, and when the function returns. A file that a sidecar adds
-// to a package goes into the copy as it is and is not instrumented. Its names and
-// its imports are checked when the copy is planned, all else by the compiler.
+// A watch becomes a function after the declaration of the type, and each write to the field calls
+// that function. For a context, code that ends it is inserted at the end of its block, at each
+// branch out of the block, and where the function returns. A file that a sidecar adds to a package
+// goes into the copy as it is and is not instrumented. Its names and its imports are checked when
+// the copy is planned, all else by the compiler.
 //
 // # Limits
 //

@@ -1,35 +1,52 @@
-// Package ijon is the API that instrumented code and harnesses call, and that a
-// fuzzing engine reads.
+// Package ijon records the states that a program reaches, so that ijongo can search for new states.
+// It is named after IJON (Aschermann et al., S&P 2020), which guides a fuzzer with annotations.
 //
-// Most users write //ijon: comments and never import it. Instrumented code counts
-// edges in [Cov] and reports protocol state through [MaxInt], [Set], [Cover],
-// [Always], [SampleGroup] and similar calls. A harness makes the same calls for state
-// that only it can see: [Declare] gives it an [ID] to pass, and [DeclareGroup] a
-// [Group] to sample.
+// Most users never import this package. They write an annotation, which is a comment such as
 //
-// A run leaves its feedback in separate maps, so that noisy feedback cannot starve the
-// rest. An engine reads the edge counters with [Counters] and the maps with
-// [Run.Touched]: [Values] for set, inc and state, [Pairs] for two sets at the same
-// event, [Slots] for the best value of max and the like, and [Bins] for functional
-// coverage. maps.go lists them.
+//	//ijon:cover truncatesTheLog
 //
-// Without an engine every call is a no-op that costs one load and one branch. The
-// exceptions are [Always] and [Unreachable], which panic in any program, and coverage
-// requested by IJONGO_COVERDIR.
+// ijongo builds an instrumented copy of the code, in which each annotation is a call of [MaxInt],
+// [Set], [Cover], [Always], [SampleGroup] or a similar function. The copy also counts the edges of
+// its control flow in [Cov].
+//
+// Import the package if your harness has to report a state that no annotation can see, for example
+// a state of several nodes together. [Declare] returns an [ID] to pass to those functions, and
+// [DeclareGroup] returns a [Group] to sample. To write a harness, start with
+// [github.com/ijongo/ijongo/runtime/cluster] for servers, or with
+// [github.com/ijongo/ijongo/runtime/sim] for a library.
+//
+// # Engines
+//
+// An engine is the code that makes the runs of a search and reads what they have recorded. Without
+// an engine every call does nothing, and costs one load and one branch. There are two exceptions: a
+// violated [Always] or [Unreachable] panics in any program, and IJONGO_COVERDIR turns on coverage,
+// as described below.
+//
+// A run records each kind of feedback in a separate map, so that a noisy kind cannot crowd out the
+// rest. An engine reads the edge counters with [Counters], and these maps with [Run.Touched]:
+//
+//   - [Values] has the values of set, inc and state.
+//   - [Pairs] has the values of two sets at the same event.
+//   - [Slots] has the best value of max and similar annotations.
+//   - [Bins] has the functional coverage.
 //
 // # Functional coverage
 //
-// Everything with bins is an [Item]: the properties (cover, always, agree, eventually,
-// sometimes, maybe, reachable, unreachable), and the points, crosses, transitions and sequences
-// of covergroups. [Items] lists them before the first run, so a bin that is never hit
-// is visible as a hole. Bins are numbered in that order, and each has one counter.
+// Functional coverage counts situations instead of lines. A bin is a situation with a counter, such
+// as "the role is Leader", and a hole is a bin that was never hit.
 //
-// A group is compiled when it is declared. Points, crosses and two-step transitions
-// become tables; longer transitions and sequences become nondeterministic automata in
-// the bits of a word. A group with transitions, sequences or a cross of two instances
-// keeps the state of at most 256 instances. Beyond that it evicts one that has not
-// been sampled recently, which starts afresh if it returns. All memory is allocated at
-// the declaration.
+// Everything with bins is an [Item]: the properties (cover, always, agree, eventually, sometimes,
+// maybe, reachable, unreachable), and the points, crosses, transitions and sequences of
+// covergroups. [Items] lists them before the first run, which is how reports know of holes. Bins
+// are numbered in the order of that list.
+//
+// A group is compiled when it is declared. Points, crosses and two-step transitions become tables.
+// Longer transitions and sequences become nondeterministic automata in the bits of a word. All
+// memory is allocated at the declaration.
+//
+// An instance is an object for which a group is sampled, such as a node. A group with transitions,
+// sequences or a cross of two instances remembers at most 256 instances. Beyond that it forgets an
+// instance that has not been sampled recently, and treats that instance as new if it returns.
 //
 // # Coverage without an engine
 //
@@ -51,12 +68,12 @@
 //
 // # Concurrency
 //
-// Annotation calls are safe from any goroutine and do not allocate. They take no lock,
-// except for ctx, groups with instances, any group under an engine, and comparisons
-// whose operands the engine records ([Run.NoteOperands]). A ctx, xor or action applies
-// to the whole run, on every goroutine. Edge counters are plain increments, so
-// concurrent goroutines may lose counts; bins lose none. [Begin], [Step], [Node] and
-// [Seed] must be called by the goroutine that drives the run.
+// Annotation calls are safe from any goroutine and do not allocate. They take no lock, except for
+// ctx, groups with instances, any group under an engine, and comparisons whose operands the engine
+// records ([Run.NoteOperands]). A ctx, xor or action applies to the whole run, on every goroutine.
+// Edge counters are plain increments, so concurrent goroutines may lose counts. The counters of
+// bins are exact. [Begin], [Step], [Node] and [Seed] must be called by the goroutine that drives
+// the run.
 //
 // # Limitations
 //

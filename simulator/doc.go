@@ -1,28 +1,35 @@
-// Package simulator makes an ordinary Go program a function of a seed, without a
-// line of it changed and with the ordinary go command.
+// Package simulator makes a Go program deterministic: the same seed gives the same run. The program
+// needs no change, and the ordinary go command builds it.
+//
+// This package is a part of the ijongo tool. A harness need not import it.
 //
 // It edits copies of some files of the user's own GOROOT and writes an overlay
 // that puts them in place of the originals:
 //
 //	go test -c -overlay FILE
 //
-// Without IJONGO_SEED in its environment the binary is an ordinary one. With it
-// the whole process is a simulation, from the first init function on: one
-// goroutine runs at a time, who is next follows from the seed, and so do the
-// time and all random numbers. A sleep takes no time.
+// Without IJONGO_SEED in its environment the binary is an ordinary one. With it the whole process
+// is a simulation, from the first init function on: one goroutine runs at a time, and the seed
+// decides which goroutine is next, the time, and all random numbers. A sleep takes no time.
 //
-// Nothing of Go is kept here but the anchors of the edits (edits.go), texts that
-// must occur exactly once. What the edits call is in _std, which has the layout of
-// GOROOT/src; _std/runtime/sim.go is where to begin.
+// This package holds no copy of Go's source. Each edit (edits.go) finds its place by an anchor, a
+// text that must occur exactly once. The edits call code in _std, which has the layout of
+// GOROOT/src. Start reading at _std/runtime/sim.go.
 //
 // # What follows from the seed
 //
-// Who runs next, wherever a goroutine blocks, and at some of the places where it
-// could be preempted; select; time and timers; math/rand, crypto/rand and seeds of
-// hashes; the addresses of objects, and with them the order of maps that have
-// pointers as keys; when the collector runs, and so when pools are empty, weak
-// pointers are nil and finalizers run. Files, the network and children are those of
-// package kernel.
+// The seed decides:
+//
+//   - which goroutine runs next, whenever a goroutine blocks and at some places where it could be
+//     preempted
+//   - the case that a select takes
+//   - time and timers
+//   - math/rand, crypto/rand and the seeds of hashes
+//   - the addresses of objects, and with them the order of maps whose keys are pointers
+//   - when the garbage collector runs, and so when pools are empty, weak pointers are nil and
+//     finalizers run
+//
+// Package kernel handles files, the network and child processes.
 //
 // The clock starts at IJONGO_DATE. Without it the date is fixed, so that a seed alone identifies a
 // run; commands pass [Today] for new runs, and record it with what they find.
@@ -32,11 +39,11 @@
 // collection with the number of bytes that were allocated so far. Two runs of one
 // seed have to agree on it.
 //
-// Another release of Go is another program, so a seed has another hash there. It still
-// chooses among goroutines in the same way. But packages of the standard library look at
-// the clock and allocate at other times, even before main: with Go 1.26 a program that
-// imports crypto/rand is 50 ns later than with Go 1.27 when it begins. And keys of hash
-// functions are drawn in another order, which changes that of maps.
+// With a different release of Go, the same seed gives a run with a different hash. The seed still
+// chooses among goroutines in the same way. But packages of the standard library look at the clock
+// and allocate at other times, even before main: with Go 1.26 a program that imports crypto/rand is
+// 50 ns later than with Go 1.27 when it begins. And keys of hash functions are drawn in another
+// order, which changes that of maps.
 //
 // What does not follow from the seed: code that links to runtime.nanotime, and goroutines that
 // wait for each other without blocking for more than three seconds. The report says so where it can.

@@ -1,13 +1,13 @@
-// Package story reads the timeline of a run, and draws it: machines as lines, messages as
-// arrows, and what a machine believes where that changes.
+// Package story reads the timeline of a run, and draws it as a sequence diagram. Machines are
+// vertical lines, messages are arrows, and a dot marks a change of a machine's state.
 //
 //	1   2   3
 //	│   │   ●   Leader of term 2
 //	│◄──┼───┤   MsgApp Term:2
 //	●   │   │   Follower of term 2, leader 3
 //
-// A timeline is text, so that a person can read it as it is. The engine writes some of its
-// lines, and a harness the others, by a call like Printf. These are understood:
+// A timeline is text, so that a person can read it as it is. The engine writes some lines, and the
+// harness prints the rest. The package understands these forms:
 //
 //	5 deliver 1f 03 00                    event 5 begins
 //	    3->1 MsgApp Term:2                a message arrives at 1
@@ -17,6 +17,8 @@
 //	    1| became follower at term 2      what it prints
 //
 // Other lines belong to no machine. Annotations are left out, unless no machine is named.
+//
+// This package is a part of the ijongo tool. A harness need not import it.
 //
 // A simulated cluster reports typed records instead, which [Of] draws without parsing
 // anything: what a server prints is never taken for a fault or a message.

@@ -1,9 +1,10 @@
-// Package suggest finds situations in code that are worth declaring.
+// Package suggest proposes annotations for a package, for "ijongo suggest".
 //
-// A field says something about the situation of a system if it changes, and if the code
-// decides by it: the role of a node, its term, whether it is leaving. So the package counts
-// at how many places each field decides a branch, and in how many functions it is written.
-// How it is compared says which values are different situations:
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// A field is worth annotating if it changes and the code branches on it, like the role or the term
+// of a node. So the package counts how many branches each field decides, and how many functions
+// write it. The comparisons show which of its values are different states:
 //
 //	if r.state == StateLeader      an enumeration: each constant, and each step between two
 //	if r.lead != None              one value is special: it, and all others
@@ -17,8 +18,9 @@
 // Fields that nobody writes after the start are settings, and are left out. So are those whose
 // writes cannot be seen, unless a method sets them.
 //
-// An index, an offset or an ID is left out: it sets a record in each longer run. A number counts as
-// one unless it is named like a term, or is seen to go up in steps and to fall again.
+// An index, an offset or an ID is left out, because every longer run would set a new record for it.
+// Any number is taken for an index unless it is named like a term, or the code both increments and
+// lowers it.
 //
 // Two more kinds of suggestion take turns with the fields. Steps of recovery, such as the functions
 // that install a snapshot or compact a log, are known by their names. Rare branches are known by
@@ -27,7 +29,7 @@
 // No suggestion makes a build warn. If a watch would miss a write, the statements that assign to
 // the field are annotated instead.
 //
-// What is found is a suggestion. The package knows neither what a field means nor whether a
-// situation is possible. A [Trial] tells: it drops the states that the runs of a cluster never
-// visit, and maxima that rise with time.
+// The package knows neither what a field means nor whether a state can be reached. A [Trial] tests
+// the suggestions on a cluster. It drops the states that no run visits, and the maxima that simply
+// rise with time.
 package suggest

@@ -2,20 +2,22 @@
 // UCIS 1.0, the Unified Coverage Interoperability Standard of Accellera, which
 // tools for hardware verification exchange.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // # Export
 //
-// A package is an instance, a group a covergroup with one instance of its own.
-// A point is a coverpoint with ranges, transitions are a coverpoint with
-// sequences, and a cross is one; a sequence is a coverpoint of its prefixes. A
-// property with one goal at most is an assertion; maybe, which has two, is a
-// coverpoint of the group "properties". Bins that must not be hit are illegal,
-// those that are only counted are ignored. Edges are not in the file: UCIS
-// knows them as parts of statements, which a profile does not.
+// A package becomes a UCIS instance, and a group becomes a covergroup with one instance. A point
+// becomes a coverpoint with ranges, transitions become a coverpoint with sequences, and a cross
+// stays a cross. A sequence becomes a coverpoint of its prefixes. A property with at most one goal
+// becomes an assertion. A maybe has two goals, so it becomes a coverpoint of the group
+// "properties". Bins that must not be hit are marked illegal, and bins that are only counted are
+// marked ignored. Edges are left out, because UCIS ties them to statements, which a profile does
+// not record.
 //
-// Bounds of a range and values of a sequence are numbers in UCIS: those of a
-// bin such as 2..7, and else its place among the bins of its point. Names tell
-// what is meant. What UCIS has no word for is in user attributes named ijongo,
-// so that what was exported is imported without loss, but for edges.
+// UCIS needs numbers for the bounds of a range and the values of a sequence. A bin such as 2..7 has
+// its own numbers. Any other bin gets its index within its point, and its name says what it means.
+// Whatever UCIS cannot express is stored in user attributes named ijongo, so importing an exported
+// file loses only the edges.
 //
 // # Import
 //

@@ -11,15 +11,17 @@
 // and in the test files of a harness. The Raw functions and a function that is not called
 // directly are left out, which ijongo list reports.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // A failed assertion is excused, and the program goes on, if a value of its details is or
 // mentions EIO or ENOSPC and that fault has been injected on its machine.
 //
-// A call stays, so it does what it did with any version and build tag of the SDK. Its arguments
-// pass through a function that tells the runtime of them:
+// The call of the SDK is kept, so it behaves as before with any version and build tag of the SDK.
+// Its arguments pass through a function that reports them to the runtime:
 //
 //	assert.Always(n > 0, "positive", nil)
 //	assert.Always(ijongo_sdkAlways(7, n > 0, "positive", nil))
 //
-// The result of a function of package random passes through one that replaces it when the input
-// of a library harness has to decide. In a cluster the SDK's own source is deterministic.
+// In a library harness, a wrapper replaces the results of package random, so that the input decides
+// them. In a cluster the SDK's own source is deterministic.
 package antithesis

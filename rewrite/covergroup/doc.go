@@ -1,12 +1,13 @@
-// Package covergroup makes the spec of a covergroup, and the text that samples
-// it, of the directives that declare it.
+// Package covergroup turns the directives that declare a covergroup into its spec and the code that
+// samples it.
 //
-// The points of a group are checked at every place where it is sampled, in the
-// scope there, and must have the same type at all of them. Their bins are made
-// at the first place, of what go/types knows, and the same for any order of
-// lines. A point whose values are intervals has a function in the added file
-// that finds the bin of a value, with literals only; conditions are evaluated in
-// place. Nothing is evaluated in a program that nobody observes:
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// The points of a group are checked at every place where it is sampled, in the scope there, and
+// must have the same type at all of them. Their bins are derived from the types at the first place,
+// and do not depend on the order of the directives. A point whose values are intervals has a
+// function in the added file that finds the bin of a value, with literals only; conditions are
+// evaluated in place. Nothing is evaluated in a program that nobody observes:
 //
 //	//ijon:group node ; by r
 //	//ijon:point role = r.state
@@ -28,13 +29,14 @@
 //		return -2
 //	}
 //
-// The constants of a type are an enumeration, so that a point needs no clause
-// bins, when there are two at least, all of them strings, or integers that are
-// close together and no flags. The constant that counts them, such as
-// numStates, has no bin: it is one more than all others, declared last, and its
-// first word is num, n, number, max, end, last, count or sentinel, or its last
-// one is count, max, end, num, last or sentinel; unless another constant has the
-// opposite word, such as min for max. The manifest says which it was.
+// A point needs no bins clause if its type is an enumeration. That is a type with at least two
+// constants, which are either strings, or integers that are close together and are not flags.
+//
+// A constant that only counts the rest, such as numStates, gets no bin, and the manifest names it.
+// Such a constant is declared last, and is one more than the highest of the rest. Its name begins
+// with the word num, n, number, max, end, last, count or sentinel, or ends with count, max, end,
+// num, last or sentinel. It does get a bin if another constant has the opposite word, such as min
+// for max.
 //
 // The conditions of a cross are decided for every tuple of bins before anything
 // runs. A type whose watched points name no group has a group for itself. It is

@@ -1,6 +1,8 @@
 // Package dictionary collects the words that an input may have to contain:
 // strings and integers that the code compares with constants.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // They are operands of comparisons, cases of switches, keys of map literals, and
 // arguments of the functions of bytes and strings that look for a text, also
 // those that are variables of the package. An integer is there in the bytes that

@@ -1,6 +1,8 @@
 // Package edge finds the edges of the control flow that need a counter, by
 // syntax alone.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // A counter stands at the start of a block, and blocks are split so that edges
 // can be told apart. An absent else and an absent default are added, and the
 // condition of an else if gets a block of its own:
@@ -23,9 +25,8 @@
 //     there is a return, a goto, a panic or a jump to an outer label in it:
 //     then it has a counter.
 //
-// An edge without a counter was taken in a run just when one of those that
-// stand for it was. What is lost is the class of its count: an engine that
-// compares classes sees 100 and 100, which is not new, where it would have
-// seen 200. A counter says that the block was entered, not that it was left:
+// So the counters still show exactly whether an edge without a counter was taken. Only its total is
+// hidden from an engine: the engine sees two counts of 100, which may not be new, where it would
+// have seen a new count of 200. A counter says that the block was entered, not that it was left:
 // after a call that never returns the sums are too high.
 package edge

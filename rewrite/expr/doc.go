@@ -1,12 +1,14 @@
-// Package expr decides whether an expression of an annotation may stand in the
-// code, and writes it as text there.
+// Package expr checks that the expression of an annotation is valid and free of side effects, and
+// generates the code that evaluates it.
 //
-// An expression is checked by go/types in the scope where it will stand. It may
-// call conversions, the builtins that only read, and functions of instrumented
-// packages that are seen only to read. A call through a variable is not followed.
-// One through an interface is, if every type that it can hold is instrumented: in a
-// main package, or if other packages cannot name or cannot implement the interface.
-// The clause pure vouches for others.
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// An expression is checked by go/types in the scope where it will stand. It may call conversions,
+// the builtins that only read, and functions of instrumented packages that are seen only to read. A
+// call through a variable is not followed. A call through an interface is followed if every type
+// that the interface can hold is instrumented. That is so in a main package, or if other packages
+// cannot name or cannot implement the interface. With the clause pure, the user vouches for any
+// other call.
 //
 // An expression that can panic is evaluated under a guard that skips the visit,
 // so that an annotation never changes what the program does:

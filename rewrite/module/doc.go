@@ -1,6 +1,8 @@
 // Package module copies a module, with files edited and added, so that the
 // go command builds the copy as it builds the original.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // The build list stays what it was. The go.mod of the copy has two more
 // requirements, [Runtime] and [Injected], which are replaced by directories that need
 // nothing else:

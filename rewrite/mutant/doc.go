@@ -1,5 +1,9 @@
-// Package mutant finds the places at which a small fault can be put into a function, and says what text
-// puts it there behind a switch. The faults are of the kinds that break distributed systems:
+// Package mutant finds the places where a small bug can be put into a function, and generates the
+// code that puts it there behind a switch.
+//
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// The bugs are of the kinds that break distributed systems:
 //
 //	f.Sync()            ijongo_sync(1, f.Sync)()                     a dropped fsync
 //	if err != nil {     if ijongo_failed(2, err != nil) {            an ignored error

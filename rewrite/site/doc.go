@@ -9,8 +9,10 @@
 // A function literal belongs to the function around it. Text is put on one line, without comments,
 // and cut at 100 bytes.
 //
-// Every such place can be asked for. By default those are sites that are next to a lock, a channel
-// operation or an atomic one, follow a log call, begin an error path, or lie between two statements
-// that may touch shared memory. Functions of one or two statements get only the first sorts, so
-// that accessors are still inlined.
+// This package is a part of the ijongo tool. A harness need not import it.
+//
+// Any such place can be made a site on request. By default, a place is a site if it is next to a
+// lock, a channel operation or an atomic operation, follows a log call, or begins an error path. So
+// is a place between two statements that may touch shared memory, except in functions of one or two
+// statements, so that accessors are still inlined.
 package site

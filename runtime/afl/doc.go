@@ -1,6 +1,8 @@
 // Package afl makes an instrumented test binary an AFL++ target. It implements the
 // fork server protocol of versions 4.04c to 5.02c in pure Go.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // # Processes
 //
 // The process that an AFL++ tool starts becomes a supervisor, before any user code or

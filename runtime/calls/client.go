@@ -21,8 +21,8 @@ import (
 //
 // A pattern is the end of a name, such as "Purge" or "Stream.Purge" for a method, "subject" or
 // "Publish.subject" for a parameter, and "Replicas" or "StreamConfig.Replicas" for a field. In it,
-// * stands for any letters. A string may have several patterns, with spaces between them. It is an
-// error if one matches nothing.
+// * stands for any letters. A string may have several patterns, with spaces between them. A pattern
+// that matches nothing is an error.
 type Client struct {
 	// Connect is a func(machine string) (T, error), where T is the type of the client: an
 	// interface, a type with methods, or a struct of several clients. It is called before the
@@ -32,24 +32,26 @@ type Client struct {
 	// Skip has patterns for the methods, parameters, fields and options to leave out.
 	Skip []string
 
-	// Values gives the parameters and fields of some patterns other values to draw. They are
-	// written as in a scenario, or for a struct or a map as JSON. The longest pattern counts.
+	// Values replaces the values that the search picks for the parameters and fields that match a
+	// pattern. Write them as in a scenario, or as JSON for a struct or a map. If several patterns
+	// match, the longest applies.
 	Values map[string][]string
 
 	// Require has patterns for the fields that every call sets, beside names and values.
 	Require []string
 
 	// Funcs are functions that make arguments, beside the options and constructors that the build
-	// finds. Each returns one value, or a value and an error. Its key is its name, which those of its
-	// parameters may follow: "VersionIs key version".
+	// finds. Each returns one value, or a value and an error. The key is the function's name,
+	// optionally followed by the names of its parameters: "VersionIs key version".
 	Funcs map[string]interface{}
 
 	// Timeout is the deadline of a call's context. The default is 1 second. A call that has not
 	// returned after twice as long is abandoned. Streams and watches last ten times as long.
 	Timeout time.Duration
 
-	// Probe is a pattern for the method that each server has to answer in the end. The default is
-	// the plainest that waits for the server and whose name says that it only reads, such as Ping or Status.
+	// Probe is a pattern for the method that each server has to answer in the end. The default is the
+	// simplest method that waits for the server and whose name says that it only reads, such as Ping or
+	// Status.
 	Probe string
 
 	// The other fields are about views; the documentation of the package says what those are.
@@ -57,23 +59,24 @@ type Client struct {
 	// Reads has patterns for further methods that only read.
 	Reads []string
 
-	// Neutral has patterns for further methods that should change no answer, such as Compact. They
-	// are called between two views, as those are that move the leader.
+	// Neutral has patterns for further methods that should change no answer, such as Compact. They are
+	// called between two views, together with the methods that change the leader.
 	Neutral []string
 
-	// Volatile has patterns for the methods and the fields of results that need not survive a crash or a
-	// restart. "*" says that nothing does. With a value, as in "Storage=Memory", a pattern stands for
-	// the objects whose field has that value.
+	// Volatile has patterns for the methods and the fields of results that need not survive a crash or
+	// a restart. Use "*" for a system that keeps nothing on disk. With a value, as in "Storage=Memory",
+	// a pattern stands for the objects whose field has that value.
 	Volatile []string
 
-	// Local is like Volatile, for what may differ between machines. "*" says that they do not replicate.
+	// Local is like Volatile, for what may differ between machines. Use "*" for servers that do not
+	// replicate.
 	Local []string
 
 	// NoViews turns the views off.
 	NoViews bool
 }
 
-// Attach adds a move for each method, and the final checks. Add the machines first.
+// Attach adds an operation for each method, and the final checks. Add the machines first.
 func (w Client) Attach(c *cluster.Cluster) {
 	if machine, _ := harness.Machine(); machine > 0 {
 		return // a server makes no calls

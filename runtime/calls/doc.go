@@ -1,5 +1,6 @@
-// Package calls makes a workload of any client. Every exported method becomes a move
-// ([cluster.Cluster.Move]), whose arguments the search draws:
+// Package calls turns any Go client into a workload. Every exported method becomes an operation
+// ([cluster.Cluster.Move]) that the search calls with generated arguments. That finds panics,
+// deadlocks and replicas that disagree, without a model of the system:
 //
 //	calls.Client{
 //		Connect: func(machine string) (*kv.Client, error) { return kv.Dial(machine + ":7000") },
@@ -7,34 +8,41 @@
 //		Values:  map[string][]string{"filter": {"n0", "n*"}},
 //	}.Attach(c)
 //
-// Each call is a step of the scenario, and shrinks like a fault:
+// Each call is a step of the scenario, so shrinking removes the calls that a failure does not need:
 //
 //	after 5ms: do CreateTable config.Name=n0 config.Replicas=3 on a
 //	after 1ms: do Table.Put key=n1 value=v0 WithLease=@LeaseID on b
 //
 // # Methods
 //
-// The moves are the methods of the client, of its exported fields ("KV.Put"), and of the handles
-// that calls return ("Table.Put"). A handle is a value of a type in the client's project with a method
-// that takes a context or may fail. It may come in a result, through a channel or an iterator, or to a
-// callback. A step uses the latest handle that was made at its machine, or else at any. Its first
-// argument may select another: table=n0 is the latest for that name, and there are previous and
-// first. So a step keeps its meaning when others are removed.
+// The operations are the methods of the client, of its exported fields ("KV.Put"), and of its
+// handles ("Table.Put").
 //
-// A move of your own can need a kind of handle, such as "Table".
+// A handle is an object that a call returns and on which further calls can be made, such as an open
+// table. Its type has to belong to the client's project, and to have a method that takes a context
+// or may fail. A handle may also arrive through a channel, an iterator or a callback.
 //
-// A builder is one step: "do Txn.Commit If.Version=n0 Then.OpPut.key=n1". Channels, iterators, readers
-// and the streams of gRPC are read until they end. A stream that can send is a handle ("WatchStream.Send").
-// Its calls take turns, as grpc-go requires.
+// A step uses the latest handle that was made at its machine, or at any machine if there is none.
+// The step's first argument can select a different handle: table=n0 is the latest handle for the
+// name n0, and table=previous and table=first select by age. Handles are not numbered, so that a
+// step keeps its meaning when shrinking removes other steps. To call an operation of your own only
+// once a handle exists, set its Needs to the kind of handle, such as "Table".
+//
+// A chain of calls on a builder is one step: "do Txn.Commit If.Version=n0 Then.OpPut.key=n1".
+// Channels, iterators, readers and gRPC streams are read until they end. A stream that can send is
+// a handle ("WatchStream.Send"). Calls on such a stream take turns, because grpc-go requires that.
 //
 // # Arguments
 //
-// A struct is an argument for each exported field, and a message of protobuf's Opaque API for each
-// field that has a setter. Fields for names, keys, values and replicas are
-// required; the others are optional, and each run uses a few. So are variadic options, by the
-// name of their function. A pointer, an element of a slice, an option or a oneof is there if a step
-// has one of its arguments. The search draws a few values for each type and name, and a scenario may
-// have any:
+// Each exported field of a struct is a separate argument, such as config.Name. In a message of
+// protobuf's Opaque API, so is each field with a setter. Every call sets the fields for names,
+// keys, values and replicas. The remaining fields are optional, and each run uses only a few of
+// them. Variadic options are optional too, and are named after their function, such as WithLease. A
+// pointer, an element of a slice, an option or a oneof is set only if the step gives an argument
+// within it.
+//
+// The search picks among a few values, which depend on the argument's type and name. A scenario may
+// give any value, in these forms:
 //
 //	strings, bytes, readers   n0, "some text", x*5000 (a repetition)
 //	integers, floats, bools   as in Go
@@ -48,21 +56,24 @@
 //	identifiers               @LeaseID, the latest that a call has returned; @LeaseID~1, the one
 //	                          before; @revision-1, one less; zero if there is none
 //
-// Identifiers are the results whose names or types end in ID or Token, and counters such as revision,
-// sequence, index and offset, also in a oneof. Callbacks return zero values. A search begins by naming the
-// parameters of which nothing can be filled, such as a struct without exported fields or a constructor.
+// Identifiers are the results whose names or types end in ID or Token, and counters such as
+// revision, sequence, index and offset, also in a oneof. Callbacks return zero values. At its
+// start, a search lists the parameters that it cannot fill, such as a struct with neither exported
+// fields nor a constructor. Supply those with [Client.Funcs].
 //
-// Reflection has no names of parameters, and knows no constants or functions. So ijongo adds them to
-// the build, if it sees the type of the function that is assigned to [Client.Connect]. Otherwise
-// parameters are arg1, arg2 and so on, enums are numbers, and options are those of [Client.Funcs].
+// Reflection cannot see parameter names, constants or functions, so ijongo reads them from the
+// source when it builds the harness. For that, the type of the function that is assigned to
+// [Client.Connect] has to be known at compile time. Otherwise parameters are named arg1, arg2 and
+// so on, enums are numbers, and only the options in [Client.Funcs] are used.
 //
-// A stored scenario has every argument that its calls use. Only an option within a constructor
-// has no arguments in the step: it gets the first values.
+// A stored scenario has every argument that its calls use. The exception is an option that is
+// passed to a constructor. Its arguments are not in the step, and always have their first values.
 //
 // # Constants of the servers
 //
-// Now and then the search draws one of up to 24 further values, which come from the code that ijongo
-// instruments, and from the module of each Program:
+// Servers often mishandle a name that they use themselves, or a size at one of their limits. So an
+// argument gets up to 24 further values, which the search picks now and then. They come from
+// constants in the instrumented code and in the module of each Program:
 //
 //	names      strings that the code joins into paths, compares with names or concatenates,
 //	           such as the name of a directory; and names as long as a limit, such as x*255
@@ -70,22 +81,27 @@
 //	sizes      a limit of bytes, up to 2 MiB
 //	integers   a limit of a count, up to 10,000
 //
-// A limit is a constant with max, limit or thresh in its name, or one that a length, a size or a count is
-// tested to exceed. It comes with the values just above and below. Constants rank by how they are used
-// and how often, and a limit comes first if its name has words of the argument's name. An argument that
-// has [Client.Values] gets no such values, and neither does a harness that requires the runtime of
-// 3756d54 or earlier.
+// A constant is a limit if its name contains max, limit or thresh, or if the code tests whether a
+// length, a size or a count exceeds it. The search also tries the values just above and below a
+// limit. It ranks constants by how and how often the code uses them, and prefers a limit whose name
+// shares words with the argument's name.
+//
+// To keep these values from an argument, give it [Client.Values]. A harness that requires the
+// runtime of 3756d54 or earlier does not get them at all.
 //
 // # Failures
 //
-// An error of a call is feedback, and so is a panic of the client or a call that does not return. The report
-// notes those two, with their place. After Close, and when a connection seems broken, the next call connects
-// again. A step whose method is not called, for lack of a connection or a handle, has no effect: its scenario
-// does not pass.
+// A call may return an error without failing the run, because many generated calls are invalid. A
+// panic in the client and a call that never returns do not fail the run either, but the report says
+// where they happened. All three outcomes guide the search.
 //
-// A run fails if a server panics, exits or violates an assertion. So it does if a server logs a panic that
-// it has recovered from: a handler's in net/http, or an error of Go's runtime such as a nil dereference.
-// There are two final checks:
+// After Close, or when a connection seems broken, the next call connects again. If a step cannot
+// call its method because there is no connection or no handle, the step has no effect, and its
+// scenario does not pass.
+//
+// A run fails if a server panics, exits or violates an assertion. It also fails if a server logs a
+// panic that it has recovered from, either a panic in a handler of net/http or a runtime error such
+// as a nil dereference. There are two final checks:
 //
 //   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex for long. The failure
 //     says who holds the lock.
@@ -93,26 +109,36 @@
 //     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed. If no call of
 //     Connect has succeeded in the run, its error fails the check.
 //
-// After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks
-// only print "not decided". After a removal it may exit too. -known turns a check off.
+// After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks only
+// print "not decided". After a removal the server may also exit. To turn a check off, name it in
+// -known.
 //
 // # Views
 //
-// A view is all that the reading methods say once the cluster is quiet. It has to be the same through every
-// machine, after a change of the leader, and after a restart, as far as the cluster's faults allow one. Fields
-// that differ in nearly every run without faults, such as an uptime, are masked. The first search writes
-// them to testdata/masks, to be read and committed.
+// A view is the answers of all read-only methods, taken once the cluster is quiet. The view has to
+// be the same through every machine, after a change of the leader, and after a restart, if the
+// cluster's faults allow restarts.
 //
-// [Client.Reads] and [Client.Neutral] name the methods that are not recognized, and [Client.Volatile] and
-// [Client.Local] what may differ. docs/reference/views.md in the repository has the rules. A harness that requires the
-// runtime of 3756d54 or earlier has views only if it sets one of these four.
+// Some fields, such as an uptime, differ in nearly every run even without faults. These fields are
+// masked, which means that they are not compared. The first search lists them in testdata/masks.
+// Read that list before you commit it, because a mask can hide a bug.
+//
+// If ijongo does not recognize that a method only reads or changes no answer, name it in
+// [Client.Reads] or [Client.Neutral]. Name the answers that may differ in [Client.Volatile] or
+// [Client.Local]. A harness that requires the runtime of 3756d54 or earlier has views only if it
+// sets one of these four fields. The full rules are in docs/reference/views.md in the repository.
 //
 // # Limitations
 //
-// Views do not show that an answer is right, or that an acknowledged write is there: add a
-// [github.com/ijongo/ijongo/runtime/workload] on names that the calls do not draw. The calls at a machine
-// share one client and overlap, so it should be safe for that. A panic in one of its own goroutines ends the
-// run. Names are read as English. A type in itself, and what lies more than five structs deep, stays zero.
+// Views do not show that an answer is right, or that an acknowledged write has survived. To check
+// that, add a [github.com/ijongo/ijongo/runtime/workload] on names that the generated calls do not
+// use.
 //
-// The package is compiled into targets: Go 1.17 syntax, and std only.
+// The client should be safe for concurrent use, because the calls at a machine share it. A panic in
+// a goroutine that the client has started ends the run.
+//
+// The package guesses what methods and fields mean from English words in their names. A recursive
+// field stays zero, and so does a field that is more than five structs deep.
+//
+// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
 package calls

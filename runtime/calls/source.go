@@ -8,8 +8,8 @@ import (
 // A Source is what the source code of a client says and reflection does not. Generated code
 // alone uses it.
 type Source struct {
-	// Methods has those of each type, such as "example.com/kv.Client", in the order of their
-	// declarations. Each is its name and those of its parameters: "Put ctx key value".
+	// Methods lists the methods of each type, such as "example.com/kv.Client", in the order of their
+	// declarations. An entry has the names of the method and its parameters: "Put ctx key value".
 	Methods map[string][]string
 
 	Consts []Symbol

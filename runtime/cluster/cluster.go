@@ -10,82 +10,96 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Cluster is what there is in a run: machines, clients and checks. Set its fields
-// in the function for [Fuzz], if the defaults do not suit.
+// A Cluster holds the machines, clients and checks of a harness. To change a default, set the field
+// in the function that you pass to [Fuzz].
 type Cluster struct {
-	// Faults are the kinds of fault that may happen. The default is [DefaultFaults]: all but
-	// Clock, Wipe, Corrupt and Downgrade. A scenario may have any. See also [Cluster.FaultsOn].
+	// Faults are the kinds of fault that the search may inject. The default is [DefaultFaults]: all but
+	// Clock, Wipe, Corrupt and Downgrade. It does not restrict a scenario that you write. See also
+	// [Cluster.FaultsOn].
 	Faults Faults
 
-	// LongestOutage is how long the search may keep a machine down, paused or partitioned: at most
-	// an hour. By default it is five minutes, or as much of an hour as it takes to outlast a timer that
-	// a server has set. Runs with an outage of many seconds get a tenth of the search. From a minute on,
-	// a machine may also stay down until the other faults are over. A negative value turns off both. If
-	// go.mod requires the runtime of release 3756d54, the default is five minutes whatever the timers;
-	// with 1b1ab79 or an earlier one it is to have no outages.
+	// LongestOutage is how long the search may keep a machine down, paused or partitioned. It can be at
+	// most an hour. The default is five minutes, extended up to an hour if that outlasts a timer that a
+	// server has set. Runs with an outage of many seconds get a tenth of the search. If the limit is a
+	// minute or more, a machine may also stay down until all other faults are over. A negative value
+	// turns off both kinds of outage.
 	//
-	// An outage may outlast a lease, session or TTL that a harness relies on. So by default a failure
-	// that clients or checks find after one of over ten seconds does not count if
+	// A long outage can make a correct system fail, because a lease, session or TTL that the harness
+	// relies on expires. So while LongestOutage is 0, a failure that clients or checks find after an
+	// outage of over ten seconds is not reported in these cases:
 	//
-	//   - a client reports it, as with [Cluster.Violated];
-	//   - the outage has kept clients from a server, as all do but a partition between servers;
-	//   - or a run also fails in which the same time passes without the outage.
+	//   - A client has found it, for example with [Cluster.Violated].
+	//   - The outage has kept clients from a server. Every outage does, except a partition between
+	//     servers.
+	//   - The run also fails if the same time passes without the outage.
 	//
-	// The search counts such runs, keeps one, and ends as inconclusive. Failures of the servers themselves,
-	// such as a panic, always count, and so does a lack of the progress that a workload demands. Setting a
-	// limit says that the harness tolerates outages: then all failures count.
+	// The search counts such runs, saves an example, and ends as inconclusive. It always reports a
+	// failure of a server itself, such as a panic, and a lack of the progress that a workload demands.
+	// By setting a limit you say that the harness tolerates outages of that length, and then all
+	// failures are reported.
+	//
+	// If go.mod requires the runtime of release 3756d54, timers do not extend the default. With 1b1ab79
+	// or earlier, there are no long outages by default.
 	LongestOutage time.Duration
 
-	// MostDown is how many machines may be down, paused or without a working disk at
-	// the same time. 0 is any number.
+	// MostDown is how many machines may be down, paused or without a working disk at the same time. The
+	// default, 0, means no limit.
 	MostDown int
 
-	// Grace is the least time that the search leaves between SIGTERM and the kill of a Stop or an
-	// Upgrade: at most a minute. By default the kill comes within a second, and interrupts many shutdowns.
-	// Set it for a server whose promises hold only after a clean one. If a pause makes a shutdown miss
-	// that deadline, the search does not count the run's failure, unless it may kill that machine anyway.
-	// A shutdown that misses it without any other fault fails the run.
+	// Grace is how long a server gets at least to shut down in a Stop or an Upgrade, between SIGTERM
+	// and the kill. It can be at most a minute. By default the kill comes within a second, which
+	// interrupts many shutdowns. Set Grace if the server's promises hold only after a clean shutdown.
+	//
+	// If Grace is set, a shutdown that takes longer without any other fault fails the run. If a pause
+	// has made the shutdown late, the search does not report the run's failure, unless the faults allow
+	// it to kill that machine anyway.
 	Grace time.Duration
 
-	// Startup is how long the servers need until they work, such as to find each other. In most
-	// runs nothing fails before.
+	// Startup is how long the servers need before they can serve clients, for example to elect a
+	// leader. Most runs inject no fault before then.
 	Startup time.Duration
 
-	// Recovery is how long after the last fault the checks of Finally may take to hold. A Stop or an
-	// Upgrade is over when the machine has started again, however much of its Grace it has used.
-	// The default is 30 seconds. An outage adds three times its length, as retries have backed off.
+	// Recovery is how long the checks of [Cluster.Finally] may take to hold after the last fault. The
+	// default is 30 seconds. A long outage extends it by three times the outage's length, because the
+	// servers' retries have backed off. After a Stop or an Upgrade, the time counts from when the
+	// machine has started again.
 	Recovery time.Duration
 
-	// CostLimit is how many times the scheduling steps of a usual run one run of a search may take. The
-	// default is 10, and a negative number is no limit. The search reports the runs that pass it, and plays
-	// them to their end while they are few. It cuts any further ones, and is then inconclusive. Raise the
-	// limit for a correct system whose runs are often that long. A replay has no limit.
+	// CostLimit keeps a few very long runs from using up a search. It limits how often a run may
+	// schedule a goroutine, as a multiple of a usual run. The default is 10, and a negative number
+	// means no limit. A replay has no limit.
+	//
+	// The search reports the runs that exceed the limit, and lets them finish as long as they are few.
+	// If there are many, it cuts them short and ends as inconclusive. Raise the limit for a correct
+	// system whose runs are often that long.
 	CostLimit int
 
-	// MayExit lets machines panic or exit by themselves. They are then started again
-	// after a second. Otherwise that fails the run, unless the disk was broken. Such
-	// failures are grouped by the panic, or by the last message that the machine printed.
-	// A violated annotation ends the run all the same. See also [Cluster.MayExitOn].
+	// MayExit allows machines to panic or exit by themselves, and restarts them after a second. A
+	// violated annotation still fails the run. See also [Cluster.MayExitOn].
+	//
+	// Without MayExit, a panic or an exit fails the run, unless a fault has broken the machine's disk.
+	// Such failures are grouped by the panic, or by the last message that the machine printed.
 	MayExit bool
 
-	// Disks is what the disks of all machines are like. The default is as on ext4 and
-	// xfs: the sync of any file makes earlier names last.
+	// Disks says what an fsync makes durable, on all machines. The default behaves like ext4 and xfs:
+	// an fsync of any file also makes the earlier directory entries of its volume durable.
 	Disks Disks
 
-	// Orders makes interleavings guide ijongo fuzz -guided, as the values of four set annotations: which
-	// two places in the code come to a lock one after the other, in different goroutines; the same
-	// for a channel, and for an atomic variable in instrumented code; and which of two messages from
-	// different machines arrives first, by sender and size. The same two the other way round are
-	// another value.
+	// Orders makes "ijongo fuzz -guided" treat a new interleaving as a new state. It records in which
+	// order two goroutines reach a lock, a channel, or an atomic variable in instrumented code, by
+	// their places in the code. It also records which of two messages from different machines arrives
+	// first, by sender and size.
 	//
-	// Deprecated: Interleavings have shown no gain as feedback. Annotate protocol states, which steer by default.
+	// Deprecated: Annotate the states of the protocol instead. Annotations guide the search by default.
 	Orders bool
 
-	// OneProcess runs all machines, clients and checks in one process, which is much faster for
-	// small systems. Each machine still has its own goroutines, timers, address, disk and clock, and a
-	// crash, panic or os.Exit ends it alone. But all share their package variables, environment and
-	// working directory, and finalizers do not run. The function for [Fuzz] is called once for each run, so machines
-	// may keep things in its variables, such as a store that outlasts their crashes.
+	// OneProcess runs all machines, clients and checks in one process, which is much faster for small
+	// systems. Each machine still has its own goroutines, timers, address, disk and clock, and a crash,
+	// panic or os.Exit ends only that machine. But the machines share package variables, the
+	// environment and the working directory, and finalizers do not run.
+	//
+	// The function that you pass to [Fuzz] is called once for each run. So its local variables can hold
+	// what should survive a crash, such as an in-memory store.
 	OneProcess bool
 
 	spec     spec.Spec
@@ -104,13 +118,13 @@ type Cluster struct {
 // A variable is a text that belongs to a machine, such as a variable of its environment.
 type variable struct{ machine, text string }
 
-// Disks says what a sync is good for.
+// Disks is a model of what survives a power cut. See [Cluster.Disks].
 type Disks string
 
 const (
-	Btrfs    Disks = "names=btrfs"  // a name lasts only when its file or its directory was synced
-	Strict   Disks = "names=strict" // a name lasts only when its directory was synced
-	Careless Disks = "sync=never"   // nothing lasts for sure: a harness that checks writes has to fail
+	Btrfs    Disks = "names=btrfs"  // a new file name is durable only after an fsync of the file or its directory
+	Strict   Disks = "names=strict" // a new file name is durable only after an fsync of its directory
+	Careless Disks = "sync=never"   // fsync does nothing, so a harness that checks for lost writes should fail
 )
 
 // Machines returns the names of the machines that have been added.
@@ -119,37 +133,41 @@ func (c *Cluster) Machines() []string { return c.spec.Roster()[1:] }
 // Now returns the simulated time since the run began, as the timeline shows it.
 func (c *Cluster) Now() time.Duration { return harness.Now() }
 
-// Client adds a client. One operation is one call of do, which is called again and
-// again, with short pauses, until the last fault is over. The pauses are longer during an
-// outage. Package workload has clients and checks for common data types.
+// Client adds a client that calls do repeatedly, with short pauses, until the last fault is over.
+// Each call should perform one operation, with a timeout. The pauses are longer during an outage.
+// Package workload has clients and checks for common data types.
 func (c *Cluster) Client(do func()) { c.spec.Clients = append(c.spec.Clients, orMisuse("Client", do)) }
 
-// Always adds a check that has to hold all the time. It is called after each fault,
-// each operation of a client and each message ([Say]), and should not wait.
+// Always adds a check that has to hold all the time. It is called after each fault, each operation
+// of a client and each message ([Say]), and should not block. An error fails the run.
 func (c *Cluster) Always(name string, holds func() error) {
 	c.add(&c.spec.Always, name, holds)
 }
 
-// Finally adds a check that has to hold when all faults are over and the cluster has
-// recovered. It may ask the machines. It is called again until it returns nil, or until
-// the time is up ([Cluster.Recovery]). All checks share that time. The first 60 pauses last 200 ms, and
-// so do those of the last five seconds; the ones between grow. The last call comes when the time is up.
-// A check thus gets about 100 calls, and hardly more with a longer Recovery. One that needs more, as one
-// that takes a single message from a queue may, should make them in a loop of its own.
+// Finally adds a check that has to hold when all faults are over and the cluster has recovered. The
+// check may send requests to the machines. It is retried until it returns nil, and the run fails if
+// [Cluster.Recovery] is over first. All final checks share that time.
+//
+// The pause between attempts is 200 ms for the first 60 attempts and in the last five seconds, and
+// grows in between. The last attempt comes when the time is up. So a check gets about 100 attempts,
+// even with a longer Recovery. If it needs more, for example to drain a queue message by message,
+// write a loop in the check.
 func (c *Cluster) Finally(name string, holds func() error) {
 	c.add(&c.spec.Finally, name, holds)
 }
 
-// Violated ends the run: a client or a machine has noticed that something does not hold. The name
-// says what should, as that of a check does. An argument may name a value: see [Lost].
+// Violated ends the run as a failure. A client or a machine calls it when it sees something wrong.
+// Like the name of a check, name says what should hold, such as "reads never go back", and groups
+// the failures. The message is formatted as by [fmt.Sprintf]. To let "ijongo explain" trace a
+// value, pass the result of [Lost] as an argument.
 func (c *Cluster) Violated(name, format string, args ...interface{}) {
 	c.running.NoteViolated(name)
 	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...), args...)
 }
 
-// WithoutOne adds a check that has to hold when all other faults are over, and one machine is
-// still down. It is made in every fourth run in which a machine is killed or loses its power, and
-// as those of Finally are.
+// WithoutOne adds a check of availability: it has to hold while one machine is still down and all
+// other faults are over. It applies to a quarter of the runs in which a machine is killed or loses
+// its power, and is retried like a check of [Cluster.Finally].
 func (c *Cluster) WithoutOne(name string, holds func() error) {
 	c.add(&c.spec.WithoutOne, name, holds)
 }
@@ -164,22 +182,23 @@ func (c *Cluster) add(list *[]spec.Check, name string, holds func() error) {
 	}
 }
 
-// A Message is what a machine has said.
+// A Message is the record of one call of [Say].
 type Message struct {
 	Machine string
 	At      time.Duration // since the run began
 	Text    string
 }
 
-// Heard returns what machines have said on a topic, in order.
+// Heard returns the messages that machines have passed to [Say] for a topic, in order.
 func (c *Cluster) Heard(topic string) []Message { return c.heard[topic] }
 
 func (c *Cluster) hear(topic, machine string, at time.Duration, text string) {
 	c.heard[topic] = append(c.heard[topic], Message{Machine: machine, At: at, Text: text})
 }
 
-// Say tells the checks what only this machine knows, such as that it leads in some
-// term. No fault keeps them from hearing it. Outside of a run it does nothing.
+// Say lets a server pass internal state to the checks, for example that it is the leader of some
+// term. The checks read it with [Cluster.Heard]. No fault can lose the message. Outside a run, Say
+// does nothing.
 func Say(topic string, values ...interface{}) {
 	defer ijon.Hide()() // the pool of package fmt would order the server's goroutines
 	text := fmt.Sprintln(values...)

@@ -1,6 +1,9 @@
-// Package cluster fuzzes whole clusters of servers that know nothing of it. Each
-// machine is a process of its own with a simulated network, disk and clock, and a run
-// is a function of its input: which machines die, when, and who wins each race.
+// Package cluster tests unmodified servers under faults such as crashes, partitions and disk
+// errors. Each server runs on a simulated machine, with its own network, disk and clock. The
+// simulation is deterministic, so a failure can be replayed.
+//
+// A harness is a fuzz function that declares the machines, what the clients do, and the checks that
+// must hold:
 //
 //	func FuzzKV(f *testing.F) {
 //		cluster.Fuzz(f, func(c *cluster.Cluster) {
@@ -14,53 +17,73 @@
 //		})
 //	}
 //
-// Run it with ijongo fuzz, which builds it with an edited copy of Go's standard
-// library (package simulator). Plain go test skips it.
+// Run it with "ijongo fuzz". Plain "go test" skips the harness, because the simulation needs an
+// edited copy of Go's standard library, which ijongo adds to the build.
 //
-// # One function, many processes
+// You rarely need to write clients and checks yourself. [github.com/ijongo/ijongo/runtime/workload]
+// has them for registers, sets, queues and more, and [github.com/ijongo/ijongo/runtime/calls]
+// derives them from the methods of any client.
 //
-// The function is called in each process, to say what there is. In that of machine a
-// only main of a runs then, as main does in a program: it has package variables of
-// its own, and a panic or os.Exit ends this machine alone. A machine can also run a program
-// of its own, with flags ([Cluster.Program]). Clients and checks run in
-// one more process, on a machine of which only the links fail. They may share variables. One
-// of them runs at a time, until it waits for something, so they need no locks.
+// # Processes
 //
-// With [Cluster.OneProcess] all of that is in one process, which makes run after run.
+// Each machine is a process. It has its own package variables, and a panic or os.Exit ends only
+// that machine. A machine runs either a function ([Cluster.Machine]) or a main package with its
+// flags ([Cluster.Program]).
+//
+// The function that you pass to [Fuzz] is called again in the process of each Machine, to find that
+// machine's main function. So it must only declare things, and not open files or start goroutines.
+//
+// Clients and checks run together on a further machine, named "harness". It never crashes, but its
+// links to the servers can fail. Clients and checks may share variables without locks, because each
+// runs alone until it blocks.
+//
+// For small systems, [Cluster.OneProcess] saves time by putting all machines in one process.
 //
 // # A run
 //
-// All machines start. Clients work, and faults happen, as the input says. A machine that
-// died starts again, with the files that it had. Then everything heals, clients stop,
-// and the cluster recovers until the checks of Finally hold. The recovery begins when the last
-// fault is really over: a stopped or upgraded machine has exited and started again, and no
-// packet, fsync or goroutine is delayed any more.
+// A run is one execution of the cluster. It has three phases:
 //
-// # The input
+//  1. The machines start.
+//  2. Clients work while faults happen. A machine that has crashed starts again with the files that
+//     survived.
+//  3. The faults end, the clients stop, and the cluster recovers. The checks of [Cluster.Finally]
+//     are retried until they hold, or until [Cluster.Recovery] is over.
 //
-// A run plays a scenario (package scenario): steps that wait for a time or a protocol state,
-// and inject a fault or call an operation ([Cluster.Move]). It also has the settings that the
-// function has asked for ([Cluster.Choose]). The search writes the scenario while the run goes on.
-// The inputs of AFL++ are schedules of bytes, which convert to scenarios. Each step reseeds the cluster,
-// and no machine knows of a fault before its time. So a change late in an input leaves the run
-// before it as it was.
+// The recovery begins only when the last fault is completely over: a stopped or upgraded machine
+// has exited and started again, and no packet, fsync or goroutine is still delayed.
+//
+// # Scenarios
+//
+// A scenario describes a run as text. Each of its steps waits for a time or for an annotated state,
+// and then injects a fault or calls an operation ([Cluster.Move]). The scenario also records the
+// run's settings ([Cluster.Choose]). A seed decides all that the scenario leaves open, such as
+// which goroutine runs next.
+//
+// The search writes the scenario while the run goes on. Changing a step does not change the run
+// before that step, because each step reseeds the cluster and no machine learns of a fault in
+// advance. AFL++ mutates bytes instead of text, and ijongo can convert those bytes to a scenario.
 //
 // # Data races
 //
-// With ijongo fuzz -race, a run fails for the first data race on a server that is not known. Its
-// key names the functions of the two accesses, outside the standard library. The detector sees
-// nothing of the clients' process, client libraries included, nor of the simulator and of
-// annotations. Calls of package ijon that a server makes by hand are no races either, but may
-// order its accesses and so hide one. As on Linux, so may a write to any descriptor that a read of
-// any follows, and a timer that fires before another. The build needs cgo.
+// With "ijongo fuzz -race", a data race on a server fails the run, unless -known matches it. Races
+// are grouped by the functions that make the two accesses, not counting the standard library. The
+// build needs cgo.
 //
-// # What is sound and what is not
+// The detector does not watch the clients and their libraries, the simulator, annotations, or a
+// server's own calls of package ijon. It misses a race if something happens to order the two
+// accesses. A server's own calls of package ijon can do that. As on Linux, so can a write to any
+// file descriptor that is followed by a read of any descriptor, and two timers that fire one after
+// the other.
 //
-// What package simulator says of a simulated process goes for each machine. The
-// network loses, delays and reorders, and never corrupts. A run in which a machine
-// starts a process may not come again. Only writes to descriptors 1 and 2 are
-// searched and bounded as a machine's output: not those of the builtin println, or to a
-// duplicate or an opened /dev/stderr.
+// # Limitations
 //
-// The package is compiled into targets: Go 1.17 syntax, and std only.
+// The limitations of [github.com/ijongo/ijongo/simulator] apply to each machine. The network loses,
+// delays and reorders packets, but never corrupts them. A run in which a machine starts a child
+// process may not replay exactly.
+//
+// [Cluster.Ready] and [Cluster.Forbid] see what a machine writes to standard output and standard
+// error, including through println, a duplicated descriptor or /dev/stderr. They do not see log
+// files or the output of child processes.
+//
+// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
 package cluster

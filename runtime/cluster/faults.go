@@ -13,33 +13,36 @@ import (
 
 // Faults is a set of kinds of fault.
 //
-// A complement, such as ^Disk, selects among Kill, Power, Pause, Cut, Slow, Disk and Clock, and
-// has Upgrade if the harness adds versions. It never has another kind, even one that is joined to it
-// with |. To combine those, begin with [DefaultFaults]:
+// To leave out a fault or to add one, start from [DefaultFaults]:
 //
-//	c.Faults = cluster.DefaultFaults&^cluster.Disk | cluster.Wipe
+//	c.Faults = cluster.DefaultFaults &^ cluster.Disk
+//	c.Faults = cluster.DefaultFaults | cluster.Wipe
+//
+// Avoid a bare complement such as ^Disk. It selects only among Kill, Power, Pause, Cut, Slow, Disk,
+// Clock and Upgrade, so that new kinds of fault cannot fail an old harness. For example, ^Disk |
+// Wipe does not include Wipe.
 type Faults uint
 
 // The kinds of fault.
 const (
 	Kill      = Faults(fault.Kill)      // a process ends, at any time or soon after a rare operation; its files stay
-	Power     = Faults(fault.Power)     // the same, and what was not synced may be lost
+	Power     = Faults(fault.Power)     // like Kill, and writes that were not synced may be lost
 	Pause     = Faults(fault.Pause)     // a machine, or one of its goroutines, stands still for a while
 	Cut       = Faults(fault.Cut)       // packets are lost, all or some, between some machines, perhaps one way only; connections break
 	Slow      = Faults(fault.Slow)      // packets or disks take longer
 	Disk      = Faults(fault.Disk)      // a disk is full, or fails to write
-	Clock     = Faults(fault.Clock)     // a clock on the wall is wrong; few systems promise anything then
+	Clock     = Faults(fault.Clock)     // a wall clock is wrong; few systems promise anything then
 	Stop      = Faults(fault.Stop)      // a process gets SIGTERM, and is killed if it has not exited by a deadline
 	Join      = Faults(fault.Join)      // a machine starts later than the others
 	Wipe      = Faults(fault.Wipe)      // a process is killed, and starts again with an empty disk
 	Corrupt   = Faults(fault.Corrupt)   // a process is killed, and a block of one of its files is overwritten
 	Upgrade   = Faults(fault.Upgrade)   // a machine is stopped, and starts its next version; see [Cluster.Upgrade]
-	Downgrade = Faults(fault.Downgrade) // the same, with the version before
+	Downgrade = Faults(fault.Downgrade) // like Upgrade, with the previous version
 
 	everything = Faults(fault.All)
 )
 
-// DefaultFaults are those of a harness that names none.
+// DefaultFaults are the faults of a harness that does not set [Cluster.Faults].
 const DefaultFaults = Kill | Power | Pause | Cut | Slow | Disk | Stop | Join | Upgrade
 
 // inComplement are the kinds that a complement may have. The list is closed: a harness that
@@ -60,13 +63,15 @@ func (f Faults) meant() Faults {
 	return f
 }
 
-// FaultsOn gives a machine its own kinds of fault, in place of [Cluster.Faults]. Here 0 is none:
+// FaultsOn gives a machine its own kinds of fault, in place of [Cluster.Faults]. Here 0 means no
+// faults:
 //
 //	c.FaultsOn("db", 0)                // a dependency that is not under test
 //	c.FaultsOn("harness", cluster.Cut) // the clients' links are never slow
 //
-// A link can fail if no end's own faults forbid that, and those of one end or of the cluster allow it.
-// The clients are on the machine "harness", of which only the links fail. A scenario may have any fault.
+// If FaultsOn was called for one end of a link, that call decides which faults the link gets. If it
+// was called for both ends, both have to allow a fault. The clients are on the machine "harness",
+// which has only faults of its links. FaultsOn does not restrict a scenario that you write.
 func (c *Cluster) FaultsOn(machine string, faults Faults) {
 	if faults != 0 {
 		faults = faults.meant()

@@ -15,9 +15,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Fuzz searches for schedules of faults with which a check does not hold. The function
-// describe adds the machines, clients and checks. It is called in each process of a
-// run, so it should do nothing else.
+// Fuzz makes f a harness, in which "ijongo fuzz" searches for a run that violates a check. The
+// function describe adds the machines, clients and checks. It should do nothing else, because it is
+// called many times, in several processes.
 func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	f.Helper()
 	c, err := newCluster(describe, settingsOfRun)

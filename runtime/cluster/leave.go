@@ -6,15 +6,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// MayLeave lets a machine exit, and not get ready, for the rest of the run. Call it before a request
-// that removes the machine from its cluster. Unlike [Cluster.MayExit] it excuses no panic.
+// MayLeave allows a machine to exit, or never to become ready, for the rest of the run. Call it
+// before a request that removes the machine from its cluster. Unlike with [Cluster.MayExit], a
+// panic still fails the run.
 func (c *Cluster) MayLeave(machine string) {
 	m := c.server("MayLeave", machine)
 	c.harness("MayLeave").MayLeave(m)
 }
 
-// MayExitOn lets the named machines, or all, exit by themselves, as a controller does that has lost
-// its lease. They are started again after a second. Unlike [Cluster.MayExit] it excuses no panic.
+// MayExitOn allows the named machines to exit by themselves, for example a controller that exits
+// when it loses its lease. With no names it applies to all machines. They are restarted after a
+// second. Unlike with [Cluster.MayExit], a panic still fails the run.
 func (c *Cluster) MayExitOn(machines ...string) {
 	if len(machines) == 0 {
 		c.spec.Exiting = ^spec.Set(0)

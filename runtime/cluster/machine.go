@@ -8,23 +8,27 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// Machine adds a machine. Others reach it by its name, which has up to 31 letters,
-// digits and hyphens. main is what main would be in a program for it. It is called
-// again after each crash, in a new process unless there is only one ([Cluster.OneProcess]).
+// Machine adds a machine that runs the function main, as a program runs its main function. The name
+// is the machine's host name, of up to 31 letters, digits and hyphens. After each crash main is
+// called again, in a new process unless [Cluster.OneProcess] is set.
+//
+// Use Machine for a server that a function can start, and [Cluster.Program] for a main package.
 func (c *Cluster) Machine(name string, main func()) {
 	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: harness.MainOf(orMisuse("Machine", main))}})
 }
 
-// Program adds a machine that runs another program than this test: the main package with an
-// import path, such as example.com/kv/cmd/server, and arguments. The path has to be a
-// string literal, as ijongo fuzz builds the program before the harness runs. With @VERSION after
-// it the program is built at that version of its module, and is not instrumented.
+// Program adds a machine that runs a main package with command-line arguments:
+//
+//	c.Program("a", "example.com/kv/cmd/server", "-listen", ":8080")
+//
+// The import path has to be a string literal, because ijongo builds the program before it runs the
+// harness. If the path ends in @VERSION, the program is built at that version of its module, and is
+// not instrumented.
 func (c *Cluster) Program(name, path string, arguments ...string) {
 	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{File: path, Args: arguments}, Versions: []string{path}})
 }
 
-// Setenv sets a variable in the environment of a machine, which is there before its program
-// begins.
+// Setenv sets an environment variable with which a machine's process starts.
 func (c *Cluster) Setenv(machine, key, value string) {
 	c.env = append(c.env, variable{machine, key + "=" + value})
 }
@@ -33,8 +37,8 @@ func (c *Cluster) Setenv(machine, key, value string) {
 // same one with @VERSION after its path. It gets the same arguments and the same disk. The
 // path has to be a string literal.
 //
-// A search then restarts the machine with its next version now and then, and with the one
-// before if the faults include [Downgrade]. Scenarios and [Cluster.Use] name a version by what
+// A search then restarts the machine with its next version now and then, and with its previous
+// version if the faults include [Downgrade]. Scenarios and [Cluster.Use] name a version by what
 // follows the @, or else by its path.
 func (c *Cluster) Upgrade(machine, path string) {
 	c.upgrades = append(c.upgrades, variable{machine, path})
@@ -51,8 +55,8 @@ func (c *Cluster) WriteFile(machine, name, text string) {
 	c.addFile(spec.File{Machine: machine, Name: name, Text: text})
 }
 
-// CopyFS is like [Cluster.WriteFile] for all files and directories of fsys, which it puts
-// below dir. Executable files stay so.
+// CopyFS is like [Cluster.WriteFile] for all files and directories of fsys, which it puts below
+// dir. Executable files stay executable.
 func (c *Cluster) CopyFS(machine, dir string, fsys fs.FS) {
 	if fsys == nil {
 		panic("cluster: CopyFS of nil (pass an embed.FS, or os.DirFS of a directory)")
@@ -67,12 +71,12 @@ func (c *Cluster) addFile(p spec.File) {
 	c.spec.Files = append(c.spec.Files, p)
 }
 
-// Ready says that a machine is ready once it has printed a line that contains text, on
-// standard output or standard error. With no machines it applies to all. If several
-// texts apply to a machine, it needs each of them, and again after each start.
+// Ready says that a machine is ready once it has printed a line that contains text, on standard
+// output or standard error. With no machines it applies to all. If several texts apply to a
+// machine, it has to print all of them, after every start.
 //
-// Clients begin when every running machine is ready, and [Cluster.Start] waits for it.
-// After the faults, a machine that is not ready within [Cluster.Recovery] fails the run. The
+// Clients begin when every running machine is ready, and [Cluster.Start] waits until its machine is
+// ready. After the faults, a machine that is not ready within [Cluster.Recovery] fails the run. The
 // timeline shows when each was ready, which is a lower bound for [Cluster.Startup].
 func (c *Cluster) Ready(text string, machines ...string) {
 	c.spec.Patterns = append(c.spec.Patterns, spec.Pattern{Text: text, Machines: machines})
@@ -85,22 +89,25 @@ func (c *Cluster) Forbid(text string, machines ...string) {
 	c.spec.Patterns = append(c.spec.Patterns, spec.Pattern{Text: text, Machines: machines, Forbidden: true})
 }
 
-// Traffic is bytes that one machine has sent to another, and that have no name yet.
+// Traffic holds bytes that one machine has sent to another, for the function of [Cluster.Messages]
+// to decode.
 type Traffic struct {
 	From, To string // machines
-	Reply    bool   // they come from the port, and do not go to it
-	Offset   int    // how many came before in this direction of the connection; 0 in a datagram
+	Reply    bool   // the bytes were sent from the port, not to it
+	Offset   int    // how many bytes came before in this direction of the connection; 0 in a datagram
 	Data     []byte // the rest of a datagram, or what has arrived of a stream
 }
 
-// Messages makes timelines show the messages to and from a port by name, and not as bytes.
-// The function returns the text of the first message in the traffic, and its size:
+// Messages makes timelines show the messages to and from a port by name, and not as bytes. The
+// function name decodes the first message in the traffic, and returns its text and its size in
+// bytes. There are three special results:
 //
-//   - the size 0 waits for more bytes of a stream;
-//   - a negative size gives up, and the rest of the stream is shown as bytes;
-//   - a message without a text is left out, as heartbeats may be.
+//   - Size 0 asks for more bytes of a stream.
+//   - A negative size gives up, and the rest of the stream is shown as bytes.
+//   - An empty text hides the message, which is useful for heartbeats.
 //
-// It is called after the run, in another process, so it cannot change the run or see its variables.
+// The function is called after the run, in another process, so it cannot change the run or see its
+// variables.
 func (c *Cluster) Messages(port int, name func(Traffic) (text string, size int)) {
 	c.spec.Protocols = append(c.spec.Protocols, spec.Protocol{Port: port, Name: func(s spec.Segment) (string, int) { return name(Traffic(s)) }})
 }

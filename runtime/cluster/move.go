@@ -20,13 +20,13 @@ import (
 //		return compact(call.Machine, call.Text("table"), call.Int("keep"))
 //	}, cluster.OneOf("table", "t0", "t1"), cluster.Between("keep", 0, 10))
 //
-// Each call is a step of the scenario, "do compact table=t1 keep=3 on a", so it shrinks like a
-// fault. It runs on the machine of the clients, in a goroutine of its own, and needs a timeout.
-// Calls come at any time and overlap, and the checks have to hold whatever they do. The final
-// checks wait for them.
+// Each call is a step of the scenario, such as "do compact table=t1 keep=3 on a", so shrinking
+// removes the calls that a failure does not need. The function runs on the clients' machine, in its
+// own goroutine. Give its requests a timeout, because the final checks wait for it. Calls come at
+// any time and may overlap, and the checks have to hold whatever the calls do.
 //
-// An error does not fail the run. The search varies the calls that succeed or return a new error,
-// and reports the moves that never succeed.
+// The function may return an error without failing the run. The search tries variations of the
+// calls that succeed or return a new error, and reports the operations that never succeed.
 func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 	if c.running != nil {
 		misused(errors.New("Move during a run (call it in the function for Fuzz)"))
@@ -38,24 +38,27 @@ func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 
 // A Move is an operation of [Cluster.Move]. Its fields tell the search more about it.
 type Move struct {
-	// Needs names a kind of resource, such as "table". The move's function is called only
-	// after one that Makes it has returned nil in the same run. It waits for those that are still running.
-	// If none has, its step has no effect, and a scenario with such a step does not pass.
+	// Needs and Makes put operations in order, by naming a kind of resource. For example, if "create"
+	// makes "table" and "resize" needs "table", then resize is called only after create has returned
+	// nil in the same run.
+	//
+	// A step with resize waits for the calls of create that are still running. If no call has
+	// succeeded, the step has no effect, and a scenario with such a step does not pass.
 	Needs string
 	Makes []string
 
-	// Machines are the servers for which it is called. The default is all.
+	// Machines limits the operation to these servers. The default is all servers.
 	Machines []string
 
-	// Weight is its share of the calls. The default is 1.
+	// Weight says how often the search calls this operation, relative to the rest. The default is 1.
 	Weight float64
 
-	// Background says that clients do the same all the time. The search then calls it only
-	// among its faults, and makes no runs for its sake.
+	// Background says that clients already perform this operation all the time. The search then calls
+	// it only between faults, and makes no runs just to explore it.
 	Background bool
 
-	// Numbered is for moves that a library adds, which cannot know the harness's names. If another
-	// operation has its name, the move appends the first free number from 2 on: write2.
+	// Numbered avoids a clash of names, for operations that a library adds to a harness. If the name is
+	// taken, the first free number from 2 on is appended, as in "write2".
 	Numbered bool
 
 	name    string
@@ -65,24 +68,27 @@ type Move struct {
 	rare    func(arg int) []string // nil unless package calls has made the move
 }
 
-// An Arg is an argument of a move.
+// An Arg is an argument of an operation. [OneOf] and [Between] return the common kinds.
 type Arg struct {
 	Name string
 
-	// Values are those that the search draws. Calls meet if there are few, and if arguments
-	// that name the same objects have the same ones. A step that leaves out the argument means the first,
-	// but the scenarios that ijongo stores write it out.
+	// Values are the values from which the search picks. Keep them few, and use the same values in all
+	// operations on the same objects, so that calls often touch the same object. If a step leaves out
+	// the argument, it has the first value. The scenarios that ijongo stores always write the value
+	// out.
 	Values []string
 
-	// Optional lets a call have no value for it. Each run uses a few of these arguments.
+	// Optional allows a call to leave out the argument. Each run uses only a few of the optional
+	// arguments.
 	Optional bool
 
-	// Check lets a scenario give other values, for which it returns nil. It may be nil. If all Values
-	// are integers, the search also draws a few between them that Check accepts, as it does for [Between].
+	// Check, if not nil, allows a scenario to give a value that is not in Values. It returns nil for a
+	// valid value. If all Values are integers, the search also draws a few between them that Check
+	// accepts, as it does for [Between].
 	Check func(value string) error
 }
 
-// OneOf returns an argument with some values.
+// OneOf returns an argument that takes one of the given values.
 func OneOf(name string, values ...string) Arg { return Arg{Name: name, Values: values} }
 
 // Between returns an argument for the integers from least to most. Of a wide range the search draws
@@ -115,10 +121,11 @@ func Between(name string, least, most int) Arg {
 	return a
 }
 
-// A Call is one call of a move. Its methods panic if the move has no argument of that name, or if
-// the value is not of their type. They return the zero value for an optional argument that has none.
+// A Call holds the machine and the arguments for one call of an operation. Its methods panic if the
+// operation has no argument of that name, or if the value cannot be parsed. They return the zero
+// value for an optional argument that was left out.
 type Call struct {
-	Machine string // that the step names
+	Machine string // the server to which the operation should be sent
 
 	move  *operation.Operation
 	given scenario.Choices
@@ -171,9 +178,10 @@ func (c Call) parse(name string, parse func(text string) error) {
 	}
 }
 
-// Setup adds what has to be done once before clients and moves begin, such as to connect or to
-// create a table. It is called when the machines are [Cluster.Ready], perhaps during a fault, and
-// again until it returns nil. The run fails if it has not by the end of the recovery.
+// Setup adds a function that has to succeed before clients and operations begin, for example to
+// connect or to create a table. It is called when the machines are ready (see [Cluster.Ready]). A
+// fault may already be in progress, so the function is retried until it returns nil. The run fails
+// if it has not succeeded by the end of the recovery.
 func (c *Cluster) Setup(do func() error) {
 	if do == nil {
 		do = func() error { orMisuse("Setup", nil)(); return nil }

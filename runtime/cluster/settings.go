@@ -14,12 +14,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Choose declares a setting, and returns its value in this run. The search draws one of the values
-// for each new cluster, the scenario records it ("set compression = s2"), and shrinking returns it
-// to the first, which should be the plainest. The flag -set fixes it.
+// Choose declares a setting, and returns its value in this run. Use it to test several
+// configurations with one harness:
 //
-// Call it in the function for [Fuzz], where anything but OneProcess may depend on the result: a flag, a
-// line of configuration, the number of machines or clients, or further settings.
+//	compression := c.Choose("compression", "none", "s2")
+//
+// The search picks a value for each new cluster, and the scenario records it as "set compression =
+// s2". Put the simplest value first, because shrinking a failure tries the first value. "ijongo
+// fuzz -set compression=s2" searches with only that value.
+//
+// Call Choose in the function that you pass to [Fuzz]. Anything but OneProcess may depend on the
+// result: a flag, a line of configuration, the number of machines or clients, or further settings.
 func (c *Cluster) Choose(name string, values ...string) string {
 	return c.choose(schedule.Setting{Name: name, Values: values})
 }
@@ -37,8 +42,9 @@ func (c *Cluster) ChooseInt(name string, values ...int) int {
 // ChooseBool is [Cluster.Choose] between false and true.
 func (c *Cluster) ChooseBool(name string) bool { return c.Choose(name, "false", "true") == "true" }
 
-// Option is like [Cluster.Choose], but no search draws it: it has its first value unless -set or a
-// scenario gives it another. It is for a variant that is not meant to pass, such as one without fsync.
+// Option is like [Cluster.Choose], but the search never varies the setting. It has its first value
+// unless -set or a scenario says otherwise. Use it for a variant that is not meant to pass, such as
+// a server without fsync.
 func (c *Cluster) Option(name string, values ...string) string {
 	return c.choose(schedule.Setting{Name: name, Values: values, Manual: true})
 }

@@ -2,14 +2,14 @@ package cluster
 
 import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 
-// Lost returns an error whose text is a value that a client has written and a check misses. If a
-// check returns it, wrapped or not, or passes it to [Cluster.Violated], ijongo explain follows the
-// bytes of the value through the messages and files of the run:
+// Lost returns an error that marks a written value as missing. Its text is the value. If a check
+// returns the error, wrapped or not, or passes it to [Cluster.Violated], "ijongo explain" traces
+// the bytes of the value through the messages and files of the run:
 //
 //	return fmt.Errorf("%s lacks %w", machine, cluster.Lost(value, present...))
 //
-// The others are values that were acknowledged too. Where they cannot be seen either, as under
-// TLS, explain says so. Without them it cannot tell that from a value that is absent.
+// In others, pass further values that were acknowledged. They let explain tell a missing value from
+// an encoded value: if it cannot find the others either, for example because of TLS, it says so.
 func Lost(value string, others ...string) error { return &valueError{wire.Lost, value, others} }
 
 // Duplicated is like [Lost], for a value that a check sees twice.

@@ -2,12 +2,18 @@
 // Each process of the target runs a complete search, and knows only what package ijon
 // records about each run.
 //
+// This package is a part of the ijongo tool. A harness need not import it.
+//
 // # The search
 //
-// The life of an input is in next and done in search.go. An arm generates it, or it
-// comes from the corpus. If its run yields new feedback it is run again, and kept if
-// the feedback repeats. A failure is reported immediately; the campaign confirms it in
-// a fresh process.
+// This comment describes the search of fuzz functions without a cluster. For a cluster, package
+// runtime/internal/search makes the runs, and this package stores the corpus, counts coverage and
+// reports.
+//
+// Start reading at the functions next and done in search.go. An input comes from the corpus or from
+// an arm, which is a strategy for generating inputs. If its run yields new feedback it is run
+// again, and kept if the feedback repeats. A failure is reported immediately; the campaign confirms
+// it in a fresh process.
 //
 // Channels (channel.go) decide what is new: edges, set, max, bins and archive, each in
 // its own file.

@@ -1,9 +1,12 @@
 // Package history checks the responses of a key-value store with revisions, such as
 // etcd.
 //
-// Such a store totally orders its changes. A watch receives them in that order, and
-// each response carries its revision. So, unlike a general linearizability checker,
-// the package need not search for an order: the watches reveal it.
+// Such a store totally orders its changes. A watch receives them in that order, and each response
+// carries its revision. So, unlike a general linearizability checker, the package need not search
+// for an order: the watches reveal it.
+//
+// In this example one client records its writes, a second client records what a watch delivers, and
+// the final check compares the two:
 //
 //	h := history.New(1, c.Violated)
 //	c.Client(func() {
@@ -22,9 +25,9 @@
 //
 // # Limitations
 //
-// Revisions must increase by one, and a watch must cover all keys. An operation without
-// a response is not recorded, and a change that no client requested is not detected. A
-// History is not safe for concurrent use; the clients of a cluster run one at a time.
+// Revisions must increase by one, and a watch must cover all keys. An operation without a response
+// is not recorded, and a change that no client requested is not detected. A History is not safe for
+// concurrent use. The clients of a cluster can still share it, because they run one at a time.
 //
-// The package is compiled into targets: Go 1.17 syntax, and std only.
+// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
 package history

@@ -1,5 +1,7 @@
-// Package scenario reads and writes scenarios: the faults of one run of a simulated
-// cluster, as text that names protocol states instead of instants.
+// Package scenario parses and prints scenarios. A harness need not import it. It is for tools that
+// read or generate scenario files.
+//
+// A scenario is the faults and operations of one run of a cluster, as text:
 //
 //	ijongo scenario 1
 //	test FuzzServers
@@ -9,10 +11,12 @@
 //	when installs on whoever role = Follower: after 3ms, powercut it for 1s
 //	expect "the members agree"
 //
-// Steps happen in order. Each waits for a time or a trigger, and then takes an action.
-// docs/reference/scenarios.md is the reference.
+// The two lines that begin with "when" are steps. Steps happen in order. Each step waits for a time
+// or for an annotated state, and then injects a fault or calls an operation. The language is
+// described in docs/reference/scenarios.md in the repository.
 //
-// The package knows syntax only. Package cluster checks the names against a harness
-// and plays the steps. It is compiled into targets: Go 1.17 syntax, and the standard
-// library only.
+// This package checks only the syntax. Package cluster checks the names against a harness and plays
+// the steps.
+//
+// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
 package scenario

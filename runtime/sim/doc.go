@@ -1,10 +1,13 @@
-// Package sim supports deterministic harnesses for libraries that are driven step by
-// step, such as consensus state machines. It decodes fuzz inputs into schedules of
-// events and provides a faulty message network. The harness supplies the system under
-// test and its oracles; see [Harness]. For servers that use real sockets, files and
-// timers, use package cluster.
+// Package sim helps to write a harness for a library that its caller drives, such as a consensus
+// state machine. For servers that use sockets, files and timers, use
+// [github.com/ijongo/ijongo/runtime/cluster] instead.
 //
-// # Schedules
+// The search gives such a harness an input of bytes. This package decodes the input into a list of
+// events, such as "deliver a message" or "restart a node", and provides a network that can lose and
+// reorder messages. You write a [Harness] that applies each event to the library and checks the
+// result. There is a complete example in docs/guides/libraries.md in the repository.
+//
+// # Inputs
 //
 // An input is a header followed by one fixed-width record per event:
 //
@@ -18,12 +21,13 @@
 // is ignored. There are no counts or lengths, so changing a byte never shifts later
 // events.
 //
-// A byte that selects one of several things should select by number, falling back to
-// the next one available: with nodes 1, 3 and 4 up, 2 selects node 3. A change early
-// in the schedule then leaves most later choices intact, unlike an index into the list
-// of live nodes. A kind may declare which of A, B and C select a node or a link
-// ([ijon.Kind] and Format.Nodes), which lets the engine retarget part of a schedule to
-// other nodes.
+// When a byte selects a node, treat it as the node's number, and fall back to the next available
+// node. For example, with nodes 1, 3 and 4 up, 2 selects node 3. Do not use the byte as an index
+// into the list of live nodes, because adding one early crash to the input would then change the
+// meaning of most later events. The same goes for anything else that a byte selects.
+//
+// A kind of event may declare which of A, B and C select a node or a link ([ijon.Kind] and
+// Format.Nodes). The search can then try the same events on different nodes.
 //
 // # The network
 //
@@ -35,21 +39,25 @@
 //
 // # Snapshots
 //
-// If the harness is a [Saver], the search restores a snapshot instead of replaying a
-// prefix: [Player] starts such a run with Load instead of Begin. A snapshot must
-// include the state outside the nodes: messages in flight ([Network.CopyFrom]), what
-// oracles and features remember, and memory that later runs reuse. To test it, play
-// schedules both whole and from a snapshot, and compare everything observable.
+// Many runs begin with the same events as an earlier run. If the harness is a [Saver], the search
+// skips those events by restoring a snapshot: [Player] starts such a run with Load instead of
+// Begin.
+//
+// A snapshot must also include the state outside the nodes: messages in flight
+// ([Network.CopyFrom]), what the harness remembers for its checks and its feedback, and memory that
+// later runs reuse. To test a Saver, play each input both from the start and from a snapshot, and
+// compare everything observable.
 //
 // # Determinism
 //
-// A run is deterministic if the harness is: it must not depend on map order, real time
-// or goroutine scheduling. There is no clock; time passes through events. Messages are
-// not copied. If the system modifies messages, the harness must copy them in Send and
-// Duplicate, or nodes share memory and fail spuriously.
+// A run is deterministic if the harness is: it must not depend on map order, real time or goroutine
+// scheduling. There is no clock, so make the passing of time an event, such as a tick.
+//
+// The network does not copy messages. If the system modifies messages, the harness must copy them
+// in Send and Duplicate, or nodes share memory and fail spuriously.
 //
 // # Restrictions
 //
-// The package is compiled into targets, so it uses Go 1.17 syntax and only the
-// standard library. It does not allocate during an event once its buffers have grown.
+// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// It does not allocate during an event once its buffers have grown.
 package sim

@@ -6,10 +6,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// A Bank transfers money between accounts, and reads all balances at once. Their total
-// must never change, and each must follow from the transfers: those acknowledged before the
-// read began, and any of those that are indeterminate or concurrent. It tests that
-// transactions are atomic and isolated.
+// A Bank transfers money between accounts, and reads all balances at once. It tests that
+// transactions are atomic and isolated. The total must never change. Each balance must reflect all
+// transfers that were acknowledged before the read began, and may reflect transfers that are
+// indeterminate or concurrent.
 type Bank struct {
 	// Transfer moves a positive amount between two accounts, which are numbered from 0. If
 	// funds are insufficient it returns [ErrRejected].
@@ -22,15 +22,15 @@ type Bank struct {
 	// succeeds, before any other operation.
 	Open func(machine string, accounts, balance int) error
 
-	// Accounts is their number. The default is 5.
+	// Accounts is the number of accounts. The default is 5.
 	Accounts int
 
 	// Balance is what each account starts with. If it is positive, no balance may become
 	// negative.
 	Balance int
 
-	// Eventual allows a read to be of a stale snapshot, until the end. That may be from before Open, or
-	// during it.
+	// Eventual allows all but the final reads to return a stale snapshot, even a snapshot from before
+	// Open has finished.
 	Eventual bool
 
 	Options Options

@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// Convergence checks that after the faults all machines come to the same state, as those
-// of a gossip protocol or a CRDT must. It does not say which: add a [Set] to check for lost
-// writes.
+// Convergence checks that after the faults all machines come to the same state, as a gossip
+// protocol or a CRDT promises. Any common state passes, so add a [Set] to check for lost writes.
 //
 // With [Options.Progress] the machines of a majority have to agree within that time of the last
 // write, also while the others are down.
@@ -15,8 +14,8 @@ type Convergence struct {
 	// Write, if not nil, changes the state at a machine, using a unique value.
 	Write func(machine, value string) error
 
-	// Read returns the state of one machine as text that is the same for equal states: sort
-	// what has no order. A failure quotes the first line that differs.
+	// Read returns the state of one machine as text. Equal states must give equal text, so sort
+	// anything unordered, such as the keys of a map. A failure quotes the first line that differs.
 	Read func(machine string) (string, error)
 
 	Options Options

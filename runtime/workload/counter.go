@@ -2,8 +2,8 @@ package workload
 
 import "fmt"
 
-// A Counter increments a number that starts at 0, and reads it. A read must be at least
-// the number of increments acknowledged before it began, and any earlier read. It must be
+// A Counter increments a number that starts at 0, and reads it. A read must return at least the
+// number of increments acknowledged before it began, and no less than any earlier read. It must be
 // at most the number of increments that may have happened.
 type Counter struct {
 	Increment func(machine string) error

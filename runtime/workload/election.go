@@ -6,18 +6,20 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// An Election asks machines whether they are the leader. No two may lead in the same term, which
-// is their fencing token, and the terms of a machine must not decrease. After the faults one must
-// lead. For a lease that clients hold, see [Lock].
+// An Election asks machines whether they are the leader. No two may lead in the same term, which is
+// their fencing token, and the terms of a machine must not decrease. After the faults some machine
+// must lead. For a lease that clients hold, see [Lock].
 //
-// It sees only what machines answer, and so misses a term that lasts less than a round trip.
-// The annotation agree sees every one. A run in which only one of several machines answers is not decided.
+// The workload sees only what machines answer, so it misses a term that lasts less than a round
+// trip. To check every term, use the annotation agree. A run in which only one of several machines
+// answers is not decided.
 type Election struct {
 	// Leads returns the term in which a machine considers itself the leader, or 0 if it does not.
 	Leads func(machine string) (term int64, err error)
 
-	// Exclusive is for leaders that have a lease: none may say that it leads once its successor has.
-	// Without it a deposed leader may, as in Raft.
+	// Exclusive is for leaders that hold a lease. Once a new leader has said that it leads, the old
+	// leader must no longer say so. Without Exclusive a deposed leader may still believe that it leads,
+	// as in Raft.
 	Exclusive bool
 
 	// NoTokens is for leaders without a common sequence of terms, and implies Exclusive. Leads

@@ -10,8 +10,8 @@ import (
 // writer's session writes a key of its own, and all sessions read all keys, at any machine. The
 // functions call [Session] to find the connection or token that carries the guarantees.
 //
-// A write has to take effect after those that its session had acknowledged when it began. An
-// indeterminate one may take effect after later ones.
+// A write has to take effect after the earlier acknowledged writes of its session. An indeterminate
+// write may take effect even after later writes.
 type Sessions struct {
 	// Read returns "" for a key that was never written. A machine that is behind the session may
 	// wait, or reject the read.
@@ -21,7 +21,7 @@ type Sessions struct {
 	// ReadYourWrites requires that a session reads nothing older than what it has written.
 	ReadYourWrites bool
 
-	// MonotonicReads requires that it reads nothing older than what it has read.
+	// MonotonicReads requires that a session reads nothing older than what it has read.
 	MonotonicReads bool
 
 	Options Options

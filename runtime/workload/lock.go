@@ -7,17 +7,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// A Lock acquires and releases one lock or lease. No two owners may hold it at once, and
-// each acquisition must get a fencing token of its own, greater than those of all that ended
-// before it began. After the faults the lock must be available again. A run in which no
-// owner was ever sure to hold the lock, because its lease was over, is not decided.
+// A Lock acquires and releases one lock or lease. No two owners may hold it at once, and each
+// acquisition must get a unique fencing token, greater than the token of every acquisition that
+// ended before it began. After the faults the lock must be available again. A run in which no owner
+// was ever sure to hold the lock, because its lease was over, is not decided.
 type Lock struct {
 	// Acquire tries to take the lock for an owner, which is unique to the call. It returns
 	// the fencing token, or [ErrRejected] if the lock is taken.
 	Acquire func(machine, owner string) (token int64, err error)
 
-	// Release frees the lock if the owner holds it, and otherwise does nothing. It is also
-	// called after an indeterminate Acquire, and in other sessions than that of Acquire.
+	// Release frees the lock if the owner holds it, and otherwise does nothing. It is also called after
+	// an indeterminate Acquire, and may be called in a different session than Acquire.
 	Release func(machine, owner string) error
 
 	// Lease is how long after the call of Acquire the lock is guaranteed, or 0 if it never
@@ -25,8 +25,8 @@ type Lock struct {
 	Lease time.Duration
 
 	// Renew, if not nil, guarantees the lock for another Lease from its call on. It returns
-	// [ErrRejected] if the owner has lost the lock, even if it could take it again. It may be called
-	// after the lease is over, but after Release only if that was rejected.
+	// [ErrRejected] if the owner has lost the lock, even if it could take it again. Renew may be called
+	// after the lease is over. It is not called after Release, unless Release was rejected.
 	Renew func(machine, owner string) error
 
 	// Validity, if not nil, is for a system that says how long it guarantees the lock. It is called when

@@ -7,25 +7,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A Queue enqueues unique values and dequeues them. After the faults it is drained at
-// every machine. Each value that was acknowledged must be delivered, and no other than
-// those enqueued.
+// A Queue enqueues unique values and dequeues them. After the faults it is drained at every
+// machine. Each value that was acknowledged must be delivered, and each delivered value must have
+// been enqueued.
 type Queue struct {
 	Enqueue func(machine, value string) error
 
-	// Dequeue receives one value and acknowledges it. It returns "" and no error if there is
-	// none. If only the acknowledgment fails, it returns the value with the error.
-	// A call that never returns may keep one value, whose loss is then not decided.
+	// Dequeue receives one value and acknowledges it. It returns "" and no error if there is none. If
+	// only the acknowledgment fails, it returns the value with the error. A call that never returns may
+	// have taken a value, so the run is not decided if one value is missing.
 	Dequeue func(machine string) (string, error)
 
-	// AtMostOnce is for a queue that removes a value as it delivers it. No value may be
-	// delivered twice then. But an indeterminate Dequeue may have taken one, so a loss is not
-	// decided if there were as many of those.
+	// AtMostOnce is for a queue that removes a value as it delivers it. No value may be delivered twice
+	// then. Each indeterminate Dequeue may have taken a value, so a loss fails the run only if more
+	// values are missing than there were such calls. Otherwise the run is not decided.
 	AtMostOnce bool
 
-	// FIFO requires that a value is not delivered before one that was acknowledged before
-	// its Enqueue began. Each indeterminate Dequeue may hold one value back; the order is
-	// not decided then.
+	// FIFO checks the order: if v1 was acknowledged before the Enqueue of v2 began, v1 must be
+	// delivered first. Each indeterminate Dequeue may hold one value back. If that could explain a
+	// wrong order, the run is not decided.
 	FIFO bool
 
 	Options Options

@@ -6,16 +6,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 
-// A Register reads and writes a few keys, and checks that the history of each is
-// linearizable: that every operation appears to take effect at one instant between its
-// call and its return. Values are unique, so that takes no search and is always decided.
-// A failure lists the few operations that contradict each other.
+// A Register reads and writes a few keys, and checks that the history of each is linearizable: that
+// every operation appears to take effect at one instant between its call and its return. Because
+// values are unique, the check need not search for an order, and is always decided. A failure lists
+// the few operations that contradict each other.
 type Register struct {
 	Read  func(machine, key string) (string, error) // "" for a key that was never written
 	Write func(machine, key, value string) error
 
-	// CompareAndSwap, if not nil, writes value if the key has old, and reports whether it
-	// did. One that did not is treated as rejected.
+	// CompareAndSwap, if not nil, writes value if the key has old, and reports whether it did. A call
+	// that returns false is treated as rejected.
 	CompareAndSwap func(machine, key, old, value string) (bool, error)
 
 	// Check, if not nil, is asked about a history that is not linearizable, and may accept it.
@@ -23,14 +23,14 @@ type Register struct {
 	// Deprecated: Leave it out. The workload has its own check.
 	Check Checker
 
-	// Keys is their number. The default is 3.
+	// Keys is the number of keys. The default is 3.
 	Keys int
 
 	Options Options
 }
 
-// A Checker reports whether a history is linearizable from an initial state. It gives up
-// after so many calls of Apply.
+// A Checker reports whether a history is linearizable from an initial state. It gives up once it
+// has called Apply steps times.
 type Checker func(initial interface{}, history []Operation, steps int) (ok, decided bool)
 
 // An Operation takes effect between Call and Return. Apply returns the state after it, and

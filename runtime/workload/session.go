@@ -11,9 +11,9 @@ import (
 //
 //	Read: func(machine, key string) (string, error) { return connect(workload.Session()).Get(key) },
 //
-// Each client has a session of its own, and so have the final checks. The operations of a session
-// never overlap: if one times out, its client goes on in a new session, as a process of Jepsen
-// does. Sessions are numbered from 1, across the workloads of a cluster.
+// Each client has its own session, and so do the final checks. The operations of a session never
+// overlap. If an operation times out, its client continues in a new session, like a process in
+// Jepsen. Sessions are numbered from 1, across the workloads of a cluster.
 //
 // Session panics unless it is called on the goroutine on which a workload has called the function.
 func Session() int {

@@ -11,8 +11,8 @@ type Set struct {
 	Add  func(machine, value string) error
 	Read func(machine string) ([]string, error) // in any order
 
-	// Remove, if not nil, makes up half of the changes. It gets a value whose Add was
-	// acknowledged, and succeeds if that is already gone. No later read may have the value.
+	// Remove, if not nil, removes a value, and is called for half of the changes. It gets a value whose
+	// Add was acknowledged, and succeeds if that is already gone. No later read may have the value.
 	// After an indeterminate Remove any read may have it or not.
 	Remove func(machine, value string) error
 

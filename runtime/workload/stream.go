@@ -15,18 +15,20 @@ import (
 //	a watch of etcd         Watch, Trim, Ahead
 //
 // Only what was published to a partition is received from it, and nothing that was rejected.
-// Offsets are not negative, and may have gaps. Each has one value, and is above those of all
-// messages that were acknowledged or received before its Publish began.
+// Offsets are not negative, and may have gaps. Each offset holds one value. The offset of a message
+// is above the offsets of all messages that were acknowledged or received before its Publish began.
 //
 // A poll or a watch gets ascending offsets, none below its start, and no message whose removal was
-// acknowledged before it began. It may lag behind, but unless Delivery is [AtMostOnce] it skips only
-// what may be removed, and after the faults it gets all else at every machine.
+// acknowledged before it began. It may lag behind. Unless Delivery is AtMostOnce, it may skip only
+// messages that may have been removed, and after the faults it must get all other messages at every
+// machine.
 //
 // [Options.Progress] demands deliveries too, while there are messages to deliver. With Consume it
 // has to exceed the time after which the broker delivers an unacknowledged message again.
 //
-// The steps are publish, poll, watch, consume, commit, delete message=newest (or oldest), and
-// trim keep=1 (or 0, or 10 messages). Those of the writers take partition=0 if there are several.
+// The steps are publish, poll, watch, consume, commit, delete message=newest (or oldest), and trim
+// keep=1 (or 0, or 10 messages). If there are several partitions, the writers' steps also take an
+// argument such as partition=0.
 type Stream struct {
 	// Publish appends a value, and returns its offset or [NoOffset]. If the stream is full after
 	// the faults, it has to return a rejection. The workload then consumes or trims.
@@ -35,8 +37,9 @@ type Stream struct {
 	// Delivery is what the system guarantees.
 	Delivery Delivery
 
-	// Poll returns the next messages at or above an offset: any number, or none at the end.
-	// If that offset is removed, it begins at the next that is not.
+	// Poll returns the next messages at or above an offset. It may return any number of them, and
+	// returns none at the end of the partition. If the message at that offset was removed, it begins at
+	// the next remaining message.
 	Poll func(machine string, partition int, from int64) ([]Message, error)
 
 	// Watch is like Poll, but passes the messages to deliver until ctx is done or the subscription
@@ -44,13 +47,14 @@ type Stream struct {
 	// after it has returned.
 	Watch func(ctx context.Context, machine string, partition int, from int64, deliver func(Message)) error
 
-	// Consume is like Watch for a consumer whose position the broker keeps, so that each call
-	// resumes the last. One that pulls returns after a batch. Create it in cluster.Cluster.Setup,
-	// before anything is published. A partition has one consumer; for several, see [Queue].
+	// Consume is like Watch for a consumer whose position the broker keeps, so that each call continues
+	// where the last call ended. A pull consumer returns after one batch. Create the consumer in
+	// cluster.Cluster.Setup, before anything is published. A partition has one consumer; for several,
+	// see [Queue].
 	Consume func(ctx context.Context, machine string, partition int, deliver func(Message)) error
 
-	// FIFO requires that a call of Consume does not deliver a value for the first time after one
-	// whose Publish began after its acknowledgment.
+	// FIFO checks the order within a call of Consume: if v1 was acknowledged before the Publish of v2
+	// began, the first delivery of v1 must not come after v2.
 	FIFO bool
 
 	// Commit stores the next offset that a consumer group is to read, and Committed returns it, or
@@ -65,7 +69,8 @@ type Stream struct {
 	// Trim removes all messages below an offset, as a purge or a compaction does.
 	Trim func(machine string, partition int, before int64) error
 
-	// Retain, if not 0, lets a partition drop a message once it has an offset that is so much higher.
+	// Retain, if not 0, allows a partition to drop old messages. The message at offset n may be dropped
+	// once the partition has reached offset n+Retain.
 	Retain int
 
 	// Eventual allows reads to have removed messages and old commits until the faults are over.
@@ -74,22 +79,22 @@ type Stream struct {
 	// Ahead is how far beyond the end of a partition a poll or a watch may begin.
 	Ahead int
 
-	// Partitions is their number. The default is 1.
+	// Partitions is the number of partitions. The default is 1.
 	Partitions int
 
-	// The readers of the options poll or watch. NoReaders also leaves out consumers and commits.
+	// In a stream, the readers call Poll or Watch. NoReaders also leaves out consumers and commits.
 	Options Options
 }
 
-// A Delivery is a guarantee of how often a [Stream] has and delivers a value.
+// A Delivery says whether a [Stream] may lose or repeat a value.
 type Delivery int
 
 const (
-	// AtLeastOnce loses no acknowledged value. It may have several offsets, as after a producer's
-	// retry, and Consume may deliver it again.
+	// AtLeastOnce loses no acknowledged value. A value may be stored at several offsets, for example
+	// after a producer's retry, and Consume may deliver it again.
 	AtLeastOnce Delivery = 1 + iota
 
-	// AtMostOnce gives no value two offsets, and Consume does not deliver it again. It may be lost.
+	// AtMostOnce may lose a value. No value is stored at two offsets, or delivered twice by Consume.
 	AtMostOnce
 
 	// ExactlyOnce loses no value and repeats none.
@@ -110,11 +115,14 @@ type Message struct {
 	// that they have delivered everything up to Offset.
 	Value string
 
-	// Ack, if not nil, acknowledges a message of Consume. The workload calls it within deliver, or
-	// now and then ends the subscription instead. Until it is called, a broker that loses nothing
-	// has to deliver the message again. Once it has succeeded, one that repeats nothing must not
-	// deliver it to a later call of Consume. An earlier call may have it on its way, so only offsets
-	// tell that from a duplicate; without them the run is not decided.
+	// Ack, if not nil, acknowledges a message of Consume. The workload usually calls Ack within
+	// deliver. Now and then it ends the subscription without calling Ack, and a broker that promises no
+	// loss then has to deliver the message again.
+	//
+	// Once Ack has succeeded, a broker that promises no duplicates must not deliver the message to a
+	// later call of Consume. A call that began earlier may still receive it, because it may have been
+	// in flight. Only offsets can tell that case from a duplicate, so without offsets the run is not
+	// decided.
 	Ack func() error
 }
 
@@ -128,8 +136,8 @@ const (
 	checkCommitted = "committed offsets never go back"
 )
 
-// Attach adds the clients and checks to a cluster. It panics if a function is missing, or if
-// the fields do not fit together. Only a harness with moves of its own needs the result.
+// Attach adds the clients and checks to a cluster. It panics if a function is missing, or if the
+// fields do not fit together. Only a harness with operations of its own needs the result.
 func (s Stream) Attach(c Cluster) *Log {
 	l := &stream{Stream: s, ledger: newLedger(newDriver(c, "Stream", s.Options)), publications: map[*entry]*publication{}}
 	l.validate()
@@ -209,8 +217,8 @@ func (s *stream) beginIn(p *partition, at route, what string) *op {
 	return s.begin(at, what)
 }
 
-// A Log lets the moves of a harness change an attached [Stream], so that its checks know of that.
-// Each method calls the function of its name once, in a session of its own.
+// A Log lets the harness's own operations change an attached [Stream], so that the checks know of
+// the change. Each method calls the Stream's function of the same name once, in a new session.
 type Log struct{ s *stream }
 
 // Publish publishes a new value.
@@ -218,7 +226,7 @@ func (l *Log) Publish(machine string, partition int) error {
 	return l.s.publish(route{new(client), machine}, l.partition(partition)).err
 }
 
-// Consume receives for a moment, beside the partition's consumer.
+// Consume receives messages for a moment, concurrently with the partition's regular consumer.
 func (l *Log) Consume(machine string, partition int) error {
 	l.s.require(l.s.Consume != nil, "Log.Consume is called without the function (set Consume)")
 	return l.s.consume(route{new(client), machine}, l.partition(partition), term{l.s.faults, terms[0], false}, nil).err

@@ -18,8 +18,8 @@ import (
 //
 // # Failures
 //
-// Each anomaly is a check of its own, so -known 'no G2-item anomaly' passes over that one, and
-// over the reads that show it. A failure has a shortest cycle, which ijongo explain draws:
+// Each anomaly is a check of its own, so -known 'no G2-item anomaly' ignores only that anomaly and
+// the reads that show it. A failure has a shortest cycle, which ijongo explain draws:
 //
 //	there is no G2-item anomaly: several transactions missed writes, as in write skew, ...
 //	#4 -rw-> #5: #4 did not see v3, which #5 appended to list0
@@ -28,9 +28,9 @@ import (
 //	#5 read-write (read list1, append v3 to list0) at b: list1=[] (1.205s to 1.208s)
 //
 // The history is checked whenever it has grown by a quarter, and before and after the final
-// operations. Those are a write, and reads of all keys at every machine. At any level these are
-// repeated until each list has all that was acknowledged or read, and no register has a value that is
-// known to be overwritten.
+// operations. The final operations are a write, and reads of all keys at every machine. At every
+// level the reads are retried until each list has all that was acknowledged or read, and no
+// register has a value that is known to be overwritten.
 //
 // There are no reads of ranges or by predicates, and so no check for phantoms.
 //
@@ -55,7 +55,7 @@ type Transactions struct {
 	// write, or from real time at the levels that respect it.
 	Registers bool
 
-	// Keys is how many are in use at a time. Fewer make more conflicts. The default is 4.
+	// Keys is the number of keys in use at a time. Fewer keys cause more conflicts. The default is 4.
 	Keys int
 
 	Options Options
@@ -66,8 +66,8 @@ type MicroOp struct {
 	Kind OpKind
 	Key  string // "list7" or "reg7"
 
-	// Value is what is appended or written. For a read, Transact sets it to that of the key, or to "" if
-	// the key was never written. A list is a JSON array, or its values with spaces, commas,
+	// Value is what is appended or written. For a read, Transact sets it to the key's value, or to ""
+	// if the key was never written. A list is a JSON array, or its values with spaces, commas,
 	// semicolons or bars between them.
 	Value string
 }
@@ -85,8 +85,9 @@ const (
 	OpWrite OpKind = "write"
 )
 
-// A Level is an isolation level, after Adya ("Weak Consistency", 1999). Only the strong and the strict
-// one forbid stale reads. The others allow them even within a session.
+// A Level is an isolation level, after Adya ("Weak Consistency", 1999). Only
+// StrongSnapshotIsolation and StrictSerializable forbid stale reads. The weaker levels allow them
+// even within a session.
 type Level int
 
 const (

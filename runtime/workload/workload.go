@@ -18,8 +18,8 @@ type Cluster interface {
 
 // Options are the settings that all workloads have. The zero value suits most systems.
 type Options struct {
-	// Machines are those that serve the operations. The default is all. If the client
-	// library picks the server, give one name that stands for them, such as "etcd".
+	// Machines are the servers to which operations are sent. The default is all. If the client library
+	// picks the server, give one name that stands for them, such as "etcd".
 	Machines []string
 
 	// Writers and Readers are the numbers of concurrent clients. The default is 2 of each.
@@ -29,9 +29,9 @@ type Options struct {
 	// NoReaders leaves out the readers, so that nothing is read until the faults are over. Readers must be 0.
 	NoReaders bool
 
-	// OnlySteps lets the clients do nothing but the steps of the scenario, until the final checks.
-	// A failure then shrinks to the operations that matter. Runs have far fewer operations, which
-	// suits bugs that need a certain order, and not those that need load.
+	// OnlySteps lets the clients do nothing but the steps of the scenario, until the final checks. A
+	// failure then shrinks to the operations that matter. Runs have far fewer operations, which suits
+	// bugs that need a certain order, but not bugs that need load.
 	OnlySteps bool
 
 	// Pause is added to the short pause that a cluster makes between a client's operations.
