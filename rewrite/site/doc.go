@@ -12,7 +12,8 @@
 // This package is a part of the ijongo tool. A harness need not import it.
 //
 // Any such place can be made a site on request. By default, a place is a site if it is next to a
-// lock, a channel operation or an atomic operation, follows a log call, or begins an error path. So
-// is a place between two statements that may touch shared memory, except in functions of one or two
-// statements, so that accessors are still inlined.
+// lock, a channel operation or an atomic operation, or follows a log call. So is the entry of a
+// function, the start of an error path, and a place between two statements that may touch shared
+// memory. Functions of one or two statements do not get these last three kinds, so that accessors
+// are still inlined.
 package site
