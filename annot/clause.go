@@ -9,9 +9,10 @@ import (
 
 // A clauseRule is the shape of a clause, as a verbRule is that of a verb.
 type clauseRule struct {
-	name  string
-	form  string
-	verbs []Verb // that take it; nil means all
+	name    string
+	form    string
+	verbs   []Verb // that take it; nil means all, unless verbRule.refuses says why not
+	meaning string // for the manual
 }
 
 var (
@@ -22,26 +23,29 @@ var (
 )
 
 var clauses = []clauseRule{
-	{"if", "if COND", nil}, // verbRule.refuses says why not
-	{"by", "by E {, F}", nil},
-	{"at", "at entry|exit", nil},
-	{"until", "until COND", slotVerbs},
-	{"cap", "cap N", cellVerbs},
-	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs, []Verb{Always, Agree})},
-	{"rare", "rare", binVerbs},
-	{"atleast", "atleast N", binVerbs},
-	{"weight", "weight N", binVerbs},
-	{"goal", "goal TAG", slices.Concat(slotVerbs, cellVerbs, binVerbs)},
-	{"pure", "pure", nil},
-	{"doc", `doc "TEXT"`, nil},
-	{"within", "within DURATION", []Verb{Eventually}},
-	{"survives", "survives partition|crash", []Verb{Eventually}},
-	{"sample", "sample exit FUNC", []Verb{Group}},
-	{"bins", "bins BINS", []Verb{Point}},
-	{"other", "other", []Verb{Point}},
-	{"ignore", "ignore BINS", outVerbs},
-	{"never", "never BINS", outVerbs},
+	{"if", "if COND", nil, "evaluates the annotation only when COND holds"},
+	{"by", "by E {, F}", nil, "keeps a separate record, state or obligation for each key, such as the ID of a node"},
+	{"at", "at entry|exit", nil, "in a function's doc comment, says whether the annotation runs on entry or on return"},
+	{"until", "until COND", slotVerbs, "stops guiding the search once COND has been true"},
+	{"cap", "cap N", cellVerbs, "guides the search for up to N values instead of 256"},
+	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs, []Verb{Always, Agree}), "reports the annotation, but never lets it guide the search"},
+	{"rare", "rare", binVerbs, "exempts the annotation from [coverage gates](coverage.md#gates), so it may stay uncovered"},
+	{"atleast", "atleast N", binVerbs, "counts a bin as covered only after N hits"},
+	{"weight", "weight N", binVerbs, "sets the annotation's weight in coverage totals, and in the effort of a cluster's search"},
+	{"goal", "goal TAG", slices.Concat(slotVerbs, cellVerbs, binVerbs), "tags the annotation, so that `ijongo fuzz -goal TAG` can concentrate on it"},
+	{"pure", "pure", nil, "is your guarantee that the calls in the expressions have no side effects"},
+	{"doc", `doc "TEXT"`, nil, "describes the annotation in reports"},
+	{"within", "within DURATION", []Verb{Eventually}, "sets the deadline, in simulated time"},
+	{"survives", "survives partition|crash", []Verb{Eventually}, "keeps the obligation open when its machine has such a fault"},
+	{"sample", "sample exit FUNC", []Verb{Group}, "samples the group when FUNC returns, or with `sample entry FUNC` when it is entered"},
+	{"bins", "bins BINS", []Verb{Point}, "lists the [bins of a point](coverage-language.md#points)"},
+	{"other", "other", []Verb{Point}, "adds a bin for all remaining values"},
+	{"ignore", "ignore BINS", outVerbs, "excludes values, combinations or transitions from coverage"},
+	{"never", "never BINS", outVerbs, "fails the run if one of these values, combinations or transitions occurs"},
 }
+
+// isFor reports whether the clause is meant for a verb, which may still refuse it.
+func (c *clauseRule) isFor(v Verb) bool { return c.verbs == nil || slices.Contains(c.verbs, v) }
 
 // findClause returns nil for a clause that the language does not have.
 func findClause(name string) *clauseRule {
@@ -68,7 +72,7 @@ func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[str
 		p.errorf(word.off, "leave it out", "%s takes no clauses", rule.verb)
 	case rule.refuses(c.name) != "":
 		p.errorf(word.off, "leave it out", "%s takes no %s: %s", rule.verb, c.name, rule.refuses(c.name))
-	case c.verbs != nil && !slices.Contains(c.verbs, rule.verb):
+	case !c.isFor(rule.verb):
 		p.errorf(word.off, "leave it out: it is for "+strings.Join(texts(c.verbs, func(v Verb) string { return string(v) }), ", "), "%s takes no %s", rule.verb, c.name)
 	case given[c.name]:
 		hint := "leave one out"

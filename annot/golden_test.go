@@ -17,7 +17,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 )
 
-var update = flag.Bool("update", false, "rewrite the want files of testdata")
+var update = flag.Bool("update", false, "rewrite the want files of testdata, and the tables of the manual")
 
 // TestGolden parses every .go and .ijon file of an archive in testdata and
 // compares what came out with its file "want": one line for each placed

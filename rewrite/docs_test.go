@@ -33,7 +33,7 @@ func blocks(t *testing.T, page string) (text map[string]string) {
 func TestPageOfAnnotations(t *testing.T) {
 	text := instrumentPage(t, "../docs/reference/annotations.md")
 	all := text["go"] + text["ijon"]
-	for _, verb := range strings.Fields("max min set inc state action ctx xor dist cmp bits strdist stackmax stackmin cover always eventually fulfill waive sometimes maybe reachable unreachable buggify off on skip") {
+	for _, verb := range strings.Fields("max min set inc state action ctx xor dist cmp bits strdist stackmax stackmin cover always agree eventually fulfill waive sometimes maybe reachable unreachable buggify off on skip") {
 		if !regexp.MustCompile("(//ijon:| : )" + verb + `\b`).MatchString(all) {
 			t.Errorf("no example of %s", verb)
 		}
@@ -48,6 +48,9 @@ func TestPageOfAnnotations(t *testing.T) {
 // TestPageOfCoverage instruments the examples of docs/reference/coverage-language.md.
 // That there is one of everything is tested in package annot.
 func TestPageOfCoverage(t *testing.T) { instrumentPage(t, "../docs/reference/coverage-language.md") }
+
+// TestGuideToAnnotations instruments the examples of docs/guides/annotate.md.
+func TestGuideToAnnotations(t *testing.T) { instrumentPage(t, "../docs/guides/annotate.md") }
 
 // instrumentPage instruments the examples of a page, which must give no cause
 // for complaint, and returns them by language.
