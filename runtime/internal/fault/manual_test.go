@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"regexp"
-	"strings"
 	"testing"
 )
 
@@ -26,9 +25,9 @@ func TestManual(t *testing.T) {
 			action += ", `" + m.Alias + "`"
 		}
 		if m.Search.Skip != "" {
-			effect += ". Not drawn at a state, where " + strings.TrimPrefix(m.Search.Skip, "at a state, ")
+			effect += ". The search never chooses it at a state, because " + m.Search.Skip
 		} else if m.Class == 0 {
-			effect += ". No search chooses it"
+			effect += ". The search never chooses it"
 		}
 		table += fmt.Sprintf("| %s | %s |\n", action, effect)
 	}
