@@ -116,7 +116,7 @@ func TestTargetThatCannotBeFuzzed(t *testing.T) {
 		"exits in init":          {"ended before FuzzTarget called f.Fuzz", "exit status 3", "usage: something else"},
 		"ends at once":           {"does TestMain call m.Run"},
 		"has no fuzz function":   {"no fuzz function FuzzTarget"},
-		"writes on descriptor 3": {"descriptor 3, which belongs to the campaign"},
+		"writes on descriptor 3": {"descriptor 3, which belongs to ijongo"},
 	} {
 		t.Run(how, func(t *testing.T) {
 			c, _ := config(t, how)
@@ -339,7 +339,7 @@ func TestCorruptCorpusFile(t *testing.T) {
 
 func TestFolderErrors(t *testing.T) {
 	for _, tt := range []struct{ what, info, want string }{
-		{"of another target", `{"Format": 2, "Target": "FuzzOther", "Package": "example.com/q"}`, "campaign of FuzzOther in example.com/q (use another -dir)"},
+		{"of another target", `{"Format": 2, "Target": "FuzzOther", "Package": "example.com/q"}`, "campaign directory of FuzzOther in example.com/q (use another -dir)"},
 		{"of a newer format", `{"Format": 99}`, "format 99, this ijongo reads 1 to 2"},
 		{"garbage", `{"Form`, "campaign.json: unexpected end of JSON input (restore it, or delete it"},
 	} {

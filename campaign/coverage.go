@@ -55,7 +55,7 @@ type past struct {
 // newCoverage returns the coverage at the start of a campaign.
 func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	if len(c.Edges) > 0 && len(c.Edges) != d.Counters {
-		return nil, fmt.Errorf("the target has %d counters, and the manifest of its copy %d (remove %s, so that both are built again)", d.Counters, len(c.Edges), c.Folder.Build())
+		return nil, fmt.Errorf("the test binary has %d counters, and the manifest of its copy %d (remove %s, so that both are built again)", d.Counters, len(c.Edges), c.Folder.Build())
 	}
 	v := &coverage{
 		folder: c.Folder, workers: c.Workers,
@@ -96,12 +96,12 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 	}
 	same := old.Manifest == v.profile.Manifest
 	if !same {
-		logf("the target has changed: all inputs run again, and coverage is kept where keys and names are the same")
+		logf("the code has changed: the corpus runs again, and coverage is kept where keys and names are the same")
 		v.markStale()
 	}
 	before, err := cover.ReadCode(v.folder.home())
 	if err != nil {
-		return fmt.Errorf("%w (delete it; the campaign writes a new one)", err)
+		return fmt.Errorf("%w (delete it; the search writes a new one)", err)
 	}
 	changed := before.Differs(code) || !same && (before.Sum == "" || code.Sum == "")
 	v.resumeCrosses(old.Crosses, changed || !same)
@@ -146,7 +146,7 @@ func (v *coverage) resumeInputs() error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("%w (delete it; the campaign writes a new one)", err)
+		return fmt.Errorf("%w (delete it; the search writes a new one)", err)
 	}
 	for _, in := range inputs {
 		v.inputs[in.Name] = in.Bins

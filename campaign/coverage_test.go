@@ -103,7 +103,7 @@ func TestCoverageOfAProgramThatHasChanged(t *testing.T) {
 	changed.Edges = append(changed.Edges, &cover.Edge{Package: "example.com/p", Func: "G", Kind: "func", Pos: "p.go:9:1"})
 	mustRun(t, changed)
 	after := profile(t, c)
-	contains(t, "news", n.text.String(), "the target has changed", "example.com/p.F has changed")
+	contains(t, "news", n.text.String(), "the code has changed", "example.com/p.F has changed")
 	if len(after.Items) != 2 || after.Items[0].Name != "fresh" || hits(after.Items[0]) != 0 || len(after.Items[1].Bins) != 26 {
 		t.Fatalf("%+v", after.Items)
 	}
@@ -167,7 +167,7 @@ func TestTheManifestIsThatOfTheTarget(t *testing.T) {
 	c, _ := covering(t, "")
 	c.Edges = c.Edges[:1]
 	_, err := Run(context.Background(), c)
-	if err == nil || !strings.Contains(err.Error(), "the target has 2 counters, and the manifest of its copy 1") {
+	if err == nil || !strings.Contains(err.Error(), "the test binary has 2 counters, and the manifest of its copy 1") {
 		t.Error(err)
 	}
 }

@@ -64,7 +64,7 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 			}
 			p.dump()
 			return nil, &TargetError{
-				fmt.Sprintf("the target hangs before %s calls f.Fuzz (no answer in %v)", t.Name, limit),
+				fmt.Sprintf("the test binary hangs before %s calls f.Fuzz (no answer in %v)", t.Name, limit),
 				steady(p.output.String()),
 			}
 		case <-ctx.Done():
@@ -90,16 +90,16 @@ func undescribed(t Target, p *process) error {
 	case p.ownFault() != nil:
 		return p.ownFault()
 	case strings.Contains(printed, "testing: warning: no tests to run"):
-		return &TargetError{What: fmt.Sprintf("the target has no fuzz function %s", t.Name)}
+		return &TargetError{What: fmt.Sprintf("the test binary has no fuzz function %s", t.Name)}
 	case crash.Report(printed) != "":
-		return &TargetError{"the target panicked " + before, printed}
+		return &TargetError{"the test binary panicked " + before, printed}
 	case refusal.MatchString(printed):
 		return &TargetError{What: t.Name + " refuses " + refusal.FindStringSubmatch(printed)[1]}
 	case mistake.MatchString(printed):
 		return &TargetError{What: mistake.FindString(printed)}
 	case !p.cmd.ProcessState.Success():
-		return &TargetError{fmt.Sprintf("the target ended %s (%v)", before, p.cmd.ProcessState), printed}
+		return &TargetError{fmt.Sprintf("the test binary ended %s (%v)", before, p.cmd.ProcessState), printed}
 	default:
-		return &TargetError{fmt.Sprintf("the target ended %s (does TestMain call m.Run, and %s reach f.Fuzz on every path?)", before, t.Name), printed}
+		return &TargetError{fmt.Sprintf("the test binary ended %s (does TestMain call m.Run, and %s reach f.Fuzz on every path?)", before, t.Name), printed}
 	}
 }

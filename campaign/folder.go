@@ -91,7 +91,7 @@ func (i Info) Moved(dir string) Info {
 func ReadInfo(dir string) (*Info, error) {
 	path := filepath.Join(dir, infoFile)
 	var i Info
-	if err := wholefile.ReadJSON(path, &i, "restore it, or delete it: the next campaign writes a new one"); err != nil {
+	if err := wholefile.ReadJSON(path, &i, "restore it, or delete it: the next search writes a new one"); err != nil {
 		return nil, err
 	}
 	if i.Format < oldestFormat || i.Format > Format {
@@ -115,7 +115,7 @@ type Folder struct {
 }
 
 // ErrLocked means that another process works in the directory.
-var ErrLocked = errors.New("another campaign is running in this directory (wait for it, use another -dir, or give this one a -name to feed each other)")
+var ErrLocked = errors.New("another search is running in this directory (wait for it, use another -dir, or give this search a -name, so that the two share what they find)")
 
 // taken are the names that a campaign cannot have.
 var taken = []string{"build", "corpus", "coverage", "failures", "suspects"}
@@ -200,7 +200,7 @@ func (f *Folder) claim() error {
 		return err
 	}
 	if old != nil && (old.Target != f.info.Target || old.Package != f.info.Package) {
-		return fmt.Errorf("%s: belongs to the campaign of %s in %s (use another -dir)", f.Dir, old.Target, old.Package)
+		return fmt.Errorf("%s: is the campaign directory of %s in %s (use another -dir)", f.Dir, old.Target, old.Package)
 	}
 	return f.sweep()
 }

@@ -138,7 +138,7 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 	closeAll(pipes.theirs[:]...)
 	if err != nil {
 		closeAll(pipes.ours[:]...)
-		return fmt.Errorf("cannot start the target: %w", err)
+		return fmt.Errorf("cannot start the test binary: %w", err)
 	}
 	sacrifice(p.cmd.Process.Pid)
 	p.requests = pipes.ours[2]
@@ -231,7 +231,7 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 				return nil // ended, or died in the middle of a line
 			}
 			io.Copy(io.Discard, r) // so that the target does not block
-			return fmt.Errorf("the target wrote something else on descriptor %d, which belongs to the campaign: %w", wire.OutFD, err)
+			return fmt.Errorf("the test binary wrote something else on descriptor %d, which belongs to ijongo: %w", wire.OutFD, err)
 		}
 		once.Do(p.forget) // it sends messages, so it has opened the file
 		p.meter.receive(p, &m)

@@ -37,7 +37,7 @@ type Runner struct {
 }
 
 // errIdle is a process that died before it ran its input.
-var errIdle = errors.New("the target ended before it ran the input")
+var errIdle = errors.New("the test binary ended before it ran the input")
 
 // errSpoiled is a run that has failed while the host enforced a limit. The victim may have been a
 // process that no report mentions, such as the child of a server.
@@ -166,7 +166,7 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			}
 			if m.Error != "" {
 				r.fresh()
-				return wire.Outcome{}, crash.Explain(errors.New("the target cannot run the input: " + m.Error))
+				return wire.Outcome{}, crash.Explain(errors.New("the test binary cannot run the input: " + m.Error))
 			}
 			if m.Covered != nil && r.first != nil {
 				r.first(m.Covered)

@@ -286,7 +286,7 @@ func (s *search) noteUntested(e event) {
 // renewed notes that a process was replaced because it held too much memory.
 func (s *search) renewed(held int64) {
 	if s.tally.renewed++; s.tally.renewed == 1 {
-		s.Logf("a target holds %d MB between runs, more than half of the limit, and is restarted: it keeps memory from run to run", held>>20)
+		s.Logf("a worker holds %d MB between runs, more than half of the limit, and is restarted: it keeps memory from run to run", held>>20)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 func (c *Config) chooseSteering(d *wire.Description) {
 	if d.Random == 0 || c.AFL != nil {
 		if c.Without != "" {
-			c.Logf("-x without has no effect: it names mutators of the search of a cluster, and this target is none")
+			c.Logf("-x without has no effect: it names mutators of the search of a cluster, and this harness has no cluster")
 		}
 		c.Steer = wire.SteerOff
 		return
@@ -110,14 +110,14 @@ func (w *Why) creditSteering(s *wire.Steering) {
 		switch y.Advice = Keep; {
 		case t.Strikes > 0:
 			y.Share = float64(t.Strikes) / float64(s.Strikes)
-			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "injection"), t.Struck, plural.Of(t.States, "state"))
+			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "fault"), t.Struck, plural.Of(t.States, "state"))
 			if t.Retired {
 				y.Reason += "; its until has been true"
 			}
 		case t.Retired:
 			y.Reason = "its until has been true"
 		case y.Reached():
-			y.Reason = "it was visited, and has had no injection yet"
+			y.Reason = "it was visited, but no fault was injected there yet"
 		default:
 			y.Reason = "it was never visited"
 		}

@@ -156,7 +156,7 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 	}
 	c, err := t.repeat(ctx, t.runner, s)
 	if errors.Is(err, errBusy) {
-		v.note = fmt.Sprintf("%s; the next campaign judges %s (%s)", err, corpus.Name(s.Input), s.Key)
+		v.note = fmt.Sprintf("%s; the next search judges %s (%s)", err, corpus.Name(s.Input), s.Key)
 	}
 	if err != nil {
 		return err
@@ -185,7 +185,7 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 	}
 	f := t.newFailure(c.Outcome, s.Input)
 	if f.Hits, f.Runs = c.Hits, c.Runs; f.Hits == 0 {
-		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the target is not deterministic.\n", c.Runs)
+		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the code is not deterministic.\n", c.Runs)
 	}
 	v.failure = f
 	return t.addScenario(ctx, t.runner, f, c.Outcome)
@@ -328,9 +328,9 @@ func (t *triage) harmless(s suspect, c confirmation) (string, error) {
 	case s.Fault == wire.Hang:
 		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s", t.Timeout, file), nil
 	case s.Fault == wire.Memory:
-		return fmt.Sprintf("a target ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
+		return fmt.Sprintf("a worker ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
 	case killed(s.Outcome):
-		return fmt.Sprintf("a target was killed from outside (is memory low?): its run does not end it when it runs alone; no failure, the input is %s", file), nil
+		return fmt.Sprintf("a worker was killed from outside (is memory low?): its run does not end it when it runs alone; no failure, the input is %s", file), nil
 	}
 	return "", nil
 }

@@ -252,5 +252,5 @@ func (w *worker) diedIdle(p *process) error {
 
 // resume says what to do when a campaign could not go on.
 func resume(dir string) string {
-	return "the campaign has stopped; every entry in " + dir + " is complete: free some space or repair it, and start again to resume"
+	return "the search has stopped; every entry in " + dir + " is complete: free some space or repair it, and start again to resume"
 }

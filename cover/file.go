@@ -48,7 +48,7 @@ func Read(path string) (*Profile, error) {
 		}
 	}
 	if len(raw) == 0 {
-		return nil, fmt.Errorf("%s: no coverage in this directory (name that of a campaign or of ijongo test, one that was IJONGO_COVERDIR, or a profile)", path)
+		return nil, fmt.Errorf("%s: no coverage in this directory (name a campaign directory, a directory of ijongo test or IJONGO_COVERDIR, or a profile)", path)
 	}
 	manifest := filepath.Join(path, manifestName)
 	if !exists(manifest) {

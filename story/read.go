@@ -57,7 +57,7 @@ func (r *reader) begin(number string) { r.event, _ = strconv.Atoi(number) }
 func (r *reader) timed(machine int, to, text string) {
 	if to != "" {
 		r.add(Message, machine, text).To = r.number(to)
-	} else if m := timedEvent.FindStringSubmatch(text); m != nil && r.Machines[machine] == clients {
+	} else if m := timedStep.FindStringSubmatch(text); m != nil && r.Machines[machine] == clients {
 		r.begin(m[1])
 		r.note(m[2])
 	} else if strings.HasPrefix(text, violated) {

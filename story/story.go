@@ -53,7 +53,7 @@ var (
 	nodeLine    = regexp.MustCompile(`^node (\w+)(:?) (.*)$`)
 	logLine     = regexp.MustCompile(`^(\w+)\| (.*)$`)
 	timedLine   = regexp.MustCompile(`^[0-9]+\.[0-9]{6} ([0-9A-Za-z-]+?)(?:->([0-9A-Za-z-]+))?\| (.*)$`)
-	timedEvent  = regexp.MustCompile(`^event ([0-9]+): (.*)$`)
+	timedStep   = regexp.MustCompile(`^(?:step|event) ([0-9]+): (.*)$`) // stored timelines may say "event"
 )
 
 // Read reads a timeline.

@@ -41,7 +41,7 @@ violated: stale read
 `},
 		{"cluster", `
 0.000542 harness->b| GET /x HTTP/1.1
-0.001000 harness| event 0: disk of a fails, for 4.2ms
+0.001000 harness| step 0: disk of a fails, for 4.2ms
 0.001100 b->a| 12 bytes
 0.001200 a| cannot write
 0.001300 harness| violated: reads never go back: read 0 after 1
@@ -84,7 +84,7 @@ func TestBrief(t *testing.T) {
 0.200000 a| serves 1
 0.300000 a| serves 2
 0.400000 a| serves 3
-0.500000 harness| event 0: kill a
+0.500000 harness| step 0: kill a
 0.600000 a| starts
 0.700000 a| serves 4
 0.800000 a| cannot serve
@@ -140,5 +140,22 @@ func TestReadAll(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+// A timeline that an earlier release has stored calls its steps events.
+func TestStepsAreReadByEitherName(t *testing.T) {
+	printed := wire.Record{Kind: wire.Injected, Machine: "harness", Step: 4, Text: "kill a"}.String()
+	if want := "0.000000 harness| step 4: kill a"; printed != want {
+		t.Errorf("the record prints as %q, want %q", printed, want)
+	}
+	want := Row{Event: 4, Kind: Note, Machine: -1, Text: "kill a"}
+	for _, line := range []string{printed, "0.000000 harness| event 4: kill a"} {
+		timeline := []string{line}
+		for name, s := range map[string]*Story{"Read": Read(timeline), "ReadAll": ReadAll(timeline), "Of": Of(nil, timeline)} {
+			if len(s.Rows) != 1 || s.Rows[0] != want {
+				t.Errorf("%s of %q has the rows %+v, want %+v", name, line, s.Rows, want)
+			}
+		}
 	}
 }

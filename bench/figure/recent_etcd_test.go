@@ -50,7 +50,7 @@ func TestRecentEtcdScenarios(t *testing.T) {
 func TestSnapshotAtDefragment(t *testing.T) {
 	const (
 		snapshot   = "3.6 c|     ijon point apply.snapshot: true\n"
-		defragment = "3.7 harness| event 1: do Maintenance.Defragment ctx=10s on c\n"
+		defragment = "3.7 harness| step 1: do Maintenance.Defragment ctx=10s on c\n"
 		start      = "4.8 harness| start c\n"
 		other      = "3.8 a->b| GET /members HTTP/1.1\n"
 	)

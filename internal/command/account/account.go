@@ -11,7 +11,6 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -62,9 +61,9 @@ func (s *search) runs() {
 		text += fmt.Sprintf(", with %v of simulated time", rounded(s.account.Simulated))
 	}
 	if n := s.Undecided(); n > 0 {
-		text += fmt.Sprintf("; %d not decided", n)
+		text += fmt.Sprintf("; the checks could not decide %d", n)
 	}
-	s.say("runs", text, 0)
+	s.say("runs", text, 0, 1)
 }
 
 func (s *search) faults() {
@@ -81,12 +80,12 @@ func (s *search) faults() {
 			off = append(off, f.Name)
 		}
 	}
-	s.list(row{label: "faults", lead: fmt.Sprint(total, ": "), items: injected}, 0, 2, 6)
+	s.list(row{label: "faults", lead: fmt.Sprint(total, " in all: "), items: injected}, 0, 2, 6)
 	if len(waiting) > 0 && len(off) > 0 { // they share a line
 		off[len(off)-1] += "; not injected yet: " + waiting[0]
 		off, waiting = append(off, waiting[1:]...), nil
 	}
-	s.list(row{label: "faults", lead: "off: ", items: off}, 0, 5)
+	s.list(row{label: "faults", lead: "not enabled: ", items: off}, 0, 5)
 	s.list(row{label: "faults", lead: "not injected yet: ", items: waiting}, 0, 5)
 }
 
@@ -101,14 +100,14 @@ func (s *search) code() {
 	}
 	lead := fmt.Sprintf("%d %% ran, %d of %s%s", 100*t.Covered/t.Edges, t.Covered, plural.Of(t.Edges, "edge"), s.withEarlier())
 	if t.Missed == 0 {
-		s.say("code", lead+", and every function", 0)
+		s.say("code", lead+"; every function ran", 0)
 		return
 	}
 	var names []string
 	for _, f := range t.Largest {
-		names = append(names, fmt.Sprintf("%s (%d)", nameOf(f), f.Edges))
+		names = append(names, fmt.Sprintf("%s (%s)", nameOf(f), plural.Of(f.Edges, "edge")))
 	}
-	lead += fmt.Sprintf("; %s did not: ", plural.Of(t.Missed, "function"))
+	lead += fmt.Sprintf("; %s never ran: ", plural.Of(t.Missed, "function"))
 	s.list(row{label: "code", lead: lead, items: names, unlisted: t.Missed - len(names)}, 0, 1, 6)
 }
 
@@ -123,24 +122,25 @@ func (s *search) withEarlier() string {
 func (s *search) crosses() {
 	var parts []string
 	if s.Wanted > 0 {
-		parts = append(parts, fmt.Sprintf("declared: %d of %s hit", s.Bins, plural.Of(s.Wanted, "bin")))
+		parts = append(parts, fmt.Sprintf("%d of %s", s.Bins, plural.Of(s.Wanted, "annotated case")))
 	}
 	if len(s.Crosses) > 0 {
-		parts = append(parts, "automatic: "+table.Total(cover.SumTotals(s.Crosses)))
+		t := cover.SumTotals(s.Crosses)
+		parts = append(parts, fmt.Sprintf("%d of %s", t.Hit, plural.Of(t.Bins, "automatic combination"))+when(t.GivenUp > 0, " (gave up on %d)", t.GivenUp))
 	}
-	s.list(row{label: "crosses", items: parts, sep: "; "}, 0)
+	s.list(row{label: "crosses", lead: "reached ", items: parts}, 0, 4)
 }
 
 func (s *search) finds() {
 	switch {
 	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
-		s.say("new", fmt.Sprint("the last find was after ", rounded(s.LastFind)), 0)
+		s.say("new", fmt.Sprint("the last new coverage came after ", rounded(s.LastFind)), 0)
 	case s.LastFindRun == 0:
-		s.say("new", "nothing: no run has added to the corpus", 0)
+		s.say("new", "no run has found new coverage", 0)
 	case s.LateFinds > 0:
-		s.say("new", fmt.Sprintf("still being found: %s in the last quarter of the runs, the last in run %d", plural.Of(s.LateFinds, "find"), s.LastFindRun), 0)
+		s.say("new", fmt.Sprintf("coverage grew %s in the last quarter of the runs, last in run %d", plural.Of(s.LateFinds, "time"), s.LastFindRun), 0)
 	default:
-		s.say("new", fmt.Sprintf("nothing since run %d", s.LastFindRun), 0)
+		s.say("new", fmt.Sprintf("no new coverage since run %d", s.LastFindRun), 0)
 	}
 }
 
@@ -149,7 +149,7 @@ func (s *search) timers() {
 	for _, t := range s.longTimers() {
 		names = append(names, timerText(t))
 	}
-	lead := fmt.Sprintf("beyond the longest outage of %v: ", rounded(s.account.LongestOutage))
+	lead := fmt.Sprintf("longer than any outage (up to %v): ", rounded(s.account.LongestOutage))
 	s.list(row{label: "timers", lead: lead, items: names}, 0, 4)
 }
 

@@ -34,20 +34,20 @@ func sound() *campaign.Progress {
 
 func TestRows(t *testing.T) {
 	const want = `  runs        200 in 1m0s, with 1h0m0s of simulated time
-  faults      12: powercut 9, kill 3
-              off: wipe; not injected yet: join
-  states      4 injections at 1 of 3 states: term 4 (1 of 2 values)
+  faults      12 in all: powercut 9, kill 3
+              not enabled: wipe; not injected yet: join
+  states      4 faults at 1 of 3 states: term 4 (1 of 2 values)
               not visited: never
-              visited, no injection yet: elected
-              records: term 2 after 5 steps
+              visited, but no fault there yet: elected
+              best values: term 2 after 5 steps
   operations  Set: add 444 ok, 20 indeterminate
   errors      got the answer to another request (2)
               network and timeouts: i/o timeout (18)
   checks      "it is there" reads a b
-  code        99 % ran, 99 of 100 edges; 1 function did not: kv.Len (1)
-  crosses     declared: 5 of 6 bins hit
-  new         nothing since run 90
-  timers      beyond the longest outage of 1m0s: 1m30s in kv.(*Lease).renew
+  code        99 % ran, 99 of 100 edges; 1 function never ran: kv.Len (1 edge)
+  crosses     reached 5 of 6 annotated cases
+  new         no new coverage since run 90
+  timers      longer than any outage (up to 1m0s): 1m30s in kv.(*Lease).renew
   improve     run ijongo mutants, which measures whether the checks would notice a bug in the code
               that has run
 `
@@ -95,18 +95,18 @@ func TestAdvice(t *testing.T) {
 		"attach a workload":                    func(p *campaign.Progress) { p.Unchecked = true },
 		"add c.Finally":                        func(p *campaign.Progress) { p.Account.Checks = nil },
 		"make add of the workload Set succeed": func(p *campaign.Progress) { p.Workloads.Kinds[0].OK = 0 },
-		"give the move add what it needs":      func(p *campaign.Progress) { p.Account.Calls[0].OfWorkload = false },
+		"give the operation add what it needs": func(p *campaign.Progress) { p.Account.Calls[0].OfWorkload = false },
 		"let a final check read b:":            func(p *campaign.Progress) { p.Account.Checks[0].Answered["b"] = 2 },
 		"the checks could not decide 60 of":    func(p *campaign.Progress) { p.Workloads.Undecided = 60 },
 		"90 % of the calls of add":             func(p *campaign.Progress) { p.Workloads.Kinds[0].Indeterminate = 4000 },
-		"search longer: 9 runs":                func(p *campaign.Progress) { p.Runs, p.Tested.Largest[0].Edges = 9, 30 },
+		"search longer: after only 9 runs":     func(p *campaign.Progress) { p.Runs, p.Tested.Largest[0].Edges = 9, 30 },
 		"add an operation or a setting that runs kv.Len, the largest function that never ran (kv.go:7)": func(p *campaign.Progress) {
 			p.Tested.Largest[0].Edges, p.LateFinds = 30, 1
 		},
-		"shorten the timer of 1m30s": func(p *campaign.Progress) { p.Account.OutageLimit = time.Minute },
-		"annotate the roles":         func(p *campaign.Progress) { p.Tested.Annotated = false },
-		"search longer: new things":  func(p *campaign.Progress) { p.LateFinds = 1 },
-		"name the code under test":   func(p *campaign.Progress) { p.Tested = new(campaign.Tested) },
+		"shorten the timer of 1m30s":  func(p *campaign.Progress) { p.Account.OutageLimit = time.Minute },
+		"annotate the servers' roles": func(p *campaign.Progress) { p.Tested.Annotated = false },
+		"search longer: the last":     func(p *campaign.Progress) { p.LateFinds = 1 },
+		"name the code under test":    func(p *campaign.Progress) { p.Tested = new(campaign.Tested) },
 	} {
 		p := sound()
 		if spoil(p); !strings.HasPrefix(Advice(p), want) {

@@ -47,7 +47,7 @@ func when(applies bool, format string, args ...any) string {
 }
 
 func (s *search) fixFailure() string {
-	return when(s.Failures > 0, "fix what has failed, or accept it with -known: a failure hides those that would come after it")
+	return when(s.Failures > 0, "fix what has failed, or accept it with -known: a run ends at its first failure, which hides any later bug")
 }
 
 func (s *search) addChecks() string {
@@ -69,7 +69,7 @@ func (s *search) fixOperation() string {
 	}
 	for _, o := range s.moves() {
 		if o.Succeeded == 0 && o.Calls >= enoughTries {
-			return fmt.Sprintf("give the move %s what it needs to succeed, or leave it out; it fails with: %s", o.Name, shortened(wire.CauseOf(o.Error)))
+			return fmt.Sprintf("give the operation %s what it needs to succeed, or leave it out; it fails with: %s", o.Name, shortened(wire.CauseOf(o.Error)))
 		}
 	}
 	return ""
@@ -87,8 +87,8 @@ func (s *search) decideRuns() string {
 func (s *search) getAnswers() string {
 	for _, k := range s.workloads.Kinds {
 		if 2*k.Indeterminate > k.Total() && k.Total() >= enoughTries {
-			return fmt.Sprintf("%d %% of the calls of %s are indeterminate, which no check can hold against the servers: fix their errors, "+
-				"or return workload.Rejected for those that have had no effect", 100*k.Indeterminate/k.Total(), k.Name)
+			return fmt.Sprintf("%d %% of the calls of %s have an unknown outcome, so the checks learn little from them: fix their errors, "+
+				"or return workload.Rejected if a call certainly had no effect", 100*k.Indeterminate/k.Total(), k.Name)
 		}
 	}
 	return ""
@@ -98,7 +98,7 @@ func (s *search) getAnswers() string {
 const fewRuns = 50
 
 func (s *search) makeEnoughRuns() string {
-	return when(s.Runs < fewRuns, "search longer: %s cannot show what the harness lacks", plural.Of(s.Runs, "run"))
+	return when(s.Runs < fewRuns, "search longer: after only %s it is too early to say what the harness lacks", plural.Of(s.Runs, "run"))
 }
 
 func (s *search) reachMuchCode() string {
@@ -128,7 +128,7 @@ func lineOf(pos string) string {
 func (s *search) outlastTimer() string {
 	for _, t := range s.longTimers() {
 		if t.Lasts >= s.account.OutageLimit && t.Lasts < wire.MaxOutage && !strings.HasPrefix(t.Func, "net/") {
-			return fmt.Sprintf("shorten the timer of %s, or raise c.LongestOutage: no outage may last until it fires", timerText(t))
+			return fmt.Sprintf("shorten the timer of %s, or raise c.LongestOutage: every outage ends before the timer fires", timerText(t))
 		}
 	}
 	return ""
@@ -136,14 +136,14 @@ func (s *search) outlastTimer() string {
 
 func (s *search) annotate() string {
 	return when(s.isCluster() && !s.tested.Annotated && s.tested.Edges > 0,
-		"annotate the roles and the steps of recovery, so that faults come at them (ijongo suggest proposes annotations)")
+		"annotate the servers' roles and phases of recovery, so that the search can inject faults in those states (ijongo suggest proposes annotations)")
 }
 
 func (s *search) searchLonger() string {
-	return when(s.LateFinds > 0, "search longer: new things were still being found")
+	return when(s.LateFinds > 0, "search longer: the last runs were still finding new coverage")
 }
 
 func (s *search) countCode() string {
 	return when(s.Tested != nil && s.tested.Edges == 0,
-		"name the code under test with -instrument, and keep it out of test files: only then is it counted, and has mutants")
+		"name the code under test with -instrument, and keep it out of test files: otherwise ijongo cannot measure its coverage or make mutants of it")
 }

@@ -19,7 +19,7 @@ func (s *search) checks() {
 		case len(read) > 0:
 			reading = append(reading, name+" reads "+strings.Join(read, " "))
 		case c.Final && c.Runs == 0:
-			others = append(others, name+" was never made")
+			others = append(others, name+" never ran")
 		default:
 			others = append(others, name)
 		}
@@ -32,7 +32,7 @@ func (s *search) checks() {
 		lead = fmt.Sprintf("no check reads %s; ", strings.Join(unread, " or "))
 	}
 	if len(all) == 0 && s.isCluster() {
-		s.say("checks", "none is declared; exits, panics, deadlocks and what clients report fail a run", 0)
+		s.say("checks", "none declared: a run fails on an exit, a panic, a deadlock or a client's report", 0)
 	}
 	s.list(row{label: "checks", lead: lead, items: all, sep: "; "}, 0, 1, 3)
 	s.list(row{label: "checks", lead: "never evaluated: ", items: s.tested.Vacuous}, 2)

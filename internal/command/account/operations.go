@@ -23,7 +23,7 @@ func (s *search) operations() {
 		}
 	}
 	if calls, succeeded := wire.CountCalls(moves); calls > 0 {
-		counts = append(counts, fmt.Sprintf("%s of %s, of which %d succeeded", plural.Of(calls, "call"), plural.Of(len(moves)-len(uncalled), "move"), succeeded))
+		counts = append(counts, fmt.Sprintf("%s of %s, of which %d succeeded", plural.Of(calls, "call"), plural.Of(len(moves)-len(uncalled), "operation"), succeeded))
 	}
 	for i, text := range counts {
 		s.say("operations", text, 2*(i/2), 3+i) // many workloads must leave room for the other rows

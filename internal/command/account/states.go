@@ -22,18 +22,18 @@ func (s *search) states() {
 	}
 	s.list(row{label: "states", lead: Injections(st) + ": ", items: n.injected}, 1, 8)
 	s.list(row{label: "states", lead: "not visited: ", items: n.unseen}, 2, 8)
-	s.list(row{label: "states", lead: "visited, no injection yet: ", items: n.waiting}, 7)
-	s.list(row{label: "states", lead: "records: ", items: n.records}, 5)
-	s.list(row{label: "states", lead: "until has been true: ", items: n.retired}, 7)
+	s.list(row{label: "states", lead: "visited, but no fault there yet: ", items: n.waiting}, 7)
+	s.list(row{label: "states", lead: "best values: ", items: n.records}, 5)
+	s.list(row{label: "states", lead: "ended by an until clause: ", items: n.retired}, 7)
 	if st.Preemptions > 0 {
-		s.say("states", fmt.Sprintf("%s at %d of %s that runs have visited", plural.Of(st.Preemptions, "preemption"), st.Preempted, plural.Of(st.Sites, "site")), 7)
+		s.say("states", fmt.Sprintf("%s at %d of %s that runs have visited", plural.Of(st.Preemptions, "goroutine delay"), st.Preempted, plural.Of(st.Sites, "statement")), 7)
 	}
-	s.list(row{label: "settings", lead: "new clusters by setting: ", items: settingCounts(st.Settings), sep: "; "}, 4, 8)
+	s.list(row{label: "settings", lead: "clusters started with: ", items: settingCounts(st.Settings), sep: "; "}, 4, 8)
 }
 
-// Injections says how many states have had an injection.
+// Injections says how many faults were injected at how many states.
 func Injections(s *wire.Steering) string {
-	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "injection"), s.Struck, plural.Of(s.States, "state"))
+	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "fault"), s.Struck, plural.Of(s.States, "state"))
 }
 
 // topicNames has the items of each row on states.

@@ -121,7 +121,7 @@ func isDir(path string) bool {
 
 // locked calls f with the lock that a campaign or a test run holds on dir.
 func locked(dir string, f func() error) error {
-	lock, err := results.Lock(dir, errors.New("in use, so its build is kept (wait for the campaign or the tests to end)"))
+	lock, err := results.Lock(dir, errors.New("in use, so its build is kept (wait for the search or the tests to end)"))
 	if err != nil {
 		return err
 	}

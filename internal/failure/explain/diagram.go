@@ -33,6 +33,14 @@ func (r *Report) margin(event int) string {
 	return fmt.Sprintf("%5d %3d%%  ", event, 100*r.Chances[min(event+1, len(r.Chances)-1)]/r.Runs)
 }
 
+// Unit returns what the timeline numbers: a cluster has steps, and a library has events.
+func (r *Report) Unit() string {
+	if r.Cluster {
+		return "step"
+	}
+	return "event"
+}
+
 // conclusion says what the margin means, and what follows from it.
 func (r *Report) conclusion() string {
 	if len(r.Chances) == 0 {
@@ -45,31 +53,35 @@ func (r *Report) conclusion() string {
 	if r.Scenario != nil && !r.Bytes {
 		return r.luck(sure)
 	}
-	text := fmt.Sprintf("\nBeside each event: the failure rate of %d random continuations of the schedule up to there.\n", r.Runs)
+	unit, whole := r.Unit(), "schedule"
+	if r.Cluster {
+		whole = "scenario"
+	}
+	text := fmt.Sprintf("\nBeside each %s: the failure rate of %d random continuations of the %s up to there.\n", unit, r.Runs, whole)
 	switch {
 	case sure == 0:
-		text += "They fail whatever the events are.\n"
+		text += fmt.Sprintf("They fail whatever the %ss are.\n", unit)
 	case sure < len(r.Chances):
-		text += fmt.Sprintf("After event %d all of them fail.\n", sure-1)
+		text += fmt.Sprintf("After %s %d all of them fail.\n", unit, sure-1)
 	}
 	switch {
 	case r.Events == 0:
-		text += "It takes no event.\n"
+		text += fmt.Sprintf("It takes no %s.\n", unit)
 	case r.Spare == 0 && r.Events == 1:
-		text += "It takes 1 event: without it this schedule passes.\n"
+		text += fmt.Sprintf("It takes 1 %s: without it this %s passes.\n", unit, whole)
 	case r.Spare == 0:
-		text += fmt.Sprintf("It takes %s: without any one of them this schedule passes.\n", plural.Of(r.Events, "event"))
+		text += fmt.Sprintf("It takes %s: without any one of them this %s passes.\n", plural.Of(r.Events, unit), whole)
 	case r.Spare > 0:
-		text += fmt.Sprintf("It takes %d of its %s: each of the others can be removed (ijongo minimize does it).\n", r.Events-r.Spare, plural.Of(r.Events, "event"))
+		text += fmt.Sprintf("It takes %d of its %s: each of the others can be removed (ijongo minimize does it).\n", r.Events-r.Spare, plural.Of(r.Events, unit))
 	}
 	return text
 }
 
 // luck is the conclusion for a scenario whose runs all fail if its first steps keep their seeds.
 func (r *Report) luck(steps int) string {
-	text := fmt.Sprintf("\nBeside each event: the failure rate of %d runs in which the later steps have other seeds.\n", r.Runs)
+	text := fmt.Sprintf("\nBeside each step: the failure rate of %d runs in which the later steps have other seeds.\n", r.Runs)
 	if steps == 0 {
 		return text + "They fail whatever the seeds of the steps are.\n"
 	}
-	return text + fmt.Sprintf("The last chance to pass is between event %d and what follows it.\n", steps-1)
+	return text + fmt.Sprintf("The last chance to pass is between step %d and what follows it.\n", steps-1)
 }

@@ -63,7 +63,7 @@ func (r *Report) Evidence() (all []Evidence) {
 	for _, m := range r.Moments {
 		e := r.comparison(fmt.Sprintf("The last that %s did before it ended", m.Machine))
 		if m.Step >= 0 {
-			e.Title = fmt.Sprintf("The last that %s did before event %d", m.Machine, m.Step)
+			e.Title = fmt.Sprintf("The last that %s did before step %d", m.Machine, m.Step)
 		}
 		for _, s := range m.Last {
 			e.Findings = append(e.Findings, r.finding(s, contextRank))

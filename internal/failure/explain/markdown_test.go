@@ -163,7 +163,7 @@ func TestKeyLines(t *testing.T) {
 		{At: 3500 * time.Millisecond, Machine: "a", Text: "truncates it", Callers: []wire.Frame{{Func: "kv.open", Pos: "kv/log.go:7"}}, Decisive: true},
 	}}}
 	got, err := r.keyLines()
-	const first = "1.000000 a| #1 add v1 at a: ok\n2.000000 a| event 0: kill a\n3.000000 a| torn tail\n3.500000 a| [v1] kv.open (log.go:7): truncates it\n"
+	const first = "1.000000 a| #1 add v1 at a: ok\n2.000000 a| step 0: kill a\n3.000000 a| torn tail\n3.500000 a| [v1] kv.open (log.go:7): truncates it\n"
 	if err != nil || strings.Count(got, "\n") != KeyLines || !strings.HasPrefix(got, first) || !strings.HasSuffix(got, "304.000000 harness| lost\n304.000000 a| violated: lost\n") {
 		t.Errorf("error %v, and\n%s", err, got)
 	}

@@ -98,7 +98,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	switch {
 	case o.Fault == wire.Hang: // each other run would take as long as the timeout
 	case !r.Cluster || repro.Fatal(o.Fault):
-		runs.doing = "continuing the run after each event"
+		runs.doing = "continuing the run after each " + r.Unit()
 		err = r.measureChances(ctx, in)
 	default:
 		err = r.findCause(ctx, in, o, opt, runs)
@@ -139,7 +139,7 @@ func (r *Report) study(ctx context.Context, in *stored.Input, failing wire.Outco
 	}
 	var steps []int
 	if opt.Long {
-		runs.doing, runs.keeps = "continuing the run after each event", true
+		runs.doing, runs.keeps = "continuing the run after each step", true
 		if err := r.measureChances(ctx, in); err != nil {
 			return err
 		}

@@ -46,7 +46,7 @@ func (r *Report) writeMoments(b *strings.Builder) {
 	for _, m := range r.Moments {
 		when := "it ended"
 		if m.Step >= 0 {
-			when = r.event(m.Step)
+			when = r.step(m.Step)
 		}
 		fmt.Fprintf(b, "The last that %s did before %s, at %.6f:\n\n", m.Machine, quote.Line(when), m.At.Seconds())
 		for _, s := range m.Last {

@@ -124,29 +124,29 @@ func (r *Report) name(n cause.Need) string {
 		return "the setting " + scenario.Choices{n.Setting}.String()
 	}
 	if len(n.Repeats) > 0 {
-		return fmt.Sprintf("%s or its %s", r.event(n.Step), plural.Of(len(n.Repeats), "repetition"))
+		return fmt.Sprintf("%s or its %s", r.step(n.Step), plural.Of(len(n.Repeats), "repetition"))
 	}
-	return r.event(n.Step)
+	return r.step(n.Step)
 }
 
-func (r *Report) event(step int) string {
-	return fmt.Sprintf("event %d (%v)", step, r.Scenario.Steps[step])
+func (r *Report) step(i int) string {
+	return fmt.Sprintf("step %d (%v)", i, r.Scenario.Steps[i])
 }
 
 // listed formats the steps and settings of some needs as one list, if there are any.
 func listed(format string, needs []cause.Need) string {
-	var events, parts []string
+	var steps, parts []string
 	for _, n := range needs {
 		if n.Step >= 0 {
-			events = append(events, strconv.Itoa(n.Step))
+			steps = append(steps, strconv.Itoa(n.Step))
 		} else {
 			parts = append(parts, "the setting "+n.Setting.Name)
 		}
 	}
-	if len(events) == 1 {
-		parts = slices.Insert(parts, 0, "event "+events[0])
-	} else if len(events) > 1 {
-		parts = slices.Insert(parts, 0, "the events "+strings.Join(events, ", "))
+	if len(steps) == 1 {
+		parts = slices.Insert(parts, 0, "step "+steps[0])
+	} else if len(steps) > 1 {
+		parts = slices.Insert(parts, 0, "the steps "+strings.Join(steps, ", "))
 	}
 	if len(parts) == 0 {
 		return ""
@@ -159,7 +159,7 @@ func (r *Report) nearness() string {
 	if !slices.ContainsFunc(r.Study.Needs, func(n cause.Need) bool { return n.Near }) {
 		return ""
 	}
-	return "The runs with and without an event keep the failing seed until then."
+	return "The runs with and without a step keep the failing seed until then."
 }
 
 // length returns the sentence about a scenario that has not been shrunk.
@@ -167,9 +167,9 @@ func (r *Report) length() string {
 	const shrunk = 6
 	switch n := len(cause.Acting(r.Scenario)); {
 	case r.Study.Skipped > 0:
-		return fmt.Sprintf("Of its %[2]d moves, only the %[1]d around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
+		return fmt.Sprintf("Of its %[2]d steps that act, only the %[1]d around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
 	case n > shrunk:
-		return fmt.Sprintf("It has %d moves; ijongo minimize finds a shorter scenario.", n)
+		return fmt.Sprintf("It has %d steps that act; ijongo minimize finds a shorter scenario.", n)
 	}
 	return ""
 }

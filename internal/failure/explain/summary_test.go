@@ -37,26 +37,26 @@ func TestSummary(t *testing.T) {
 	}{
 		{"one seed", kill, cause.Study{Rate: rate(0), Faultless: rate(0), Needs: []cause.Need{{With: rate(0), Without: rate(0)}}},
 			"It fails with its own seed, and with 0 of 10 others.\n" +
-				"It may need event 0 (after 1s: kill a), but the runs are too few to tell: without it, 0 of 10 runs fail."},
+				"It may need step 0 (after 1s: kill a), but the runs are too few to tell: without it, 0 of 10 runs fail."},
 		{"rare", kill, cause.Study{Rate: rate(1), Others: map[string]int{"x": 2}, Needs: []cause.Need{{With: rate(9), Without: rate(0), Near: true, Needed: true}}},
 			"It fails with 1 of 10 other seeds, and in another way with 2.\n" +
-				"It needs event 0 (after 1s: kill a): 9 of 10 runs fail with it, and 0 of 10 without.\n" +
-				"The runs with and without an event keep the failing seed until then."},
+				"It needs step 0 (after 1s: kill a): 9 of 10 runs fail with it, and 0 of 10 without.\n" +
+				"The runs with and without a step keep the failing seed until then."},
 		{"a setting", "set sync = off\n" + kill, cause.Study{Rate: rate(9), Faultless: rate(8), Needs: []cause.Need{
 			{Without: rate(8)}, {Step: -1, Setting: scenario.Choice{Name: "sync", Value: "off"}, Without: rate(1), Needed: true}}},
 			"It fails with 9 of 10 other seeds.\nNo fault is needed: without any, 8 of 10 runs fail.\n" +
 				"It is much likelier with the setting sync=off: without it, 1 of 10 runs fail.\n" +
-				"It does not need event 0 (after 1s: kill a): without it, 8 of 10 runs fail."},
+				"It does not need step 0 (after 1s: kill a): without it, 8 of 10 runs fail."},
 		{"helps", kill, cause.Study{Rate: rate(10), Faultless: rate(4), Needs: []cause.Need{{With: rate(10), Without: rate(4)}}},
 			"It fails with 10 of 10 other seeds.\nNo fault is needed: without any, 4 of 10 runs fail.\n" +
-				"It may be likelier with event 0 (after 1s: kill a): without it, 4 of 10 runs fail."},
+				"It may be likelier with step 0 (after 1s: kill a): without it, 4 of 10 runs fail."},
 		{"repeated", kill + kill + kill, cause.Study{Rate: rate(9), Faultless: rate(0), Needs: []cause.Need{{Repeats: []int{1, 2}, Without: rate(0), Needed: true}}},
-			"It fails with 9 of 10 other seeds.\nIt needs event 0 (after 1s: kill a) or its 2 repetitions: without any, 0 of 10 runs fail."},
+			"It fails with 9 of 10 other seeds.\nIt needs step 0 (after 1s: kill a) or its 2 repetitions: without any, 0 of 10 runs fail."},
 		{"not shrunk", strings.Repeat(kill, 7), cause.Study{Rate: rate(9), Faultless: rate(0), Skipped: 3, Needs: []cause.Need{
 			{Step: 3, Without: rate(8)}, {Step: 4, Without: rate(9)}, {Step: 5, Without: rate(7)}, {Step: 6, Without: rate(9)}}},
 			"It fails with 9 of 10 other seeds.\nIt needs a fault, but none of those that were removed in turn: without any, 0 of 10 runs fail.\n" +
-				"It also fails without any one of the events 3, 4, 5, 6.\n" +
-				"Of its 7 moves, only the 4 around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario."},
+				"It also fails without any one of the steps 3, 4, 5, 6.\n" +
+				"Of its 7 steps that act, only the 4 around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario."},
 	} {
 		s, err := scenario.Parse([]byte("ijongo scenario 1\n" + c.steps))
 		if err != nil {
@@ -66,6 +66,18 @@ func TestSummary(t *testing.T) {
 		want := c.want + "\nNo variation passes, so there is no run to compare it with."
 		if got := strings.Join(r.summarize(), "\n"); got != want {
 			t.Errorf("%s: got\n%s\nwant\n%s", c.name, got, want)
+		}
+	}
+}
+
+func TestClustersHaveStepsAndLibrariesEvents(t *testing.T) {
+	for cluster, want := range map[bool]string{
+		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.\n",
+		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.\n",
+	} {
+		r := Report{Cluster: cluster, Chances: []int{1, 5}, Runs: 5, Events: 1}
+		if got := r.conclusion(); !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want it to end with %q", got, want)
 		}
 	}
 }

@@ -50,7 +50,7 @@ func MapCoverage(f *os.File, s Size) (*Coverage, error) {
 		return nil, err
 	}
 	if info.Size() != int64(s.bytes()) {
-		return nil, fmt.Errorf("coverage: %d bytes, want %d (is the target older than this ijongo?)", info.Size(), s.bytes())
+		return nil, fmt.Errorf("coverage: %d bytes, want %d (is the test binary older than this ijongo?)", info.Size(), s.bytes())
 	}
 	mem, err := posix.Map(f, s.bytes())
 	if err != nil {

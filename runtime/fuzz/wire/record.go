@@ -143,7 +143,7 @@ func (r Record) String() string {
 	case Packet:
 		who += "->" + r.To
 	case Injected:
-		text = fmt.Sprintf("event %d: %s", r.Step, text)
+		text = fmt.Sprintf("step %d: %s", r.Step, text)
 	case Violation:
 		text = "violated: " + text
 	}

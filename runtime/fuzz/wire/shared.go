@@ -60,7 +60,7 @@ func OpenShared(path string) (*Shared, error) {
 		return nil, err
 	}
 	if info.Size() != sharedSize {
-		return nil, fmt.Errorf("%s: %d bytes, want %d (is the target older than this ijongo?)", path, info.Size(), sharedSize)
+		return nil, fmt.Errorf("%s: %d bytes, want %d (is the test binary older than this ijongo?)", path, info.Size(), sharedSize)
 	}
 	return mapShared(f)
 }

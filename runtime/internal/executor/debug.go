@@ -68,7 +68,7 @@ func (e *Executor) breakpoint(stop *wire.Stop, records []wire.Record) (abi.Break
 			return b, nil
 		}
 	}
-	return b, fmt.Errorf("step %d does nothing in this run (name one that the timeline has as an event)", stop.Step)
+	return b, fmt.Errorf("step %d does nothing in this run (name a step that the timeline shows)", stop.Step)
 }
 
 // warm leaves a process of a cluster as it is before the attempt that counts; see [Executor.settle].

@@ -129,7 +129,7 @@ func (h *Harness) attempt(c *call) error {
 		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
 	}
 	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
-		return spec.NotCalled{Err: fmt.Errorf("no move has made its %s", c.Needs)}
+		return spec.NotCalled{Err: fmt.Errorf("no call has made its %s", c.Needs)}
 	}
 	workOnlyFor(control.RequestOf(c.step.Number))
 	err := c.Do(c.machine, c.step.Args.Unpack())

@@ -30,7 +30,7 @@ goroutine 2 [select]:
 `
 
 var printed = frame(abi.RecordPrinted, 1, 500*time.Millisecond, "listen") +
-	frame(abi.RecordPrinted, 2, 1250301*time.Microsecond, "event 3: mine\npanic: mine\n"+frame(abi.RecordInjected, 0, 1, "forged\n")) +
+	frame(abi.RecordPrinted, 2, 1250301*time.Microsecond, "step 3: mine\npanic: mine\n"+frame(abi.RecordInjected, 0, 1, "forged\n")) +
 	frame(abi.RecordPrinted, 1, 1250201*time.Microsecond, "ing\nfollows\n") +
 	panicked +
 	frame(abi.RecordLifecycle, 0, 1300*time.Millisecond, "a has ended: exit 2")
@@ -48,7 +48,7 @@ func TestTranscript(t *testing.T) {
 		}
 	}
 	want := append([]string{"0.500000 a| listening", "1.250201 a| follows"}, strings.Split(strings.TrimSpace(panicked), "\n")...)
-	want = append(want, "1.250301 b| event 3: mine", "1.250301 b| panic: mine", "1.300000 harness| a has ended: exit 2")
+	want = append(want, "1.250301 b| step 3: mine", "1.250301 b| panic: mine", "1.300000 harness| a has ended: exit 2")
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}

@@ -150,7 +150,7 @@ func testFilter(p tab) {
 	p.choose("#clear", "")
 	p.Press("o")
 	p.Want("[...document.querySelectorAll('.row')].every(e => e.matches('.key'))")
-	if keys := p.texts(".row .text"); !strings.Contains(keys, "event 1: powercut b for 2s") {
+	if keys := p.texts(".row .text"); !strings.Contains(keys, "step 1: powercut b for 2s") {
 		p.Errorf("the key lines are\n%s", keys)
 	}
 }
@@ -185,7 +185,7 @@ func testLinks(p tab) {
 	p.choose("#evidence a", "writes it")
 	p.shows(selected, "[v7] writes it to log")
 	p.choose("#needs a", "powercut")
-	p.shows(selected, "event 1: powercut b for 2s")
+	p.shows(selected, "step 1: powercut b for 2s")
 	p.Press("j")
 	p.shows(selected, "b is down")
 	p.Press("0n")

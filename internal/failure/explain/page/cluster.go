@@ -120,7 +120,7 @@ func (x *run) addLine(r *explain.Report, l *explain.Line, ends map[string][]int)
 	case l.Kind == wire.Lifecycle, l.Kind == wire.Said && l.Name != "": // the harness writes them about others
 		machine = x.machine(l.Name)
 	case l.Kind == wire.Injected:
-		machine, text = -1, fmt.Sprintf("event %d: %s", l.Step, text)
+		machine, text = -1, fmt.Sprintf("step %d: %s", l.Step, text)
 	case l.Kind == wire.Violation:
 		machine, text = -1, "violated: "+text
 	case l.Kind == explain.FindingLine:
