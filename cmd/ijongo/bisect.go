@@ -19,7 +19,7 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	var b stored.Bisection
 	arg, flags := newInputArg("bisect", stderr)
 	flags.StringVar(&b.Module, "module", "", "try the versions of `MODULE`")
-	flags.IntVar(&b.Runs, "around", repro.BisectRule.Least, "before a version passes, also try `N` similar schedules and N random ones; more for a rare failure, unless N is given")
+	flags.IntVar(&b.Runs, "around", repro.BisectRule.Least, "try `N` similar runs and N random runs before a version passes; the default rises for a rare failure")
 	flags.Func("versions", "try only the versions in `RANGE`, such as v3.5..v3.6", func(text string) (err error) {
 		b.Among, err = annot.ParseVersionRange(text)
 		return err
@@ -48,7 +48,7 @@ func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	}
 	if now := &releases[first]; !now.Fails() {
 		result, detail := describeRelease(now)
-		return fmt.Errorf("ijongo bisect: %s %s: %s%s (begin with a schedule that fails)", b.Module, now.Version, result, detail)
+		return fmt.Errorf("ijongo bisect: %s %s: %s%s (name a scenario or input that fails with this version)", b.Module, now.Version, result, detail)
 	}
 	return printFound(stdout, "%s\n", describeRange(releases, first, last))
 }
@@ -69,11 +69,11 @@ func describeRelease(r *stored.Release) (result, detail string) {
 	case r.Result == repro.Passes && r.Scenario:
 		return "passes with " + plural.Of(r.Tried, "seed"), ""
 	case r.Result == repro.Passes:
-		return "passes", fmt.Sprintf(", as do %s like it and %d random ones", plural.Of(r.Tried-1, "schedule"), r.Random)
+		return "passes", fmt.Sprintf(", as do %s and %d random runs", plural.Of(r.Tried-1, "similar run"), r.Random)
 	case r.Random > 0:
-		return "fails", fmt.Sprintf(" with random schedule %d%s", r.Random, key)
+		return "fails", fmt.Sprintf(" in random run %d%s", r.Random, key)
 	case r.Tried > 1 && !r.Scenario:
-		return "fails", fmt.Sprintf(" with schedule %d of those like it%s", r.Tried-1, key)
+		return "fails", fmt.Sprintf(" in similar run %d%s", r.Tried-1, key)
 	default:
 		return "fails", key
 	}

@@ -14,15 +14,15 @@ func TestDescribeRelease(t *testing.T) {
 		return &repro.Verdict{Result: r, Tried: tried, Outcome: wire.Outcome{Key: "lost"}, Why: "never", Idle: []wire.Idle{{Why: "no link"}}}
 	}
 	for want, r := range map[string]stored.Release{
-		"does not build: x.go": {Err: errors.New("x.go:\nundefined")},
-		"fails: lost":          {Verdict: verdict(repro.Fails, 9), Scenario: true},
-		"fails with schedule 8 of those like it: lost":        {Verdict: verdict(repro.Fails, 9)},
-		"fails with random schedule 3: lost":                  {Verdict: verdict(repro.Fails, 9), Random: 3},
-		"fails in another way: lost":                          {Verdict: verdict(repro.FailsOtherwise, 1)},
-		"passes with 9 seeds":                                 {Verdict: verdict(repro.Passes, 9), Scenario: true},
-		"passes, as do 8 schedules like it and 8 random ones": {Verdict: verdict(repro.Passes, 9), Random: 8},
-		"the scenario no longer applies: never":               {Verdict: verdict(repro.Inapplicable, 9), Scenario: true},
-		"the scenario no longer applies: no link":             {Verdict: verdict(repro.Ineffective, 9), Scenario: true},
+		"does not build: x.go":                           {Err: errors.New("x.go:\nundefined")},
+		"fails: lost":                                    {Verdict: verdict(repro.Fails, 9), Scenario: true},
+		"fails in similar run 8: lost":                   {Verdict: verdict(repro.Fails, 9)},
+		"fails in random run 3: lost":                    {Verdict: verdict(repro.Fails, 9), Random: 3},
+		"fails in another way: lost":                     {Verdict: verdict(repro.FailsOtherwise, 1)},
+		"passes with 9 seeds":                            {Verdict: verdict(repro.Passes, 9), Scenario: true},
+		"passes, as do 8 similar runs and 8 random runs": {Verdict: verdict(repro.Passes, 9), Random: 8},
+		"the scenario no longer applies: never":          {Verdict: verdict(repro.Inapplicable, 9), Scenario: true},
+		"the scenario no longer applies: no link":        {Verdict: verdict(repro.Ineffective, 9), Scenario: true},
 	} {
 		if result, detail := describeRelease(&r); result+detail != want {
 			t.Errorf("got %q, want %q", result+detail, want)

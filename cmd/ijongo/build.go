@@ -54,8 +54,8 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 func (f *buildFlags) parse(args []string) error {
 	fs := flag.NewFlagSet("build", flag.ContinueOnError)
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
-	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: those of f.Add and testdata/fuzz, and random schedules if the harness declares schedules")
-	fs.Uint64Var(&f.seed, "seed", 1, "draw random schedules from seed `N`")
+	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: the inputs of f.Add and testdata/fuzz, and random inputs if the harness declares events")
+	fs.Uint64Var(&f.seed, "seed", 1, "generate the random inputs from seed `N`")
 	fs.StringVar(&f.engine, "engine", fuzzing.AFL, deprecated) // the binary is the same
 	targetFlags(fs, &f.spec)
 	if err := parseFlags(fs, args); err != nil {

@@ -43,12 +43,12 @@ func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) err
 // parseBundle sets the contents, and returns the directory of the bundle.
 func parseBundle(c *target.Contents, args []string) (out string, err error) {
 	fs := flag.NewFlagSet("bundle", flag.ContinueOnError)
-	fs.StringVar(&out, "o", "bundle", "write the bundle to `DIR`, in place of one that is there")
+	fs.StringVar(&out, "o", "bundle", "write the bundle to `DIR`, replacing any earlier bundle there")
 	fs.Var((*list)(&c.Files), "file", "also include `PATH`, a file or directory of the module that is read at run time; may be repeated (testdata is always included)")
-	fs.BoolVar(&c.Tests, "tests", false, "bundle the tests, for ijongo test -seeds, instead of the fuzz functions")
+	fs.BoolVar(&c.Tests, "tests", false, "bundle the tests, for ijongo test -seeds, instead of the harnesses")
 	fs.BoolVar(&c.Race, "race", false, "build tests, or the servers of clusters, with the race detector")
-	fs.StringVar(&c.Baseline, "baseline", "", "with -tests, findings listed in `FILE` are only notes (default "+baselineName+" in the module's root, if it exists)")
-	fs.StringVar(&c.Spec.Info.Changed, "changed", "", "aim at what has changed since `REVISION`, as ijongo fuzz and ijongo test do")
+	fs.StringVar(&c.Baseline, "baseline", "", "with -tests, do not fail for the findings listed in `FILE` (default "+baselineName+" in the module's root, if it exists)")
+	fs.StringVar(&c.Spec.Info.Changed, "changed", "", "focus on the code that has changed since `REVISION`, as in ijongo fuzz and ijongo test")
 	aimFlag(fs, (*list)(&c.Spec.Info.Aims))
 	targetFlags(fs, &c.Spec)
 	if err := parseFlags(fs, args); err != nil {
@@ -56,7 +56,7 @@ func parseBundle(c *target.Contents, args []string) (out string, err error) {
 	}
 	fs.Visit(func(given *flag.Flag) {
 		if c.Tests && slices.Contains([]string{"run", "annotations", "dict", "instrument", "skip", "aim"}, given.Name) {
-			err = fmt.Errorf("ijongo bundle: -%s is for fuzz functions (leave it out; tests are selected when the bundle runs)", given.Name)
+			err = fmt.Errorf("ijongo bundle: -%s is for harnesses (leave it out; tests are selected when the bundle runs)", given.Name)
 		}
 		if !c.Tests && given.Name == "baseline" {
 			err = errors.New("ijongo bundle: -baseline is for tests (add -tests)")

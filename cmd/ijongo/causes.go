@@ -15,7 +15,7 @@ import (
 
 // knownBugsFlag is the flag -known of a search, which also takes scenarios.
 func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
-	const usage = "go past the `BUG` of a scenario file, or of each in a directory; any other value is a regular expression, and accepts failures whose message matches; may be repeated"
+	const usage = "ignore a known `BUG`: a scenario file, a directory of scenarios, or else a regular expression that matches the message of the failure; may be repeated"
 	fs.Func("known", usage, func(text string) error {
 		if fuzzing.NamesScenarios(text) {
 			s.Known = append(s.Known, text)
@@ -28,7 +28,7 @@ func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
 // shrinkFlag is the flag -shrink.
 func shrinkFlag(fs *flag.FlagSet, c *campaign.Config) {
 	c.Shrink = campaign.DefaultShrink
-	fs.Func("shrink", "shrink each failure and look for its cause for at most `D` in all; 0 or off is not at all (default 2m)", func(text string) (err error) {
+	fs.Func("shrink", "spend at most `D` on shrinking each failure and finding its cause; 0 or off skips both (default 2m)", func(text string) (err error) {
 		if text == "off" {
 			text = "0"
 		}
@@ -49,11 +49,11 @@ func causeRemarks(f *campaign.Failure) (list []remark) {
 		list = append(list, remark{"also", fmt.Sprintf("%s (%s)", s.Key, near(filepath.Join(filepath.Dir(f.Dir), s.Name)))})
 	}
 	if f.LikeKnown != "" {
-		list = append(list, remark{"note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to go past both, add %s)",
+		list = append(list, remark{"note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to ignore both, add %s)",
 			f.LikeKnown, quote.Shell("-known", pathArg(f.ScenarioPath())))})
 	}
 	if f.Foreign != "" {
-		list = append(list, remark{"note", fmt.Sprintf("it needs the faults of a known scenario, but that never does this: %s (if it is the same bug, add %s)",
+		list = append(list, remark{"note", fmt.Sprintf("it needs the faults of a known scenario, but the known scenario never does this: %s (if it is the same bug, add %s)",
 			f.Foreign, quote.Shell("-known", pathArg(f.ScenarioPath())))})
 	}
 	return list

@@ -22,7 +22,7 @@ func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	for _, arg := range fs.Args() {
 		root := strings.TrimSuffix(arg, "/...")
 		if info, err := os.Stat(root); err != nil || !info.IsDir() {
-			return fmt.Errorf("ijongo clean: %s: no such directory (name one that has campaigns in or below it)", root)
+			return fmt.Errorf("ijongo clean: %s: no such directory (name a campaign directory, or a directory above it)", root)
 		}
 		roots = append(roots, root)
 	}

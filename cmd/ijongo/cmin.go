@@ -15,8 +15,8 @@ import (
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cmin", flag.ContinueOnError)
-	out := fs.String("o", "", "write the smaller corpus to `DIR`, a new campaign directory, and leave the old one as it is")
-	run := fs.String("run", "", "take the fuzz function of the package that matches `REGEXP`; not needed if there is only one")
+	out := fs.String("o", "", "write the smaller corpus to a new campaign directory `DIR`, and leave the original unchanged")
+	run := fs.String("run", "", "use the harness whose name matches `REGEXP`, if the package has several")
 	timeout := timeoutFlag(fs)
 	if err := parseFlags(fs, args); err != nil {
 		return err

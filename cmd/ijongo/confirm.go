@@ -14,7 +14,7 @@ import (
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("confirm", stderr)
-	n := flags.Int("n", 0, "try `N` inputs (default enough to miss a failure as frequent as before once in 1000 times)")
+	n := flags.Int("n", 0, "try `N` runs (default enough that an unchanged bug is missed only once in 1000 times)")
 	withFlag(flags, (*list)(&arg.With))
 	out := printer{Writer: stdout}
 	out.flag(flags)
@@ -48,7 +48,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		if err := in.Save(again, v.Outcome.Input); err != nil {
 			return err
 		}
-		text = fmt.Sprintf("not fixed: this input passes, but number %d of those like it fails as before: %s\n%s\n", v.Tried-1, key, arg.command(again, "replay"))
+		text = fmt.Sprintf("not fixed: this input passes, but similar input %d fails as before: %s\n%s\n", v.Tried-1, key, arg.command(again, "replay"))
 	}
 	account := in.Account(v)
 	account.Silent = 0 // similar inputs that are not decided have not failed either
@@ -61,7 +61,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 func describeFix(before repro.Rate, n int) string {
 	text := fmt.Sprintf("fixed, as far as %s like it can tell: all pass\n", plural.Of(n, "input"))
 	if before.Runs == 0 {
-		return text + "The failure does not record how many of them failed before the fix, so this may prove little.\n"
+		return text + "The failure does not record how many similar inputs failed before the fix, so this may prove little.\n"
 	}
 	miss := "below 1e-9"
 	if p := math.Pow(1-before.Least(), float64(n)); p >= 1e-9 {
@@ -69,6 +69,6 @@ func describeFix(before repro.Rate, n int) string {
 	}
 	return text + fmt.Sprintf(`Before the fix %d of %d failed, so at least %.1f %% of all, with a confidence of 95 %%.
 If the failure were still there and as frequent, all would pass with a probability %s.
-One that has become rarer is missed more easily.
+A failure that has only become rarer is easier to miss.
 `, before.Hits, before.Runs, 100*before.Least(), miss)
 }

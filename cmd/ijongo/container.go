@@ -20,7 +20,7 @@ var hostOS, hostArch = runtime.GOOS, runtime.GOARCH
 // The others find out when they build a target.
 func checkPlatform(name string) error {
 	switch {
-	case hostOS == "windows" && name != "version":
+	case hostOS == "windows" && name != "version" && name != "completion":
 		return fmt.Errorf("ijongo %s: no command runs on Windows, and %w", name, simulator.ErrPlatform)
 	case hostOS != "linux" && name == "init":
 		return fmt.Errorf("ijongo init: %w, not on %s", simulator.ErrPlatform, hostOS)

@@ -23,7 +23,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	}
 	defer in.Close()
 	if !in.IsCluster() || in.Kind == stored.Scenario {
-		return fmt.Errorf("ijongo convert: %s is no byte input of a cluster (name one of a harness that calls cluster.Fuzz)", flags.Arg(0))
+		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster (name an input of a harness that calls cluster.Fuzz)", flags.Arg(0))
 	}
 	converted, o, err := in.Convert(ctx, in.Data)
 	if err != nil {

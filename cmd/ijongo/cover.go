@@ -6,9 +6,11 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
@@ -16,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/fleet"
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // coverCommands are the subcommands of ijongo cover.
@@ -26,6 +29,29 @@ var coverCommands = map[string]commandFunc{
 	"merge":  runCoverMerge,
 	"export": runExport,
 	"import": runImport, // deprecated
+}
+
+// subcommandLine matches the name and the summary of a subcommand in the help of ijongo cover.
+var subcommandLine = regexp.MustCompile(`(?m)^  ijongo cover (\w+) .*  (\S.*)$`)
+
+// coverSummaries returns the summary of each subcommand that the help advertises.
+func coverSummaries() map[string]string {
+	summaries := make(map[string]string)
+	for _, m := range subcommandLine.FindAllStringSubmatch(helpPage("cover", true), -1) {
+		summaries[m[1]] = m[2]
+	}
+	return summaries
+}
+
+// misspelledSubcommand returns an error if the first argument is not a file, and is almost the name of a subcommand.
+func misspelledSubcommand(args []string) error {
+	if len(args) == 0 || strings.HasPrefix(args[0], "-") || exists(args[0]) {
+		return nil
+	}
+	if hint := spell.Hint(args[0], slices.Sorted(maps.Keys(coverSummaries()))); hint != "" {
+		return fmt.Errorf("ijongo cover: %q is neither a file nor a subcommand (%sijongo help cover lists the subcommands)", args[0], hint)
+	}
+	return nil
 }
 
 // runCover prints a summary, or runs a subcommand.
@@ -39,8 +65,11 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if len(args) > 0 && coverCommands[args[0]] != nil {
 		return coverCommands[args[0]](ctx, args[1:], stdout, stderr)
 	}
+	if err := misspelledSubcommand(args); err != nil {
+		return err
+	}
 	fs := flag.NewFlagSet("cover", flag.ContinueOnError)
-	funcs := fs.Bool("func", false, "print the share of edges taken in each function")
+	funcs := fs.Bool("func", false, "print the code coverage of each function")
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	var g gates
 	g.flags(fs)
@@ -109,7 +138,7 @@ func printJSON(w io.Writer, what any) error {
 // profileArgs checks the arguments after the flags.
 func profileArgs(fs *flag.FlagSet) error {
 	if fs.NArg() == 0 {
-		return fmt.Errorf("ijongo %s: no profile named (write the directory of a campaign, such as .ijongo/FuzzXxx, that of ijongo test, .ijongo/test, or a file)", fs.Name())
+		return fmt.Errorf("ijongo %s: no profile named (write a campaign directory, such as .ijongo/FuzzXxx, or .ijongo/test after ijongo test, or a file)", fs.Name())
 	}
 	return nil
 }

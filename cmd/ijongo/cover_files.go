@@ -57,7 +57,7 @@ type exportFormat struct {
 
 func exportFormats(ctx context.Context) []*exportFormat {
 	return []*exportFormat{
-		{name: "html", usage: "write a report to `FILE`, one page with all", write: func(w io.Writer, p *cover.Profile, paths []string) error {
+		{name: "html", usage: "write the whole report to `FILE` as one web page", write: func(w io.Writer, p *cover.Profile, paths []string) error {
 			return writeHTML(ctx, w, p, paths)
 		}},
 		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, paths []string) error {

@@ -17,8 +17,8 @@ type gates struct {
 }
 
 func (g *gates) flags(fs *flag.FlagSet) {
-	fs.Float64Var(&g.under, "fail-under", 0, "exit with 1 if less than `PERCENT` of the bins is covered, or of the edges if there are no bins; rare items are exempt")
-	fs.StringVar(&g.lost, "fail-lost", "", "exit with 1 if a bin is no longer covered that `BASE`, a profile or directory, covers; rare items are exempt")
+	fs.Float64Var(&g.under, "fail-under", 0, "exit with 1 if less than `PERCENT` of the annotated states is covered (of the code's edges, if no state is declared); annotations marked rare do not count")
+	fs.StringVar(&g.lost, "fail-lost", "", "exit with 1 if a state that is covered in `BASE`, a profile or directory, is no longer covered; annotations marked rare do not count")
 }
 
 func (g *gates) check() error {
@@ -29,7 +29,7 @@ func (g *gates) check() error {
 }
 
 // howToMeasure says how a program gets counters and bins.
-const howToMeasure = "give ijongo fuzz the packages to count in, as in -instrument example.com/server/..., or annotate them: ijongo suggest PACKAGE"
+const howToMeasure = "give ijongo fuzz the packages to measure, as in -instrument example.com/server/..., or annotate them: ijongo suggest PACKAGE"
 
 // pass prints the limits that the profile does not reach, and returns errFound if
 // there are any. A limit that has nothing to compare is an error.

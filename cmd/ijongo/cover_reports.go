@@ -17,7 +17,7 @@ const mostHoles = 10
 
 func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cover gaps", flag.ContinueOnError)
-	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d of an item or automatic cross", mostHoles))
+	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d for each annotation or automatic cross", mostHoles))
 	asJSON := fs.Bool("json", false, "print a JSON array")
 	if err := parseFlags(fs, args); err != nil {
 		return err
@@ -57,7 +57,7 @@ func runCoverDiff(ctx context.Context, args []string, stdout, stderr io.Writer) 
 
 func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cover rank", flag.ContinueOnError)
-	edges := fs.Bool("edges", false, "count the edges of the control flow graph too, of profiles")
+	edges := fs.Bool("edges", false, "when ranking profiles, also count their code coverage")
 	asJSON := fs.Bool("json", false, "print a JSON array")
 	if err := parseFlags(fs, args); err != nil {
 		return err
@@ -99,7 +99,7 @@ func inputSets(dir string) ([]cover.Input, error) {
 	if info, err := os.Stat(dir); err != nil {
 		return nil, err
 	} else if !info.IsDir() {
-		return nil, fmt.Errorf("ijongo cover rank: one profile, %s (name several, or the directory of a campaign to rank its inputs)", dir)
+		return nil, fmt.Errorf("ijongo cover rank: one profile, %s (name several, or a campaign directory to rank its inputs)", dir)
 	}
 	homes, err := cover.Homes(dir)
 	if err != nil {
@@ -120,13 +120,13 @@ func inputSetsIn(dir string, p *cover.Profile) ([]cover.Input, error) {
 	path := cover.InputsIn(dir)
 	manifest, inputs, err := cover.ReadInputs(path, p.Bins())
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("ijongo cover rank: %s has no %s (name the directory of a campaign, or several profiles)", dir, cover.InputsName)
+		return nil, fmt.Errorf("ijongo cover rank: %s has no %s (name a campaign directory, or several profiles)", dir, cover.InputsName)
 	}
 	if err != nil {
 		return nil, err
 	}
 	if manifest != p.Manifest {
-		return nil, fmt.Errorf("%s: belongs to manifest %s, and %s to %s (run the campaign again)", path, manifest, cover.FileName, p.Manifest)
+		return nil, fmt.Errorf("%s: belongs to manifest %s, and %s to %s (run the search again)", path, manifest, cover.FileName, p.Manifest)
 	}
 	return p.WantedOf(inputs), nil
 }
@@ -142,7 +142,7 @@ func inputSetsOf(homes []string) (all []cover.Input, err error) {
 			return nil, err
 		}
 		if manifest != "" && p.Manifest != manifest {
-			return nil, fmt.Errorf("ijongo cover rank: %s belongs to another program than %s (run its campaign again)", home, homes[0])
+			return nil, fmt.Errorf("ijongo cover rank: %s belongs to another program than %s (run its search again)", home, homes[0])
 		}
 		manifest = p.Manifest
 		inputs, err := inputSetsIn(home, p)

@@ -19,7 +19,7 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	fs := flag.NewFlagSet("expand", flag.ContinueOnError)
 	annotationsFlag(fs, &c)
 	hookFlag(fs, &c)
-	fs.BoolVar(&c.Generated, "generated", false, "count in generated files too")
+	fs.BoolVar(&c.Generated, "generated", false, "also add coverage counters to generated files")
 	fs.BoolVar(&c.Race, "race", false, deprecated)
 	if err := parseFlags(fs, args); err != nil {
 		return err

@@ -30,7 +30,7 @@ func (x experiments) Set(s string) error {
 // usage describes the flag, with a line for each experiment.
 func (x experiments) usage() string {
 	lines := x.list(func(name, value, usage string) string { return fmt.Sprintf("  %s=%s: %s", name, value, usage) })
-	return "set `NAME=VALUE` to measure the search; may be repeated:\n" + strings.Join(lines, "\n")
+	return "set the experiment `NAME=VALUE`, to compare ways of searching; may be repeated:\n" + strings.Join(lines, "\n")
 }
 
 func (x experiments) list(format func(name, value, usage string) string) (list []string) {

@@ -11,11 +11,11 @@ import (
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("explain", stderr)
-	runs := flags.Int("n", 0, "make up to `N` runs for each failure rate (default 200, or 20 for a simulated cluster)")
-	long := flags.Bool("long", false, "print more than one screen: the rates with other seeds, all suspects, the lives of values, and a diagram")
+	runs := flags.Int("n", 0, "use up to `N` runs to measure each failure rate (default 200, or 20 for a cluster)")
+	long := flags.Bool("long", false, "also print the failure rates with other seeds, all suspects, the history of the values involved, and a sequence diagram")
 	out := printer{Writer: stdout}
 	out.flag(flags)
-	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, with every line in the diagram, not only state changes, %d lines after each event, and the last %d", explain.FirstRows, explain.LastRows))
+	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, but with the whole diagram; -long shows only state changes, %d lines after each step, and the last %d lines", explain.FirstRows, explain.LastRows))
 	files := explainFileFlags(flags)
 	if err := arg.parse(argv); err != nil {
 		return err
@@ -28,7 +28,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	if out.json && files.takeStdout() {
-		return errors.New("ijongo explain: -json has standard output (write the other form to a file)")
+		return errors.New("ijongo explain: -json already writes to standard output (give -html or -markdown a file)")
 	}
 	in, err := arg.open(ctx)
 	if err != nil {

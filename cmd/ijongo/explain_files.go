@@ -28,7 +28,7 @@ type explainFiles []*explainFile
 
 func explainFileFlags(fs *flag.FlagSet) explainFiles {
 	files := explainFiles{
-		{flag: "html", usage: "write a page with a chart and the whole timeline", charts: true, write: page.Write},
+		{flag: "html", usage: "write a web page with a chart and the whole timeline", charts: true, write: page.Write},
 		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return r.WriteMarkdown(w) }},
 	}
 	for _, f := range files {

@@ -5,8 +5,11 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // aliases are names that a command takes for one of its flags, but does not advertise.
@@ -43,8 +46,9 @@ func parseInOrder(fs *flag.FlagSet, args []string) error {
 	names := defineAliases(fs)
 	fs.SetOutput(io.Discard)
 	err := fs.Parse(args)
-	if errors.Is(err, flag.ErrHelp) {
-		return helpRequest{fs}
+	unknown := unknownFlag(err)
+	if errors.Is(err, flag.ErrHelp) || isAllFlag(unknown) && slices.ContainsFunc(args, isHelpFlag) {
+		return helpFor(fs, args)
 	}
 	given := givenFlags(fs)
 	for alias, name := range names {
@@ -60,9 +64,58 @@ func parseInOrder(fs *flag.FlagSet, args []string) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("ijongo %s: %w (ijongo %[1]s -h lists the flags)", fs.Name(), err)
+		return fmt.Errorf("ijongo %s: %w (%sijongo %[1]s -h lists the flags)", fs.Name(), err, flagHint(fs, unknown))
 	}
 	return nil
+}
+
+// unknownFlag returns the flag, with one dash, that an error of package flag calls undefined, or "".
+func unknownFlag(err error) string {
+	if name, ok := strings.CutPrefix(fmt.Sprint(err), "flag provided but not defined: "); ok {
+		return name
+	}
+	return ""
+}
+
+// flagHint returns "did you mean -NAME? " if fs advertises a flag that is spelled almost like arg, or else "".
+func flagHint(fs *flag.FlagSet, arg string) string {
+	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+	if len(name) < 2 { // every letter is one edit from every other
+		return ""
+	}
+	var names []string
+	for _, f := range advertisedFlags(fs) {
+		if strings.EqualFold(f.Name[:1], name[:1]) { // the -update of a test is not a misspelled -date
+			names = append(names, f.Name)
+		}
+	}
+	if meant := spell.Nearest(name, names); meant != "" {
+		return "did you mean -" + meant + "? "
+	}
+	return ""
+}
+
+// hintAtTestFlags points out misspelled flags among those that ijongo test has passed on to the tests.
+// Tests may define any flag, so it does so only after an error.
+func hintAtTestFlags(fs *flag.FlagSet, passed []string, err error, stderr io.Writer) {
+	if err == nil {
+		return
+	}
+	for _, arg := range passed {
+		if hint := flagHint(fs, arg); hint != "" && strings.HasPrefix(arg, "-") {
+			logTo(stderr, "%s was taken for a flag of your tests (%sijongo test -h lists the flags)", arg, hint)
+		}
+	}
+}
+
+// advertisedFlags returns the flags that ijongo help -all shows, sorted by name.
+func advertisedFlags(fs *flag.FlagSet) (flags []*flag.Flag) {
+	fs.VisitAll(func(f *flag.Flag) {
+		if f.Usage != deprecated {
+			flags = append(flags, f)
+		}
+	})
+	return flags
 }
 
 // givenFlags returns the names of the flags on the command line.

@@ -112,7 +112,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 // runAll fuzzes several functions in turn, and prints one summary.
 func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, stdout, stderr io.Writer) error {
 	if f.shard.URL != "" {
-		return fmt.Errorf("ijongo fuzz: %d fuzz functions, and a store holds one (choose it with -run, and give each a URL)", len(functions))
+		return fmt.Errorf("ijongo fuzz: %d harnesses, but a store holds only one (choose a harness with -run, and give each harness its own URL)", len(functions))
 	}
 	f.inTurn = true
 	comments := map[*fuzzing.Tally]string{} // with -markdown: what follows the summary
@@ -142,15 +142,15 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	c, info := &f.Config, &f.Spec.Info
 	targetFlags(fs, &f.Spec)
 	fs.StringVar(&f.Engine, "engine", f.Engine, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")
-	fs.DurationVar(&c.Time, "time", 0, "stop after `D`, such as 60s; several fuzz functions share it")
-	fs.Uint64Var(&c.Execs, "execs", 0, "stop after `N` runs of each fuzz function")
-	fs.Uint64Var(&c.Seed, "seed", rand.Uint64N(1e9), "use seed `N`; with -workers 1 and -execs the same seed reproduces a campaign exactly")
-	fs.IntVar(&c.Workers, "workers", runtime.GOMAXPROCS(0), "search in `N` processes")
+	fs.DurationVar(&c.Time, "time", 0, "stop after the duration `D`, such as 60s or 10m; several harnesses share this time (default no limit)")
+	fs.Uint64Var(&c.Execs, "execs", 0, "stop after `N` runs of each harness")
+	fs.Uint64Var(&c.Seed, "seed", rand.Uint64N(1e9), "start the search from seed `N`; with -workers 1 and -execs, the same seed repeats the search exactly")
+	fs.IntVar(&c.Workers, "workers", runtime.GOMAXPROCS(0), "search in `N` parallel processes")
 	fs.Lookup("seed").DefValue, fs.Lookup("workers").DefValue = "random", "one per CPU" // help is the same everywhere
-	fs.StringVar(&f.Spec.Dir, "dir", "", "keep the campaign in `DIR`, and write nothing beside the package (default .ijongo/FuzzXxx beside it)")
-	fs.StringVar(&f.Spec.Campaign, "name", "", "name this campaign `NAME`, so that it can share its directory with campaigns of other names, on this machine or others")
-	fs.StringVar(&c.Goal, "goal", "", "let only annotations with goal `TAG` guide")
-	fs.StringVar(&info.Changed, "changed", "", "aim at what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION of a dependency")
+	fs.StringVar(&f.Spec.Dir, "dir", "", "use `DIR` as the campaign directory, and write nothing to the package's directory (default .ijongo/FuzzXxx in the package's directory)")
+	fs.StringVar(&f.Spec.Campaign, "name", "", "call this search `NAME`; searches with different names can share a campaign directory, even from different hosts")
+	fs.StringVar(&c.Goal, "goal", "", "guide the search only by the annotations that have goal `TAG`")
+	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")
 	aimFlag(fs, (*list)(&info.Aims))
 	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector")
 	fs.Func("date", "start the clock of a simulated cluster at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) error {
@@ -159,17 +159,17 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 		return err
 	})
 	setFlag(fs, &info.Set)
-	fs.BoolVar(&c.AtOnce, "guided", false, "use guidance from the first run; for a cluster, go on from the corpus at once, and let its Orders guide")
+	fs.BoolVar(&c.AtOnce, "guided", false, "skip the random first phase of the search; a cluster continues saved scenarios from the first run on, and is also guided by its Orders")
 	fs.DurationVar(&c.Timeout, "timeout", c.Timeout, "report a run that takes longer than `D` as a hang; 0 is no limit")
 	fs.Var((*size)(&f.SnapshotMemory), "snapshotmem", "keep up to `SIZE` of snapshots of a simulated cluster in each worker; 0 keeps none")
 	fs.Var((*size)(&info.MemLimit), "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")
-	fs.BoolVar(&c.KeepGoing, "keep-going", false, "continue after a failure")
+	fs.BoolVar(&c.KeepGoing, "keep-going", false, "keep searching after the first failure")
 	shrinkFlag(fs, c)
 	knownBugsFlag(fs, &f.Search)
-	regexpFlag(fs, &c.Which.Sought, "seek", "report only failures whose message matches `REGEXP`, and count the others; may be repeated")
+	regexpFlag(fs, &c.Which.Sought, "seek", "report only the failures whose message matches `REGEXP`, and just count the rest; may be repeated")
 	fs.BoolVar(&f.json, "json", false, "print JSON on standard output, one object per line")
 	fs.BoolVar(&f.markdown, "markdown", false, "print the result as Markdown, for a comment on a pull request")
-	fs.BoolVar(&f.ui, "ui", false, "show the campaign on the full screen; q stops it")
+	fs.BoolVar(&f.ui, "ui", false, "show progress in a full-screen view; press q to stop the search")
 	fs.BoolVar(&f.why, "why", false, "print at the end which annotations helped, and what they cost")
 	fs.StringVar(&f.Mutator, "mutator", "", "let afl-fuzz use the mutator in `FILE`, which ijongo mutator has built")
 	f.shard.flags(fs)
@@ -195,7 +195,7 @@ func (f *fuzzFlags) prepare(ctx context.Context, args []string, stdout, stderr i
 	}
 	switch memory := size(f.Spec.Info.MemLimit); {
 	case f.ui && f.json, f.ui && f.markdown, f.json && f.markdown:
-		return errors.New("of -ui, -json and -markdown only one can have standard output")
+		return errors.New("-ui, -json and -markdown all write to standard output (choose one)")
 	case memory != 0 && memory < leastMemory:
 		return fmt.Errorf("-memlimit %v (at least %v, or 0 for none)", memory, size(leastMemory))
 	}

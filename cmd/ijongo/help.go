@@ -1,7 +1,9 @@
 package main
 
 import (
+	"context"
 	_ "embed"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -21,19 +23,100 @@ const helpWidth = 100 // columns
 // groupLine matches a line of a page that is a title and the flags under it.
 var groupLine = regexp.MustCompile(`(?m)^(\S.*):((?: -[\w-]+)+)$`)
 
-// helpPage returns the page of a command, with its groups not yet expanded.
-func helpPage(command string) string {
-	for _, page := range txtar.Parse(helpPages).Files {
-		if page.Name == command {
-			return string(page.Data)
+// commonLine matches the group with which the short form of a page ends.
+var commonLine = regexp.MustCompile(`(?m)^Common flags:.*\n\n`)
+
+func isHelpFlag(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" }
+
+func isAllFlag(arg string) bool { return arg == "-all" || arg == "--all" }
+
+// runHelp lists the commands, or returns the [helpRequest] of the command that args name.
+func runHelp(ctx context.Context, args []string, stdout io.Writer) error {
+	topic := slices.DeleteFunc(slices.Clone(args), func(arg string) bool { return isAllFlag(arg) || isHelpFlag(arg) })
+	if len(topic) == 0 || topic[0] == "help" {
+		usage(stdout, slices.ContainsFunc(args, isAllFlag))
+		return nil
+	}
+	fs, rest, err := commandFlags(ctx, topic)
+	if err == nil && fs.Name() == "cover" {
+		err = misspelledSubcommand(rest)
+	}
+	if err != nil {
+		return err
+	}
+	return helpFor(fs, args)
+}
+
+// commandFlags returns the flags of the command or subcommand with which words begin, and the
+// words after its name. A command defines its flags when it runs, so it is run with -h.
+func commandFlags(ctx context.Context, words []string) (fs *flag.FlagSet, rest []string, err error) {
+	c, err := findCommand(words[0])
+	if err != nil {
+		return nil, nil, err
+	}
+	if rest = words[1:]; c.name == "cover" && len(rest) > 0 && coverCommands[rest[0]] != nil {
+		c.run, rest = coverCommands[rest[0]], rest[1:]
+	}
+	err = c.run(ctx, []string{"-h"}, io.Discard, io.Discard)
+	if help, ok := errors.AsType[helpRequest](err); ok {
+		return help.flags, rest, nil
+	}
+	return nil, nil, fmt.Errorf("ijongo %s -h: %w", c.name, err)
+}
+
+const (
+	usageHead = `Ijongo finds bugs in Go systems by simulating crashes, network faults and unlucky timing.
+
+usage: ijongo COMMAND [arguments]
+`
+	usageFoot = `
+Run "ijongo help %s.
+The tutorial is at https://github.com/ijongo/ijongo/blob/main/docs/tutorial.md
+`
+)
+
+// usage lists the main commands, or all commands.
+func usage(w io.Writer, all bool) {
+	groups, more := commandGroups[:1], `COMMAND" to learn about a command, and "ijongo help -all" to list all commands`
+	if all {
+		groups, more = commandGroups, `-all COMMAND" to see a command with all its flags`
+	}
+	fmt.Fprint(w, usageHead)
+	for _, g := range groups {
+		fmt.Fprintf(w, "\n%s\n\n", g.title)
+		for _, c := range g.commands {
+			fmt.Fprintf(w, "  %-30s %s\n", c.name+" "+c.args, c.summary)
 		}
+	}
+	fmt.Fprintf(w, usageFoot, more)
+}
+
+// helpPage returns the short or the full page of a command, with its groups not yet expanded.
+func helpPage(command string, all bool) string {
+	for _, file := range txtar.Parse(helpPages).Files {
+		if file.Name != command {
+			continue
+		}
+		page := string(file.Data)
+		if at := commonLine.FindStringIndex(page); at != nil && !all {
+			return page[:at[1]] + `Run "ijongo help -all ` + command + "\" to see all flags.\n"
+		}
+		return commonLine.ReplaceAllString(page, "")
 	}
 	return ""
 }
 
+// listedFlags returns the flags in the groups of a page, each with its dash.
+func listedFlags(page string) (names []string) {
+	for _, group := range groupLine.FindAllStringSubmatch(page, -1) {
+		names = append(names, strings.Fields(group[2])...)
+	}
+	return names
+}
+
 // groupOf returns the title under which the help of a command lists a flag, or "" if it does not.
 func groupOf(command, name string) string {
-	for _, group := range groupLine.FindAllStringSubmatch(helpPage(command), -1) {
+	for _, group := range groupLine.FindAllStringSubmatch(helpPage(command, true), -1) {
 		if slices.Contains(strings.Fields(group[2]), "-"+name) {
 			return group[1]
 		}
@@ -42,19 +125,27 @@ func groupOf(command, name string) string {
 }
 
 // A helpRequest is the error with which a command answers -h.
-type helpRequest struct{ flags *flag.FlagSet }
+type helpRequest struct {
+	flags *flag.FlagSet
+	all   bool // show every flag, not only the common flags
+}
+
+// helpFor returns the answer to a command line that asks for help.
+func helpFor(fs *flag.FlagSet, args []string) helpRequest {
+	return helpRequest{fs, slices.ContainsFunc(args, isAllFlag)}
+}
 
 func (helpRequest) Error() string { return flag.ErrHelp.Error() }
 
 // print prints the page of the command, with a table for each group of flags.
 func (h helpRequest) print(w io.Writer) {
+	page := helpPage(h.flags.Name(), h.all)
 	column := 0 // of the descriptions
-	h.flags.VisitAll(func(f *flag.Flag) {
-		if head, _ := describeFlag(f); f.Usage != deprecated {
-			column = max(column, len(head)+2)
-		}
-	})
-	fmt.Fprint(w, groupLine.ReplaceAllStringFunc(helpPage(h.flags.Name()), func(line string) string {
+	for _, name := range listedFlags(page) {
+		head, _ := describeFlag(h.flags.Lookup(name[1:]))
+		column = max(column, len(head)+2)
+	}
+	fmt.Fprint(w, groupLine.ReplaceAllStringFunc(page, func(line string) string {
 		group := groupLine.FindStringSubmatch(line)
 		rows := []string{group[1] + ":"}
 		for name := range strings.FieldsSeq(group[2]) {

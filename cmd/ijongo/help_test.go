@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"flag"
+	"fmt"
 	"io"
 	"maps"
 	"regexp"
@@ -51,9 +52,14 @@ func TestHelp(t *testing.T) {
 			if checkGroups(t, name); t.Failed() {
 				return
 			}
-			help := output(t, strings.Fields(name+" -h")...)
+			help := output(t, strings.Fields(name+" -h -all")...)
+			short := output(t, strings.Fields(name+" -h")...)
+			if n := len(flagUsage.FindAllString(short, -1)); n > 11 {
+				t.Errorf("the help shows %d flags (choose about ten for a line \"Common flags:\" in help.txt)", n)
+			}
+			checkOpening(t, name, short)
 			checkOpening(t, name, help)
-			for line := range strings.SplitSeq(help, "\n") {
+			for line := range strings.SplitSeq(help+short, "\n") {
 				if n := utf8.RuneCountInString(line); n > helpWidth || strings.Contains(line, "\t") {
 					t.Errorf("%d columns, or a tab: %s", n, line)
 				}
@@ -62,8 +68,11 @@ func TestHelp(t *testing.T) {
 			// Another call, as on another machine.
 			defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 1))
 			t.Chdir(t.TempDir())
-			if again := output(t, strings.Fields("help "+name)...); again != help {
-				t.Errorf("one call prints\n%s\nand another\n%s", help, again)
+			for line, want := range map[string]string{"help %s": short, "help -all %s": help, "help %s -all": help, "%s --all --help": help} {
+				line = fmt.Sprintf(line, name)
+				if got := output(t, strings.Fields(line)...); got != want {
+					t.Errorf("ijongo %s prints\n%s\nwant\n%s", line, got, want)
+				}
 			}
 		})
 	}
@@ -71,10 +80,8 @@ func TestHelp(t *testing.T) {
 
 // checkGroups checks that the groups of a page have each advertised flag once, and no other.
 func checkGroups(t *testing.T, command string) {
-	var grouped, visible []string
-	for _, group := range groupLine.FindAllStringSubmatch(helpPage(command), -1) {
-		grouped = append(grouped, strings.Fields(group[2])...)
-	}
+	var visible []string
+	grouped := listedFlags(helpPage(command, true))
 	flagsOf(t, command).VisitAll(func(f *flag.Flag) {
 		if f.Usage == deprecated {
 			return
@@ -146,7 +153,7 @@ Runs:
 	fs.Duration("timeout", 0, "first `D`:\n  a=1: an indented line that is too long for what remains of one hundred columns after the flag")
 	fs.Bool("no-longer-advertised", false, deprecated)
 	var got strings.Builder
-	if (helpRequest{fs}).print(&got); !strings.HasSuffix(got.String(), want) {
+	if (helpRequest{flags: fs}).print(&got); !strings.HasSuffix(got.String(), want) {
 		t.Errorf("got\n%s\nwant it to end with%s", &got, want)
 	}
 	if before, after := output(t, "fuzz", "-h"), output(t, "fuzz", "-timeout", "1s", "-workers", "77", "-h"); before != after {

@@ -16,7 +16,7 @@ import (
 )
 
 // passive are the commands that neither compile nor run anything.
-var passive = map[string]bool{"version": true, "status": true, "cover": true, "merge": true}
+var passive = map[string]bool{"version": true, "completion": true, "status": true, "cover": true, "merge": true}
 
 // adapt returns the context in which a command runs on this host.
 func adapt(ctx context.Context, bundled bool, stderr io.Writer) (context.Context, error) {

@@ -18,16 +18,16 @@ import (
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("init", flag.ContinueOnError)
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
-	ready := fs.String("ready", "", "a machine is ready once it logs a line with `TEXT`")
-	client := fs.String("client", "", "as the workload, call every method of the client in `PACKAGE`")
+	ready := fs.String("ready", "", "treat a machine as ready once it logs a line that contains `TEXT`")
+	client := fs.String("client", "", "write a workload that calls every method of the Go client in `PACKAGE`")
 	var files, variables list
-	fs.Var(&files, "file", "give each machine a file, `NAME=PATH`: its name there, and the file to read; may be repeated")
-	fs.Var(&variables, "env", "give each machine a variable, `KEY=VALUE`; may be repeated")
+	fs.Var(&files, "file", "for `NAME=PATH`, copy your file PATH to each machine as NAME; may be repeated")
+	fs.Var(&variables, "env", "set the environment variable `KEY=VALUE` on each machine; may be repeated")
 	const usual = 3
-	machines := fs.Int("machines", usual, "run the server on `N` machines; 1 for a server that does not replicate")
-	again := fs.Bool("measure", false, "only measure the times of the harness in the current directory, or in that of -o, and write them into it")
-	run := fs.String("run", "", "with -measure, the fuzz function that matches `REGEXP`")
-	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, only that, for the harness in the directory of -o (default harness, or the current one)")
+	machines := fs.Int("machines", usual, "run the server on `N` machines; use 1 for a server that does not replicate")
+	again := fs.Bool("measure", false, "measure and update Startup and Recovery of the existing harness in the current directory, or in -o DIR")
+	run := fs.String("run", "", "with -measure, use the harness whose name matches `REGEXP`")
+	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, write only the workflow, for the harness in -o DIR (default ./harness, or the current directory)")
 	timeout, out := timeoutFlag(fs), printer{Writer: stdout}
 	out.flag(fs)
 	if err := parseInOrder(fs, args); err != nil { // flags after PROGRAM are the server's

@@ -25,7 +25,7 @@ func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
 
 // timeoutFlag is the flag -timeout of commands that run inputs alone.
 func timeoutFlag(fs *flag.FlagSet) *time.Duration {
-	return fs.Duration("timeout", 0, "report a run that takes longer than `D` as a hang (default twice the limit of the campaign)")
+	return fs.Duration("timeout", 0, "report a run that takes longer than `D` as a hang (default twice the -timeout of the search)")
 }
 
 // searchFlags are those of the search that has found the input, for one that has left its campaign.
@@ -40,7 +40,7 @@ func (a *inputArg) parse(argv []string) error {
 		return err
 	}
 	if a.fs.NArg() != 1 {
-		return fmt.Errorf("ijongo %s: %d files (name one input of a campaign, or one file in testdata/fuzz)", a.Command, a.fs.NArg())
+		return fmt.Errorf("ijongo %s: %d files (name one scenario or input, in testdata or in a campaign directory)", a.Command, a.fs.NArg())
 	}
 	a.Timeout = *a.timeout
 	return nil

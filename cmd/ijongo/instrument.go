@@ -20,7 +20,7 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 	fs := flag.NewFlagSet("instrument", flag.ContinueOnError)
 	fs.StringVar(&c.Out, "o", "", "write the copy to `DIR`, which must be new, empty, or an earlier copy (default "+defaultCopy+" in the root of the module)")
 	selectionFlags(fs, &c)
-	fs.BoolVar(&c.Operands, "operands", false, "count the right sides of && and || too")
+	fs.BoolVar(&c.Operands, "operands", false, "also add coverage counters to the right sides of && and ||")
 	fs.BoolVar(&c.Strict, "strict", false, "treat warnings as errors")
 	fs.BoolVar(&c.Trimpath, "trimpath", false, "write no absolute path into the copy")
 	diff := fs.Bool("diff", false, "print a unified diff of the Go files; without -o write nothing")
@@ -97,17 +97,17 @@ func selectionFlags(fs *flag.FlagSet, c *rewrite.Config) {
 	annotationsFlag(fs, c)
 	fs.Var((*list)(&c.Modules), "module", "instrument the imported packages of the dependency `PATH`; may be repeated")
 	skipFlag(fs, (*list)(&c.Skip))
-	fs.BoolVar(&c.Generated, "generated", false, "count in generated files too")
+	fs.BoolVar(&c.Generated, "generated", false, "also add coverage counters to generated files")
 	fs.BoolVar(&c.TestFiles, "testfiles", false, "instrument the test files of the packages too")
 	hookFlag(fs, c)
 }
 
 func hookFlag(fs *flag.FlagSet, c *rewrite.Config) {
-	fs.BoolVar(&c.Hook, "hook", false, "instrument as ijongo fuzz does: what the packages and their tests import of the module, with a search in f.Fuzz")
+	fs.BoolVar(&c.Hook, "hook", false, "instrument as ijongo fuzz does: include what the packages and their tests import from the module, and make f.Fuzz run the search")
 }
 
 func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
-	fs.Var((*list)(&c.Sidecars), "annotations", "use this sidecar, `FILE.ijon`, instead of those beside the packages, and instrument the module that it names; may be repeated")
+	fs.Var((*list)(&c.Sidecars), "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files, and instrument the module that the file names; may be repeated")
 }
 
 // parsePackages parses the arguments of a command that takes packages.

@@ -1,8 +1,9 @@
-// Ijongo finds failures of Go systems that need an unlucky order of events.
+// Ijongo finds bugs in Go systems that appear only with unlucky timing or after a fault, such as a
+// crash or a network partition.
 //
-// Ijongo help lists its commands, and docs/reference/commands.md describes them. The exit code
-// is 0 if all is well, 1 if the code under test has failed, and 2 for every other
-// error.
+// Run "ijongo help" for the commands. docs/tutorial.md introduces them, and docs/reference/commands.md
+// describes them all. The exit code is 0 on success, 1 if the code under test has failed, and 2 for an
+// inconclusive result or any other error.
 package main
 
 import (
@@ -22,6 +23,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.
@@ -34,47 +36,67 @@ type command struct {
 // and makes the exit code.
 type commandFunc func(ctx context.Context, args []string, stdout, stderr io.Writer) error
 
-// The commands, as ijongo help groups them.
-var commandGroups = []struct {
+// A commandGroup is a list of commands under a title.
+type commandGroup struct {
 	title    string
 	commands []command
-}{
-	{"Begin with one of these:", []command{
-		{"init", "[flags] PROGRAM [ARG…]", "write a cluster harness for a server, and run it once", runInit},
-		{"fuzz", "[flags] PACKAGES", "search for inputs and schedules that make a fuzz test fail", runFuzz},
-		{"test", "[flags] PACKAGES", "find flaky tests, or report which declared situations came up", runTest},
+}
+
+// commandGroups has every command. Without -all, ijongo help shows only the first group.
+var commandGroups = []commandGroup{
+	{"Main commands:", []command{
+		{"init", "[flags] PROGRAM [ARG…]", "write a harness, which runs your server as a simulated cluster", runInit},
+		{"fuzz", "[flags] PACKAGES", "search for a run that fails, and save it", runFuzz},
+		{"test", "[flags] PACKAGES", "run the tests and the saved failures, or find flaky tests", runTest},
+		{"explain", "[flags] FILE", "show the cause of a failure, with its source code", runExplain},
+		{"replay", "[flags] FILE", "repeat a run, and print its timeline", runReplay},
+		{"cover", "[flags] DIR|FILE…", "show which states and which code the runs have reached", runCover},
 	}},
-	{"Examine the results:", []command{
-		{"replay", "[flags] FILE", "print the timeline of an input, or of a run without faults", runReplay},
-		{"explain", "[flags] FILE", "say why a run fails: its cause, with the source", runExplain},
-		{"minimize", "[flags] FILE", "shrink a failing input", runMinimize},
-		{"convert", "[flags] FILE", "print the byte input of a cluster as a scenario", runConvert},
-		{"confirm", "[flags] FILE", "check a fix against a failing input and similar ones", runConfirm},
-		{"bisect", "-module MODULE FILE", "find the versions of a dependency with which an input fails", runBisect},
-		{"status", "[flags] DIR…", "show how a campaign is doing, or how it ended", runStatus},
-		{"cover", "[flags] DIR|FILE…", "report coverage: bins hit, holes, differences, HTML", runCover},
-		{"mutants", "[flags] PACKAGE", "score a harness: which bugs in the servers would it notice?", runMutants},
-		{"merge", "[-o DIR] DIR…", "merge the directories of several campaigns", runMerge},
-		{"cmin", "[flags] DIR|PACKAGE", "drop inputs from a corpus that add nothing to it", runCmin},
+	{"Failures:", []command{
+		{"minimize", "[flags] FILE", "shrink a failing scenario or input", runMinimize},
+		{"convert", "[flags] FILE", "turn a cluster's run from bytes into a scenario", runConvert},
+		{"confirm", "[flags] FILE", "test a fix with the run that failed and with similar runs", runConfirm},
+		{"bisect", "-module MODULE FILE", "find the versions of a dependency that have a bug", runBisect},
 	}},
-	{"Annotations in the code:", []command{
+	{"Searches:", []command{
+		{"status", "[flags] DIR…", "show the progress or the result of a search", runStatus},
+		{"mutants", "[flags] PACKAGE", "score a harness by how many planted bugs it catches", runMutants},
+		{"merge", "[-o DIR] DIR…", "combine the results of several searches", runMerge},
+		{"cmin", "[flags] DIR|PACKAGE", "drop the saved runs that add no coverage", runCmin},
+	}},
+	{"Annotations:", []command{
 		{"suggest", "[flags] PACKAGES", "propose annotations for code that has none", runSuggest},
-		{"list", "[flags] PACKAGES", "show every annotation and what becomes of it", runList},
-		{"vet", "[flags] PACKAGES", "check the annotations; also a go vet -vettool", runVet},
+		{"list", "[flags] PACKAGES", "list the annotations, and whether each takes effect", runList},
+		{"vet", "[flags] PACKAGES", "report mistakes in annotations", runVet},
 		{"instrument", "[flags] PACKAGES", "write an instrumented copy of the module", runInstrument},
-		{"expand", "[flags] FILE.go", "print one file as it is in the copy", runExpand},
+		{"expand", "[flags] FILE.go", "print a file with its annotations turned into code", runExpand},
 		{"strip", "[flags] PACKAGES", "remove every annotation from the source", runStrip},
 	}},
-	{"Other tools:", []command{
-		{"bundle", "[flags] PACKAGES", "build once, for machines without Go or the source", runBundle},
-		{"build", "[flags] PACKAGE", "build a fuzz test as one binary for afl-fuzz", runBuild},
+	{"Builds:", []command{
+		{"bundle", "[flags] PACKAGES", "build once, for hosts without Go or the source", runBundle},
+		{"build", "[flags] PACKAGE", "build a harness as one binary for afl-fuzz", runBuild},
 		{"mutator", "[flags] PACKAGE", "build a custom mutator for afl-fuzz", runMutator},
-		{"overlay", "", "print the build overlay for deterministic simulation", runOverlay},
+		{"overlay", "", "print the path of the simulator's build overlay", runOverlay},
 	}},
 	{"Maintenance:", []command{
-		{"clean", "[-n] [DIR…]", "remove caches and built targets, never failures or corpora", runClean},
+		{"clean", "[-n] [DIR…]", "remove caches and builds, but keep all results", runClean},
+		{"completion", "bash|zsh|fish", "print a script that completes commands and flags in a shell", runCompletion},
 		{"version", "", "print the version", runVersion},
 	}},
+}
+
+// findCommand returns the command with a name, or an error that proposes a similar name.
+func findCommand(name string) (command, error) {
+	names := []string{"help"}
+	for _, g := range commandGroups {
+		for _, c := range g.commands {
+			if c.name == name {
+				return c, nil
+			}
+			names = append(names, c.name)
+		}
+	}
+	return command{}, fmt.Errorf("ijongo: unknown command %q (%sijongo help -all lists the commands)", name, spell.Hint(name, names))
 }
 
 // exitError ends the program with Code. Msg is empty if everything has been
@@ -152,38 +174,30 @@ func exitCode(ctx context.Context, err error, stdout, stderr io.Writer) int {
 
 func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if len(args) == 0 {
-		usage(stderr)
+		usage(stderr, false)
 		return &exitError{Code: 2}
 	}
 	name, rest := args[0], args[1:]
-	switch name {
-	case "help", "-h", "-help", "--help":
-		if len(rest) == 0 {
-			usage(stdout)
-			return nil
-		}
-		if name = rest[0]; len(rest) > 1 && helpPage(name+" "+rest[1]) != "" {
-			rest = []string{rest[1], "-h"}
-		} else {
-			rest = []string{"-h"}
-		}
-	case "-version", "--version":
+	switch {
+	case name == "help" || isHelpFlag(name):
+		return runHelp(ctx, rest, stdout)
+	case name == completeCommand:
+		return printCompletions(ctx, rest, stdout)
+	case name == "-version" || name == "--version":
 		name = "version"
 	}
-	for _, g := range commandGroups {
-		for _, c := range g.commands {
-			if c.name == name {
-				return c.start(ctx, rest, stdout, stderr)
-			}
-		}
+	c, err := findCommand(name)
+	if err != nil {
+		return err
 	}
-	return fmt.Errorf("ijongo: unknown command %q (ijongo help lists them)", name)
+	return c.start(ctx, rest, stdout, stderr)
 }
 
 // start runs a command, if this host and this copy of ijongo allow it.
 func (c command) start(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	bundle, err := ownBundle() // no command runs from an incomplete copy
-	asksHelp := len(args) > 0 && slices.Contains([]string{"-h", "-help", "--help"}, args[len(args)-1])
+	last := slices.DeleteFunc(slices.Clone(args), isAllFlag)
+	asksHelp := len(last) > 0 && isHelpFlag(last[len(last)-1])
 	if err == nil && !asksHelp {
 		err = checkPlatform(c.name)
 	}
@@ -194,18 +208,6 @@ func (c command) start(ctx context.Context, args []string, stdout, stderr io.Wri
 		return err
 	}
 	return c.run(ctx, args, stdout, stderr)
-}
-
-// usage prints what docs/reference/commands.md begins with.
-func usage(w io.Writer) {
-	fmt.Fprintln(w, "usage: ijongo COMMAND [arguments]")
-	for _, g := range commandGroups {
-		fmt.Fprintf(w, "\n%s\n\n", g.title)
-		for _, c := range g.commands {
-			fmt.Fprintf(w, "  %-30s %s\n", c.name+" "+c.args, c.summary)
-		}
-	}
-	fmt.Fprintln(w, "\nijongo help COMMAND describes a command and its flags.")
 }
 
 // shortPaths shows the files of a message relative to the current directory, as

@@ -19,8 +19,8 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	arg, flags := newInputArg("minimize", stderr)
 	out := printer{Writer: stdout}
 	out.flag(flags)
-	file := flags.String("o", "", "write the shrunk schedule to `FILE` (default FILE.min beside it)")
-	limit := flags.Duration("time", 0, "stop after `D`, without the build, and keep the best result so far (default no limit)")
+	file := flags.String("o", "", "write the result to `FILE` (default the original name with .min added)")
+	limit := flags.Duration("time", 0, "stop after `D`, not counting the build, and keep the best result so far (default no limit)")
 	if err := arg.parse(argv); err != nil {
 		return err
 	}

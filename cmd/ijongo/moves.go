@@ -10,7 +10,7 @@ import (
 
 // setFlag is a flag that collects settings of a cluster's harness.
 func setFlag(fs *flag.FlagSet, to *[]string) {
-	fs.Func("set", "give a setting of a simulated cluster one value in all runs, as `NAME=VALUE`; may be repeated", func(text string) error {
+	fs.Func("set", "use `NAME=VALUE` in all runs for a setting that the search would vary; may be repeated", func(text string) error {
 		name, _, ok := strings.Cut(text, "=")
 		switch {
 		case !ok || name == "" || strings.ContainsAny(text, "\n\x00"):

@@ -77,23 +77,23 @@ func (f *mutantsFlags) parse(args []string) (operands []string, err error) {
 	fs := flag.NewFlagSet("mutants", flag.ContinueOnError)
 	c, info := &f.search.Config, &f.search.Spec.Info
 	targetFlags(fs, &f.search.Spec)
-	fs.IntVar(&f.Sample, "n", defaultSample, "judge a sample of `N` mutants; 0 is all, and the default with -time")
-	fs.Func("only", "draw from the mutants whose name, kind, function or file:line matches `REGEXP`", func(text string) (err error) {
+	fs.IntVar(&f.Sample, "n", defaultSample, "try a sample of `N` mutants; 0 means all mutants, and is the default with -time")
+	fs.Func("only", "try only mutants whose name, kind, function or file:line matches `REGEXP`", func(text string) (err error) {
 		if err := addRegexp(new(string), text); err != nil {
 			return err
 		}
 		f.Only, err = regexp.Compile(text)
 		return err
 	})
-	fs.StringVar(&info.Changed, "changed", "", "draw from the mutants in what has changed since `REVISION` of git, with a patch FILE.diff, or since MODULE@VERSION")
+	fs.StringVar(&info.Changed, "changed", "", "try only mutants in code that has changed since a git `REVISION`; also takes FILE.diff or MODULE@VERSION")
 	fs.Uint64Var(&f.Seed, "seed", 1, "use seed `N`; the same seed gives the same sample and the same verdicts")
-	fs.Uint64Var(&f.Execs, "execs", 0, fmt.Sprintf("try each mutant with `N` runs, after ten times as many without one (default %d for a cluster, and else %d)", mutants.ClusterExecs, mutants.LibraryExecs))
-	fs.DurationVar(&f.Time, "time", 0, "stop after `D`, and report the mutants that are judged; the same command goes on")
-	fs.IntVar(&f.Workers, "workers", runtime.GOMAXPROCS(0), "judge `N` mutants at once")
+	fs.Uint64Var(&f.Execs, "execs", 0, fmt.Sprintf("try each mutant with `N` runs, after ten times as many runs of the unchanged code (default %d for a cluster, otherwise %d)", mutants.ClusterExecs, mutants.LibraryExecs))
+	fs.DurationVar(&f.Time, "time", 0, "stop after `D`, and report the results so far")
+	fs.IntVar(&f.Workers, "workers", runtime.GOMAXPROCS(0), "try `N` mutants in parallel")
 	fs.Lookup("workers").DefValue = "one per CPU"
-	fs.StringVar(&f.Corpus, "corpus", "", "go on from the corpus of the campaign in `DIR`, which reaches more mutants")
+	fs.StringVar(&f.Corpus, "corpus", "", "start from the runs saved in the campaign directory `DIR`, in order to reach more mutants")
 	fs.StringVar(&f.search.Spec.Dir, "dir", "", "keep the build and the verdicts in `DIR` (default .ijongo/FuzzXxx+mutants beside the package)")
-	fs.StringVar(&f.shard, "shard", "", "judge part `I/N` of the sample; the command without -shard then reports all")
+	fs.StringVar(&f.shard, "shard", "", "try only part `I/N` of the sample; run the command without -shard afterwards for the whole report")
 	fs.StringVar(&f.url, "store", "", "keep the verdicts in the store at `URL`, which shards can share: file:///DIR or s3://BUCKET/PREFIX")
 	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector, which notices dropped locks")
 	fs.StringVar(&info.Date, "date", abi.FixedDate, "start the clock of a simulated cluster at `DATE`, YYYY-MM-DD or RFC 3339")
@@ -102,8 +102,8 @@ func (f *mutantsFlags) parse(args []string) (operands []string, err error) {
 	knownFlag(fs, &c.Which.Known)
 	fs.Float64Var(&f.failUnder, "fail-under", 0, "exit with 1 if the score is below `PERCENT`")
 	fs.BoolVar(&f.json, "json", false, "print the report as one line of JSON")
-	fs.BoolVar(&f.Again, "again", false, "discard the stored verdicts, as when the harness reads a file outside testdata that has changed")
-	fs.BoolVar(&f.list, "list", false, "print the sample, and judge nothing")
+	fs.BoolVar(&f.Again, "again", false, "discard the saved verdicts, for example after changing a file outside testdata that the harness reads")
+	fs.BoolVar(&f.list, "list", false, "print the sample without trying it")
 	err = parseFlags(fs, args)
 	if given := givenFlags(fs); given["time"] && !given["n"] {
 		f.Sample = 0

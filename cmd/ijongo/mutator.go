@@ -40,7 +40,7 @@ func writeMutator(ctx context.Context, t *target.Target, b *build.Binary, out st
 		return err
 	}
 	if d.Record == 0 {
-		t.Logf("%s declares no schedule, so its inputs are changed as bytes, as afl-fuzz does (declare one with ijon.Schedule, or use no mutator)", t.Name)
+		t.Logf("%s declares no events, so its inputs are changed as bytes, as afl-fuzz does (declare events with ijon.Schedule, or use no mutator)", t.Name)
 	}
 	t.Logf("building the mutator of %s", t.Name)
 	if err := build.Mutator(ctx, &d.Layout, out); err != nil {

@@ -109,7 +109,7 @@ var flagUsage = regexp.MustCompile(`(?m)^  (-[\w-]+)( \S)?`)
 func advertised(t *testing.T) (lines []string) {
 	for _, name := range commandNames() {
 		lines = append(lines, name)
-		for _, f := range flagUsage.FindAllStringSubmatch(output(t, append(strings.Fields(name), "-h")...), -1) {
+		for _, f := range flagUsage.FindAllStringSubmatch(output(t, append(strings.Fields(name), "-h", "-all")...), -1) {
 			line := name + " " + f[1]
 			if f[2] != "" {
 				line += " VALUE"

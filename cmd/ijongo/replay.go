@@ -15,12 +15,12 @@ import (
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("replay", stderr)
 	arg.searchFlags()
-	n := flags.Int("n", 1, "run it `N` times and print how often it fails, and whether all runs are the same")
-	diff := flags.Bool("diff", false, "run it twice and print where the runs diverge (simulated clusters only)")
-	flags.BoolVar(&arg.Whole, "all", false, "print all of a long timeline, with its repetitions (simulated clusters only)")
-	seeds := flags.Int("seeds", 0, "before a scenario passes, try `N` other seeds (default 20 to 100, by how often it failed before)")
-	rate := flags.Bool("rate", false, "only count with how many other seeds a scenario fails, for its line \"fails\"")
-	run := flags.String("run", "", "if FILE is a package's directory, show a run without faults of the cluster that matches `REGEXP`")
+	n := flags.Int("n", 1, "repeat the run `N` times, and print how often it fails and whether all timelines are the same")
+	diff := flags.Bool("diff", false, "run a cluster twice, and print where the two runs first differ")
+	flags.BoolVar(&arg.Whole, "all", false, "print a cluster's whole timeline, including repetitive lines")
+	seeds := flags.Int("seeds", 0, "try `N` other seeds before reporting that a scenario passes (default 20 to 100, depending on how often it used to fail)")
+	rate := flags.Bool("rate", false, "only count how many other seeds make a scenario fail, and print the result as its \"fails\" line")
+	run := flags.String("run", "", "if FILE is a directory, use the harness whose name matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
 	stop, out := stopFlags(flags), printer{Writer: stdout}
 	out.flag(flags)
@@ -69,7 +69,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	case r.Verdict == nil:
 		return printOutcome(ctx, out, in, r.Outcome, in.AccountOf(r.Outcome), repeated(r.Repeated, *n)+caveatOf(r.Outcome))
 	case r.Diverged:
-		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline is of another run than the verdict below: the same seed has made two different ones (%s shows where they diverge)",
+		r.Timeline = append(r.Timeline, fmt.Sprintf("this timeline and the verdict below come from different runs, because the same seed did not give the same run twice (%s shows where they diverge)",
 			arg.command(in.Path, "replay", "-diff")))
 	}
 	var more string
@@ -79,8 +79,8 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if err := printVerdict(ctx, out, in, r.Verdict, r.Timeline, more); err != nil || !r.Guessed || len(arg.Aims)+len(arg.With) > 0 {
 		return err
 	}
-	logTo(stderr, "that proves little: a byte input does not record its aims and machines "+
-		"(if it was found with -aim, give that; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
+	logTo(stderr, "this pass proves little, because a byte input does not record the -aim flags and the machines of its search "+
+		"(if it was found with -aim, repeat that flag; if the harness had other machines, restore them; if the bug is fixed, keep it as a scenario: %s)",
 		arg.command(in.Path, "convert"))
 	return nil
 }
@@ -91,7 +91,7 @@ func openReplay(ctx context.Context, arg *inputArg, run string) (*stored.Input, 
 	case stored.IsPackage(arg.Source, name):
 		return stored.Open(ctx, stored.Package(name, run), arg.Options)
 	case run != "":
-		return nil, fmt.Errorf("ijongo replay: -run is for the directory of a package, and %s is none", name)
+		return nil, fmt.Errorf("ijongo replay: -run is for the directory of a package, and %s is not a directory", name)
 	}
 	return arg.open(ctx)
 }
@@ -115,7 +115,7 @@ func repeated(all *campaign.Repeated, n int) string {
 // replayRate prints with how many other seeds a scenario fails as it expects.
 func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) error {
 	if in.Scenario == nil {
-		return fmt.Errorf("ijongo replay: -rate is for a scenario, and %s is none (-n repeats any input)", in.Path)
+		return fmt.Errorf("ijongo replay: -rate is for a scenario, and %s is not a scenario (-n repeats any input)", in.Path)
 	}
 	rate, err := in.SeedRate(ctx, seeds)
 	if err != nil {
@@ -125,7 +125,7 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) e
 		record := struct{ Fails, Seeds int }{rate.Hits, rate.Runs}
 		return cmp.Or(out.print("rate", record, fmt.Sprintf("fails %d of %d\n", rate.Hits, rate.Runs)), error(errFound))
 	}
-	in.Target.Logf("it fails as it expects with none of %d other seeds", rate.Runs)
+	in.Target.Logf("none of %d other seeds gives the failure that the scenario expects", rate.Runs)
 	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
 	if err != nil {
 		return err

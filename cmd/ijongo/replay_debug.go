@@ -15,9 +15,9 @@ import (
 // stopFlags are the flags of ijongo replay that stop a machine.
 func stopFlags(flags *flag.FlagSet) *wire.Stop {
 	stop := new(wire.Stop)
-	flags.StringVar(&stop.Machine, "debug", "", "stop `MACHINE` of a simulated cluster until a debugger attaches")
-	flags.DurationVar(&stop.At, "at", 0, "with -debug, stop at the simulated `TIME`, such as 1.5s (default when it starts)")
-	flags.IntVar(&stop.Step, "step", 0, "with -debug, stop just before step `N` acts, which the timeline calls event N")
+	flags.StringVar(&stop.Machine, "debug", "", "pause `MACHINE` until a debugger attaches to it")
+	flags.DurationVar(&stop.At, "at", 0, "with -debug, pause at the simulated `TIME`, such as 1.5s (default when the machine starts)")
+	flags.IntVar(&stop.Step, "step", 0, "with -debug, pause just before step `N` of the scenario")
 	return stop
 }
 

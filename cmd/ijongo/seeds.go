@@ -61,20 +61,20 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.BoolVar(&s.search.Guided, "guided", true, "in every second run, also inject a delay at a rarely delayed statement")
 	fs.DurationVar(&s.search.For, "time", 0, "run as many seeds as fit in `D`, such as 60s")
 	s.shard.flags(fs)
-	fs.StringVar(&s.changed, "changed", "", "run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and preempt mostly in changed functions")
-	fs.BoolVar(&s.slack, "slack", false, "report how much slower the machine may be before each test fails")
+	fs.StringVar(&s.changed, "changed", "", "with seeds, run only the tests affected by changes since a git `REVISION` or in a patch FILE.diff, and vary the timing mostly in changed functions")
+	fs.BoolVar(&s.slack, "slack", false, "report how much slower the host can be before each test fails")
 	fs.BoolVar(&s.leaks, "leaks", false, "fail tests that leak goroutines")
 	s.date = simulator.Today()
 	fs.Func("date", "start the clock at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) (err error) {
 		s.date, err = simulator.ParseDate(text)
 		return err
 	})
-	fs.BoolVar(&s.together, "together", true, "with some seeds, run the tests of a package in one process, shuffled; with -seed, do only that if given")
+	fs.BoolVar(&s.together, "together", true, "for some seeds, run all tests of a package in one process, in random order; pass it explicitly with -seed to repeat such a run")
 	fs.BoolVar(&s.events, "test2json", false, "print the events of go test -json, for gotestsum and editors")
 	s.gate.flags(fs)
-	fs.StringVar(&s.junit, "junit", "", "write JUnit XML to `FILE`")
+	fs.StringVar(&s.junit, "junit", "", "with seeds, write the results to `FILE` as JUnit XML")
 	fs.StringVar(&s.binary, "o", "", "keep the test binary as `FILE`, and print how to run it by hand")
-	fs.DurationVar(&s.wall, "wall", time.Minute, "kill a run that takes longer than `D` in real time")
+	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `D` in real time")
 	defineAliases(fs) // before the flags of go test are told from ours
 }
 
@@ -134,7 +134,7 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stored *regressions) 
 func (s *seeding) replayStored(ctx context.Context) error {
 	switch n := len(s.stored.tests); {
 	case n > 0 && (s.seed != "" || s.slack):
-		logTo(s.stderr, "-seed and -slack leave out %s (ijongo test without them replays those)", plural.Of(n, "stored failure"))
+		logTo(s.stderr, "-seed and -slack leave out %s (ijongo test replays stored failures without these flags)", plural.Of(n, "stored failure"))
 		return nil
 	case s.args.JSON || s.events:
 		return s.stored.replay(ctx, io.Discard)
@@ -199,7 +199,7 @@ func (s *seeding) searchAll(ctx context.Context) (code int, err error) {
 	}
 	for _, p := range packages {
 		if p.Clusters {
-			logTo(s.stderr, "the fuzz functions of %s are clusters, and do not run with seeds (ijongo fuzz searches them)", p.ImportPath)
+			logTo(s.stderr, "the harnesses of %s simulate clusters, so they do not run with seeds (ijongo fuzz searches them)", p.ImportPath)
 		}
 	}
 	r, stopped := s.search.Run(ctx, c, packages)

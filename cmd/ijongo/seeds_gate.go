@@ -31,9 +31,9 @@ const (
 )
 
 func (g *seedGate) flags(fs *flag.FlagSet) {
-	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("gate on races: -seeds %d unless -time is given, -max-delay %v, -budget %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, ciBudget, baselineName))
+	fs.BoolVar(&g.ci, "ci", false, fmt.Sprintf("find flaky tests with settings for CI: -seeds %d unless -time is given, -max-delay %v, -budget %v, -baseline %s if it exists, and -github in GitHub Actions", ciSeeds, flake.DefaultMaxDelay, ciBudget, baselineName))
 	g.MaxDelay = flake.DefaultMaxDelay
-	fs.Func("max-delay", "a failure that needs more than `D` of delays is only a note", func(text string) error {
+	fs.Func("max-delay", "report a failure only as a note if it needs more than `D` of injected delays", func(text string) error {
 		d, err := time.ParseDuration(text)
 		if err != nil || d < 0 {
 			return errors.New("write a duration such as 2ms")
@@ -41,9 +41,9 @@ func (g *seedGate) flags(fs *flag.FlagSet) {
 		g.MaxDelay, g.Bounded = max(d, 1), true // no delay is that short
 		return nil
 	})
-	fs.DurationVar(&g.budget, "budget", 0, "with -seeds, run fewer of them for a test that needs more than `D` of CPU time per seed; 0 is no limit")
-	fs.StringVar(&g.File, "baseline", "", "findings listed in `FILE` are only notes")
-	fs.BoolVar(&g.update, "update-baseline", false, "add the findings to the baseline (default "+baselineName+" in the module's root)")
+	fs.DurationVar(&g.budget, "budget", 0, "with -seeds, run fewer seeds for a test that needs more than `D` of CPU time per seed; 0 is no limit")
+	fs.StringVar(&g.File, "baseline", "", "report the known findings that `FILE` lists only as notes")
+	fs.BoolVar(&g.update, "update-baseline", false, "accept the flaky tests that were found, by adding them to the baseline file (default "+baselineName+" in the module's root)")
 	fs.BoolVar(&g.github, "github", false, "also print findings as annotations for GitHub Actions")
 }
 

@@ -27,12 +27,12 @@ type shardFlags struct {
 const leastPeriod = 100 * time.Millisecond
 
 func (s *shardFlags) flags(fs *flag.FlagSet) {
-	fs.StringVar(&s.text, "shard", "", "run part `I/N` of the search, on one of N machines (with -store, the default comes from Slurm or Kubernetes)")
-	fs.StringVar(&s.URL, "store", "", "share the campaign through the store at `URL`: file:///DIR or s3://BUCKET/PREFIX")
+	fs.StringVar(&s.text, "shard", "", "run part `I/N` of a search that is split over N hosts (with -store, the default comes from Slurm or Kubernetes)")
+	fs.StringVar(&s.URL, "store", "", "share progress and failures between hosts through the store at `URL`: file:///DIR or s3://BUCKET/PREFIX")
 	fs.StringVar(&s.Job, "job", "", "with -store, the `ID` that tells this job from earlier ones (default $"+shard.EnvJob+", or that of Slurm or GitHub Actions)")
 	fs.DurationVar(&s.Period, "sync", shard.DefaultPeriod, "with -store, synchronize every `D`")
 	s.Limit = shard.DefaultLimit
-	fs.Var((*size)(&s.Limit), "store-limit", "with -store, keep at most `SIZE` of this shard there, by deleting its oldest corpus entries")
+	fs.Var((*size)(&s.Limit), "store-limit", "with -store, let this shard store at most `SIZE`, by deleting its oldest corpus entries")
 	fs.DurationVar(&s.Wait, "store-wait", shard.DefaultPatience, "with -store, wait at most `D` for a store that is down")
 	fs.Var((*list)(&s.Forget), "forget", "with -store, do not run the earlier failure `NAME` again, in this job or later ones; may be repeated")
 }

@@ -27,17 +27,17 @@ import (
 func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	flags := flag.NewFlagSet("status", flag.ContinueOnError)
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
-	ui := flags.Bool("ui", false, "follow the campaign on the full screen; q leaves")
-	why := flags.Bool("why", false, "print which annotations helped instead")
-	accounts := flags.Bool("account", false, "print instead all that the search has tested, and where its CPU time has gone")
-	byVerdict := flags.Bool("verdict", false, "exit as the search of a directory did, whichever runtime its module requires")
+	ui := flags.Bool("ui", false, "follow the search in a full-screen view; press q to leave")
+	why := flags.Bool("why", false, "print only which annotations helped the search")
+	accounts := flags.Bool("account", false, "print only the full account of what the search has tested, and where its CPU time has gone")
+	byVerdict := flags.Bool("verdict", false, "exit with the exit code of the search, whichever version of the runtime go.mod requires")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
 	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if flags.NArg() == 0 {
-		return errors.New("ijongo status: no directory (name that of a campaign, such as .ijongo/FuzzXxx)")
+		return errors.New("ijongo status: no directory (name a campaign directory, such as .ijongo/FuzzXxx)")
 	}
 	switch inStore := slices.ContainsFunc(flags.Args(), bucket.IsURL); {
 	case inStore && (flags.NArg() > 1 || *ui || *why || *accounts || *asJSON && *markdown):
@@ -168,7 +168,7 @@ func verdictText(v string, s *campaign.Status) string {
 	case len(p.Doubts) > 0:
 		return v + ": " + strings.Join(p.Doubts, "; ")
 	case v == string(verdict.Inconclusive):
-		return v + ": the search has not got to its end"
+		return v + ": the search has not finished"
 	case v == string(verdict.Passed) && p.Unchecked:
 		return v + ", but " + unchecked
 	}
@@ -220,7 +220,7 @@ func earlier(were bool, figure any) string {
 	if !were {
 		return ""
 	}
-	return fmt.Sprintf(" after %v of earlier campaigns", figure)
+	return fmt.Sprintf(" after %v of earlier searches", figure)
 }
 
 func lastFind(p *campaign.Progress) string {

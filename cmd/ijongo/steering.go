@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-const noDrawnRun = "the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)"
+const noDrawnRun = "the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"
 
 // steeringNotes says what has kept the search of a cluster from working as it should. Suggest is the
 // command that proposes annotations for the package.
@@ -26,9 +26,9 @@ func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 	}
 	switch {
 	case s.Note != "" && s.Branches > 0:
-		lines = append(lines, "a snapshot was refused or lost, so its prefix is replayed: "+s.Note)
+		lines = append(lines, "a snapshot was refused or lost, so the steps that led to it are replayed: "+s.Note)
 	case s.Note != "":
-		lines = append(lines, "no snapshots, so each prefix is replayed: "+s.Note)
+		lines = append(lines, "no snapshots, so each run is replayed from its start: "+s.Note)
 	}
 	if s.Differed > 0 {
 		lines = append(lines, fmt.Sprintf("nondeterministic: %d of %s that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",

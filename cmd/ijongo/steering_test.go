@@ -15,7 +15,7 @@ func TestSteeringNotes(t *testing.T) {
 	}{
 		"only stored inputs": {
 			wire.Steering{Topics: []wire.Topic{never, {Name: "term", Best: "3"}}},
-			[]string{"the search has drawn no run: it first runs the stored inputs (give it more -execs or -time)"},
+			[]string{"the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"},
 		},
 		"no states": {
 			wire.Steering{Runs: 60, Topics: []wire.Topic{{Name: "syscall fsync"}, never}},
@@ -35,7 +35,7 @@ func TestSteeringNotes(t *testing.T) {
 				Topics: []wire.Topic{{Name: "term", States: 2, Struck: 1, Strikes: 4, Best: "2", Steps: 5}},
 			},
 			[]string{
-				"a snapshot was refused or lost, so its prefix is replayed: no room",
+				"a snapshot was refused or lost, so the steps that led to it are replayed: no room",
 				"nondeterministic: 1 of 2 runs that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
 			},
 		},

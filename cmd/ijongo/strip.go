@@ -16,7 +16,7 @@ func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	c := rewrite.Config{Dir: "."}
 	fs := flag.NewFlagSet("strip", flag.ContinueOnError)
 	write := fs.Bool("w", false, "write the files instead of printing a diff")
-	dry := fs.Bool("n", false, "print how many directives each file would lose, and write nothing")
+	dry := fs.Bool("n", false, "print how many annotations each file would lose, and write nothing")
 	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {
 		return err
 	}

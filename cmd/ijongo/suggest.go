@@ -26,12 +26,12 @@ import (
 func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var c rewrite.Config
 	fs := flag.NewFlagSet("suggest", flag.ContinueOnError)
-	n := fs.Int("n", 10, "propose the best `N`")
-	out := fs.String("o", "", "write a sidecar, `FILE.ijon`")
-	write := fs.Bool("w", false, "write them into the source, as comments")
-	deps := fs.Bool("deps", false, "also in what the packages import, where a protocol often is")
-	cluster := fs.Bool("cluster", false, "the package is a harness: propose for its servers as -deps does, run it, and drop what cannot steer")
-	run := fs.String("run", "", "with -cluster, the fuzz function that matches `REGEXP`")
+	n := fs.Int("n", 10, "propose the best `N` annotations")
+	out := fs.String("o", "", "write the annotations to `FILE.ijon`")
+	write := fs.Bool("w", false, "write the annotations into the source, as comments")
+	deps := fs.Bool("deps", false, "also look in dependencies, because a protocol is often implemented in a library")
+	cluster := fs.Bool("cluster", false, "take the package as a harness: propose annotations for its servers and their dependencies, run it, and drop the annotations that cannot guide a search")
+	run := fs.String("run", "", "with -cluster, use the harness whose name matches `REGEXP`")
 	timeout := timeoutFlag(fs)
 	if err := parsePackages(fs, &c, args); err != nil {
 		return err
@@ -62,7 +62,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 		return err
 	}
 	if len(list) == 0 {
-		return errors.New("ijongo suggest: no field there that changes and decides a branch, and no step of recovery (name the package with the state of your system)")
+		return errors.New("ijongo suggest: found no recovery code, and no field that changes and decides a branch (name the package with the state of your system)")
 	}
 	switch {
 	case len(kept(list)) == 0:
@@ -85,7 +85,7 @@ func suggestByRuns(ctx context.Context, harness, run string, n int, timeout time
 	case !t.Package.Simulated:
 		return nil, fmt.Errorf("ijongo suggest: -cluster: %s has no cluster (name the package that calls cluster.Fuzz)", harness)
 	case len(t.Package.Servers()) == 0:
-		return nil, fmt.Errorf("ijongo suggest: -cluster: %s has no server that can be annotated (one with @VERSION cannot)", harness)
+		return nil, fmt.Errorf("ijongo suggest: -cluster: %s has no server that can be annotated (a program named with @VERSION cannot be)", harness)
 	}
 	t.Info.Timeout = cmp.Or(timeout, 2*t.Info.Timeout)
 	list, err := scaffold.Candidates(ctx, t, n)

@@ -32,10 +32,10 @@ func checkoutSource(stderr io.Writer) target.Source { return target.Source{Logf:
 // targetFlags are the flags that say what is built.
 func targetFlags(fs *flag.FlagSet, s *target.Spec) {
 	i := &s.Info
-	fs.StringVar(&s.Run, "run", "", "fuzz the function that matches `REGEXP`; not needed if there is only one")
-	fs.Var((*list)(&i.Annotations), "annotations", "use this sidecar, `FILE.ijon`, instead of those beside the package; may be repeated")
+	fs.StringVar(&s.Run, "run", "", "use the harness whose name matches `REGEXP`, if there are several")
+	fs.Var((*list)(&i.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the package's own .ijon files; may be repeated")
 	fs.StringVar(&i.Dictionary, "dict", "", "try the words in `FILE`, a dictionary of AFL++ or libFuzzer (also FILE@LEVEL, or a directory), as well as the constants of the code")
-	fs.StringVar(&i.Instrument, "instrument", "", "instrument these packages too: `PATTERNS`, separated by commas; none has only annotations and no counters")
+	fs.StringVar(&i.Instrument, "instrument", "", "also instrument the packages that match `PATTERNS`, separated by commas; the value none keeps annotations but adds no coverage counters")
 	skipFlag(fs, (*list)(&i.Skip))
 	fs.StringVar(&i.Tags, "tags", "", "build with these `TAGS`, separated by commas")
 	withFlag(fs, (*list)(&i.With))
@@ -48,14 +48,14 @@ func withFlag(fs *flag.FlagSet, versions *list) {
 
 // aimFlag is the flag -aim.
 func aimFlag(fs *flag.FlagSet, functions *list) {
-	fs.Var(functions, "aim", "aim at a `FUNCTION` as if all of it had changed; named as in a stack trace, such as example.com/kv.(*Store).Apply; may be repeated")
+	fs.Var(functions, "aim", "focus on `FUNCTION` as if all of it had changed; name it as a stack trace does, such as example.com/kv.(*Store).Apply; may be repeated")
 }
 
 // takePackage takes the package from the arguments, and checks targetFlags.
 func takePackage(s *target.Spec, args []string) error {
 	switch patterns := s.Info.Instrument; {
 	case len(args) == 0:
-		return errors.New("no package (write the directory of a package with a fuzz function, such as ./examples/etcd-raft)")
+		return errors.New("no package (write the directory of a harness, such as ./harness, or ./... for all harnesses)")
 	case len(args) > 1:
 		return fmt.Errorf("%d packages (name one)", len(args))
 	case patterns != build.NoCounters && slices.Contains(strings.Split(patterns, ","), build.NoCounters):
@@ -80,7 +80,7 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 	if suggested := m.StandIns.Suggested; len(suggested) > 0 {
 		parts = append(parts, first(suggested, "states")+" from ijongo suggest")
 	}
-	t.Logf("in place of annotations: %s", strings.Join(parts, ", and "))
+	t.Logf("no annotation guides the search, so it watches %s", strings.Join(parts, ", and "))
 }
 
 // adviseInstrumenting names the libraries behind a cluster's programs, if none guides the search.

@@ -34,22 +34,23 @@ type testFlags struct {
 
 func (f *testFlags) set() *flag.FlagSet {
 	fs := flag.NewFlagSet("test", flag.ContinueOnError)
-	fs.StringVar(&f.dir, "dir", "", "keep the copy and the coverage in `DIR` (default "+gotest.DefaultDir+" in the root of the module)")
-	fs.Var(&f.annotations, "annotations", "annotate by this `FILE.ijon` instead of those beside the packages; may be repeated")
-	fs.Uint64Var(&f.buggify, "buggify", 1, "the `SEED` that decides where //ijon:buggify fires; 0 is nowhere")
+	fs.StringVar(&f.dir, "dir", "", "keep the instrumented copy and the coverage in `DIR` (default "+gotest.DefaultDir+" in the root of the module)")
+	fs.Var(&f.annotations, "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files; may be repeated")
+	fs.Uint64Var(&f.buggify, "buggify", 1, "let `SEED` decide which //ijon:buggify annotations fire; 0 turns them all off")
 	withFlag(fs, &f.with)
 	f.gates.flags(fs)
 	f.seeding.flags(fs)
 	return fs
 }
 
-func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
 	var f testFlags
 	fs := f.set()
 	a, err := f.parse(fs, args)
 	if err != nil {
 		return err
 	}
+	defer func() { hintAtTestFlags(fs, a.Rest, err, stderr) }()
 	s := &f.seeding
 	s.useOutput(stdout, stderr)
 	s.source = ownSource(s.stderr)
@@ -176,8 +177,8 @@ func (f *testFlags) parse(fs *flag.FlagSet, args []string) (*gotest.Args, error)
 		if arg == "-args" || arg == "--args" {
 			break
 		}
-		if arg == "-h" || arg == "-help" || arg == "--help" {
-			return nil, helpRequest{fs}
+		if isHelpFlag(arg) {
+			return nil, helpFor(fs, args)
 		}
 	}
 	a, own, err := gotest.ParseArgs(args, fs)

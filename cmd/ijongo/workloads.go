@@ -38,7 +38,7 @@ func comparedText(v *wire.Views) string {
 	what := plural.Of(len(v.Fields), "field")
 	switch {
 	case len(v.Fields) == 0:
-		return "views have compared no data, since no method that is known to read has returned any (name those in Reads of calls.Client)"
+		return "views have compared no data, since no method that is known to read has returned any (list the methods that read in Reads of calls.Client)"
 	case v.Partial:
 		what = "only a part of the answers"
 	}
