@@ -8,7 +8,7 @@ cd "$(dirname "$0")"
 
 stages=(format pin workspace api platforms examples simulator std tests)
 named=(slow times extra found cross)
-small=(etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
+small=(dependencies etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
