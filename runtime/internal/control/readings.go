@@ -19,8 +19,12 @@ type reading struct {
 	answered spec.Set
 }
 
-// Begin is called before an attempt of a check.
-func (r *Readings) Begin(c *abi.Credit) { r.before = c.Answers }
+// Begin is called before an attempt of a check. The check counts as made from here on, because a
+// violation may end the run before the attempt returns.
+func (r *Readings) Begin(check string, c *abi.Credit) {
+	r.before = c.Answers
+	r.End(check, c)
+}
 
 // End is called after it.
 func (r *Readings) End(check string, c *abi.Credit) {

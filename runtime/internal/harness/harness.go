@@ -169,7 +169,7 @@ func (h *Harness) await(c spec.Check) {
 	for {
 		h.doing = c.Name
 		h.countCheck(control.RecordChecking, c.Name)
-		h.block.Status.Readings.Begin(&h.block.Credit)
+		h.block.Status.Readings.Begin(c.Name, &h.block.Credit)
 		err := c.Holds()
 		h.block.Status.Readings.End(c.Name, &h.block.Credit)
 		h.countCheck(control.RecordChecked, c.Name)
