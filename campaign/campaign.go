@@ -217,7 +217,7 @@ func (c *Config) seed(d *wire.Description) error {
 	}
 	switch {
 	case n > 0 && d.Random > 0 && c.AFL == nil:
-		c.Logf("resuming: %d corpus entries to go on from", n)
+		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
 	case n > 0:
 		c.Logf("resuming: %d corpus entries are run first", n)
 	}

@@ -96,7 +96,7 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 	}
 	same := old.Manifest == v.profile.Manifest
 	if !same {
-		logf("the code has changed: the corpus runs again, and coverage is kept where keys and names are the same")
+		logf("the code has changed: the corpus runs again, and unchanged code keeps its coverage")
 		v.markStale()
 	}
 	before, err := cover.ReadCode(v.folder.home())

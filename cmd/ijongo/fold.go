@@ -16,7 +16,7 @@ const (
 
 var (
 	// landmark matches the lines after which the same work may mean something else.
-	landmark = regexp.MustCompile(`^[\d.]+ harness\| (event \d+: |violated: |start |all faults are over|\S+ (is down|has ended))`)
+	landmark = regexp.MustCompile(`^[\d.]+ harness\| ((step|event) \d+: |violated: |start |all faults are over|\S+ (is down|has ended))`)
 	// data matches what differs between two lines of one kind: words with digits, and quoted bytes.
 	data = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\w*\d\w*`)
 )

@@ -18,7 +18,7 @@ func TestFoldRepetitions(t *testing.T) {
 	if got := foldRepetitions(timeline); !slices.Equal(got, timeline) {
 		t.Errorf("a short timeline has %d lines left", len(got))
 	}
-	timeline = append(timeline, "150.000000 harness| event 0: kill c")
+	timeline = append(timeline, "150.000000 harness| step 0: kill c")
 	beats(100)
 	timeline = append(timeline, "251.000000 b| elected")
 	beats(100)

@@ -117,7 +117,7 @@ func nextStep(m *scaffold.Module) string {
 	file := near(filepath.Join(m.Dir, scaffold.HarnessFile))
 	switch {
 	case m.Client == nil:
-		return "Fill in the workload in " + file + ", then"
+		return "Fill in the workload in " + file + ", and uncomment work.Attach(c). Then run"
 	case len(m.Client.Gaps) > 0:
 		return fmt.Sprintf("Fill in %s in %s, and uncomment work.Attach(c). Then", strings.Join(m.Client.Gaps, " and "), file)
 	}

@@ -41,14 +41,14 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "that was a run without faults\n")
+		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "this run had no faults, so check the server's arguments and the harness first\n")
 	}
 	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
 	var times scaffold.Times
 	if times.Startup, err = scaffold.MeasureStartup(run, calm); err != nil {
 		return err
 	}
-	shown := fmt.Sprintf("that was its start without faults; %s shows a whole run\n", selfCommand("replay", pathArg(dir)))
+	shown := fmt.Sprintf("the lines above show the cluster starting without faults (for a whole run: %s)\n", selfCommand("replay", pathArg(dir)))
 	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
 		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
 	}
@@ -67,7 +67,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	text := ""
 	if len(random) > 0 {
-		text = fmt.Sprintf("after %d of %d random schedules all checks hold within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
+		text = fmt.Sprintf("after %d of %d random scenarios the cluster recovers within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
 	}
 	if fresh != nil {
 		if err := dropCandidates(ctx, fresh, in, times); err != nil {
@@ -108,10 +108,10 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) e
 		Action, Key, Text, File string        `json:",omitempty"`
 		Recovery                time.Duration `json:",omitempty"`
 	}{Action: t.Action, Key: t.Key, Text: t.Text}
-	text := fmt.Sprintf("after %q the run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", t.Action, indent(firstLine(t.Outcome)))
+	text := fmt.Sprintf("after %q the run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", t.Action, indent(firstLine(t.Outcome)))
 	switch {
 	case t.Action == "":
-		text = fmt.Sprintf("after random faults a run fails: a bug, or a final check needs a longer c.Recovery\n%s\n", indent(firstLine(t.Outcome)))
+		text = fmt.Sprintf("after random faults a run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", indent(firstLine(t.Outcome)))
 		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
 		if err := saveScenario(ctx, in, t.Input, file); err != nil {
 			in.Target.Logf("the run is not saved: %v", err)
@@ -120,7 +120,7 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) e
 		}
 	case t.Fault == wire.OK:
 		record.Recovery = scaffold.Recovery(t.Records())
-		text = fmt.Sprintf("after %q all checks hold within %v\n", t.Action, record.Recovery.Round(time.Millisecond))
+		text = fmt.Sprintf("after %q the cluster recovers within %v\n", t.Action, record.Recovery.Round(time.Millisecond))
 	}
 	return m.stdout.print("trial", record, text)
 }

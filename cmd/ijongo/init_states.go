@@ -27,10 +27,10 @@ func writeCandidates(ctx context.Context, m *scaffold.Module, stderr io.Writer) 
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err != nil: // if the server does not compile, the build says why
-		fmt.Fprintf(stderr, "ijongo: no sidecar: %s\n", shortPaths(message(err)))
+		fmt.Fprintf(stderr, "ijongo: cannot suggest annotations: %s\n", shortPaths(message(err)))
 		return nil
 	case len(list) == 0:
-		fmt.Fprintln(stderr, "ijongo: no sidecar: nothing to suggest")
+		fmt.Fprintln(stderr, "ijongo: found no annotation to suggest (a search also works without annotations)")
 		return nil
 	default:
 		_, err = m.SetSuggestions(list)

@@ -57,7 +57,7 @@ func prepareForCI(ctx context.Context, dir string, w *scaffold.Workflow, stderr 
 		written = append(written, w.Path)
 		logTo(stderr, "wrote %s", quote.Line(near(w.Path)))
 		if installable() == "" {
-			logTo(stderr, "it installs the latest ijongo, as this build has no version (write one in place of @latest)")
+			logTo(stderr, "the workflow installs the latest ijongo, because this command was built from a checkout (to pin a version, replace @latest there)")
 		}
 	}
 	warnings, err := scaffold.MissingInClone(ctx, dir, written...)

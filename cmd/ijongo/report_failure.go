@@ -56,11 +56,11 @@ func (o *reporter) failed(f *campaign.Failure) {
 	if f.Shrinks() && !o.unshrunk && f.Cause == nil { // a further cause is known only after shrinking
 		then = "; shrinking " + plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))
 	}
-	o.target.Logf("%s: %s (again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
+	o.target.Logf("%s: %s (fails again in %s runs)%s", what, quote.Line(f.Key), f.Rate(), then)
 	if then != "" && f.Scenario != "" && !o.json {
 		lines := symptom.Message(strings.TrimPrefix(f.Text, "violated: "+f.Key+"\n"), reportedCalls)
 		text := symptom.Headline(f.Key, f.Oracle, f.Text) + "\n" + symptom.Text(lines[:min(len(lines), firstLines)])
-		fmt.Fprintf(o.stderr, "%s\n    this scenario has it already, and gets shorter: %s\n", o.sources.Localize(indent(text)), near(f.ScenarioPath()))
+		fmt.Fprintf(o.stderr, "%s\n    you can replay its scenario while it is being shrunk: %s\n", o.sources.Localize(indent(text)), near(f.ScenarioPath()))
 	}
 }
 
@@ -253,7 +253,7 @@ func fileOf(f *campaign.Failure) string {
 
 func remarks(f *campaign.Failure) (list []remark) {
 	if f.Unconfirmed {
-		list = append(list, remark{"note", "not confirmed: it failed once, and the campaign ended (the next one confirms it)"})
+		list = append(list, remark{"note", "not confirmed: it failed once, and the search ended (the next search confirms it)"})
 	}
 	if f.Unfinished {
 		list = append(list, remark{"note", "shrinking has not finished; to go on: " + selfCommand("minimize", pathArg(fileOf(f)))})

@@ -71,7 +71,7 @@ func (o *reporter) progress(p campaign.Progress) {
 	const steadyShare = 0.95 // of them must equal the first, or feedback is mostly noise
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
-		o.target.Logf("only %.0f %% of second runs give the same feedback as the first: the target is not deterministic; what differs: %s",
+		o.target.Logf("only %.0f %% of second runs give the same feedback as the first: the code is not deterministic; what differs: %s",
 			100*p.Steady(), strings.Join(p.Unstable, ", "))
 		o.blame(p)
 	}

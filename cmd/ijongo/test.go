@@ -153,7 +153,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		if f.gates != (gates{}) {
 			return errors.New("ijongo test: no tests ran, so there is no coverage for -fail-under or -fail-lost to check (name packages with tests)")
 		}
-		c.Logf("no tests ran: there is no coverage")
+		c.Logf("no ordinary tests ran, so there is no coverage to report")
 		return nil
 	}
 	if a.JSON {
@@ -217,6 +217,6 @@ func undeclared(r *gotest.Result, w io.Writer) error {
 			return err
 		}
 	}
-	_, err := fmt.Fprintln(w, "\nNo situation is declared (ijongo suggest PACKAGE proposes some)")
+	_, err := fmt.Fprintln(w, "\nNo annotation declares states to cover (ijongo suggest PACKAGE proposes some)")
 	return err
 }

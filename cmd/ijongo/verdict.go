@@ -138,11 +138,11 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 	}
 	what := "the code or the harness has changed"
 	if s.Go != "" && s.Go != played.Go {
-		what = fmt.Sprintf("it was recorded with %s, and this is %s", s.Go, played.Go)
+		what = fmt.Sprintf("Go has changed from %s to %s", s.Go, played.Go)
 	} else if s.Tool != "" && s.Tool != campaign.Version() {
-		what = fmt.Sprintf("the code or the harness has changed, or ijongo (it was %s, and is %s)", s.Tool, campaign.Version())
+		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, campaign.Version())
 	}
-	return append(lines, fmt.Sprintf("seed %d does not make the recorded run: %s (that is normal after a fix: other seeds are tried too)", s.Seed, what))
+	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix)", what))
 }
 
 // describeVerdict says what the runs have shown.

@@ -138,7 +138,7 @@ func (c Call) Lookup(name string) (value string, ok bool) {
 	}
 	a := c.move.Arg(name)
 	if a == nil {
-		misused(fmt.Errorf("move %q has no argument %q (add it to the call of Move)", c.move.Name, name))
+		misused(fmt.Errorf("operation %q has no argument %q (add it to the call of Move)", c.move.Name, name))
 	}
 	if a.Optional {
 		return "", false
@@ -173,7 +173,7 @@ func (c Call) Duration(name string) (d time.Duration) {
 func (c Call) parse(name string, parse func(text string) error) {
 	if text, ok := c.Lookup(name); ok {
 		if err := parse(text); err != nil {
-			misused(fmt.Errorf("argument %q of move %q: %v (give it values of that type)", name, c.move.Name, err))
+			misused(fmt.Errorf("argument %q of operation %q: %v (give it values of that type)", name, c.move.Name, err))
 		}
 	}
 }
@@ -213,10 +213,10 @@ func (c *Cluster) addMoves() error {
 		case taken[m.name]:
 			err = errors.New("the name is taken (give each operation its own)")
 		case !made[m.Needs]:
-			err = fmt.Errorf("no move makes %q, which it needs (add that to the Makes of one)", m.Needs)
+			err = fmt.Errorf("no operation makes %q, which it needs (add that to the Makes of one)", m.Needs)
 		}
 		if err != nil {
-			return fmt.Errorf("move %q: %v", m.name, err)
+			return fmt.Errorf("operation %q: %v", m.name, err)
 		}
 		c.spec.Operations, taken[m.name] = append(c.spec.Operations, m.operation()), true
 	}

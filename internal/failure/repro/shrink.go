@@ -56,7 +56,7 @@ type Status struct {
 
 // String returns the status for a progress line.
 func (s Status) String() string {
-	text := fmt.Sprintf("%d left", s.Size)
+	text := fmt.Sprintf("size %d", s.Size)
 	if s.Rate.Runs > 0 {
 		text += fmt.Sprintf(", failing with %d of %d seeds", s.Rate.Hits, s.Rate.Runs)
 	}

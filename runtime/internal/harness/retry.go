@@ -60,7 +60,7 @@ func (h *Harness) pauseAfter(b *backoff, usual time.Duration) {
 // more calls would otherwise look like a fault of the servers.
 func (b *backoff) explain(check string) {
 	if b.began != 0 {
-		lifecycle(fmt.Sprintf("%s: the time is up after %d calls, between which the pauses have grown", check, b.failures+1))
+		lifecycle(fmt.Sprintf("%s: c.Recovery is over, and all %d attempts of this check have failed", check, b.failures+1))
 	}
 }
 

@@ -79,9 +79,9 @@ func (t *trail) reader() string {
 	}
 	name := t.value.Reader
 	if t.shows(func(p place) bool { return p.peer == name && p.machine != clients }) {
-		return fmt.Sprintf("It had not reached %s, which the check asked, though other values had.", name)
+		return fmt.Sprintf("The check read %s, which had received other values but not this one.", name)
 	}
-	return fmt.Sprintf("It is not seen to reach %s, which the check asked.", name)
+	return fmt.Sprintf("The check read %s, and no message shows the value arriving there.", name)
 }
 
 // whereabouts says where the value is, or else what has become of its last copy.

@@ -211,7 +211,7 @@ a| sends it to d
 d| receives it from a
 d| is killed with the value only in memory
 a| loses power with the value only in memory
-It had not reached b, which the check asked, though other values had. It was last seen in the memory of a, which lost power at 114; a had written no file since.`)
+The check read b, which had received other values but not this one. It was last seen in the memory of a, which lost power at 114; a had written no file since.`)
 }
 
 func TestRetry(t *testing.T) {
