@@ -1,65 +1,145 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// TestDocs runs the examples of two pages. A fenced block
-// whose info string is a language and a file name is that file. A block of console has
-// commands after $, each with everything that it prints.
+// TestDocs follows the pages of the reference that show commands with their exact output.
 func TestDocs(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds targets")
-	}
-	for name, least := range map[string]int{"commands.md": 7, "coverage.md": 7} {
-		page, err := os.ReadFile(filepath.Join("../../docs/reference", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		script, commands := docScript(string(page))
-		if commands < least {
-			t.Fatalf("%s: %d commands found", name, commands)
-		}
-		dir := t.TempDir()
-		if err := os.WriteFile(filepath.Join(dir, strings.TrimSuffix(name, ".md")+".txtar"), []byte(script), 0o666); err != nil {
-			t.Fatal(err)
-		}
-		testscript.Run(t, testscript.Params{Dir: dir, RequireExplicitExec: true, Setup: goEnvironment})
+	for name, commands := range map[string]int{"reference/command-details.md": 6, "reference/coverage.md": 7} {
+		walk{page: name, commands: commands, setup: "env GOFLAGS=$PLAINFLAGS", matches: exactly}.run(t) // vet prints paths
 	}
 }
 
-// docScript turns a page into a script for testscript. What a command should
-// print is kept out of the module, where it would be copied.
-func docScript(page string) (script string, commands int) {
-	var run, files strings.Builder
-	run.WriteString("env GOFLAGS=$PLAINFLAGS\ncd m\n") // vet prints paths
-	for i, part := range strings.Split(page, "\n```") {
-		if i%2 == 0 {
-			continue
-		}
-		info, body, _ := strings.Cut(part, "\n")
-		body += "\n"
-		if _, name, ok := strings.Cut(info, " "); ok {
-			fmt.Fprintf(&files, "-- m/%s --\n%s", name, body)
-			continue
-		}
-		if info != "console" {
-			continue
-		}
-		for _, example := range strings.Split("\n"+body, "\n$ ")[1:] {
-			command, output, _ := strings.Cut(strings.TrimSuffix(example, "\n"), "\n")
-			want := fmt.Sprintf("want/%d", commands)
-			commands++
-			fmt.Fprintf(&run, "exec sh -c '{ %s; } 2>&1'\n", strings.ReplaceAll(command, "'", "''"))
-			fmt.Fprintf(&run, "cmp stdout $WORK/%s\n", want)
-			fmt.Fprintf(&files, "-- %s --\n%s\n", want, output)
+// TestTutorial_Slow follows the tutorial from an empty directory.
+func TestTutorial_Slow(t *testing.T) {
+	const setup = `env SEED_SHIFT= GIT_CONFIG_NOSYSTEM=1 GIT_CONFIG_GLOBAL=$WORK/gitconfig
+exec git config --global user.name test
+exec git config --global user.email test@example.com`
+	t.Parallel()
+	walk{page: "tutorial.md", commands: 21, setup: setup, matches: resembles}.run(t)
+}
+
+// A walk does what a page tells its reader to do, block by block. The info string of a fenced block says what it is:
+//
+//	LANGUAGE FILE   the text of the file
+//	diff FILE       lines to add to the file or to remove from it, with any lines around them
+//	console         commands after "$ ", each followed by its output
+type walk struct {
+	page     string
+	commands int    // the least number, so that a change of the markup cannot turn the test off
+	setup    string // lines of a script
+	matches  func(shown, printed string) bool
+}
+
+func (w walk) run(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds programs")
+	}
+	script := filepath.Join(t.TempDir(), strings.TrimSuffix(filepath.Base(w.page), ".md")+".txtar")
+	if err := os.WriteFile(script, []byte(w.setup+"\nmkdir m\ncd m\nfollow $ROOT/docs/"+w.page+"\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	testscript.Run(t, testscript.Params{
+		Files: []string{script},
+		Setup: goEnvironment,
+		Cmds:  map[string]func(*testscript.TestScript, bool, []string){"follow": w.follow},
+	})
+}
+
+var fencedBlock = regexp.MustCompile("(?ms)^```(\\w*) ?(\\S*)\n(.*?)^```$")
+
+func (w walk) follow(ts *testscript.TestScript, _ bool, args []string) {
+	commands := 0
+	for _, block := range fencedBlock.FindAllStringSubmatch(ts.ReadFile(args[0]), -1) {
+		switch language, file, body := block[1], block[2], block[3]; {
+		case language == "console":
+			for _, example := range strings.Split("\n"+body, "\n$ ")[1:] {
+				command, shown, _ := strings.Cut(strings.TrimSuffix(example, "\n"), "\n")
+				w.enter(ts, command, shown)
+				commands++
+			}
+		case file != "":
+			if language == "diff" {
+				body = patched(ts, ts.ReadFile(file), body)
+			}
+			ts.Check(os.MkdirAll(filepath.Dir(ts.MkAbs(file)), 0o777))
+			ts.Check(os.WriteFile(ts.MkAbs(file), []byte(body), 0o666))
 		}
 	}
-	return run.String() + files.String(), commands
+	if commands < w.commands {
+		ts.Fatalf("%d commands, want at least %d", commands, w.commands)
+	}
+}
+
+var shellAssignment = regexp.MustCompile(`^(\w+)=(\S+)$`)
+
+// enter runs a command. It has to exit with 1 if the page shows a failure, and otherwise with 0.
+func (w walk) enter(ts *testscript.TestScript, command, shown string) {
+	ts.Logf("$ %s", command)
+	if dir, ok := strings.CutPrefix(command, "cd "); ok {
+		ts.Check(ts.Chdir(dir))
+		return
+	}
+	if m := shellAssignment.FindStringSubmatch(command); m != nil {
+		ts.Setenv(m[1], m[2])
+		return
+	}
+	code, want := exitCodeOf(ts, "sh", "-c", "{ "+command+"; } 2>&1"), 0
+	if strings.Contains(shown, "--- FAIL") {
+		want = 1
+	}
+	if code != want || !w.matches(shown, strings.TrimSuffix(ts.ReadFile("stdout"), "\n")) {
+		ts.Fatalf("%s: exit code %d and the output above; want %d and\n%s", command, code, want, shown)
+	}
+}
+
+// patched applies a diff without line numbers, which has to fit in exactly one place.
+func patched(ts *testscript.TestScript, text, diff string) string {
+	var before, after string
+	for line := range strings.Lines(diff) {
+		if line[0] != '+' {
+			before += line[1:]
+		}
+		if line[0] != '-' {
+			after += line[1:]
+		}
+	}
+	if n := strings.Count(text, before); n != 1 {
+		ts.Fatalf("this diff fits in %d places:\n%s", n, diff)
+	}
+	return strings.Replace(text, before, after, 1)
+}
+
+func exactly(shown, printed string) bool { return shown == printed }
+
+var digits = regexp.MustCompile(`\d+`)
+
+// resembles reports whether a command has printed what is shown, if numbers may differ and [...] stands for any text.
+func resembles(shown, printed string) bool {
+	pattern := digits.ReplaceAllLiteralString(regexp.QuoteMeta(shown), `\d+`)
+	gap := regexp.QuoteMeta("[...]")
+	pattern = strings.NewReplacer("\n"+gap, `(\n.*)?`, gap, `.*`).Replace(pattern)
+	return regexp.MustCompile(`(?s)\A` + pattern + `\z`).MatchString(printed)
+}
+
+func TestResembles(t *testing.T) {
+	const shown = "[...]\n3 runs (ok)\n[...]\nno failures"
+	for printed, want := range map[string]bool{
+		"building\n12 runs (ok)\nno failures":       true,
+		"building\n3 runs (ok)\na\nb\nno failures":  true,
+		"building\n3 runs (ok) or not\nno failures": false,
+		"building\n3 runs (ok)\nno failures\nFAIL":  false,
+		"building\nno failures\n3 runs (ok)":        false,
+	} {
+		if got := resembles(shown, printed); got != want {
+			t.Errorf("%q: got %v, want %v", printed, got, want)
+		}
+	}
 }

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"bytes"
+	"flag"
 	"fmt"
 	"io/fs"
 	"os"
@@ -85,35 +85,32 @@ func TestLinesAreShort(t *testing.T) {
 	}
 }
 
-var (
-	usageFlag = regexp.MustCompile(`(?m)^  -([\w-]+)`)
-	namedFlag = regexp.MustCompile("`-([\\w-]+)[^`]*`")
-)
+var namedFlag = regexp.MustCompile("`-([\\w-]+)[^`]*`")
 
-// TestManual: docs/reference/commands.md has a section on every command, and names no
-// flag that no command has. That it begins with what ijongo help prints is part
-// of TestDocs.
-func TestManual(t *testing.T) {
-	page := pages(t)["docs/reference/commands.md"]
-	sections := anchors(page)
-	flags := map[string]bool{}
-	for _, g := range commandGroups {
-		for _, c := range g.commands {
-			if !sections[c.name] {
-				t.Errorf("there is no section on ijongo %s", c.name)
-			}
-			var usage, errors bytes.Buffer
-			if code := run(t.Context(), []string{"help", c.name}, &usage, &errors); code != 0 {
-				t.Errorf("ijongo help %s: exit code %d: %s", c.name, code, errors.String())
-			}
-			for _, f := range usageFlag.FindAllStringSubmatch(usage.String(), -1) {
-				flags[f[1]] = true
+// TestNamedFlags checks that the pages on the commands name no flag that no command has.
+func TestNamedFlags(t *testing.T) {
+	flags := map[string]bool{"h": true}
+	for _, name := range commandNames() {
+		flagsOf(t, name).VisitAll(func(f *flag.Flag) { flags[f.Name] = flags[f.Name] || f.Usage != deprecated })
+	}
+	for name, page := range pages(t) {
+		if name != "docs/reference/command-details.md" && path.Dir(name) != "docs/guides" {
+			continue
+		}
+		for _, f := range namedFlag.FindAllStringSubmatch(page, -1) {
+			if !flags[f[1]] {
+				t.Errorf("%s: no command has a flag %s", name, f[0])
 			}
 		}
 	}
-	for _, f := range namedFlag.FindAllStringSubmatch(page, -1) {
-		if !flags[f[1]] {
-			t.Errorf("no command has a flag %s", f[0])
+}
+
+// TestIndex checks that the index of the manual links to every page.
+func TestIndex(t *testing.T) {
+	all := pages(t)
+	for name := range all {
+		if page, ok := strings.CutPrefix(name, "docs/"); ok && page != "README.md" && !strings.Contains(all["docs/README.md"], "]("+page+")") {
+			t.Errorf("docs/README.md does not link to %s", page)
 		}
 	}
 }
@@ -157,6 +154,7 @@ func TestExcerpts(t *testing.T) {
 	}{
 		{"docs/reference/servers.md", "go", 2, []string{"register/register_test.go"}},
 		{"docs/guides/libraries.md", "go", 3, []string{"small-raft/raft_test.go"}},
+		{"docs/guides/dependencies.md", "go", 6, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "dependencies/s3_test.go", "dependencies/kafka_test.go"}},
 		{"docs/reference/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
 	} {
 		var source strings.Builder
@@ -212,15 +210,15 @@ func commitHashes(text string) (hashes []string) {
 	return hashes
 }
 
-// TestNoCommitHashes checks that pages describe the present. Only the page on
-// compatibility names commits.
+// TestNoCommitHashes checks that pages describe the present. Only the pages on
+// compatibility and upgrading name commits.
 func TestNoCommitHashes(t *testing.T) {
 	const sample = "commit 6af1f14 (`c21abd8`), -events 3000000, defaced, failures/stale-d968c703/input"
 	if got, want := commitHashes(sample), []string{"6af1f14", "c21abd8"}; !slices.Equal(got, want) {
 		t.Fatalf("commitHashes(%q) = %q, want %q", sample, got, want)
 	}
 	for name, page := range pages(t) {
-		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/reference/compatibility.md" {
+		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/reference/compatibility.md" && name != "docs/upgrading.md" {
 			t.Errorf("%s names commits %q", name, hashes)
 		}
 	}
