@@ -69,7 +69,8 @@ func (f *file) hasChanged(p mutant.Place) bool {
 	overlaps := func(from, to token.Pos) bool {
 		return slices.ContainsFunc(f.changed, func(n ast.Node) bool { return n.Pos() < to && from < n.End() })
 	}
-	return overlaps(p.From, p.To) || slices.ContainsFunc(p.Edits, func(e mutant.Edit) bool { return overlaps(e.Node.Pos(), e.Node.End()) })
+	return overlaps(p.From, p.To) || p.Handler != nil && overlaps(p.Handler.Pos(), p.Handler.End()) ||
+		slices.ContainsFunc(p.Edits, func(e mutant.Edit) bool { return overlaps(e.Node.Pos(), e.Node.End()) })
 }
 
 // hasRoom reports whether the text of a mutant is sure to nest with what else is inserted. At the ends of an

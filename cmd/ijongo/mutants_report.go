@@ -91,7 +91,7 @@ func (p mutantsPrinter) byFunction(b *strings.Builder, all []*mutants.Verdict) {
 			what += ", " + string(v.Fate)
 		}
 		if v.Fate == mutants.NeverReached && v.Executed {
-			what += ": its line runs, but with the same result"
+			what += ": its line runs, but the change never makes a difference"
 		}
 		fmt.Fprintf(b, "  %s:%d: %s (%s)\n    - %s\n", quote.Line(v.File), line, what, v.Name, codeLine(v.Line))
 		if !strings.HasPrefix(v.Changed, "// ") {
@@ -112,7 +112,7 @@ func sampleText(r *mutants.Report) string {
 	case r.Sample == 0:
 		text = "no mutant to judge"
 	case lacking > 0:
-		text += fmt.Sprintf("; %d of the sample are left", lacking)
+		text += fmt.Sprintf("; %d not tried yet", lacking)
 	}
 	if n := len(r.With(mutants.Invalid)); n > 0 {
 		text += fmt.Sprintf("; %d left out for unlocking a mutex that is not locked", n)

@@ -47,6 +47,8 @@ type Place struct {
 	// From and To enclose the code that the mutant is about: the statement of the node without its blocks, and
 	// the one before if that sets the error which the node tests.
 	From, To token.Pos
+
+	Handler *ast.BlockStmt // that the test of an ignored error guards, or nil
 }
 
 // An Edit puts text around a node. In that text # stands for the number of the mutant, and @name for a

@@ -35,6 +35,8 @@ type S struct {
 var global int
 var _, _ = log.Print, atomic.AddUint64
 
+func Error(*os.File, error) {}
+
 func (s *S) send(int)    {}
 func (s *S) Sync() error { return nil }
 `
@@ -60,34 +62,35 @@ func mutantsOf(t *testing.T, imports types.Importer, above, body string) []Mutan
 func TestPlaces(t *testing.T) {
 	imports := importer.Default()
 	for body, want := range map[string][]string{
-		"s.file.Sync()":                       {"dropped fsync: // s.file.Sync()"},
-		"defer s.file.Sync()":                 {"dropped fsync: // defer s.file.Sync()"},
-		"s.n++; a = b":                        {"dropped assignment: /* s.n++ */; a = b"},
-		"if s.fs.Sync() != nil { return }":    {"dropped fsync: if error(nil) != nil { return }", "ignored error: if false { return }"},
-		"if err == nil { return }":            {"ignored error: if true { return }"},
-		"if a < b { return }":                 {"off by one: if a <= b { return }", "negated comparison: if a >= b { return }"},
-		"if s.n == 1<<a { return }":           {"negated comparison: if s.n != 1<<a { return }"},
-		"if s.n > 1<<a { return }":            {"negated comparison: if s.n <= 1<<a { return }"},
-		"s.n++":                               {"dropped assignment: // s.n++"},
-		`s.m["k"] = a`:                        {`dropped assignment: // s.m["k"] = a`},
-		`delete(s.m, "k")`:                    {`dropped assignment: // delete(s.m, "k")`},
-		"global = a":                          {"dropped assignment: // global = a"},
-		"atomic.StoreUint64(&s.n,\n1)":        {"dropped assignment: // atomic.StoreUint64(&s.n,"},
-		"s.out <- a":                          {"dropped send: // s.out <- a"},
-		"s.send(a)":                           {"dropped send: // s.send(a)"},
-		"s.mu.Lock()\ndefer s.mu.Unlock()":    {"dropped lock: // s.mu.Lock()"},
-		"s.mu.Unlock()\ns.mu.Lock()":          nil, // its caller holds the lock
-		"s.mu.Lock()":                         nil,
-		"s.mu.Lock()\ngo s.mu.Unlock()":       nil,
-		"s.Sync()":                            nil, // the wrapper has the place
-		"a = b":                               nil,
-		`s.n, err = 1, nil`:                   nil,
-		"if s.file == nil { return }":         nil,
-		"for i := 0; i < a; i++ {}":           nil,
-		"if a > b { log.Print(a) }":           nil,
-		"var f flag = a < b; _ = f":           nil,
-		"if 1 < 2 { return }":                 nil,
-		"select { case s.out <- a: default:}": nil,
+		"s.file.Sync()":                        {"dropped fsync: // s.file.Sync()"},
+		"defer s.file.Sync()":                  {"dropped fsync: // defer s.file.Sync()"},
+		"s.n++; a = b":                         {"dropped assignment: /* s.n++ */; a = b"},
+		"if s.fs.Sync() != nil { return }":     {"dropped fsync: if error(nil) != nil { return }", "ignored error: if false { return }"},
+		"if err == nil { return }":             {"ignored error: if true { return }"},
+		"if err != nil { Error(s.file, err) }": {"ignored error: if false { Error(s.file, err) }"},
+		"if a < b { return }":                  {"off by one: if a <= b { return }", "negated comparison: if a >= b { return }"},
+		"if s.n == 1<<a { return }":            {"negated comparison: if s.n != 1<<a { return }"},
+		"if s.n > 1<<a { return }":             {"negated comparison: if s.n <= 1<<a { return }"},
+		"s.n++":                                {"dropped assignment: // s.n++"},
+		`s.m["k"] = a`:                         {`dropped assignment: // s.m["k"] = a`},
+		`delete(s.m, "k")`:                     {`dropped assignment: // delete(s.m, "k")`},
+		"global = a":                           {"dropped assignment: // global = a"},
+		"atomic.StoreUint64(&s.n,\n1)":         {"dropped assignment: // atomic.StoreUint64(&s.n,"},
+		"s.out <- a":                           {"dropped send: // s.out <- a"},
+		"s.send(a)":                            {"dropped send: // s.send(a)"},
+		"s.mu.Lock()\ndefer s.mu.Unlock()":     {"dropped lock: // s.mu.Lock()"},
+		"s.mu.Unlock()\ns.mu.Lock()":           nil, // its caller holds the lock
+		"s.mu.Lock()":                          nil,
+		"s.mu.Lock()\ngo s.mu.Unlock()":        nil,
+		"s.Sync()":                             nil, // the wrapper has the place
+		"a = b":                                nil,
+		`s.n, err = 1, nil`:                    nil,
+		"if s.file == nil { return }":          nil,
+		"for i := 0; i < a; i++ {}":            nil,
+		"if a > b { log.Print(a) }":            nil,
+		"var f flag = a < b; _ = f":            nil,
+		"if 1 < 2 { return }":                  nil,
+		"select { case s.out <- a: default:}":  nil,
 	} {
 		var got []string
 		for _, m := range mutantsOf(t, imports, "", body) {

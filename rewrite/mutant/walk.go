@@ -3,9 +3,11 @@ package mutant
 import (
 	"go/ast"
 	"go/token"
+	"go/types"
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/site"
 )
 
@@ -34,8 +36,12 @@ func (w *walker) widen(p *Place) {
 			continue
 		}
 		p.From, p.To = s.Pos(), headerEnd(s)
-		list := annot.Statements(w.open[i-1])
-		if test, ok := s.(*ast.IfStmt); ok && test.Init == nil && p.Kind == IgnoredError && slices.Index(list, s) > 0 {
+		test, ok := s.(*ast.IfStmt)
+		if !ok || p.Kind != IgnoredError {
+			return
+		}
+		p.Handler = test.Body
+		if list := annot.Statements(w.open[i-1]); test.Init == nil && slices.Index(list, s) > 0 {
 			if before, ok := list[slices.Index(list, s)-1].(*ast.AssignStmt); ok {
 				p.From = before.Pos()
 			}
@@ -83,8 +89,18 @@ func (w *walker) enter(n ast.Node) {
 	case *ast.ForStmt:
 		w.ignored[n.Cond] = n.Cond != nil && n.Post != nil
 	case *ast.IfStmt:
-		w.ignored[n.Cond] = n.Else == nil && !slices.ContainsFunc(n.Body.List, func(s ast.Stmt) bool { return !site.Logs(s) })
+		w.ignored[n.Cond] = n.Else == nil && !slices.ContainsFunc(n.Body.List, w.hasEffect)
 	}
+}
+
+// hasEffect reports whether a statement does more than log. A function such as http.Error is named like that
+// of a logger, but it answers a client through the writer that it is given.
+func (w *walker) hasEffect(s ast.Stmt) bool {
+	if !site.Logs(s) {
+		return true
+	}
+	t := w.Info.TypeOf(slices.Collect(gocode.Nodes[*ast.CallExpr](s))[0].Args[0])
+	return t != nil && types.NewMethodSet(t).Lookup(nil, "Write") != nil
 }
 
 // leave adds the places of a node, whose parts have theirs already.

@@ -16,8 +16,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// baselineFactor is how many times the runs of a mutant the baseline has.
-const baselineFactor = 10
+// baselineRuns returns the length of the baseline: ten times the runs of a mutant. Above the default it does not
+// grow tenfold, because more runs are mostly asked for to try a single survivor again.
+func (s *Session) baselineRuns() uint64 { return max(10*min(s.Execs, s.defaultExecs()), s.Execs) }
 
 // A baseline is what a search without a mutant has shown.
 type baseline struct {
@@ -68,7 +69,7 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 		return nil, err
 	}
 	defer c.Folder.Close() // it only releases the lock
-	c.Seed, c.Workers, c.Execs = s.Seed, 1, baselineFactor*s.Execs+uint64(len(s.desc.Seeds))
+	c.Seed, c.Workers, c.Execs = s.Seed, 1, s.baselineRuns()+uint64(len(s.desc.Seeds))
 	c.Testdata, c.KeepGoing, c.Unminimized, c.ConfirmOnce = "", true, true, true
 	if c.Inputs, c.AtOnce = s.inputs, len(s.inputs) > 0; !s.desc.IsCluster() { // a library runs them all first
 		c.Execs += uint64(len(s.inputs))

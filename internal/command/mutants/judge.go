@@ -25,13 +25,10 @@ type trial struct {
 	on, off *campaign.Runner // off visits the mutant's states, and changes nothing
 }
 
-// judge returns the verdict on a mutant. One whose code no run of the baseline executes takes no run.
+// judge returns the verdict on a mutant. If no run of the baseline executes its code, it gets no search.
 func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdict, error) {
 	runs, differs := base.reaching(m, s.Seed)
 	t := &trial{Session: s, base: base, Verdict: Verdict{Mutant: m.Mutant, Fate: NeverReached, Executed: len(runs) > 0}}
-	if len(runs) == 0 {
-		return &t.Verdict, nil
-	}
 	t.on, t.off = s.runner(1+m.number), s.runner(-1-m.number)
 	defer t.on.Fresh()
 	defer t.off.Fresh()
@@ -42,12 +39,12 @@ func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdic
 			return nil, err
 		}
 	}
-	for !t.settled() && t.Runs < t.budget() {
+	for len(runs) > 0 && !t.settled() && t.Runs < t.budget() {
 		if err := t.aim(ctx, runs); err != nil {
 			return nil, err
 		}
 	}
-	return &t.Verdict, nil
+	return &t.Verdict, t.tryRegressions(ctx)
 }
 
 // budget returns how many runs the mutant gets. One that has yet to make a difference gets a third, since most
@@ -130,6 +127,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		}
 		t.Scenario = string(o.Input)
 	}
+	t.Executed = true
 	if t.Fate, t.Check, t.Text = Caught, cmp.Or(o.Oracle, checkNames[o.Fault], o.Key), quote.Cut(o.Text, mostText); plain {
 		t.Fate = CaughtPlainly
 	}

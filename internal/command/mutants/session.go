@@ -50,10 +50,11 @@ const (
 type Session struct {
 	Options
 	*fuzzing.Campaign
-	desc    *wire.Description
-	selects func(*wire.Outcome) bool // the failures that are not known
-	inputs  [][]byte                 // of Options.Corpus
-	store   *store
+	desc        *wire.Description
+	selects     func(*wire.Outcome) bool // the failures that are not known
+	inputs      [][]byte                 // of Options.Corpus
+	regressions [][]byte                 // the scenarios in testdata
+	store       *store
 }
 
 // A subject is a mutant with its number in the build.
@@ -150,10 +151,10 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 	if s.selects, err = s.Config.Which.Selects(); err != nil {
 		return err
 	}
-	if s.desc.IsCluster() {
-		s.Execs = cmp.Or(s.Execs, ClusterExecs)
+	s.Execs = cmp.Or(s.Execs, s.defaultExecs())
+	if s.regressions, err = s.readRegressions(); err != nil {
+		return err
 	}
-	s.Execs = cmp.Or(s.Execs, LibraryExecs)
 	if s.inputs, err = readCorpus(s.Corpus); err != nil {
 		return fmt.Errorf("-corpus: %w", err)
 	}
@@ -162,6 +163,13 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 		err = s.store.clear(ctx)
 	}
 	return err
+}
+
+func (s *Session) defaultExecs() uint64 {
+	if s.desc.IsCluster() {
+		return ClusterExecs
+	}
+	return LibraryExecs
 }
 
 // work judges the mutants of this shard that have no verdict.
