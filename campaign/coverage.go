@@ -110,7 +110,7 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())
 		}
 	}
-	sum, notes := cover.Merge(cover.Side{Name: "this program", Profile: v.profile}, cover.Side{Name: "the one before", Profile: old})
+	sum, notes := cover.Merge(cover.Side{Name: "this program", Profile: v.profile}, cover.Side{Name: "the coverage of earlier searches", Profile: old})
 	for _, note := range notes {
 		logf("%s", note)
 	}

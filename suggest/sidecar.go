@@ -32,7 +32,7 @@ func layout(list []Suggestion) (lines []string, first []int) {
 			}
 			comment := s.Reason
 			if s.Dropped != "" {
-				comment = "dropped, as " + s.Dropped + ": delete it, or take it back by deleting observe"
+				comment = "only counted, because " + s.Dropped + `: remove "; observe" to let it guide the search`
 			}
 			lines = append(lines, "", "# "+comment)
 			first[i], lines = len(lines)+1, append(lines, s.lines()...)

@@ -50,7 +50,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	shown := fmt.Sprintf("the lines above show the cluster starting without faults (for a whole run: %s)\n", selfCommand("replay", pathArg(dir)))
 	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
-		shown += "the machines never talked to each other (give them their peers' names, or keep one if neither they nor clients replicate)\n"
+		shown += "the machines never talked to each other (that is normal if only clients make them replicate; otherwise pass the peers' names, or use one machine)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
 	if err := printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), shown+caveatOf(calm)); err != nil {

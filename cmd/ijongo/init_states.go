@@ -6,6 +6,7 @@ import (
 	"io"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
@@ -53,8 +54,21 @@ func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, t
 	done, err := m.SetSuggestions(list)
 	if done {
 		in.Target.Logf("%s in %s%s", plural.Of(len(kept(list)), "suggestion"), near(filepath.Join(m.Dir, scaffold.SidecarFile)), dropped(list))
+		if others := dependenciesOf(list, m.Server.Path); len(others) > 0 {
+			in.Target.Logf("that file makes %s part of the code under test (to test only your own code, delete its lines there)", strings.Join(others, " and "))
+		}
 	}
 	return err
+}
+
+// dependenciesOf returns the modules that suggestions are about, except that of the server's package.
+func dependenciesOf(list []suggest.Suggestion, server string) (modules []string) {
+	for _, s := range list {
+		if s.Module != "" && !strings.HasPrefix(server+"/", s.Module+"/") && !slices.Contains(modules, s.Module) {
+			modules = append(modules, s.Module)
+		}
+	}
+	return modules
 }
 
 // keepUnvisited fills up the suggestions with the best that no run has visited: a workload may.

@@ -16,3 +16,12 @@ func TestKeepUnvisited(t *testing.T) {
 		}
 	}
 }
+
+func TestDependenciesOf(t *testing.T) {
+	list := []suggest.Suggestion{{Module: "example.com/kv"}, {Module: "example.com/k"}, {}, {Module: "example.com/k"}}
+	for _, server := range []string{"example.com/kv", "example.com/kv/cmd/server"} {
+		if got := dependenciesOf(list, server); !slices.Equal(got, []string{"example.com/k"}) {
+			t.Errorf("%s: got %q", server, got)
+		}
+	}
+}

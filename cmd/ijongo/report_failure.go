@@ -31,7 +31,11 @@ const (
 )
 
 func (o *reporter) suspected(f *campaign.Failure) {
-	o.target.Logf("a run fails: %s; confirming %s", quote.Line(o.sources.Localize(reason(f))), near(f.Dir))
+	text := "a run fails: "
+	if f.Oracle != "" && strings.HasPrefix(reason(f), f.Oracle) { // alone, the name of a check reads as good news
+		text += "violated: "
+	}
+	o.target.Logf("%s%s; confirming %s", text, quote.Line(o.sources.Localize(reason(f))), near(f.Dir))
 }
 
 // reason says in one line why a run has failed.
@@ -158,7 +162,7 @@ func noCause(f *campaign.Failure) []string {
 	case f.Diagnosis == nil:
 		return nil
 	case f.Diagnosis.Unfinished:
-		return []string{"not known: the time of -shrink was over before the experiments were"}
+		return []string{"not known: -shrink ran out of time (the command after \"why\" looks for it)"}
 	}
 	return []string{"no experiment has confirmed one; the command after \"why\" shows the suspects"}
 }

@@ -95,7 +95,7 @@ func (r *reducer) walkBack() {
 		if len(r.best.Steps) <= fewSteps && !slices.ContainsFunc(r.best.Steps, isWindow) && r.end <= fewPrefix {
 			return
 		}
-		r.status.Doing = "finding what " + r.origin.Steps[head].Verb.String() + " needs before it"
+		r.status.Doing = "finding the earlier steps that a " + r.origin.Steps[head].Verb.String() + " step needs"
 		ways := r.ways(head, postponed(r.needed, r.origin.span(head+1, r.end)))
 		r.end, r.needed = head, ways[0].after(head)
 		r.calibrate(head)
