@@ -2,8 +2,10 @@ package scaffold
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"go/build"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -130,8 +132,28 @@ func (s *Server) require(ctx context.Context, dir string) error {
 	for _, m := range s.local {
 		edit = append(edit, "-replace="+m.Path+"="+module.Relative(dir, m.Dir))
 	}
-	_, err := module.Go(ctx, dir, edit...)
-	return err
+	if _, err := module.Go(ctx, dir, edit...); err != nil {
+		return err
+	}
+	return s.copySums(dir)
+}
+
+// copySums starts the go.sum in dir with those of a local server. The go command would otherwise ask the
+// checksum database about every dependency again, which fails without a network.
+func (s *Server) copySums(dir string) error {
+	var sums []byte
+	for _, m := range s.local {
+		text, err := os.ReadFile(filepath.Join(m.Dir, "go.sum"))
+		if err == nil {
+			sums = append(append(sums, text...), '\n')
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	if len(sums) == 0 {
+		return nil
+	}
+	return create(filepath.Join(dir, "go.sum"), string(sums))
 }
 
 // checkMain returns an error if the server is no main package.
