@@ -16,6 +16,7 @@ import (
 type model struct {
 	window [2]int // a kill does harm after the writes from the first to the last
 	needed int    // a power cut does harm if it loses this write
+	twin   int    // this write has the same stack as the needed one
 	late   bool   // the failure shows only after all steps
 	lucky  bool   // only the run's own luck makes it fail
 }
@@ -47,6 +48,10 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		o.Played.Trail = append(o.Played.Trail, wire.Point{
 			At: time.Duration(n) * modelPace, Kind: "write", Name: fmt.Sprint("file", n), Machine: "a", Number: n, Stack: n, Hash: uint32(n),
 		})
+	}
+	if m.twin > 0 {
+		p := &o.Played.Trail[m.twin-1]
+		p.Stack, p.Hash = m.needed, uint32(m.needed)
 	}
 	for i, step := range s.Steps {
 		after := int(step.At / modelPace)
@@ -92,6 +97,7 @@ func TestDiagnose(t *testing.T) {
 		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
 		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
 		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},
+		{"one stack, two files", model{needed: 3, twin: 4}, powerCut, "the power cut loses the write of file4 in m.f3 (or its write of another file), which nothing has synced", nil},
 		{"a needless step", model{needed: 3}, "at 15ms: kill a for 1ms\n" + powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{0}},
 		{"a second chance", model{needed: 3}, powerCut + "at 95ms: powercut a for 1ms\n", "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{1}},
 		{"a second chance that is taken", model{window: [2]int{5, 9}, late: true}, kill + "at 85ms: kill a for 1ms\n", "a ends between the write in m.f5 and the write in m.f10", []int{1}},

@@ -86,6 +86,9 @@ func (l *lab) lostWrite(step int) *Cause {
 func (l *lab) describeLoss(c *Cause, lost, changes []wire.Point) string {
 	last, function := lost[len(lost)-1], c.Places[len(lost)-1].function()
 	what := fmt.Sprintf("the %s of %s in %s", last.Kind, last.Name, function)
+	if slices.ContainsFunc(unsynced(changes), func(p wire.Point) bool { return p.Kind == "write" && p.Hash == last.Hash && p.Name != last.Name }) {
+		what += " (or its write of another file)" // the experiment tells stacks apart, and not files
+	}
 	if len(lost) > 1 {
 		what = "the changes below, in " + strings.Join(functionsOf(c.Places), " and ")
 	}
