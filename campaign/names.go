@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -126,7 +125,7 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 	if t.taken(f.Name) {
 		first := f.Name
 		f.Name = t.freeName(f.Key, Message(f.Key, f.Text))
-		t.Logf("%s stays as it is, and this failure of %s is %s", first, quote.Line(f.Key), f.Name)
+		t.Logf("%s is an earlier failure of the same check, so this failure is saved as %s", first, f.Name)
 	}
 	return f, jobsFor(earlier, f.Input), nil
 }

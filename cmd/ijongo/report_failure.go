@@ -162,7 +162,7 @@ func noCause(f *campaign.Failure) []string {
 	case f.Diagnosis == nil:
 		return nil
 	case f.Diagnosis.Unfinished:
-		return []string{"not known: -shrink ran out of time (the command after \"why\" looks for it)"}
+		return []string{"not known: -shrink or -time ran out (ijongo explain looks for it)"}
 	}
 	return []string{"no experiment has confirmed one; the command after \"why\" shows the suspects"}
 }

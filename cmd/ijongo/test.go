@@ -108,7 +108,7 @@ func isFailure(err error) bool {
 // coverAndReplay runs the tests for their coverage, and then replays the stored failures.
 func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regressions, stdout, stderr io.Writer) (tested error) {
 	if len(a.Packages) > 0 {
-		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, stdout, stderr)
+		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, len(r.tests) > 0, stdout, stderr)
 	} else if f.gates != (gates{}) {
 		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")
 	}
@@ -136,7 +136,7 @@ func (s *seeding) checkBundle(seeds bool) error {
 }
 
 // cover runs go test on an instrumented copy, and reports what it has covered.
-func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io.Writer) error {
+func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: logger(stderr),
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
@@ -156,6 +156,10 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		c.Logf("no ordinary tests ran, so there is no coverage to report")
 		return nil
 	}
+	if isHarness := replays || len(c.Programs) > 0; isHarness && f.gates == (gates{}) && coversNothing(r.Profile) {
+		c.Logf("ordinary tests cover none of this code (ijongo cover reports the coverage of a search)")
+		return withCode(r.Code, nil) // a table of zeros would look like a failure
+	}
 	if a.JSON {
 		stdout = stderr // standard output is JSON
 	}
@@ -169,6 +173,18 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, stdout, stderr io
 		return err
 	}
 	return withCode(r.Code, nil)
+}
+
+// coversNothing reports whether no edge and no bin of a profile has been hit.
+func coversNothing(p *cover.Profile) bool {
+	for _, item := range p.Items {
+		for _, bin := range item.Bins {
+			if bin.Hits > 0 {
+				return false
+			}
+		}
+	}
+	return cover.EdgeScore(p.Edges).Covered == 0
 }
 
 // parse takes the arguments apart: flags of go test may stand among ours.

@@ -51,7 +51,7 @@ func nameTopics(topics []wire.Topic) (n topicNames) {
 		case strings.HasPrefix(t.Name, "syscall "), t.Retired: // no injection is expected there
 		case t.States > 0:
 			n.waiting = append(n.waiting, t.Name)
-		default:
+		case !strings.HasPrefix(t.Name, "near("): // a check without a near miss has been visited all the same
 			n.unseen = append(n.unseen, t.Name)
 		}
 		switch record := t.Name + " " + t.Best; {

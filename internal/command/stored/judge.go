@@ -89,13 +89,15 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 	return a
 }
 
+var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, mark the same moment in the new code with //ijon:cover NAME, and write "when NAME:" in the step`)
+
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *repro.Verdict) error {
 	switch {
 	case v.Result == repro.Inapplicable && (v.Tried == 1 || v.Effective > 0):
 		return in.Scenario.Errorf(v.Pos, "%s: %s", target.Inapplicable, v.Why)
 	case v.Result == repro.Inapplicable:
-		return in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried)
+		return errors.Join(in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried), errTriggerGone)
 	case v.Result == repro.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}

@@ -88,7 +88,7 @@ func Headline(key, check, message string) string {
 	}
 	switch {
 	case unanswered.MatchString(message) && !strings.Contains(badNews[check], "answer"):
-		return `the check "` + check + `" gets no answer` + state
+		return `the check "` + check + `" gets only errors or timeouts` + state
 	case badNews[check] != "" && strings.Contains(message, evidence[check]):
 		return badNews[check] + state
 	case anomaly.MatchString(check):

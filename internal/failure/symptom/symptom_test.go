@@ -31,7 +31,7 @@ func TestHeadlineClaimsNoLossWithoutOne(t *testing.T) {
 	const check = "what was written is there"
 	for message, want := range map[string]string{
 		"#9 lacks v1":                     "an acknowledged write is missing",
-		"a does not answer\n#9 read at a": `the check "` + check + `" gets no answer`,
+		"a does not answer\n#9 read at a": `the check "` + check + `" gets only errors or timeouts`,
 		"no server leads":                 `the check "` + check + `" fails`,
 	} {
 		if got := Headline(check, check, "violated: "+check+"\n"+check+": "+message); got != want {
