@@ -26,6 +26,8 @@ func (p *Package) logVersions(ctx context.Context, logf func(string, ...any)) {
 		if m.Version != "" && m.Replace == nil {
 			logf("%s is at %s", program, m.Version)
 			advice += fmt.Sprintf("; or write %s@%s in the harness, which has no annotations", program, m.Version)
+		} else {
+			advice = "give the harness's go.mod the same replace lines and versions as the server's"
 		}
 		if len(drifts) > 0 {
 			logf("%s is built with other dependencies than its go.mod requires: %s (%s)", program, listDrifts(drifts), advice)

@@ -4,15 +4,19 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 
 	"golang.org/x/mod/modfile"
+	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // A Drift is a dependency of a program that is built at another version than the program's
 // own go.mod requires. Minimal version selection does that when the main module, or something
-// else that it imports, needs a later one.
+// else that it imports, needs a later one. So does a replace line that only one of the two has.
 type Drift struct {
 	Path            string
 	Required, Built string
@@ -23,16 +27,17 @@ func (d Drift) String() string {
 }
 
 // Drifted returns the module that provides a program to the module around dir, and those of
-// the program's dependencies that have drifted. A replaced dependency has not.
+// the program's dependencies that have drifted. Replace lines are compared only if the program is in
+// a local directory, whose go.mod may have changed since they were repeated.
 func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drift, err error) {
 	packages, err := goenv.Decode[struct{ Module *Listed }](Go(ctx, dir, "list", "-deps", "-json=Module", "--", program))
 	if err != nil {
 		return nil, nil, err
 	}
-	built := map[string]string{}
+	built := map[string]*Listed{}
 	for _, p := range packages {
-		if own = p.Module; own != nil && !own.Main && own.Replace == nil { // the program comes last
-			built[own.Path] = own.Version
+		if own = p.Module; own != nil && !own.Main && own.Path != Runtime { // the program comes last
+			built[own.Path] = own
 		}
 	}
 	if own == nil {
@@ -49,10 +54,53 @@ func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drif
 	if err != nil {
 		return nil, nil, err
 	}
+	theirs, ours, err := localReplacements(own, dir)
+	if err != nil {
+		return nil, nil, err
+	}
 	for _, r := range f.Require {
-		if v, ok := built[r.Mod.Path]; ok && v != r.Mod.Version && r.Mod.Path != Runtime {
-			list = append(list, Drift{r.Mod.Path, r.Mod.Version, v})
+		m, ok := built[r.Mod.Path]
+		if !ok {
+			continue
+		}
+		required, _ := sourceOf(r.Mod, theirs, dir)
+		have, replaced := sourceOf(module.Version{Path: m.Path, Version: m.Version}, ours, dir)
+		if have != required && (replaced || m.Replace == nil) { // or else -with has replaced it, for example
+			list = append(list, Drift{m.Path, required, have})
 		}
 	}
 	return own, list, nil
+}
+
+// localReplacements returns the replace lines of a program's module and of the module around dir. It returns
+// none unless the program is in a directory, and outside a workspace, whose lines would override its own.
+func localReplacements(program *Listed, dir string) (theirs, ours []Replacement, err error) {
+	root, ok := Root(dir)
+	if !ok || program.Replace == nil || program.Replace.Version != "" || InWorkspace(program.Dir) {
+		return nil, nil, nil
+	}
+	if theirs, err = program.Replacements(); err == nil {
+		ours, err = (&Listed{Dir: root, GoMod: filepath.Join(root, "go.mod")}).Replacements()
+	}
+	return theirs, ours, err
+}
+
+// InWorkspace reports whether an absolute directory, or any above it, has a go.work.
+func InWorkspace(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "go.work"))
+	return err == nil || dir != filepath.Dir(dir) && InWorkspace(filepath.Dir(dir))
+}
+
+// sourceOf says where some replace lines take a module from: a version, another module, or a path from dir.
+func sourceOf(m module.Version, lines []Replacement, dir string) (source string, replaced bool) {
+	for _, old := range []module.Version{m, {Path: m.Path}} { // a line with a version takes precedence
+		switch i := slices.IndexFunc(lines, func(r Replacement) bool { return r.Old == old }); {
+		case i < 0:
+		case lines[i].New.Path == m.Path:
+			return lines[i].New.Version, true
+		default:
+			return strings.TrimSpace(lines[i].target(dir) + " " + lines[i].New.Version), true
+		}
+	}
+	return m.Version, false
 }

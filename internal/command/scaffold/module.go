@@ -136,17 +136,14 @@ const leastGo = "1.26.0"
 
 // leaveWorkspace gives the module a go.work, if one above it would keep go commands from working.
 func (m *Module) leaveWorkspace(ctx context.Context) error {
-	for dir := m.Dir; dir != filepath.Dir(dir); {
-		dir = filepath.Dir(dir)
-		if _, err := os.Stat(filepath.Join(dir, "go.work")); err == nil {
-			version, err := module.Go(ctx, m.Dir, "list", "-m", "-f", "{{.GoVersion}}")
-			if err != nil {
-				return err
-			}
-			return create(m.path("go.work"), fmt.Sprintf("go %s\nuse .\n", version))
-		}
+	if !module.InWorkspace(filepath.Dir(m.Dir)) {
+		return nil
 	}
-	return nil
+	version, err := module.Go(ctx, m.Dir, "list", "-m", "-f", "{{.GoVersion}}")
+	if err != nil {
+		return err
+	}
+	return create(m.path("go.work"), fmt.Sprintf("go %s\nuse .\n", version))
 }
 
 // SetSuggestions writes the sidecar, unless the user has edited it meanwhile.
