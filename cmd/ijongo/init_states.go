@@ -96,5 +96,5 @@ func dropped(list []suggest.Suggestion) string {
 	if count[suggest.Unvisited]+count[suggest.Rising] == 0 {
 		return ""
 	}
-	return fmt.Sprintf("; dropped: %d never visited, %d rising with time", count[suggest.Unvisited], count[suggest.Rising])
+	return fmt.Sprintf("; not used to guide the search: %d never visited, %d rising with time", count[suggest.Unvisited], count[suggest.Rising])
 }

@@ -75,7 +75,7 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 	}
 	var parts []string
 	if n := m.StandIns.Functions; n > 0 {
-		parts = append(parts, "calls of the rarest of "+plural.Of(n, "function"))
+		parts = append(parts, "rarely called functions ("+plural.Of(n, "candidate")+")")
 	}
 	if suggested := m.StandIns.Suggested; len(suggested) > 0 {
 		parts = append(parts, first(suggested, "states")+" from ijongo suggest")

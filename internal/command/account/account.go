@@ -149,7 +149,7 @@ func (s *search) timers() {
 	for _, t := range s.longTimers() {
 		names = append(names, timerText(t))
 	}
-	lead := fmt.Sprintf("no outage (at most %v) has outlasted: ", rounded(s.account.LongestOutage))
+	lead := fmt.Sprintf("the longest outage (%v) was shorter than: ", rounded(s.account.LongestOutage))
 	s.list(row{label: "timers", lead: lead, items: names}, 0, 4)
 }
 

@@ -47,7 +47,7 @@ func TestRows(t *testing.T) {
   code        99 % ran, 99 of 100 edges; 1 function never ran: kv.Len (1 edge)
   crosses     reached 5 of 6 annotated cases
   new         no new coverage since run 90
-  timers      no outage (at most 1m0s) has outlasted: 1m30s in kv.(*Lease).renew
+  timers      the longest outage (1m0s) was shorter than: 1m30s in kv.(*Lease).renew
   improve     run ijongo mutants, which measures whether the checks would notice a bug in the code
               that has run
 `

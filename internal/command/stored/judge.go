@@ -89,7 +89,7 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 	return a
 }
 
-var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, mark the same moment in the new code with //ijon:cover NAME, and write "when NAME:" in the step`)
+var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *repro.Verdict) error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,6 +18,7 @@ type model struct {
 	window [2]int // a kill does harm after the writes from the first to the last
 	needed int    // a power cut does harm if it loses this write
 	twin   int    // this write has the same stack as the needed one
+	other  int    // a kill after this write makes a server panic
 	late   bool   // the failure shows only after all steps
 	lucky  bool   // only the run's own luck makes it fail
 }
@@ -65,6 +67,9 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
 		if harms && (!m.lucky || x.Salt == 0) {
 			o.Fault = wire.Violated
+		}
+		if step.Verb == scenario.Kill && m.other > 0 && after == m.other {
+			o.Fault = wire.Panic
 		}
 		if o.Fault != wire.OK && !m.late {
 			break
@@ -152,5 +157,18 @@ func TestFewest(t *testing.T) {
 		if !slices.Equal(got, test.want) {
 			t.Errorf("if %v are needed: got %v, want %v", test.needs, got, test.want)
 		}
+	}
+}
+
+// A twin that fails in another way has not passed, and the cause has to say so.
+func TestTwinThatFailsOtherwise(t *testing.T) {
+	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 75ms: kill a for 1ms\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	same := func(o wire.Outcome) bool { return o.Fault == wire.Violated }
+	d, err := Diagnose(t.Context(), model{window: [2]int{6, 8}, other: 5}, Subject{Scenario: s, Same: same, CausesOnly: true})
+	if err != nil || len(d.Causes) != 1 || !strings.Contains(d.Causes[0].Change, "4 of those fail in another way") {
+		t.Errorf("got %+v, %v", d.Causes, err)
 	}
 }

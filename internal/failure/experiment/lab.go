@@ -119,14 +119,19 @@ const (
 	mostSalts  = 12
 )
 
-// rate runs a variant with the first n seeds from a step on.
-func (l *lab) rate(v variant, step, n int) repro.Rate {
+// repeat runs a variant with the first n seeds from a step on.
+func (l *lab) repeat(v variant, step, n int) []result {
 	variants := make([]variant, n)
 	for i := range variants {
 		variants[i] = v.salted(step, i+1)
 	}
+	return l.run(variants...)
+}
+
+// rate returns how many of those runs have the failure.
+func (l *lab) rate(v variant, step, n int) repro.Rate {
 	rate := repro.Rate{Runs: n}
-	for _, r := range l.run(variants...) {
+	for _, r := range l.repeat(v, step, n) {
 		if r.fails {
 			rate.Hits++
 		}
@@ -182,6 +187,7 @@ func (l *lab) confirm(c *Cause, failing variant, passing ...variant) *Cause {
 	l.doing = "confirming the cause"
 	c.With = l.chance(failing, c.Step)
 	c.Confirmed = c.With.Hits >= enoughHits
+	otherwise := 0
 	for _, v := range passing {
 		if !c.Confirmed {
 			break
@@ -189,6 +195,10 @@ func (l *lab) confirm(c *Cause, failing variant, passing ...variant) *Cause {
 		r := l.rate(v, c.Step, c.With.Runs)
 		c.Without = repro.Rate{Hits: c.Without.Hits + r.Hits, Runs: c.Without.Runs + r.Runs}
 		c.Confirmed = r.Hits == 0 && cause.ClearlyBelow(r, c.With) && l.err == nil
+		otherwise += len(slices.DeleteFunc(l.repeat(v, c.Step, r.Runs), func(r result) bool { return r.fails || r.passes }))
+	}
+	if c.Confirmed && otherwise > 0 {
+		c.Change += fmt.Sprintf(" (but %d of those fail in another way, so this may be only a part of the bug)", otherwise)
 	}
 	if c.Confirmed {
 		l.twins = append(l.twins, twins{c.Step, failing, passing})

@@ -99,7 +99,7 @@ func (t trail) lastWords() *Place {
 	for _, p := range slices.Backward(t.Trail) {
 		if p.Kind == wire.PointPrint && p.Stack != 0 && strings.Contains(t.text, ": "+p.Machine+": ") {
 			place := t.place("prints", p)
-			place.What, place.Stack = "its last line", trait.Shorten(trait.OutsideLoggers(t.CallersOf(p)))
+			place.What, place.Stack = "the last log line", trait.Shorten(trait.OutsideLoggers(t.CallersOf(p)))
 			return &place
 		}
 	}
