@@ -265,12 +265,12 @@ func (m *member) agree(key, value uint64, b []byte) (int, error) {
 // of the table, as each page that is in use costs every machine a fault and every branch a copy.
 func findAgreed(table []abi.Agreed, key uint64) *abi.Agreed {
 	for size := len(table) >> 6; size <= len(table); size *= 4 {
-		probes, stride := 8, uint64(1)
+		probes, spread := 8, 0
 		if size == len(table) { // a key that begins in a full prefix has to get out of it
-			probes, stride = 256, key>>32|1
+			probes, spread = 256, 40502 // any large even number
 		}
 		for n := range probes {
-			if e := &table[(key+uint64(n)*stride)%uint64(size)]; e.Key == key || e.Key == 0 {
+			if e := &table[(key+uint64(n+n*n*spread))%uint64(size)]; e.Key == key || e.Key == 0 {
 				return e
 			}
 		}
