@@ -127,7 +127,8 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 	command := t.Command()
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = t.Dir
-	p.cmd.Env = environment(append(append(os.Environ(), t.Env...), crash.EnvShared+"="+crash.SharedMemory()), string(settings), softLimit(t.MemLimit, config.Workers))
+	// Cmd.Environ sets PWD. With that of the user, os.Getwd would make a run depend on where the command was typed.
+	p.cmd.Env = environment(append(append(p.cmd.Environ(), t.Env...), crash.EnvShared+"="+crash.SharedMemory()), string(settings), softLimit(t.MemLimit, config.Workers))
 	p.cmd.Stdout, p.cmd.Stderr = pipes.theirs[0], pipes.theirs[0]
 	p.cmd.ExtraFiles = []*os.File{pipes.theirs[1], pipes.theirs[2]} // wire.OutFD, wire.InFD
 	if coverage != nil {
