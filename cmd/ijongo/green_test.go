@@ -114,7 +114,7 @@ func (d drawnSearch) check(ts *testscript.TestScript, seed int, failedBefore boo
 	code := exitCodeOf(ts, "ijongo", args...)
 	// A crash can end the server within one bug, before that fails. If the known bug then fails the run, the
 	// run has other code than the known scenario, and the search has to report it.
-	otherCode := strings.Contains(ts.ReadFile("stdout"), "it needs the faults of a known scenario, but that never does this")
+	otherCode := strings.Contains(ts.ReadFile("stdout"), "it needs the faults of a known scenario, but the known scenario never does this")
 	after := strikes(ts)
 	otherCode = otherCode && (after["pidFile"] > 0 || after["compaction"] > 0 || after["outage"] > 0)
 	var unaccepted []string

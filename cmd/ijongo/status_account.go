@@ -143,9 +143,9 @@ func printAccount(w io.Writer, s *campaign.Status) error {
 		{[]string{"TASK", "CPU", "SHARE"}, partRows(a.Tasks)},
 		{[]string{"PHASE", "CPU", "SHARE"}, partRows(a.Phases)},
 		{[]string{"KIND OF RUN", "CPU", "SHARE", "RUNS", "EACH", "FINDS"}, kindRows(a.Kinds, s.Progress.Arms)},
-		{[]string{"DEAREST", "SHARE", "KIND", "END", "SCENARIO"}, dearRows(a, s.Dir)},
-		{[]string{"FAULT", "COUNT", "QUIET", "SHARE"}, faultRows(lasting(a.Faults))},
-		{[]string{"METHOD", "CALLS", "SHARE", "SUCCEEDED"}, methodRows(a.Calls)},
+		{[]string{"CPU OF RUN", "SHARE", "KIND", "END", "SCENARIO"}, dearRows(a, s.Dir)},
+		{[]string{"FAULT", "COUNT", "NOTHING SUCCEEDED", "SHARE"}, faultRows(lasting(a.Faults))},
+		{[]string{"METHOD", "CALLS BY STEPS", "SHARE", "SUCCEEDED"}, methodRows(a.Calls)},
 	} {
 		columns(&b, table.head, table.rows)
 	}

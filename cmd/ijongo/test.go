@@ -157,7 +157,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		return nil
 	}
 	if isHarness := replays || len(c.Programs) > 0; isHarness && f.gates == (gates{}) && coversNothing(r.Profile) {
-		c.Logf("ordinary tests cover none of this code (ijongo cover reports the coverage of a search)")
+		c.Logf("for the coverage of a harness, run ijongo cover after a search")
 		return withCode(r.Code, nil) // a table of zeros would look like a failure
 	}
 	if a.JSON {

@@ -12,7 +12,7 @@ import (
 )
 
 // readRegressions returns the harness's scenarios in testdata, except those that would test another variant of
-// the system than this session does.
+// the system than is being scored.
 func (s *Session) readRegressions() (inputs [][]byte, err error) {
 	if !s.desc.IsCluster() || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
 		return nil, nil

@@ -87,12 +87,20 @@ func (l *lab) crash(step int) *Cause {
 	if w.begins {
 		after := s.trail.place("after", s.points[w.first])
 		c.Sentence = fmt.Sprintf("%s %s between the %s in %s and the %s in %s", mark.Machine, ends, s.points[w.first].Kind, after.function(), s.points[w.last+1].Kind, before.function())
-		c.Change, c.Places, passing = "if it "+ends+" one system call sooner or later", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
+		c.Change, c.Places, passing = "if it "+ends+" just outside that window", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
 	}
 	if !slices.ContainsFunc(c.Places, func(p Place) bool { return len(p.Stack) > 0 }) { // it would point at no code
 		return nil
 	}
+	if s.needsLoss(w.known) {
+		c.Sentence += " (a kill there is harmless, so the bug is in what the power cut loses)"
+	}
 	return l.confirm(c, s.at(w.known), passing...)
+}
+
+// needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.
+func (s *slide) needsLoss(point int) bool {
+	return s.Scenario.Steps[s.step].Verb == scenario.PowerCut && !s.fails(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
 }
 
 // failsIfLonger reports whether a crash after a harmless point does harm if the machine stays down for longer. What

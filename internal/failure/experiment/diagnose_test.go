@@ -19,6 +19,7 @@ type model struct {
 	needed int    // a power cut does harm if it loses this write
 	twin   int    // this write has the same stack as the needed one
 	other  int    // a kill after this write makes a server panic
+	cut    bool   // the window is that of a power cut, whichever writes are spared
 	late   bool   // the failure shows only after all steps
 	lucky  bool   // only the run's own luck makes it fail
 }
@@ -63,7 +64,7 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		o.Played.Acted = append(o.Played.Acted, step.At)
 		o.Played.Trail = append(o.Played.Trail, wire.Point{At: step.At, Kind: wire.PointActed, Machine: "a", Step: i})
 		lost := x.Spare&wire.SpareLoss == 0 || step.At >= x.Until || slices.Contains(x.Except, uint32(m.needed))
-		harms := step.Verb == scenario.Kill && m.window[0] <= after && after <= m.window[1] ||
+		harms := (step.Verb == scenario.Kill && !m.cut || step.Verb == scenario.PowerCut && m.cut) && m.window[0] <= after && after <= m.window[1] ||
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
 		if harms && (!m.lucky || x.Salt == 0) {
 			o.Fault = wire.Violated
@@ -99,6 +100,8 @@ func TestDiagnose(t *testing.T) {
 		steps, want string // want is the confirmed cause
 		needless    []int
 	}{
+		{"a power cut in a window", model{window: [2]int{5, 9}, cut: true}, powerCut,
+			"a ends between the write in m.f5 and the write in m.f10 (a kill there is harmless, so the bug is in what the power cut loses)", nil},
 		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
 		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
 		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},

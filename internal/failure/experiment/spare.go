@@ -47,7 +47,7 @@ func (l *lab) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *
 	for _, p := range culprits {
 		c.Places = append(c.Places, l.base.place("fails", p))
 	}
-	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and no other error is needed", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and no other call needs to fail", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	if len(culprits) > 1 {
 		c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	}

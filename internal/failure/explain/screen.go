@@ -217,7 +217,7 @@ func (r *Report) steps(d detail) (lines []string) {
 	if all, most := len(steps), 3+int(d); all > most || len(needless) > 2 {
 		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
 		steps = steps[max(len(steps)-most, 0):]
-		title = fmt.Sprintf("Steps, %d of %d (the last that may matter; the scenario has all):", len(steps), all)
+		title = fmt.Sprintf("Steps, %d of %d (without needless and earlier steps):", len(steps), all)
 	} else if all > 1 && len(needed) == all {
 		title = "Steps, each of which the run needs to fail:"
 	}
