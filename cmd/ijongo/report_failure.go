@@ -31,11 +31,11 @@ const (
 )
 
 func (o *reporter) suspected(f *campaign.Failure) {
-	text := "a run fails: "
-	if f.Oracle != "" && strings.HasPrefix(reason(f), f.Oracle) { // alone, the name of a check reads as good news
-		text += "violated: "
+	text := reason(f)
+	if f.Oracle != "" && strings.HasPrefix(text, f.Oracle) { // alone, the name of a check reads as good news
+		text = "violated: " + text
 	}
-	o.target.Logf("%s%s; confirming %s", text, quote.Line(o.sources.Localize(reason(f))), near(f.Dir))
+	o.target.Logf("a run fails: %s; confirming %s", quote.Line(o.sources.Localize(text)), near(f.Dir))
 }
 
 // reason says in one line why a run has failed.

@@ -86,10 +86,7 @@ func localReplacements(program *Listed, dir string) (theirs, ours []Replacement,
 }
 
 // InWorkspace reports whether an absolute directory, or any above it, has a go.work.
-func InWorkspace(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, "go.work"))
-	return err == nil || dir != filepath.Dir(dir) && InWorkspace(filepath.Dir(dir))
-}
+func InWorkspace(dir string) bool { return above(dir, "go.work") != "" }
 
 // sourceOf says where some replace lines take a module from: a version, another module, or a path from dir.
 func sourceOf(m module.Version, lines []Replacement, dir string) (source string, replaced bool) {

@@ -44,7 +44,8 @@ func (s *Session) judge(ctx context.Context, base *baseline, m subject) (*Verdic
 			return nil, err
 		}
 	}
-	return &t.Verdict, t.tryRegressions(ctx)
+	// A mutant that brings back a fixed bug is no gap in the harness, even if a short search misses it.
+	return &t.Verdict, t.tryEach(ctx, t.regressions, 0)
 }
 
 // budget returns how many runs the mutant gets. One that has yet to make a difference gets a third, since most
@@ -79,9 +80,14 @@ func (t *trial) replay(ctx context.Context, runs []reach) error {
 			inputs = append(inputs, t.impatient(r.Input))
 		}
 	}
-	for i, input := range inputs {
+	return t.tryEach(ctx, inputs, len(t.plain()))
+}
+
+// tryEach tries inputs until the verdict is settled. The first plain inputs have no fault.
+func (t *trial) tryEach(ctx context.Context, inputs [][]byte, plain int) error {
+	for i := 0; i < len(inputs) && !t.settled(); i++ {
 		t.Runs++
-		if err := t.try(ctx, input, i < len(t.plain())); err != nil || t.settled() {
+		if err := t.try(ctx, inputs[i], i < plain); err != nil {
 			return err
 		}
 	}

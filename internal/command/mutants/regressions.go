@@ -1,7 +1,6 @@
 package mutants
 
 import (
-	"context"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign"
@@ -36,19 +35,4 @@ func (s *Session) readRegressions() (inputs [][]byte, err error) {
 		}
 	}
 	return inputs, nil
-}
-
-// tryRegressions tries a survivor with each of those scenarios. A mutant that brings back a fixed bug is no gap
-// in the harness, even if a short search misses it.
-func (t *trial) tryRegressions(ctx context.Context) error {
-	for _, input := range t.regressions {
-		if t.settled() {
-			break
-		}
-		t.Runs++
-		if err := t.try(ctx, input, false); err != nil {
-			return err
-		}
-	}
-	return nil
 }
