@@ -14,15 +14,18 @@ import (
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
+// A summaryRecord is what -json says of several fuzz functions.
+type summaryRecord struct {
+	Targets     []*fuzzing.Tally
+	Interrupted bool
+}
+
 // summarize prints the result of several fuzz functions, and returns what
 // makes the exit code. One that could not be searched outweighs a failure.
 func (f *fuzzFlags) summarize(all []*fuzzing.Tally, comments map[*fuzzing.Tally]string, interrupted bool, stdout io.Writer) (err error) {
 	switch {
 	case f.json:
-		err = format.JSON{W: stdout}.Line("summary", struct {
-			Targets     []*fuzzing.Tally
-			Interrupted bool
-		}{all, interrupted})
+		err = format.JSON{W: stdout}.Line("summary", summaryRecord{all, interrupted})
 	case f.markdown:
 		_, err = io.WriteString(stdout, markdownSummary(all, comments, interrupted))
 	default:

@@ -15,6 +15,13 @@ import (
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
+// A harnessRecord is what -json says of a new harness.
+type harnessRecord struct {
+	Dir, File string
+	Next      string   // what is left to do
+	Commands  []string // that follow
+}
+
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("init", flag.ContinueOnError)
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
@@ -92,11 +99,7 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
-	record := struct {
-		Dir, File string
-		Next      string   // what is left to do
-		Commands  []string // that follow
-	}{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}}
+	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}}
 	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, indent(strings.Join(record.Commands, "\n")))
 	if !withWorkflow {
 		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))

@@ -82,12 +82,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 func (m *meter) write(in *stored.Input, times scaffold.Times, text string, listChanges bool) error {
 	changes, err := times.Write(in.Target.Function)
 	written := err == nil && !slices.ContainsFunc(changes, func(c scaffold.Change) bool { return !c.Written })
-	record := struct {
-		scaffold.Times
-		Statements []string
-		Written    bool
-		Changes    []scaffold.Change
-	}{times, times.Statements(), written, changes}
+	record := timesRecord{times, times.Statements(), written, changes}
 	what := "measured"
 	if written {
 		what = "written to the harness"
@@ -102,12 +97,23 @@ func (m *meter) write(in *stored.Input, times scaffold.Times, text string, listC
 	return errors.Join(m.stdout.print("times", record, text), err)
 }
 
+// A timesRecord is what -json says of the measured times.
+type timesRecord struct {
+	scaffold.Times
+	Statements []string
+	Written    bool
+	Changes    []scaffold.Change
+}
+
+// A trialRecord is what -json says of a trial.
+type trialRecord struct {
+	Action, Key, Text, File string        `json:",omitempty"`
+	Recovery                time.Duration `json:",omitempty"`
+}
+
 // print reports a trial. It saves a random schedule, which has failed, in the campaign directory.
 func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) error {
-	record := struct {
-		Action, Key, Text, File string        `json:",omitempty"`
-		Recovery                time.Duration `json:",omitempty"`
-	}{Action: t.Action, Key: t.Key, Text: t.Text}
+	record := trialRecord{Action: t.Action, Key: t.Key, Text: t.Text}
 	text := fmt.Sprintf("after %q the run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", t.Action, indent(firstLine(t.Outcome)))
 	switch {
 	case t.Action == "":

@@ -15,6 +15,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// A minimizedRecord is what -json says of the result.
+type minimizedRecord struct {
+	File, Scenario string `json:",omitempty"`
+	Unit           string
+	Before, After  int
+	Fails, Seeds   int          `json:",omitempty"`
+	Passes         []repro.Pass `json:",omitempty"`
+}
+
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("minimize", stderr)
 	out := printer{Writer: stdout}
@@ -46,13 +55,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	}
 	before, unit := campaign.Size(in.Data, in.Description)
 	after, _ := campaign.Size(smaller.Input, in.Description)
-	record := struct {
-		File, Scenario string `json:",omitempty"`
-		Unit           string
-		Before, After  int
-		Fails, Seeds   int          `json:",omitempty"`
-		Passes         []repro.Pass `json:",omitempty"`
-	}{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
+	record := minimizedRecord{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {
 		size, record.Unit, record.Scenario, record.Fails, record.Seeds = summary(s), "steps", string(smaller.Input), s.Fails, s.Seeds

@@ -19,8 +19,10 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/command/mutants"
+	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/target"
@@ -150,25 +152,35 @@ func jsonOutputs(t *testing.T) map[string]any {
 		t.Fatal(err)
 	}
 	outputs := map[string]any{
-		"status":        filled[*campaign.Status](),
-		"status-store":  &storeStatus{Job: filled[*fleet.Job](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
-		"shard:event":   filled[shard.Event](),
-		"mutants":       filled[*mutants.Report](),
-		"list":          filled[*listing](),
-		"cover":         filled[*table.Report](),
-		"cover-gaps":    filled[[]table.Gap](),
-		"cover-diff":    filled[*table.Changes](),
-		"cover-rank":    filled[[]table.Place](),
-		"test:flake":    filled[*flake.Flake](),
-		"test:slack":    filled[*flake.Slack](),
-		"test:test":     filled[tested](),
-		"test:end":      filled[totals](),
-		"campaign.json": filled[*campaign.Info](),
-		"failure.json":  filled[*campaign.Failure](),
-		"manifest.json": filled[*rewrite.Manifest](),
-		"coverage.json": json.RawMessage(profile),
-		"timeline.json": filled[wire.Record](),
-		bundle.Index:    filled[*bundle.Bundle](),
+		"status":         filled[*campaign.Status](),
+		"status-store":   &storeStatus{Job: filled[*fleet.Job](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
+		"shard:event":    filled[shard.Event](),
+		"mutants":        filled[*mutants.Report](),
+		"list":           filled[*listing](),
+		"cover":          filled[*table.Report](),
+		"cover-gaps":     filled[[]table.Gap](),
+		"cover-diff":     filled[*table.Changes](),
+		"cover-rank":     filled[[]table.Place](),
+		"test:flake":     filled[*flake.Flake](),
+		"test:slack":     filled[*flake.Slack](),
+		"test:test":      filled[tested](),
+		"test:end":       filled[totals](),
+		"test:replay":    filled[format.Replay](),
+		"fuzz:summary":   filled[summaryRecord](),
+		"explain":        filled[explain.Record](),
+		"replay:verdict": filled[verdictRecord](), // also of confirm and init
+		"replay:rate":    filled[rateRecord](),
+		"replay:diff":    filled[diffRecord](),
+		"minimize":       filled[minimizedRecord](),
+		"init:harness":   filled[harnessRecord](),
+		"init:times":     filled[timesRecord](),
+		"init:trial":     filled[trialRecord](),
+		"campaign.json":  filled[*campaign.Info](),
+		"failure.json":   filled[*campaign.Failure](),
+		"manifest.json":  filled[*rewrite.Manifest](),
+		"coverage.json":  json.RawMessage(profile),
+		"timeline.json":  filled[wire.Record](),
+		bundle.Index:     filled[*bundle.Bundle](),
 	}
 
 	var out bytes.Buffer

@@ -112,6 +112,9 @@ func repeated(all *campaign.Repeated, n int) string {
 	return text + "\n"
 }
 
+// A rateRecord is what -json says of replay -rate.
+type rateRecord struct{ Fails, Seeds int }
+
 // replayRate prints with how many other seeds a scenario fails as it expects.
 func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) error {
 	if in.Scenario == nil {
@@ -122,7 +125,7 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) e
 		return err
 	}
 	if rate.Hits > 0 {
-		record := struct{ Fails, Seeds int }{rate.Hits, rate.Runs}
+		record := rateRecord{rate.Hits, rate.Runs}
 		return cmp.Or(out.print("rate", record, fmt.Sprintf("fails %d of %d\n", rate.Hits, rate.Runs)), error(errFound))
 	}
 	in.Target.Logf("none of %d other seeds gives the failure that the scenario expects", rate.Runs)
@@ -133,16 +136,19 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) e
 	return printVerdict(ctx, out, in, v, nil, "")
 }
 
+// A diffRecord is what -json says of replay -diff.
+type diffRecord struct {
+	Turns      int
+	Divergence *stored.Divergence `json:",omitempty"`
+}
+
 // replayDiff prints the first decision in which two runs differ.
 func replayDiff(ctx context.Context, in *stored.Input, out printer) error {
 	turns, d, err := in.Diff(ctx)
 	if err != nil {
 		return err
 	}
-	record := struct {
-		Turns      int
-		Divergence *stored.Divergence `json:",omitempty"`
-	}{turns, d}
+	record := diffRecord{turns, d}
 	if d == nil {
 		return out.print("diff", record, fmt.Sprintf("ok: both runs are the same, all %d turns\n", turns))
 	}

@@ -51,6 +51,7 @@ const (
 	releaseB4a9dbf = "v0.0.0-20261226010804-b4a9dbfd38e3"
 	release1b1ab79 = "v0.0.0-20261226182442-1b1ab7983c0a"
 	release3756d54 = "v0.0.0-20261229212339-3756d54b606f"
+	releaseBc3f1db = "v0.0.0-20261231133548-bc3f1db84fc1"
 )
 
 // A row describes a default.

@@ -16,6 +16,7 @@ func require(t *testing.T, version string) {
 func TestOrder(t *testing.T) {
 	ascending := []string{
 		releaseB4a9dbf, "v0.0.0-20261226160128-e4f03505021a", release1b1ab79, "v0.0.0-20261229163240-39ab377dae75", release3756d54,
+		"v0.0.0-20261231110952-168117f006a9", releaseBc3f1db,
 		"v0.0.1", "v0.1.0-rc.1", "v0.1.0", "v0.1.1-0.20270101000000-0123456789ab", "v0.1.1", "v0.9.0", "v0.10.0", "v1.0.0",
 	}
 	for i, a := range ascending {
