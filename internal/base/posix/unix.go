@@ -27,8 +27,11 @@ func Flock(f *os.File, how int) error { return syscall.Flock(int(f.Fd()), how) }
 
 // Private reports whether a file is a directory to which only this user has access.
 func Private(info fs.FileInfo) bool {
-	return info.Mode() == fs.ModeDir|0o700 && int(info.Sys().(*syscall.Stat_t).Uid) == os.Getuid()
+	return info.Mode() == fs.ModeDir|0o700 && Owns(info)
 }
+
+// Owns reports whether a file belongs to this user.
+func Owns(info fs.FileInfo) bool { return int(info.Sys().(*syscall.Stat_t).Uid) == os.Getuid() }
 
 // View maps the beginning of a file for reading.
 func View(f *os.File, size int) ([]byte, error) {

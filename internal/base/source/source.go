@@ -2,11 +2,13 @@
 // opens, and lines of source.
 //
 // Stored positions hold on any machine: a file of the main module is relative to its root, and any other
-// follows MODULE@VERSION/. A stack trace has the same with -trimpath, and else an absolute path.
+// follows MODULE@VERSION/. A stack trace has the same with -trimpath, and else an absolute path. In a sealed
+// cluster, an instrumented file follows wire.SourceRoot.
 package source
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -20,6 +22,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Finder finds the files of one main module and of its dependencies. The nil Finder finds none.
@@ -67,7 +70,7 @@ func Root(modulePath string, paths []string) string {
 
 // candidates returns where a file may be, the likeliest first.
 func (f *Finder) candidates(name string) (paths []string) {
-	if filepath.IsAbs(name) {
+	if name = strings.TrimPrefix(name, wire.SourceRoot); filepath.IsAbs(name) {
 		return []string{name}
 	}
 	add := func(dir string, rest ...string) {
@@ -148,6 +151,14 @@ func (f *Finder) Localize(text string) string {
 		}
 		return quote.ShortPath(path) + pos[len(match[1]):]
 	})
+}
+
+// sealed matches the name of a file as a sealed cluster knows it. The go command may have made it relative.
+var sealed = regexp.MustCompile(`(?:\.\./)*(?:\.\.)?(` + wire.SourceRoot + `[^\s:"]+\.go)`)
+
+// Unseal returns a text in which the files of a sealed cluster have their absolute paths on this machine.
+func (f *Finder) Unseal(text string) string {
+	return sealed.ReplaceAllStringFunc(text, func(name string) string { return cmp.Or(f.Path(sealed.FindStringSubmatch(name)[1]), name) })
 }
 
 // noVersion is what the go command gives a module that only a replace line provides.

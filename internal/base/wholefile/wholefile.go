@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 )
 
 // Write is like os.WriteFile, but an error leaves the file as it was. A process
@@ -28,6 +29,30 @@ func Copy(name, from string, perm fs.FileMode) error {
 	}
 	defer f.Close() // it is only read
 	return write(name, f, perm)
+}
+
+// cacheLife is how long Cache keeps a file.
+const cacheLife = 30 * 24 * time.Hour
+
+// Cache is like Write, for a file that can be made again. It makes the directory, and once a day it
+// removes the files in it that have not been written for a month. Readers have to survive damage, as the
+// file is not synced.
+func Cache(name string, data []byte) error {
+	dir := filepath.Dir(name)
+	if err := errors.Join(os.MkdirAll(dir, 0o777), os.RemoveAll(name), Write(name, data, 0o644)); err != nil {
+		return err
+	}
+	mark := filepath.Join(dir, "trimmed")
+	if info, err := os.Stat(mark); err == nil && time.Since(info.ModTime()) < 24*time.Hour {
+		return nil
+	}
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		if info, gone := e.Info(); gone == nil && time.Since(info.ModTime()) > cacheLife {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
+		}
+	}
+	return errors.Join(err, os.WriteFile(mark, nil, 0o644))
 }
 
 // Check returns an error if Write could not make the file. It is for names of results that take long.

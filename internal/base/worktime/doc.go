@@ -1,0 +1,6 @@
+// Package worktime measures how long processes have worked, so that a limit means the same on a busy
+// host as on an idle one.
+//
+// A [Clock] counts the CPU time of processes, and real time only while none of them can run. The time in
+// which they wait for a core does not count. On other systems than Linux it counts real time.
+package worktime
