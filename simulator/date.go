@@ -2,6 +2,7 @@ package simulator
 
 import (
 	"fmt"
+	"os"
 	"time"
 
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -10,7 +11,14 @@ import (
 // Today returns the date at which new runs start: the next full hour. What has been made until
 // now, such as a certificate or a file, is not of the future then, and a seed means the same for
 // the rest of the hour even to a program that seeds its random numbers from the clock.
-func Today() time.Time { return time.Now().UTC().Truncate(time.Hour).Add(time.Hour) }
+//
+// If IJONGO_DATE has a date, Today returns that, so that a seed means the same on every day.
+func Today() time.Time {
+	if fixed, err := ParseDate(os.Getenv(abi.EnvDate)); err == nil {
+		return fixed
+	}
+	return time.Now().UTC().Truncate(time.Hour).Add(time.Hour)
+}
 
 // ParseDate reads a start date as IJONGO_DATE has it: YYYY-MM-DD, which is midnight in UTC, or
 // RFC 3339.

@@ -9,6 +9,8 @@ var edits = []edit{
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
+	{file: "syscall/env_unix.go", in: "func Getenv(", after: "\tif !ok {\n", add: "\t\tsimAsksFor(key)\n",
+		why: "a search says if a variable that the user has set is hidden from a server that reads it"},
 	{file: "runtime/proc.go", in: "func main() {", before: "\t// Lock the main goroutine onto this, the main OS thread,\n", add: "\tsimSettle()\n",
 		why: "where objects lie must not depend on how busy the machine is"},
 	{file: "runtime/proc.go", in: "func main() {", before: "\tif iscgo {\n", add: "\tif simEnter() {\n\t\tneedUnlock = false\n\t\tunlockOSThread()\n\t}\n",

@@ -3,33 +3,22 @@ package simulator
 import (
 	"encoding/json"
 	"errors"
-	"go/version"
+	"flag"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
 
-// eachGo runs a test with the Go that runs it, and with those that the go command has
-// downloaded.
+var toolchains = flag.String("toolchains", "", "also test with these Go `releases`, separated by spaces")
+
+// eachGo runs a test with the Go that runs it, and with those of -toolchains.
 func eachGo(t *testing.T, test func(t *testing.T)) {
 	tc, err := toolchainOf(t.Context(), ".")
 	if err != nil {
 		t.Fatal(err)
 	}
-	before, after := "toolchain@v0.0.1-", "."+tc.GOOS+"-"+tc.GOARCH
-	names, err := filepath.Glob(filepath.Join(tc.GOMODCACHE, "golang.org", before+"*"+after))
-	if err != nil {
-		t.Fatal(err)
-	}
-	versions := []string{tc.GOVERSION}
-	for _, name := range names {
-		v := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(name), before), after)
-		if v != tc.GOVERSION && version.Compare(v, oldest) >= 0 {
-			versions = append(versions, v)
-		}
-	}
-	for _, v := range versions {
+	for _, v := range append([]string{tc.GOVERSION}, strings.Fields(*toolchains)...) {
 		t.Run(v, func(t *testing.T) {
 			keepEnvironment(t)
 			if v != tc.GOVERSION {

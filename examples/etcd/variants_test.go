@@ -1,10 +1,14 @@
 package etcd
 
 import (
+	"os"
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
+
+// The members get a variable of the host only if the harness reads it. This one turns on etcd's own assertions.
+var _ = os.Getenv("ETCD_VERIFY")
 
 // FuzzCrowd is FuzzEtcd with -set load=crowd. Scenarios name it, and the functions below.
 func FuzzCrowd(f *testing.F) { fuzz(f, preset{"load": "crowd"}) }

@@ -55,7 +55,7 @@ type runner struct {
 }
 
 func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
-	return &runner{call: call, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat}}
+	return &runner{call: call, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat, Update: shared.Update}}
 }
 
 // loop makes all runs of the driver as subtests of host.

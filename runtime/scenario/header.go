@@ -50,6 +50,7 @@ var settings = []setting{
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) interface{} { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
 	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},
+	{key: "digest", example: "digest 9c1185a5c5e9fc54", result: true, field: func(s *Scenario) interface{} { return digest{s} }},
 }
 
 // repeats reports whether a scenario may have several lines of the setting.
@@ -180,6 +181,20 @@ type decimal uint64
 
 func (d *decimal) read(l *line, example string) { *d = decimal(l.number(10, example)) }
 func (d *decimal) String() string               { return fmt.Sprint(uint64(*d)) }
+
+type digest struct{ s *Scenario }
+
+func (d digest) read(l *line, example string) {
+	d.s.values = append(d.s.values, placedValue{l.pos(), "digest", ""})
+	d.s.Digest = l.number(16, example)
+}
+
+func (d digest) String() string {
+	if d.s.Digest == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%016x", d.s.Digest)
+}
 
 type rate struct{ s *Scenario }
 

@@ -51,6 +51,7 @@ type Scenario struct {
 	Fails, Seeds int    // it failed with Fails of Seeds other seeds
 	Run          uint64 // the hash of the run with Seed; 0 is unknown
 	Go, Tool     string // the versions of Go and ijongo
+	Digest       uint64 // of the binaries, variables and steps that made that run; 0 is unknown
 
 	values []placedValue
 }

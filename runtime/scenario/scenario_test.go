@@ -31,6 +31,16 @@ func mustParse(t *testing.T, text string) *Scenario {
 	return s
 }
 
+func TestDigest(t *testing.T) {
+	text, err := os.ReadFile("testdata/digest.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s := mustParse(t, string(text)); s.Digest != 0xc0ffee12345678 || string(s.Format()) != string(text) {
+		t.Errorf("digest %x, and formatted as\n%s", s.Digest, s.Format())
+	}
+}
+
 // The fixture has every setting and every verb of version 1.
 func TestVersion1(t *testing.T) {
 	text := string(fixture(t))

@@ -53,6 +53,9 @@ func (k *Kernel) callFchmodat2(a Args) (int, error) {
 }
 
 func (k *Kernel) callFchownat(a Args) (int, error) {
+	if err := k.files.tree.realOwner(&a.C, &a.D); err != nil {
+		return 0, err
+	}
 	return k.files.changeAttributes(a.A, a.B, a.E, func(p place) (int, error) { return p.call(a.Trap, a.C, a.D, p.flags(a.E)) })
 }
 

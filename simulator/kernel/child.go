@@ -31,7 +31,7 @@ type child struct {
 	reaped    bool // the program has waited for it: its real number may be a stranger's now
 
 	endsAt   instant       // the earliest that it ends
-	patience time.Duration // how long it may take to settle
+	patience time.Duration // how long it may work until it settles
 	idleSim  instant       // when it last settled
 	idleReal time.Duration // the same on the real clock
 	interval time.Duration // until the next look
@@ -139,8 +139,8 @@ func (c *child) leak(k *Kernel) { k.net.leak("runs " + c.name + " in real time")
 func (c *child) settle(k *Kernel) {
 	p := &c.procfs
 	began := p.now()
-	c.unsettled, c.idleReal = false, began
-	for quiet := 0; quiet < quietSamples; quiet++ {
+	c.unsettled, c.idleReal, p.runner = false, began, runner{}
+	for quiet, worked := 0, time.Duration(0); quiet < quietSamples; quiet++ {
 		exited := c.exited || c.hasExited()
 		moved, filled := c.pump()
 		if filled {
@@ -151,10 +151,12 @@ func (c *child) settle(k *Kernel) {
 			c.exited = true
 			break
 		}
-		if moved || p.busy(c.real) {
-			quiet, c.idleReal = 0, p.now()
+		// The clock is read first: if this thread loses its core after the look, the child's sleep must not seem shorter.
+		if now, earlier := p.now(), p.runner; p.busy(c.real) || moved {
+			worked += p.runner.worked(earlier, now-c.idleReal)
+			quiet, c.idleReal = 0, now
 		}
-		if c.idleReal-began > c.patience {
+		if worked > c.patience {
 			c.leak(k)
 			c.patience = shortPatience
 			break

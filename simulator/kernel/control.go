@@ -79,7 +79,7 @@ func (k *Kernel) giveControl(m *syscall.Msghdr, credentials bool, files rights) 
 	room := unsafe.Slice(m.Control, m.Controllen)
 	m.Controllen = 0
 	if credentials {
-		putControl(m, room, syscall.SCM_CREDENTIALS, appendCredentials(nil))
+		putControl(m, room, syscall.SCM_CREDENTIALS, k.appendCredentials(nil))
 	}
 	fit := min(len(files), max(len(room)-int(m.Controllen)-syscall.SizeofCmsghdr, 0)/4)
 	if fit < len(files) {
@@ -117,8 +117,8 @@ func putControl(m *syscall.Msghdr, room []byte, kind uint32, data []byte) {
 }
 
 // appendCredentials appends the struct ucred of the program, which is at both ends of each unix socket.
-func appendCredentials(b []byte) []byte {
-	for _, id := range [...]int{syscall.Getpid(), syscall.Geteuid(), syscall.Getegid()} {
+func (k *Kernel) appendCredentials(b []byte) []byte {
+	for _, id := range [...]int{syscall.Getpid(), k.id(syscall.SYS_GETEUID), k.id(syscall.SYS_GETEGID)} {
 		b = binary.LittleEndian.AppendUint32(b, uint32(id))
 	}
 	return b

@@ -3,11 +3,11 @@
 package kernel
 
 import (
+	"bytes"
 	"maps"
 	"path"
 	"runtime"
 	"slices"
-	"strings"
 	"syscall"
 )
 
@@ -34,6 +34,10 @@ func (f *files) claim(p *place) error {
 	if err != nil || p.mode == 0 {
 		return err
 	}
+	if t.above(p.name) {
+		p.own, p.real = true, t.place(p.name)
+		return mkdir(p.real, 0o755)
+	}
 	return f.copyUp(p)
 }
 
@@ -48,14 +52,14 @@ func (f *files) claimOpen(fd int) error {
 
 // copyUp makes a real file the machine's own. For the program it stays the same file.
 func (f *files) copyUp(p *place) error {
-	copied := place{real: f.tree.place(p.name)}
-	st, err := f.lstat(place{real: p.name})
+	original, copied := f.tree.host(p.name), place{real: f.tree.place(p.name)}
+	st, err := f.lstat(place{real: original})
 	if err != nil {
 		return err
 	}
 	i := f.inode(st)
 	mtime, links := i.mtime.or(f.foundTime(st, false)), st.Nlink
-	if err := clone(p.name, copied.real, st.Mode); err != nil {
+	if err := clone(original, copied.real, st.Mode); err != nil {
 		return err
 	}
 	if st, err = f.lstat(copied); err != nil {
@@ -100,25 +104,29 @@ func clone(from, to string, mode uint32) (err error) {
 	return err
 }
 
-// copyXattrs copies the user's extended attributes, as far as the file system has them.
+// copyXattrs copies the user's extended attributes, as far as the file system has them. Others, such as
+// the labels of SELinux, depend on the host, and take no memory.
 func copyXattrs(from, to string) {
-	size, _ := rawName(syscall.SYS_LLISTXATTR, from, Args{})
-	if size == 0 {
-		return
+	const usual, most = 512, 64 << 10 // bytes of the list, and of the list or a value
+	list := make([]byte, usual)
+	size, err := rawName(syscall.SYS_LLISTXATTR, from, Args{B: address(&list[0]), C: usual})
+	if err == syscall.ERANGE {
+		list = make([]byte, most)
+		size, _ = rawName(syscall.SYS_LLISTXATTR, from, Args{B: address(&list[0]), C: most})
 	}
-	list, value := make([]byte, size), make([]byte, 64<<10)
-	size, _ = rawName(syscall.SYS_LLISTXATTR, from, Args{B: address(&list[0]), C: uintptr(size)})
-	for at := 0; at < size; {
-		name, _, _ := strings.Cut(string(list[at:size]), "\x00")
-		a := Args{B: address(&list[at]), C: address(&value[0]), D: uintptr(len(value))}
-		if n, err := rawName(syscall.SYS_LGETXATTR, from, a); err == nil && strings.HasPrefix(name, "user.") {
+	for rest := list[:size]; len(rest) > 0; rest = rest[bytes.IndexByte(rest, 0)+1:] {
+		if !bytes.HasPrefix(rest, []byte("user.")) {
+			continue
+		}
+		value := make([]byte, most)
+		a := Args{B: address(&rest[0]), C: address(&value[0]), D: most}
+		if n, err := rawName(syscall.SYS_LGETXATTR, from, a); err == nil {
 			a.D = uintptr(n)
 			rawName(syscall.SYS_LSETXATTR, to, a)
 		}
-		at += len(name) + 1
+		runtime.KeepAlive(value)
 	}
 	runtime.KeepAlive(list)
-	runtime.KeepAlive(value)
 }
 
 // reopen turns the descriptors of a real file to its copy.

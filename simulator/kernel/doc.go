@@ -46,6 +46,9 @@
 // volume durable, as on ext4 and xfs (sync.go). One that fails may leave data that can be read
 // and is not on the disk (unwritten.go).
 //
+// Such a machine may be sealed (seal.go). It then has the same user, program path and
+// working directory on every host.
+//
 // A child process is real. The simulation stands still while it computes, and so sees
 // the same each time if the child does the same; while it sleeps, simulated time
 // passes no faster than real time (child.go). It has no sockets and signals only

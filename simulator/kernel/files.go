@@ -127,6 +127,14 @@ func (k *Kernel) own(name string) string {
 		return "hosts: files dns\n"
 	case "/etc/hostname":
 		return k.name + "\n"
+	case "/etc/passwd":
+		if k.files.tree.sealed() {
+			return sealedPasswd
+		}
+	case "/etc/group":
+		if k.files.tree.sealed() {
+			return sealedGroup
+		}
 	}
 	return ""
 }

@@ -51,7 +51,7 @@ func (f *files) list(fd int, p place) (*listing, error) {
 func (t *tree) mix(entries [][]byte, p place) ([][]byte, error) {
 	name := t.place(p.name)
 	if p.own {
-		name = or(p.name, "/")
+		name = t.host(or(p.name, "/"))
 	}
 	other := &listing{}
 	if fd, err := open(name, syscall.O_DIRECTORY, 0); err == nil {

@@ -84,6 +84,7 @@ func (f *files) openAt(p place, flags, mode uintptr) (fd int, err error) {
 		closeRaw(fd)
 		return 0, err
 	}
+	f.noteHostFile(p)
 	f.notifyOpen(fd, syscall.IN_OPEN)
 	if creates || truncates {
 		o.inode.touch(clock())

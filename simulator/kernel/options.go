@@ -312,7 +312,7 @@ func (k *Kernel) callGetsockopt(a Args) (int, error) {
 		return 0, err
 	}
 	if o == peerCredentials && len(b) == 0 {
-		b = appendCredentials(b)
+		b = k.appendCredentials(b)
 	}
 	size := (*uint32)(pointer(a.E))
 	*size = uint32(copy(memory(a.D, uintptr(*size)), b))

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"unsafe"
 )
 
 // A place is where a name leads. Real calls get only places, never the program's own
@@ -115,6 +116,8 @@ func (f *files) lookup(dir uintptr, name string, end ending) (place, error) {
 		return place{}, syscall.ENAMETOOLONG
 	case name[0] != '/' && Simulated(int(int32(dir))):
 		return place{}, syscall.ENOTDIR
+	case f.tree.sealed() && (name == f.installed || name == ownProgram && end == followed):
+		return f.program(), nil
 	}
 	return f.find(dir, f.executable(name), end)
 }
@@ -122,7 +125,7 @@ func (f *files) lookup(dir uintptr, name string, end ending) (place, error) {
 // executable replaces the name under which the program appears to be installed.
 func (f *files) executable(name string) string {
 	if name == f.installed {
-		return "/proc/self/exe"
+		return ownProgram
 	}
 	return name
 }
@@ -175,7 +178,10 @@ func (f *files) cwd() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	name := f.tree.seen(string(f.dir[:n-1]))
+	name := f.tree.cwd
+	if !f.tree.sealed() || within(unsafe.String(&f.dir[0], n-1), f.tree.own) {
+		name = f.tree.seen(string(f.dir[:n-1]))
+	}
 	if c.on() {
 		c.cwd = name
 	}
@@ -246,7 +252,12 @@ func (f *files) walk(name string, end ending) (place, error) {
 		case isFD && final && !slash && !t.isDirectory(p.real):
 			return f.descriptor(fd)
 		}
-		to := t.seen(readlink(p.real))
+		to := f.sealedLink(p.name)
+		if to == "" {
+			to = t.seen(readlink(p.real))
+		} else if p.name == ownProgram && final {
+			return f.program(), nil
+		}
 		switch {
 		case final && strings.HasPrefix(p.name, "/proc/") && (strings.Contains(to, ":[") || strings.HasSuffix(to, deleted)):
 			p.open = true // what it stands for has no name

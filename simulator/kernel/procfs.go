@@ -20,6 +20,21 @@ type procfs struct {
 	info    siginfo
 	limit   syscall.Rlimit
 	clock   syscall.Timespec
+	runner  runner // the thread that busy has last found able to run
+}
+
+// A runner is a thread with its CPU time, which is 0 if Linux does not tell.
+type runner struct {
+	tid, cpu int
+}
+
+// worked returns how much of the time since an earlier look counts as work: the CPU time of a thread that could
+// run at both looks, since it may have waited for a core.
+func (r runner) worked(earlier runner, elapsed time.Duration) time.Duration {
+	if r.tid == earlier.tid && r.cpu > 0 {
+		return time.Duration(r.cpu - earlier.cpu)
+	}
+	return elapsed
 }
 
 // A siginfo is what waitid says of a child.
@@ -114,12 +129,18 @@ func leadingNumber(b []byte) (n int, rest []byte) {
 // busy reports whether a thread of a process or of its descendants runs, could run, or waits for
 // a disk. In doubt it does.
 func (p *procfs) busy(pid int) bool {
+	p.runner = runner{}
 	tree := append(p.tree[:0], pid)
 	for i := 0; i < len(tree); i++ {
 		asleep := p.each(tree[i], func(tid int) bool {
 			stat := p.read(tree[i], tid, "/stat") // TID (NAME) STATE ...
 			at := bytes.LastIndexByte(stat, ')') + 2
-			if at >= len(stat) || stat[at] == 'R' || stat[at] == 'D' {
+			if at >= len(stat) || stat[at] == 'D' {
+				return false
+			}
+			if stat[at] == 'R' {
+				p.runner.tid = tid
+				p.runner.cpu, _ = leadingNumber(p.read(tree[i], tid, "/schedstat"))
 				return false
 			}
 			for id, rest := leadingNumber(p.read(tree[i], tid, "/children")); id != 0 && len(tree) < cap(tree); id, rest = leadingNumber(rest) {

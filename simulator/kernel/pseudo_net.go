@@ -59,7 +59,7 @@ func (k *Kernel) socketTable(family, kind int) string {
 		}
 		return words(ip[bitIf(family == syscall.AF_INET, 12):]) + ":" + strings.ToUpper(hex(uint64(a.Port), 4))
 	}
-	now, slot, uid := k.net.now(), 0, decimal(sure(raw(Args{Trap: syscall.SYS_GETEUID})))
+	now, slot, uid := k.net.now(), 0, decimal(k.id(syscall.SYS_GETEUID))
 	return "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n" +
 		k.eachSocket(family, func(s *socket) string {
 			if s.kind != kind || !s.local.IP.IsValid() {

@@ -101,7 +101,7 @@ func ancestorFiles(pid, parent int, name string) []pseudoFile {
 		{name: dir + "/comm", text: name + "\n"},
 		{name: dir + "/stat", text: id + " (" + name + ") S " + decimal(parent) + " " + id + " " + id + " 0 -1" + zeros(9) + " 20 0 1" + zeros(32) + "\n"},
 		{name: dir + "/statm", text: "0" + zeros(6) + "\n"},
-		{name: dir + "/status", generate: func(*Kernel) string { return statusHead(pid, parent, name, "S (sleeping)") + "Threads:\t1\n" }},
+		{name: dir + "/status", generate: func(k *Kernel) string { return k.statusHead(pid, parent, name, "S (sleeping)") + "Threads:\t1\n" }},
 	}
 }
 
@@ -187,17 +187,17 @@ func statm(*Kernel) string {
 }
 
 // statusHead is the beginning of /proc/PID/status. All processes are those of one user.
-func statusHead(pid, parent int, name, state string) string {
+func (k *Kernel) statusHead(pid, parent int, name, state string) string {
 	ids := func(real, effective uintptr) string {
-		return decimal(sure(raw(Args{Trap: real}))) + strings.Repeat("\t"+decimal(sure(raw(Args{Trap: effective}))), 3)
+		return decimal(k.id(real)) + strings.Repeat("\t"+decimal(k.id(effective)), 3)
 	}
 	id := decimal(pid)
 	return "Name:\t" + name + "\nState:\t" + state + "\nTgid:\t" + id + "\nPid:\t" + id + "\nPPid:\t" + decimal(parent) + "\nTracerPid:\t0\nUid:\t" +
 		ids(syscall.SYS_GETUID, syscall.SYS_GETEUID) + "\nGid:\t" + ids(syscall.SYS_GETGID, syscall.SYS_GETEGID) + "\nNSpid:\t" + id + "\n"
 }
 
-func selfStatus(*Kernel) string {
-	return statusHead(PID, parentPID, "program", "R (running)") +
+func selfStatus(k *Kernel) string {
+	return k.statusHead(PID, parentPID, "program", "R (running)") +
 		strings.ReplaceAll(kilobytes([]quantity{
 			{"VmPeak", virtualSize}, {"VmSize", virtualSize}, {"VmLck", 0}, {"VmHWM", residentSize}, {"VmRSS", residentSize},
 			{"RssAnon", residentSize}, {"RssFile", 0}, {"RssShmem", 0}, {"VmData", virtualSize}, {"VmSwap", 0},

@@ -29,6 +29,9 @@ func (f *files) disguise(st *syscall.Stat_t, p place) {
 	}
 	f.times(i, st)
 	st.Ino, st.Blksize = f.number(i), blockSize
+	if f.tree.sealed() {
+		st.Uid, st.Gid = sealedID, sealedID
+	}
 	for range i.saved {
 		st.Nlink--
 	}
@@ -147,8 +150,11 @@ func (k *Kernel) callReadlinkat(a Args) (int, error) {
 		return 0, err
 	case p.pseudo && p.is(syscall.S_IFLNK):
 		return copy(memory(a.C, a.D), k.pseudoText(p)), nil
-	case p.pseudo:
+	case p.pseudo, p.open && p.real == ownProgram && p.name == f.installed:
 		return 0, syscall.EINVAL
+	}
+	if text := f.sealedLink(p.name); text != "" {
+		return copy(memory(a.C, a.D), text), nil
 	}
 	n, err := p.call(a.Trap, address(&f.dir[0]), uintptr(len(f.dir)), 0)
 	if err != nil {

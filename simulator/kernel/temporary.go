@@ -49,6 +49,15 @@ func (f *files) redirect(dir uintptr, name string) place {
 	if last := path.Base(name); last == "." || last == ".." {
 		p.dots = last
 	}
+	if t := f.tree; t.sealed() { // without a look at the host's directories
+		if p.name = f.lexical(dir, name); t.mapped(p.name) {
+			if p.real = strings.TrimRight(name, "/"); path.IsAbs(name) {
+				p.real = t.host(p.name)
+			}
+			return p
+		}
+		p.name = ""
+	}
 	name = f.climb(dir, name)
 	for len(name) > 1 && (strings.HasSuffix(name, "/") || strings.HasSuffix(name, "/.")) {
 		name = name[:len(name)-1]
@@ -73,6 +82,18 @@ func (f *files) redirect(dir uintptr, name string) place {
 		}
 	}
 	return p
+}
+
+// lexical returns the clean, absolute form of a name, or "" if its directory is not known.
+func (f *files) lexical(dir uintptr, name string) string {
+	if path.IsAbs(name) {
+		return path.Clean(name)
+	}
+	base, err := f.directory(dir)
+	if err != nil {
+		return ""
+	}
+	return path.Clean(base + "/" + name)
 }
 
 // climb resolves a name up to its last "..", which may lead into the process's own directory

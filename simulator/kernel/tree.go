@@ -23,6 +23,7 @@ import (
 //	/tmp/x                   as the program knows it
 //	/tmp/ijongo-4711/x       where it is
 type tree struct {
+	seal
 	f      *files
 	top    string          // the directory where the machine has files of its own; "" is the root
 	own    string          // where they lie
@@ -73,8 +74,9 @@ func (t *tree) look(in place, first string) (p place, err error) {
 		}
 	}
 	if !p.alone {
-		if p.mode, err = t.probe(p.name); p.mode != 0 {
-			p.real = p.name
+		real := t.host(p.name)
+		if p.mode, err = t.probe(real); p.mode != 0 {
+			p.real = real
 		}
 	}
 	return p, err
@@ -93,7 +95,7 @@ func (t *tree) behind(p place) uint32 {
 	if p.alone || p.outside {
 		return 0
 	}
-	return t.lstat(p.name)
+	return t.lstat(t.host(p.name))
 }
 
 // seen is the name by which the program knows a file.
@@ -172,6 +174,9 @@ func (t *tree) translate(s string) string {
 			}
 		}
 		return s
+	}
+	if t.mapped(s) {
+		return t.host(s)
 	}
 	for i := 0; i < len(s); {
 		j := strings.Index(s[i:], t.top+"/")

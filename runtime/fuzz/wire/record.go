@@ -19,6 +19,9 @@ type Played struct {
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
+	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known
+	Outside []string `json:",omitempty"` // for a scenario with a digest: what the run has used outside the simulation
+
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step
 

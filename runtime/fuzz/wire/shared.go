@@ -99,13 +99,17 @@ func (s *Shared) Start(input []byte, causes []ijon.ID) {
 
 // Beat records that the run in progress has got further, and its input if that is not nil.
 func (s *Shared) Beat(input []byte) {
-	if s == nil {
-		return
+	if s != nil {
+		s.Update(input)
+		atomic.AddUint64(s.word(offBeats), 1)
 	}
-	if input != nil {
+}
+
+// Update records the input of the run in progress, unless that is nil.
+func (s *Shared) Update(input []byte) {
+	if s != nil && input != nil {
 		binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(copy(s.mem[offInput:offCauses], input)))
 	}
-	atomic.AddUint64(s.word(offBeats), 1)
 }
 
 // Beats returns the number of calls of Beat.

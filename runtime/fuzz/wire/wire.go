@@ -155,7 +155,7 @@ type Stats struct {
 	IdleSteps   uint64     `json:",omitempty"` // those that had no effect, but for windows
 	Excused     string     `json:",omitempty"` // the first failure that did not count because of an outage
 	LeftOut     string     `json:",omitempty"` // why the first stored scenario that was not run was not
-	Unsimulated string     `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
+	Unsimulated string     `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
 	Workloads   *Workloads `json:",omitempty"` // of a simulated cluster
 	Untested    bool       `json:",omitempty"` // every run was skipped
 	Held        int64      `json:",omitempty"` // the process exits because it retains this many bytes between runs

@@ -27,6 +27,23 @@ const (
 	EnvTurns     = EnvPrefix + "TURNS"     // the prefix of each process's EnvTrace
 	EnvReuse     = EnvPrefix + "REUSE"     // all runs share a process, as in a search; for measurements
 	EnvScenarios = EnvPrefix + "SCENARIOS" // set for go test when ijongo test runs the scenarios itself
+	EnvSource    = EnvPrefix + "SOURCE"    // the name below SourceRoot of the harness's directory; it hides the host's names
+)
+
+// What a cluster with EnvSource sees on every host.
+const (
+	SourceTop  = "/ijongo"
+	SourceRoot = SourceTop + "/go/src/" // an import path follows
+	ProgramDir = "/usr/bin/"
+	User       = "ijongo"
+	Home       = "/tmp" // the one directory that exists on every host, and in which no process of a run changes a real file
+
+	// These links in the directory of the run lead to those of the harness and of its programs.
+	PackageLink = "package"
+	ProgramLink = "programs"
+
+	// ReadsHost begins the leak of a machine that has opened a file of the host. The name follows.
+	ReadsHost = "reads the host's file "
 )
 
 // Version is that of the calls and layouts below.
@@ -565,7 +582,7 @@ type State struct {
 	Ties    uint32
 	Turns   uint64 // of its process, until it last passed the turn
 	Timers  uint64 // the TimerClass of each timer, sleep and deadline of a server, as a bit
-	_       [8]byte
+	Made    uint64 // turns of all its processes, counted as they are made
 }
 
 // A LongTimer is a timer, sleep or deadline of a server that has a TimerClass.

@@ -43,6 +43,9 @@ const (
 	Views              Default = "views"
 	ShownValues        Default = "shown values"
 	TimerOutages       Default = "timer outages"
+
+	SealedHost    Default = "sealed host"
+	ComputingRuns Default = "computing runs"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -90,6 +93,9 @@ var table = []row{
 	{Default: Views, after: release3756d54, words: "the views of package calls"},
 	{Default: ShownValues, after: release3756d54, words: "a check that an eventual set or list keeps what it has shown"},
 	{Default: TimerOutages, after: release3756d54, words: "outages of up to an hour that outlast a server's timer"},
+
+	{Default: SealedHost, after: releaseBc3f1db, words: "the same variables, user and paths on every host"},
+	{Default: ComputingRuns, after: releaseBc3f1db, words: "a timeout that steps and outages do not extend while a run only computes"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
@@ -97,10 +103,13 @@ var table = []row{
 var Required string
 
 // On reports whether the program has the default. It does not allocate.
-func (d Default) On() bool {
+func (d Default) On() bool { return d.OnWith(Required) }
+
+// OnWith reports whether a program that requires a version has the default.
+func (d Default) OnWith(required string) bool {
 	for i := range table {
 		if table[i].Default == d {
-			return isAfter(Required, table[i].after) && (Required != "" || !table[i].required)
+			return isAfter(required, table[i].after) && (required != "" || !table[i].required)
 		}
 	}
 	panic("defaults: no row for " + string(d))

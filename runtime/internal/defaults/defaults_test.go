@@ -29,7 +29,7 @@ func TestOrder(t *testing.T) {
 }
 
 func TestOn(t *testing.T) {
-	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync}
+	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost}
 	for version, has := range map[string]int{
 		"v0.0.0-20261226010804-b4a9dbfd38e3": 0,
 		"v0.0.0-20261226160128-e4f03505021a": 1, // what 1b1ab79 pins
@@ -37,10 +37,13 @@ func TestOn(t *testing.T) {
 		"v0.0.0-20261229163240-39ab377dae75": 2, // what 3756d54 pins
 		"v0.0.0-20261229212339-3756d54b606f": 2,
 		"v0.0.0-20261230010000-0123456789ab": 3,
-		"v0.1.0":                             3,
-		"v0.0.0-00010101000000-000000000000": 3,
-		"v0.0.0":                             3,
-		"":                                   3,
+		"v0.0.0-20261231110952-168117f006a9": 3, // what bc3f1db8 pins
+		"v0.0.0-20261231133548-bc3f1db84fc1": 3,
+		"v0.0.0-20261231170000-0123456789ab": 4,
+		"v0.1.0":                             4,
+		"v0.0.0-00010101000000-000000000000": 4,
+		"v0.0.0":                             4,
+		"":                                   4,
 	} {
 		require(t, version)
 		for i, d := range oneOfEachRelease {
@@ -92,7 +95,7 @@ func TestTheManualHasEveryRow(t *testing.T) {
 		if len(commit) == 12 {
 			commit = commit[:7]
 		}
-		if want := "| " + commit + " | " + r.words; !strings.Contains(text, want) {
+		if want := `\| ` + commit + `\w? \| ` + regexp.QuoteMeta(r.words); !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("docs/reference/compatibility.md has no row that begins with %q", want)
 		}
 	}

@@ -3,6 +3,7 @@
 //
 //	executor.go   a run, from request to outcome; verdict.go, race.go, blame.go and denial.go say what has failed
 //	process.go    starts machine 0; reuse.go keeps the one process of a cluster for many runs
+//	seal.go       gives it the same variables and paths on every host
 //	execution.go  pauses a run, so that its script can be rewritten
 //	snapshot.go   freezes a paused run and branches from it; cache.go keeps snapshots
 //	prefix.go     continues a scenario from the snapshot of its longest known prefix

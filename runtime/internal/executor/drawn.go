@@ -81,7 +81,7 @@ func (c *drawnCluster) playUntil(step int) (paused bool, err error) {
 		if err != nil || !paused || c.current.block.Status.Step == step {
 			return paused, err
 		}
-		c.request.Alive(nil)
+		c.current.advance(nil)
 		c.current.resume()
 	}
 }
@@ -178,7 +178,7 @@ func (c *drawnCluster) End(s *scenario.Scenario, w *monitor.Wants, recover bool)
 // rewrite replaces the script of the paused run, from the step at which it is.
 func (c *drawnCluster) rewrite(s *scenario.Scenario, w *monitor.Wants) error {
 	b := c.current.block
-	c.request.Alive(c.text.update(s, b.Status.Step))
+	c.current.advance(c.text.update(s, b.Status.Step))
 	if mistake := c.compiler.Rewrite(c.Spec, &b.Script, s.Steps, b.Status.Step); mistake != nil {
 		return mistake
 	}

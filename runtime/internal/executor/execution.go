@@ -24,6 +24,7 @@ type execution struct {
 	branch   *fork.Branch // nil if it has been played from the start
 	over     chan struct{}
 	progress uint32 // of the run, when the executor last looked
+	made     uint64 // its turns when its timeout last began
 
 	used map[uint32]time.Duration // the CPU time of each of its processes, by ID, at the latest pause
 
@@ -63,6 +64,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 func (e *Executor) newExecution() *execution {
 	e.unplayed = 0
 	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{}), used: map[uint32]time.Duration{}}
+	e.active.made = e.active.turns()
 	return e.active
 }
 
@@ -115,7 +117,7 @@ func (x *execution) finish() (*os.ProcessState, error) {
 		if paused, err := x.wait(); !paused {
 			return x.ended, err
 		}
-		x.executor.request.Alive(nil)
+		x.advance(nil)
 		x.resume()
 	}
 }

@@ -29,6 +29,7 @@ type Executor struct {
 
 	test       string
 	dir        control.Dir
+	host       host
 	searcher   *searcher // or nil outside a search
 	head       *abi.Head // of the run in the directory, if there is one
 	active     *execution
@@ -82,10 +83,13 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	}
 	removeStale()
 	e = &Executor{
-		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}},
+		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}, Update: func([]byte) {}},
 		listed: map[string]bool{}, mutant: config.Mutant, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
 		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
+	}
+	if e.host, err = newHost(); err != nil {
+		return nil, err
 	}
 	if err := e.readMasks(); err != nil {
 		return nil, err
@@ -199,6 +203,9 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		o.Mutants = append(o.Mutants, control.BlockOf(e.head).Mutants.Uses()...)
 	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
+	if err == nil && o.Unsimulated == "" {
+		o.Unsimulated, err = e.hiddenVariables()
+	}
 	denial := e.denial // review may make another run
 	if err == nil {
 		err = e.review(&o)
@@ -271,7 +278,12 @@ func (e *Executor) play() (o run.Outcome, err error) {
 	played.Workloads = e.workloads
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
-	played.Hash = sum.Hash
+	played.Hash, played.Build = sum.Hash, e.build()
+	if j.Scenario.Digest != 0 && !e.inSearch {
+		if played.Outside, err = e.outside(); err != nil {
+			return o, err
+		}
+	}
 	if j.Written || j.Watch.Census {
 		t := timeline.Read(output, e.Roster(), j.Scenario)
 		played.Missed = t.MissedStep(&block.Values)
@@ -280,11 +292,11 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		}
 		played.Idle = t.IdleSteps(len(played.Acted), o.Failure == nil)
 		if x := j.Experiment; x != nil && x.Trail {
-			played.Trail, played.Stacks = t.Trail()
+			played.Trail, played.Stacks = t.Trail(e.host.workDir)
 		}
 		if j.Watch.Census {
 			var reports []wire.Record
-			reports, err = timeline.Packets(e.dir, e.Roster(), nil)
+			reports, err = timeline.Packets(e.dir, e.host.workDir, e.Roster(), nil)
 			played.Records, played.Stacks = t.Census(reports)
 			played.Scenario = string(j.Scenario.Format())
 		}
@@ -293,7 +305,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 		o.Timeline, played.Spans, err = e.trace(j, o.Failure, output)
 		played.Records = o.Timeline
 	} else if e.request.Journal && o.Failure != nil {
-		played.Journal, err = timeline.Journal(e.dir, e.Roster())
+		played.Journal, err = timeline.Journal(e.dir, e.host.workDir, e.Roster())
 		if played.Journal != nil {
 			played.Journal.OneProcess = e.OneProcess
 		}

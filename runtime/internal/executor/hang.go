@@ -1,20 +1,53 @@
 package executor
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
 )
+
+// turnsPerTimeout is how many scheduling steps earn a run another timeout. A step usually takes some
+// 10 µs, so with the default timeout a run is ended if its steps are a hundred times dearer.
+const turnsPerTimeout = 10_000
+
+// advance is called when the run has got to another step, or further into an outage. That restarts its
+// timeout, unless it has only computed: the limit of cost, which counts turns, would never end such a run.
+// An input that is not nil is now that of the run.
+func (x *execution) advance(input []byte) {
+	request := x.executor.request
+	if made := x.turns(); made-x.made >= turnsPerTimeout || !defaults.ComputingRuns.On() {
+		x.made = made
+		request.Alive(input)
+	} else {
+		request.Update(input)
+	}
+}
+
+// turns returns a number that grows with each turn of any machine.
+func (x *execution) turns() (sum uint64) {
+	for m := range x.head.State {
+		sum += x.head.State[m].Made // a value that is a few turns old will do
+	}
+	return sum
+}
+
+// noteProgress calls advance if an outage has got further.
+func (x *execution) noteProgress() {
+	if now := atomic.LoadUint32(&x.block.Status.Progress); now != x.progress {
+		x.progress = now
+		x.advance(nil)
+	}
+}
 
 // explainHang waits until a campaign asks for the goroutines of this process, as a run takes
 // too long. They only wait for the run. So it prints what the machine does that has the
@@ -23,39 +56,45 @@ func (e *Executor) explainHang() {
 	quit := make(chan os.Signal, 1)
 	signal.Notify(quit, syscall.SIGQUIT)
 	<-quit
+	defer os.Exit(2)
 	if text, err := os.ReadFile(e.dir.Output()); err == nil && unsimulatedIn(text) != "" {
 		fmt.Fprintln(os.Stderr, "in this run", unsimulatedIn(text))
 	}
 	output, err := os.Open(e.dir.Output()) // it is removed when the run ends
-	machine, pid := 0, 0
+	machine, pid, keeps := 0, 0, false
 	if err == nil {
-		machine, pid, err = e.dir.Running()
-		if own := e.ownHang(machine, pid); own != nil {
-			err = own
-		}
-	}
-	for try := 0; try < 20 && err == nil; try++ {
-		time.Sleep(10 * time.Millisecond)
-		if again, _, failed := e.dir.Running(); failed != nil || again != machine {
-			err = errors.New("all machines have their turns, so it only takes long")
-		}
+		machine, pid, keeps, err = e.watchTurn()
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
-		os.Exit(2)
+		return
 	}
-	name := spec.HarnessName
-	if machine > 0 {
-		name = e.Machines[machine-1].Name
-	}
-	who := "machine " + name + " computes, and does not wait for anything"
+	who := "machine " + e.Roster()[machine] + " computes, and does not wait for anything"
 	if e.OneProcess { // which machine that is cannot be seen from outside
 		who = "this goroutine has the turn"
+	} else if !keeps {
+		who = "all machines have their turns, so it only takes long; now machine " + e.Roster()[machine] + " has it"
 	}
 	events := e.lastEvents()
 	syscall.Kill(crash.BusyThread(pid), syscall.SIGQUIT) // an error means that it has ended: it says nothing then
 	fmt.Fprintf(os.Stderr, "%s:\n%s\n%s", who, stackIn(output), events)
-	os.Exit(2)
+}
+
+// watchTurn returns the machine that has the turn, its process, and whether it keeps the turn for a while.
+func (e *Executor) watchTurn() (machine, pid int, keeps bool, err error) {
+	machine, pid, err = e.dir.Running()
+	if own := e.ownHang(machine, pid); own != nil {
+		return 0, 0, false, own
+	}
+	keeps = err == nil
+	for try := 0; try < 20; try++ {
+		time.Sleep(10 * time.Millisecond)
+		again, its, failed := e.dir.Running()
+		if keeps = keeps && failed == nil && again == machine; failed == nil {
+			machine, pid, err = again, its, nil
+		}
+	}
+	return machine, pid, keeps, err
 }
 
 // hangEvents is how many faults the report of a hang lists, and how many starts and ends of machines.
@@ -98,7 +137,8 @@ func (e *Executor) ownHang(machine, pid int) error {
 
 // stackIn waits until a process has printed the stack of its running goroutine.
 func stackIn(output *os.File) string {
-	for try := 0; try < 100; try++ {
+	const tries = 1000 // a busy host may keep it waiting for seconds
+	for try := 0; try < tries; try++ {
 		time.Sleep(10 * time.Millisecond)
 		text, err := io.ReadAll(io.NewSectionReader(output, 0, 1<<40))
 		if err != nil {

@@ -70,3 +70,5 @@ func cpuOf(pid int) time.Duration {
 	syscall.RawSyscall(syscall.SYS_CLOCK_GETTIME, uintptr(^pid<<3|scheduled), uintptr(unsafe.Pointer(&t)), 0)
 	return time.Duration(t.Nano())
 }
+
+func closeOnExec(fd int) { syscall.CloseOnExec(fd) }

@@ -26,14 +26,17 @@ const envJanitor = abi.EnvPrefix + "JANITOR"
 
 const runPrefix = "ijongo-run-"
 
+// longestParent is the length up to which the name of the directory around those of runs changes no run.
+const longestParent = 64
+
 // dirPrefix is how the names of the directories of runs begin; a process ID follows. They are in
 // memory where that is possible. Containers may share that place, and an ID means nothing
-// outside its namespace, so the names say which that is. Paths are as long in /tmp as in /dev/shm,
-// so that the processes of a run have the same memory.
+// outside its namespace, so the names say which that is. Zeros make all paths equally long, so
+// that the processes of a run have the same memory.
 func dirPrefix() string {
 	link, _ := os.Readlink("/proc/self/ns/pid") // "pid:[4026531836]", or nothing without namespaces
 	parent, digits := crash.SharedMemory(), 10
-	if short := len("/dev/shm") - len(parent); short > 0 {
+	if short := longestParent - len(parent); short > 0 {
 		digits += short
 	}
 	return filepath.Join(parent, fmt.Sprintf("%s%0*s-", runPrefix, digits, strings.Trim(link, "pid:[]")))
@@ -67,7 +70,7 @@ func removeStale() {
 
 // startJanitor starts the janitor of this process. Dismiss ends it.
 func startJanitor() (dismiss func(), err error) {
-	cmd, err := command("^$", envJanitor+"="+string(dirOf(os.Getpid())))
+	cmd, err := command("^$", inherited(), envJanitor+"="+string(dirOf(os.Getpid())))
 	if err != nil {
 		return nil, err
 	}

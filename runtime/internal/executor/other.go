@@ -22,3 +22,4 @@ func unmapHead(*abi.Head) error         { return errSystem }
 func sleepOn(*uint32, uint32)           {}
 func cpuOf(int) time.Duration           { return 0 }
 func wake(*uint32)                      {}
+func closeOnExec(int)                   {}

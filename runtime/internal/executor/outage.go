@@ -2,7 +2,6 @@ package executor
 
 import (
 	"fmt"
-	"sync/atomic"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -17,14 +16,6 @@ import (
 // tolerated is how long an outage may last before it excuses a failure. Ordinary faults in a row
 // keep a machine away for as long.
 const tolerated = 10 * time.Second
-
-// noteProgress restarts the timeout of the run if an outage has got further.
-func (x *execution) noteProgress() {
-	if now := atomic.LoadUint32(&x.block.Status.Progress); now != x.progress {
-		x.progress = now
-		x.executor.request.Alive(nil)
-	}
-}
 
 // review counts the steps of a run that the search has drawn, and withdraws a failure that its outage or a
 // paused shutdown excuses.

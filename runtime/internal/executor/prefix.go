@@ -96,7 +96,7 @@ func (p *prefixRun) play() (*os.ProcessState, error) {
 		if p.Cut && p.current.block.Status.Step == p.job.Length-1 {
 			return p.current.cut()
 		}
-		p.request.Alive(nil)
+		p.current.advance(nil)
 		p.current.resume()
 	}
 }

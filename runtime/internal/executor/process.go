@@ -25,7 +25,7 @@ func Simulates() bool {
 	}
 	defer posix.RemoveAll(string(dir))
 	report := dir.Report()
-	cmd, err := command("^$", abi.EnvSeed+"=1", abi.EnvReport+"="+report)
+	cmd, err := command("^$", inherited(), abi.EnvSeed+"=1", abi.EnvReport+"="+report)
 	if err != nil || cmd.Run() != nil {
 		return false
 	}
@@ -33,21 +33,29 @@ func Simulates() bool {
 	return err == nil
 }
 
-// command starts this program again, with an environment that is the same in a search
-// and in a replay.
-func command(test string, env ...string) (*exec.Cmd, error) {
+// inherited returns the variables of this process that are the same in a search and in a replay.
+func inherited() (env []string) {
+	for _, v := range os.Environ() {
+		if isInherited(v) {
+			env = append(env, v)
+		}
+	}
+	return env
+}
+
+func isInherited(variable string) bool {
+	own := strings.HasPrefix(variable, abi.EnvPrefix) && !strings.HasPrefix(variable, abi.EnvC+"=")
+	return !own && !strings.HasPrefix(variable, "GOMEMLIMIT=") && !strings.HasPrefix(variable, "GOGC=")
+}
+
+// command starts this program again, with two lists of variables.
+func command(test string, base []string, env ...string) (*exec.Cmd, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
 	cmd := exec.Command(self, "-test.run="+test, "-test.timeout=0")
-	for _, v := range os.Environ() {
-		own := strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, abi.EnvC+"=")
-		if !own && !strings.HasPrefix(v, "GOMEMLIMIT=") && !strings.HasPrefix(v, "GOGC=") {
-			cmd.Env = append(cmd.Env, v)
-		}
-	}
-	cmd.Env = append(cmd.Env, env...)
+	cmd.Env = append(base, env...)
 	if (ijon.Run{}).Race() {
 		cmd.Env = append(cmd.Env, raceOptions())
 	}
@@ -108,7 +116,10 @@ func (e *Executor) harness(seed uint64, date string) (*exec.Cmd, *os.File, error
 	if turns := os.Getenv(abi.EnvTurns); turns != "" {
 		env = append(env, abi.EnvTrace+"="+turns)
 	}
-	cmd, err := command("^"+e.test+"$", env...)
+	cmd, err := command("^"+e.test+"$", e.host.variables(), env...)
+	if err == nil {
+		err = e.host.seal(cmd, string(e.dir))
+	}
 	if err != nil {
 		return nil, nil, err
 	}

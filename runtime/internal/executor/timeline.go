@@ -27,7 +27,7 @@ func (e *Executor) readLog(j *script.Job, output []byte) (t runLog, err error) {
 		ended := e.ended(j, output)
 		t.spans = append(ended.Operations(), ended.States()...)
 	}
-	t.packets, err = timeline.Packets(e.dir, e.Roster(), e.Protocols)
+	t.packets, err = timeline.Packets(e.dir, e.host.workDir, e.Roster(), e.Protocols)
 	return t, err
 }
 

@@ -95,7 +95,7 @@ func viewStep(j *script.Job, among int) int {
 func (e *Executor) learnMasks(alive func([]byte)) error {
 	cluster := e.Spec
 	defer func() { e.Spec, e.order.Learn = cluster, false }()
-	e.request = &run.Request{Alive: func([]byte) { alive(nil) }, Drawn: true}
+	e.request = &run.Request{Alive: func([]byte) { alive(nil) }, Update: func([]byte) {}, Drawn: true}
 	e.order.Learn = true
 	table := feature.New(feature.Config{Sites: ijon.Sites()})
 	g := generate.New(generate.Config{

@@ -51,6 +51,8 @@ type Request struct {
 
 	// Alive restarts the timeout of the run. An input that is not nil is now that of the run.
 	Alive func(input []byte)
+	// Update is like Alive, but the timeout goes on.
+	Update func(input []byte)
 	// Stopped says that a machine waits for a debugger, as Stop has asked.
 	Stopped func(wire.Stopped)
 }
@@ -66,7 +68,7 @@ type Outcome struct {
 	Withdrawn   *Withdrawal     // it has ended with a failure that does not count
 	Excused     string          // that failure and the reason, in words
 	LeftOut     string          // why the input, a stored scenario, was not run
-	Unsimulated string          // what C code has asked for that the simulator does not have
+	Unsimulated string          // what a machine has asked for in vain: a system call of C, or a variable of the host
 	Workloads   *wire.Workloads // nil if the cluster has none
 
 	// In a search:

@@ -243,11 +243,14 @@ func (m *Machine) VersionNames() (names []string) {
 
 // ProgramFile returns the file of a program, which is beside this one.
 func ProgramFile(path string) string {
+	if os.Getenv(abi.EnvSource) != "" {
+		return filepath.Join(os.Getenv(abi.EnvRun), abi.ProgramLink, path)
+	}
 	self, err := os.Executable()
 	if err != nil {
 		panic(crash.Prefix + err.Error())
 	}
-	return filepath.Join(filepath.Dir(self), "programs", path)
+	return filepath.Join(filepath.Dir(self), abi.ProgramLink, path)
 }
 
 // Aims returns the places at which the search is aimed, such as code that has changed.

@@ -3,7 +3,6 @@ package timeline
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"sort"
 	"strings"
 	"syscall"
@@ -17,12 +16,8 @@ import (
 )
 
 // Journal returns that of a run which has kept one, or nil if its failure is about neither values
-// nor a cycle.
-func Journal(dir control.Dir, names spec.Roster) (*wire.Journal, error) {
-	wd, err := syscall.Getwd() // os.Getwd may keep symbolic links
-	if err != nil {
-		return nil, os.NewSyscallError("getwd", err)
-	}
+// nor a cycle. The names of files are relative to wd.
+func Journal(dir control.Dir, wd string, names spec.Roster) (*wire.Journal, error) {
 	r := &journalReader{names: names, dir: wd, census: newCensus(), stacks: map[uint64]int{}}
 	if err := reports(dir, r.line); err != nil {
 		return nil, err

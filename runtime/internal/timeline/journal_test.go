@@ -27,7 +27,7 @@ func TestJournal(t *testing.T) {
 		if err := os.WriteFile(dir.Report()+suffix, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		j, err := Journal(dir, names)
+		j, err := Journal(dir, wd, names)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,7 +17,7 @@ func timelineOf(t *testing.T, protocols []spec.Protocol, lines ...string) string
 	if err := os.WriteFile(f.Report(), []byte(strings.ReplaceAll(strings.Join(lines, "\n"), ",", "\t")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	records, err := Packets(f, spec.Roster{spec.HarnessName, "a", "b"}, protocols)
+	records, err := Packets(f, "", spec.Roster{spec.HarnessName, "a", "b"}, protocols)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,21 +19,39 @@ import (
 // a hash of all decisions.
 func End(dir control.Dir, sum abi.Summary) (records []wire.Record, err error) {
 	err = reports(dir, func(machine, kind string, fields []string) {
-		if kind == "leak" {
+		if kind == "leak" && !strings.HasPrefix(fields[0], abi.ReadsHost) { // such a file seldom changes
 			records = append(records, wire.Record{Kind: wire.Remark, Text: "the next run may differ: " + machine + " " + fields[0]})
 		}
 	})
 	return append(records, wire.Record{At: time.Duration(sum.Now), Kind: wire.End, Text: fmt.Sprintf("%016x", sum.Hash)}), err
 }
 
-// Packets returns the records of all that machines have sent, and that their disks have lost.
-func Packets(dir control.Dir, names spec.Roster, protocols []spec.Protocol) ([]wire.Record, error) {
-	wd, err := os.Getwd()
-	if err != nil {
-		return nil, err
-	}
+// Leaks returns all that the machines of a run have done outside the simulation, each thing once.
+func Leaks(dir control.Dir) (list []string, err error) {
+	seen := map[string]bool{}
+	err = reports(dir, func(machine, kind string, fields []string) {
+		if kind == "leak" && !seen[fields[0]] {
+			seen[fields[0]], list = true, append(list, machine+" "+fields[0])
+		}
+	})
+	return list, err
+}
+
+// Unset returns the variables that the machines of a run have looked for in vain.
+func Unset(dir control.Dir) (names map[string]bool, err error) {
+	names = map[string]bool{}
+	return names, reports(dir, func(_, kind string, fields []string) {
+		if kind == "unset" {
+			names[fields[0]] = true
+		}
+	})
+}
+
+// Packets returns the records of all that machines have sent, and that their disks have lost. The names
+// of files are relative to wd, the working directory of the machines.
+func Packets(dir control.Dir, wd string, names spec.Roster, protocols []spec.Protocol) ([]wire.Record, error) {
 	t, l := newTraffic(names, protocols), &losses{names: names, dir: wd}
-	err = reports(dir, func(_, kind string, line []string) {
+	err := reports(dir, func(_, kind string, line []string) {
 		fields := &fields{rest: line}
 		switch kind {
 		case "connect":

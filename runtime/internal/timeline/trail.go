@@ -1,7 +1,6 @@
 package timeline
 
 import (
-	"os"
 	"sort"
 	"syscall"
 	"time"
@@ -38,9 +37,8 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 	t.trail = append(t.trail, p)
 }
 
-// Trail returns the points of an experiment in order of time, and their stacks.
-func (t *transcript) Trail() ([]wire.Point, [][]wire.Frame) {
-	wd, _ := os.Getwd() // without it the names of files stay absolute
+// Trail returns the points of an experiment in order of time, and their stacks. The names of files are relative to wd.
+func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 	for i := range t.trail {
 		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && p.Kind != wire.PointActed && p.Name != "" {
 			if p.Name = relative([]byte(p.Name), wd); p.To != "" {

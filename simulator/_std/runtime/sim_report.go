@@ -170,6 +170,17 @@ func simLeak(what string) {
 	}
 }
 
+// simAsksFor notes that a machine has looked for a variable which it does not have.
+//
+//go:linkname simAsksFor
+func simAsksFor(name string) {
+	if f := &simReport; f.open && simCluster.on && getg().sim != 0 {
+		f.string("unset\t")
+		f.string(name)
+		f.string("\n")
+	}
+}
+
 func simReportEnd(cause string, code int) {
 	if f := &simReport; f.open {
 		f.spots()

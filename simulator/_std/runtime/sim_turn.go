@@ -77,6 +77,9 @@ func simPick(pp *p) *g {
 			sim.cause = "turns"
 			fatal("the simulation has made all its turns")
 		}
+		if c := &simCluster; c.on {
+			c.shared.State[c.machine].Made++
+		}
 		if t.n == simFork.turn {
 			simForkNow()
 		}

@@ -17,3 +17,7 @@ func simReplaceEnv(variable string) {
 		}
 	}
 }
+
+//go:linkname simAsksFor runtime.simAsksFor
+//go:noescape
+func simAsksFor(name string)

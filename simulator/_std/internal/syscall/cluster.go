@@ -55,24 +55,31 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	if simJournals() {
 		m.k.Journal = writeEntry
 	}
-	if _, ok := syscall.Getenv(abi.EnvRun); ok {
+	run, inRun := syscall.Getenv(abi.EnvRun)
+	if inRun {
 		m.frameOutput()
+	}
+	source, sealed := syscall.Getenv(abi.EnvSource)
+	if sealed {
+		m.k.sealHost(source, run)
+	}
+	if name := simArguments()[0]; sealed || number > 0 && !strings.Contains(name, "/") {
+		m.k.files.installed = abi.ProgramDir + path.Base(name)
 	}
 	if texts, ok := syscall.Getenv(abi.EnvSigns); ok {
 		m.watchOutput(texts)
 	}
 	if number > 0 {
-		if name := simArguments()[0]; !strings.Contains(name, "/") {
-			m.k.files.installed = "/usr/bin/" + name
-		}
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }
 		m.k.Did = func(call string) { m.did = call }
 		m.k.Report = m.reportDisk
 		m.k.Spared = spared
 		m.root()
-	} else if run, ok := syscall.Getenv(abi.EnvRun); ok && m.run == nil {
+	} else if inRun && m.run == nil {
 		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
+	} else if sealed {
+		m.k.files.tree.own = run + "/temporary-run" // the host's /tmp may be read-only
 	}
 	simWatchLocks(noteCycle)
 	simGoKeeper(m.takeMail)
