@@ -69,6 +69,7 @@ func subcommands() (list []subcommand) {
 		{"overhead", overhead, "the cost of counters at run time, beside those of the go command"},
 		{"instrument", instrument, "the cost of instrumenting etcd/raft, beside go build -cover"},
 		{"init", firstRun, "the cost of ijongo init of nats-server, and of a run after an edit, beside go build"},
+		{"builds", builds, "the time until the first run after each kind of change, beside go test -c"},
 		{"traffic", traffic, "the requests and bytes of a shard, in simulated fleets of up to 256"},
 		{"afl speed", aflSpeed, "an empty target under AFL++, in Go and in C"},
 		{"afl stress", aflStress, "disturb a target under AFL++ in every way"},

@@ -176,7 +176,7 @@ func (prog *program) checkImports(ctx context.Context) (annot.Errors, error) {
 		return nil, nil
 	}
 	slices.Sort(paths)
-	loaded, err := prog.packages(ctx, metadata, false, slices.Compact(paths))
+	loaded, err := list(ctx, prog.cfg.Dir, false, slices.Compact(paths))
 	if err != nil {
 		return nil, err
 	}

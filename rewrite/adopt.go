@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/token"
 	"slices"
-	"strconv"
 
 	"github.com/ijongo/ijongo/annot"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -61,7 +60,7 @@ func (prog *program) adopt(f *file, a adoption) (id string, ok bool) {
 		n = all.add(&annotation{Annotation: Annotation{Annotation: a.Annotation}, first: a.pos})
 	}
 	all.list[n].Pos = append(all.list[n].Pos, prog.At(a.pos))
-	return strconv.Itoa(n), true
+	return f.pkg.Annotation(n), true
 }
 
 func (prog *program) planGofail(f *file) {

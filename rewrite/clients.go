@@ -1,13 +1,10 @@
 package rewrite
 
 import (
+	"cmp"
 	"context"
 	"go/types"
-	"maps"
 	"slices"
-	"sync"
-
-	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/rewrite/client"
 )
@@ -27,15 +24,14 @@ func (prog *program) planClients(ctx context.Context) error {
 			continue
 		}
 		var err error
-		imported := sync.OnceValue(func() (all map[string]*types.Package) {
-			all, err = prog.loadImported(ctx, p)
-			return all
-		})
+		complete := prog.checker.completer(ctx, p.Package.Package)
 		h.Complete = func(q *types.Package) *types.Package {
 			if q == p.Types || q.Path() == p.ForTest { // with their test files
 				return q
 			}
-			return imported()[q.Path()]
+			whole, failed := complete(q.Path())
+			err = cmp.Or(err, failed)
+			return whole
 		}
 		name := p.added("clients.go")
 		if p.ForTest != "" {
@@ -46,18 +42,4 @@ func (prog *program) planClients(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// loadImported returns by their paths the packages that p depends on, with all that they
-// export, but not those of the standard library.
-func (prog *program) loadImported(ctx context.Context, p *pkg) (map[string]*types.Package, error) {
-	const mode = packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedTypes | packages.NeedModule
-	loaded, err := prog.packages(ctx, mode, false, slices.Sorted(maps.Keys(p.Imports)))
-	all := map[string]*types.Package{}
-	for q := range packages.Postorder(loaded) {
-		if q.Module != nil {
-			all[q.PkgPath] = q.Types
-		}
-	}
-	return all, err
 }

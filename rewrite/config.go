@@ -79,6 +79,7 @@ type Config struct {
 
 	Strict   bool  // warnings are errors
 	Trimpath bool  // no absolute path in the copy
+	Portable bool  // with -trimpath, a binary has nothing of this host: positions begin with wire.SourceRoot
 	Share    bool  // the runtime is in Go's build cache: built once for all such copies, which do not build without it
 	Target   fs.FS // sources of the runtime module: ijon.Files
 
@@ -91,8 +92,17 @@ type Config struct {
 
 	Logf func(format string, args ...any) // progress; may be nil
 
-	loaded *Loaded // or nil
+	loaded  *Loaded  // or nil
+	checked *checked // or nil
 }
+
+// ProgramTag is the build tag with which the Programs of a copy with [Config.Harness] know nothing of the
+// harness. An edit of that then leaves them as they are.
+const ProgramTag = "ijongo_program"
+
+// knowsBinaries reports whether only a harness and its Programs are built from the copy. Then no other
+// package has to know what is in the program, and each is compiled again only if it has changed itself.
+func (c *Config) knowsBinaries() bool { return c.Harness && c.Hook }
 
 // complete makes the paths absolute and checks what must be there.
 func (c *Config) complete() error {

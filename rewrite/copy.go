@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"io/fs"
 	"maps"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // complete puts what was edited and added into the copy, once.
@@ -29,10 +31,15 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := prog.copy.Require(runtime, prog.injectedFile(data), prog.cfg.Share); err != nil {
+	all := slices.Concat(prog.pkgs, prog.sited, prog.tests)
+	for _, q := range all {
+		q.declareCounters()
+	}
+	prog.copy.Portable = prog.cfg.Portable
+	if err := prog.copy.RequireFiles(runtime, prog.injectedFiles(data), prog.cfg.Share); err != nil {
 		return nil, err
 	}
-	for _, q := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
+	for _, q := range all {
 		prog.putPackage(q)
 	}
 	prog.copy.Put(module.Manifest, data)
@@ -71,7 +78,7 @@ func (prog *program) runtime() (list []module.Source, err error) {
 func (prog *program) putPackage(p *pkg) {
 	for _, f := range p.edited() {
 		if f.Edited() {
-			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(f.name, f.Bytes(f.tok)))
+			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(p.mod, f.name, f.Bytes(f.tok)))
 		}
 	}
 	add := func(name string, data []byte) { prog.copy.Add(p.inCopy(name), data) }
@@ -82,14 +89,14 @@ func (prog *program) putPackage(p *pkg) {
 		add(name, prog.addedFile(p, p.Spell(p.texts[name])))
 	}
 	for _, a := range p.adds {
-		add(p.addName(a), prog.copied(a.line.Path(), a.src))
+		add(p.addName(a), prog.copied(prog.Main, a.line.Path(), a.src))
 	}
 }
 
 var bom = []byte("\xEF\xBB\xBF")
 
 // copied is the content of a file of the copy that says where its original is.
-func (prog *program) copied(original string, body []byte) []byte {
+func (prog *program) copied(m *module.Module, original string, body []byte) []byte {
 	var b bytes.Buffer
 	if bytes.HasPrefix(body, bom) {
 		b.Write(bom)
@@ -100,10 +107,25 @@ func (prog *program) copied(original string, body []byte) []byte {
 		// Relative to the file of the copy; go build -trimpath makes the
 		// import path of it.
 		original = filepath.Base(original)
+	} else if prog.cfg.Portable {
+		original = portableName(m, original)
 	}
 	b.WriteString("//line " + original + ":1:1\n")
 	b.Write(body)
 	return b.Bytes()
+}
+
+// portableName returns the name of a module's file as a sealed cluster knows it.
+func portableName(m *module.Module, file string) string {
+	root := m.Path
+	if m.Built != "" {
+		root += "@" + m.Built
+	}
+	rel, err := filepath.Rel(m.Dir, file)
+	if err != nil {
+		rel = filepath.Base(file)
+	}
+	return path.Join(wire.SourceRoot, root, filepath.ToSlash(rel))
 }
 
 func (prog *program) manifest() *Manifest {

@@ -1,10 +1,12 @@
 package rewrite
 
 import (
+	"fmt"
 	"go/ast"
 	"go/token"
 	"go/types"
 	"strconv"
+	"strings"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/gocode"
@@ -32,7 +34,7 @@ func (prog *program) planCounters(f *file) {
 			continue
 		}
 		id := prog.count(f, name, s.Kind, s.Func, s.Pos)
-		f.Insert(s.At, s.Before+f.pkg.increment(id)+s.After)
+		f.Insert(s.At, s.Before+prog.increment(f.pkg, id)+s.After)
 	}
 	if prog.cfg.Operands && f.cgo == nil && !f.pkg.isForeign(f) {
 		for _, d := range edge.Declarations(f.ast) {
@@ -70,10 +72,26 @@ func (prog *program) count(f *file, name string, kind edge.Kind, fn string, pos 
 	p := f.tok.PositionFor(pos, false)
 	at := name + ":" + strconv.Itoa(p.Line) + ":" + strconv.Itoa(p.Column)
 	prog.counters = append(prog.counters, &cover.Edge{Package: f.pkg.PkgPath, Func: fn, Kind: string(kind), Pos: at})
+	if f.pkg.counters++; f.pkg.counters == 1 {
+		f.pkg.firstCounter = len(prog.counters) - 1
+	}
 	return len(prog.counters) - 1
 }
 
-// increment is the statement that counts, at a constant address.
-func (p *pkg) increment(id int) string {
+// increment is the statement that counts: at a constant address, or if the package has its numbers
+// in tables, through a pointer to its own counters.
+func (prog *program) increment(p *pkg, id int) string {
+	if prog.cfg.knowsBinaries() && p.ForTest == "" {
+		p.pointsAtCounters = true
+		return p.Prefix + "cs[" + strconv.Itoa(id-p.firstCounter) + "]++"
+	}
 	return p.Use("c") + "[" + strconv.Itoa(ijon.CovBase) + "+" + strconv.Itoa(id) + "]++"
+}
+
+// declareCounters declares that pointer. The variables of the added file are initialized first.
+func (p *pkg) declareCounters() {
+	if p.pointsAtCounters {
+		p.Declare(fmt.Sprintf("var ijongo_cs = (*[%d]ijongo_rt.Counter)(ijongo_unsafe.Pointer(&ijongo_rt.Cov[%d+%s]))",
+			p.counters, ijon.CovBase, strings.Replace(p.Int("counters", p.firstCounter), p.Prefix, "ijongo_", 1)))
+	}
 }

@@ -23,10 +23,14 @@ func (prog *program) glueFile(p *pkg) []byte {
 	var b strings.Builder
 	b.WriteString("import (\n")
 	if len(declarations) > 0 {
-		fmt.Fprintf(&b, "\t%srt %q\n\t_ \"unsafe\"\n", p.Prefix, module.Runtime)
+		unsafe := "_"
+		if p.pointsAtCounters {
+			unsafe = p.Prefix + "unsafe"
+		}
+		fmt.Fprintf(&b, "\t%srt %q\n\t%s \"unsafe\"\n", p.Prefix, module.Runtime, unsafe)
 	}
 	for _, t := range links {
-		fmt.Fprintf(&b, "\t%sfor%s %q\n", p.Prefix, t.base(), t.pkg.PkgPath)
+		fmt.Fprintf(&b, "\t%sfor%s %q\n", p.Prefix, t.alias(), t.pkg.PkgPath)
 	}
 	b.WriteString(")\n")
 	for _, decl := range declarations {
@@ -42,7 +46,7 @@ func (prog *program) glueFile(p *pkg) []byte {
 // what is in the program. That changes with every edit, and what imports it is compiled again:
 // so if the binaries are known, only their main packages and tests do.
 func (prog *program) addedFile(p *pkg, text string) []byte {
-	if !prog.cfg.Harness || !prog.cfg.Hook || p.Name == "main" || p.ForTest != "" {
+	if !prog.cfg.knowsBinaries() || p.Name == "main" || p.ForTest != "" {
 		text = "import _ \"" + module.Injected + "\"\n\n" + text
 	}
 	return []byte(generated + p.inBuilds() + "package " + p.Name + "\n\n" + text)

@@ -3,33 +3,76 @@ package rewrite
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// injectedFile is the package that tells the runtime what is in this program,
-// whose manifest is as it will be written. See the variable in runtime/injected.go.
-func (prog *program) injectedFile(manifest []byte) []byte {
-	all := ijon.Injected{
-		Module: prog.Main.Path, Manifest: fmt.Sprintf("%x", sha256.Sum256(manifest))[:16],
-		Counters: len(prog.counters), Changed: prog.changedCounters(), Declares: prog.declares, Dictionary: prog.words.Words,
-		Sites: ijon.EncodeSites(prog.sites), NumSites: len(prog.sites), Harness: prog.harness, Runtime: prog.Main.Runtime,
-		Names: prog.constants.Names(), Limits: prog.constants.Limits(),
-		Unguiding: prog.unguiding, Servers: prog.serverPaths(), Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
-	}
+// injectedFiles are the package that tells the runtime what is in this program, whose manifest is as
+// it will be written. See the variable in runtime/injected.go.
+func (prog *program) injectedFiles(manifest []byte) []module.Source {
+	pkgs := slices.Concat(prog.pkgs, prog.sited, prog.tests)
+	all := prog.injectedInPrograms()
+	all.Manifest, all.Counters = fmt.Sprintf("%x", sha256.Sum256(manifest))[:16], len(prog.counters)
+	all.Changed, all.Declares, all.Dictionary = prog.changedCounters(), prog.declares, prog.words.Words
+	all.Sites, all.NumSites, all.Harness, all.Servers = ijon.EncodeSites(prog.sites), len(prog.sites), prog.harness, prog.serverPaths()
+	all.Names, all.Limits = prog.constants.Names(), prog.constants.Limits()
 	if prog.standsIn {
 		all.StandIns = prog.entries
 	}
+	if !prog.cfg.knowsBinaries() || len(prog.cfg.Programs) == 0 {
+		return []module.Source{{Name: "injected.go", Data: injectedFile("", all, pkgs)}}
+	}
+	inPrograms := slices.DeleteFunc(slices.Clone(pkgs), func(p *pkg) bool { return prog.order[p.ID] == 0 })
+	return []module.Source{
+		{Name: "injected.go", Data: injectedFile("//go:build !"+ProgramTag+"\n\n", all, pkgs)},
+		{Name: "program.go", Data: injectedFile("//go:build "+ProgramTag+"\n\n", prog.injectedInPrograms(), inPrograms)},
+	}
+}
+
+// injectedInPrograms returns what a Program has to know in order to report to its harness.
+func (prog *program) injectedInPrograms() ijon.Injected {
+	in := ijon.Injected{
+		Module: prog.Main.Path, Runtime: prog.Main.Runtime,
+		Unguiding: prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
+	}
+	for _, p := range slices.Concat(prog.pkgs, prog.sited) {
+		if prog.order[p.ID] != 0 {
+			in.Counters = max(in.Counters, p.firstCounter+p.counters)
+		}
+	}
 	for _, a := range prog.annotations.list {
-		all.Annotations = append(all.Annotations, a.known())
+		in.Annotations = append(in.Annotations, a.known())
 	}
 	for _, g := range prog.groups.Sampled {
-		all.Groups = append(all.Groups, g.Spec)
+		in.Groups = append(in.Groups, g.Spec)
 	}
-	const text = generated + "package injected\n\nimport (\n\tijon %[1]q\n\t_ \"unsafe\"\n)\n\n//go:linkname injected %[1]s.injected\nvar injected = %#[2]v\n"
-	return fmt.Appendf(nil, text, module.Runtime, all)
+	return in
+}
+
+// injectedFile defines the variable of the runtime, and the tables of numbers of some packages.
+func injectedFile(constraint string, in ijon.Injected, pkgs []*pkg) []byte {
+	const text = generated + "%[3]spackage injected\n\nimport (\n\tijon %[1]q\n\t_ \"unsafe\"\n)\n\n//go:linkname injected %[1]s.injected\nvar injected = %#[2]v\n"
+	file, n := fmt.Appendf(nil, text, module.Runtime, in, constraint), 0
+	for _, p := range pkgs {
+		for _, t := range p.Tables() {
+			values := strings.TrimPrefix(fmt.Sprintf("%#v", t.Values), "[]int")
+			file = fmt.Appendf(file, "\n//go:linkname table%d %s\nvar table%[1]d = [...]ijon.%[3]s%s\n", n, t.Symbol, t.Type, values)
+			n++
+		}
+	}
+	return file
+}
+
+// linkNumbers lets a package have its numbers in tables; see package glue.
+func (p *pkg) linkNumbers() {
+	suffix := ""
+	if p.ForTest != "" { // test files share the names of their package
+		suffix = "t"
+	}
+	p.Link(fmt.Sprintf("%s.of%.8x_", module.Injected, sha256.Sum256([]byte(p.ID))), suffix)
 }
 
 // known is what the runtime knows of the annotation: one place, and what was written

@@ -19,12 +19,13 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 const metadata = packages.NeedName | packages.NeedFiles | packages.NeedImports | packages.NeedDeps |
-	packages.NeedModule | packages.NeedForTest
+	packages.NeedModule | packages.NeedForTest | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
 
 // Check returns what go list finds wrong with packages and their imports, as annot.Errors. It
 // compiles nothing.
@@ -79,9 +80,12 @@ func (l *Loaded) pick(paths []string) (list []*packages.Package, ok bool) {
 	return list, len(list) == len(paths)
 }
 
-// packages loads packages in the directory of the program.
-func (prog *program) packages(ctx context.Context, mode packages.LoadMode, tests bool, patterns []string) ([]*packages.Package, error) {
-	return loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: prog.cfg.Dir, Tests: tests}, patterns)
+// list loads the metadata of packages. It asks the go command unless the listing of the build has them.
+func list(ctx context.Context, dir string, tests bool, patterns []string) ([]*packages.Package, error) {
+	if roots := golist.From(ctx).Graph(dir, tests, patterns); roots != nil {
+		return roots, nil
+	}
+	return loadPackages(&packages.Config{Mode: metadata, Context: ctx, Dir: dir, Tests: tests}, patterns)
 }
 
 // loadPackages calls packages.Load. Faults of the packages themselves are left in them.
@@ -132,27 +136,55 @@ func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package
 		}
 	}
 	k := newChecker(c.Compiler, c.Dir)
-	roots, err := k.load(ctx, sel.roots, tests)
+	k.merge(sel.listed)
+	var roots []*packages.Package
+	for _, p := range sel.matched {
+		if tests || !isTest(p) {
+			roots = append(roots, p)
+		}
+	}
+	roots = k.want(roots)
+	var missing []string // only their variants for a test are listed
+	for _, path := range others {
+		if p := k.byID[path]; p != nil {
+			roots = append(roots, k.want([]*packages.Package{p})...)
+		} else {
+			missing = append(missing, path)
+		}
+	}
+	rest, err := k.load(ctx, missing, false)
 	if err != nil {
 		return nil, nil, err
 	}
-	rest, err := k.load(ctx, others, false)
-	if err != nil {
-		return nil, nil, err
+	if errs := loadErrors(roots); len(errs) > 0 {
+		return nil, nil, errs
 	}
 	return slices.Concat(roots, rest), k, k.check(ctx)
 }
 
+// checked are the packages of a selection with their types. A second plan for stand-ins uses them again.
+type checked struct {
+	selection *selection
+	list      []*packages.Package
+	checker   *checker
+}
+
 // loadTyped gives the program the selected packages.
 func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
-	loaded, k, err := prog.cfg.typed(ctx, sel)
-	if err != nil {
-		return err
+	if c := prog.cfg; c.checked == nil || !c.checked.selection.equal(sel) {
+		list, k, err := c.typed(ctx, sel)
+		if err != nil {
+			return err
+		}
+		c.checked = &checked{sel, list, k}
 	}
-	prog.Fset, prog.sources = k.fset, k.sources
+	loaded, k := prog.cfg.checked.list, prog.cfg.checked.checker
+	prog.Fset, prog.sources, prog.checker = k.fset, k.sources, k
 	for _, lp := range loaded {
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
-		p.Hide = prog.cfg.Hide
+		if p.Hide = prog.cfg.Hide; prog.cfg.knowsBinaries() {
+			p.linkNumbers()
+		}
 		if err := prog.openFiles(p); err != nil {
 			return err
 		}

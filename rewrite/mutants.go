@@ -6,7 +6,6 @@ import (
 	"go/token"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/edge"
@@ -91,7 +90,7 @@ var glueName = regexp.MustCompile(`@\w+`)
 // planEdit replaces the operator of an edit, if it has one, and returns the text around its node.
 func (f *file) planEdit(e mutant.Edit, number int) edit.Enclosure {
 	spell := func(text string) string {
-		text = strings.ReplaceAll(text, "#", strconv.Itoa(number))
+		text = strings.ReplaceAll(text, "#", f.pkg.Int("mutants", number))
 		return glueName.ReplaceAllStringFunc(text, func(name string) string { return f.pkg.Use(name[1:]) })
 	}
 	if e.Operator != "" {

@@ -60,6 +60,7 @@ type program struct {
 	completed   bool // whether what is edited and added is in the copy
 
 	*sources
+	checker *checker // that has given the packages their types
 }
 
 // pkg is a package to instrument, or one of test files.
@@ -72,6 +73,10 @@ type pkg struct {
 	texts   map[string]string // of files that are added, by name and from the imports on
 	adds    []*addition       // files of sidecars
 	linked  map[*watch]bool   // watches of other packages that are called
+
+	firstCounter, counters int // which are consecutive
+	pointsAtCounters       bool
+	watches                int
 }
 
 // file is a Go file of a package.
@@ -144,9 +149,8 @@ func newPkg(p *packages.Package, m *module.Module) *pkg {
 	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}}
 }
 
-// byImports orders packages for the numbers that are put into their code. Those of the Programs come
-// first, each after its imports: an edit then leaves compiled what it imports, and an edit of the
-// harness all of the Programs.
+// byImports orders packages for their numbers. Those of the Programs come first, so that an edit of
+// the harness leaves the Programs as they are.
 func (prog *program) byImports(a, b *pkg) int {
 	return cmp.Compare(cmp.Or(prog.order[a.ID], math.MaxInt), cmp.Or(prog.order[b.ID], math.MaxInt))
 }

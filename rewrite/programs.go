@@ -21,7 +21,7 @@ func (prog *program) loadPrograms(ctx context.Context) ([]*packages.Package, err
 	if len(prog.cfg.Programs) == 0 {
 		return nil, nil
 	}
-	loaded, err := prog.packages(ctx, metadata, false, prog.cfg.Programs)
+	loaded, err := list(ctx, prog.cfg.Dir, false, prog.cfg.Programs)
 	return slices.DeleteFunc(loaded, func(p *packages.Package) bool { return mayInstrument(p) != nil }), err
 }
 

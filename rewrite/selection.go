@@ -21,6 +21,13 @@ type selection struct {
 	roots  []string // matched by a pattern, and loaded with their tests
 	others []string
 	sited  []string // that get only sites
+
+	matched []*packages.Package // the roots as go list has given them
+	listed  []*packages.Package // all that it has given, so that nothing is listed twice
+}
+
+func (sel *selection) equal(other *selection) bool {
+	return slices.Equal(sel.roots, other.roots) && slices.Equal(sel.others, other.others) && slices.Equal(sel.sited, other.sited)
 }
 
 func (sel *selection) has(path string) bool {
@@ -56,7 +63,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	sel := &selection{}
+	sel := &selection{matched: roots, listed: slices.Concat(roots, others, programs)}
 	for _, p := range roots {
 		if !isTest(p) {
 			sel.roots = append(sel.roots, p.PkgPath)
@@ -89,7 +96,7 @@ func (prog *program) match(ctx context.Context, patterns []string, tests bool) (
 	if len(patterns) == 0 {
 		return nil, nil
 	}
-	loaded, err := prog.packages(ctx, metadata, tests, patterns)
+	loaded, err := list(ctx, prog.cfg.Dir, tests, patterns)
 	if err != nil {
 		return nil, err
 	}

@@ -80,15 +80,21 @@ func (prog *program) planSites() error {
 	}
 	slices.SortStableFunc(all, func(a, b twins) int { return cmp.Compare(a.rank(), b.rank()) })
 	all = prog.limitSites(all)
+	// The entries of a package are consecutive, and so are its other sites. Those of test files come last.
 	slices.SortStableFunc(all, func(a, b twins) int {
-		return cmp.Or(cmp.Compare(min(a.rank(), 1), min(b.rank(), 1)), prog.byImports(a.spots[0].f.pkg, b.spots[0].f.pkg))
+		p, q := a.spots[0].f.pkg, b.spots[0].f.pkg
+		return cmp.Or(cmp.Compare(min(a.rank(), 1), min(b.rank(), 1)), prog.byImports(p, q), cmp.Compare(p.ForTest, q.ForTest), cmp.Compare(p.ID, q.ID))
 	})
 	for _, t := range all {
+		series := "sites"
+		if t.standsIn {
+			series = "entries"
+		}
 		for i, s := range t.spots {
 			if len(t.spots) > 1 {
 				s.Text = scenario.NthStatement(s.Text, 1+i)
 			}
-			prog.addSite(t.function, s)
+			prog.addSite(series, t.function, s)
 		}
 		if t.standsIn {
 			prog.entries++
@@ -119,8 +125,8 @@ func (prog *program) limitSites(all []twins) []twins {
 // spareSites are left for what a scenario asks for.
 const spareSites = 4096
 
-func (prog *program) addSite(function string, s spot) {
-	call, at := s.f.pkg.Use("site")+"("+strconv.Itoa(len(prog.sites))+"); ", s.f.tok.Offset(s.At)
+func (prog *program) addSite(series, function string, s spot) {
+	call, at := s.f.pkg.Use("site")+"("+s.f.pkg.Int(series, len(prog.sites))+"); ", s.f.tok.Offset(s.At)
 	switch {
 	case s.Stmt != nil:
 		s.f.Insert(at, "; "+call)
@@ -213,7 +219,7 @@ func (prog *program) planPlace(s scenario.State) error {
 	}
 	for _, spot := range spots[:min(len(spots), ijon.MaxSites-len(prog.sites))] {
 		spot.Text, spot.Kind = s.Value, ijon.SiteStatement
-		prog.addSite(s.Name, spot)
+		prog.addSite(s.String(), s.Name, spot)
 	}
 	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/scanner"
@@ -19,10 +18,10 @@ import (
 	"sync"
 
 	"golang.org/x/sync/errgroup"
-	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -50,22 +49,24 @@ type checker struct {
 
 	byID   map[string]*packages.Package
 	wanted map[*packages.Package]bool
+
+	exports *exportCache
+	files   map[*packages.Package]string // with the export data of those that are not checked from source
 }
 
 func newChecker(c Compiler, dir string) *checker {
 	return &checker{
 		Compiler: c, dir: dir, fset: token.NewFileSet(), sources: &sources{src: map[string][]byte{}},
-		byID: map[string]*packages.Package{}, wanted: map[*packages.Package]bool{},
+		byID: map[string]*packages.Package{}, wanted: map[*packages.Package]bool{}, files: map[*packages.Package]string{},
 	}
 }
 
 // load lists packages that are wanted. It returns them in a graph that all loads share.
-func (c *checker) load(ctx context.Context, patterns []string, tests bool) (shared []*packages.Package, _ error) {
+func (c *checker) load(ctx context.Context, patterns []string, tests bool) ([]*packages.Package, error) {
 	if len(patterns) == 0 {
 		return nil, nil
 	}
-	const mode = metadata | packages.NeedEmbedFiles | packages.NeedEmbedPatterns
-	loaded, err := loadPackages(&packages.Config{Mode: mode, Context: ctx, Dir: c.dir, Tests: tests}, patterns)
+	loaded, err := list(ctx, c.dir, tests, patterns)
 	if err != nil {
 		return nil, err
 	}
@@ -73,12 +74,17 @@ func (c *checker) load(ctx context.Context, patterns []string, tests bool) (shar
 		return nil, errs
 	}
 	c.merge(loaded)
+	return c.want(loaded), nil
+}
+
+// want marks packages that have been merged as wanted, and returns them as the shared graph has them.
+func (c *checker) want(loaded []*packages.Package) (shared []*packages.Package) {
 	for _, p := range loaded {
 		if !strings.HasSuffix(p.ID, ".test") {
 			shared, c.wanted[c.byID[p.ID]] = append(shared, c.byID[p.ID]), true
 		}
 	}
-	return shared, nil
+	return shared
 }
 
 func (c *checker) merge(loaded []*packages.Package) {
@@ -95,8 +101,16 @@ func (c *checker) merge(loaded []*packages.Package) {
 // check types the wanted packages. What is wrong with them is returned as annot.Errors.
 func (c *checker) check(ctx context.Context) error {
 	roots := slices.SortedFunc(maps.Keys(c.wanted), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
+	settings, err := c.settings(ctx)
+	if err != nil {
+		return err
+	}
+	c.exports = newExportCache(settings, c.Flags)
 	source := c.fromSource(roots)
-	for _, step := range []func(context.Context, []*packages.Package) error{c.setSizes, c.parseAll, c.importAll, c.checkAll, c.compileWanted} {
+	for _, p := range source {
+		p.TypesSizes = types.SizesFor("gc", settings["GOARCH"]) // loading them with those would compile all their C
+	}
+	for _, step := range []func(context.Context, []*packages.Package) error{c.parseAll, c.importAll, c.checkAll, c.compileWanted} {
 		if err := step(ctx, source); err != nil {
 			return err
 		}
@@ -104,7 +118,19 @@ func (c *checker) check(ctx context.Context) error {
 			return errs
 		}
 	}
+	for _, p := range source {
+		if inRuntime(p) {
+			c.exports.write(p, c.fset)
+		}
+	}
 	return nil
+}
+
+func (c *checker) settings(ctx context.Context) (golist.Settings, error) {
+	if l := golist.From(ctx); l != nil {
+		return l.Settings, nil
+	}
+	return golist.ReadSettings(module.Runner(ctx, c.dir))
 }
 
 // fromSource returns the packages to check from source.
@@ -117,32 +143,15 @@ func (c *checker) fromSource(roots []*packages.Package) (source []*packages.Pack
 	}
 	isSource := map[*packages.Package]bool{}
 	for p := range packages.Postorder(roots) {
-		isSource[p] = c.wanted[p] || p.Module != nil && (copied[p.Module.Path] || !inCache(p.Module))
+		isSource[p] = c.wanted[p] || p.Module != nil && (copied[p.Module.Path] || !golist.InCache(p.Module))
 		for _, q := range p.Imports {
 			isSource[p] = isSource[p] || isSource[q]
 		}
-		if isSource[p] {
+		if isSource[p] && (!inRuntime(p) || c.wanted[p] || !c.exports.has(p)) {
 			source = append(source, p)
 		}
 	}
 	return source
-}
-
-func inCache(m *packages.Module) bool {
-	if m.Replace != nil {
-		m = m.Replace
-	}
-	return m.Version != "" && m.Dir != "" // a vendored one has no directory
-}
-
-// setSizes gives packages the sizes of their types. Loading them with those would compile all
-// their C.
-func (c *checker) setSizes(ctx context.Context, list []*packages.Package) error {
-	arch, err := module.Go(ctx, c.dir, "env", "GOARCH")
-	for _, p := range list {
-		p.TypesSizes = types.SizesFor("gc", strings.TrimSpace(string(arch)))
-	}
-	return err
 }
 
 // parseAll parses packages, or what cgo makes of them.
@@ -240,26 +249,71 @@ func (c *checker) parseFiles(ctx context.Context, list []*packages.Package) erro
 	return nil
 }
 
-// importAll compiles the other packages that those from source import, and reads their types.
+// importAll reads the types of the other packages that those from source import.
 func (c *checker) importAll(ctx context.Context, source []*packages.Package) error {
-	needed := map[string]bool{}
+	needed := map[*packages.Package]bool{}
 	for _, p := range source {
 		for _, q := range p.Imports {
-			needed[q.ID] = true
+			needed[q] = true
 		}
 	}
-	for _, p := range source {
-		delete(needed, p.ID)
+	for _, p := range append(source[:len(source):len(source)], c.byID["unsafe"]) {
+		delete(needed, p)
 	}
-	delete(needed, "unsafe")
-	files, err := c.compile(ctx, slices.Sorted(maps.Keys(needed)))
+	list := slices.SortedFunc(maps.Keys(needed), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
+	err := c.findExports(ctx, list)
 	imported := map[string]*types.Package{}
-	for _, path := range slices.Sorted(maps.Keys(files)) {
-		if needed[path] && err == nil {
-			c.byID[path].Types, err = readExport(files[path], c.fset, imported, path)
+	for _, p := range list {
+		if c.files[p] != "" && err == nil {
+			p.Types, err = readExport(c.files[p], c.fset, imported, p.PkgPath)
 		}
 	}
 	return err
+}
+
+// findExports finds the export data of packages, and compiles those that the cache lacks.
+func (c *checker) findExports(ctx context.Context, list []*packages.Package) error {
+	var missing []string
+	for _, p := range list {
+		if c.exports.has(p) {
+			c.files[p] = c.exports.file(p)
+		} else if c.files[p] == "" {
+			missing = append(missing, p.ID)
+		}
+	}
+	compiled, err := c.compile(ctx, missing)
+	for path, file := range compiled {
+		if p := c.byID[path]; p != nil {
+			c.files[p] = file
+			c.exports.link(p, file)
+		}
+	}
+	return err
+}
+
+// completer returns a function that gives a dependency of p all that it exports, or returns nil for the
+// standard library. It reads only the export data that it is asked for.
+func (c *checker) completer(ctx context.Context, p *packages.Package) func(path string) (*types.Package, error) {
+	byPath := map[string]*packages.Package{}
+	for q := range packages.Postorder([]*packages.Package{p}) {
+		byPath[q.PkgPath] = q
+	}
+	imported := map[string]*types.Package{} // apart, so that the order of the calls changes no other package
+	return func(path string) (*types.Package, error) {
+		switch q := byPath[path]; {
+		case q == nil || q.Module == nil:
+			return nil, nil
+		case q.Types != nil:
+			return q.Types, nil
+		case imported[path] != nil && imported[path].Complete():
+			return imported[path], nil
+		default:
+			if err := c.findExports(ctx, []*packages.Package{q}); err != nil {
+				return nil, err
+			}
+			return readExport(c.files[q], c.fset, imported, path)
+		}
+	}
 }
 
 // compileWanted adds the errors that only the compiler finds.
@@ -297,24 +351,6 @@ func (c *checker) compile(ctx context.Context, paths []string) (files map[string
 		}
 	}
 	return files, err
-}
-
-func readExport(name string, fset *token.FileSet, imported map[string]*types.Package, path string) (*types.Package, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	//lint:ignore SA1019 Go 1.26 and 1.27 give out archives, and package packages reads them so too.
-	r, err := gcexportdata.NewReader(f)
-	if err != nil {
-		return nil, err
-	}
-	p, err := gcexportdata.Read(r, fset, imported, path)
-	if err != nil {
-		return nil, fmt.Errorf("%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)", err, runtime.Version())
-	}
-	return p, nil
 }
 
 // checkAll type-checks packages, each after its imports.

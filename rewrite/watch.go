@@ -2,6 +2,7 @@ package rewrite
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"fmt"
 	"go/ast"
 	"go/token"
@@ -16,6 +17,11 @@ import (
 
 // base is the name without the prefix of a package.
 func (watch *watch) base() string { return fmt.Sprintf("watch%d", watch.number) }
+
+// alias is its name in other packages, which may call the watches of several.
+func (watch *watch) alias() string {
+	return fmt.Sprintf("%s_%.4x", watch.base(), sha256.Sum256([]byte(watch.pkg.ID)))
+}
 
 // declaration is the function, one that returns its argument, and a name for
 // the type that nothing can shadow.
@@ -94,7 +100,8 @@ func (w *watched) spot() (at expr.Spot, recv string) {
 // addWatch adds a function that the writes to the fields call.
 func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt string) {
 	p := w.file.pkg
-	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: w.fields, pos: pos, number: len(prog.watches)}
+	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: w.fields, pos: pos, number: p.watches}
+	p.watches++
 	watch.call = p.exported() + watch.base()
 	prog.watches = append(prog.watches, watch)
 	w.file.Insert(w.file.tok.Offset(w.decl.End()), watch.declaration(recv, stmt))
@@ -115,13 +122,13 @@ func (p *pkg) exported() string { return strings.ToUpper(p.Prefix[:1]) + p.Prefi
 
 // links are the watches of other packages that p calls.
 func (p *pkg) links() []*watch {
-	return slices.SortedFunc(maps.Keys(p.linked), func(a, b *watch) int { return cmp.Compare(a.number, b.number) })
+	return slices.SortedFunc(maps.Keys(p.linked), func(a, b *watch) int { return cmp.Or(cmp.Compare(a.pkg.ID, b.pkg.ID), cmp.Compare(a.number, b.number)) })
 }
 
 // link declares the names of a watch in another package.
 func (watch *watch) link() string {
-	from := "ijongo_for" + watch.base() + "." + watch.call
-	return fmt.Sprintf("\nvar ijongo_%[1]s, ijongo_%[1]snew = %[2]s, %[2]snew\n\ntype ijongo_%[1]sT = %[2]sT\n", watch.base(), from)
+	from := "ijongo_for" + watch.alias() + "." + watch.call
+	return fmt.Sprintf("\nvar ijongo_%[1]s, ijongo_%[1]snew = %[2]s, %[2]snew\n\ntype ijongo_%[1]sT = %[2]sT\n", watch.alias(), from)
 }
 
 // receiver is what the methods of a type call it, or a name that is free.

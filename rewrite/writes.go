@@ -307,7 +307,7 @@ func (w *writer) watchName(t *watch, at token.Pos) string {
 		p.linked = map[*watch]bool{}
 	}
 	p.linked[t] = true
-	return p.Prefix + t.base()
+	return p.Prefix + t.alias()
 }
 
 // escape warns of a pointer to a field or to a part of it: what is written

@@ -45,7 +45,7 @@ func (p *Package) blameC(ctx context.Context, err error) error {
 	}
 	env := goenv.From(ctx)
 	var blamed []string
-	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, p.listed()...) {
+	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, append([]string{"-test"}, p.patterns()...)...) {
 		if !strings.Contains(c.ImportPath, " ") && mentions(err, c.ImportPath, c.Name+".", c.Dir) {
 			blamed = append(blamed, c.ImportPath)
 		}

@@ -9,15 +9,19 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	position "github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // Options are the settings of a build.
@@ -54,26 +58,44 @@ func (b *Binary) HasSites(states []scenario.State) (bool, error) {
 
 // The files of the build folder.
 const (
-	copyDir = "copy"
-	binary  = "target.test"
-	keyFile = "key"
+	copyDir     = "copy"
+	programsDir = abi.ProgramLink
+	binary      = "target.test"
+	keyFile     = "key"
 )
 
-// Build makes the target in dir, unless the one there is up to date.
+// Build makes the target in dir, unless the one there is up to date. If another directory has the same
+// build, it takes the files from there.
 func Build(ctx context.Context, p *Package, o Options, dir string, logf func(string, ...any)) (*Binary, error) {
-	ctx = p.context(ctx)
-	key, err := o.key(ctx, p)
+	ctx, key, err := o.key(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	if b, old := lastBuild(dir); b != nil && old == key {
 		return b, nil
 	}
-	m, err := construct(ctx, p, o, dir, logf)
+	whole, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
 	}
-	return &Binary{filepath.Join(dir, binary), m}, os.WriteFile(filepath.Join(dir, keyFile), []byte(key), 0o644)
+	// The key is removed first and written last, so that a build that is killed is not taken for a complete one.
+	if err := errors.Join(os.MkdirAll(dir, 0o755), os.RemoveAll(filepath.Join(dir, keyFile))); err != nil {
+		return nil, err
+	}
+	var m *rewrite.Manifest
+	if peers := p.peers(ctx); adopt(peers, key, whole) {
+		m, err = rewrite.ReadManifest(filepath.Join(dir, copyDir))
+	} else {
+		m, err = construct(ctx, p, o, whole, append(peers, whole), logf)
+	}
+	if err == nil {
+		err = os.WriteFile(filepath.Join(dir, keyFile), []byte(key), 0o644)
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.notePeer(ctx, whole)
+	return &Binary{filepath.Join(dir, binary), m}, nil
 }
 
 // Current returns the target in dir if it is up to date, or nil.
@@ -82,7 +104,7 @@ func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, e
 	if b == nil {
 		return nil, nil
 	}
-	if key, err := o.key(p.context(ctx), p); err != nil || key != old {
+	if _, key, err := o.key(ctx, p); err != nil || key != old {
 		return nil, err
 	}
 	return b, nil
@@ -102,12 +124,25 @@ func lastBuild(dir string) (b *Binary, key string) {
 	return &Binary{path, m}, string(text)
 }
 
-// key completes the options, and returns the fingerprint of a build with them.
-func (o *Options) key(ctx context.Context, p *Package) (string, error) {
+// key completes the options, and returns the fingerprint of a build with them. The context has the
+// environment of the build, and the listing of its packages.
+func (o *Options) key(ctx context.Context, p *Package) (context.Context, string, error) {
 	if err := o.complete(p); err != nil {
-		return "", err
+		return nil, "", err
 	}
-	return fingerprint(ctx, p, *o)
+	ctx = p.context(ctx)
+	l, err := source.List(ctx, p.Dir, nil, p.patterns())
+	if err != nil {
+		return nil, "", err
+	}
+	all := l
+	if more := addedImports(l, slices.Concat(o.Annotations, o.More)); len(more) > 0 {
+		if all, err = source.List(ctx, p.Dir, nil, append(p.patterns(), more...)); err != nil {
+			return nil, "", err
+		}
+	}
+	key, err := fingerprint(all, *o)
+	return l.Context(ctx), key, err
 }
 
 func (o *Options) complete(p *Package) (err error) {
@@ -123,15 +158,8 @@ func (o *Options) complete(p *Package) (err error) {
 	return nil
 }
 
-// construct instruments and builds. It removes the key of the last build first, so that a
-// build that is killed is not taken for a complete one.
-func construct(ctx context.Context, p *Package, o Options, dir string, logf func(string, ...any)) (*rewrite.Manifest, error) {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return nil, err
-	}
-	if err := os.Remove(filepath.Join(dir, keyFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return nil, err
-	}
+// construct instruments and builds in dir. The peers may have executables that are up to date.
+func construct(ctx context.Context, p *Package, o Options, dir string, peers []string, logf func(string, ...any)) (*rewrite.Manifest, error) {
 	if err := p.checkPrograms(ctx); err != nil {
 		return nil, err
 	}
@@ -161,6 +189,9 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 		Compiler:   compiler,
 	}
 	c.Sites = p.Simulated && !c.NoCounters
+	if c.Portable, err = p.portable(ctx); err != nil {
+		return nil, err
+	}
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)
 	}
@@ -183,14 +214,24 @@ func construct(ctx context.Context, p *Package, o Options, dir string, logf func
 	}
 	p.logVersions(ctx, logf)
 	logf("building %s", p.ImportPath)
-	if err := p.compilePrograms(ctx, compiler, out, dir); err != nil {
+	if err := p.compilePrograms(ctx, compiler, dir, peers, false); err != nil {
 		return nil, err
 	}
-	return m, p.blameC(ctx, compile(ctx, compiler, p, linkTarget(goenv.From(ctx), o.Target, false), out, filepath.Join(dir, binary)))
+	ldflags := linkTarget(goenv.From(ctx), o.Target, false)
+	return m, p.blameC(ctx, p.compile(ctx, compiler, ldflags, filepath.Join(dir, binary), lastLinked(peers, binary)))
 }
 
-func compile(ctx context.Context, c rewrite.Compiler, p *Package, ldflags, out, path string) error {
-	return goBuild(ctx, c, out, p.ImportPath, path, "", "test", "-c", "-vet=off", ldflags)
+// compile builds the test binary of the copy that is beside it.
+func (p *Package) compile(ctx context.Context, c rewrite.Compiler, ldflags, path, earlier string) error {
+	return p.localize(ctx, goBuild(ctx, c, filepath.Join(filepath.Dir(path), copyDir), p.ImportPath, path, earlier, "test", "-c", "-vet=off", ldflags))
+}
+
+// localize gives the positions in an error of the compiler the paths of the user's files.
+func (p *Package) localize(ctx context.Context, err error) error {
+	if err == nil || !strings.Contains(err.Error(), wire.SourceRoot) {
+		return err
+	}
+	return errors.New(position.New(ctx, p.Module.Dir).Unseal(err.Error()))
 }
 
 // goBuild lets the go command build a package of the module in out, in place of the file that is there.
@@ -201,7 +242,7 @@ func goBuild(ctx context.Context, c rewrite.Compiler, out, pkg, path, earlier st
 		return err
 	}
 	return relink(path, earlier, func(output string) error {
-		cmd := module.Command(ctx, out, slices.Concat(args, c.Flags, []string{"-v", "-o", output, pkg})...)
+		cmd := module.Command(ctx, out, slices.Concat(args, c.Flags, []string{"-buildvcs=false", "-v", "-o", output, pkg})...)
 		if _, err := goenv.Compile(ctx, cmd, c.Progress); err != nil {
 			return notBuilt(ctx, pkg, absolute(out, err))
 		}
@@ -247,8 +288,9 @@ func Install(made, path string) error { return wholefile.Copy(path, made, 0o755)
 // so that the arguments of its processes take the same memory.
 const debugBinary = "symbol.test"
 
-// ForDebugger links the target at a path once more, with what a debugger reads, and returns
-// the path of that file. Both have the same code and data at the same addresses.
+// ForDebugger links the target at a path and its Programs once more, with what a debugger reads, and returns
+// the path of the new test binary. Both have the same code and data at the same addresses if target is
+// the [Options.Target] of the first.
 func ForDebugger(ctx context.Context, p *Package, target, path string) (string, error) {
 	dir := filepath.Dir(path)
 	path = filepath.Join(dir, debugBinary)
@@ -256,5 +298,8 @@ func ForDebugger(ctx context.Context, p *Package, target, path string) (string, 
 	if err != nil {
 		return "", err
 	}
-	return path, compile(ctx, compiler, p, linkTarget(goenv.From(ctx), target, true), filepath.Join(dir, copyDir), path)
+	if err := p.compilePrograms(ctx, compiler, dir, []string{dir}, true); err != nil {
+		return "", err
+	}
+	return path, p.compile(ctx, compiler, linkTarget(goenv.From(ctx), target, true), path, path)
 }

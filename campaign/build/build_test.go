@@ -137,6 +137,12 @@ func TestVariables(t *testing.T) {
 	if err != nil || !slices.Equal(names, []string{"A", "B"}) {
 		t.Errorf("got %q, %v", names, err)
 	}
+	const literals = `var _ = []any{env("NODES"), "a word", "Title"}; `
+	for source, want := range map[string][]string{literals: nil, literals + `func env(name string) string { return os.Getenv(name) }`: {"NODES"}} {
+		if names, err := packageWith(t, source).Variables(); err != nil || !slices.Equal(names, want) {
+			t.Errorf("%s: got %q, %v", source, names, err)
+		}
+	}
 }
 
 func TestMentions(t *testing.T) {

@@ -4,14 +4,17 @@ import (
 	"context"
 	"fmt"
 	"go/ast"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -74,18 +77,36 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 	return p.blame(ctx, err)
 }
 
-// compilePrograms builds the programs of the clusters into a folder beside the target.
-func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, copied, dir string) error {
+// compilePrograms builds the programs of the clusters into a folder beside the target in dir, with or
+// without what a debugger reads. The peers may have executables that are up to date.
+func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, dir string, peers []string, dwarf bool) error {
+	if len(p.Programs) == 0 {
+		return os.RemoveAll(filepath.Join(dir, programsDir))
+	}
+	settings, err := golist.ReadSettings(module.Runner(ctx, p.Dir))
+	if err != nil {
+		return err
+	}
+	tags := "-tags=" + strings.TrimPrefix(settings.Flag("tags")+","+rewrite.ProgramTag, ",")
 	for _, path := range p.Programs {
-		name := filepath.Join("programs", filepath.FromSlash(path))
-		file := filepath.Join(dir, name)
+		name := filepath.Join(programsDir, filepath.FromSlash(path))
+		file, earlier := filepath.Join(dir, name), lastLinked(peers, name)
 		if isVersioned(path) {
-			if err := compileVersion(ctx, c, path, file); err != nil {
+			if err := compileVersion(ctx, c, path, file, earlier); err != nil {
 				return err
 			}
-		} else if err := goBuild(ctx, c, copied, path, file, p.lastLinked(dir, name), "build"); err != nil {
-			return p.blame(ctx, err)
+		} else if err := goBuild(ctx, c, filepath.Join(dir, copyDir), path, file, earlier, "build", tags, linkTarget(goenv.From(ctx), "", dwarf)); err != nil {
+			return p.blame(ctx, p.localize(ctx, err))
 		}
 	}
 	return nil
+}
+
+// portable reports whether the binaries are to have nothing of this host. That takes -trimpath.
+func (p *Package) portable(ctx context.Context) (bool, error) {
+	if trims, err := strconv.ParseBool(goenv.From(ctx).Flag("trimpath")); !p.Simulated || err == nil && !trims {
+		return false, nil
+	}
+	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
+	return wire.Seals(required), err
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/project/source"
 )
 
 // context returns the context for go commands about the package. They build a simulated one
@@ -17,11 +17,11 @@ func (p *Package) context(ctx context.Context) context.Context {
 	if !p.Simulated {
 		return ctx
 	}
-	return goenv.From(ctx).ChooseCgo(ctx, p.Dir, p.listed()...).Context(ctx)
+	return source.ChooseCgo(ctx, p.Dir, p.patterns()).Context(ctx)
 }
 
-// listed returns the arguments of go list for the target and its programs.
-func (p *Package) listed() []string { return append([]string{"-test", "."}, p.RequiredPrograms()...) }
+// patterns name the target and its programs for go list.
+func (p *Package) patterns() []string { return append([]string{"."}, p.RequiredPrograms()...) }
 
 // findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
 // literal fail when the harness runs.

@@ -27,7 +27,7 @@ var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za
 
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
 // version requires or replaces. go install refuses a module with replace directives.
-func compileVersion(ctx context.Context, c rewrite.Compiler, program, file string) error {
+func compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earlier string) error {
 	path, version, _ := strings.Cut(program, "@")
 	if !fixedVersion.MatchString(version) {
 		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)
@@ -59,5 +59,5 @@ func compileVersion(ctx context.Context, c rewrite.Compiler, program, file strin
 		return err
 	}
 	env = env.With("CGO_ENABLED="+os.Getenv("CGO_ENABLED")).ChooseCgo(ctx, dir, "-mod=mod", path) // whatever the harness has
-	return goBuild(env.Context(ctx), c, dir, path, file, file, "build", "-mod=mod", "-buildmode=exe")
+	return goBuild(env.Context(ctx), c, dir, path, file, earlier, "build", "-mod=mod", "-buildmode=exe")
 }

@@ -120,7 +120,10 @@ func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary
 
 func (t *Target) options() build.Options {
 	i := &t.Info
-	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Target: t.Name, Mutants: t.Mutants}
+	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Mutants: t.Mutants}
+	if t.Standalone {
+		o.Target = t.Name
+	}
 	if i.Instrument != "" {
 		o.Instrument = strings.Split(i.Instrument, ",")
 	}
@@ -133,6 +136,9 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	env = env.With(wire.EnvSet + "=" + strings.Join(t.Info.Set, "\n"))
 	if t.Info.Race { // the detector would sleep for a second at each exit
 		env = env.With("GORACE=atexit_sleep_ms=0 " + env.Get("GORACE"))
+	}
+	if t.Package.Simulated {
+		env = env.With(t.hostVariable(b.Path, env))
 	}
 	return campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
 }
@@ -153,5 +159,5 @@ func (t *Target) Sum(ctx context.Context) (_ string, err error) {
 			return "", err
 		}
 	}
-	return source.Sum(t.Context(ctx), t.Package.Dir, nil, append([]string{"."}, t.Package.RequiredPrograms()...), sidecars)
+	return source.Sum(t.Context(ctx), t.Package.Dir, nil, t.patterns(), sidecars)
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -36,24 +35,20 @@ func (t *Target) Modules(ctx context.Context, b *build.Binary) ([]*Module, error
 	if t.bundled != nil {
 		return nil, nil
 	}
-	programs := t.Package.RequiredPrograms()
-	packages, err := goenv.Decode[struct {
-		ImportPath string
-		Imports    []string
-		Module     *Module
-	}](module.Go(t.Context(ctx), t.Package.Dir, append([]string{"list", "-e", "-deps", "-test", "-json=ImportPath,Imports,Module", "--", "."}, programs...)...))
+	l, err := t.Listing(ctx)
 	if err != nil {
 		return nil, err
 	}
-	modules, tested := map[string]*Module{}, slices.Concat(programs, b.Manifest.Packages)
-	for _, p := range packages {
+	modules, tested := map[string]*Module{}, slices.Concat(t.Package.RequiredPrograms(), b.Manifest.Packages)
+	for _, p := range l.Packages {
 		if p.Module != nil && !isTool(p.Module.Path) {
-			if modules[p.Module.Path] = p.Module; p.Module.Local() {
+			m := &Module{Listed: *module.ListedOf(p.Module)}
+			if modules[m.Path] = m; m.Local() {
 				tested = append(append(tested, p.ImportPath), p.Imports...)
 			}
 		}
 	}
-	for _, p := range packages {
+	for _, p := range l.Packages {
 		if p.Module != nil && !isTool(p.Module.Path) && slices.Contains(tested, p.ImportPath) {
 			modules[p.Module.Path].Tested = true
 		}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -44,6 +46,10 @@ type Target struct {
 	Scenario *Scenario // that it is built for, or nil
 	Mutants  bool      // it is built with them
 	Logf     func(format string, args ...any)
+
+	// Standalone says that afl-fuzz runs the binary without arguments, so that it has to know its function.
+	// Otherwise the functions of a package share one binary.
+	Standalone bool
 
 	env     goenv.Env       // of its go commands and its processes
 	bundled *bundle.Package // nil in a checkout
@@ -129,9 +135,17 @@ func (t *Target) setEnv(ctx context.Context) error {
 		return err
 	}
 	if t.env = goenv.From(ctx); t.Package.Simulated {
-		t.env = t.env.ChooseCgo(ctx, t.Package.Dir, append([]string{"-test", "."}, t.Package.RequiredPrograms()...)...)
+		t.env = source.ChooseCgo(ctx, t.Package.Dir, t.patterns())
 	}
 	return nil
+}
+
+// patterns name the package and its Programs for go list.
+func (t *Target) patterns() []string { return append([]string{"."}, t.Package.RequiredPrograms()...) }
+
+// Listing returns the packages of which the target is built. A bundle has none.
+func (t *Target) Listing(ctx context.Context) (*golist.Listing, error) {
+	return source.List(t.Context(ctx), t.Package.Dir, nil, t.patterns())
 }
 
 func withVersions(ctx context.Context, dir string, versions []string) (context.Context, error) {

@@ -29,9 +29,10 @@ type Group struct {
 	places  []*Place
 	members []*member // by position
 
-	number int
-	points []*point
-	object bool // whether instances are objects
+	number  int
+	ordinal int // among the groups of its package, for the names of added functions
+	points  []*point
+	object  bool // whether instances are objects
 }
 
 // A member is a point, cross, trans or seq of a group.

@@ -156,5 +156,5 @@ func (p *point) spec() ijon.PointSpec {
 // classifier is the name, without the prefix of the package, of the function
 // that gives the bin of a value.
 func (r *resolver) classifier(p *point) string {
-	return fmt.Sprintf("g%dp%d", r.g.number, p.index)
+	return fmt.Sprintf("g%dp%d", r.g.ordinal, p.index)
 }

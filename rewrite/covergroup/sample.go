@@ -129,7 +129,7 @@ func (r *resolver) emit() {
 
 // call is the name, without the prefix of the package, of the function that
 // samples the group.
-func (r *resolver) call() string { return fmt.Sprintf("sample%d", r.g.number) }
+func (r *resolver) call() string { return fmt.Sprintf("sample%d", r.g.ordinal) }
 
 // sampler is the declaration of that function:
 //
@@ -140,7 +140,7 @@ func (r *resolver) sampler() string {
 	if g.object {
 		by, fn = "by ijongo_rt.Any", "SampleObject"
 	}
-	params, args := []string{by}, []string{fmt.Sprint(g.number), "by", "0"}
+	params, args := []string{by}, []string{g.pkg.Group(g.number), "by", "0"}
 	if len(g.Spec.Events) > 0 {
 		params, args[2] = append(params, "events ijongo_rt.Uint64"), "events"
 	}

@@ -110,6 +110,11 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 			Msg: fmt.Sprintf("group %s has nothing to sample", g.name)}}
 	}
 	g.number = len(s.Sampled)
+	for _, earlier := range s.Sampled {
+		if earlier.pkg == g.pkg {
+			g.ordinal++
+		}
+	}
 	r := &resolver{prog: prog, g: g, total: &s.bins}
 	r.resolve()
 	if !r.errs.Fatal(false) {

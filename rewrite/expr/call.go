@@ -125,7 +125,7 @@ func (c *caller) constant(d *annot.Directive, args []Operand) bool {
 // action is the call that names the operation on the instances of a state, or on one of
 // them.
 func (c *caller) action(d *annot.Directive, by string, args []Operand) string {
-	state := fmt.Sprint(c.ids.Stepped(d))
+	state := c.Package.Annotation(c.ids.Stepped(d))
 	if len(d.By) == 0 {
 		return c.Invoke("action", state, c.Hash(args...))
 	}

@@ -62,5 +62,5 @@ func (c *caller) register(d *annot.Directive, call string) (id int, _ string, er
 		id, pos, err = parts.RegisterPart(d, c.key)
 		call = strings.Replace(call, posMark, strconv.Quote(pos), 1)
 	}
-	return id, strings.ReplaceAll(call, idMark, strconv.Itoa(id)), err
+	return id, strings.ReplaceAll(call, idMark, c.Package.Annotation(id)), err
 }

@@ -188,11 +188,17 @@ func (g *Guard) Around(p *Package, what string, id int, exit bool, stmt string) 
 		}
 		return stmt
 	}
+	call := func(name string) string {
+		if what == "group" {
+			return p.Use(name+what) + "(" + p.Group(id) + ")"
+		}
+		return p.Use(name+what) + "(" + p.Annotation(id) + ")"
+	}
 	switch {
 	case g.Wild:
-		stmt = fmt.Sprintf("defer %s(%d); %s", p.Use("guard"+what), id, under(stmt))
+		stmt = fmt.Sprintf("defer %s; %s", call("guard"), under(stmt))
 	case len(g.IfFollows)+len(g.Follows) > 0:
-		skip := fmt.Sprintf("%s(%d)", p.Use("skip"+what), id)
+		skip := call("skip")
 		stmt = unlessNil(g.IfFollows, under(unlessNil(g.Follows, stmt, skip)), skip)
 	default:
 		stmt = under(stmt)

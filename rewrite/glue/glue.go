@@ -48,6 +48,8 @@ type Names struct {
 	Prefix   string // of all of them
 	used     map[string]bool
 	declared []string
+
+	ids, ints *Table // nil if numbers are in the text
 }
 
 // Use is the name of a known declaration, which the package will have.
@@ -79,6 +81,9 @@ func (n *Names) Declarations(base *Names) []string {
 		if base == nil || !base.used[name] {
 			list = append(list, known[name])
 		}
+	}
+	for _, t := range n.Tables() {
+		list = append(list, t.declaration())
 	}
 	return append(list, n.declared...)
 }

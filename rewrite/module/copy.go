@@ -30,8 +30,13 @@ type Copy struct {
 	Odd   []string        // what cannot be copied: no regular file, directory or link
 	out   string          // may be empty in a plan that is only shown
 
+	// Portable keeps the directories of this host out of the build information of a binary, where their
+	// lengths would move all data. Set it before Require, for a build with -trimpath.
+	Portable bool
+
 	added  []*Module         // that the original does not have
 	shared *shared           // nil if the runtime is in the copy
+	linked []string          // directories outside the copy to which it has links
 	moved  map[string]string // targets of replace directives, there and in the copy
 }
 

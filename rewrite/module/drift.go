@@ -10,8 +10,10 @@ import (
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
+	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 )
 
 // A Drift is a dependency of a program that is built at another version than the program's
@@ -30,13 +32,13 @@ func (d Drift) String() string {
 // the program's dependencies that have drifted. Replace lines are compared only if the program is in
 // a local directory, whose go.mod may have changed since they were repeated.
 func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drift, err error) {
-	packages, err := goenv.Decode[struct{ Module *Listed }](Go(ctx, dir, "list", "-deps", "-json=Module", "--", program))
+	modules, err := modulesOf(ctx, dir, program)
 	if err != nil {
 		return nil, nil, err
 	}
 	built := map[string]*Listed{}
-	for _, p := range packages {
-		if own = p.Module; own != nil && !own.Main && own.Path != Runtime { // the program comes last
+	for _, m := range modules {
+		if own = m; own != nil && !own.Main && own.Path != Runtime { // the program comes last
 			built[own.Path] = own
 		}
 	}
@@ -70,6 +72,30 @@ func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drif
 		}
 	}
 	return own, list, nil
+}
+
+// modulesOf returns the module of each package that a program is built of. The program comes last.
+func modulesOf(ctx context.Context, dir, program string) (list []*Listed, err error) {
+	roots := golist.From(ctx).Graph(dir, false, []string{program})
+	for p := range packages.Postorder(roots) {
+		list = append(list, ListedOf(p.Module))
+	}
+	if roots != nil {
+		return list, nil
+	}
+	listed, err := goenv.Decode[struct{ Module *Listed }](Go(ctx, dir, "list", "-deps", "-json=Module", "--", program))
+	for _, p := range listed {
+		list = append(list, p.Module)
+	}
+	return list, err
+}
+
+// ListedOf converts a module of package packages, which may be nil.
+func ListedOf(m *packages.Module) *Listed {
+	if m == nil {
+		return nil
+	}
+	return &Listed{Path: m.Path, Version: m.Version, Dir: m.Dir, GoMod: m.GoMod, Main: m.Main, Replace: ListedOf(m.Replace)}
 }
 
 // localReplacements returns the replace lines of a program's module and of the module around dir. It returns

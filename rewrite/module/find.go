@@ -61,13 +61,13 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 	if isCopy(m.Dir) {
 		return nil, fmt.Errorf("%s is an instrumented copy already (instrument the original)", m.Dir)
 	}
-	runtime, err := requiredRuntime(gomod)
+	runtime, err := RequiredRuntime(gomod)
 	return &Module{Path: m.Path, Dir: m.Dir, Runtime: runtime, goVersion: m.GoVersion}, err
 }
 
-// requiredRuntime returns the version of the runtime that a go.mod requires, or "". The go command may
+// RequiredRuntime returns the version of the runtime that a go.mod requires, or "". The go command may
 // select another one, because of a replacement, a workspace or another module.
-func requiredRuntime(gomod string) (string, error) {
+func RequiredRuntime(gomod string) (string, error) {
 	f, err := parseGoMod(gomod)
 	if err != nil {
 		return "", err
@@ -166,6 +166,11 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 // Go runs a [Command] and returns its output. The error is what it printed to standard error.
 func Go(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	return goenv.Output(ctx, Command(ctx, dir, args...))
+}
+
+// Runner returns [Go] for one directory.
+func Runner(ctx context.Context, dir string) func(args ...string) ([]byte, error) {
+	return func(args ...string) ([]byte, error) { return Go(ctx, dir, args...) }
 }
 
 // findWorkspace finds the workspace of the module around dir. It is nil

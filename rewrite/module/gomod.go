@@ -2,6 +2,7 @@ package module
 
 import (
 	"errors"
+	"fmt"
 	"go/version"
 	"io/fs"
 	"path"
@@ -9,22 +10,31 @@ import (
 	"slices"
 
 	"golang.org/x/mod/modfile"
+	"golang.org/x/mod/semver"
 )
 
 // Require lets the modules of the copy require the runtime and the package that tells
 // it what was injected, and adds both. With share the runtime is not in the copy.
-func (c *Copy) Require(runtime []Source, injected []byte, share bool) (err error) {
+func (c *Copy) Require(runtime []Source, injected []byte, share bool) error {
+	return c.RequireFiles(runtime, []Source{{"injected.go", injected}}, share)
+}
+
+// RequireFiles is like Require, for an injected package with several files.
+func (c *Copy) RequireFiles(runtime, injected []Source, share bool) (err error) {
 	top := c.TopFolder() + "/"
 	rt, in := &Module{Path: Runtime, at: top + Runtime}, &Module{Path: Injected, at: top + Injected}
 	c.added = []*Module{rt, in}
-	runtime = append(runtime, Source{"go.mod", c.addedGoMod(Runtime)})
-	inject := []Source{{"go.mod", c.addedGoMod(Injected, Runtime)}, {"injected.go", injected}}
+	inject := append([]Source{{"go.mod", addedGoMod(Injected, c.runtimeGo(), Runtime)}}, injected...)
 	if share && !c.vendored {
-		if c.shared, err = c.newShared(runtime); err != nil {
+		// One language version for all copies lets the go command compile the runtime once.
+		if c.shared, err = c.newShared(append(runtime, Source{"go.mod", addedGoMod(Runtime, oldestRuntimeGo)})); err != nil {
 			return err
 		}
-		rt.at = filepath.ToSlash(c.shared.dir)
+		if rt.at = filepath.ToSlash(c.shared.dir); c.Portable {
+			rt.at = c.link(c.shared.dir)
+		}
 	} else {
+		runtime = append(runtime, Source{"go.mod", addedGoMod(Runtime, c.runtimeGo())})
 		c.putAll(rt.at, runtime)
 	}
 	c.putAll(in.at, inject)
@@ -52,13 +62,16 @@ func (c *Copy) putAll(at string, files []Source) {
 	}
 }
 
+// noVersion is what the main module of a copy requires of the added ones. It is higher than every pseudo-version.
+const noVersion = "v0.0.0"
+
 // lowest is what go mod tidy writes for a module that has no version. Other modules than the main
 // one require that, or the go command would want to raise it there.
 const lowest = "v0.0.0-00010101000000-000000000000"
 
 // addedGoMod is the go.mod of an added module. What it requires is replaced.
-func (c *Copy) addedGoMod(module string, requires ...string) []byte {
-	text := "module " + module + "\n\ngo " + c.runtimeGo() + "\n"
+func addedGoMod(module, goVersion string, requires ...string) []byte {
+	text := "module " + module + "\n\ngo " + goVersion + "\n"
 	for _, r := range requires {
 		text += "\nrequire " + r + " " + lowest + "\n"
 	}
@@ -89,7 +102,12 @@ func (c *Copy) mainGoMod() (*modfile.File, error) {
 			return nil, err
 		}
 	}
-	c.addRequires(f, "v0.0.0")
+	c.addRequires(f, noVersion)
+	if c.shared != nil && semver.Compare(c.Main.Runtime, noVersion) < 0 { // the version is in the key of the build cache
+		if err := f.AddRequire(Runtime, noVersion); err != nil {
+			return nil, err
+		}
+	}
 	for _, m := range slices.Concat(c.added, c.deps) {
 		if leadsTo(f, m) {
 			continue
@@ -137,14 +155,40 @@ func (c *Copy) addRequires(f *modfile.File, version string) {
 // copy: a relative path that leaves what is copied means another directory from
 // there.
 func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
-	if r.New.Version != "" || filepath.IsAbs(r.New.Path) {
+	target, absolute := filepath.Join(m.Dir, filepath.FromSlash(r.New.Path)), filepath.IsAbs(r.New.Path)
+	if absolute {
+		target = r.New.Path
+	}
+	switch {
+	case r.New.Version != "":
+		return r.New.Path
+	case !absolute && (inside(m.Dir, target) || c.nested(m) && inside(c.Main.Dir, target)):
+		return r.New.Path
+	case c.Portable && m == c.Main && (c.work == nil || len(c.work.file.Use) == 1): // the modules of a workspace have to agree
+		return "./" + c.link(target)
+	case absolute:
 		return r.New.Path
 	}
-	target := filepath.Join(m.Dir, filepath.FromSlash(r.New.Path))
-	if inside(m.Dir, target) || c.nested(m) && inside(c.Main.Dir, target) {
-		return r.New.Path
+	return c.outside(m.at, target)
+}
+
+// outside names a directory that is not copied, as seen from one of the copy. A copy with a shared runtime
+// is for this host only, and has to build wherever it is moved.
+func (c *Copy) outside(at, dir string) string {
+	if c.shared != nil {
+		return dir
 	}
-	return fromFolder(filepath.Join(c.out, filepath.FromSlash(m.at)), target)
+	return fromFolder(filepath.Join(c.out, filepath.FromSlash(at)), dir)
+}
+
+// link returns the place in the copy of a symbolic link to a directory.
+func (c *Copy) link(dir string) string {
+	if !slices.Contains(c.linked, dir) {
+		c.linked = append(c.linked, dir)
+	}
+	at := fmt.Sprintf("%s/_links/%d", c.TopFolder(), slices.Index(c.linked, dir))
+	c.Files[at] = File{link: dir}
+	return at
 }
 
 // requireIn adds the requirements to the go.mod of a module beside the main one.

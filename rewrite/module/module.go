@@ -145,10 +145,13 @@ func (b *Build) TopFolder() string {
 	}
 }
 
+// oldestRuntimeGo is the version of Go that the runtime is written in.
+const oldestRuntimeGo = "1.17"
+
 // runtimeGo is the go directive of the runtime: what the main module asks for, as
 // long as the runtime is written in that and it means the same everywhere.
 func (b *Build) runtimeGo() string {
-	const oldest, newest = "1.17", "1.21"
+	const oldest, newest = oldestRuntimeGo, "1.21"
 	switch v := "go" + b.Main.goVersion; {
 	case version.Compare(v, "go"+oldest) < 0:
 		return oldest

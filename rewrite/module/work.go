@@ -121,5 +121,5 @@ func (c *Copy) inWork(dir string) string {
 	if rel, err := filepath.Rel(c.Main.Dir, dir); err == nil && inside(c.Main.Dir, dir) {
 		return strings.TrimSuffix("./"+filepath.ToSlash(rel), "/.")
 	}
-	return fromFolder(c.out, dir)
+	return c.outside("", dir)
 }

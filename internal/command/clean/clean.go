@@ -25,13 +25,15 @@ type Cleaner struct {
 	Report func(path string, size int64) // called for each cache or build that is removed
 }
 
-// Caches removes the caches that all modules of the user share: the edited standard
-// library, and the sources of the runtime beside the go command's build cache.
+// Caches removes the caches that all modules of the user share: the edited standard library,
+// the notes on earlier builds, and the sources and types beside the go command's build cache.
 func (c *Cleaner) Caches(ctx context.Context) error {
 	var errs []error
 	if user, err := goenv.From(ctx).CacheDir(); err == nil { // otherwise nothing was cached
-		dir := filepath.Join(user, "ijongo", "goroot")
-		errs = append(errs, c.remove(dir, dir))
+		for _, name := range []string{"goroot", "builds"} {
+			dir := filepath.Join(user, "ijongo", name)
+			errs = append(errs, c.remove(dir, dir))
+		}
 	}
 	out, err := module.Go(ctx, ".", "env", "GOCACHE")
 	if gocache := strings.TrimSpace(string(out)); err == nil && filepath.IsAbs(gocache) { // not "off"

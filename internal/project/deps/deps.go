@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -43,6 +44,17 @@ func Find(ctx context.Context, dir string, patterns []string) (System, error) {
 	args := append([]string{"list", "-deps", "-json=ImportPath,Name,DepOnly,Imports,CgoFiles,Module", "--"}, patterns...)
 	all, err := goenv.Decode[listed](module.Go(ctx, dir, args...))
 	return systemOf(all), err
+}
+
+// Of is like Find, for servers that a listing has.
+func Of(l *golist.Listing, servers []string) System {
+	var all []listed
+	for _, p := range l.Closure(servers) {
+		if p.Module != nil {
+			all = append(all, listed{p.ImportPath, p.Name, !slices.Contains(servers, p.ImportPath), p.Imports, p.CgoFiles, struct{ Path string }{p.Module.Path}})
+		}
+	}
+	return systemOf(all)
 }
 
 // systemOf takes packages that each come after their imports.

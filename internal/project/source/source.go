@@ -11,40 +11,27 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// A Package is the output of go list for a package that goes into a binary.
-type Package struct {
-	ImportPath, Dir string
-	Standard        bool
-	Module          *struct{ GoMod, GoVersion string }
-
-	GoFiles, CgoFiles, IgnoredGoFiles, TestGoFiles, XTestGoFiles   []string
-	CFiles, CXXFiles, MFiles, HFiles, FFiles, SFiles, SysoFiles    []string
-	EmbedFiles, TestEmbedFiles, XTestEmbedFiles, IgnoredOtherFiles []string
+// List returns what the tests of the packages are built of.
+func List(ctx context.Context, dir string, flags, patterns []string) (*golist.Listing, error) {
+	return golist.Load(ctx, module.Runner(ctx, dir), dir, flags, patterns)
 }
 
-const listFields = "-json=ImportPath,Dir,Standard,Module,GoFiles,CgoFiles,IgnoredGoFiles,TestGoFiles,XTestGoFiles," +
-	"CFiles,CXXFiles,MFiles,HFiles,FFiles,SFiles,SysoFiles,EmbedFiles,TestEmbedFiles,XTestEmbedFiles,IgnoredOtherFiles"
-
-// Files returns the names of the package's files of every kind, relative to its directory.
-func (p *Package) Files() []string {
-	all := slices.Concat(
-		p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.TestGoFiles, p.XTestGoFiles,
-		p.CFiles, p.CXXFiles, p.MFiles, p.HFiles, p.FFiles, p.SFiles, p.SysoFiles,
-		p.EmbedFiles, p.TestEmbedFiles, p.XTestEmbedFiles, p.IgnoredOtherFiles,
-	)
-	return slices.DeleteFunc(all, filepath.IsAbs) // generated for the test, in go's cache
-}
-
-// List returns what the tests of the packages are built of, without the standard library.
-// It leaves errors in the packages to the build.
-func List(ctx context.Context, dir string, flags, patterns []string) ([]*Package, error) {
-	args := slices.Concat([]string{"list", "-e", "-deps", "-test", listFields}, flags, []string{"--"}, patterns)
-	list, err := goenv.Decode[*Package](module.Go(ctx, dir, args...))
-	return slices.DeleteFunc(list, func(p *Package) bool { return p.Standard }), err
+// ChooseCgo is [goenv.Env.ChooseCgo] for the tests of the packages. Most have no C, and the listing that
+// shows this is the one that their build needs.
+func ChooseCgo(ctx context.Context, dir string, patterns []string) goenv.Env {
+	env := goenv.From(ctx)
+	if env.Get("CGO_ENABLED") == "" && !env.Race() {
+		without := env.With("CGO_ENABLED=0")
+		if l, err := List(without.Context(ctx), dir, nil, patterns); err == nil && !l.MayHaveC() {
+			return without
+		}
+	}
+	return env.ChooseCgo(ctx, dir, append([]string{"-test"}, patterns...)...)
 }
 
 // Sidecars returns the *.ijon files in the directory of a package, sorted, which all commands use
@@ -81,7 +68,7 @@ func OfSidecar(path string) []string {
 // the flags of the go command, and the tags in GOFLAGS. Paths, times and the Go release do
 // not count, so that checkouts on different machines agree.
 func Sum(ctx context.Context, dir string, flags, patterns, sidecars []string) (string, error) {
-	list, err := List(ctx, dir, flags, patterns)
+	l, err := List(ctx, dir, flags, patterns)
 	if err != nil {
 		return "", err
 	}
@@ -92,8 +79,11 @@ func Sum(ctx context.Context, dir string, flags, patterns, sidecars []string) (s
 		}
 	}
 	files := make(map[string]string) // portable names, by path
-	for _, p := range list {
-		importPath, _, _ := strings.Cut(p.ImportPath, " ") // a variant is "PATH [FOR.test]"
+	for _, p := range l.Packages {
+		if p.Standard {
+			continue
+		}
+		importPath := p.Path()
 		for _, name := range p.Files() {
 			files[filepath.Join(p.Dir, name)] = strings.TrimSuffix(importPath, "_test") + "/" + name
 		}

@@ -1,0 +1,104 @@
+package rewrite
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"go/token"
+	"go/types"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/gcexportdata"
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// An exportCache finds the types of packages without the go command, which would load the whole graph to
+// name their files. For a package of the standard library or the module cache it has a link to what the go
+// command has compiled. For a package of the runtime it has what a checker has written, as compiling that
+// would be of no use to the build. A package that is missing is compiled or checked again.
+type exportCache struct {
+	dir      string
+	settings string
+	keys     map[*packages.Package]string
+}
+
+func newExportCache(settings golist.Settings, flags []string) *exportCache {
+	dir := filepath.Join(settings["GOCACHE"], "ijongo", "types")
+	settings = maps.Clone(settings)
+	delete(settings, "GOMOD") // the modules that matter are in the keys
+	delete(settings, "GOWORK")
+	return &exportCache{dir, fmt.Sprintf("%q %q %s", settings, flags, runtime.Version()), map[*packages.Package]string{}}
+}
+
+func inRuntime(p *packages.Package) bool { return p.Module != nil && p.Module.Path == module.Runtime }
+
+// file returns the name that the types of a package have in the cache. It changes with all that they depend on.
+func (c *exportCache) file(p *packages.Package) string {
+	if c.keys[p] == "" {
+		h := sha256.New()
+		fmt.Fprintln(h, c.settings, p.ID, p.Dir, p.GoFiles)
+		if p.Module != nil && !golist.InCache(p.Module) {
+			for _, name := range append(p.GoFiles, p.Module.GoMod) {
+				sum, err := golist.Checksum(name)
+				fmt.Fprintln(h, sum, err) // checking the package reports the error
+			}
+		}
+		for _, path := range slices.Sorted(maps.Keys(p.Imports)) {
+			fmt.Fprintln(h, c.file(p.Imports[path]))
+		}
+		c.keys[p] = fmt.Sprintf("%.12x", h.Sum(nil))
+	}
+	return filepath.Join(c.dir, c.keys[p])
+}
+
+func (c *exportCache) has(p *packages.Package) bool {
+	_, err := os.Stat(c.file(p))
+	return err == nil
+}
+
+// link notes the file that the go command has compiled for a package.
+func (c *exportCache) link(p *packages.Package, compiled string) {
+	if name := c.file(p); !c.has(p) && os.MkdirAll(c.dir, 0o777) == nil {
+		os.Remove(name)            // a link whose file the go command has trimmed
+		os.Symlink(compiled, name) // without it the next build asks the go command again
+	}
+}
+
+// write stores the types of a package that has been checked.
+func (c *exportCache) write(p *packages.Package, fset *token.FileSet) {
+	var b bytes.Buffer
+	if gcexportdata.Write(&b, fset, p.Types) == nil {
+		_ = wholefile.Cache(c.file(p), b.Bytes()) // without it the next build checks the package again
+	}
+}
+
+// readExport reads the types of a package from an archive of the compiler, or from what write has stored.
+func readExport(name string, fset *token.FileSet, imported map[string]*types.Package, path string) (*types.Package, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	if strings.HasPrefix(path+"/", module.Runtime+"/") {
+		return gcexportdata.Read(f, fset, imported, path)
+	}
+	//lint:ignore SA1019 Go 1.26 and 1.27 give out archives, and package packages reads them so too.
+	r, err := gcexportdata.NewReader(f)
+	if err != nil {
+		return nil, err
+	}
+	read, err := gcexportdata.Read(r, fset, imported, path)
+	if err != nil {
+		return nil, fmt.Errorf("%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)", err, runtime.Version())
+	}
+	return read, nil
+}
