@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -24,7 +25,7 @@ func (m *meter) account() *wire.Account {
 	m.locked(func() {
 		a.Add(&m.stated)
 		maps.Copy(tasks, m.tasks)
-		if own, _ := processCPU(os.Getpid()); own > m.own {
+		if own, _ := worktime.CPU(os.Getpid()); own > m.own {
 			tasks[wire.Remainder] += own - m.own
 		}
 	})

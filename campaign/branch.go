@@ -77,7 +77,7 @@ func (r *Runner) lanes(ctx context.Context, n int) []*Runner {
 		t.SnapshotMemory = max(cmp.Or(t.SnapshotMemory, wire.DefaultSnapshotMemory)/int64(r.Lanes-1)*int64(usual-1), 1)
 	}
 	for len(r.others) < n-1 {
-		r.others = append(r.others, NewRunner(t, r.Timeout))
+		r.others = append(r.others, &Runner{Timeout: r.Timeout, target: t, live: r.live})
 	}
 	return append([]*Runner{r}, r.others[:n-1]...)
 }

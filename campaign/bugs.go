@@ -261,7 +261,7 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, se
 	case cause.Different:
 		delete(r.backoffs, f.Key)
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-		diagnosing, stop := r.runner.target.pace.limit(limited, r.Shrink-r.shrinkTime(f))
+		diagnosing, stop := r.limit(limited, r.Shrink-r.shrinkTime(f))
 		defer stop()
 		return nil, true, errors.Join(r.diagnose(diagnosing, f), r.report(f))
 	case cause.Undecided:
@@ -354,7 +354,7 @@ func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Ca
 // studyAgain is study for a failure whose [Config.Shrink] is over, and that has to be told from others. No report
 // waits for it, so it gets that time once more.
 func (r *refiner) studyAgain(limited context.Context, f *Failure) (*cause.Cause, error) {
-	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
+	bounded, stop := r.limit(limited, r.Shrink)
 	defer stop()
 	return r.study(bounded, limited, f)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -400,7 +401,13 @@ func TestKilledCampaign(t *testing.T) {
 	}
 	cmd := exec.Command(os.Args[0], "-test.run=^TestCampaignToKill$")
 	cmd.Env = append(os.Environ(), "IJONGO_TEST_KILL="+c.Folder.Dir)
-	if err := cmd.Start(); err != nil {
+	gone, alive, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer gone.Close()
+	cmd.ExtraFiles = append(make([]*os.File, 30), alive) // its targets inherit a descriptor with so high a number
+	if err := errors.Join(cmd.Start(), alive.Close()); err != nil {
 		t.Fatal(err)
 	}
 	dir := corpus.QueueDir(c.Folder.Dir, "w0")
@@ -411,8 +418,8 @@ func TestKilledCampaign(t *testing.T) {
 		t.Fatal(err)
 	}
 	cmd.Wait() // it was killed
-	for before := -1; before != len(files(dir)); time.Sleep(50 * time.Millisecond) {
-		before = len(files(dir)) // until no target adds to it any more
+	if _, err := io.ReadAll(gone); err != nil { // until no target is left
+		t.Fatal(err)
 	}
 	kept := len(files(dir))
 	c.Folder = open(t, c.Folder.Dir)

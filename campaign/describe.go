@@ -37,11 +37,9 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 	if err != nil {
 		return nil, err
 	}
-	var expired <-chan time.Time
-	begin, limit := time.Now(), beginning*timeout
-	if timeout > 0 {
-		expired = time.After(limit)
-	}
+	slow, limit := stall{timeout: timeout, pid: p.cmd.Process.Pid}, beginning*timeout
+	tick := time.NewTicker(slow.period())
+	defer tick.Stop()
 	for {
 		select {
 		case m, ok := <-p.messages:
@@ -56,10 +54,8 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 				p.end()
 				return m.Description, nil
 			}
-		case <-expired:
-			waited := time.Since(begin)
-			if used := waited - starved(p.cmd.Process.Pid); used < limit && waited < busyFactor*limit {
-				expired = time.After(limit - used)
+		case <-tick.C:
+			if !slow.since(0, limit) {
 				continue
 			}
 			p.dump()

@@ -39,7 +39,7 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 	defer r.Fresh()
 	for _, bin := range bins {
 		err := s.shorten(ctx, r, bin, runs/len(bins))
-		if err != nil && ctx.Err() == nil && !errors.Is(err, errBusy) && !errors.Is(err, fs.ErrNotExist) {
+		if err != nil && ctx.Err() == nil && !errors.Is(err, fs.ErrNotExist) {
 			return err // in the other cases the long input stays
 		}
 	}

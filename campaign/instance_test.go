@@ -50,6 +50,7 @@ func beAFL(what string) {
 	must(os.WriteFile(filepath.Join(dir, "fuzzer_stats"), []byte(stats), 0o600))
 	if !strings.Contains(what, "ends") {
 		<-stopped
+		must(os.WriteFile(filepath.Join(dir, "stopped"), nil, 0o600))
 	}
 	os.Exit(0)
 }
@@ -170,15 +171,18 @@ func TestAFLIsInterrupted(t *testing.T) {
 	c, _ := aflConfig(t, "", "queue good")
 	c.Execs, c.Workers = 0, 2
 	ctx, cancel := context.WithCancel(context.Background())
+	instancesWith := func(file string) int {
+		names, _ := filepath.Glob(filepath.Join(c.Folder.Dir, "*", file)) // the pattern is good
+		return len(names)
+	}
 	c.Progress = func(p Progress) {
-		if p.Corpus > 0 {
+		if p.Corpus > 0 && instancesWith("fuzzer_stats") == c.Workers {
 			cancel()
 		}
 	}
-	begin := time.Now()
 	r, err := Run(ctx, c)
-	if err != nil || !r.Interrupted || r.Workers != 0 || time.Since(begin) > aflGrace {
-		t.Errorf("%+v, %v after %v", r, err, time.Since(begin))
+	if err != nil || !r.Interrupted || r.Workers != 0 || instancesWith("stopped") != c.Workers {
+		t.Errorf("%+v, %v; %d have stopped in order", r, err, instancesWith("stopped"))
 	}
 }
 

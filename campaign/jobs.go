@@ -184,7 +184,7 @@ func (q *jobs) shortest() (i int) {
 // refined takes a result of the refiner.
 func (s *search) refined(r refined) {
 	s.jobs.refining = !r.last
-	if !errors.Is(r.err, context.Canceled) && !errors.Is(r.err, errBusy) {
+	if !errors.Is(r.err, context.Canceled) {
 		s.fail(r.err)
 	}
 	switch {

@@ -40,7 +40,7 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 		if !d.IsCluster() {
 			return k.Errorf(scenario.Pos{}, "%s is no simulated cluster (give -known a regular expression)", c.Target.Name)
 		}
-		if err := c.study(ctx, r.harness(d), k); err != nil {
+		if err := c.study(ctx, r, d, k); err != nil {
 			return err
 		}
 		k.studied = true
@@ -48,8 +48,8 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 	return nil
 }
 
-func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
-	s := k.Scenario.Clone()
+func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *Known) error {
+	s, h := k.Scenario.Clone(), r.harness(d)
 	recorded := repro.Failure{Scenario: s}
 	v, err := repro.Judge(ctx, h, recorded, recorded.Runs(repro.ReplayRule, h.Description))
 	switch {
@@ -57,6 +57,8 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 		return err
 	case v.Result == repro.Inapplicable:
 		return k.Errorf(v.Pos, "the scenario no longer applies: %s", v.Why)
+	case v.Result == repro.Unrepeated:
+		return k.Errorf(v.Pos, "%s", v.Departure)
 	case v.Result != repro.Fails:
 		c.logf("known %s no longer fails as it expects, in %d runs; it hides nothing", k.Path, v.Tried)
 		return nil
@@ -68,7 +70,7 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 	same := (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same()
 	found, err := cause.Of(ctx, h, s, v.Outcome.Key, same)
 	if err == nil && !found.Known() && !c.Unminimized {
-		found, err = c.studyShrunk(ctx, h, found, same)
+		found, err = c.studyShrunk(ctx, r, h, found, same)
 	}
 	if err == nil {
 		err = found.Detail(ctx, h)
@@ -91,8 +93,8 @@ func (c *Config) study(ctx context.Context, h repro.Harness, k *Known) error {
 }
 
 // studyShrunk returns the cause of a scenario after shrinking it.
-func (c *Config) studyShrunk(ctx context.Context, h repro.Harness, vague *cause.Cause, same func(wire.Outcome) bool) (*cause.Cause, error) {
-	limited, stop := (*pace)(nil).limit(ctx, c.Shrink)
+func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, same func(wire.Outcome) bool) (*cause.Cause, error) {
+	limited, stop := (*pace)(nil).limit(ctx, c.Shrink, r)
 	defer stop()
 	smaller, err := repro.Shrink(limited, h, vague.Scenario.Format(), repro.Goal{Same: same})
 	if err != nil && !errors.Is(err, context.Canceled) {

@@ -3,12 +3,10 @@ package campaign
 import (
 	"context"
 	"os"
-	"path/filepath"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -31,7 +29,7 @@ type tab struct {
 }
 
 func newMeter() *meter {
-	own, _ := processCPU(os.Getpid())
+	own, _ := worktime.CPU(os.Getpid())
 	return &meter{tasks: map[string]time.Duration{}, dear: map[string]*wire.Outcome{}, own: own}
 }
 
@@ -69,7 +67,7 @@ func (m *meter) count(t *tab, total time.Duration) {
 // read counts what a process has used until now. The caller has the lock.
 func (m *meter) read(p *process) {
 	if t := &p.tab; !t.closed {
-		m.count(t, treeCPU(p.cmd.Process.Pid))
+		m.count(t, worktime.TreeCPU(p.cmd.Process.Pid))
 		t.read = time.Now()
 	}
 }
@@ -136,40 +134,4 @@ func (m *meter) usualRun() (cpu time.Duration) {
 		cpu = total(m.stated.Kinds) / time.Duration(max(runs, 1))
 	})
 	return cpu
-}
-
-// processCPU returns the CPU time of a process, and that of the children that it has reaped. Both are 0 if
-// it is gone, and on other systems than Linux.
-func processCPU(pid int) (own, reaped time.Duration) {
-	const (
-		utime = 11                    // the fields 14 to 17 of proc_pid_stat(5), counted from the state on
-		tick  = 10 * time.Millisecond // USER_HZ is 100 on every architecture that Go has
-	)
-	stat, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
-	fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
-	if len(fields) < utime+4 {
-		return 0, 0
-	}
-	var times [4]time.Duration
-	for i := range times {
-		ticks, _ := strconv.ParseInt(fields[utime+i], 10, 64) // Linux writes numbers there
-		times[i] = time.Duration(ticks) * tick
-	}
-	return times[0] + times[1], times[2] + times[3]
-}
-
-// treeCPU returns the CPU time of a process and of all its descendants, living or reaped.
-func treeCPU(pid int) time.Duration {
-	own, reaped := processCPU(pid)
-	sum := own + reaped
-	lists, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/children") // the pattern is well-formed
-	for _, list := range lists {
-		children, _ := os.ReadFile(list) // it is missing if its thread has ended
-		for _, child := range strings.Fields(string(children)) {
-			if pid, err := strconv.Atoi(child); err == nil {
-				sum += treeCPU(pid)
-			}
-		}
-	}
-	return sum
 }

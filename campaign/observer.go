@@ -106,7 +106,7 @@ func (o *observer) play(ctx context.Context, f corpus.File) error {
 		return nil
 	}
 	_, err = o.runner.Run(ctx, input, false)
-	if errors.Is(err, errBusy) || errors.Is(err, errIdle) {
+	if errors.Is(err, errIdle) {
 		return nil
 	}
 	if err != nil {

@@ -5,6 +5,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/worktime"
 )
 
 // searchShare is how many seconds the processes of the workers get for each of those that shrink
@@ -48,24 +50,30 @@ func (p *pace) start(ctx context.Context) (done func()) {
 	return func() { p.spent.Add(int64(time.Since(begun))) }
 }
 
-// limit returns a context that is canceled after d, not counting the time in which runs are held
-// back. A d of 0 is no limit.
-func (p *pace) limit(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+// limit returns a context that is canceled when some Runners have worked for d. The time in which they wait
+// for a core or are held back does not count. A d of 0 is no limit.
+func (p *pace) limit(ctx context.Context, d time.Duration, runners ...*Runner) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	if d <= 0 {
 		return ctx, cancel
 	}
-	end := time.Now().Add(d - p.held())
-	if time.Until(end)+p.held() <= 0 { // or the first runs would race with the timer
+	clock, heldBefore := &worktime.Clock{Limit: d, Own: true}, p.held()
+	if d < clock.Period() { // or the first runs would race with the timer
 		cancel()
 	}
 	go func() {
 		defer cancel()
-		for left := d; left > 0 && ctx.Err() == nil; left = time.Until(end) + p.held() {
+		for tick := time.Tick(clock.Period()); clock.Worked()-(p.held()-heldBefore) < d; {
 			select {
-			case <-time.After(left):
+			case <-tick:
 			case <-ctx.Done():
+				return
 			}
+			var pids []int
+			for _, r := range runners {
+				pids = r.processes(pids)
+			}
+			clock.Tick(pids...)
 		}
 	}()
 	return ctx, cancel

@@ -37,7 +37,7 @@ func TestCrashesOfAFL(t *testing.T) {
 	c.KeepGoing, c.Execs = true, 0
 	accuse(t, c.Folder.Dir, "harmless", "dxed")
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Minimized = func(*Failure) { time.AfterFunc(100*time.Millisecond, cancel) }
+	c.Minimized = func(*Failure) { cancel() }
 	r, err := Run(ctx, c)
 	if err != nil {
 		t.Fatal(err)
@@ -65,7 +65,7 @@ func TestAnInputThatWasSetAsideComesBack(t *testing.T) {
 	c.Logf = func(format string, args ...any) {
 		n.add(format, args...)
 		if strings.Contains(n.String(), "left it unconfirmed") {
-			time.AfterFunc(200*time.Millisecond, cancel)
+			cancel()
 		}
 	}
 	if _, err := Run(ctx, c); err != nil {
@@ -121,7 +121,7 @@ func TestAFailingInputThatWasSetAsideComesBack(t *testing.T) {
 	c.KeepGoing, c.Execs = true, 0
 	f := setAside(t, c.Folder, "dxed")
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Minimized = func(*Failure) { time.AfterFunc(100*time.Millisecond, cancel) }
+	c.Minimized = func(*Failure) { cancel() }
 	if r, err := Run(ctx, c); err != nil || len(r.Found) != 1 || r.Found[0].Key != "small" {
 		t.Fatalf("found %+v, %v", r, err)
 	}

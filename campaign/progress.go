@@ -48,7 +48,7 @@ type Progress struct {
 	IdleSteps   uint64          `json:",omitempty"` // those that had no effect, but for windows
 	Excused     string          `json:",omitempty"` // the first failure that did not count because of an outage
 	LeftOut     string          `json:",omitempty"` // why the first stored scenario that was not run was not
-	Unsimulated string          `json:",omitempty"` // the first thing that C code has asked for and the simulator does not have
+	Unsimulated string          `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
 	Minimising  int             `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	Shrinking   string          `json:",omitempty"` // how far that has got, in words
 	Ascribed    []Ascription    `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario

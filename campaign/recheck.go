@@ -124,7 +124,7 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (e
 		o, err = repro.Again(ctx, r.harness(s.desc), f.Input, f.Scenario, f.Flaky())
 	}
 	switch {
-	case errors.As(err, new(*repro.NotJudged)), errors.Is(err, errBusy):
+	case errors.As(err, new(*repro.NotJudged)):
 		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(err.Error()))
 		return nil
 	case err != nil, o.Skipped:

@@ -87,6 +87,11 @@ func (r *refiner) close() {
 	r.second.Fresh()
 }
 
+// limit returns a context that is canceled when the refiner has worked for d.
+func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+	return r.runner.target.pace.limit(ctx, d, r.runner, r.second)
+}
+
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
 
 // showing returns the test of whether a run has a failure. It counts the runs in a status.
@@ -134,9 +139,9 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 // work that takes many runs shares [Config.Shrink], and stops with limited. The few other runs stop with ctx.
 // The result is nil unless the study of what the failure needs has ended.
 func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cause, err error) {
-	bounded, stop := r.runner.target.pace.limit(limited, r.Shrink)
+	bounded, stop := r.limit(limited, r.Shrink)
 	defer stop()
-	shrinking, stop := r.runner.target.pace.limit(bounded, r.shrinkTime(f))
+	shrinking, stop := r.limit(bounded, r.shrinkTime(f))
 	defer stop()
 	asFound, task := r.leavesAsFound(f), wire.TaskShrink
 	if asFound {

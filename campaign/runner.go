@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"sync"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -34,6 +35,7 @@ type Runner struct {
 	p       *process
 	slow    bool      // the last run took long
 	others  []*Runner // for runs at the same time
+	live    *sync.Map // has the ID of its process and of theirs, by Runner
 }
 
 // errIdle is a process that died before it ran its input.
@@ -46,22 +48,21 @@ var errSpoiled = errors.New("a run has failed meanwhile, which does not count")
 // startFactor is how many timeouts a process may take to start its run.
 const startFactor = 20
 
-// busyFactor is how many timeouts a process may wait in all, most of them for a core.
-const busyFactor = 20
-
-// startPoll is the time between checks whether the run has started.
-const startPoll = 10 * time.Millisecond
-
-// errBusy is a run that did not get enough time on a core.
-var errBusy = errors.New("the machine is too busy to distinguish a hang from a slow run")
-
 // NewRunner returns a Runner. It starts its process when it needs one.
 func NewRunner(t Target, timeout time.Duration) *Runner {
-	return &Runner{Timeout: timeout, target: t}
+	return &Runner{Timeout: timeout, target: t, live: new(sync.Map)}
 }
 
 // Target returns what the Runner runs.
 func (r *Runner) Target() Target { return r.target }
+
+// processes appends the IDs of those that the Runner has now. Any goroutine may call it.
+func (r *Runner) processes(pids []int) []int {
+	for _, pid := range r.live.Range {
+		pids = append(pids, pid.(int))
+	}
+	return pids
+}
 
 // Fresh ends the process, so that the next run gets a new one. Call it to close a
 // Runner too.
@@ -75,6 +76,7 @@ func (r *Runner) Fresh() {
 func (r *Runner) fresh() {
 	if r.p != nil {
 		r.p.end()
+		r.live.Delete(r)
 		r.p.release()
 		r.p = nil
 	}
@@ -126,6 +128,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 			return wire.Outcome{}, err
 		}
 		r.p = p
+		r.live.Store(r, p.cmd.Process.Pid)
 	}
 	r.target.meter.assign(r.p, taskOf(ctx))
 	before := r.p.shared.Execs()
@@ -151,14 +154,10 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 }
 
 func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {
-	sent := time.Now()
-	begin, waitedBefore := sent, starved(r.p.cmd.Process.Pid)
-	begun, limit, beats := false, min(r.Timeout, startPoll), r.p.shared.Beats()
+	slow := stall{timeout: r.Timeout, pid: r.p.cmd.Process.Pid}
+	tick := time.NewTicker(slow.period())
+	defer tick.Stop()
 	for {
-		var expired <-chan time.Time
-		if r.Timeout > 0 {
-			expired = time.After(limit)
-		}
 		select {
 		case m, ok := <-r.p.messages:
 			if !ok {
@@ -181,29 +180,14 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			r.p.kill()
 			r.fresh()
 			return wire.Outcome{}, ctx.Err()
-		case <-expired:
-			if now := r.p.shared.Beats(); !begun || now != beats {
-				// Until now the process may have been starting, which does not
-				// count as part of the run, or the run has made progress.
-				beats = now
-				begin, waitedBefore = time.Now(), starved(r.p.cmd.Process.Pid)
-				begun = r.p.shared.Execs() != before || time.Since(sent) > startFactor*r.Timeout
-				if begun {
-					limit = r.Timeout
-				}
-				continue
+		case <-tick.C:
+			execs, limit := r.p.shared.Execs(), r.Timeout
+			if execs == before { // the start of the process is no part of the run
+				limit *= startFactor
 			}
-			waited := time.Since(begin)
-			used := waited - max(0, starved(r.p.cmd.Process.Pid)-waitedBefore)
-			if used >= r.Timeout {
+			if slow.since(execs+r.p.shared.Beats(), limit) {
 				return r.hang()
 			}
-			if waited > busyFactor*r.Timeout {
-				r.p.kill()
-				r.fresh()
-				return wire.Outcome{}, errBusy
-			}
-			limit = r.Timeout - used
 		}
 	}
 }

@@ -65,7 +65,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	repro.Complete(s, o.Played)
 	s.Machines, s.Go, s.Tool = o.Played.Machines, o.Played.Go, Version()
 	if o.Fault != wire.OK {
-		s.Run = o.Played.Hash
+		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}
 }
 

@@ -373,7 +373,7 @@ func (s *search) leaveSuspect(c suspect) {
 
 func (s *search) confirmed(v triaged) {
 	s.busy = false
-	if !errors.Is(v.err, context.Canceled) && !errors.Is(v.err, errBusy) {
+	if !errors.Is(v.err, context.Canceled) {
 		s.fail(v.err)
 	}
 	if v.failure != nil {

@@ -62,8 +62,6 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 		for _, input := range inputs {
 			o, err := r.Run(ctx, input, false)
 			switch {
-			case errors.Is(err, errBusy):
-				continue
 			case err != nil:
 				return good, err
 			case o.Fault != wire.OK:

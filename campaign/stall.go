@@ -1,58 +1,44 @@
 package campaign
 
 import (
-	"os"
-	"path/filepath"
-	"strconv"
-	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A stall notices that a run takes longer than the timeout. It counts ticks and does not
-// read the clock, so that no run seems too long after the campaign was suspended.
+// A stall notices that a run of a process has worked for the timeout without progress. The time in which
+// the process waits for a core does not count, so a busy host makes no hang.
 type stall struct {
-	timeout time.Duration
-	execs   uint64
-	ticks   time.Duration
+	timeout  time.Duration // 0 is none
+	pid      int
+	progress uint64
+	clock    worktime.Clock
 }
 
 // period returns the time between two ticks.
 func (s *stall) period() time.Duration {
-	return min(max(s.timeout/20, time.Millisecond), 250*time.Millisecond)
+	s.clock.Limit = s.timeout
+	return s.clock.Period()
 }
 
-// tick reports whether a run has shown no progress for the timeout.
+// tick reports whether the run in progress has used up the timeout.
 func (s *stall) tick(shared *wire.Shared) bool {
-	execs := shared.Execs() + shared.Beats()
-	if !shared.Running() || execs != s.execs {
-		s.execs, s.ticks = execs, 0
+	if !shared.Running() {
+		s.clock.Reset()
 		return false
 	}
-	s.ticks += s.period()
-	return s.ticks >= s.timeout
+	return s.since(shared.Execs()+shared.Beats(), s.timeout)
 }
 
-// starved returns how long the threads of a process, and of those that it has started, were
-// ready to run but had no core, because the machine was busy. It returns 0 on other systems
-// than Linux.
-func starved(pid int) time.Duration {
-	threads, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*") // the pattern is well-formed
-	var sum time.Duration
-	for _, thread := range threads { // a file is missing if it has ended
-		text, _ := os.ReadFile(thread + "/schedstat")
-		if f := strings.Fields(string(text)); len(f) == 3 {
-			if ns, err := strconv.ParseInt(f[1], 10, 64); err == nil {
-				sum += time.Duration(ns)
-			}
-		}
-		children, _ := os.ReadFile(thread + "/children")
-		for _, child := range strings.Fields(string(children)) {
-			if pid, err := strconv.Atoi(child); err == nil {
-				sum += starved(pid)
-			}
-		}
+// since counts a period, unless a count of the process's progress has changed. It reports whether the
+// process has worked for a limit since the last change.
+func (s *stall) since(progress uint64, limit time.Duration) bool {
+	if s.period(); progress != s.progress || s.timeout == 0 {
+		s.progress = progress
+		s.clock.Reset()
+		return false
 	}
-	return sum
+	s.clock.Tick(s.pid)
+	return s.clock.Worked() >= limit
 }

@@ -3,7 +3,6 @@ package campaign
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"iter"
 	"os"
@@ -155,9 +154,6 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 		return nil
 	}
 	c, err := t.repeat(ctx, t.runner, s)
-	if errors.Is(err, errBusy) {
-		v.note = fmt.Sprintf("%s; the next search judges %s (%s)", err, corpus.Name(s.Input), s.Key)
-	}
 	if err != nil {
 		return err
 	}
@@ -261,7 +257,7 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 	c, meter, task := confirmation{Outcome: s.Outcome}, t.Target.meter, taskOf(ctx)
 	before := meter.spentWith(r.p, task)
 	for o, err := range r.again(ctx, s.Input, s.affords()) {
-		if err != nil && (!errors.Is(err, errBusy) || s.pending) {
+		if err != nil {
 			return c, err
 		}
 		c.Runs++
@@ -326,7 +322,11 @@ func (t *triage) harmless(s suspect, c confirmation) (string, error) {
 	case s.pending:
 		return fmt.Sprintf("%s, and it does not in %s alone; no failure, the input is %s", s.Key, plural.Of(c.Runs, "run"), file), t.Folder.keepSuspect(s.Input)
 	case s.Fault == wire.Hang:
-		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s", t.Timeout, file), nil
+		where := ""
+		if frame := userFrame(s.Text); frame != "" {
+			where = "; it was ended in " + frame
+		}
+		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s%s", t.Timeout, file, where), nil
 	case s.Fault == wire.Memory:
 		return fmt.Sprintf("a worker ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
 	case killed(s.Outcome):

@@ -129,7 +129,7 @@ func (w *worker) wire(restarts int) wire.Config {
 
 // watch passes on the messages of the process until it has ended.
 func (w *worker) watch(ctx context.Context, p *process) (end ending) {
-	slow := stall{timeout: w.Timeout}
+	slow := stall{timeout: w.Timeout, pid: p.cmd.Process.Pid}
 	tick := time.Tick(slow.period())
 	stop := ctx.Done()
 	for {
@@ -142,7 +142,7 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 			}
 			w.receive(m, &end)
 		case <-tick:
-			if w.Timeout > 0 && slow.tick(p.shared) {
+			if slow.tick(p.shared) {
 				end.hung = true
 				p.dump()
 				return end

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -90,18 +91,15 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 			}
 			return false
 		}
-		rest := p.binary.Wall - time.Since(begin)
-		for pause := 50 * time.Millisecond; !p.killed; pause = min(4*pause, time.Minute) {
+		clock := worktime.Clock{Limit: p.binary.Wall}
+		for !p.killed {
 			if p.forked {
 				posix.Kill(p.pid, abi.ForkMatures) // again, as it may not have run yet
 			}
-			if !outlasts(min(pause, rest)) {
+			if !outlasts(clock.Period()) {
 				break
 			}
-			if rest = p.binary.Wall - time.Since(begin); rest <= 0 {
-				rest += waited(p.pid)
-			}
-			p.killed = rest <= 0
+			p.killed = clock.Tick(p.pid)
 		}
 		if p.killed {
 			posix.Kill(crash.BusyThread(p.pid), syscall.SIGQUIT) // an error means that it has ended

@@ -13,9 +13,6 @@ import (
 // attributes puts a test into a process group of its own.
 func attributes() *syscall.SysProcAttr { return posix.OwnGroup() }
 
-// waited is not known.
-func waited(int) time.Duration { return 0 }
-
 // tagProcess and killTagged do nothing: only the process group of a test is killed.
 func tagProcess(int) uint64 { return 0 }
 func killTagged(uint64)     {}

@@ -64,6 +64,8 @@ func describeRelease(r *stored.Release) (result, detail string) {
 		return target.Inapplicable, ": " + quote.Line(r.Why)
 	case r.Result == repro.Ineffective:
 		return target.Inapplicable, ": " + quote.Line(r.Idle[0].Why)
+	case r.Result == repro.Unrepeated:
+		return "does not repeat the recorded run", ": " + quote.Line(r.Departure)
 	case r.Result == repro.FailsOtherwise:
 		return "fails in another way", key
 	case r.Result == repro.Passes && r.Scenario:

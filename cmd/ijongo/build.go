@@ -38,6 +38,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
+	t.Standalone = true
 	err = t.Borrow(ctx, func(b *build.Binary) error {
 		describeBinary(t, b, stderr)
 		if err := f.writeSeeds(ctx, t, b); err != nil { // first, so that they are there when the binary is

@@ -23,6 +23,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/simulator/abi"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
@@ -140,6 +142,11 @@ func main() {
 }
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	if date := os.Getenv(abi.EnvDate); date != "" {
+		if _, err := simulator.ParseDate(date); err != nil {
+			return exitCode(ctx, fmt.Errorf("%s: %w", abi.EnvDate, err), stdout, stderr)
+		}
+	}
 	return exitCode(ctx, withContainer(ctx, dispatch(ctx, args, stdout, stderr), args), stdout, stderr)
 }
 

@@ -14,6 +14,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"golang.org/x/tools/txtar"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 func TestMain(m *testing.M) {
@@ -115,6 +117,7 @@ func goEnvironment(env *testscript.Env) error {
 		return err
 	}
 	env.Setenv("ROOT", root)
+	env.Setenv(abi.EnvDate, scriptDate)
 	names := []string{"GOCACHE", "GOMODCACHE", "GOPROXY", "GOSUMDB", "GOFLAGS", "GOTOOLCHAIN", "CGO_ENABLED"}
 	out, err := exec.Command("go", append([]string{"env"}, names...)...).Output()
 	if err != nil {
@@ -140,6 +143,9 @@ func goEnvironment(env *testscript.Env) error {
 	}
 	return nil
 }
+
+// scriptDate is when the simulated clock starts in every script, so that a seed makes the same run on every day.
+const scriptDate = "2026-12-31T12:00:00Z"
 
 const trimpath = "-trimpath"
 

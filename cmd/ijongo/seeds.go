@@ -74,7 +74,7 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 	s.gate.flags(fs)
 	fs.StringVar(&s.junit, "junit", "", "with seeds, write the results to `FILE` as JUnit XML")
 	fs.StringVar(&s.binary, "o", "", "keep the test binary as `FILE`, and print how to run it by hand")
-	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that takes longer than `D` in real time")
+	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that uses `D` of CPU time, or is blocked on the host for that long")
 	defineAliases(fs) // before the flags of go test are told from ours
 }
 

@@ -89,11 +89,12 @@ func adviseInstrumenting(ctx context.Context, t *target.Target, b *build.Binary)
 	if bundled, _ := ownBundle(); bundled != nil || t.Info.Instrument != "" || len(programs) == 0 {
 		return
 	}
-	system, err := deps.Find(t.Context(ctx), t.Package.Dir, programs)
+	l, err := t.Listing(ctx)
 	if err != nil { // the search can do without
 		t.Logf("cannot list the server's libraries: %v", err)
 		return
 	}
+	system := deps.Of(l, programs)
 	instrumented := func(path string) bool { return slices.Contains(b.Manifest.Packages, path) }
 	if len(system.Wrapped) > 0 && !slices.ContainsFunc(system.Wrapped, instrumented) {
 		t.Logf("the server's libraries have no counters or delays (to test them, add -instrument %s)", strings.Join(system.Wrapped, ","))

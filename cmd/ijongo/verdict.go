@@ -133,8 +133,11 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 	if len(s.Machines) > 0 && !slices.Equal(s.Machines, played.Machines) {
 		lines = append(lines, fmt.Sprintf("the scenario was made for the machines %s, and the harness has %s", strings.Join(s.Machines, " "), strings.Join(played.Machines, " ")))
 	}
-	if s.Run == 0 || v.Exact {
+	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == repro.Unrepeated { // whose error says why
 		return lines
+	}
+	if v.Departure != "" {
+		return append(lines, v.Departure)
 	}
 	what := "the code or the harness has changed"
 	if s.Go != "" && s.Go != played.Go {

@@ -22,7 +22,7 @@ func (in *Input) Debug(ctx context.Context, stop wire.Stop, stopped func(wire.St
 	}
 	in.Target.Logf("linking %s for a debugger", in.Target.Name)
 	t, came := in.runner.Target(), false
-	if t.Binary, err = build.ForDebugger(in.Target.Context(ctx), in.Target.Package, t.Name, t.Binary); err != nil {
+	if t.Binary, err = build.ForDebugger(in.Target.Context(ctx), in.Target.Package, "", t.Binary); err != nil {
 		return o, 0, err
 	}
 	o, err = campaign.Debug(ctx, t, plain.Input, stop, func(at wire.Stopped) {

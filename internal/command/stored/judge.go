@@ -38,7 +38,7 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenar
 		return v, in.IsScenario(), err
 	}
 	in.Target.Logf("the inputs pass; trying %s", quote.ShortPath(in.Scenario.Path))
-	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == repro.Fails {
+	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == repro.Fails || other.Result == repro.Unrepeated {
 		return other, true, err
 	}
 	return v, false, nil
@@ -63,7 +63,7 @@ func (in *Input) Account(v *repro.Verdict) verdict.Account {
 	switch v.Result {
 	case repro.Fails, repro.FailsOtherwise:
 		a.Failures = 1
-	case repro.Inapplicable, repro.Ineffective:
+	case repro.Inapplicable, repro.Ineffective, repro.Unrepeated:
 		a.Untested = 1
 	}
 	if v.Workloads != nil && in.Has(wire.UndecidedSearches) {
@@ -98,6 +98,8 @@ func (in *Input) Inconclusive(v *repro.Verdict) error {
 		return in.Scenario.Errorf(v.Pos, "%s: %s", target.Inapplicable, v.Why)
 	case v.Result == repro.Inapplicable:
 		return errors.Join(in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried), errTriggerGone)
+	case v.Result == repro.Unrepeated:
+		return in.Scenario.Errorf(v.Pos, "%s", v.Departure)
 	case v.Result == repro.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}

@@ -13,7 +13,9 @@ const flakyRuns = 100
 // A NotJudged is the error for a stored failure whose runs neither fail nor show that it is fixed.
 type NotJudged struct{ Why string }
 
-func (e *NotJudged) Error() string { return "the scenario no longer applies: " + e.Why }
+func (e *NotJudged) Error() string { return e.Why }
+
+func inapplicable(why string) error { return &NotJudged{"the scenario no longer applies: " + why} }
 
 // Again runs the input of a stored failure, and returns a run that fails if there is any. The input of a
 // cluster is judged as ijongo replay judges it, with other seeds and by the text of its scenario if it has
@@ -34,7 +36,7 @@ func withOtherSeeds(ctx context.Context, h Harness, input []byte, text string) (
 	if text == "" {
 		s, o, err = Convert(ctx, h, input)
 	} else if s, err = scenario.Parse([]byte(text)); err != nil {
-		err = &NotJudged{err.Error()}
+		err = inapplicable(err.Error())
 	}
 	if err != nil {
 		return o, err
@@ -44,9 +46,11 @@ func withOtherSeeds(ctx context.Context, h Harness, input []byte, text string) (
 	case err != nil:
 		return o, err
 	case v.Result == Inapplicable:
-		return o, &NotJudged{v.Why}
+		return o, inapplicable(v.Why)
 	case v.Result == Ineffective:
-		return o, &NotJudged{v.Idle[0].Why}
+		return o, inapplicable(v.Idle[0].Why)
+	case v.Result == Unrepeated:
+		return o, &NotJudged{v.Departure}
 	default:
 		return v.Outcome, nil
 	}

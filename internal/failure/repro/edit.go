@@ -17,7 +17,7 @@ type witness struct {
 	missed bool   // a step has waited in vain
 	text   string // the message of the failure
 
-	choices *wire.Played // only Settings and Args are set
+	choices *wire.Played // only Settings, Args and Build are set
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
@@ -26,7 +26,7 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 		s.Machines = o.Played.Machines
 	}
 	p := o.Played
-	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args}}
+	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build}}
 }
 
 // reached returns how many steps have acted.

@@ -37,6 +37,7 @@ const (
 	Passes                // every seed passes, and each step has acted with some seed
 	Inapplicable          // the scenario names what is not there, or no seed got to its last step
 	Ineffective           // no seed fails, but a step has had no effect with any
+	Unrepeated            // no seed fails, although nothing has changed since the scenario was recorded
 )
 
 // A Verdict is what the runs of an input and of similar ones have shown.
@@ -53,7 +54,8 @@ type Verdict struct {
 	Effective int          // runs that passed, and in which all faults had an effect
 	Idle      []wire.Idle  // the steps that had no effect in any run that passed, or in the run that failed
 	Why       string       // if Inapplicable: what is wrong with the furthest step
-	Pos       scenario.Pos // if Inapplicable: the position of that mistake
+	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
+	Departure string       // why the run with its own seed should have been the recorded one, or ""
 }
 
 // Judge runs the input of a failure, and up to n similar ones until one fails as expected.
@@ -61,6 +63,9 @@ type Verdict struct {
 func Judge(ctx context.Context, h Harness, f Failure, n int) (*Verdict, error) {
 	if f.Scenario != nil {
 		v, err := judgeScenario(ctx, h, f.Scenario, n)
+		if err == nil && v.Departure != "" && v.Result != Fails && v.Result != FailsOtherwise {
+			v.Result, v.Pos = Unrepeated, f.Scenario.PosOf("digest", "")
+		}
 		if err == nil && v.Result == Passes && lacksChecks(h.Description, f.Scenario) {
 			v.Result, v.Pos = Inapplicable, f.Scenario.PosOf("expect", f.Scenario.Expect)
 			v.Why = fmt.Sprintf("the harness has no clients and no checks, so nothing could report %q (attach its workload again, or delete the scenario)", f.Scenario.Expect)
@@ -117,6 +122,7 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 		v.count(o)
 		if v.Tried == 1 {
 			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
+			v.Departure = departure(s, o)
 		}
 		switch {
 		case Expected(s, o):

@@ -178,6 +178,7 @@ func (k *shrinker) show(w witness) {
 		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
 	Complete(s, w.choices)
+	s.Digest = Digest(s, w.choices)
 	k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: w.text})
 }
 
