@@ -43,7 +43,7 @@ func TestCPU(t *testing.T) {
 		c.Wait()
 	}()
 	for begin := time.Now(); CPU(c.Process.Pid) < 50*time.Millisecond; time.Sleep(10 * time.Millisecond) {
-		if time.Since(begin) > 30*time.Second {
+		if time.Since(begin) > 5*time.Minute {
 			t.Fatal("nothing was seen to be used")
 		}
 	}

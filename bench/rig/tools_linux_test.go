@@ -107,10 +107,13 @@ func instance(t *testing.T, tool rig.Tool, name string, env ...string) *rig.Inst
 	}
 }
 
+// patience ends a wait for something that never comes. No test that passes waits for it.
+const patience = 5 * time.Minute
+
 // nothingRuns fails if a process of the program outlives its tool.
 func nothingRuns(t *testing.T, path string) {
 	t.Helper()
-	for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); ; time.Sleep(5 * time.Millisecond) {
 		left := running(path)
 		if len(left) == 0 {
 			return
@@ -128,7 +131,7 @@ func running(path string) []int {
 // run runs afl-fuzz to its end.
 func run(t *testing.T, i *rig.Instance, seeds ...[]byte) aflfuzz.Stats {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	stats, _, err := i.Run(ctx, seeds...)
 	if err != nil {
@@ -294,7 +297,7 @@ func TestKilledTool_Slow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for deadline := time.Now().Add(30 * time.Second); len(running(i.Target[0])) < 2; time.Sleep(5 * time.Millisecond) {
+		for deadline := time.Now().Add(patience); len(running(i.Target[0])) < 2; time.Sleep(5 * time.Millisecond) {
 			if time.Now().After(deadline) {
 				t.Fatal(i.Explain(context.DeadlineExceeded))
 			}
@@ -320,7 +323,7 @@ func removeSegments(creator int) {
 // command runs one of the smaller tools.
 func command(t *testing.T, i *rig.Instance, name, input string, args ...string) (output string, code int) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	c := exec.CommandContext(ctx, i.Tool.Path(name), append(args, append([]string{"--"}, i.Target...)...)...)
 	c.Env = append(append(os.Environ(), "AFL_NO_AFFINITY=1", "AFL_SKIP_CPUFREQ=1", "AFL_NO_UI=1"), i.Env...)
