@@ -17,7 +17,7 @@ import (
 
 // The machines of these tests are processes of the test binary, which follow the orders of abi.Snapshot as
 // the simulator does. A Go program cannot fork without the simulator, so a machine starts a new process
-// instead. That inherits its descriptors and its working directory, which is all that a machine keeps. TestBranches
+// instead. That inherits its descriptors and its working directory, which is all that a machine keeps. TestBranches_Slow
 // in package campaign shows that the simulator's forks keep their memory too.
 
 // envMachine makes the test binary a machine.

@@ -10,6 +10,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
+const workDir = "/src/kv"
+
 // timelineOf returns the records of a report with these lines, whose fields are separated by commas.
 func timelineOf(t *testing.T, protocols []spec.Protocol, lines ...string) string {
 	t.Helper()
@@ -17,7 +19,7 @@ func timelineOf(t *testing.T, protocols []spec.Protocol, lines ...string) string
 	if err := os.WriteFile(f.Report(), []byte(strings.ReplaceAll(strings.Join(lines, "\n"), ",", "\t")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	records, err := Packets(f, "", spec.Roster{spec.HarnessName, "a", "b"}, protocols)
+	records, err := Packets(f, workDir, spec.Roster{spec.HarnessName, "a", "b"}, protocols)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,15 +70,11 @@ func TestMessages(t *testing.T) {
 }
 
 func TestLosses(t *testing.T) {
-	dir, err := os.Getwd()
-	if err != nil {
-		t.Fatal(err)
-	}
 	line := func(fate, call, name, to string, at, size int) string {
 		return fmt.Sprintf("%s,%s,%x,%x,1,5,%d,%d", fate, call, name, to, at, size)
 	}
 	lines := []string{
-		line("last", "rename", dir+"/next", dir+"/MANIFEST", 0, 0),
+		line("last", "rename", workDir+"/next", workDir+"/MANIFEST", 0, 0),
 		line("lost", "create", "/a\tb", "", 0, 0),
 		line("lost", "write", "/wal", "", 100, 10),
 		line("torn", "write", "/wal", "", 110, 900),
