@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Builds, vets and tests every module of the repository, and prints how long each stage takes.
-# It leaves out the tests whose names end in _Slow, which ./test.sh slow runs.
-# With arguments it runs only those stages: ./test.sh api platforms
-# The stages extra and found build the real servers of the examples, and run only by name.
+# Checks the format of all code, vets it, and tests every package and command. It prints how long each stage takes.
+# With arguments it runs other stages: ./test.sh lint slow
+# ./test.sh rest runs what CI adds to that. The stages extra and found build the real servers of the examples.
 set -euo pipefail
 cd "$(dirname "$0")"
 
-stages=(format pin workspace api platforms examples simulator std tests)
-named=(slow times extra found cross)
+stages=(format pin vet simulator tests)
+rest=(lint api platforms examples std race browser slow)
+named=(times extra found cross)
 small=(dependencies etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
@@ -36,13 +36,9 @@ stage_format() {
 # go install builds the command with the runtime that go.mod requires.
 stage_pin() { go run ./internal/cmd/pin -check; }
 
-check() {
-	go build "$@"
-	go vet "$@"
-	go run "$staticcheck" "$@"
-}
+stage_vet() { go vet "${all[@]}"; }
 
-stage_workspace() { check "${all[@]}"; }
+stage_lint() { go run "$staticcheck" -tags browser "${all[@]}"; }
 
 # Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
 stage_api() {
@@ -73,7 +69,8 @@ stage_platforms() {
 check_example() (
 	cd "examples/$1"
 	echo "examples/$1"
-	check ./...
+	go vet ./...
+	go run "$staticcheck" ./...
 	# Not the fuzz functions: a search leaves what it has found in raft beside it,
 	# where plain go test fails with it.
 	if grep -q '^func Test' ./*_test.go; then
@@ -104,11 +101,12 @@ stage_examples() {
 }
 
 # Tests that begin at the same time would each compile the simulated standard library.
-stage_simulator() {
+simulated() {
 	overlay=$(go run ./cmd/ijongo overlay)
-	CGO_ENABLED=0 go build -overlay="$overlay" net/http testing
-	go build -trimpath=false -overlay="$overlay" net/http testing
+	go build "$@" -overlay="$overlay" net/http testing
 }
+
+stage_simulator() { CGO_ENABLED=0 simulated; }
 
 # Only in the simulated standard library can simulator/_std be checked.
 stage_std() {
@@ -133,31 +131,39 @@ declaring() {
 	go list -f "$files" "${all[@]}" | tr '\n' '\0' | xargs -0 grep -lE "^func $1" | sed 's,/[^/]*$,,' | uniq
 }
 
-# run_tests runs go test with some flags on the packages that declare a function: run_tests NAME FLAG...
-run_tests() {
-	local dirs raced dir with=() without=()
-	dirs=$(declaring "$1")
-	raced=$(racy)
-	shift
-	while read -r dir; do
-		if grep -qxF "$dir" <<<"$raced"; then with+=("$dir"); else without+=("$dir"); fi
-	done <<<"$dirs"
+# Many tests wait for the disk or for a child process. To keep the cores busy, one more runs than there are cores.
+busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 
-	# Many tests wait for the disk or for a child process. To keep the cores busy, one more script runs than
-	# there are cores, and both commands run at once. They form a pipeline because a job in the
-	# background, and every process that its tests start, would ignore SIGINT.
-	go test -race -vet=off -timeout 30m "$@" "${with[@]}" >&2 |
-		go test -vet=off -timeout 75m -parallel $(($(getconf _NPROCESSORS_ONLN) + 1)) "$@" "${without[@]}"
+# run_tests runs go test with some flags on the directories that are the lines of its first argument.
+run_tests() {
+	local dirs
+	mapfile -t dirs <<<"$1"
+	go test -vet=off -timeout 75m -p $busy -parallel $busy "${@:2}" "${dirs[@]}"
 }
 
 # The tests of internal/structure and cmd/ijongo check that this covers every package and every command.
-stage_tests() { run_tests '(Test|Example)' -skip '_Slow$'; }
+stage_tests() { run_tests "$(declaring '(Test|Example)')" -skip '_Slow$' "$@"; }
 
-stage_slow() { run_tests '\w+_Slow\(' -run '_Slow$'; }
+stage_race() { run_tests "$(declaring '(Test|Example)' | grep -xFf <(racy))" -race -skip '_Slow$'; }
+
+stage_browser() {
+	pages=(./cover/report ./internal/failure/explain/page)
+	go vet -tags browser ./internal/base/web/browsertest "${pages[@]}"
+	go test -tags browser -vet=off -run Browser "${pages[@]}"
+}
+
+stage_slow() {
+	simulated -trimpath=false # as ijongo test builds it
+	dirs=$(declaring '\w+_Slow\(')
+	# Both commands run at once. They form a pipeline because a job in the background, and every process
+	# that its tests start, would ignore SIGINT.
+	run_tests "$(grep -xFf <(racy) <<<"$dirs")" -race -run '_Slow$' >&2 |
+		run_tests "$(grep -vxFf <(racy) <<<"$dirs")" -run '_Slow$'
+}
 
 # This runs the stage tests again, and prints its slowest tests and scripts.
 stage_times() {
-	run_tests '(Test|Example)' -skip '_Slow$' -count=1 -v 2>&1 |
+	stage_tests -count=1 -v 2>&1 |
 		sed -nE 's/^ {0,4}--- (PASS|FAIL): ([^ ]+) \(([0-9.]+)s\)$/\3 s  \1  \2/p' | sort -n | tail -n 40
 }
 
@@ -193,9 +199,10 @@ stage_found() {
 	fi
 }
 
+[ "$*" != rest ] || set -- "${rest[@]}"
 for stage; do
 	if ! declare -F "stage_$stage" >/dev/null; then
-		echo "test.sh: no stage $stage (there are: ${stages[*]} ${named[*]})" >&2
+		echo "test.sh: no stage $stage (there are: ${stages[*]} ${rest[*]} ${named[*]})" >&2
 		exit 2
 	fi
 done

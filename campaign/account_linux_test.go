@@ -53,7 +53,7 @@ func accountOf(t *testing.T, c Config) *Result {
 	return r
 }
 
-func TestTheAccountOfAClusterAddsUp(t *testing.T) {
+func TestTheAccountOfAClusterAddsUp_Slow(t *testing.T) {
 	runner := buildCluster(t, "./testdata/branch")
 	adoptOrphans(t)
 	// The first has a process for each machine, and snapshots. The second makes all runs in one process.

@@ -91,11 +91,11 @@ func growTree(t *testing.T, r *Runner, n int) {
 	}
 }
 
-func TestBranchesOfTheRegister(t *testing.T) {
+func TestBranchesOfTheRegister_Slow(t *testing.T) {
 	growTree(t, buildCluster(t, "../examples/register")("FuzzRepaired"), 8)
 }
 
-func TestBranches(t *testing.T) {
+func TestBranches_Slow(t *testing.T) {
 	runner := buildCluster(t, "./testdata/branch")
 	steps := []string{"at 500ms: kill a for 1ms", "at 700ms: wait", "at 900ms: wait"}
 	t.Run("files", func(t *testing.T) { growTree(t, runner("FuzzFiles"), 16) })

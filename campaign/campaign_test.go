@@ -210,7 +210,7 @@ func TestHang(t *testing.T) {
 
 // A run that is slow under load but not alone, and a process that another program
 // kills, are news and not failures.
-func TestWhatIsNoFailure(t *testing.T) {
+func TestWhatIsNoFailure_Slow(t *testing.T) {
 	slow(t)
 	for how, want := range map[string]string{
 		"is slow once":           "slower than 200ms but not when it ran alone",
@@ -418,7 +418,8 @@ func TestKilledCampaign(t *testing.T) {
 		t.Fatal(err)
 	}
 	cmd.Wait() // it was killed
-	if _, err := io.ReadAll(gone); err != nil { // until no target is left
+	// The pipe ends when no target is left.
+	if _, err := io.ReadAll(gone); err != nil {
 		t.Fatal(err)
 	}
 	kept := len(files(dir))

@@ -104,7 +104,7 @@ func TestForks(t *testing.T) {
 }
 
 // With package net a binary is linked with the C library, which starts its threads.
-func TestForksWithCgo(t *testing.T) {
+func TestForksWithCgo_Slow(t *testing.T) {
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" {
 		t.Skip("no cgo")
 	}

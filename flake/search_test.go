@@ -58,7 +58,7 @@ func search(t *testing.T, n int, tests ...*Test) (shown string, flakes []*Flake)
 }
 
 // Each test fails for a reason of its own, and the search says which.
-func TestWhy(t *testing.T) {
+func TestWhy_Slow(t *testing.T) {
 	for _, c := range []struct{ test, want string }{
 		{"TestFine", ""},
 		{"TestSkip", ""},

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// TestC runs the tests of testdata/c, on Linux and in the simulator.
-func TestC(t *testing.T) {
+// TestC_Slow runs the tests of testdata/c, on Linux and in the simulator.
+func TestC_Slow(t *testing.T) {
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" || runtime.GOARCH != "amd64" {
 		t.Skip("needs cgo and amd64")
 	}

@@ -26,9 +26,9 @@ func testBinary(t *testing.T, dir string) string {
 	return binary
 }
 
-// TestNetwork runs tests that use the network, files and processes. Two runs at
+// TestNetwork_Slow runs tests that use the network, files and processes. Two runs at
 // once do not see each other, and say the same to the last digit of each time.
-func TestNetwork(t *testing.T) {
+func TestNetwork_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the standard library")
 	}

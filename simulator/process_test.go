@@ -13,8 +13,8 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// TestProcess runs the tests of testdata/process, which are about clocks, descriptors and children.
-func TestProcess(t *testing.T) {
+// TestProcess_Slow runs the tests of testdata/process, which are about clocks, descriptors and children.
+func TestProcess_Slow(t *testing.T) {
 	binary := build(t, "process", true, "test", "-c")
 	t.Run("clocks", func(t *testing.T) { testClocks(t, binary) })
 	t.Run("date", func(t *testing.T) { testDate(t, binary) })

@@ -137,9 +137,9 @@ func sameRuns(t *testing.T, binary string, times int) (first result) {
 	return first
 }
 
-// TestOrdinary runs a small test suite in three ways that have to look the same: as
+// TestOrdinary_Slow runs a small test suite in three ways that have to look the same: as
 // go test has built it, with the overlay, and with a seed too.
-func TestOrdinary(t *testing.T) {
+func TestOrdinary_Slow(t *testing.T) {
 	args := []string{"-test.v", "-test.timeout=30s", "-test.count=2", "-greeting=hi"}
 	want := run(t, build(t, "suite", false, "test", "-c"), "", "", args...)
 	suite := build(t, "suite", true, "test", "-c")
@@ -189,9 +189,9 @@ func TestEnds(t *testing.T) {
 	}
 }
 
-// TestSpinning checks that a goroutine which waits without blocking, as atomics allow,
+// TestSpinning_Slow checks that a goroutine which waits without blocking, as atomics allow,
 // ends in spite of that, and that the report does not promise the same run again.
-func TestSpinning(t *testing.T) {
+func TestSpinning_Slow(t *testing.T) {
 	t.Setenv("FOREVER", "1")
 	r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForeverSpins")
 	if r.code != 0 || !strings.HasPrefix(r.report, "leak\tcomputes for three seconds without blocking") || strings.Count(r.report, "leak\t") != 1 {

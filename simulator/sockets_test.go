@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// TestSockets runs testdata/sockets, which includes golang.org/x/net/nettest.
-func TestSockets(t *testing.T) {
+// TestSockets_Slow runs testdata/sockets, which includes golang.org/x/net/nettest.
+func TestSockets_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the standard library")
 	}

@@ -1,3 +1,5 @@
+//go:build browser
+
 package report
 
 import (
@@ -10,11 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/base/web/browsertest"
-	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-)
+	"github.com/ijongo/ijongo/internal/base/web/browsertest")
 
 // visibleItems is the names of the items that can be seen.
 const visibleItems = "[...document.querySelectorAll('.item')].filter(e => e.checkVisibility()).map(e => e.querySelector('.name').textContent)"
@@ -283,25 +281,4 @@ func testLarge(t *testing.T, browser context.Context) {
 		t.Errorf("loaded in %v, searched in %v", p.Load, first)
 	}
 	p.Look("large")
-}
-
-// hostileData is a report in which every name is an attack.
-func hostileData() Data {
-	const attack = `</script></style><script>window.hacked=1</script><img src=x onerror=window.hacked=1>"'` + "`" + `${window.hacked=1}{{.}}`
-	axis := cover.Axis{Name: attack, Bins: []string{attack, "plain"}}
-	cross := &cover.Item{Kind: "cross", Package: attack, Group: attack, Name: attack, Key: "1", Expr: attack, Pos: attack + ":1:1", Clauses: ijon.Clauses{Doc: attack, Goal: attack}, Axes: []cover.Axis{axis, axis, axis}}
-	trans := &cover.Item{Kind: "trans", Package: attack, Group: attack, Name: "t" + attack, Key: "2", Axes: []cover.Axis{axis, axis}}
-	for n := range 8 {
-		cross.Bins = append(cross.Bins, cover.Bin{Name: attack, At: []int{n / 4, n / 2 % 2, n % 2}, Hits: uint64(n % 3), First: attack, Only: attack})
-	}
-	trans.Bins = []cover.Bin{{Name: attack + "=>" + attack, At: []int{0, 1}, Hits: 1, First: attack}, {Name: "plain=>" + attack, At: []int{1, 0}}}
-	edge := &cover.Edge{Package: attack, Func: attack, Kind: attack, Pos: attack + ":3:1"}
-	return Data{
-		Title:    attack,
-		Profile:  &cover.Profile{Module: attack, Manifest: attack, Items: []*cover.Item{cross, trans}, Edges: []*cover.Edge{edge}},
-		Samples:  []Sample{{Counts: []Count{{attack, 1}}, Best: []Best{{attack, attack, "1"}}, Arms: []wire.Arm{{Name: attack, Share: 1}}}, {Elapsed: time.Second, Counts: []Count{{attack, 2}}}},
-		Failures: []Failure{{Title: attack, Key: attack, Note: attack, Text: attack, Command: attack, Timeline: []string{attack}}},
-		Command:  func(first string) string { return first },
-		Source:   func(string) ([]byte, error) { return []byte("package p // " + attack + "\n\n" + attack + "\n"), nil },
-	}
 }

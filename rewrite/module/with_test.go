@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestWithFollows builds a harness for etcd v3.5.5 with v3.5.1, which imports packages that
+// TestWithFollows_Slow builds a harness for etcd v3.5.5 with v3.5.1, which imports packages that
 // its dependencies do not have any more.
-func TestWithFollows(t *testing.T) {
+func TestWithFollows_Slow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("downloads modules")
 	}

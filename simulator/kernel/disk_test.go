@@ -167,7 +167,7 @@ func TestPowerCut(t *testing.T) {
 
 // Names last when any file was synced, with names=btrfs when it or its folder was, and
 // with names=strict when its folder was.
-func TestNamesAfterPowerCut(t *testing.T) {
+func TestNamesAfterPowerCut_Slow(t *testing.T) {
 	sync := func(t *testing.T, k *Kernel, name string) {
 		t.Helper()
 		fd := must[int](t)(call(k, syscall.SYS_OPENAT, cwd, name, syscall.O_RDONLY, 0))

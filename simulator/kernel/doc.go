@@ -22,7 +22,7 @@
 // # What is sound and what is not
 //
 // TCP, UDP and unix sockets have the states, errors, options and buffer sizes of Linux,
-// which TestSocketsAgainstLinux checks; socketDifferences there lists what differs on
+// which TestSocketsAgainstLinux_Slow checks; socketDifferences there lists what differs on
 // purpose. Between processes, packets are lost where a [Fault] says so and datagrams may
 // overtake each other. The network is causal: each attempt to send is decided when it is
 // made, by the faults in force then. TCP retransmits, and gives up after a quarter of an

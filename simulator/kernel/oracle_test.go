@@ -44,9 +44,9 @@ var socketMixes = []socketMix{
 	{"unixmixed", []int{syscall.AF_UNIX}, []int{syscall.SOCK_STREAM, syscall.SOCK_DGRAM, syscall.SOCK_SEQPACKET}, []syscall.Errno{syscall.EPROTOTYPE}},
 }
 
-// TestSocketsAgainstLinux makes seeded random calls on the real kernel and on the simulated
+// TestSocketsAgainstLinux_Slow makes seeded random calls on the real kernel and on the simulated
 // one. Each must have the same result on both, and after each poll must say the same of all sockets.
-func TestSocketsAgainstLinux(t *testing.T) {
+func TestSocketsAgainstLinux_Slow(t *testing.T) {
 	if !ownNetwork(t) {
 		return
 	}

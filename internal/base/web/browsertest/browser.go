@@ -1,4 +1,5 @@
-// Package browsertest shows pages in Chromium, for tests.
+//go:build browser
+
 package browsertest
 
 import (

@@ -59,7 +59,7 @@ func TestServersOfOtherMakers(t *testing.T) {
 	}
 }
 
-func TestErrorsNameTheirRemedy(t *testing.T) {
+func TestErrorsNameTheirRemedy_Slow(t *testing.T) {
 	listing := func(r *http.Request) bool { return r.URL.Query().Has("list-type") }
 	for _, c := range []struct {
 		status  int
@@ -95,7 +95,7 @@ func TestErrorsNameTheirRemedy(t *testing.T) {
 	}
 }
 
-func TestMistakesWithTLS(t *testing.T) {
+func TestMistakesWithTLS_Slow(t *testing.T) {
 	plain := rejecting(t, 0, "", method(""))
 	unknown := httptest.NewUnstartedServer(plain)
 	unknown.Config.ErrorLog = log.New(io.Discard, "", 0)
