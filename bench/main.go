@@ -59,6 +59,7 @@ func subcommands() (list []subcommand) {
 		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
 		{"finds", finds, "search for the inputs of shrink again"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
+		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},
 		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},
 		{"soak", soak, "kill a campaign every few seconds, and check that nothing is lost"},
 		{"std", std, "run the tests of the standard library under a seed, and with plain go test"},

@@ -31,6 +31,7 @@ type verdictRecord struct {
 	Verdict verdict.Verdict
 	Runs    uint64
 	Seed    *uint64 `json:",omitempty"` // of the scenario's run that has failed
+	Hash    string  `json:",omitempty"` // of a cluster's run, as in the line "run" of a scenario
 
 	Key, Headline, Text string   `json:",omitempty"`
 	Notes               []string `json:",omitempty"` // the sentences that follow the verdict in the text
@@ -41,6 +42,9 @@ type verdictRecord struct {
 // recordOf returns the record of a run, and of the runs like it. More has further lines.
 func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more string) verdictRecord {
 	r := verdictRecord{Test: in.Target.Name, Verdict: account.Verdict(), Runs: account.Runs, Timeline: o.Timeline}
+	if o.Played != nil && o.Played.Hash != 0 {
+		r.Hash = fmt.Sprintf("%016x", o.Played.Hash)
+	}
 	if r.Verdict == verdict.Failed {
 		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
 		if in.IsCluster() {
