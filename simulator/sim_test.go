@@ -199,10 +199,11 @@ func TestSpinning_Slow(t *testing.T) {
 	}
 }
 
-// TestAsking checks that time passes for a goroutine that works until a timer fires.
-func TestAsking(t *testing.T) {
+// TestNeverBlocking checks that time passes for a goroutine that works until a timer fires, and that
+// the garbage of a long turn is collected.
+func TestNeverBlocking(t *testing.T) {
 	t.Setenv("FOREVER", "1")
-	if r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForeverAsks"); r.code != 0 {
+	if r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForever(Asks|Allocates)"); r.code != 0 {
 		t.Error(r.out)
 	}
 }

@@ -161,6 +161,7 @@ func simCollectsHere(t gcTrigger) bool {
 	gp.sim = 0
 	GC()
 	gp.sim = member
+	simCounts(gp) // or all that it allocates until its next turn would count for others
 	simAfterGC()
 	return true
 }

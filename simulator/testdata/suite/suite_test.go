@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -143,6 +144,20 @@ func TestForeverAsks(t *testing.T) {
 	}
 	if asked > 10_000_000 {
 		t.Error("asked", asked, "times")
+	}
+}
+
+var garbage []byte
+
+// TestForeverAllocates makes a gigabyte of garbage in one turn.
+func TestForeverAllocates(t *testing.T) {
+	forever(t)
+	for range 1000 {
+		garbage = make([]byte, 1<<20)
+	}
+	var stats runtime.MemStats
+	if runtime.ReadMemStats(&stats); stats.HeapAlloc > 300<<20 {
+		t.Errorf("%d bytes are in use after %d collections", stats.HeapAlloc, stats.NumGC)
 	}
 }
 
