@@ -107,6 +107,11 @@ func (p *Package) portable(ctx context.Context) (bool, error) {
 	if trims, err := strconv.ParseBool(goenv.From(ctx).Flag("trimpath")); !p.Simulated || err == nil && !trims {
 		return false, nil
 	}
+	return p.Sealed()
+}
+
+// Sealed reports whether the package's module requires a runtime whose clusters do not see the host.
+func (p *Package) Sealed() (bool, error) {
 	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
 	return wire.Seals(required), err
 }

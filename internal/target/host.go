@@ -21,11 +21,7 @@ var loaderVariables = []string{"LD_LIBRARY_PATH", "LD_PRELOAD"}
 // hostVariable returns the variable that tells the cluster in a binary what its machines may see of the host.
 // The binary runs with env.
 func (t *Target) hostVariable(binary string, env goenv.Env) string {
-	names, _ := t.variables() // RecordVariables reports the error, and without the directory no process starts
-	for _, v := range t.Info.Env {
-		name, _, _ := strings.Cut(v, "=")
-		names = append(names, name)
-	}
+	names, _ := t.passedVariables()
 	files := []string{binary}
 	for _, path := range t.Package.Programs {
 		files = append(files, filepath.Join(filepath.Dir(binary), abi.ProgramLink, filepath.FromSlash(path)))

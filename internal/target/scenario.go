@@ -101,7 +101,7 @@ func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) 
 		return nil, err
 	}
 	t.Scenario = f
-	t.noteBuildVariables()
+	t.noteVariables()
 	return t, nil
 }
 

@@ -3,6 +3,7 @@ package target
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -21,6 +22,8 @@ func (t *Target) RecordVariables() error {
 	names, err := t.variables()
 	for _, name := range names {
 		switch value, set := os.LookupEnv(name); {
+		case set && describesHost(name) && t.sealed():
+			t.Logf("the harness reads $%s, but does not get the host's value (choose another name, or write the value in the harness)", name)
 		case !set || untrusted.ConfiguresTools(name):
 		case secretVariable.MatchString(name):
 			t.Logf("the harness reads $%s, which may be a secret and is not recorded (set it to replay a failure)", name)
@@ -29,6 +32,40 @@ func (t *Target) RecordVariables() error {
 		}
 	}
 	return err
+}
+
+// describesHost reports whether a variable means something on this host only, or may not stand in a scenario.
+func describesHost(name string) bool {
+	return untrusted.ConfiguresTools(name) || slices.Contains([]string{"USER", "LOGNAME", "PWD", "TMPDIR"}, name)
+}
+
+// sealed reports whether the machines get only the variables of [Target.passedVariables].
+func (t *Target) sealed() bool {
+	if t.bundled != nil {
+		return false // it has no go.mod, so it records what either kind of cluster may read
+	}
+	sealed, _ := t.Package.Sealed() // the build reports the error
+	return sealed
+}
+
+// passedVariables returns the names of the variables that a sealed cluster gets, and those of the host that it
+// would get without its scenario. A scenario with a digest has recorded all that were set, except secrets.
+func (t *Target) passedVariables() (passed, withheld []string) {
+	for _, v := range t.Info.Env {
+		name, _, _ := strings.Cut(v, "=")
+		passed = append(passed, name)
+	}
+	read, _ := t.variables() // RecordVariables reports the error, and without the directory no process starts
+	for _, name := range read {
+		switch _, set := os.LookupEnv(name); {
+		case !set || describesHost(name) || slices.Contains(passed, name):
+		case t.Scenario != nil && t.Scenario.Digest != 0 && !secretVariable.MatchString(name):
+			withheld = append(withheld, name)
+		default:
+			passed = append(passed, name)
+		}
+	}
+	return passed, withheld
 }
 
 // variables returns the names of those that the harness reads.
@@ -51,8 +88,12 @@ func (t *Target) harnessVariables() (env []string) {
 	return env
 }
 
-// noteBuildVariables says so if a scenario has a variable that only a build would read.
-func (t *Target) noteBuildVariables() {
+// noteVariables says so if a scenario has a variable that only a build would read, or lacks one of the host.
+func (t *Target) noteVariables() {
+	if _, withheld := t.passedVariables(); len(withheld) > 0 && t.sealed() {
+		t.Logf("the scenario was recorded without $%s, and is replayed without (to pass it on, add a line: env %s=VALUE)",
+			strings.Join(withheld, " and $"), withheld[0])
+	}
 	for _, v := range t.Info.Env {
 		if value, ok := strings.CutPrefix(v, "GOEXPERIMENT="); ok && value != os.Getenv("GOEXPERIMENT") {
 			t.Logf("the variables of a scenario do not reach the build (set GOEXPERIMENT=%s in your shell)", quote.Shell(value))
