@@ -41,7 +41,7 @@ func judge(p *Progress, d *wire.Description, ended bool) {
 		p.Silent = 0
 	}
 	untested := untested(p, d)
-	p.Untested, p.Doubts = len(untested), append(p.Doubts, untested...)
+	p.Untested, p.Doubts = p.Untested+len(untested), append(p.Doubts, untested...)
 	account := verdict.Account{Runs: p.Runs, Silent: p.Silent, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
 	if account.ToldNothing() && len(p.Doubts) == 0 {
 		p.Doubts = append(p.Doubts, toldNothing(p))

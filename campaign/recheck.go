@@ -123,8 +123,10 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (e
 	} else {
 		o, err = repro.Again(ctx, r.harness(s.desc), f.Input, f.Scenario, f.Flaky())
 	}
+	var unjudged *repro.NotJudged
 	switch {
-	case errors.As(err, new(*repro.NotJudged)):
+	case errors.As(err, &unjudged):
+		s.unrepeated = s.unrepeated || unjudged.Unrepeated
 		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(err.Error()))
 		return nil
 	case err != nil, o.Skipped:
@@ -171,6 +173,10 @@ func (s *search) recheckScenarios(ctx context.Context) error {
 		}
 		if counts {
 			return s.reportScenario(ctx, name, filepath.Join(dir, e.Name()), o)
+		}
+		if why := repro.Departure(stored, o); why != "" && o.Fault == wire.OK {
+			s.Logf("cannot tell whether %s is fixed: %s", quote.Line(e.Name()), quote.Line(why))
+			s.unrepeated = true
 		}
 	}
 	return nil

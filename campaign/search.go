@@ -75,6 +75,7 @@ type search struct {
 	idle     chan struct{} // closed when the workers have ended
 
 	queue       []suspect       // to be confirmed
+	unrepeated  bool            // a stored failure has passed in another run than the recorded one, with the same code
 	busy        bool            // a suspect is being confirmed
 	seen        map[string]bool // keys that have been queued
 	found       []*Failure
@@ -467,6 +468,9 @@ func (s *search) report() Progress {
 	s.aside.show(&p)
 	if s.AFL == nil { // afl-fuzz starts its targets itself
 		p.Account = s.Target.meter.account()
+	}
+	if s.unrepeated {
+		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}
 	}
 	judge(&p, s.desc, s.ended)
 	if s.cover.show(&p); s.last {

@@ -11,11 +11,14 @@ import (
 const flakyRuns = 100
 
 // A NotJudged is the error for a stored failure whose runs neither fail nor show that it is fixed.
-type NotJudged struct{ Why string }
+type NotJudged struct {
+	Why        string
+	Unrepeated bool // see [Unrepeated]; or else the scenario no longer applies
+}
 
 func (e *NotJudged) Error() string { return e.Why }
 
-func inapplicable(why string) error { return &NotJudged{"the scenario no longer applies: " + why} }
+func inapplicable(why string) error { return &NotJudged{Why: "the scenario no longer applies: " + why} }
 
 // Again runs the input of a stored failure, and returns a run that fails if there is any. The input of a
 // cluster is judged as ijongo replay judges it, with other seeds and by the text of its scenario if it has
@@ -50,7 +53,7 @@ func withOtherSeeds(ctx context.Context, h Harness, input []byte, text string) (
 	case v.Result == Ineffective:
 		return o, inapplicable(v.Idle[0].Why)
 	case v.Result == Unrepeated:
-		return o, &NotJudged{v.Departure}
+		return o, &NotJudged{Why: v.Departure, Unrepeated: true}
 	default:
 		return v.Outcome, nil
 	}

@@ -24,16 +24,17 @@ func Digest(s *scenario.Scenario, p *wire.Played) uint64 {
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// departure says why the run of a scenario with its own seed is not the one that it has recorded, although
+// Departure says why the run of a scenario with its own seed is not the one that it has recorded, although
 // nothing has changed that ijongo knows of. It returns "" if it is that run, or if something has changed.
-func departure(s *scenario.Scenario, o wire.Outcome) string {
+func Departure(s *scenario.Scenario, o wire.Outcome) string {
 	if s.Run == 0 || s.Digest == 0 || s.Digest != Digest(s, o.Played) || o.Played.Hash == s.Run && o.Fault != wire.OK {
 		return ""
 	}
 	const differs, most = "the binary and the steps are the recorded ones, but the run is another", 5
 	outside := o.Played.Outside
 	if len(outside) == 0 {
-		return differs + ", and nothing is known to have left the simulation: that is a fault of ijongo, not of your code (please report it with this file)"
+		return differs + ", and nothing is known to have left the simulation: that is a fault of ijongo, not of your code," +
+			" unless the recorded run has read a file that this host lacks (please report it with this file)"
 	}
 	if len(outside) > most {
 		outside = append(outside[:most:most], "and more")

@@ -122,7 +122,7 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 		v.count(o)
 		if v.Tried == 1 {
 			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
-			v.Departure = departure(s, o)
+			v.Departure = Departure(s, o)
 		}
 		switch {
 		case Expected(s, o):
