@@ -62,6 +62,7 @@ const (
 	programsDir = abi.ProgramLink
 	binary      = "target.test"
 	keyFile     = "key"
+	driftFile   = "drift" // warnings, which hold as long as the build does
 )
 
 // Build makes the target in dir, unless the one there is up to date. If another directory has the same
@@ -72,7 +73,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 		return nil, err
 	}
 	if b, old := lastBuild(dir); b != nil && old == key {
-		return b, nil
+		return b, logDrift(dir, logf)
 	}
 	whole, err := filepath.Abs(dir)
 	if err != nil {
@@ -85,6 +86,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 	var m *rewrite.Manifest
 	if peers := p.peers(ctx); adopt(peers, key, whole) {
 		m, err = rewrite.ReadManifest(filepath.Join(dir, copyDir))
+		err = errors.Join(err, logDrift(dir, logf))
 	} else {
 		m, err = construct(ctx, p, o, whole, append(peers, whole), logf)
 	}
@@ -212,7 +214,9 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 	if err != nil {
 		return nil, err
 	}
-	p.logVersions(ctx, logf)
+	if err := p.checkVersions(ctx, dir, logf); err != nil {
+		return nil, err
+	}
 	logf("building %s", p.ImportPath)
 	if err := p.compilePrograms(ctx, compiler, dir, peers, false); err != nil {
 		return nil, err

@@ -1,17 +1,22 @@
 package build
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// logVersions names the releases of the Programs, and their dependencies that the harness has
+// checkVersions names the releases of the Programs, and their dependencies that the harness has
 // upgraded. A go get of a client library can change either, and with them what is tested.
-func (p *Package) logVersions(ctx context.Context, logf func(string, ...any)) {
+func (p *Package) checkVersions(ctx context.Context, dir string, logf func(string, ...any)) error {
+	var warnings []byte
 	own := p.OwnPrograms()
 	for _, program := range p.RequiredPrograms() {
 		if slices.Contains(own, program) {
@@ -30,9 +35,19 @@ func (p *Package) logVersions(ctx context.Context, logf func(string, ...any)) {
 			advice = "give the harness's go.mod the same replace lines and versions as the server's"
 		}
 		if len(drifts) > 0 {
-			logf("%s is built with other dependencies than its go.mod requires: %s (%s)", program, listDrifts(drifts), advice)
+			warnings = fmt.Appendf(warnings, "%s is built with other dependencies than its go.mod requires: %s (%s)\n", program, listDrifts(drifts), advice)
 		}
 	}
+	return cmp.Or(wholefile.Write(filepath.Join(dir, driftFile), warnings, 0o644), logDrift(dir, logf))
+}
+
+// logDrift repeats the warnings of the build in dir.
+func logDrift(dir string, logf func(string, ...any)) error {
+	warnings, err := os.ReadFile(filepath.Join(dir, driftFile))
+	for line := range strings.Lines(string(warnings)) {
+		logf("%s", strings.TrimSpace(line))
+	}
+	return err
 }
 
 func listDrifts(drifts []module.Drift) string {

@@ -57,7 +57,7 @@ func adopt(peers []string, key, dir string) bool {
 		if b, has := lastBuild(peer); b == nil || has != key || peer == dir {
 			continue
 		}
-		err := errors.Join(mirror(peer, dir, copyDir), mirror(peer, dir, binary), mirror(peer, dir, programsDir))
+		err := errors.Join(mirror(peer, dir, copyDir), mirror(peer, dir, binary), mirror(peer, dir, programsDir), mirror(peer, dir, driftFile))
 		if _, still := lastBuild(peer); err == nil && still == key { // or a build has begun there meanwhile
 			return true
 		}
