@@ -5,7 +5,6 @@ package flake
 import (
 	"os"
 	"syscall"
-	"time"
 
 	"github.com/ijongo/ijongo/internal/base/posix"
 )

@@ -63,8 +63,10 @@ func (prog *program) runtime() (list []module.Source, err error) {
 		switch {
 		case name == "files.go": // the copy is not copied again
 			return nil
-		case name == "cov.go" && prog.cfg.Counts, name == "cov_counts.go" && !prog.cfg.Counts:
+		case name == "cov_counts.go" && !prog.cfg.Counts:
 			return nil
+		case name == "cov.go" && prog.cfg.Counts: // a vendor directory would keep its own file of this name
+			src = []byte("package ijon\n")
 		case name == "cov_counts.go": // without its build constraint
 			_, src, _ = bytes.Cut(src, []byte("\n\n"))
 		}

@@ -1,6 +1,7 @@
 package rewrite
 
 import (
+	"bufio"
 	"bytes"
 	"crypto/sha256"
 	"fmt"
@@ -11,7 +12,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strings"
 
 	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
@@ -88,11 +88,13 @@ func readExport(name string, fset *token.FileSet, imported map[string]*types.Pac
 		return nil, err
 	}
 	defer f.Close()
-	if strings.HasPrefix(path+"/", module.Runtime+"/") {
-		return gcexportdata.Read(f, fset, imported, path)
+	const archive = "!<arch>\n"
+	data := bufio.NewReader(f)
+	if start, _ := data.Peek(len(archive)); string(start) != archive { // reading reports an error
+		return gcexportdata.Read(data, fset, imported, path)
 	}
 	//lint:ignore SA1019 Go 1.26 and 1.27 give out archives, and package packages reads them so too.
-	r, err := gcexportdata.NewReader(f)
+	r, err := gcexportdata.NewReader(data)
 	if err != nil {
 		return nil, err
 	}
