@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"path"
+	"runtime"
 	"strings"
 	"syscall"
 
@@ -71,6 +72,22 @@ const ownProgram = "/proc/self/exe"
 // program is the place of the program, which appears to be installed.
 func (f *files) program() place {
 	return place{name: f.installed, real: ownProgram, mode: syscall.S_IFREG, outside: true, readOnly: true, open: true}
+}
+
+// programForChild returns a name under which a child finds the program, for which ownProgram would be the
+// child's own. It makes a link, without a string of the real name's length.
+func (f *files) programForChild() string {
+	dir := f.tree.run + "/exe-" + path.Base(f.tree.own)
+	link := dir + "/" + path.Base(f.installed)
+	target, name := make([]byte, pathMax+1), cstring(link)
+	// After an error the child does not find the program, and says so.
+	rawPath(syscall.SYS_MKDIRAT, dir, 0o700, 0, 0)
+	rawPath(syscall.SYS_UNLINKAT, link, 0, 0, 0) // that of the version before an upgrade
+	rawPath(syscall.SYS_READLINKAT, ownProgram, address(&target[0]), pathMax, 0)
+	raw(Args{Trap: syscall.SYS_SYMLINKAT, A: address(&target[0]), B: atCWD, C: address(&name[0])})
+	runtime.KeepAlive(target)
+	runtime.KeepAlive(name)
+	return link
 }
 
 // sealedLink returns the text of a link of /proc that would show a name of the host, or "".

@@ -167,6 +167,9 @@ func (t *tree) remove() {
 
 // translate puts the real names of files into a text for a child.
 func (t *tree) translate(s string) string {
+	if t.sealed() && s == t.f.installed {
+		return t.f.programForChild()
+	}
 	if t.whole() {
 		if path.IsAbs(s) {
 			if p, err := t.f.lookup(atCWD, s, followed); err == nil {

@@ -65,6 +65,7 @@ func (e *Executor) newExecution() *execution {
 	e.unplayed = 0
 	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{}), used: map[uint32]time.Duration{}}
 	e.active.made = e.active.turns()
+	e.request.Alive(nil) // one request may take several executions, and each has the whole timeout
 	return e.active
 }
 

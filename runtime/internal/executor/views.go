@@ -264,7 +264,7 @@ func (e *Executor) playTwin(input []byte, failed view.Moment) error {
 	}
 	request, workloads, passed := e.request, e.workloads, e.passed
 	defer func() { e.request, e.workloads, e.passed, e.order.Twin = request, workloads, passed, nil }()
-	e.request, e.order.Twin = &run.Request{Alive: request.Alive}, &failed
+	e.request, e.order.Twin = &run.Request{Alive: request.Alive, Update: request.Update}, &failed
 	if _, _, err := e.onceBy(new(wire.Shortcut), j, new(wire.Played)); err != nil || e.viewed == nil {
 		return err
 	}
