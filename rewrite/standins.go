@@ -136,5 +136,6 @@ func (prog *program) standingIn() *Plan {
 func (prog *program) mayStandIn(p *pkg, d ast.Decl) bool {
 	fn, ok := d.(*ast.FuncDecl)
 	isLibrary := slices.Contains(prog.sited, p) && !prog.serving[p.PkgPath]
-	return ok && p.ForTest == "" && !isLibrary && fn.Name.Name != "String" && fn.Name.Name != "Error" && site.Substantial(fn.Body)
+	isHarness := p.ForTest != "" || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 // its edits must not renumber a Program
+	return ok && !isHarness && !isLibrary && fn.Name.Name != "String" && fn.Name.Name != "Error" && site.Substantial(fn.Body)
 }
