@@ -23,9 +23,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/spell"
 	"github.com/ijongo/ijongo/simulator"
 	"github.com/ijongo/ijongo/simulator/abi"
-	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.

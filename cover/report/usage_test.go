@@ -12,7 +12,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/ijongo/ijongo/internal/base/web/browsertest")
+	"github.com/ijongo/ijongo/internal/base/web/browsertest"
+)
 
 // visibleItems is the names of the items that can be seen.
 const visibleItems = "[...document.querySelectorAll('.item')].filter(e => e.checkVisibility()).map(e => e.querySelector('.name').textContent)"
