@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/target/bundle"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // No test here builds anything.
@@ -182,11 +183,11 @@ func TestVariables(t *testing.T) {
 	}
 	t.Setenv("LIMIT", "4")
 	target.Info.Env = append(target.Info.Env, "UNSET=5", "GOFLAGS=-v")
-	for scenario, want := range map[*Scenario]string{nil: "4 5  0", {}: "3 5  0"} { // only a scenario overrides the user
-		target.Scenario = scenario
+	for file, want := range map[*Scenario]string{nil: "4 5  0", {Scenario: new(scenario.Scenario)}: "3 5  0"} { // only a scenario overrides the user
+		target.Scenario = file
 		env := goenv.Env(target.Process(new(build.Binary)).Env)
 		if got := strings.Join([]string{env.Get("LIMIT"), env.Get("UNSET"), env.Get("GOFLAGS"), env.Get("CGO_ENABLED")}, " "); got != want {
-			t.Errorf("scenario %v: the harness gets %q, want %q", scenario, got, want)
+			t.Errorf("scenario %v: the harness gets %q, want %q", file, got, want)
 		}
 	}
 }
