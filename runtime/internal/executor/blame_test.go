@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
 // TestOwnFault has runs that end in order, as they do if machines may exit.
@@ -28,7 +29,7 @@ func TestOwnFault(t *testing.T) {
 }
 
 func TestSearchWithoutRunsStops(t *testing.T) {
-	r := &Executor{searches: true, head: new(abi.Head), unplayed: maxUnplayed}
+	r := &Executor{searches: true, head: new(abi.Head), unplayed: maxUnplayed, request: &run.Request{Alive: func([]byte) {}}}
 	if r.countInput() == nil {
 		t.Error("a search that makes no runs goes on")
 	}
