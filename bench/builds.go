@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -95,7 +94,7 @@ func (s *editSession) measure(ctx context.Context, repeats int) error {
 		{"another `-dir`", func() error { s.edits++; s.output = fmt.Sprint("out", s.edits); return nil }},
 		{"another function", func() error { s.edits++; s.output, s.function = fmt.Sprint("out", s.edits), "FuzzOther"; return nil }},
 	} {
-		var plain, ours []time.Duration
+		var plain, ours []float64
 		for len(ours) < repeats && (change.name != "" || len(ours) == 0) {
 			if err := change.make(); err != nil {
 				return err
@@ -105,17 +104,13 @@ func (s *editSession) measure(ctx context.Context, repeats int) error {
 			if err := errors.Join(err, failed); err != nil {
 				return err
 			}
-			plain, ours = append(plain, p), append(ours, o)
+			plain, ours = append(plain, p.Seconds()), append(ours, o.Seconds())
 		}
-		if p, o := middle(plain).Seconds(), middle(ours).Seconds(); change.name != "" {
+		if p, o := median(plain), median(ours); change.name != "" {
 			fmt.Printf("| %s | %s | %.2f s | %.2f s | %.2f |\n", s.name, change.name, p, o, o/p)
 		}
 	}
 	return nil
-}
-
-func middle(times []time.Duration) time.Duration {
-	return slices.Sorted(slices.Values(times))[len(times)/2]
 }
 
 // copy copies the example and its server, and adds a second fuzz function.
