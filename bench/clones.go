@@ -68,7 +68,7 @@ type clone struct {
 func (c *clone) makeFar(ctx context.Context, dir, ijongo string) error {
 	c.dir = filepath.Join(dir, strings.Repeat("far", 34), strings.Repeat("away", 25))
 	home := filepath.Join(c.dir, "home")
-	c.command = []string{"unshare", "--map-user=4711", "--map-group=4711", "env", "USER=somebody", "HOME=" + home}
+	c.command = []string{"unshare", "--map-user=4711", "--map-group=4711", "env", "USER=other", "HOME=" + home}
 	for i := range 50 {
 		c.command = append(c.command, fmt.Sprintf("VARIABLE_%d=%s", i, home))
 	}
