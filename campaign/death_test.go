@@ -127,7 +127,7 @@ func TestStall(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer shared.Close()
-	s := stall{timeout: 200 * time.Millisecond} // 20 ticks
+	s := newStall(200*time.Millisecond, 0) // 20 ticks
 	ticks := func(n int) (stalled bool) {
 		for range n {
 			stalled = s.tick(shared)

@@ -37,7 +37,7 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 	if err != nil {
 		return nil, err
 	}
-	slow, limit := stall{timeout: timeout, pid: p.cmd.Process.Pid}, beginning*timeout
+	slow, limit := newStall(timeout, p.cmd.Process.Pid), beginning*timeout
 	tick := time.NewTicker(slow.period())
 	defer tick.Stop()
 	for {

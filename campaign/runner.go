@@ -154,7 +154,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 }
 
 func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error) {
-	slow := stall{timeout: r.Timeout, pid: r.p.cmd.Process.Pid}
+	slow := newStall(r.Timeout, r.p.cmd.Process.Pid)
 	tick := time.NewTicker(slow.period())
 	defer tick.Stop()
 	for {

@@ -10,17 +10,17 @@ import (
 // A stall notices that a run of a process has worked for the timeout without progress. The time in which
 // the process waits for a core does not count, so a busy host makes no hang.
 type stall struct {
-	timeout  time.Duration // 0 is none
 	pid      int
 	progress uint64
-	clock    worktime.Clock
+	clock    worktime.Clock // its limit is the timeout; 0 is none
+}
+
+func newStall(timeout time.Duration, pid int) *stall {
+	return &stall{pid: pid, clock: worktime.Clock{Limit: timeout}}
 }
 
 // period returns the time between two ticks.
-func (s *stall) period() time.Duration {
-	s.clock.Limit = s.timeout
-	return s.clock.Period()
-}
+func (s *stall) period() time.Duration { return s.clock.Period() }
 
 // tick reports whether the run in progress has used up the timeout.
 func (s *stall) tick(shared *wire.Shared) bool {
@@ -28,13 +28,13 @@ func (s *stall) tick(shared *wire.Shared) bool {
 		s.clock.Reset()
 		return false
 	}
-	return s.since(shared.Execs()+shared.Beats(), s.timeout)
+	return s.since(shared.Execs()+shared.Beats(), s.clock.Limit)
 }
 
 // since counts a period, unless a count of the process's progress has changed. It reports whether the
 // process has worked for a limit since the last change.
 func (s *stall) since(progress uint64, limit time.Duration) bool {
-	if s.period(); progress != s.progress || s.timeout == 0 {
+	if progress != s.progress || s.clock.Limit == 0 {
 		s.progress = progress
 		s.clock.Reset()
 		return false

@@ -129,7 +129,7 @@ func (w *worker) wire(restarts int) wire.Config {
 
 // watch passes on the messages of the process until it has ended.
 func (w *worker) watch(ctx context.Context, p *process) (end ending) {
-	slow := stall{timeout: w.Timeout, pid: p.cmd.Process.Pid}
+	slow := newStall(w.Timeout, p.cmd.Process.Pid)
 	tick := time.Tick(slow.period())
 	stop := ctx.Done()
 	for {
