@@ -101,7 +101,7 @@ func (c *checker) merge(loaded []*packages.Package) {
 // check types the wanted packages. What is wrong with them is returned as annot.Errors.
 func (c *checker) check(ctx context.Context) error {
 	roots := slices.SortedFunc(maps.Keys(c.wanted), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
-	settings, err := c.settings(ctx)
+	settings, err := golist.SettingsOf(ctx, module.Runner(ctx, c.dir))
 	if err != nil {
 		return err
 	}
@@ -124,13 +124,6 @@ func (c *checker) check(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-func (c *checker) settings(ctx context.Context) (golist.Settings, error) {
-	if l := golist.From(ctx); l != nil {
-		return l.Settings, nil
-	}
-	return golist.ReadSettings(module.Runner(ctx, c.dir))
 }
 
 // fromSource returns the packages to check from source.

@@ -83,7 +83,7 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, dir s
 	if len(p.Programs) == 0 {
 		return os.RemoveAll(filepath.Join(dir, programsDir))
 	}
-	settings, err := golist.ReadSettings(module.Runner(ctx, p.Dir))
+	settings, err := golist.SettingsOf(ctx, module.Runner(ctx, p.Dir))
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package golist
 
 import (
+	"context"
 	"fmt"
 	"go/build"
 	"slices"
@@ -20,6 +21,14 @@ func ReadSettings(run Go) (Settings, error) {
 	}
 	delete(s, "GOGCCFLAGS") // it follows from the others, and names a temporary directory
 	return s, nil
+}
+
+// SettingsOf returns the settings of the context's listing, and asks the go command only if there is none.
+func SettingsOf(ctx context.Context, run Go) (Settings, error) {
+	if l := From(ctx); l != nil {
+		return l.Settings, nil
+	}
+	return ReadSettings(run)
 }
 
 // Flag returns the last value that GOFLAGS gives a flag, or "".
