@@ -87,6 +87,10 @@ func traceOf(t *testing.T, j Job) (all trace, reached map[string]uint64) {
 	c, runs, reached := j.Config, uint64(0), map[string]uint64{}
 	c.Seed, c.Execs, c.Timeout = j.Seed, j.Limit.Runs, longestRun
 	c.Received = func(m wire.Message) {
+		if m.Spent.Since == nil {
+			t.Errorf("a worker has died: %+v", m.Failure)
+			return
+		}
 		runs += m.Spent.Since.All
 		for name, n := range m.Spent.Since.Reached {
 			reached[name] += n
