@@ -29,16 +29,18 @@ func Fuzz(f *testing.F, describe func(c *Cluster)) {
 		c.search(f, describe)
 	case harness.SimulatorVersion() != abi.Version:
 		f.Fatal(errVersion)
+	case number > 0:
+		harness.Serve(&c.spec, number)
 	case c.OneProcess:
+		harness.CheckOutline(&c.spec)
 		harness.Repeat(func() {
 			c, err := newCluster(describe, settingsOfRun)
 			misused(err)
 			c.lead()
 		})
-	case number == 0:
-		c.lead()
 	default:
-		harness.Serve(&c.spec, number)
+		harness.CheckOutline(&c.spec)
+		c.lead()
 	}
 }
 

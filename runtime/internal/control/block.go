@@ -21,7 +21,8 @@ type Block struct {
 	Monitor monitor.Monitor
 	Sites   ijon.SiteCounters
 	Credit  abi.Credit
-	Metered bool // a search keeps account of the run
+	Metered bool   // a search keeps account of the run
+	Outline uint64 // the executor's [spec.Spec.Outline], or 0 if the harness is not to compare it with its own
 	Limit   Limit
 	Values  ValueLog
 	Census  Census

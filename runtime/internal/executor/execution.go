@@ -47,6 +47,9 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 	}
 	x := e.newExecution()
 	x.block.Metered, x.block.Mutants.On = e.inSearch, e.mutant
+	if e.host.sealed { // then the harness function sees less in the run than it has seen here
+		x.block.Outline = e.Outline()
+	}
 	x.block.Load(j.Script)
 	x.block.Prepare(j.Experiment, e.Roster())
 	if err := e.giveOrder(x.block); err != nil {

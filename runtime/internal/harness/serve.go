@@ -11,6 +11,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
+// CheckOutline panics if the harness function has described another cluster to the executor. The steps
+// of the run would name the wrong machines and moves.
+func CheckOutline(c *spec.Spec) {
+	if want := ownBlock().Outline; want != 0 && want != c.Outline() {
+		panic("cluster.Fuzz: its function describes another cluster in a run than on the host " +
+			`(if it depends on a variable, call os.Getenv("NAME") in the harness's package, so that the run gets it)`)
+	}
+}
+
 // Serve is the process of a machine. It ends with main.
 func Serve(c *spec.Spec, number int) {
 	if name, err := os.Hostname(); err != nil || number > len(c.Machines) || c.Machines[number-1].Name != name {
