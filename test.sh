@@ -100,13 +100,14 @@ stage_examples() {
 	go -C examples/fleet/check test -vet=off -gcflags='k8s.io/...=-N -l'
 }
 
-# Tests that begin at the same time would each compile the simulated standard library.
+# Tests that begin at the same time would each compile the simulated standard library. The arguments are
+# variables for that build alone, because with them the command and all its imports would be compiled again.
 simulated() {
 	overlay=$(go run ./cmd/ijongo overlay)
-	go build "$@" -overlay="$overlay" net/http testing
+	env "$@" go build -overlay="$overlay" net/http testing
 }
 
-stage_simulator() { CGO_ENABLED=0 simulated; }
+stage_simulator() { simulated CGO_ENABLED=0; }
 
 # Only in the simulated standard library can simulator/_std be checked.
 stage_std() {
@@ -153,7 +154,7 @@ stage_browser() {
 }
 
 stage_slow() {
-	simulated -trimpath=false # as ijongo test builds it
+	simulated GOFLAGS="$GOFLAGS -trimpath=false" # as ijongo test builds it
 	dirs=$(declaring '\w+_Slow\(')
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
