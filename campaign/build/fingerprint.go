@@ -39,7 +39,7 @@ func fingerprint(l *golist.Listing, o Options) (string, error) {
 		addDictionary(h, o.Dictionary)
 	}
 	if revision.IsPatch(o.Changed) {
-		addFile(h, o.Changed)
+		golist.AddFile(h, o.Changed)
 	}
 	return hex.EncodeToString(h.Sum(nil)), nil
 }
@@ -67,7 +67,7 @@ func addedImports(l *golist.Listing, sidecars []string) (paths []string) {
 // addSidecar adds a sidecar and the files that it adds to packages.
 func addSidecar(h hash.Hash, sidecar string) {
 	for _, path := range source.OfSidecar(sidecar) {
-		addFile(h, path)
+		golist.AddFile(h, path)
 	}
 }
 
@@ -76,14 +76,12 @@ func addSidecar(h hash.Hash, sidecar string) {
 func addDictionary(h hash.Hash, name string) {
 	path, level := dictionary.SplitLevel(name)
 	fmt.Fprintln(h, level)
-	addFile(h, path)
+	golist.AddFile(h, path)
 	entries, _ := os.ReadDir(path)
 	for _, e := range entries {
-		addFile(h, filepath.Join(path, e.Name()))
+		golist.AddFile(h, filepath.Join(path, e.Name()))
 	}
 }
-
-func addFile(h hash.Hash, path string) { golist.AddFile(h, path) }
 
 // self identifies this program, whose rewriter makes the copy. Its modification time will not do, as
 // go run links it again.
