@@ -140,6 +140,9 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 	go requests.Write(line) // if the target has died, its messages end
 	hits := r.p.hits
 	o, err := r.await(ctx, before)
+	if o.Played != nil {
+		o.Played.Timeout = r.Timeout
+	}
 	if err == nil && o.Fault != wire.OK {
 		lack := limits.Host().Since(hits)
 		if lack == nil && o.Fault == wire.Hang {

@@ -59,6 +59,9 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	if o.Fault != wire.OK {
 		s.Expect = o.Key
 	}
+	if o.Fault == wire.Hang {
+		s.Limit = i.Timeout
+	}
 	if o.Played == nil {
 		return
 	}

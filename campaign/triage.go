@@ -188,8 +188,9 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 }
 
 // addScenario gives the byte input of a cluster's failure its scenario. That takes no run, so a hang has one too.
+// The scenario that a hang already has lacks what a run reports at its end, and is made again.
 func (t *triage) addScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
-	if f.Scenario != "" || !t.desc.IsCluster() {
+	if f.Scenario != "" && f.Fault != wire.Hang || !t.desc.IsCluster() {
 		return nil
 	}
 	read, err := r.ask(ctx, wire.Request{Input: f.Input, Read: true})

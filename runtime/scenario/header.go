@@ -47,6 +47,7 @@ var settings = []setting{
 	{key: "views", example: "views rolling kill", field: func(s *Scenario) interface{} { return (*changes)(&s.Views) }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) interface{} { return &s.Set }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
+	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) interface{} { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) interface{} { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
 	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},

@@ -53,6 +53,9 @@ type Scenario struct {
 	Go, Tool     string // the versions of Go and ijongo
 	Digest       uint64 // of the binaries, variables and steps that made that run; 0 is unknown
 
+	// Limit is the -timeout of the search, if the failure was a hang. Replays use it in place of the default.
+	Limit time.Duration
+
 	values []placedValue
 }
 

@@ -41,6 +41,16 @@ func TestDigest(t *testing.T) {
 	}
 }
 
+func TestLimit(t *testing.T) {
+	text, err := os.ReadFile("testdata/hang.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s := mustParse(t, string(text)); s.Limit != 150*time.Millisecond || string(s.Format()) != string(text) {
+		t.Errorf("limit %v, and formatted as\n%s", s.Limit, s.Format())
+	}
+}
+
 // The fixture has every setting and every verb of version 1.
 func TestVersion1(t *testing.T) {
 	text := string(fixture(t))

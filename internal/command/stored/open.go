@@ -71,6 +71,9 @@ func locate(ctx context.Context, f File, o Options) (*Input, error) {
 	}
 	info := &in.Target.Info
 	info.Passes = cmp.Or(o.Known, info.Passes)
+	if in.Scenario != nil {
+		info.Timeout = cmp.Or(in.Scenario.Limit, info.Timeout)
+	}
 	if len(o.Aims) > 0 {
 		info.Changed, info.Aims = "", o.Aims
 	}

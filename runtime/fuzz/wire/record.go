@@ -22,6 +22,8 @@ type Played struct {
 	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known
 	Outside []string `json:",omitempty"` // for a scenario with a digest: what the run has used outside the simulation
 
+	Timeout time.Duration `json:"-"` // within which it had to end, or 0; the process that has asked for the run sets it
+
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step
 

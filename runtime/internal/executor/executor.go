@@ -237,6 +237,7 @@ func (e *Executor) Read(input []byte) *wire.Played {
 	}
 	p := &wire.Played{Scenario: string(j.Scenario.Format()), Machines: j.Cluster.Roster()[1:], Go: runtime.Version(), DefaultFaults: j.Cluster.DefaultFaults}
 	p.Settings, p.Args = choicesOf(j)
+	p.Build = e.build()
 	return p
 }
 

@@ -307,6 +307,7 @@ func (s *Search) Adopt(stored *scenario.Scenario) {
 		return
 	}
 	stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run, stored.Digest = scenario.Build{}, "", "", 0, 0, 0, 0
+	stored.Limit = 0
 	for i := range stored.Steps {
 		if step := &stored.Steps[i]; fault.Moves[step.Verb].Lasts == "" {
 			step.For = scenario.Open // a decoded schedule has durations that its text, and so a replay, lacks
