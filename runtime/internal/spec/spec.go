@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/view"
@@ -156,24 +157,15 @@ func (s *Spec) Roster() Roster {
 // never 0. It allocates nothing, so that it moves no object of a run.
 func (s *Spec) Outline() (sum uint64) {
 	for i := range s.Machines {
-		sum += hashOf(s.Machines[i].Name)
+		sum += monitor.Key(s.Machines[i].Name)
 	}
 	for i := range s.Operations {
-		sum += hashOf(s.Operations[i].Name)
+		sum += monitor.Key(s.Operations[i].Name)
 	}
 	if sum <<= 2; s.OneProcess {
 		sum |= 2
 	}
 	return sum | 1
-}
-
-// hashOf is FNV-1a. Package hash/fnv would allocate.
-func hashOf(name string) uint64 {
-	h := uint64(14695981039346656037)
-	for i := 0; i < len(name); i++ {
-		h = (h ^ uint64(name[i])) * 1099511628211
-	}
-	return h
 }
 
 // Declares reports whether the harness has added a check with some name.
