@@ -24,6 +24,7 @@ type Account struct {
 	Checks  []Check      `json:",omitempty"` // those that the harness has declared
 	Timers  []Timer      `json:",omitempty"` // the long ones of the servers, the shortest first
 
+	BuiltIn       []string      `json:",omitempty"` // what fails a run without a declared check, such as "a panic"
 	Machines      []string      `json:",omitempty"` // the servers
 	Simulated     time.Duration `json:",omitempty"` // in all runs
 	LongestOutage time.Duration `json:",omitempty"` // for which a machine has been down, paused or partitioned

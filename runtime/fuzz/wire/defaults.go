@@ -10,7 +10,12 @@ const (
 	KnownCauses        = string(defaults.KnownCauses)        // a known scenario that fails with less than it states is an error
 	RemovedChecks      = string(defaults.RemovedChecks)      // a scenario does not pass in a harness that has lost its clients and checks
 	StatusVerdict      = string(defaults.StatusVerdict)      // ijongo status exits as the search did
+	SameReplacements   = string(defaults.SameReplacements)   // replace lines that differ from the server's are an error
+	WholeModules       = string(defaults.WholeModules)       // all packages of a server's module are counted
 )
+
+// HasWith reports whether a target that requires a version of the runtime will have a default.
+func HasWith(required, name string) bool { return defaults.Default(name).OnWith(required) }
 
 // Has reports whether the target has a default. That depends on the version of the runtime that its
 // go.mod requires. A target that an earlier release has built has none.

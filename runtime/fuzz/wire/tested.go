@@ -135,6 +135,9 @@ func (a *Account) addTested(more *Account) {
 			sort.Strings(a.Machines)
 		}
 	}
+	if len(more.BuiltIn) > len(a.BuiltIn) {
+		a.BuiltIn = append([]string(nil), more.BuiltIn...)
+	}
 	a.Simulated += more.Simulated
 	a.LongestOutage, a.OutageLimit = longer(a.LongestOutage, more.LongestOutage), longer(a.OutageLimit, more.OutageLimit)
 }

@@ -11,6 +11,7 @@ type Workloads struct {
 	Undecided uint64   `json:",omitempty"` // runs without a failure in which a check was not decided
 	Why       string   `json:",omitempty"` // in the first of them, and what to change
 	Notes     []Note   `json:",omitempty"`
+	Excused   []Note   `json:",omitempty"` // what would have failed a run, or was not checked; each has only a Key
 	Views     *Views   `json:",omitempty"`
 }
 
@@ -24,16 +25,22 @@ type Note struct {
 // mostNotes bounds those of a sum.
 const mostNotes = 32
 
-func (w *Workloads) addNote(n Note) {
-	for i := range w.Notes {
-		if w.Notes[i].Key == n.Key {
-			w.Notes[i].Runs += n.Runs
-			return
+// plusNotes returns the sum of two lists, and changes neither.
+func plusNotes(a, b []Note) []Note {
+	sum := append([]Note(nil), a...)
+next:
+	for _, n := range b {
+		for i := range sum {
+			if sum[i].Key == n.Key {
+				sum[i].Runs += n.Runs
+				continue next
+			}
+		}
+		if len(sum) < mostNotes {
+			sum = append(sum, n)
 		}
 	}
-	if len(w.Notes) < mostNotes {
-		w.Notes = append(w.Notes, n)
-	}
+	return sum
 }
 
 // An OpKind counts the operations of one kind by their results.
@@ -100,10 +107,7 @@ func (w *Workloads) Plus(more *Workloads) *Workloads {
 	}
 	sum := &Workloads{
 		Kinds: append([]OpKind(nil), w.Kinds...), Undecided: w.Undecided + more.Undecided, Why: firstOf(w.Why, more.Why),
-		Notes: append([]Note(nil), w.Notes...), Views: w.Views.plus(more.Views),
-	}
-	for _, n := range more.Notes {
-		sum.addNote(n)
+		Notes: plusNotes(w.Notes, more.Notes), Excused: plusNotes(w.Excused, more.Excused), Views: w.Views.plus(more.Views),
 	}
 	for _, m := range more.Kinds {
 		k := sum.Kind(m.Workload, m.Name)

@@ -13,6 +13,8 @@ type Tally struct {
 	undecided [512]byte     // the first reason
 	noted     int
 	notes     [8]note
+	excused   int
+	excuses   [12]shortText
 	Errors    Errors
 }
 
@@ -71,9 +73,23 @@ func (t *Tally) Note(key, text string) {
 	}
 }
 
+// Excuse notes something that would fail the run, or a check that is left out, and why. What is a noun, such
+// as "an exit after a disk fault".
+func (t *Tally) Excuse(what string) {
+	for i := range t.excuses[:t.excused] {
+		if t.excuses[i].is(what) {
+			return
+		}
+	}
+	if t.excused < len(t.excuses) {
+		t.excuses[t.excused].set(what)
+		t.excused++
+	}
+}
+
 // Workloads returns the counts of a run, or nil if there are none. A run that has failed is decided.
 func (t *Tally) Workloads(failed bool) *wire.Workloads {
-	if t.used == 0 && t.undecided[0] == 0 && t.noted == 0 {
+	if t.used == 0 && t.undecided[0] == 0 && t.noted == 0 && t.excused == 0 {
 		return nil
 	}
 	w := new(wire.Workloads)
@@ -83,6 +99,9 @@ func (t *Tally) Workloads(failed bool) *wire.Workloads {
 	}
 	for i := range t.notes[:t.noted] {
 		w.Notes = append(w.Notes, wire.Note{Key: t.notes[i].key.String(), Text: script.TextOf(t.notes[i].text[:]), Runs: 1})
+	}
+	for i := range t.excuses[:t.excused] {
+		w.Excused = append(w.Excused, wire.Note{Key: t.excuses[i].String(), Runs: 1})
 	}
 	if t.undecided[0] != 0 && !failed {
 		w.Undecided, w.Why = 1, script.TextOf(t.undecided[:])

@@ -43,9 +43,18 @@ const (
 	Views              Default = "views"
 	ShownValues        Default = "shown values"
 	TimerOutages       Default = "timer outages"
+	EmptyComparisons   Default = "empty comparisons"
 
-	SealedHost    Default = "sealed host"
-	ComputingRuns Default = "computing runs"
+	SealedHost       Default = "sealed host"
+	ComputingRuns    Default = "computing runs"
+	Behavior         Default = "behavior"
+	NarrowMasks      Default = "narrow masks"
+	EarlyReads       Default = "early reads"
+	StuckRequests    Default = "stuck requests"
+	PresetFaults     Default = "preset faults"
+	Reboots          Default = "reboots"
+	SameReplacements Default = "same replacements"
+	WholeModules     Default = "whole modules"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -93,9 +102,18 @@ var table = []row{
 	{Default: Views, after: release3756d54, words: "the views of package calls"},
 	{Default: ShownValues, after: release3756d54, words: "a check that an eventual set or list keeps what it has shown"},
 	{Default: TimerOutages, after: release3756d54, words: "outages of up to an hour that outlast a server's timer"},
+	{Default: EmptyComparisons, after: release3756d54, words: "undecided runs if a workload has nothing to compare"},
 
 	{Default: SealedHost, after: releaseBc3f1db, words: "the same variables, user and paths on every host"},
 	{Default: ComputingRuns, after: releaseBc3f1db, words: "a timeout that steps and outages do not extend while a run only computes"},
+	{Default: Behavior, after: releaseBc3f1db, words: "checks of package calls that no word in a name or an error turns off"},
+	{Default: NarrowMasks, after: releaseBc3f1db, words: "masks for one method and path"},
+	{Default: EarlyReads, after: releaseBc3f1db, words: "final reads before a workload's last write"},
+	{Default: StuckRequests, after: releaseBc3f1db, words: "a check that every request ends"},
+	{Default: PresetFaults, after: releaseBc3f1db, words: "DefaultFaults as the first value of Faults"},
+	{Default: Reboots, after: releaseBc3f1db, words: "restarts and reboots as on Linux"},
+	{Default: SameReplacements, after: releaseBc3f1db, words: "an error if the replace lines differ from the server's"},
+	{Default: WholeModules, after: releaseBc3f1db, words: "coverage and mutants in all packages of a server's module"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
