@@ -5,7 +5,7 @@ const sixArguments = "(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, er
 // edits are the changes to the user's own Go sources. What they call is in _std.
 var edits = []edit{
 	// Who is in the simulation.
-	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimHidden uint8 // from the race detector, if not 0\n\tsimWorker simWorkerState\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
+	{file: "runtime/runtime2.go", in: "type g struct {", after: "\tbubble  *synctestBubble\n", add: "\tsim      uint32 // number in the simulation; 0: outside\n\tsimRank  uint32\n\tsimStep  simStep\n\tsimKeeps bool // keeps the machine, and does not belong to the program\n\tsimHidden uint8 // from the race detector, if not 0\n\tsimWorker simWorkerState\n\tsimClient simClient\n\tsimGroup *simGroup\n\tsimFork  simForkState\n",
 		why: "a goroutine knows whether it is a member"},
 	{file: "runtime/runtime1.go", in: "func goenvs_unix() {", after: "func goenvs_unix() {\n", add: "\tif simEnvironment() {\n\t\treturn\n\t}\n",
 		why: "the names of reports are none of the program's business"},
@@ -25,6 +25,9 @@ var edits = []edit{
 		why: "ending gives up the turn"},
 	{file: "runtime/sigqueue.go", in: "func signal_recv() uint32 {", after: "func signal_recv() uint32 {\n", add: "\tsimLeave()\n",
 		why: "signals come from outside"},
+
+	{file: "testing/testing.go", in: "func (m *M) Run() (", after: "\t\tm.stopAlarm()\n", add: "\t\tsimOutlive()\n",
+		why: "a timer that a test has left would fire during later tests"},
 
 	// Who runs next.
 	{file: "runtime/proc.go", in: "func findRunnable() (", before: "\t// Check the global runnable queue once in a while to ensure fairness.\n",
@@ -234,9 +237,9 @@ var edits = []edit{
 		why: "child processes are real"},
 	{file: "syscall/exec_linux.go", in: "func forkAndExecInChild1(", before: "\t// Pass 1: look for fd[i] < i", add: "\tif err1 = simBeforeExec(); err1 != 0 {\n\t\tgoto childerror\n\t}\n\n",
 		why: "but confined"},
-	{file: "syscall/zsyscall_linux_amd64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID\n\t}\n",
+	{file: "syscall/zsyscall_linux_amd64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID()\n\t}\n",
 		why: "the number of the process gets into names and keys of maps"},
-	{file: "syscall/zsyscall_linux_arm64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID\n\t}\n",
+	{file: "syscall/zsyscall_linux_arm64.go", after: "func Getpid() (pid int) {\n", add: "\tif simMember() {\n\t\treturn simPID()\n\t}\n",
 		why: "the same"},
 	{file: "runtime/cpuprof.go", in: "func runtime_pprof_readProfile() (", before: "\tlock(&cpuprof.lock)\n\tlog := cpuprof.log\n", add: "\tif getg().sim != 0 {\n\t\ttimeSleep(100e6)\n\t}\n",
 		why: "who writes a profile looks for samples now and then, and does not wait for them in real time"},

@@ -43,8 +43,12 @@ const (
 	ReadsHost = "reads the host's file "
 )
 
+// Synced is a file in the directory "lost" of a machine that is down. It says that the machine's page cache has
+// been written back.
+const Synced = "/synced"
+
 // Version is that of the calls and layouts below.
-const Version = 12
+const Version = 13
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -81,7 +85,7 @@ const (
 	OpRequest // returns the request of the goroutine
 	OpWorkFor // the goroutine works for request a: for good if b is 1, and until it gets other work if b is 0
 
-	OpExamine  // the harness asks machine a, which has to be up, for a MailExamined
+	OpExamine  // the harness asks machine a, which has to be up, for a MailExamined; with leaked goroutines if b is 1
 	OpDescribe // writes such a text about the caller's machine to the b bytes at a; returns the size
 
 	OpCalls // a *func(Call) Spare, or a pointer to nil, is called around each system call of this process
@@ -157,6 +161,8 @@ type Examines struct {
 	Cycles     bool  // when a cycle of waits for locks forms
 	LeastWait  int64 // at a crash or a SIGTERM, if a goroutine has waited for a lock for so long
 	LeastGrace int64 // at the deadline of a SIGTERM that has left the process so much time
+
+	Requests bool // one that is asked for also has a text if only a request is abandoned
 }
 
 // Watch says what machines are to observe throughout a run.
@@ -251,6 +257,10 @@ type Credit struct {
 	Packets [Machines]uint64 // with data, that each server has sent to other servers
 	Answers [Machines]uint64 // the same, to the clients
 	Timers  [32]Timer        // if there are more, those that are due first
+
+	// In nanoseconds since the run began:
+	LastAsked    int64 // when a client last connected to a server or sent to one
+	LastAnswered int64 // when the data that a server sent last gets to the clients
 }
 
 // Effects say what servers have done for a request.
@@ -416,7 +426,7 @@ const (
 // The occasions of a MailExamined. Its text has these lines for each goroutine that waits for a lock:
 //
 //	waiter GOROUTINE SINCE
-//	holder GOROUTINE IN-A-CYCLE FUNCTION FILE:LINE
+//	holder GOROUTINE USE FUNCTION FILE:LINE
 //
 // A lock may have any number of holders. One that has ended is goroutine 0, and the position is where
 // it has taken the lock. A goroutine that waits for a channel, a WaitGroup or a Cond has these lines:
@@ -425,7 +435,13 @@ const (
 //	partner GOROUTINE ROLE FUNCTION FILE:LINE
 //
 // It owes an answer if it has read from an accepted connection, and has not used one since. A partner may
-// be able to end the wait; the roles are below. An empty line and the stacks of all goroutines follow.
+// be able to end the wait; the roles are below. Both kinds of wait may have these lines, for a request whose
+// client has gone, and for a wait that nothing can end:
+//
+//	abandoned GOROUTINE
+//	leaked GOROUTINE
+//
+// An empty line and the stacks of all goroutines follow.
 const (
 	ExaminedPart    = iota // the text goes on in the next mail
 	ExaminedAsAsked        // the text may be empty
@@ -434,6 +450,13 @@ const (
 	ExaminedOverdue
 
 	MaxExamination = 1 << 20 // bytes of all its parts
+)
+
+// The uses of a lock in a MailExamined.
+const (
+	LockInCycle  = "true"   // its holder waits, through others, for a lock that it holds itself
+	LockIsSignal = "signal" // another goroutine than its holder may be meant to release it
+	LockIsPlain  = "false"
 )
 
 // The roles of a partner in a MailExamined, with what its position is.

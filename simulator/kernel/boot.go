@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"path"
+	"slices"
 	"strconv"
 )
 
@@ -51,3 +52,16 @@ func (d *disk) storedBootSeed() (seed uint64, ok bool) {
 }
 
 func (d *disk) storeBootSeed(seed uint64) { sure(0, writeFile(d.bootFile(), hex(seed, 16))) }
+
+// renumber gives the program another number than [PID], before it runs.
+func (k *Kernel) renumber(pid int) {
+	k.pid, k.procFiles = pid, slices.Clone(procFiles)
+	for i := range k.procFiles {
+		switch r := &k.procFiles[i]; {
+		case r.name == "/proc/self":
+			r.text = decimal(pid)
+		case path.Base(r.name) == decimal(PID):
+			r.name = path.Dir(r.name) + "/" + decimal(pid)
+		}
+	}
+}

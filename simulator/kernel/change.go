@@ -10,7 +10,8 @@ import (
 // A change is one of names that is not on the disk yet, with all that it takes to undo it.
 type change struct {
 	number           int
-	device           int // see disk.device
+	device           int     // see disk.device
+	due              instant // like write.due
 	kind             changeKind
 	spared           bool   // an experiment lets it survive a power cut
 	from, to         string // from is "" if nothing was renamed

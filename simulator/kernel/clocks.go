@@ -34,8 +34,8 @@ const (
 	clockTAI
 )
 
-// readClock returns what a clock says, in nanoseconds. The machine was booted when the run began,
-// and the program has been working ever since.
+// readClock returns what a clock says, in nanoseconds. The program has been working
+// since the machine was booted.
 func (k *Kernel) readClock(id uintptr) (int64, error) {
 	switch id := int32(id); {
 	case id == clockRealtime, id == clockRealtimeCoarse, id == clockRealtimeAlarm, id == clockTAI:
@@ -43,7 +43,7 @@ func (k *Kernel) readClock(id uintptr) (int64, error) {
 	case id == clockUnused, id > clockTAI:
 		return 0, syscall.EINVAL
 	}
-	return int64(k.net.now()), nil
+	return int64(k.net.now() - k.booted), nil
 }
 
 // give stores a result where the program wants it, if it does.
@@ -87,7 +87,9 @@ func (k *Kernel) callTime(a Args) (int, error) {
 }
 
 // ticks is the time since the machine was booted, in hundredths of a second: sysconf(_SC_CLK_TCK) is 100.
-func (k *Kernel) ticks() int { return int(time.Duration(k.net.now()) / (10 * time.Millisecond)) }
+func (k *Kernel) ticks() int {
+	return int(time.Duration(k.net.now()-k.booted) / (10 * time.Millisecond))
+}
 
 func (k *Kernel) callTimes(a Args) (int, error) {
 	ticks := k.ticks()

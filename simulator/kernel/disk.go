@@ -36,6 +36,7 @@ type disk struct {
 
 	separate     bool // a sync reaches only the volume of its file
 	cachesFailed bool // a failed sync may leave its data readable, and all open files hear of it
+	keepsCache   bool // the next process inherits what is not synced
 }
 
 // Root gives the machine a directory of its own. Whatever the program makes or changes
@@ -48,10 +49,9 @@ func (k *Kernel) Root(dir string, real ...string) error {
 	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
 	t.readHidden()
-	if !d.losePageCache() {
-		d.inheritUnwritten()
+	if !d.inherit() {
+		removeAll(d.lost)
 	}
-	removeAll(d.lost)
 	for _, dir := range []string{dir, t.own, d.lost} {
 		if err := mkdir(dir, 0o700); err != nil && err != syscall.EEXIST {
 			return err
@@ -155,6 +155,7 @@ func (k *Kernel) PowerCut(seed uint64) {
 	k.net.powerOff()
 	k.endChildren()
 	if d := k.files.disk; d != nil {
+		d.writeBack(k.net.present())
 		d.powerCut(seed)
 	}
 }

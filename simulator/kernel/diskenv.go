@@ -6,6 +6,8 @@ import (
 	"errors"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // Disk gives the machine a folder of its own and says what its disk is like, in the
@@ -19,6 +21,9 @@ import (
 //	volume=N:DIR   DIR is the mount point of a volume of N bytes
 //	sync=volume    a sync reaches only the volume of its file; else all volumes
 //	failed=cached  the data of a failed sync may stay readable, though it is not on the disk
+//	cache=kept     what a process has not synced may be lost even after the next one has started
+//	pid=N          the number of the process, from [PID] on
+//	booted=N       the machine was booted N nanoseconds after the network's Start
 func (k *Kernel) Disk(words string) error {
 	for _, word := range strings.Split(words, ",") {
 		key, value, _ := strings.Cut(word, "=")
@@ -53,8 +58,22 @@ func (k *Kernel) Disk(words string) error {
 			d.separate = true
 		case word == "failed=cached":
 			d.cachesFailed = true
+		case word == "cache=kept":
+			d.keepsCache = true
+		case key == "pid":
+			n, err := strconv.Atoi(value)
+			if err != nil || n < PID || n >= abi.ThreadIDs {
+				return errors.New("what is " + word + "? (pid=N, from 1000 to 99999)")
+			}
+			k.renumber(n)
+		case key == "booted":
+			n, err := strconv.ParseUint(value, 10, 63)
+			if err != nil {
+				return errors.New("what is " + word + "? (booted=N, in nanoseconds)")
+			}
+			k.booted = min(instant(n), k.since)
 		default:
-			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, sync=volume, failed=cached and volume=N:DIR)")
+			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, sync=volume, failed=cached, cache=kept, pid=N, booted=N and volume=N:DIR)")
 		}
 	}
 	return nil

@@ -42,7 +42,7 @@
 // ([Kernel.Root]): each name is resolved to a place (place.go), and a real file is
 // copied there before it changes (copyup.go). A power cut ([Kernel.PowerCut]) undoes
 // what was not synced: writes, sector by sector (survival.go), and names. That holds while
-// the machine is down, too (pagecache.go). An fsync of any file makes earlier names on its
+// the machine is down, and after the restart of its process (pagecache.go). An fsync of any file makes earlier names on its
 // volume durable, as on ext4 and xfs (sync.go). One that fails may leave data that can be read
 // and is not on the disk (unwritten.go).
 //

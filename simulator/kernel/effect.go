@@ -42,12 +42,6 @@ func (k *Kernel) effectOf(a Args, did string, errno syscall.Errno) abi.Call {
 	return c
 }
 
-// accepted reports whether a descriptor is that of a connection which this machine has accepted.
-func (k *Kernel) accepted(fd int) bool {
-	d := k.descriptor(fd)
-	return d != nil && d.passive
-}
-
 // spares reports whether the current call is spared a kind of fault.
 func (d *disk) spares(kind abi.Spare) bool {
 	k := d.f.k

@@ -17,7 +17,7 @@ func TestEffectOfSend(t *testing.T) {
 		check(t, "a write that has to wait", a.effectOf(write, "", syscall.EAGAIN).Kind, "")
 		check(t, "a read", a.effectOf(read, "", 0).Kind, "")
 		check(t, "a read that fails", a.effectOf(read, "", syscall.ECONNRESET), abi.Call{Kind: "read", Errno: int(syscall.ECONNRESET)})
-		check(t, "the client has accepted", a.accepted(client), false)
-		check(t, "the server has accepted", b.accepted(server), true)
+		check(t, "the client has accepted", a.accepted(uintptr(client)) != nil, false)
+		check(t, "the server has accepted", b.accepted(uintptr(server)) != nil, true)
 	})
 }

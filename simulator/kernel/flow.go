@@ -23,6 +23,9 @@ type flow struct {
 	late  bool    // because nothing has arrived at the other end for too long
 	deaf  bool    // nobody will read
 
+	used     bool // something was written
+	greeting bool // the reader has dialed, and has not written yet
+
 	lastRead     instant // when the reader last made room
 	stopWatching func()  // cancels the writer's timer for a closed window, or is nil
 }
@@ -59,7 +62,7 @@ func (f *flow) write(p []byte, now instant) int {
 // add lets p arrive at an instant.
 func (f *flow) add(p []byte, at instant, request uint16) {
 	f.segments = append(f.segments, segment{data: append(f.spare, p...), request: request, at: at})
-	f.spare = nil
+	f.spare, f.used = nil, true
 	f.size += len(p)
 }
 
@@ -87,7 +90,9 @@ func (f *flow) read(p []byte, now instant, peek bool) (n int, files rights) {
 	if peek {
 		return n, nil
 	}
-	workFor(request)
+	if request != 0 || !f.greeting { // a server that speaks first cannot know the request of its client
+		workFor(request)
+	}
 	f.size, f.lastRead = f.size-n, now
 	if done == len(f.segments) {
 		f.segments = f.segments[:0] // the next ones use the same memory

@@ -107,7 +107,7 @@ func (n *Network) tell(f func(string), what string) {
 func (n *Network) Machine(name string, ip netip.Addr) *Kernel {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	k := &Kernel{net: n, since: n.now(), name: name, ip: ip, bound: map[port][]*socket{}, random: n.seed ^ uint64(len(n.machines))}
+	k := &Kernel{net: n, since: n.now(), pid: PID, procFiles: procFiles, name: name, ip: ip, bound: map[port][]*socket{}, random: n.seed ^ uint64(len(n.machines))}
 	k.ports = newEphemeralPorts(n, k.since)
 	k.files = newFiles(k)
 	k.limits.init()
@@ -167,6 +167,9 @@ type Kernel struct {
 	net       *Network
 	remote    *remote // if this one only stands in for it
 	since     instant // when it was started
+	booted    instant // when the machine last got power, or 0 for the start of the run
+	pid       int
+	procFiles []pseudoFile // with that number
 	name      string
 	ip        netip.Addr
 	open      []*descriptor // less firstFD

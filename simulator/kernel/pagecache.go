@@ -3,16 +3,25 @@
 package kernel
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"syscall"
 	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // The page cache outlives a process, and not the power. A process that ends leaves a record of
 // what is not on the disk yet in disk.lost. If the power fails while the machine is down, the next
-// process undoes it before its program runs. Otherwise it counts as written back, but for the
-// unwritten data of failed syncs, which the next process inherits from a second record.
+// process undoes it before its program runs. Otherwise that process inherits it.
+//
+// A disk without keepsCache counts it as written back instead, but for the unwritten data of failed
+// syncs, which the next process inherits from a second record.
+
+// writeBackTime is how long Linux keeps a page dirty at most: vm.dirty_expire_centisecs, and then up to
+// vm.dirty_writeback_centisecs. It counts from the end of a process here.
+const writeBackTime = instant((30 + 5) * time.Second)
 
 // A cacheRecord is the name of such a record. Beside it is a link to each of its files, which may get other names.
 type cacheRecord string
@@ -31,6 +40,7 @@ func (k *Kernel) SavePageCache(began time.Duration) {
 	if d == nil {
 		return
 	}
+	d.writeBack(k.net.present())
 	var dirty, unwritten []*inode
 	for _, i := range d.dirty {
 		if i.capture(everything, 0); len(i.writes)+len(i.unwritten) > 0 {
@@ -44,8 +54,33 @@ func (k *Kernel) SavePageCache(began time.Duration) {
 			unwritten = append(unwritten, &left)
 		}
 	}
-	d.writeRecord(dirtyRecord, &pageCache{began: began, latest: d.latest, changes: d.changes}, dirty)
+	if d.keepsCache {
+		d.setDue(k.net.present() + writeBackTime)
+	}
+	d.writeRecord(dirtyRecord, &pageCache{began: began, kept: d.keepsCache, saved: d.saved, latest: d.latest, changes: d.changes}, dirty)
 	d.writeRecord(unwrittenRecord, new(pageCache), unwritten)
+}
+
+// setDue says when the writes and the changes of names of this process will have been written back.
+func (d *disk) setDue(due instant) {
+	for _, i := range d.dirty {
+		for n := range i.writes {
+			i.writes[n].due = cmp.Or(i.writes[n].due, due)
+		}
+	}
+	for n := range d.changes {
+		d.changes[n].due = cmp.Or(d.changes[n].due, due)
+	}
+}
+
+// writeBack makes durable what is due by an instant.
+func (d *disk) writeBack(now instant) {
+	for _, i := range d.dirty {
+		for ; len(i.writes) > 0 && i.writes[0].due.passed(now); i.writes = i.writes[1:] {
+			i.wrote(&i.writes[0])
+		}
+	}
+	d.last(0, func(c change) bool { return c.due.passed(now) }) // what is inherited has the number 0
 }
 
 // writeRecord adds files to c and writes it, unless it is empty.
@@ -84,23 +119,28 @@ func (d *disk) holdRecord(r cacheRecord, c *pageCache) {
 	}
 }
 
-// losePageCache applies a power cut that came after the process before had ended, and reports
-// whether it has.
-func (d *disk) losePageCache() bool {
-	n := d.f.k.net
-	cutSince := func(began time.Duration) int {
-		return slices.IndexFunc(n.Faults, func(f Fault) bool {
-			return f.Kind == PowerCut && f.From>>uint(n.Number)&1 != 0 && began <= f.At
-		})
-	}
-	if cutSince(0) < 0 {
-		return false
-	}
+// inherit takes over what the process before has left in the page cache, or applies a power cut that came
+// after its end. It reports whether disk.lost is still needed.
+func (d *disk) inherit() bool {
 	c := d.readRecord(dirtyRecord)
-	if c == nil {
-		return false
+	switch {
+	case c == nil || d.losePageCache(c):
+	case c.kept && d.f.tree.lstat(d.lost+abi.Synced) == 0:
+		d.inheritDirty(c)
+		return true
+	default:
+		d.inheritUnwritten()
 	}
-	cut := cutSince(c.began) // had it come sooner, it would have ended that process
+	return false
+}
+
+// losePageCache applies a power cut that came after the process of a record had ended, and reports
+// whether it has.
+func (d *disk) losePageCache(c *pageCache) bool {
+	n := d.f.k.net
+	cut := slices.IndexFunc(n.Faults, func(f Fault) bool { // had it come sooner, it would have ended that process
+		return f.Kind == PowerCut && f.From>>uint(n.Number)&1 != 0 && c.began <= f.At
+	})
 	if cut < 0 {
 		return false
 	}
@@ -110,6 +150,7 @@ func (d *disk) losePageCache() bool {
 		remove(d.recordLink(unwrittenRecord, n), 0) // it would count as a name; that record has no more files than c
 	}
 	old := disk{f: d.f, latest: c.latest, dirty: c.dirty, changes: c.changes}
+	old.writeBack(instant(n.Faults[cut].At))
 	old.powerCut(n.Faults[cut].Arg)
 	for _, i := range c.dirty {
 		closeRaw(i.held)
@@ -123,19 +164,55 @@ func (d *disk) inheritUnwritten() {
 	if c == nil {
 		return
 	}
-	d.holdRecord(unwrittenRecord, c)
+	d.adopt(unwrittenRecord, c)
+}
+
+// adopt makes the files of a record dirty files of this process.
+func (d *disk) adopt(r cacheRecord, c *pageCache) {
+	d.holdRecord(r, c)
 	for _, i := range c.dirty {
 		st, err := d.f.fstat(i.held)
 		sure(0, err)
-		i.id, i.length = identify(st), st.Size
+		i.id, i.length, i.saved = identify(st), st.Size, 0
+		for _, w := range i.writes {
+			i.unsynced += int64(len(w.old))
+		}
 		d.f.inodes.put(i.id, i)
 		d.note(i)
 	}
 }
 
+// inheritDirty takes over all that the process before has not synced.
+func (d *disk) inheritDirty(c *pageCache) {
+	d.adopt(dirtyRecord, c)
+	for _, r := range []cacheRecord{dirtyRecord, unwrittenRecord} {
+		for n := range c.dirty {
+			remove(d.recordLink(r, n), 0)
+		}
+		remove(d.lost+string(r), 0)
+	}
+	d.saved, d.changes = c.saved, c.changes
+	for n := range d.changes {
+		b := &d.changes[n].replaced
+		if b.link == "" || d.f.tree.lstat(b.link) == 0 {
+			continue
+		}
+		st := &d.f.tree.stat
+		b.inode = d.f.inode(st)
+		b.inode.own = true
+		if b.inode.saved++; b.inode.saved == int(st.Nlink) { // it has no name of the program's
+			b.inode.unlinked = true
+			d.f.retire(b.inode)
+		}
+	}
+	d.writeBack(d.f.k.since)
+}
+
 // A pageCache is the part of a disk that a power cut needs.
 type pageCache struct {
 	began   time.Duration
+	kept    bool // see disk.keepsCache
+	saved   int
 	latest  Operation
 	dirty   []*inode
 	changes []change
@@ -144,6 +221,8 @@ type pageCache struct {
 // code writes or reads the page cache.
 func (p *pageCache) code(c *codec) {
 	codeInt(c, &p.began)
+	c.flag(&p.kept)
+	codeInt(c, &p.saved)
 	c.texts(&p.latest.Call, &p.latest.Name, &p.latest.To)
 	codeInt(c, &p.latest.At, &p.latest.Size)
 	codeList(c, &p.dirty, func(i **inode) {
@@ -164,6 +243,7 @@ func (p *pageCache) code(c *codec) {
 	codeList(c, &p.changes, func(ch *change) {
 		codeInt(c, &ch.kind)
 		codeInt(c, &ch.device)
+		codeInt(c, &ch.due)
 		c.flag(&ch.spared)
 		c.texts(&ch.from, &ch.to, &ch.realFrom, &ch.realTo, &ch.replaced.link)
 		codeInt(c, &ch.replaced.mode)
@@ -180,6 +260,7 @@ func (i *inode) code(c *codec) {
 	codeInt(c, &i.mtime.Sec, &i.mtime.Nsec)
 	codeList(c, &i.writes, func(w *write) {
 		codeInt(c, &w.at, &w.size, &w.from, &w.to)
+		codeInt(c, &w.due)
 		c.bytes(&w.old)
 		c.flag(&w.pinned)
 		c.flag(&w.spared)

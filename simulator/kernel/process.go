@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// PID is the number of every simulated process, as it sees itself. It leads its process group
-// and its session. Its children have the numbers after it, and none is used twice.
+// PID is the number of a simulated process, as it sees itself, unless [Kernel.Disk] gives it another. It leads
+// its process group and its session. Its children have the numbers after it, and none is used twice.
 const PID = 1000
 
 // The ancestors of the program are a shell and init, which only wait. The parent is not init, as
@@ -24,6 +24,7 @@ func isAncestor(pid int) bool { return pid == initPID || pid == parentPID }
 
 // A family is the real processes that a program has started. The lock of the files protects it.
 type family struct {
+	pid      int       // of the program
 	children []*child  // all that there have been, by number
 	changed  sync.Cond // a child has ended, stopped or continued
 	jail     jail
@@ -68,7 +69,7 @@ func (k *Kernel) Start(name string, args []string, attr *syscall.ProcAttr, start
 		return 0, err
 	}
 	f.children = append(f.children, c)
-	c.pid = PID + len(f.children)
+	c.pid = k.pid + len(f.children)
 	c.begin(k)
 	return c.pid, nil
 }
@@ -78,7 +79,7 @@ func (k *Kernel) found(name string, start starter) (*family, error) {
 	if k.family != nil {
 		return k.family, nil
 	}
-	f := &family{changed: sync.Cond{L: k.files}}
+	f := &family{pid: k.pid, changed: sync.Cond{L: k.files}}
 	if beforeExec != nil {
 		if err := f.jail.build(k, name); err != nil {
 			return nil, err
@@ -124,7 +125,7 @@ func (k *Kernel) realAttr(attr *syscall.ProcAttr) (*syscall.ProcAttr, error) {
 		*sys.PidFD, sys.PidFD = -1, nil // as on a kernel without such descriptors
 	}
 	if sys.Pgid != 0 {
-		if sys.Pgid = k.family.realGroup(sys.Pgid); sys.Pgid == 0 {
+		if sys.Pgid = k.realGroup(sys.Pgid); sys.Pgid == 0 {
 			return nil, syscall.EPERM
 		}
 	}
@@ -163,10 +164,10 @@ var inherited = func() (list []string) {
 
 // child returns the child with a number, which may have been waited for, or nil.
 func (f *family) child(pid int) *child {
-	if f == nil || pid <= PID || pid > PID+len(f.children) {
+	if f == nil || pid <= f.pid || pid > f.pid+len(f.children) {
 		return nil
 	}
-	return f.children[pid-PID-1]
+	return f.children[pid-f.pid-1]
 }
 
 // all returns the children.
@@ -194,8 +195,9 @@ func (f *family) realProcess(pid int) int {
 
 // realGroup is the real number of a process group that the program or one of its descendants
 // leads or has led, or 0.
-func (f *family) realGroup(pgid int) int {
-	if pgid == PID {
+func (k *Kernel) realGroup(pgid int) int {
+	f := k.family
+	if pgid == k.pid {
 		return realID(syscall.SYS_GETPGID, 0)
 	}
 	if c := f.child(pgid); c != nil {
@@ -211,12 +213,12 @@ func realID(trap uintptr, pid int) int {
 }
 
 // seenID is realID as the program knows it.
-func (f *family) seenID(trap uintptr, pid int) int {
+func (k *Kernel) seenID(trap uintptr, pid int) int {
 	id := realID(trap, pid)
 	if id == realID(trap, 0) {
-		return PID
+		return k.pid
 	}
-	for _, c := range slices.Backward(f.all()) {
+	for _, c := range slices.Backward(k.family.all()) {
 		if c.real == id {
 			return c.pid
 		}

@@ -56,16 +56,15 @@ func pseudoMountOf(name string) *pseudoMount {
 	return nil
 }
 
-// procAliases are other names of directories. They apply in this order.
-var procAliases = [...]struct{ name, to string }{
-	{"/proc/1000", "/proc/self"}, // PID
-	{"/proc/thread-self", "/proc/self"},
-	{"/proc/self/task/1000", "/proc/self"},
-	{"/proc/self/net", "/proc/net"},
-}
-
-func unalias(name string) string {
-	for _, a := range procAliases {
+// unalias replaces other names of directories.
+func (k *Kernel) unalias(name string) string {
+	pid := decimal(k.pid)
+	for _, a := range [...]struct{ name, to string }{ // they apply in this order
+		{"/proc/" + pid, "/proc/self"},
+		{"/proc/thread-self", "/proc/self"},
+		{"/proc/self/task/" + pid, "/proc/self"},
+		{"/proc/self/net", "/proc/net"},
+	} {
 		if within(name, a.name) {
 			name = a.to + or(name[len(a.name):], "/")
 		}
@@ -81,7 +80,7 @@ func (f *files) find(dir uintptr, name string, end ending) (place, error) {
 		}
 	}
 	if pseudoMountOf(name) != nil {
-		name = unalias(name)
+		name = f.k.unalias(name)
 		if pid, rest := processOf(name); pid != 0 && !isAncestor(pid) {
 			return f.findInChild(pid, rest, end)
 		}
@@ -94,7 +93,7 @@ func (f *files) find(dir uintptr, name string, end ending) (place, error) {
 		return real, err
 	}
 	if real.name != name { // by way of a link, such as /etc/mtab
-		if p, err := f.k.pseudoPlace(unalias(real.name), end); p.pseudo || err != nil {
+		if p, err := f.k.pseudoPlace(f.k.unalias(real.name), end); p.pseudo || err != nil {
 			return p, err
 		}
 	}
@@ -154,7 +153,7 @@ func (k *Kernel) pseudoTable(name string) []pseudoFile {
 	if within(name, "/sys") {
 		return k.sysFiles()
 	}
-	return procFiles
+	return k.procFiles
 }
 
 // pseudoFile finds the row of a clean name.

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 )
 
 // procFiles are the simulated files of /proc. The figures are those of hostcalls.go. Nothing is
@@ -166,7 +167,7 @@ func procStat(k *Kernel) string {
 	for i := range processors {
 		text += "cpu" + decimal(i) + " 0 0 0 " + decimal(idle) + zeros(6) + "\n"
 	}
-	return text + "intr 0\nctxt 0\nbtime " + decimal(int(k.net.Start.Unix())) +
+	return text + "intr 0\nctxt 0\nbtime " + decimal(int(k.net.Start.Add(time.Duration(k.booted)).Unix())) +
 		"\nprocesses 1000\nprocs_running 1\nprocs_blocked 0\nsoftirq" + zeros(11) + "\n"
 }
 
@@ -176,8 +177,9 @@ func uptime(k *Kernel) string {
 	return seconds(up) + " " + seconds(processors*up) + "\n"
 }
 
-func selfStat(*Kernel) string {
-	return "1000 (program) R 999 1000 1000 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 1 0 1 " +
+func selfStat(k *Kernel) string {
+	pid := decimal(k.pid)
+	return pid + " (program) R 999 " + pid + " " + pid + " 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 1 0 1 " +
 		decimal(virtualSize) + " " + decimal(residentSize/syscall.Getpagesize()) + zeros(28) + "\n"
 }
 
@@ -197,7 +199,7 @@ func (k *Kernel) statusHead(pid, parent int, name, state string) string {
 }
 
 func selfStatus(k *Kernel) string {
-	return k.statusHead(PID, parentPID, "program", "R (running)") +
+	return k.statusHead(k.pid, parentPID, "program", "R (running)") +
 		strings.ReplaceAll(kilobytes([]quantity{
 			{"VmPeak", virtualSize}, {"VmSize", virtualSize}, {"VmLck", 0}, {"VmHWM", residentSize}, {"VmRSS", residentSize},
 			{"RssAnon", residentSize}, {"RssFile", 0}, {"RssShmem", 0}, {"VmData", virtualSize}, {"VmSwap", 0},

@@ -13,7 +13,7 @@ const (
 // of version 2 without limits.
 var fixedSysFiles = []pseudoFile{
 	{name: cgroupDir + "/cgroup.controllers", text: "cpuset cpu memory pids\n"},
-	{name: cgroupDir + "/cgroup.procs", generate: figure(PID)},
+	{name: cgroupDir + "/cgroup.procs", generate: func(k *Kernel) string { return decimal(k.pid) + "\n" }},
 	{name: cgroupDir + "/cpu.max", text: "max 100000\n"},
 	{name: cgroupDir + "/cpu.pressure", text: noPressure},
 	{name: cgroupDir + "/cpu.stat", text: "usage_usec 0\nuser_usec 0\nsystem_usec 0\nnr_periods 0\nnr_throttled 0\nthrottled_usec 0\n"},

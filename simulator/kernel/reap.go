@@ -15,12 +15,12 @@ const (
 // if there is none and they say not to wait. The files are locked, except meanwhile.
 func (k *Kernel) await(kind uintptr, id int, options uintptr) (*child, error) {
 	if kind == pPGID && id == 0 {
-		id = PID
+		id = k.pid
 	}
 	for f := k.family; ; f.changed.Wait() {
 		err := error(syscall.ECHILD)
 		for _, c := range f.all() {
-			if c.reaped || kind == pPID && c.pid != id || kind == pPGID && f.seenID(syscall.SYS_GETPGID, c.real) != id {
+			if c.reaped || kind == pPID && c.pid != id || kind == pPGID && k.seenID(syscall.SYS_GETPGID, c.real) != id {
 				continue
 			}
 			if err = nil; c.reports(options) {

@@ -18,9 +18,9 @@ var signalRows = []row{
 	{name: "waitid", support: simulated, cost: 1000, call: (*Kernel).callWaitid},
 	{name: "pidfd_open", support: simulated, cost: 500, call: fails(syscall.ENOSYS)}, // package os can do without
 
-	{name: "getpid", support: simulated, call: returns(PID)},
-	{name: "gettid", support: simulated, call: returns(PID)},
-	{name: "getpgrp", support: simulated, call: returns(PID)},
+	{name: "getpid", support: simulated, call: (*Kernel).callGetpid},
+	{name: "gettid", support: simulated, call: (*Kernel).callGetpid},
+	{name: "getpgrp", support: simulated, call: (*Kernel).callGetpid},
 	{name: "getppid", support: simulated, call: returns(parentPID)},
 	{name: "getpgid", support: simulated, call: (*Kernel).callGetID},
 	{name: "getsid", support: simulated, call: (*Kernel).callGetID},
@@ -38,10 +38,12 @@ func returns(n int) handler {
 	return func(*Kernel, Args) (int, error) { return n, nil }
 }
 
+func (k *Kernel) callGetpid(Args) (int, error) { return k.pid, nil }
+
 // process is the real number of the process that a call names, with 0 for the program and its threads.
 func (k *Kernel) process(arg uintptr) (int, error) {
 	pid := int(int32(arg))
-	if pid == 0 || pid == PID || pid > abi.ThreadIDs {
+	if pid == 0 || pid == k.pid || pid > abi.ThreadIDs {
 		return 0, nil
 	}
 	if real := k.family.realProcess(pid); real != 0 {
@@ -85,7 +87,7 @@ func (k *Kernel) callGetID(a Args) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return k.family.seenID(a.Trap, pid), nil
+	return k.seenID(a.Trap, pid), nil
 }
 
 func (k *Kernel) callSetpgid(a Args) (int, error) {
@@ -94,7 +96,7 @@ func (k *Kernel) callSetpgid(a Args) (int, error) {
 		return 0, err
 	case pid != 0:
 		return 0, syscall.EACCES // the child has called execve
-	case a.B != 0 && a.B != PID:
+	case a.B != 0 && int(a.B) != k.pid:
 		return 0, syscall.EPERM
 	}
 	return 0, nil
@@ -109,10 +111,10 @@ func (k *Kernel) callKill(a Args) (int, error) {
 	}
 	f, err := k.family, error(syscall.ESRCH)
 	switch {
-	case pid == PID:
+	case pid == k.pid:
 		return 0, k.raise(sig)
-	case pid == 0 || pid == -PID:
-		f.signalGroup(k, f.realGroup(PID), sig)
+	case pid == 0 || pid == -k.pid:
+		f.signalGroup(k, k.realGroup(k.pid), sig)
 		return 0, k.raise(sig)
 	case isAncestor(pid) && sig == 0:
 		return 0, nil
@@ -121,7 +123,7 @@ func (k *Kernel) callKill(a Args) (int, error) {
 	case pid == -1:
 		err = f.signalGroup(k, anyGroup, sig)
 	case pid < 0:
-		if group := f.realGroup(-pid); group != 0 {
+		if group := k.realGroup(-pid); group != 0 {
 			return 0, f.signalGroup(k, group, sig)
 		}
 	default:
@@ -182,7 +184,7 @@ func (k *Kernel) callTkill(a Args) (int, error) {
 	if a.Trap == syscall.SYS_TKILL {
 		a.B, a.C = a.A, a.B
 	}
-	if a.A == PID && int32(a.B) > abi.ThreadIDs {
+	if int(a.A) == k.pid && int32(a.B) > abi.ThreadIDs {
 		if a.C == 0 {
 			return 0, nil
 		}

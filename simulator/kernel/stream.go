@@ -62,6 +62,7 @@ func (s *socket) readTCP(p []byte, peek bool, now instant) (int, error) {
 	case s.in == nil:
 		return 0, s.takeError(now)
 	case s.in.unread(now):
+		s.in.greeting = !s.passive && !s.out.used
 		n, _ := s.in.read(p, now, peek)
 		if s.in.roomy() {
 			s.other.wake(Write, now)

@@ -296,3 +296,41 @@ func TestFailedSyncKeepsTruncation(t *testing.T) {
 	})
 	check(t, "the file", got, "__ | ab")
 }
+
+// With cache=kept a power cut can lose what an earlier process has not synced, until Linux would have written it back.
+func TestRestartKeepsThePageCache(t *testing.T) {
+	replace := func(r *rig) {
+		r.synced("/v/new", "new")
+		r.do(syscall.SYS_RENAMEAT, cwd, "/v/new", cwd, "/v/f")
+	}
+	overwrite := func(r *rig) { r.write(r.open("/v/f"), 0, "new") }
+	for _, test := range []struct {
+		name, words   string
+		change, after func(r *rig)
+		want          string
+	}{
+		{"a write", "cache=kept", overwrite, func(*rig) {}, "new | old"},
+		{"a rename", "cache=kept", replace, func(*rig) {}, "new | old"},
+		{"two restarts", "cache=kept", replace, (*rig).restart, "new | old"},
+		{"a further rename", "cache=kept", replace, func(r *rig) { r.do(syscall.SYS_UNLINKAT, cwd, "/v/f", 0) }, "new | none | old"},
+		{"a further write", "cache=kept", overwrite, func(r *rig) { r.write(r.open("/v/f"), 0, "f") }, "few | new | old"},
+		{"an fsync", "cache=kept", overwrite, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
+		{"an fsync of a name", "cache=kept", replace, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
+		{"some time", "cache=kept", overwrite, func(r *rig) { time.Sleep(34 * time.Second); r.net.now() }, "new | old"},
+		{"the write-back", "cache=kept", overwrite, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
+		{"the write-back of a name", "cache=kept", replace, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
+		{"an earlier runtime", "", overwrite, func(*rig) {}, "new"},
+	} {
+		for _, cut := range []func(*rig){(*rig).cut, (*rig).cutWhileDown} {
+			got := outcomes(t, test.words, func(r *rig) string {
+				r.synced("/v/f", "old")
+				test.change(r)
+				r.restart()
+				test.after(r)
+				cut(r)
+				return r.read("/v/f")
+			})
+			check(t, test.name, got, test.want)
+		}
+	}
+}

@@ -13,11 +13,12 @@ import (
 // A write is a change of a file that is not on the disk yet.
 type write struct {
 	number   int
-	at, size int64  // size is 0 if the length of the file was changed
-	old      []byte // what lay there
-	from, to int64  // length of the file
-	pinned   bool   // msync has made it durable, but not those before it
-	spared   bool   // an experiment lets it survive a power cut
+	at, size int64   // size is 0 if the length of the file was changed
+	old      []byte  // what lay there
+	from, to int64   // length of the file
+	due      instant // when Linux has written it back, if it is of an earlier process
+	pinned   bool    // msync has made it durable, but not those before it
+	spared   bool    // an experiment lets it survive a power cut
 
 	dropped, redone bool // some of it, by inode.redo
 }

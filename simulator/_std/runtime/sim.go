@@ -78,6 +78,7 @@ func simJoin(newg, parent *g) {
 	simHandsWork(parent)
 	sim.members++
 	newg.sim, newg.simGroup = sim.members, parent.simGroup
+	newg.simClient = simClient{socket: parent.simClient.socket, answers: parent.simClient.answers}
 	newg.simStep = parent.simStep.start()
 	newg.simRank = simRankOf(newg.simStep.name)
 	simTested(newg)

@@ -33,8 +33,6 @@ const (
 	simSysClone3        = 435
 )
 
-const simProcessID = 1000
-
 // systemCall makes the call at which t has stopped, and reports whether that has ended it.
 func (t *simCThread) systemCall() (exited bool) {
 	c := t.request()
@@ -85,7 +83,7 @@ func (t *simCThread) answer(c simCRequest) uintptr {
 			return t.raise(c[3])
 		}
 	case simSysKill:
-		if c[1] == simProcessID && simHandledByC(c[2]) {
+		if c[1] == uintptr(simOwnPID()) && simHandledByC(c[2]) {
 			return t.raise(c[2])
 		}
 	case simSysSigaction:
@@ -197,7 +195,7 @@ func simCRaise(sig uintptr) uintptr {
 	if sig == _SIGABRT {
 		fatal("SIGABRT: abort in C")
 	}
-	return simC.kernel.CallFromC(simCRequest{simSysTgkill, simProcessID, simProcessID, sig})
+	return simC.kernel.CallFromC(simCRequest{simSysTgkill, uintptr(simOwnPID()), uintptr(simOwnPID()), sig})
 }
 
 // simCMemory makes a call for memory. Unless a file is concerned it takes no time: how many

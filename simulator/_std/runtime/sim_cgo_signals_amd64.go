@@ -269,7 +269,7 @@ func (t *simCThread) handlePending() {
 	const fromThread = -6 // SI_TKILL
 	// The frame of SIGSYS serves. Its siginfo follows the mask, of which Linux has 64 bits.
 	info := (*siginfo)(add(unsafe.Pointer(simMask(t.context())), 8))
-	*info = siginfo{siginfoFields: siginfoFields{si_signo: int32(sig), si_code: fromThread, si_addr: simProcessID}}
+	*info = siginfo{siginfoFields: siginfoFields{si_signo: int32(sig), si_code: fromThread, si_addr: uint64(simOwnPID())}}
 	t.enterHandler(action, sig, info, t.context(), t.sp)
 }
 

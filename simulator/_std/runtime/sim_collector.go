@@ -18,6 +18,8 @@ var simGC struct {
 	budget  int64  // what they may allocate before the next one
 	cached  int64  // the most that the spans of an mcache hold
 
+	findsLeaks bool // see simFindLeaked
+
 	outside bool  // who runs is not a member
 	start   int64 // what had been allocated when it began
 	foreign int64 // what those who are not members have allocated
@@ -50,6 +52,9 @@ func simCollected(*g, unsafe.Pointer) bool {
 
 // simAfterGC wakes who runs finalizers and cleanups, and sets the next budget.
 func simAfterGC() {
+	if simGC.findsLeaks {
+		simMarkLeaked()
+	}
 	if gp := wakefing(); gp != nil {
 		systemstack(func() { ready(gp, 0, true) })
 	}

@@ -123,6 +123,8 @@ func simSet(key, value string) (ok bool) {
 		simClock.latency, ok = simDuration(value)
 	case "leaks":
 		simLeaks.patience, ok = simDuration(value)
+	case "timers":
+		simLeaks.timers, ok = simDuration(value)
 	case "keep":
 		ok = simKeep(value)
 	case "hold":

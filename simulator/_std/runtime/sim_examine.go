@@ -1,6 +1,9 @@
 package runtime
 
-import _ "unsafe"
+import (
+	simabi "internal/runtime"
+	_ "unsafe"
+)
 
 // This file writes the text of an examination; see simabi.MailExamined.
 
@@ -40,11 +43,11 @@ func simFindWaiters(least int64) (notable bool) {
 }
 
 // simListWaiter adds a waiter. Requests queue up behind a deadlock, so of those that wait for one lock
-// and hold none it keeps only the first.
+// and hold none it keeps only the first, and the first that is abandoned.
 func simListWaiter(gp *g) {
 	e := &simExamined
 	for i := 0; i < e.n && !simHoldsAny(gp); i++ {
-		if other := e.waiters[i].ptr(); simLockWaitOf(other) == simLockWaitOf(gp) && !simHoldsAny(other) {
+		if other := e.waiters[i].ptr(); simLockWaitOf(other) == simLockWaitOf(gp) && other.simClient.abandoned == gp.simClient.abandoned && !simHoldsAny(other) {
 			if a, b := *simWaitsSince(gp), *simWaitsSince(other); a < b || a == b && gp.sim < other.sim {
 				e.waiters[i].set(gp)
 			}
@@ -111,6 +114,7 @@ func simDescribeWaiters(text []byte) (size int) {
 
 func simPrintWait(gp *g) {
 	print("waiter ", gp.goid, " ", *simWaitsSince(gp), "\n")
+	simPrintMarks(gp)
 	for i := range simLockTable.locks[:simLockTable.n] {
 		l := &simLockTable.locks[i]
 		if !simLockWaitOf(gp).isFor(l) {
@@ -122,6 +126,17 @@ func simPrintWait(gp *g) {
 		}
 		u, frame := newInlineUnwinder(findfunc(l.pc), l.pc-1)
 		file, line := u.fileLine(frame)
-		print("holder ", holder, " ", l.inCycle, " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
+		print("holder ", holder, " ", l.use(gp), " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
 	}
+}
+
+// use says what is known about a lock for which gp waits.
+func (l *simHeldLock) use(gp *g) string {
+	switch place := simPlaceOf(l.pc); {
+	case l.inCycle:
+		return simabi.LockInCycle
+	case place.byThird, !place.byHolder && (l.passed || l.isHeldBy(gp)):
+		return simabi.LockIsSignal
+	}
+	return simabi.LockIsPlain
 }

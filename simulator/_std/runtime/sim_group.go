@@ -18,6 +18,7 @@ type simGroup struct {
 	still simStill
 	skew  int64 // by how much its clock on the wall is off
 	procs int   // what it has set GOMAXPROCS to, or 0
+	pid   int   // of its process, or 0 for simFirstPID
 	ended bool
 
 	number uint8 // of its machine; the harness has 0
@@ -66,6 +67,15 @@ func simNewGroup(machine unsafe.Pointer, number int, exit func(cause string, cod
 //
 //go:linkname simMachine
 func simMachine() unsafe.Pointer { return getg().simOwn().machine }
+
+// simFirstPID is kernel.PID.
+const simFirstPID = 1000
+
+//go:linkname simSetPID
+func simSetPID(pid int) { getg().simOwn().pid = pid }
+
+//go:linkname simOwnPID
+func simOwnPID() int { return max(getg().simOwn().pid, simFirstPID) }
 
 // simTransport is where package net/http keeps the default transport of a group.
 //
@@ -255,7 +265,7 @@ func simEnded(gp *g) {
 		}
 	}
 	simReleaseCThread(gp)
-	gp.sim, gp.simGroup, gp.simKeeps, gp.simC = 0, nil, false, nil
+	gp.sim, gp.simGroup, gp.simKeeps, gp.simC, gp.simClient = 0, nil, false, nil, simClient{}
 }
 
 // simBeginRun makes the simulation forget the run before, as far as it can. Only the

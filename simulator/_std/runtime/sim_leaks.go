@@ -3,11 +3,13 @@ package runtime
 import (
 	simabi "internal/runtime"
 	"internal/stringslite"
+	_ "unsafe"
 )
 
 // simLeaks looks for goroutines that tests leave behind.
 var simLeaks struct {
 	patience int64  // how long they have to end after the tests; 0: nobody looks
+	timers   int64  // how long the timers that they leave may fire
 	first    uint32 // member that package testing has started
 }
 
@@ -46,4 +48,22 @@ func simLeft(code int) int {
 		})
 	})
 	return code
+}
+
+// simOutlive is called when the tests are over. It reports whether timers are left, and lets them fire if the
+// world says so. Tickers never end, so the number of turns is limited too.
+//
+//go:linkname simOutlive
+func simOutlive() {
+	const step, mostTurns = 1e9, 100_000
+	pending := func() bool { return int32(simClock.timers.len.Load()) > simClock.timers.zombies.Load() }
+	if !sim.on || simCluster.on || !pending() {
+		return
+	}
+	if simReport.open {
+		simReport.string("timers\n")
+	}
+	for until, turns := simClock.now+simLeaks.timers, simTurn.n+mostTurns; simClock.now < until && simTurn.n < turns && pending(); {
+		timeSleep(step)
+	}
 }

@@ -181,6 +181,7 @@ func simParks(gp *g) {
 // simPrintPartners prints the lines of an examination about a goroutine that awaits a partner.
 func simPrintPartners(gp *g) {
 	print("blocked ", gp.goid, " ", *simWaitsSince(gp), " ", gp.simWorker.owes, "\n")
+	simPrintMarks(gp)
 	switch gp.waitreason {
 	case waitReasonSyncWaitGroupWait:
 		if gp.waiting != nil {

@@ -97,5 +97,13 @@ func simStart(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) 
 	return forkExec(argv0, argv, attr)
 }
 
-// simPID is the number of every simulated process.
-const simPID = 1000
+//go:linkname simOwnPID runtime.simOwnPID
+func simOwnPID() int
+
+// simPID returns the number of the simulated process, which its kernel sets.
+func simPID() int {
+	if simKernel.call == nil {
+		simInitKernel()
+	}
+	return simOwnPID()
+}

@@ -21,3 +21,6 @@ func simBegin() {
 		}
 	}
 }
+
+//go:linkname simOutlive runtime.simOutlive
+func simOutlive()

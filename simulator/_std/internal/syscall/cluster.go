@@ -46,7 +46,7 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	n.Wire = func(to int, at time.Duration, message []byte) {
 		p := parsePacket(message)
 		m.reportPacket(to, at, p)
-		m.creditPacket(to, &p)
+		m.creditPacket(to, at, &p)
 		m.post(to, at, abi.MailPacket, message)
 	}
 	m.wake = make(chan struct{}, 1)
@@ -209,7 +209,7 @@ func (m *member) call(a Args) (int, error) {
 	case abi.OpWorkFor:
 		return 0, assignRequest(a.B, a.C == 1)
 	case abi.OpExamine:
-		m.post(int(a.B), time.Duration(simNow())+least, abi.MailExamine, nil)
+		m.post(int(a.B), time.Duration(simNow())+least, abi.MailExamine, []byte{byte(a.C)})
 		return 0, nil
 	case abi.OpDescribe:
 		return describe(memory(a.B, a.C)), nil

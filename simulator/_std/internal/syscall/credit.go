@@ -3,6 +3,7 @@ package kernel
 import (
 	abi "internal/runtime"
 	"syscall"
+	"time"
 	_ "unsafe"
 )
 
@@ -49,12 +50,20 @@ func (m *member) creditDiskCall() {
 	}
 }
 
-// creditPacket is called for each packet that gets through to another machine.
-func (m *member) creditPacket(to int, p *packet) {
+// creditAsking is called when a client tries to reach a server.
+func creditAsking() {
+	if c := simSharedCredit(); c != nil {
+		c.LastAsked = simNow()
+	}
+}
+
+// creditPacket is called for each packet that gets through to another machine, where it arrives at some time.
+func (m *member) creditPacket(to int, at time.Duration, p *packet) {
 	switch c := simSharedCredit(); {
 	case c == nil || m.number == 0 || len(p.data) == 0:
 	case to == 0:
 		c.Answers[m.number]++
+		c.LastAnswered = int64(at)
 	case to > 0:
 		c.Packets[m.number]++
 		c.Effects[p.request].Sent = true

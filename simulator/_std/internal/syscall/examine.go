@@ -23,10 +23,25 @@ func simSendsData()
 //go:linkname simOwes runtime.simOwes
 func simOwes(answer bool)
 
+//go:linkname simOwnClient runtime.simOwnClient
+func simOwnClient() *client
+
+//go:linkname simFindAbandoned runtime.simFindAbandoned
+//go:noescape
+func simFindAbandoned(is func(c *client, handler bool) bool) bool
+
+//go:linkname simFindLeaked runtime.simFindLeaked
+func simFindLeaked()
+
 // noteRequest notes whether the goroutine of a server owes an answer, after a system call with some result.
-func (m *member) noteRequest(a Args, n uintptr, errno syscall.Errno) {
+// Accepted is the connection on which it was made, or nil.
+func noteRequest(a Args, accepted *socket, n uintptr, errno syscall.Errno) {
+	gotData := errno == 0 && n > 0
 	if (a.Trap == syscall.SYS_READ || isWrite(a.Trap)) && Simulated(int(a.A)) {
-		simOwes(a.Trap == syscall.SYS_READ && errno == 0 && n > 0 && m.k.accepted(int(a.A)))
+		simOwes(a.Trap == syscall.SYS_READ && gotData && accepted != nil)
+	}
+	if accepted != nil {
+		simOwnClient().note(accepted, a.Trap, gotData)
 	}
 }
 
@@ -54,8 +69,10 @@ func (m *member) examine(occasion byte) {
 	if occasion == abi.ExaminedAtFault || occasion == abi.ExaminedAtCycle {
 		least = m.plan.Examines.LeastWait
 	}
+	now := instant(simNow())
+	abandoned := simFindAbandoned(func(c *client, handler bool) bool { return c.isAbandoned(handler, now) })
 	var text []byte
-	if simFindWaiters(least) || overdue {
+	if simFindWaiters(least) || overdue || abandoned && occasion == abi.ExaminedAsAsked && m.plan.Examines.Requests {
 		text = make([]byte, abi.MaxExamination)
 		text = text[:simDescribeWaiters(text)]
 	}

@@ -60,6 +60,9 @@ func (m *member) takeMail() {
 		case abi.MailTell, abi.MailGone, abi.MailVisit, abi.MailLine, abi.MailExamined:
 			m.keep(noticeOf(kind, from, at, message))
 		case abi.MailExamine:
+			if message[0] == 1 {
+				simFindLeaked()
+			}
 			m.examine(abi.ExaminedAsAsked)
 		case abi.MailEnd:
 			m.die("end", nil)

@@ -95,7 +95,11 @@ func setDisk(k *Kernel, words string) {
 		println("ijongo: IJONGO_DISK:", err.Error())
 		syscall.Exit(2)
 	}
+	simSetPID(k.pid)
 }
+
+//go:linkname simSetPID runtime.simSetPID
+func simSetPID(pid int)
 
 // call is a system call of the program.
 func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
@@ -115,6 +119,12 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 		at = where()
 		*simSpared() = onCall(abi.Call{Where: at})
 	}
+	var accepted *socket
+	if m.number > 0 {
+		accepted = m.k.accepted(a.A) // before a close
+	} else if m.plan != nil && m.k.asks(a) {
+		creditAsking()
+	}
 	r, err, done := m.k.Call(a)
 	did, rare := m.did, m.wasRare // other goroutines may run during the reports
 	m.did, m.wasRare = "", false
@@ -122,7 +132,7 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 		r, err = m.endCall(at, a, did, r, err)
 	}
 	if m.number > 0 {
-		m.noteRequest(a, r, err)
+		noteRequest(a, accepted, r, err)
 	}
 	if did != "" {
 		m.creditDiskCall()

@@ -1,0 +1,80 @@
+package runtime
+
+import (
+	"internal/stringslite"
+	"unsafe"
+)
+
+// This file finds the requests that wait although their clients have gone, and the goroutines that can never
+// run again.
+
+// A simClient is a client of package kernel.
+type simClient struct {
+	socket  unsafe.Pointer
+	answers uint32
+	reader  bool
+
+	abandoned bool // at the latest examination
+	leaked    bool // nothing can end its wait
+}
+
+//go:linkname simOwnClient
+func simOwnClient() *simClient { return &getg().simClient }
+
+// simHandlerStarters start one goroutine for each request of a connection that carries many.
+var simHandlerStarters = [...]string{"net/http.(*http2serverConn).", "golang.org/x/net/http2.(*serverConn).", "google.golang.org/grpc.(*Server).serveStreams"}
+
+func simIsHandler(gp *g) bool {
+	starter := funcname(findfunc(gp.gopc))
+	for _, prefix := range &simHandlerStarters {
+		if stringslite.HasPrefix(starter, prefix) {
+			return true
+		}
+	}
+	return false
+}
+
+// simFindAbandoned marks the blocked goroutines of the caller's machine that a function accepts, and reports
+// whether there are any.
+//
+//go:linkname simFindAbandoned
+func simFindAbandoned(is func(c *simClient, handler bool) bool) (found bool) {
+	group := getg().simGroup
+	forEachGRace(func(gp *g) {
+		if c := &gp.simClient; c.socket != nil && gp.simGroup == group {
+			blocked := readgstatus(gp)&^_Gscan == _Gwaiting && (simAwaitsPartner(gp) || simLockWaitOf(gp).address != 0)
+			c.abandoned = blocked && simLocksCount(gp) && is(c, simIsHandler(gp))
+			found = found || c.abandoned
+		}
+	})
+	return found
+}
+
+// simFindLeaked marks the goroutines that wait for something which no other goroutine can reach. That takes a
+// garbage collection.
+//
+//go:linkname simFindLeaked
+func simFindLeaked() {
+	simGC.findsLeaks = true
+	goroutineLeakGC()
+	simGC.findsLeaks = false
+}
+
+// simMarkLeaked is called after such a collection. The rest of the simulation expects the usual status.
+func simMarkLeaked() {
+	forEachGRace(func(gp *g) {
+		if gp.atomicstatus.CompareAndSwap(_Gleaked, _Gwaiting) {
+			gp.simClient.leaked = true
+		}
+	})
+}
+
+// simPrintMarks prints the lines of an examination for the marks of a goroutine.
+func simPrintMarks(gp *g) {
+	if gp.simClient.abandoned {
+		print("abandoned ", gp.goid, "\n")
+	}
+	if gp.simClient.leaked {
+		print("leaked ", gp.goid, "\n")
+	}
+}
