@@ -2,10 +2,12 @@ package flake
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
@@ -37,4 +39,28 @@ func (b *Binary) starter(stack []Frame) Frame {
 	}
 	slices.Reverse(stack)
 	return cmp.Or(b.own(stack), stack[0])
+}
+
+// timerPatience is the default timeout of go test. A package's later tests may take so long.
+const timerPatience = 10 * time.Minute
+
+// outlived returns how a timer fails that the test has left, or nil. The test has run before.
+func (t *Test) outlived(ctx context.Context) (*Flake, error) {
+	if t.members != nil || t.calm.Outcome != Pass || !t.calm.timers {
+		return nil, nil
+	}
+	w := t.calm.World
+	w.Timers = timerPatience
+	r, err := t.run(ctx, w)
+	if err != nil || !r.Failed() || r.Outcome == Killed || r.Outcome == Leak {
+		return nil, err
+	}
+	later := r.Simulated - t.calm.Simulated
+	if w.Leaks {
+		later += leakPatience
+	}
+	f := t.flake(Flaky, r)
+	f.Failed, f.Runs = 1, 1
+	f.Conditions = []Condition{{"timer", fmt.Sprintf("a timer outlives the test, and fires while the process lives on for %v", later.Round(time.Second))}}
+	return f, nil
 }

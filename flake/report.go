@@ -17,6 +17,7 @@ type Report struct {
 	Disturbances []Disturbance
 	Spots        []Spot
 	Leaks        []string // nondeterministic inputs from outside the simulation
+	timers       bool     // some were left when the tests were over
 	Children     bool     // it has started processes; known only if the world is Shared
 
 	Cause     string // exit, panic, deadlock, timeout, turns or leaks; empty if the process was killed
@@ -84,6 +85,8 @@ func (r *Report) add(fields []string) (err error) {
 		})
 	case fields[0] == "spot" && len(fields) >= 3:
 		r.Spots = append(r.Spots, Spot{Name: uint32(number(fields[1])), Visits: uint32(number(fields[2])), Changed: len(fields) > 3})
+	case fields[0] == "timers":
+		r.timers = true
 	case fields[0] == "children":
 		r.Children = true
 	case fields[0] == "leak" && len(fields) == 2 && fields[1] == changesFiles:

@@ -202,10 +202,17 @@ func (s *Search) seed(ctx context.Context, t *Trial) error {
 	t.pending = append(t.pending, n)
 	s.mu.Unlock()
 	r, err := t.seed(ctx, seed, recipe)
+	var timer *Flake
+	if n == 0 && err == nil {
+		timer, err = t.outlived(ctx)
+	}
 	s.mu.Lock()
 	t.running--
 	if err != nil {
 		return err
+	}
+	if timer != nil && t.learn(timer, s.maxDelay()) {
+		s.Found(timer)
 	}
 	if s.guides(t) {
 		t.guide.add(n, r)

@@ -92,7 +92,7 @@ func describeClock(r *Run) string {
 
 // A Condition is something besides the schedule without which a test passes.
 type Condition struct {
-	Name string // clock, pool, listing, init, or date if the time of day does not matter
+	Name string // clock, pool, listing, init, timer, or date if the time of day does not matter
 	Text string
 }
 

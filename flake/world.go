@@ -24,6 +24,7 @@ type World struct {
 	Length   int           // the points among which they do
 	Turn     time.Duration // what a turn costs
 	Leaks    bool          // fail a test that leaves goroutines behind
+	Timers   time.Duration // for so long after the test, the timers that it has left may fire
 	Date     time.Time     // when the clock starts
 	Clock    time.Duration // added to Date
 	Pools    bool          // sync.Pool.Get misses the latest Put now and then
@@ -96,6 +97,7 @@ func (w World) String() string {
 	add(w.Depth > 0, "depth=%d,length=%d", w.Depth, w.Length)
 	add(w.Turn > 0, "turn=%dns", w.Turn)
 	add(w.Leaks, "leaks=%v", leakPatience)
+	add(w.Timers > 0, "timers=%dms", w.Timers.Milliseconds())
 	for _, h := range w.Recipe {
 		list = append(list, "hold="+h.String())
 	}

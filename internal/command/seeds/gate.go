@@ -28,16 +28,22 @@ func (g *Gate) note(f *flake.Flake) string {
 	switch {
 	case g.Known.HasAt(g.Entry(f), f.Failure, g.Lines):
 		return "known, listed in " + quote.ShortPath(g.File)
+	case needs(f, "timer") && !f.World.Leaks:
+		return "the test itself passes (-leaks makes this a failure)"
 	case !g.Bounded:
 		return ""
 	case f.Inconclusive():
 		return "nothing shows that the test is at fault"
 	case f.Late() > g.MaxDelay:
 		return fmt.Sprintf("needs a stall of more than %v", g.MaxDelay.Round(time.Microsecond))
-	case slices.ContainsFunc(f.Conditions, func(c flake.Condition) bool { return c.Name == "date" }):
+	case needs(f, "date"):
 		return "fails on a later date"
 	}
 	return ""
+}
+
+func needs(f *flake.Flake, condition string) bool {
+	return slices.ContainsFunc(f.Conditions, func(c flake.Condition) bool { return c.Name == condition })
 }
 
 // Accept adds the findings that would fail the build to the baseline, which makes them notes.
