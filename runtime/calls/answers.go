@@ -1,15 +1,14 @@
 package calls
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"sort"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -27,7 +26,7 @@ func (c *catalog) findProbes() (probes []*move) {
 		case m.kind != nil:
 		case c.probe.match(m.name) != nil:
 			return []*move{m}
-		case probing.in(m.words) && !m.changes() && !m.lasting:
+		case probing.in(m.words) && !m.changes() && !m.lasting && !m.reshapes:
 			probes = append(probes, m)
 		}
 	}
@@ -54,6 +53,8 @@ func (s *session) everyServerAnswers() error {
 		err := s.ask(machine)
 		if errors.Is(err, errLocal) && len(s.probe.list) == 0 {
 			fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", spec.AnswersCheck, machine)
+			s.excuse("no probe, since no method that reads waits for a server")
+			s.doubtAddress(err)
 			continue
 		}
 		if err == nil || !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected() {
@@ -63,8 +64,24 @@ func (s *session) everyServerAnswers() error {
 			return fmt.Errorf("%s: %v", machine, err)
 		}
 		fmt.Printf("%s: not decided: %s does not answer, after %s\n", spec.AnswersCheck, machine, s.cluster.Reshaped)
+		s.excuse("a silent server after " + s.cluster.Reshaped)
 	}
 	return nil
+}
+
+// doubtAddress leaves the run undecided if a probe has failed without asking anybody, and no server has ever sent
+// anything. A client that connects lazily reports a wrong address only in its calls.
+func (s *session) doubtAddress(err error) {
+	var own ownError
+	if run := s.cluster.Run; run != nil && errors.As(err, &own) && s.traffic().answered == 0 && defaults.Behavior.On() {
+		run.CannotDecide(fmt.Sprintf("calls.Client: no call has reached a server, and the probe fails with %q (check the address in Connect)", own.error))
+	}
+}
+
+func (s *session) excuse(what string) {
+	if run := s.cluster.Run; run != nil {
+		run.Excuse(what)
+	}
 }
 
 func (s *session) noteConnected() {
@@ -82,9 +99,10 @@ func (s *session) hasConnected() bool {
 // ask probes a machine, on a connection that no call has changed.
 func (s *session) ask(machine string) error {
 	fresh := newSession(s.catalog, s.cluster, s.mayLeave)
+	began := s.traffic().now
 	conn, err := fresh.connectionTo(machine)
 	if err != nil {
-		return err
+		return s.judge(err, began)
 	}
 	s.noteConnected()
 	if closer, ok := conn.client.Interface().(io.Closer); ok {
@@ -101,6 +119,12 @@ func (s *session) ask(machine string) error {
 
 var errLocal = errors.New("it returns without an answer of the server (name another method as the Probe)")
 
+// An ownError is an errLocal with the error that the client has returned.
+type ownError struct{ error }
+
+func (e ownError) Error() string { return errLocal.Error() + ": " + e.error.Error() }
+func (e ownError) Unwrap() error { return errLocal }
+
 // roundTrip is the least time in which a server can answer.
 const roundTrip = 2 * abi.MinLatency * time.Nanosecond
 
@@ -114,60 +138,11 @@ func (s *session) probeWith(probe *move, machine string) error {
 			err = s.do(m, machine, none)
 		}
 	}
-	if time.Since(began) < roundTrip && (err == nil || !isSilence(err)) {
-		return errLocal
+	switch {
+	case time.Since(began) >= roundTrip || isSilence(err):
+		return err
+	case err != nil:
+		return ownError{err}
 	}
-	return err
-}
-
-// removes reports whether the name of a move says that it takes a server out of the cluster.
-func (m *move) removes() bool {
-	return m.last().isRemote() && (members.in(m.words) && removing.in(m.words) || departing.in(m.words))
-}
-
-// allowLeaving lets the servers exit before such a call: one may do so before it has answered.
-func (s *session) allowLeaving(m *move) {
-	for i := 0; m.removes() && i < len(s.machines); i++ {
-		s.mayLeave(s.machines[i])
-	}
-}
-
-// noteReshaping notes a call that may have changed the members of the cluster. A correct server
-// need not answer after it: it may have been removed, or wait for a member that does not exist.
-func (s *session) noteReshaping(m *move, err error) {
-	if (m.removes() || members.in(m.words) && reshaping.in(m.words)) && (err == nil || isSilence(err)) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.cluster.Reshaped = m.name
-	}
-}
-
-// Clients wrap errors in many ways, and often keep only their text.
-var (
-	closedWords = []string{"closed", "closing", "draining", "shut down", "broken pipe", "connection reset", ": eof", "unexpected eof"}
-	silentWords = []string{"timeout", "timed out", "deadline", "connection refused", "unreachable", "no route", "no servers"}
-
-	// A client that connects lazily reports a wrong address only in its calls.
-	addressWords = []string{"dial ", "no such host", "missing port", "unknown port", "too many colons", "protocol scheme", "name resolver"}
-)
-
-// isClosed reports whether an error says that a connection or a handle has ended.
-func isClosed(err error) bool { return errors.Is(err, io.EOF) || mentions(err, closedWords) }
-
-// isSilence reports whether an error says that no answer has come.
-func isSilence(err error) bool {
-	return errors.Is(err, errSilent) || errors.Is(err, context.DeadlineExceeded) || isClosed(err) || mentions(err, silentWords) || mentions(err, addressWords)
-}
-
-func mentions(err error, words []string) bool {
-	if err == nil {
-		return false
-	}
-	text := ": " + strings.ToLower(err.Error())
-	for _, w := range words {
-		if strings.Contains(text, w) {
-			return true
-		}
-	}
-	return false
+	return errLocal
 }

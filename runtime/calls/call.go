@@ -22,7 +22,8 @@ type call struct {
 	cancel     func()
 
 	state   sync.Mutex
-	err     error // the first
+	err     error             // the first
+	inputs  [][]reflect.Value // of each link of its move that was called
 	streams int
 	settled chan struct{} // has a value once a stream has delivered or ended
 }
@@ -73,9 +74,15 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 		c.label = c.texts[m.label]
 	}
 	s.allowLeaving(m)
-	err = c.run(m, receiver)
-	s.noteArguments(m, c.arguments, err == nil || isSilence(err))
-	s.noteReshaping(m, err)
+	began := s.traffic().now
+	if err = c.run(m, receiver); !errors.As(err, new(spec.NotCalled)) {
+		err = s.judge(err, began)
+	}
+	mayHaveActed := err == nil || isSilence(err)
+	if s.noteArguments(m, c.arguments, mayHaveActed); mayHaveActed {
+		s.noteValues(m, c)
+		s.noteReshaping(m)
+	}
 	switch ends := m.last().ends() && !errors.As(err, new(spec.NotCalled)); {
 	case m.kind != nil && (ends || isClosed(err)):
 		s.dropHandles(func(h *handle) bool { return h == receiver })
@@ -173,6 +180,12 @@ func (c *call) results(m *move, receiver reflect.Value) (results []reflect.Value
 		if _, err := c.progress(); err != nil { // such as a handle that no call has returned
 			return nil, spec.NotCalled{Err: err}
 		}
+		if l == m.last() && m.fills {
+			args[len(args)-1] = reflect.New(m.data()[0].Elem())
+		}
+		c.state.Lock()
+		c.inputs = append(c.inputs, args)
+		c.state.Unlock()
 		results = l.call(receiver.MethodByName(l.name), args)
 	}
 	return results, errorIn(results)

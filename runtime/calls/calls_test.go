@@ -1,14 +1,17 @@
 package calls
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"net"
 	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -260,7 +263,43 @@ func TestCallsThatDoNotReturn(t *testing.T) {
 	f.play("Admin.Status", "connect a")
 }
 
+func TestLacksAnswer(t *testing.T) {
+	const began, ms = time.Second, time.Millisecond
+	closed := errors.New("the ticket is closed: timeout")
+	for _, c := range []struct {
+		name string
+		err  error
+		traffic
+		want bool
+	}{
+		{"the server's error", closed, traffic{began + 2*ms, began + ms, began + 2*ms}, false},
+		{"the client has slept since", closed, traffic{began + 900*ms, began + ms, began + 2*ms}, false},
+		{"the client's own error", closed, traffic{began + 900*ms, 0, 0}, false},
+		{"a deadline of the server", context.DeadlineExceeded, traffic{began + 2*ms, began + ms, began + 2*ms}, false},
+		{"no reply", errors.New("sorry"), traffic{began + 2*ms, began + ms, began - ms}, true},
+		{"only a greeting", errors.New("sorry"), traffic{began + 900*ms, began + 3*ms, began + 2*ms}, true},
+		{"the client's deadline", context.DeadlineExceeded, traffic{began + 900*ms, began + ms, began + 2*ms}, true},
+		{"a reset", &net.OpError{Err: closed}, traffic{began + 2*ms, began + ms, began + 2*ms}, true},
+	} {
+		if got := lacksAnswer(c.err, began, c.traffic); got != c.want {
+			t.Errorf("%s: lacks an answer: %v", c.name, got)
+		}
+	}
+}
+
+func TestOnlyTheHarnessLetsServersLeave(t *testing.T) {
+	for want, w := range map[int]Client{0: {}, 2: {Membership: []string{"Member*"}}} {
+		f := newFixture(t, w, storeSource)
+		if f.play("Admin.MemberRemove", "connect a"); len(f.left) != want || (f.cluster.Hint == "") != (want > 0) {
+			t.Errorf("with %q, %v may leave, and the hint is %q", w.Membership, f.left, f.cluster.Hint)
+		}
+	}
+}
+
+// With an earlier runtime the words of errors and names decide.
 func TestEveryServerAnswers(t *testing.T) {
+	defaults.Required = "v0.0.0-20261231133548-bc3f1db84fc1"
+	defer func() { defaults.Required = "" }()
 	probe := func(answer string) *fixture {
 		return newFixture(t, Client{Probe: "Fail", Values: map[string][]string{"message": {answer}}}, storeSource)
 	}

@@ -55,6 +55,9 @@ type move struct {
 	mayMake []string // through optional callbacks
 	weight  float64
 	role    role
+	fills   bool // its result is what its last parameter points to
+
+	reshapes, removes bool // it changes the members of the cluster; a server may then exit
 }
 
 // A link is one call in the chain of a move.
@@ -110,11 +113,12 @@ func (c *catalog) check() error {
 		}
 		return all
 	}
+	c.findMembership()
 	c.probes = c.findProbes()
 	if err := c.assignRoles(); err != nil {
 		return err
 	}
-	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe, &c.reads, &c.neutral, &c.volatile, &c.local} {
+	for _, ps := range []*patterns{&c.skip, &c.values, &c.require, &c.probe, &c.membership, &c.reads, &c.neutral, &c.volatile, &c.local} {
 		if err := ps.unmatched(names); err != nil && len(c.methods) == 0 {
 			return fmt.Errorf("%w; parameters and options have names only if the build sees the type of Connect", err)
 		} else if err != nil {

@@ -54,6 +54,11 @@ type Client struct {
 	// Status.
 	Probe string
 
+	// Membership has patterns for the methods that add or remove a server of the cluster. After such a call
+	// a server may exit, or wait for one that does not exist. So the checks that need an answer are left out for
+	// the rest of the run, and the account counts those runs.
+	Membership []string
+
 	// The other fields are about views; the documentation of the package says what those are.
 
 	// Reads has patterns for further methods that only read.
@@ -101,7 +106,9 @@ func (w Client) Attach(c *cluster.Cluster) {
 	for _, text := range recoveredPanics {
 		inside.Patterns = append(inside.Patterns, spec.Pattern{Text: text, Forbidden: true, Recovered: true})
 	}
-	c.Finally(spec.DeadlockCheck, func() error { inside.Run.CheckLocks(); return nil })
+	if !c.OneProcess || defaults.Hangs.On() {
+		c.Finally(spec.DeadlockCheck, func() error { inside.Run.CheckLocks(); return nil })
+	}
 	silent := false
 	c.Finally(spec.AnswersCheck, func() error {
 		err := s.everyServerAnswers()
@@ -129,6 +136,7 @@ type config struct {
 	timeout                         time.Duration
 	machines                        []string
 	skip, values, require, probe    patterns
+	membership                      patterns
 	reads, neutral, volatile, local patterns
 	symbols
 }
@@ -175,6 +183,8 @@ func (c *config) addPatterns(w Client) (err error) {
 	}
 	add(&c.skip, nil, w.Skip...)
 	add(&c.require, nil, w.Require...)
+	c.membership.field = "Membership"
+	add(&c.membership, nil, w.Membership...)
 	c.reads.field, c.neutral.field, c.volatile.field, c.local.field = "Reads", "Neutral", "Volatile", "Local"
 	add(&c.reads, nil, w.Reads...)
 	add(&c.neutral, nil, w.Neutral...)

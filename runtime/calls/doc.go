@@ -103,15 +103,15 @@
 // panic that it has recovered from, either a panic in a handler of net/http or a runtime error such
 // as a nil dereference. There are two final checks:
 //
-//   - "no server is deadlocked": no goroutine waits for a sync.Mutex or sync.RWMutex for long. The failure
+//   - "no server is deadlocked": no goroutine is stuck at a sync.Mutex or sync.RWMutex. The failure
 //     says who holds the lock.
-//   - "every server answers": [Client.Probe] returns on a new connection. Any error counts as an answer,
-//     unless it speaks of a timeout, a wrong address, or a connection that is refused or closed. If no call of
-//     Connect has succeeded in the run, its error fails the check.
+//   - "every server answers": [Client.Probe] returns on a new connection. An error counts as an answer
+//     if a server has sent it, whatever its text says. If no call of Connect has succeeded in the run,
+//     its error fails the check.
 //
-// After a call such as MemberRemove or AddPeer a correct server may be silent, so these checks only
-// print "not decided". After a removal the server may also exit. To turn a check off, name it in
-// -known.
+// After a call that adds or removes a server, a correct server may be silent or exit. Name such methods
+// in [Client.Membership], and these checks only print "not decided" after them. To turn a check off, name
+// it in -known.
 //
 // # Views
 //
@@ -137,8 +137,9 @@
 // The client should be safe for concurrent use, because the calls at a machine share it. A panic in
 // a goroutine that the client has started ends the run.
 //
-// The package guesses what methods and fields mean from English words in their names. A recursive
-// field stays zero, and so does a field that is more than five structs deep.
+// The package guesses from English words in their names what methods and fields mean, and so what to
+// try. No such guess excuses a failure, unless go.mod requires the runtime of bc3f1db8 or earlier. A
+// recursive field stays zero, and so does a field that is more than five structs deep.
 //
 // The package needs only Go 1.17 and the standard library, because it is compiled with your code.
 package calls

@@ -35,7 +35,7 @@ func (s *session) noteArguments(m *move, a arguments, mayHaveActed bool) {
 				s.usedGiven[givenKey(arg)] = union(s.usedGiven[givenKey(arg)], text)
 			}
 		}
-		if v := reflect.New(stringType).Elem(); parseText(v, text) == nil && strings.Trim(text, "-0123456789.") != "" {
+		if v := reflect.New(stringType).Elem(); parseText(v, text) == nil && isDistinctive(text) {
 			s.sent[quoted(v.String())] = true
 		}
 	}

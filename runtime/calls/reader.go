@@ -74,28 +74,45 @@ func (r reader) scalar(n *view.Node, v reflect.Value) {
 	if isEmpty(v) {
 		n.Traits |= view.Zero
 	}
+	n.Text = scalarText(v)
 	switch x := v.Interface().(type) {
 	case time.Time:
-		if n.Text = x.UTC().Format(time.RFC3339Nano); !x.IsZero() {
+		if !x.IsZero() {
 			n.Traits |= view.Clock
 		}
 		if time.Until(x) > 0 {
 			n.Traits |= view.Deadline
 		}
+		if r.sent[n.Text] {
+			n.Sent = n.Text
+		}
 	case time.Duration:
-		if n.Text = x.String(); x%time.Millisecond != 0 {
+		if x%time.Millisecond != 0 {
 			n.Traits |= view.Clock
 		}
-	case error:
-		n.Text = quoted(x.Error())
-	default:
-		if n.Text = fmt.Sprint(x); isText(v.Type()) {
-			n.Text = quoted(textIn(v))
+	}
+	if isText(v.Type()) && !isEmpty(v) {
+		text := textIn(v)
+		if n.Sent = r.sentIn(text); strings.Contains(text, "\n") && n.Sent != n.Text { // lines are a list, which has no order
+			lines := strings.Split(text, "\n")
+			sort.Strings(lines)
+			n.Text = quoted(strings.Join(lines, "\n"))
 		}
 	}
-	if isText(v.Type()) && !isEmpty(v) && r.sent[n.Text] {
-		n.Traits |= view.Sent
+}
+
+// scalarText returns a scalar as a view has it.
+func scalarText(v reflect.Value) string {
+	switch x := v.Interface().(type) {
+	case time.Time:
+		return x.UTC().Format(time.RFC3339Nano)
+	case error:
+		return quoted(x.Error())
 	}
+	if isText(v.Type()) {
+		return quoted(textIn(v))
+	}
+	return fmt.Sprint(v.Interface())
 }
 
 // textIn returns a string, or the bytes of a slice or an array.
@@ -194,7 +211,9 @@ func (r reader) elements(n *view.Node, v reflect.Value, depth int) (err error) {
 		if err = r.tuple(element, values, depth); key == "" {
 			key = identity(element, r.catalog)
 		}
-		element.Key = "[" + key + "]"
+		if element.Key = "[" + key + "]"; r.sentIn(key) != "" || contains(r.machines, key) {
+			element.Traits |= view.Keyed
+		}
 		return err == nil && len(n.Parts) < maxElements
 	}
 	var ended error

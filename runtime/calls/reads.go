@@ -3,8 +3,10 @@ package calls
 import (
 	"fmt"
 	"reflect"
+	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
 
@@ -16,6 +18,7 @@ type role int
 const (
 	unused      role = iota
 	mayRead          // it returns data and takes no payload, and simple runs may show that it only reads
+	mayChange        // likewise, but it is named like a change
 	reads            // its name or the harness says so
 	movesLeader      // it is called between two views
 )
@@ -33,6 +36,7 @@ var (
 // assignRoles gives each method its role, and checks the patterns for views.
 func (c *catalog) assignRoles() error {
 	for _, m := range c.moves {
+		m.fills = c.seemsToFill(m)
 		m.role = c.roleOf(m)
 		if m.role == reads && !m.returnsData() {
 			return fmt.Errorf("%s: %s returns nothing but an error (leave it out)", c.reads.field, m.name)
@@ -41,7 +45,8 @@ func (c *catalog) assignRoles() error {
 	if len(c.local.list)+len(c.volatile.list) == 0 {
 		return nil
 	}
-	for _, name := range c.viewNames() {
+	for _, s := range c.Spots() {
+		name := view.PlainName(s.Field)
 		c.seen = append(c.seen, name)
 		c.local.match(name)
 		c.volatile.match(name)
@@ -56,29 +61,65 @@ func (c *catalog) roleOf(m *move) role {
 		return reads
 	case c.neutral.match(m.name) != nil, last.isRemote() && (stepsDown || leading.in(m.words) && handing.in(m.words)):
 		return movesLeader
-	case !m.returnsData() || m.takesPayload() || m.changes() || m.removes():
+	case !m.returnsData() || m.takesPayload() && !m.fills || m.reshapes:
 		return unused
+	case m.changes() || m.seemsToRemove():
 	case c.looksUp(m):
 		return reads
-	case !last.isRemote() || consuming.in(m.words) || members.in(m.words) && reshaping.in(m.words):
-		return unused
+	case !last.isRemote() || consuming.in(m.words) || m.seemsToReshape():
 	case reading.in(m.words), searching.in(m.words), listing.has(strings.ToLower(last.name)):
 		return reads
-	case acting.in(m.words): // simple runs may see it only when it has nothing to do
-		return unused
-	case m.lasting && !isReader(last.out[0]), c.kindOf(last.out[0]) != nil:
-		return unused
+	case !acting.in(m.words) && c.returnsOnlyData(m): // simple runs may see one that acts only when it has nothing to do
+		return mayRead
 	}
-	return mayRead
+	// The name speaks against a read, but that is only a guess: GetLock may return who has one.
+	if (last.takesContext() || last.mayFail()) && !last.ends() && c.returnsOnlyData(m) {
+		return mayChange
+	}
+	return unused
+}
+
+// returnsOnlyData reports whether the result of a method is neither a handle nor a stream that may go on for ever.
+func (c *catalog) returnsOnlyData(m *move) bool {
+	out := m.data()[0]
+	return (!m.lasting || isReader(out)) && c.kindOf(out) == nil
 }
 
 // looksUp reports whether a method is named like the handle that it returns, as Table(name) is.
 func (c *catalog) looksUp(m *move) bool {
-	k := c.kindOf(m.last().out[0])
+	k := c.kindOf(m.data()[0])
 	return k != nil && k != m.kind && nameAfterDot(k.name) == m.last().name
 }
 
-func (m *move) returnsData() bool { return len(m.last().out) > 0 && m.last().out[0] != errorType }
+// data returns the types of what a method gives its caller, but for an error.
+func (m *move) data() []reflect.Type {
+	switch f := m.last(); {
+	case m.fills:
+		return f.in[len(f.in)-1:]
+	case f.mayFail():
+		return f.out[:len(f.out)-1]
+	default:
+		return f.out
+	}
+}
+
+func (m *move) returnsData() bool { return len(m.data()) > 0 && m.data()[0] != errorType }
+
+// seemsToFill reports whether a method reads into its last parameter, as Get(key string, into *Entry) error does.
+func (c *catalog) seemsToFill(m *move) bool {
+	f := m.last()
+	if len(f.out) != 1 || !f.mayFail() || len(f.in) == 0 || !defaults.NarrowMasks.On() {
+		return false
+	}
+	into := f.in[len(f.in)-1]
+	isRead := c.reads.match(m.name) != nil || len(f.in) > 1 && reading.in(m.words) && !m.changes()
+	return isRead && into.Kind() == reflect.Ptr && !isActive(into) && !isRequest(into)
+}
+
+// isRequest reports whether the name of a type says that the caller fills it.
+func isRequest(t reflect.Type) bool {
+	return vocabulary{"request", "req", "option", "options", "opts", "config", "params", "input"}.in(wordsOf(indirect(t).Name()))
+}
 
 func (m *move) takesPayload() bool {
 	for _, a := range m.args {
@@ -89,57 +130,81 @@ func (m *move) takesPayload() bool {
 	return false
 }
 
-// viewNames returns the names of the methods that may be in a view, and those of the fields of their results.
-func (c *catalog) viewNames() (all []string) {
-	seen := map[reflect.Type]bool{}
-	var add func(t reflect.Type, field string)
-	add = func(t reflect.Type, field string) {
-		if seen[t] {
-			return
+// mostPaths bounds how often Spots lists the fields of one type for one method. Types that refer to each other
+// have very many paths.
+const mostPaths = 4
+
+// Spots is part of [view.Client].
+func (c *catalog) Spots() (all []view.Spot) {
+	var seen map[reflect.Type]int
+	var add func(t reflect.Type, at view.Spot)
+	add = func(t reflect.Type, at view.Spot) {
+		if nameOf(t) != "" || t.Name() != "" { // only such a type can contain itself
+			if seen[t]++; seen[t] > mostPaths {
+				return
+			}
 		}
-		seen[t] = t.Name() != "" // only such a type can contain itself
-		switch t.Kind() {
-		case reflect.Ptr, reflect.Slice, reflect.Array, reflect.Map, reflect.Chan:
-			add(t.Elem(), field)
+		part := func(t reflect.Type, key, field string) {
+			all = append(all, view.Spot{Path: at.Path + key, Field: field})
+			add(t, all[len(all)-1])
 		}
-		for _, m := range membersOf(t) {
-			name := join(ownerName(t, field), m.Name)
-			all = append(all, name)
-			add(m.result(), name)
-		}
-		for _, f := range c.gettersOf(t) {
-			name := join(nameOf(t), f.name)
-			all = append(all, name)
-			add(f.out[0], name)
+		switch k := t.Kind(); {
+		case isScalar(t):
+		case k == reflect.Ptr && t.Elem().Kind() != reflect.Struct:
+			add(t.Elem(), at)
+		case k == reflect.Slice, k == reflect.Array, k == reflect.Map, k == reflect.Chan:
+			part(t.Elem(), "[]", at.Field+"[]")
+		default:
+			for _, m := range membersOf(t) {
+				part(m.result(), "."+m.Name, join(ownerName(t, at.Field), m.Name))
+			}
+			for _, f := range c.gettersOf(t) {
+				part(f.out[0], "."+f.name+"()", join(nameOf(t), f.name)+"()")
+			}
 		}
 	}
 	for _, m := range c.moves {
-		for i := 0; (m.role == reads || m.role == mayRead) && i < len(m.last().out); i++ {
-			all = append(all, m.name)
-			add(m.last().out[i], m.name)
+		if m.role == unused || m.role == movesLeader {
+			continue
+		}
+		results, call := m.data(), m.name+"()"
+		seen, all = map[reflect.Type]int{}, append(all, view.Spot{Path: call, Field: call})
+		for i, t := range results {
+			at := view.Spot{Path: call, Field: call}
+			if len(results) > 1 {
+				at.Path += "." + strconv.Itoa(i+1)
+				at.Field = at.Path
+				all = append(all, at)
+			} else if !isMessage(t) && len(membersOf(t)) == 0 { // it may be shown as a text
+				all = append(all, view.Spot{Path: call + view.TextPath, Field: call})
+			}
+			add(t, at)
 		}
 	}
 	return all
 }
 
-// MayRead is part of [view.Client].
-func (s *session) MayRead(method string) bool {
+// guesses has what the roles of methods say to a learner.
+var guesses = map[role]view.Guess{mayRead: view.Likely, mayChange: view.Unlikely}
+
+// Guess is part of [view.Client].
+func (s *session) Guess(method string) view.Guess {
 	for _, m := range s.moves {
 		if m.name == method {
-			return m.role == mayRead
+			return guesses[m.role]
 		}
 	}
-	return false
+	return view.NoRead
 }
 
-// Names is part of [view.Client].
-func (s *session) Names() (fields, methods []string) {
+// Methods is part of [view.Client].
+func (s *session) Methods() (methods []string) {
 	for _, m := range s.moves {
 		if m.returnsData() {
 			methods = append(methods, m.name)
 		}
 	}
-	return s.viewNames(), methods
+	return methods
 }
 
 // MovesLeader is part of [view.Client].

@@ -34,6 +34,7 @@ type session struct {
 	usedNames []string
 	usedGiven map[string][]string // the values of arguments that have the harness's, by givenKey
 	sent      view.Set            // the texts of all arguments, as views have them
+	latest    map[source]string   // the value that was sent last, as views have it
 	expiry    time.Time           // when the durations among the arguments are over
 }
 
@@ -64,7 +65,7 @@ const (
 
 func newSession(c *catalog, inside *spec.Spec, mayLeave func(string)) *session {
 	return &session{catalog: c, cluster: inside, mayLeave: mayLeave, connections: map[string]*connection{}, handles: map[*kind][]*handle{},
-		identifiers: map[*pool][]string{}, changed: make(chan struct{}), sent: view.Set{}, usedGiven: map[string][]string{}}
+		identifiers: map[*pool][]string{}, changed: make(chan struct{}), sent: view.Set{}, latest: map[source]string{}, usedGiven: map[string][]string{}}
 }
 
 // connection returns the one for a machine, which it makes if there is none.

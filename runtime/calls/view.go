@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
@@ -15,12 +16,13 @@ import (
 // A crawl makes one view: it calls the methods that read, of the client and of the handles that those return.
 type crawl struct {
 	*session
-	machine        string
-	masked, learnt view.Set // the fields, and the further methods that read
-	patient        bool     // after a call without an answer it goes on with the other methods
-	silent         bool     // there has been one
-	moving         bool     // it also calls the methods that move the leader
-	moved          []string // those calls that have succeeded
+	machine string
+	order   *view.Order
+	*view.Filter
+	learnt, doubted view.Set    // the further methods that read; of these, those that may change something
+	silent          bool        // a call has had no answer; a run that learns goes on with the other methods
+	moving          bool        // it also calls the methods that move the leader
+	moved           []view.Move // those calls that have succeeded
 }
 
 // Bounds of a crawl.
@@ -32,7 +34,7 @@ const (
 )
 
 func (s *session) newCrawl(machine string, o *view.Order) *crawl {
-	return &crawl{session: s, machine: machine, masked: view.SetOf(o.Fields), learnt: view.SetOf(o.Reads), patient: o.Learn}
+	return &crawl{session: s, machine: machine, order: o, Filter: o.Filter(), learnt: view.SetOf(o.Reads), doubted: view.SetOf(o.Doubted)}
 }
 
 // Read is part of [view.Client].
@@ -41,7 +43,7 @@ func (s *session) Read(into *view.Node, machine string, o *view.Order) {
 }
 
 // MoveLeader is part of [view.Client]. A method of a handle needs the calls that return it, and so another view.
-func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []string {
+func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []view.Move {
 	w := s.newCrawl(machine, o)
 	for _, m := range s.moves {
 		w.moving = w.moving || m.role == movesLeader && m.kind != nil
@@ -62,8 +64,8 @@ func (w *crawl) client(into *view.Node) {
 	}
 	conn, err := w.connectionTo(w.machine)
 	if err != nil {
-		n := into.Add(".Connect()", "Connect()")
-		n.Traits, n.Text = view.Call|view.Silent, "no answer: "+err.Error()
+		n := into.Add("."+view.Connect, view.Connect)
+		n.Path, n.Traits, n.Text = n.Field, view.Call|view.Silent, "no answer: "+err.Error()
 		return
 	}
 	if w.receiver(into, &handle{value: conn.client, connection: conn}, nil, 0); w.silent {
@@ -76,13 +78,14 @@ func (w *crawl) client(into *view.Node) {
 func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 	methods := w.readsOf(k)
 	sort.SliceStable(methods, func(i, j int) bool { return w.lastSort(methods[i]) < w.lastSort(methods[j]) })
+	sort.SliceStable(methods, func(i, j int) bool { return !w.doubted[methods[i].name] && w.doubted[methods[j].name] })
 	found, foundFor := new(findings), fixed
 	for _, m := range methods {
 		if sort := w.lastSort(m); sort != foundFor {
 			found, foundFor = w.findingsIn(n), sort
 		}
 		for _, args := range w.combinations(m, found) {
-			if !w.silent || w.patient && !w.masked[m.name+"()"] {
+			if !w.silent || w.order.Learn && !w.Masked[m.name+"()"] {
 				w.read(n, m, h, args, depth)
 			}
 		}
@@ -95,7 +98,7 @@ func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 // readsOf returns the methods of a kind of handle that a view calls. Nil is the client.
 func (w *crawl) readsOf(k *kind) (methods []*move) {
 	for _, m := range w.moves {
-		if m.kind == k && (m.role == reads || w.learnt[m.name] && m.returnsData()) && !w.masked[m.name+"()"] {
+		if m.kind == k && (m.role == reads || w.learnt[m.name] && m.returnsData()) && !w.Masked[m.name+"()"] {
 			methods = append(methods, m)
 		}
 	}
@@ -105,13 +108,20 @@ func (w *crawl) readsOf(k *kind) (methods []*move) {
 // moveLeaders calls the methods for that of the client, or of a handle of some kind, with arguments from its answers.
 func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
 	for _, m := range w.moves {
-		if m.kind != k || m.role != movesLeader {
+		if m.kind != k || m.role != movesLeader || w.Masked[m.name+"()"] {
 			continue
 		}
 		for _, args := range w.combinations(m, w.findingsIn(answers)) {
-			if w.call(m, h, args, func(*call, []reflect.Value) error { return nil }) == nil {
-				w.moved = append(w.moved, args.describe(m))
+			if w.call(m, h, args, func(*call, []reflect.Value) error { return nil }) != nil {
+				continue
 			}
+			move := view.Move{Method: m.name, Text: args.describe(m)}
+			for i, text := range argumentsOf(m.args, args.lookup).texts {
+				if !m.args[i].Optional && isDistinctive(text) && !contains(w.machines, text) {
+					move.Sent = append(move.Sent, quoted(text))
+				}
+			}
+			w.moved = append(w.moved, move)
 		}
 	}
 }
@@ -121,13 +131,18 @@ func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []re
 	c := &call{session: w.session, arguments: argumentsOf(m.args, args.lookup), machine: w.machine, connection: h.connection}
 	c.ctx, c.cancel = context.WithTimeout(context.Background(), readTimeouts*w.timeout)
 	defer c.cancel()
-	return w.within(m.name, false, (readTimeouts+1)*w.timeout, func() error {
+	began := w.traffic().now
+	err := w.within(m.name, false, (readTimeouts+1)*w.timeout, func() error {
 		results, err := c.results(m, h.value)
 		if err != nil {
 			return err
 		}
 		return take(c, results)
 	})
+	if err != nil && c.ctx.Err() != nil && defaults.Behavior.On() { // even if a stream has delivered something
+		return unanswered{err}
+	}
+	return w.judge(err, began)
 }
 
 // readTimeouts is how many timeouts a read of a view may take, with all that it streams.
@@ -136,7 +151,7 @@ const readTimeouts = 2
 // read adds the answer to one call.
 func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, depth int) {
 	n, result, err := w.answer(m, h, args)
-	for i := 0; m.kind == nil && isRedirect(err) && i < len(w.machines); i++ { // only the leader may answer
+	for i := 0; m.kind == nil && isRefusal(err, w.order.Refusals) && i < len(w.machines); i++ { // only the leader may answer
 		if conn, failed := w.connectionTo(w.machines[i]); failed == nil && w.machines[i] != w.machine {
 			h = &handle{value: conn.client, connection: conn}
 			n, result, err = w.answer(m, h, args)
@@ -145,10 +160,10 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 	if errors.As(err, new(spec.NotCalled)) {
 		return
 	}
-	switch k := w.kindOf(m.last().out[0]); {
-	case err != nil && (isSilence(err) || isRedirect(err) || mentions(err, unavailableWords)):
+	switch k := w.kindOf(m.data()[0]); {
+	case isSilence(err) || isRefusal(err, w.order.Refusals) || isUnavailable(err):
 		n, w.silent = &view.Node{Text: "no answer: " + err.Error(), Traits: view.Silent}, true
-		w.masked[m.name+"()"] = true
+		w.Masked[m.name+"()"] = true
 	case err != nil:
 		n = &view.Node{Text: "an error", Traits: view.Failed}
 		n.Add(".error", m.name+"().error").Text = w.impersonal(err.Error())
@@ -159,6 +174,7 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 	if n.Traits |= view.Call; args.namesObject() {
 		n.Traits |= view.About
 	}
+	n.SetPaths(n.Field)
 	into.Parts = append(into.Parts, n)
 }
 
@@ -166,9 +182,12 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 func (w *crawl) answer(m *move, h *handle, args combination) (*view.Node, reflect.Value, error) {
 	n, first := &view.Node{Field: m.name + "()"}, make(chan reflect.Value, 1)
 	err := w.call(m, h, args, func(c *call, results []reflect.Value) error {
-		if first <- results[0]; m.last().mayFail() {
-			results = results[:len(results)-1]
+		if m.fills {
+			args := c.inputs[len(c.inputs)-1]
+			results = args[len(args)-1:]
 		}
+		first <- results[0]
+		results = results[:len(m.data())]
 		if k := w.kindOf(results[0].Type()); k != nil && len(w.readsOf(k)) > 0 {
 			return nil // what its getters say is older than what its methods do
 		}
@@ -179,14 +198,6 @@ func (w *crawl) answer(m *move, h *handle, args combination) (*view.Node, reflec
 	}
 	return n, <-first, nil
 }
-
-// These errors say that a server cannot answer, or not now.
-var (
-	redirectWords    = []string{"not leader", "not the leader", "not a leader", "notleader", "not primary", "not the primary", "redirect"}
-	unavailableWords = []string{"unavailable", "no leader", "offline"}
-)
-
-func isRedirect(err error) bool { return mentions(err, redirectWords) }
 
 // impersonal returns the text of an error without the names and addresses of machines, and without long
 // numbers, which are mostly ports and the IDs of requests.

@@ -53,7 +53,7 @@ type findings struct {
 func (w *crawl) findingsIn(n *view.Node) *findings {
 	f, names, ids := new(findings), view.Set{}, view.Set{}
 	n.Walk(func(part *view.Node) {
-		if part.Text == "" || part.Has(view.Zero|view.Failed|view.Silent) || w.masked[part.Field] {
+		if part.Text == "" || part.Has(view.Zero|view.Failed|view.Silent) || w.Covers(part) {
 			return
 		}
 		last := lastOf(w.wordsOf(view.PlainName(part.Field)))

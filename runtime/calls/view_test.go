@@ -79,7 +79,7 @@ func leaves(n *view.Node, place string) (lines []string) {
 
 func TestView(t *testing.T) {
 	f, root := libraryFixture(t, Client{}), new(view.Node)
-	f.Read(root, "a", new(view.Order))
+	f.Read(root, "a", &view.Order{Masks: view.Masks{Refusals: []string{"not the leader"}}})
 	const want = `.ListRacks().Name()[poems] = "poems"
 .Rack(name=n0).error = "request _ to _: no such rack"
 .Rack(name=n1).error = "request _ to _: no such rack"
@@ -89,10 +89,10 @@ func TestView(t *testing.T) {
 	if got := strings.Join(leaves(root, ""), "\n"); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
-	if !f.MayRead("Fetch") || f.MayRead("PopBook") || f.MayRead("CreateRack") {
-		t.Error("only Fetch may turn out to read")
+	if f.Guess("Fetch") != view.Likely || f.Guess("PopBook") != view.Unlikely || f.Guess("TransferLeadership") != view.NoRead {
+		t.Error("Fetch is likely to read, PopBook may, and TransferLeadership cannot")
 	}
-	if moved := f.MoveLeader("a", root, new(view.Order)); fmt.Sprint(moved) != "[TransferLeadership()]" {
+	if moved := f.MoveLeader("a", root, new(view.Order)); len(moved) != 1 || moved[0].Text != "TransferLeadership()" {
 		t.Errorf("the leader is moved by %v", moved)
 	}
 }
@@ -118,8 +118,8 @@ func archiveFixture(t *testing.T, w Client) *fixture {
 
 func TestViewOfReadersAndGivenNames(t *testing.T) {
 	f, root := archiveFixture(t, Client{Values: map[string][]string{"name": {"x"}}}), new(view.Node)
-	if !f.MayRead("Export") || f.MayRead("ObjectTransaction") {
-		t.Error("only Export may turn out to read")
+	if f.Guess("Export") != view.Likely || f.Guess("ObjectTransaction") != view.Unlikely {
+		t.Error("only Export is likely to read")
 	}
 	for _, m := range f.moves {
 		if m.name == "Drop" {
@@ -150,10 +150,13 @@ mask ` + field + `
 mask archiveStatus.Slef[]
 mask Status()
 mask Status().error
-mask Dynamic.Field`
+mask Dynamic.Field
+mask Status().Self.Name
+mask Status().Self.Nmae`
 	const want = `3:1: the client has no method Drop that returns data (correct or delete the line, unless other settings need it)
 4:3: the client has no method Exprot that returns data (did you mean Export? correct or delete the line, unless other settings need it)
-6:1: no answer of the client has the field archiveStatus.Slef (did you mean archiveStatus.Self? correct or delete the line, unless other settings need it)`
+6:1: no answer of the client has the field archiveStatus.Slef (did you mean archiveStatus.Self? correct or delete the line, unless other settings need it)
+11:1: no answer of the client has the path Status().Self.Nmae (did you mean Status().Self.Name? correct or delete the line, unless other settings need it)`
 	if got := strings.Join(view.Unknown([]byte(masks), []view.Client{f}), "\n"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

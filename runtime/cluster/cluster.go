@@ -13,9 +13,11 @@ import (
 // A Cluster holds the machines, clients and checks of a harness. To change a default, set the field
 // in the function that you pass to [Fuzz].
 type Cluster struct {
-	// Faults are the kinds of fault that the search may inject. The default is [DefaultFaults]: all but
-	// Clock, Wipe, Corrupt and Downgrade. It does not restrict a scenario that you write. See also
+	// Faults are the kinds of fault that the search may inject. The field starts as [DefaultFaults]: all
+	// but Clock, Wipe, Corrupt and Downgrade. It does not restrict a scenario that you write. See also
 	// [Cluster.FaultsOn].
+	//
+	// If go.mod requires the runtime of release bc3f1db8 or earlier, it starts as 0, which then means the default.
 	Faults Faults
 
 	// LongestOutage is how long the search may keep a machine down, paused or partitioned. It can be at

@@ -19,7 +19,8 @@ func TestDefaultsFollowTheRequiredVersion(t *testing.T) {
 		version   string
 		set, want settings
 	}{
-		{"v0.0.0", settings{}, settings{DefaultFaults, 5 * time.Minute}},
+		{"v0.0.0", settings{DefaultFaults, 0}, settings{DefaultFaults, 5 * time.Minute}},
+		{"v0.0.0", settings{}, settings{^everything, 5 * time.Minute}},
 		{r1b1ab79, settings{}, settings{DefaultFaults, 0}},
 		{b4a9dbf, settings{}, settings{DefaultFaults &^ Stop &^ Join, 0}},
 		{b4a9dbf, settings{Stop, time.Minute}, settings{Stop, time.Minute}},

@@ -13,10 +13,10 @@ import (
 
 // Faults is a set of kinds of fault.
 //
-// To leave out a fault or to add one, start from [DefaultFaults]:
+// To leave out a fault or to add one, change the default:
 //
-//	c.Faults = cluster.DefaultFaults &^ cluster.Disk
-//	c.Faults = cluster.DefaultFaults | cluster.Wipe
+//	c.Faults &^= cluster.Disk
+//	c.Faults |= cluster.Wipe
 //
 // Avoid a bare complement such as ^Disk. It selects only among Kill, Power, Pause, Cut, Slow, Disk,
 // Clock and Upgrade, so that new kinds of fault cannot fail an old harness. For example, ^Disk |
@@ -52,15 +52,29 @@ const inComplement = Kill | Power | Pause | Cut | Slow | Disk | Clock | Upgrade
 // meant returns the kinds that a harness means by a value. A bit that is no kind shows a
 // complement. Such bits stay, so that the result is never the default.
 func (f Faults) meant() Faults {
-	switch {
-	case f == 0 && !defaults.StopAndJoin.On():
-		return DefaultFaults &^ (Stop | Join)
-	case f == 0:
-		return DefaultFaults
-	case f&^everything != 0:
+	if f&^everything != 0 {
 		return f &^ (everything &^ inComplement)
 	}
 	return f
+}
+
+// orNone returns 0 as a complement, with which the search may still wait and make calls.
+func (f Faults) orNone() Faults {
+	if f == 0 {
+		return ^everything
+	}
+	return f
+}
+
+// orDefault is for the earlier runtimes, in which 0 stands for the default.
+func (f Faults) orDefault() Faults {
+	switch {
+	case f != 0:
+		return f
+	case defaults.StopAndJoin.On():
+		return DefaultFaults
+	}
+	return DefaultFaults &^ (Stop | Join)
 }
 
 // FaultsOn gives a machine its own kinds of fault, in place of [Cluster.Faults]. Here 0 means no
@@ -73,13 +87,10 @@ func (f Faults) meant() Faults {
 // was called for both ends, both have to allow a fault. The clients are on the machine "harness",
 // which has only faults of its links. FaultsOn does not restrict a scenario that you write.
 func (c *Cluster) FaultsOn(machine string, faults Faults) {
-	if faults != 0 {
-		faults = faults.meant()
-	}
 	if c.spec.OwnFaults == nil {
 		c.spec.OwnFaults = map[string]fault.Class{}
 	}
-	c.spec.OwnFaults[machine] = fault.Class(faults)
+	c.spec.OwnFaults[machine] = fault.Class(faults.meant())
 }
 
 // limitFaults checks the machines of FaultsOn, and sets the limit of outages.

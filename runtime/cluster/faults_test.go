@@ -5,7 +5,8 @@ import "testing"
 func TestFaultsMeant(t *testing.T) {
 	const first = Kill | Power | Pause | Cut | Slow | Disk | Clock
 	for _, c := range []struct{ written, want Faults }{
-		{0, DefaultFaults},
+		{0, 0},
+		{DefaultFaults, DefaultFaults},
 		{^Disk, first&^Disk | Upgrade},
 		{^(Disk | Clock | Upgrade), Kill | Power | Pause | Cut | Slow},
 		{^Faults(0) &^ Power, first&^Power | Upgrade},
@@ -25,7 +26,7 @@ func TestFaultsMeant(t *testing.T) {
 		if got := cluster.Faults & everything; got != c.want {
 			t.Errorf("%b means %b, want %b", c.written, got, c.want)
 		}
-		if cluster.spec.DefaultFaults != (c.written == 0) {
+		if cluster.spec.DefaultFaults != (c.written == DefaultFaults) {
 			t.Errorf("%b: the default is used: %v", c.written, cluster.spec.DefaultFaults)
 		}
 		if cluster.spec.Schedules().Layout().Kinds[0].Share() == 0 {

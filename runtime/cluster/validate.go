@@ -29,6 +29,9 @@ func newCluster(describe func(c *Cluster), chosen func() scenario.Choices) (*Clu
 			return nil, fmt.Errorf("%s: %v", wire.EnvKnown, err)
 		}
 	}
+	if defaults.PresetFaults.On() {
+		c.Faults = DefaultFaults
+	}
 	describe(c)
 	if c.described = true; c.mistake != nil {
 		return c, c.mistake
@@ -43,7 +46,11 @@ const (
 
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
-	c.spec.DefaultFaults, c.Faults = c.Faults == 0, c.Faults.meant()
+	if defaults.PresetFaults.On() {
+		c.spec.DefaultFaults, c.Faults = c.Faults == DefaultFaults, c.Faults.orNone().meant()
+	} else {
+		c.spec.DefaultFaults, c.Faults = c.Faults == 0, c.Faults.orDefault().meant()
+	}
 	s := &c.spec
 	s.Faults, s.MostDown, s.Startup, s.OneProcess = fault.Class(c.Faults), c.MostDown, c.Startup, c.OneProcess
 	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {
@@ -147,6 +154,11 @@ func (c *Cluster) environ() error {
 		there[m.Name] = &m.Program
 		if words := c.diskWords(m.Name); words != "" {
 			m.Env = append(m.Env, abi.EnvDisk+"="+words)
+		}
+		for _, v := range c.volumes {
+			if v.machine == m.Name {
+				m.Volumes = append(m.Volumes, path.Clean(v.dir))
+			}
 		}
 		if c.Orders {
 			m.Env = append(m.Env, harness.DeclareOrders())

@@ -82,6 +82,9 @@ func (c *Cluster) diskWords(machine string) string {
 	if defaults.FailedSync.On() {
 		words = append(words, "failed=cached")
 	}
+	if defaults.Reboots.On() {
+		words = append(words, "cache=kept")
+	}
 	if c.Disks != "" {
 		words = append(words, string(c.Disks))
 	}

@@ -16,6 +16,7 @@ var badNews = map[string]string{
 	"no machine recovers from a panic":     "a machine panics, and recovers",
 	"no machine has a data race":           "a machine has a data race",
 	"no server is deadlocked":              "a server is deadlocked",
+	"every request ends":                   "a request never ends",
 	"every machine gets ready":             "a machine does not get ready",
 	"every server answers":                 "a server does not answer",
 	"every shutdown ends within its grace": "a shutdown does not end within its grace",

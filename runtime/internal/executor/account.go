@@ -6,6 +6,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -22,6 +23,7 @@ func (e *Executor) account() *wire.Account {
 	if e.meter.from > 0 {
 		a.Simulated -= block.Status.Acted[e.meter.from-1]
 	}
+	a.BuiltIn = e.builtIn()
 	e.listMethods(a)
 	e.listFaults(a)
 	e.listTimers(a)
@@ -29,6 +31,25 @@ func (e *Executor) account() *wire.Account {
 	e.countChecks(a, &block.Status.Readings)
 	block.Status.Tally.Errors.AddTo(a)
 	return a
+}
+
+// builtIn returns what fails a run although the harness has no check for it.
+func (e *Executor) builtIn() (all []string) {
+	mayEnd := *e.MayExit || e.IsKnown(control.ExitCheck)
+	for _, c := range []struct {
+		what string
+		on   bool
+	}{
+		{"an exit", !mayEnd && e.Roster().Servers()&^e.Exiting != 0},
+		{"a panic", !mayEnd},
+		{"a deadlock", defaults.Hangs.On() && !e.IsKnown(spec.DeadlockCheck)},
+		{"a stuck request", defaults.StuckRequests.On() && !e.IsKnown(spec.RequestCheck)},
+	} {
+		if c.on {
+			all = append(all, c.what)
+		}
+	}
+	return all
 }
 
 // listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.
@@ -65,7 +86,7 @@ func (e *Executor) listTimers(a *wire.Account) {
 // countSteps adds the calls and faults of the steps that the run has not taken from a snapshot. A fault in a
 // window may never come, and is left out.
 func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
-	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil
+	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil && len(e.workloads.Kinds) > 0
 	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
 		step, result := &block.Script.Steps[i], &block.Status.Results[i]
 		if result.Status != operation.Running {

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -26,12 +27,13 @@ import (
 type viewing struct {
 	order     view.Order   // of the next run
 	masksText []byte       // as the file of masks has it; nil until they have been read or learnt
+	learnt    bool         // by this process
 	unsaved   error        // why learnt masks are not in their file
 	viewed    *view.Report // of the latest run, or nil
 }
 
 // The simple runs from which masks are learnt. The first ones make no views: they find out how calls succeed,
-// and which methods only read. All have fixed seeds, so every process learns the same.
+// and which methods only read. Then one without calls shows which errors may be refusals. All have fixed seeds, so every process learns the same.
 const (
 	leastCallRuns = 4
 	mostCallRuns  = 24
@@ -94,7 +96,7 @@ func viewStep(j *script.Job, among int) int {
 // learnMasks makes the simple runs, and saves what they show.
 func (e *Executor) learnMasks(alive func([]byte)) error {
 	cluster := e.Spec
-	defer func() { e.Spec, e.order.Learn = cluster, false }()
+	defer func() { e.Spec, e.order.Learn, e.order.Partial = cluster, false, nil }()
 	e.request = &run.Request{Alive: func([]byte) { alive(nil) }, Update: func([]byte) {}, Drawn: true}
 	e.order.Learn = true
 	table := feature.New(feature.Config{Sites: ijon.Sites()})
@@ -102,54 +104,72 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 		Cluster: &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), learning: true},
 		Table:   table, RNG: mutate.NewRNG(1, 0, 0), OneProcess: e.OneProcess,
 	})
-	var l view.Learner
-	play := func(views generate.Viewing) error {
+	l := e.newLearner()
+	play := func(p *generate.Plan) error {
+		e.order.Reads, e.order.Doubted = l.Reads()
+		e.order.Refusals = l.Refusals
 		table.Begin(nil)
-		o, err := g.Play(generate.SimplePlan(views))
+		o, err := g.Play(p)
 		if err == nil {
 			table.End(o.Ending)
-			e.teach(&l, views)
 		}
 		return err
 	}
+	e.order.Wide = l.Wide
 	for i := 0; i < leastCallRuns || i < mostCallRuns && g.Learning(); i++ {
-		if err := play(generate.NoViews); err != nil {
+		if err := play(generate.SimplePlan(generate.NoViews)); err != nil {
 			return err
 		}
+		e.teachCalls(l)
 	}
-	e.order.Reads = l.Reads()
-	for i := 0; i < viewRuns; i++ {
-		if err := play(generate.AllViews); err != nil {
+	if !l.Alone && !l.Wide {
+		empty := generate.SimplePlan(generate.AllViews)
+		empty.Scenes, e.order.Empty = nil, true
+		err := play(empty)
+		if e.order.Empty = false; err != nil {
 			return err
+		} else if e.viewed != nil {
+			e.order.Partial = e.viewed.Refusals
 		}
 	}
-	if err := e.adoptMasks(&l); err != nil {
+	for l.Tries() < viewRuns {
+		if err := play(generate.SimplePlan(generate.AllViews)); err != nil {
+			return err
+		}
+		l.NoteViews(e.viewed)
+	}
+	if err := e.adoptMasks(l); err != nil {
 		return err
 	}
 	return e.clear()
 }
 
-// teach gives a learner what the latest simple run has shown.
-func (e *Executor) teach(l *view.Learner, views generate.Viewing) {
-	if e.viewed != nil {
-		l.NoteViews(e.viewed)
+func (e *Executor) newLearner() *view.Learner {
+	l := &view.Learner{Wide: !defaults.NarrowMasks.On(), Alone: len(e.Viewed.Numbers()) == 1}
+	for _, client := range e.Views {
+		l.Spots = append(l.Spots, client.Spots()...)
 	}
+	return l
+}
+
+// teachCalls gives a learner the calls of the latest simple run.
+func (e *Executor) teachCalls(l *view.Learner) {
 	b := control.BlockOf(e.head)
-	for i := 0; i < b.Script.Length && views == generate.NoViews; i++ {
+	for i := 0; i < b.Script.Length; i++ {
 		if b.Status.Results[i].Status == operation.Succeeded {
 			name, effects := e.Operations[b.Script.Steps[i].Amount].Name, b.Effects(i)
-			l.NoteCall(name, e.mayRead(name), effects.Wrote || effects.Sent)
+			l.NoteCall(name, e.guess(name), effects.Wrote || effects.Sent)
 		}
 	}
 }
 
-func (e *Executor) mayRead(method string) bool {
+func (e *Executor) guess(method string) view.Guess {
 	for _, client := range e.Views {
-		if client.MayRead(method) {
-			return true
+		if guess := client.Guess(method); guess != view.NoRead {
+			return guess
 		}
 	}
-	return false
+	return view.NoRead
 }
 
 // adoptMasks takes those of a learner, and writes their file. A search goes on without the file, and says why.
@@ -158,10 +178,10 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("the masks that were learnt: %w", err)
 	}
-	e.masksText, e.order.Unsure = text, l.Runs < leastViewRuns
+	e.masksText, e.learnt, e.order.Doubted, e.order.Unsure = text, true, nil, l.Runs() < leastViewRuns
 	if e.order.Unsure {
 		e.unsaved = fmt.Errorf("only %d of the %d runs that learn them got as far as a view with an answer, "+
-			"so only the texts that calls have sent and whether objects exist are compared", l.Runs, viewRuns)
+			"so only the texts that calls have sent and whether objects exist are compared", l.Runs(), viewRuns)
 	} else {
 		e.unsaved = replaceFile(e.order.File, text)
 	}
@@ -200,7 +220,7 @@ func (e *Executor) takeViews() (err error) {
 	if e.viewed, err = e.dir.Views(); err != nil {
 		return err
 	}
-	v := &wire.Views{Masks: e.order.Fields, File: e.order.File, Partial: e.order.Unsure}
+	v := &wire.Views{Masks: e.order.Fields, Refusals: e.order.Refusals, Learnt: e.learnt, File: e.order.File, Partial: e.order.Unsure}
 	if e.viewed != nil && e.viewed.Made != 0 {
 		v.Runs, v.Methods, v.Fields = 1, e.viewed.Methods, e.viewed.Fields
 		for _, word := range e.viewed.Made.Names() {
@@ -210,7 +230,7 @@ func (e *Executor) takeViews() (err error) {
 	if e.unsaved != nil {
 		v.Unsaved = e.unsaved.Error()
 	}
-	if v.Runs > 0 || v.Unsaved != "" {
+	if v.Runs > 0 || v.Unsaved != "" || v.Learnt {
 		e.workloads = e.workloads.Plus(&wire.Workloads{Views: v})
 	}
 	return nil
@@ -222,7 +242,12 @@ const mostTwins = 3
 // discountTime repeats a run whose views differ, if a twin that only waits has differences too. The
 // repetition does not compare those places.
 func (e *Executor) discountTime(o run.Outcome) (_ run.Outcome, err error) {
-	defer func() { e.order.Expired = nil }()
+	defer func() {
+		if len(e.order.Expired) > 0 {
+			e.workloads = e.workloads.Plus(&wire.Workloads{Excused: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
+		}
+		e.order.Expired = nil
+	}()
 	input := e.request.Input
 	if e.request.Drawn {
 		input = o.Input

@@ -42,9 +42,14 @@ func answer(machine int, r abi.Resume) error {
 	return os.NewSyscallError("resume", orNil(err))
 }
 
-// askForExamination makes a machine that is up say who waits for locks there.
-func askForExamination(machine int) error {
-	_, _, err := syscall.Syscall(abi.Trap, abi.OpExamine, uintptr(machine), 0)
+// askForExamination makes a machine that is up say who waits there. With prove it also says which waits
+// can never end.
+func askForExamination(machine int, prove bool) error {
+	var proves uintptr
+	if prove {
+		proves = 1
+	}
+	_, _, err := syscall.Syscall(abi.Trap, abi.OpExamine, uintptr(machine), proves)
 	return os.NewSyscallError("examine", orNil(err))
 }
 

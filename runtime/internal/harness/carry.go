@@ -11,7 +11,13 @@ import (
 // Carry waits as long as a message takes between two machines, and reports whether it arrives.
 func (h *Harness) Carry(from, to string) bool {
 	takes, arrives := h.carry(h.bit(from), h.bit(to), Now())
+	if from == spec.HarnessName {
+		h.block.Credit.LastAsked = int64(Now())
+	}
 	time.Sleep(takes)
+	if to == spec.HarnessName && arrives {
+		h.block.Credit.LastAnswered = int64(Now())
+	}
 	return arrives
 }
 

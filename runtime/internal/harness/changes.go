@@ -9,7 +9,7 @@ import (
 )
 
 // changes has what is done to a quiet cluster, and should change no answer. The hardest restart comes first,
-// since after a milder one the data is on the disk.
+// since during the milder ones the data may get to the disk.
 var changes = []struct {
 	view.Change
 	do func(*Harness, *baseline)
@@ -29,15 +29,20 @@ const (
 // moveLeaders asks each machine to give up the leadership. So most replicas lead once, and answer the reads.
 func (h *Harness) moveLeaders(base *baseline) {
 	for _, machine := range h.viewers() {
-		var called []string
+		var calls []view.Move
+		var texts []string
 		for _, client := range h.Views {
-			called = append(called, client.MoveLeader(machine, base.of[machine], h.order)...)
+			calls = append(calls, client.MoveLeader(machine, base.of[machine], h.order)...)
 		}
-		if len(called) > 0 {
-			happened := briefly(called) + " on " + machine
+		for _, call := range calls {
+			texts = append(texts, call.Text)
+		}
+		if len(calls) > 0 {
+			happened, noise := briefly(texts)+" on "+machine, len(h.viewed.Noise)
 			lifecycle("the harness: " + happened)
 			time.Sleep(electionTime)
 			h.expect(base, view.Leader, machine, happened)
+			h.noteWriters(calls, h.viewed.Noise[noise:])
 		}
 	}
 }

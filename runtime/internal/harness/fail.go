@@ -16,11 +16,12 @@ import (
 // of one check apart. The causes, of which the detail is made, may be [Evidence]. Any process of
 // the run may call it.
 func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
-	if text := check + ": " + detail; c.IsKnown(text) || state != "" && knownIn(c, check, state) {
-		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+text)
+	if isKnown(c, check, state, detail) {
+		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+check+": "+detail)
 		ownBlock().Status.Passed.Add(control.Failure{Check: check, State: state, Detail: detail})
 		return
 	}
+	detail += c.Hint
 	journalValues(causes)
 	aside(func() {
 		if m, _ := Machine(); m == 0 && ownBlock().Status.Healed {
@@ -31,6 +32,10 @@ func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
 }
 
 func (h *Harness) fail(check, detail string) { Fail(h.Spec, check, "", detail) }
+
+func isKnown(c *spec.Spec, check, state, detail string) bool {
+	return c.IsKnown(check+": "+detail) || state != "" && knownIn(c, check, state)
+}
 
 // knownIn reports whether the key of a failure is known, also as earlier releases had it.
 func knownIn(c *spec.Spec, check, state string) bool {

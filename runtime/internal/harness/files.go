@@ -9,6 +9,7 @@ import (
 	"syscall"
 
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -16,10 +17,17 @@ import (
 func (h *Harness) writeFiles(m int) {
 	for l := &h.lives[m]; l.provided < len(h.Files); l.provided++ {
 		if p := h.Files[l.provided]; p.Machine == h.names[m] {
-			if err := install(p, control.OwnDir().Files(p.Machine)); err != nil {
-				giveUp("cannot write %s on %s: %v", p.Name, p.Machine, err)
-			}
+			h.install(p)
 		}
+	}
+}
+
+func (h *Harness) install(p spec.File) {
+	if err := install(p, control.OwnDir().Files(p.Machine)); err != nil {
+		giveUp("cannot write %s on %s: %v", p.Name, p.Machine, err)
+	}
+	if defaults.Reboots.On() {
+		syncDisk(p.Machine)
 	}
 }
 

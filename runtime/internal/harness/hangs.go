@@ -42,7 +42,7 @@ func (h *Harness) examines() abi.Examines {
 	if !defaults.Hangs.On() {
 		return abi.Examines{}
 	}
-	e := abi.Examines{Cycles: true, LeastWait: int64(remarkableTime), LeastGrace: int64(h.Grace)}
+	e := abi.Examines{Cycles: true, LeastWait: int64(remarkableTime), LeastGrace: int64(h.Grace), Requests: defaults.StuckRequests.On()}
 	if h.Grace == 0 {
 		e.LeastGrace = int64(remarkableTime)
 	}
@@ -61,8 +61,10 @@ func (h *Harness) examined(m int, at time.Duration, message string) {
 		h.answers[m] = e
 	case occasion == abi.ExaminedOverdue:
 		h.judgeShutdown(m, at, e)
-	case !h.judgeLocks(m, at, e):
-		recordChain(m, e.Chain(at, e.AtLocks()...))
+	default:
+		if waiters := e.AtLocks(); !h.judgeLocks(m, at, e) {
+			recordChain(m, e.Chain(at, waiters...))
+		}
 	}
 }
 
@@ -79,11 +81,12 @@ func (h *Harness) judgeLocks(m int, at time.Duration, e *waits.Examination) bool
 	what := "goroutines wait for locks in a cycle"
 	if !defaults.Hangs.On() || !e.KeepCycles() {
 		patience := h.lockPatience()
-		if len(e.Locks) == 0 || h.calmBetween(e.Locks[0].Since, at, m) < patience {
+		if e.KeepDeadlocked(); len(e.Locks) == 0 || h.calmBetween(e.Locks[0].Since, at, m) < patience {
 			return false
 		}
 		if why := h.reshaped(); why != "" {
 			lifecycle(fmt.Sprintf("%s: not decided: %s waits for a lock, after %s", spec.DeadlockCheck, h.names[m], why))
+			h.Excuse("a wait for a lock after " + why)
 			return true
 		}
 		what = fmt.Sprintf("goroutines have waited for locks for %v without a fault", h.calmBetween(e.Locks[0].Since, at, m).Round(time.Second))
@@ -130,16 +133,17 @@ func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 		Fail(h.Spec, shutdownCheck, function, strings.TrimSpace(text+"\n"+e.Chain(at, starts...).String()))
 	case calm:
 		h.block.Status.Tally.Note("shutdown "+function, text+" (set Cluster.Grace to make that a failure)")
-		fallthrough
-	default:
-		lifecycle(text)
+	case h.Grace > 0:
+		h.Excuse("a shutdown that outlasts its Grace during another fault")
 	}
+	lifecycle(text)
 }
 
 // checkHangs is the last check of a run.
 func (h *Harness) checkHangs() {
-	if defaults.Hangs.On() && !h.IsKnown(spec.DeadlockCheck) {
-		h.CheckLocks()
+	locks, requests := defaults.Hangs.On() && !h.IsKnown(spec.DeadlockCheck), defaults.StuckRequests.On() && !h.IsKnown(spec.RequestCheck)
+	if locks || requests {
+		h.checkWaits(locks, requests)
 	}
 	for _, do := range h.AtEnd {
 		do()
@@ -149,22 +153,30 @@ func (h *Harness) checkHangs() {
 
 // CheckLocks fails the run if a goroutine of a server that waits for a lock now goes on doing so for too long.
 func (h *Harness) CheckLocks() {
-	if h.OneProcess && !defaults.Hangs.On() {
-		return
+	if !h.OneProcess || defaults.Hangs.On() {
+		h.checkWaits(true, false)
 	}
+}
+
+// checkWaits examines the servers until the waits for locks, or those of abandoned requests, have ended or
+// have been judged.
+func (h *Harness) checkWaits(locks, requests bool) {
+	const provesFrom = 2 // a proof that a wait never ends costs a garbage collection, and most waits end at once
 	began, suspects := Now(), h.upServers()
-	for pause := answerTime; suspects != 0 && Now() < began+2*h.lockPatience(); pause *= 4 {
+	for round, pause := 0, answerTime; suspects != 0 && Now() < began+2*h.lockPatience(); round, pause = round+1, 4*pause {
 		for _, m := range (suspects & h.upServers()).Numbers() {
-			must(askForExamination(m))
+			must(askForExamination(m, round >= provesFrom))
 		}
 		h.answers = [1 + spec.MaxMachines]*waits.Examination{}
 		time.Sleep(answerTime)
 		for _, m := range suspects.Numbers() {
 			e := h.answers[m]
-			if e != nil {
-				e.Keep(func(w *waits.Wait) bool { return w.Since <= began+answerTime })
+			if e == nil {
+				suspects &^= spec.Only(m)
+				continue
 			}
-			if e == nil || len(e.Locks) == 0 || h.judgeLocks(m, Now(), e) {
+			e.Keep(func(w *waits.Wait) bool { return locks && w.Since <= began+answerTime })
+			if h.settlesLocks(m, e, began+answerTime, round >= provesFrom) && (!requests || h.settlesRequests(m, e, began+answerTime)) {
 				suspects &^= spec.Only(m)
 			}
 		}
@@ -176,6 +188,46 @@ func (h *Harness) CheckLocks() {
 			h.poll(pause)
 		}
 	}
+}
+
+// settlesLocks reports whether all waits for locks since some time have been judged. Only an examination with
+// proofs can say that they are idle.
+func (h *Harness) settlesLocks(m int, e *waits.Examination, since time.Duration, proven bool) bool {
+	waiting := e.Locks
+	if len(waiting) == 0 || h.judgeLocks(m, Now(), e) {
+		return true
+	}
+	if e.Keep(func(w *waits.Wait) bool { return w.Since <= since }); len(e.Locks) > 0 || !proven {
+		return false
+	}
+	if h.Calm(waiting[0].Since) >= waits.Stuck {
+		f, _ := waits.Innermost(e.Stack(waiting[0].Goroutine))
+		h.Excuse("a wait for a lock in " + f.Short() + ", whose holder may wait for work")
+	}
+	return true
+}
+
+// settlesRequests is like settlesLocks for the requests whose clients have gone. One that may still end is only
+// noted: it may wait for work, as a long poll does.
+func (h *Harness) settlesRequests(m int, e *waits.Examination, since time.Duration) bool {
+	requests := e.Abandoned(since)
+	if len(requests) == 0 {
+		return true
+	}
+	w := requests[0]
+	f, _ := waits.Innermost(e.Stack(w.Goroutine))
+	switch chain, waited := e.Chain(Now(), w.Goroutine), h.calmBetween(w.Since, Now(), m); {
+	case w.Leaked:
+		Fail(h.Spec, spec.RequestCheck, f.Short(), fmt.Sprintf("%s: the client of a request has gone, and nothing can end its wait\n%v", h.names[m], chain))
+	case waited >= h.lockPatience():
+		h.block.Status.Tally.Note("request "+f.Func, fmt.Sprintf("a request on %s still waits %v after the faults, although its client has gone: %s",
+			h.names[m], waited.Round(time.Second), chain.Line(w.Goroutine)))
+		h.Excuse("a request that still waits in " + f.Short())
+		recordChain(m, chain)
+	default:
+		return false
+	}
+	return true
 }
 
 // postponeWatchdog keeps a wait of the harness itself from counting as a check that does not return.

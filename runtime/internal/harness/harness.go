@@ -110,6 +110,17 @@ type ofWorkloads struct {
 	*control.Tally
 }
 
+// Excuse is part of spec.Run.
+func (w ofWorkloads) Excuse(what string) { w.Harness.Excuse(what) }
+
+// Excuse counts something that would fail the run, or a check that is left out.
+func (h *Harness) Excuse(what string) { h.block.Status.Tally.Excuse(what) }
+
+// Traffic is part of spec.Run.
+func (h *Harness) Traffic() (now, asked, answered time.Duration) {
+	return Now(), time.Duration(h.block.Credit.LastAsked), time.Duration(h.block.Credit.LastAnswered)
+}
+
 // recover makes the checks that hold after the faults.
 func (h *Harness) recover() {
 	time.Sleep(time.Second) // what goes wrong while they recover is noticed, too

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -24,6 +25,9 @@ type life struct {
 	pending []func() error  // before it does
 	starts  []time.Duration // all so far
 	leaves  bool            // it may have been removed from its cluster
+
+	lostPower bool          // at the end of its latest process
+	booted    time.Duration // when it last got power
 
 	provided int      // how many of the cluster's files it has had
 	awaited  []string // what it has yet to print to be ready
@@ -54,6 +58,9 @@ func (h *Harness) boot(m int) {
 	l.program = machine.Program
 	if l.version > 0 {
 		l.program.File = spec.ProgramFile(machine.Versions[l.version])
+	}
+	if len(l.starts) > 0 && defaults.Reboots.On() {
+		h.prepareRestart(m)
 	}
 	h.writeFiles(m)
 	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
@@ -111,7 +118,7 @@ func (h *Harness) release(machines spec.Set, at time.Duration) {
 func (h *Harness) ended(m int, at time.Duration, cause string) {
 	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
 	own := h.plan.since(l.began)
-	l.up, l.ended, l.back = false, at, own.back(m, at)
+	l.up, l.ended, l.back, l.lostPower = false, at, own.back(m, at), how == "power"
 	h.forget(m)
 	h.countEnd(m)
 	h.meterEnd()
@@ -131,8 +138,9 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		h.recordOf(m, " is down: "+cause)
 	default:
 		h.recordOf(m, " has ended: "+cause)
-		intended := how == "exit" && (l.leaves || h.Exiting.Has(m))
-		if !*h.MayExit && !intended && !h.had(m, l.began, at, fault.OnDisk) {
+		if excuse := h.excuseOfEnd(m, how, at); excuse != "" {
+			h.Excuse(excuse)
+		} else {
 			var last logline.Message
 			if how == "exit" { // a panic speaks for itself
 				last = h.lastMessage(m)
@@ -146,6 +154,21 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	h.notify()
 	go h.restart(m)
+}
+
+// excuseOfEnd says why a process may end by itself at some time, or returns "".
+func (h *Harness) excuseOfEnd(m int, how string, at time.Duration) string {
+	switch l := &h.lives[m]; {
+	case *h.MayExit:
+		return "an exit or a panic, by MayExit"
+	case how == "exit" && h.Exiting.Has(m):
+		return "an exit, by MayExitOn"
+	case how == "exit" && l.leaves:
+		return "the exit of a server that may leave"
+	case h.had(m, l.began, at, fault.OnDisk):
+		return "an exit or a panic after a disk fault"
+	}
+	return ""
 }
 
 // noteDeadline records if a process that ran between two instants has reached the deadline of a SIGTERM,

@@ -2,6 +2,7 @@ package harness
 
 import (
 	"os"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -31,6 +32,9 @@ func (h *Harness) learnBaseline() *baseline {
 	const mostSilent = 3 // methods that may block by design
 	machines := h.viewers()
 	time.Sleep(spec.Patience) // or slow replication would look like noise
+	if h.order.Empty || len(h.order.Partial) > 0 {
+		h.learnRefusals()
+	}
 	first := h.takeView(machines[0])
 	if h.noteNoise(first, first, view.Time); len(h.methods) == 0 || len(h.viewed.Noise) > mostSilent {
 		return nil
@@ -42,6 +46,38 @@ func (h *Harness) learnBaseline() *baseline {
 		base.of[machine] = h.learn(first, view.Machines, machine)
 	}
 	return base
+}
+
+// learnRefusals reports the errors by which the machines send a client to another one. A run without calls
+// reports those that may be such errors, and ends.
+func (h *Harness) learnRefusals() {
+	var all []*view.Node
+	for _, machine := range h.viewers() {
+		all = append(all, h.takeView(machine))
+	}
+	if !h.order.Empty {
+		h.viewed.Refusals = view.Refusals(all, h.order.Partial)
+		h.order.Refusals = append(h.order.Refusals, h.viewed.Refusals...)
+		return
+	}
+	h.viewed.Refusals = view.PartialErrors(all, func(call *view.Node) bool {
+		return h.allows(view.Machines, all[0], view.Difference{Fields: []string{call.Field}})
+	})
+	h.saveViews()
+	os.Exit(0)
+}
+
+// noteWriters reports the calls that should only have moved the leader, and whose arguments are new in some answers.
+func (h *Harness) noteWriters(calls []view.Move, noise []view.Noise) {
+	for _, call := range calls {
+		for _, n := range noise {
+			for _, text := range call.Sent {
+				if strings.Contains(n.Is, text) && !strings.Contains(n.Was, text) {
+					h.viewed.Writers = append(h.viewed.Writers, call.Method)
+				}
+			}
+		}
+	}
 }
 
 // learn is expect for a run that learns. It returns the new view, or ends the run if that lacks an answer.
@@ -61,16 +97,27 @@ func (h *Harness) learn(before *view.Node, c view.Change, machine string) *view.
 // returns the second view.
 func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node {
 	for _, d := range h.diff(before, after, c) {
-		if !h.masked[d.Field()] {
-			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: d, By: c})
+		if d.Around && c == view.Time && !h.order.Wide { // such as the ID of a trace after a value
+			d.Data, d.About = false, false
 		}
-		if d.Silent {
-			h.order.Fields = append(h.order.Fields, d.Field()) // so that it is not called again
+		n := view.Noise{Difference: d, By: c}
+		for _, client := range h.Views {
+			if n.Sources = append(n.Sources, client.Sources(d.Place, d.Was)...); c == view.Machines {
+				n.Sources = append(n.Sources, client.Sources(d.Place, d.Is)...)
+			}
 		}
-		if d.Data && c != view.Time {
-			h.expired[d.Place] = true
-		} else {
-			h.masked[d.Field()] = true
+		if !d.Silent || !h.filter.Masked[d.Field()] {
+			h.viewed.Noise = append(h.viewed.Noise, n)
+		}
+		switch {
+		case d.Silent:
+			h.stopCalling(d)
+		case h.order.Wide && (!d.Data || c == view.Time):
+			h.filter.Masked[d.Field()] = true
+		case d.Data || d.Failed:
+			h.filter.Expired[d.Place] = true
+		default:
+			h.filter.Masked[d.Path] = true
 		}
 	}
 	return after

@@ -34,10 +34,11 @@ type views struct {
 	ofStep    *baseline // of the latest step "view", unless a call has followed that
 	afterStep []string  // the faults since then, in words
 
-	order                   *view.Order
-	masked, expired         view.Set
-	methods, fields, filled view.Set
-	viewed                  view.Report
+	order           *view.Order
+	filter          *view.Filter
+	methods, fields view.Set
+	filled          map[view.Spot]bool
+	viewed          view.Report
 }
 
 // A baseline is the views with which later ones are compared: one for each machine, since the harness may
@@ -126,17 +127,18 @@ func checkOf(c view.Change) string {
 func (h *Harness) beginViews() bool {
 	if why := h.reshaped(); why != "" {
 		h.block.Status.Tally.Note("no views", "no views were compared, since the members of the cluster may have changed: after "+why)
+		h.Excuse("no views after " + why)
 		return false
 	}
 	order, err := h.block.Views.Get()
 	must(err)
 	if h.order == nil {
-		h.expired, h.methods, h.fields, h.filled = view.Set{}, view.Set{}, view.Set{}, view.Set{}
+		h.order, h.filter, h.methods, h.fields, h.filled = order, order.Filter(), view.Set{}, view.Set{}, map[view.Spot]bool{}
 	}
 	for _, place := range order.Expired {
-		h.expired[place] = true
+		h.filter.Expired[place] = true
 	}
-	h.order, h.masked = order, view.SetOf(order.Fields)
+	h.order.Twin = order.Twin // a twin may go on from a snapshot
 	if h.watchdog != nil {
 		h.watchdog.Stop() // each call and each comparison has a limit of its own
 	}
@@ -156,7 +158,7 @@ func (h *Harness) endViews(phase control.Phase) {
 
 func (h *Harness) saveViews() {
 	r := &h.viewed
-	r.Methods, r.Fields, r.Filled = h.methods.Sorted(), h.fields.Sorted(), h.filled.Sorted()
+	r.Methods, r.Fields = h.methods.Sorted(), h.fields.Sorted()
 	must(control.OwnDir().SetViews(r))
 }
 
@@ -192,7 +194,8 @@ func (h *Harness) takeView(machine string) *view.Node {
 // noteFields adds what is compared of a view to the report.
 func (h *Harness) noteFields(n *view.Node) {
 	for _, part := range n.Parts {
-		if h.masked[part.Field] && !h.order.Learn || part.Has(view.Failed|view.Silent) {
+		isMasked := h.filter.Covers(part) && (part.Sent == "" || h.filter.Masked[part.Field])
+		if isMasked && !h.order.Learn || part.Has(view.Failed|view.Silent) {
 			continue
 		}
 		if part.Has(view.Call) {
@@ -201,8 +204,8 @@ func (h *Harness) noteFields(n *view.Node) {
 		if part.Text != "" {
 			h.fields[part.Field] = true
 		}
-		if !part.Has(view.Zero) {
-			h.filled[part.Field] = true
+		if spot := (view.Spot{Path: part.Path, Field: part.Field}); h.order.Learn && !part.Has(view.Zero) && !h.filled[spot] {
+			h.filled[spot], h.viewed.Filled = true, append(h.viewed.Filled, spot)
 		}
 		h.noteFields(part)
 	}
@@ -210,22 +213,29 @@ func (h *Harness) noteFields(n *view.Node) {
 
 // diff returns the differences that count. Of a view that lacks an answer, that is the only one.
 func (h *Harness) diff(before, after *view.Node, c view.Change) (found []view.Difference) {
-next:
-	for _, d := range view.Diff(before, after, h.masked, h.expired) {
-		if d.Silent && !h.order.Learn {
+	for _, d := range view.Diff(before, after, h.filter) {
+		switch {
+		case d.Silent && !h.order.Learn:
 			return []view.Difference{d}
+		case h.order.Unsure && !d.Data:
+		case !h.allows(c, before, d):
+			found = append(found, d)
+		case c == view.Machines:
+			h.Excuse("a difference between machines, by Local")
+		default:
+			h.Excuse("a difference after a restart, by Volatile")
 		}
-		if h.order.Unsure && !d.Data {
-			continue
-		}
-		for _, client := range h.Views {
-			if client.Allows(c, before, d) {
-				continue next
-			}
-		}
-		found = append(found, d)
 	}
 	return found
+}
+
+func (h *Harness) allows(c view.Change, before *view.Node, d view.Difference) bool {
+	for _, client := range h.Views {
+		if !d.Silent && client.Allows(c, before, d) {
+			return true
+		}
+	}
+	return false
 }
 
 // awaitQuiet ends the work of the clients, and waits until what they have begun is over.
@@ -251,7 +261,7 @@ func (h *Harness) isOperating() bool {
 }
 
 // settle makes views through all machines until they are the same, and returns those. It returns nil
-// if they never are, and that failure is known.
+// if they keep changing.
 func (h *Harness) settle(atStep bool) *baseline {
 	h.awaitQuiet()
 	lifecycle("views: the cluster is quiet")
@@ -282,24 +292,29 @@ func (h *Harness) agreeingViews() *baseline {
 		if previous != nil && len(found) == 0 {
 			found = h.diff(previous, first, view.Time)
 			for i := 0; i < len(found) && round > 2; i++ { // the first rounds may have come too early
-				h.expired[found[i].Place] = true
+				h.filter.Expired[found[i].Place] = true
+				h.Excuse("an answer that keeps changing, " + found[i].Group())
 			}
 		}
-		moving := len(found) > 0 && !found[0].Silent || previous == nil && len(machines) == 1
+		moving := len(found) > 0 && !found[0].Silent
 		for i := 1; i < len(machines) && len(found) == 0; i++ {
 			machine = machines[i]
 			base.of[machine] = h.takeView(machine)
 			found = h.diff(first, base.of[machine], view.Machines)
 		}
 		switch late := Now()-began > h.viewPatience() && len(found) > 0; {
-		case len(found) == 0 && !moving:
+		case len(found) == 0 && (previous != nil || len(machines) > 1): // a single machine has to repeat its answers
 			return base
 		case late && moving:
-			h.block.Status.Tally.Note("never quiet", "no views were compared, since "+found[0].Place+" keeps changing"+h.maskHint(found[0]))
+			h.block.Status.Tally.Note("never quiet", "no views were compared, since "+found[0].Place+" keeps changing "+h.maskHint(found[0]))
+			h.Excuse("no views, since the answers keep changing")
 			return nil
-		case late:
-			h.failMachines(base, machine, found, Now()-began)
-			return nil
+		case late && h.failMachines(base, machine, found, Now()-began):
+			began, pause = Now(), firstPause
+		}
+		if len(found) > 0 && found[0].Failed { // as in expect
+			h.hangUp(machines[0])
+			h.hangUp(machine)
 		}
 		if previous = first; first.Contains(view.Silent) {
 			previous = nil
@@ -308,33 +323,74 @@ func (h *Harness) agreeingViews() *baseline {
 	}
 }
 
-func (h *Harness) failMachines(base *baseline, machine string, found []view.Difference, waited time.Duration) {
-	d, first := found[0], h.viewers()[0]
-	if waited = waited.Round(time.Second); d.Silent {
-		h.CheckLocks()
-		h.failView(answeredCheck, d, fmt.Sprintf("%s gets %s through %s, for %v after the faults", d.Place, d.Is, machine, waited))
-		return
+// failMachines is failViews for the view through a machine, which differs from that through the first one.
+func (h *Harness) failMachines(base *baseline, machine string, found []view.Difference, waited time.Duration) (uncovered bool) {
+	first, waited := h.viewers()[0], waited.Round(time.Second)
+	if found[0].Silent {
+		return h.failViews(answeredCheck, found, func(found []view.Difference) string {
+			return fmt.Sprintf("%s gets %s through %s, for %v after the faults", found[0].Place, found[0].Is, machine, waited)
+		}, view.Machines)
 	}
-	h.failView(machinesCheck, d, fmt.Sprintf("%s differs between %s and %s, for %v after the faults\n%s%s", d.Place, first, machine, waited,
-		view.Format(caption(first, base.at), caption(machine, Now()), found), h.hint(view.Machines, d)))
+	return h.failViews(machinesCheck, found, func(found []view.Difference) string {
+		return fmt.Sprintf("%s differs between %s and %s, for %v after the faults\n%s", found[0].Place, first, machine, waited,
+			view.Format(caption(first, base.at), caption(machine, Now()), found))
+	}, view.Machines)
 }
 
 func caption(machine string, at time.Duration) string {
 	return fmt.Sprintf("through %s at %v", machine, at.Round(time.Millisecond))
 }
 
-func (h *Harness) failView(check string, d view.Difference, detail string) {
+// failViews fails the run for the differences that are not known. Each is judged alone, so that a known one hides
+// no other. If all are known, later views leave them out. It then reports whether those have more answers, since
+// a view ends at a call without one.
+func (h *Harness) failViews(check string, found []view.Difference, describe func([]view.Difference) string, c view.Change) (uncovered bool) {
+	if found[0].Silent {
+		h.CheckLocks()
+	}
 	h.saveViews()
-	Fail(h.Spec, check, d.Group(), detail)
+	var unknown []view.Difference
+	recorded := view.Set{}
+	for i, d := range found {
+		switch detail := describe(found[i : i+1]); {
+		case !isKnown(h.Spec, check, d.Group(), detail+h.hint(c, d)):
+			unknown = append(unknown, d)
+		case !recorded[d.Group()]:
+			recorded[d.Group()] = true
+			Fail(h.Spec, check, d.Group(), detail+h.hint(c, d))
+		}
+		if h.filter.Expired[d.Place] = true; d.Silent {
+			h.stopCalling(d)
+		}
+	}
+	if len(unknown) > 0 {
+		Fail(h.Spec, check, unknown[0].Group(), describe(unknown)+h.hint(c, unknown[0]))
+	}
+	if found[0].Field() == view.Connect { // nothing is left to compare
+		h.viewed.Failed = nil
+		h.saveViews()
+		os.Exit(0)
+	}
+	return found[0].Silent
+}
+
+// stopCalling leaves a method that has no answer out of the later views of the run.
+func (h *Harness) stopCalling(d view.Difference) {
+	h.order.Fields, h.filter.Masked[d.Field()] = append(h.order.Fields, d.Field()), true
 }
 
 // hint says how a harness allows a difference.
 func (h *Harness) hint(c view.Change, d view.Difference) string {
 	switch {
+	case d.Silent && c == view.Machines && d.Field() != view.Connect:
+		return fmt.Sprintf("\n(if the method waits on purpose, as a long poll does, add the line \"mask %s\" to %s)", d.Field(), h.order.File)
 	case d.Silent:
 		return ""
-	case !d.Data:
-		return h.maskHint(d)
+	case d.Failed && c == view.Machines:
+		return fmt.Sprintf("\n(unless the machines are meant to agree on that, name it in Local of calls.Client; "+
+			"if the error sends the client to another server, add the line refusal \"TEXT\" to %s)", h.order.File)
+	case !d.Data && !d.Failed:
+		return "\n" + h.maskHint(d)
 	case c == view.Machines:
 		return "\n(unless the machines are meant to agree on that, name it in Local of calls.Client)"
 	}
@@ -342,7 +398,11 @@ func (h *Harness) hint(c view.Change, d view.Difference) string {
 }
 
 func (h *Harness) maskHint(d view.Difference) string {
-	return fmt.Sprintf("\n(if that is noise, add the line \"mask %s\" to %s)", d.Field(), h.order.File)
+	mask := d.Path
+	if h.order.Wide {
+		mask = d.Field()
+	}
+	return fmt.Sprintf("(if that is noise, add the line \"mask %s\" to %s)", mask, h.order.File)
 }
 
 // expect demands that the view through a machine becomes what it was before a change, which some words describe.
@@ -359,18 +419,19 @@ func (h *Harness) expect(base *baseline, c view.Change, machine, happened string
 			return
 		}
 		if Now()-began <= h.viewPatience() {
+			if found[0].Failed { // the error may be that of a connection which a restart has closed
+				h.hangUp(machine)
+			}
 			h.pauseViews(began, pause)
 			continue
 		}
-		d := found[0]
-		if d.Silent {
-			h.CheckLocks()
-		}
 		h.viewed.Failed = &view.Moment{At: Now(), Machine: machine, AfterStep: c == view.Steps}
-		h.failView(checkOf(c), d, fmt.Sprintf("%s has changed after %s\n%s%s", d.Place, happened,
-			view.Format(caption(machine, base.at), caption(machine, Now()), found), h.hint(c, d)))
-		h.viewed.Failed = nil
-		h.saveViews()
-		os.Exit(0) // the failure is known, and later views would only repeat it
+		uncovered := h.failViews(checkOf(c), found, func(found []view.Difference) string {
+			return fmt.Sprintf("%s has changed after %s\n%s", found[0].Place, happened, view.Format(caption(machine, base.at), caption(machine, Now()), found))
+		}, c)
+		if h.viewed.Failed = nil; !uncovered {
+			return
+		}
+		began, pause = Now(), firstPause
 	}
 }

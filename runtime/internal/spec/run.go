@@ -23,6 +23,10 @@ type Run interface {
 	CannotDecide(why string)
 	// Note reports something that does not fail the run. Notes with one key are counted together.
 	Note(key, text string)
+	// Excuse reports something that would fail the run, or a check that is left out, such as "an exit after a disk fault".
+	Excuse(what string)
+	// Traffic returns the time, when a client last tried to reach a server, and when one last sent data to the clients.
+	Traffic() (now, asked, answered time.Duration)
 	// CheckLocks is DeadlockCheck. It waits until it knows whether a goroutine of a server is stuck at a lock.
 	CheckLocks()
 	// Calm returns the longest time without a fault since some instant.
@@ -31,6 +35,9 @@ type Run interface {
 
 // DeadlockCheck fails if goroutines of a server wait for locks in a cycle, or for long.
 const DeadlockCheck = "no server is deadlocked"
+
+// RequestCheck fails if a request whose client has gone waits for something that can never happen.
+const RequestCheck = "every request ends"
 
 // AnswersCheck fails if a server does not answer the probe of package calls.
 const AnswersCheck = "every server answers"

@@ -59,6 +59,7 @@ type Spec struct {
 	ViewsByDefault bool // also if a scenario does not ask for them
 
 	Reshaped string // a call that may have changed the members of the cluster, after which a correct server may be silent
+	Hint     string // for the failures of the run
 
 	ValueMakers int // workloads that have made values, each from v1 on
 	Sessions    int // that the clients of workloads have begun
@@ -78,6 +79,7 @@ type Machine struct {
 	abi.Program
 	Versions  []string // of a Program: its path, and those of Upgrade
 	Readiness []string // what it prints when it is ready
+	Volumes   []string // their mount points
 }
 
 // An Operation is what a step can do.

@@ -10,11 +10,14 @@ import (
 type Difference struct {
 	Place   string   // "Stream(name=n0).Info().State.Msgs"
 	Fields  []string // of the nodes on the way there, of which the last one differs
+	Path    string   // of the node that differs
 	Method  string   // of the last call on the way
 	Was, Is string
 
 	About  bool // a call on the way names an object
 	Data   bool // it is in what calls have sent, or in whether a named object exists, and so is no noise
+	Around bool // both texts have the same that calls have sent, and differ in the rest
+	Failed bool // only one of the views has an error there
 	Silent bool // the second view has no answer there
 }
 
@@ -33,13 +36,13 @@ func (d *Difference) Group() string {
 	}
 }
 
-// Diff returns the places at which two views differ, but for some fields and places. Those that say
+// Diff returns the places at which two views differ, but for those that a filter leaves out. Those that say
 // most come first.
 //
 // Lists have no order. A call that only one view has is no difference: its arguments come from other
 // answers, which differ too.
-func Diff(a, b *Node, masked, expired Set) []Difference {
-	d := differ{masked: masked, expired: expired}
+func Diff(a, b *Node, f *Filter) []Difference {
+	d := differ{Filter: f}
 	d.parts(a, b, Difference{})
 	rank := func(d *Difference) int { return 4*oneIf(d.Silent) + 2*oneIf(d.Data) + oneIf(d.About) }
 	sort.SliceStable(d.found, func(i, j int) bool { return rank(&d.found[i]) > rank(&d.found[j]) })
@@ -54,8 +57,9 @@ func oneIf(condition bool) int {
 }
 
 type differ struct {
-	masked, expired Set
-	found           []Difference
+	*Filter
+	inNoise bool // a mask has a path on the way
+	found   []Difference
 }
 
 // nodes compares two parts of what is at some place. One may be nil.
@@ -65,8 +69,12 @@ func (d *differ) nodes(a, b *Node, at Difference) {
 		n = a
 	}
 	at.Place = strings.TrimPrefix(at.Place+n.Key, ".")
-	if d.masked[n.Field] || d.expired[at.Place] || n.Has(Call) && (a == nil || b == nil) && !n.Has(Silent) {
+	if d.Expired[at.Place] || n.Has(Call) && (a == nil || b == nil) && !n.Has(Silent) || d.hides(n) {
 		return
+	}
+	if !d.inNoise && d.Covers(n) {
+		d.inNoise = true
+		defer func() { d.inNoise = false }()
 	}
 	if at.Fields = append(at.Fields[:len(at.Fields):len(at.Fields)], n.Field); n.Has(Call) {
 		at.Method, at.About = strings.TrimSuffix(n.Field, "()"), at.About || n.Has(About)
@@ -74,11 +82,15 @@ func (d *differ) nodes(a, b *Node, at Difference) {
 	switch {
 	case a != nil && b != nil && a.Text == b.Text && !b.Has(Silent):
 		d.parts(a, b, at)
-	case a != nil && b != nil && (isClockNoise(a, b) || isClockNoise(b, a)):
+	case a != nil && b != nil && (isClockNoise(a, b) || isClockNoise(b, a)) && a.Sent == b.Sent:
 	default:
 		at.Was, at.Is, at.Silent = a.show(0), b.show(0), b != nil && b.Has(Silent)
-		at.Data = n.Has(About) || a.Contains(Sent) || b.Contains(Sent)
-		d.found = append(d.found, at)
+		at.Path, at.Data = n.Path, n.Has(About) || a.sent() != b.sent()
+		at.Failed = a != nil && b != nil && a.Has(Failed) != b.Has(Failed)
+		at.Around = a != nil && b != nil && a.Sent != "" && a.Sent == b.Sent
+		if at.Data && !at.Around || at.Silent || !d.inNoise {
+			d.found = append(d.found, at)
+		}
 	}
 }
 
@@ -158,7 +170,7 @@ func (d *differ) unequal(as, bs []*Node, at Difference) (restOfA, restOfB []*Nod
 next:
 	for _, a := range as {
 		for i, b := range restOfB {
-			trial := differ{masked: d.masked, expired: d.expired}
+			trial := differ{Filter: d.Filter, inNoise: d.inNoise}
 			if trial.nodes(a, b, at); len(trial.found) == 0 {
 				restOfB = append(restOfB[:i:i], restOfB[i+1:]...)
 				continue next

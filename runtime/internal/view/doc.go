@@ -7,10 +7,11 @@
 // Real answers are full of noise, such as uptimes, leaders and counters of requests. Three things keep
 // that from failing a run:
 //
-//   - [Masks] name the fields that are not compared. A [Learner] finds them in simple runs, which have
-//     calls and no faults. A field is noise if it differs in nearly all of those. What a call has sent is
-//     never noise, however often it differs.
-//   - Two times never differ, and neither do two measured durations or a past time and none.
+//   - [Masks] name the paths in the results of methods that are not compared. A [Learner] finds them in
+//     simple runs, which have calls and no faults. A path is noise if it differs in nearly all of those.
+//     What a call has sent is never noise, however often it differs, and neither is a missing answer.
+//   - Two times never differ, and neither do two measured durations or a past time and none,
+//     unless a call has sent the time.
 //   - A run that has found a difference is repeated by a twin, which only waits in place of the change.
 //     What differs in the twin too, such as an entry that expires, is the work of time.
 //

@@ -2,91 +2,89 @@ package view
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
-// A Learner finds the masks of a client, from simple runs. The zero value has seen none.
+// A Learner finds the masks of a client, from simple runs.
 type Learner struct {
-	Runs int // that have made views
+	Wide     bool   // it learns masks of version 1, for a harness that requires an earlier runtime
+	Alone    bool   // the cluster has one machine
+	Spots    []Spot // that the client's results may have
+	Refusals []string
 
-	fields  map[string]*fieldHistory
-	methods map[string]*methodHistory
-	leaves  Set // the fields that have a value of their own
-}
-
-// A fieldHistory counts runs. A counter that is zero all the time cannot differ, so only the runs in which
-// a field has a value say anything about it.
-type fieldHistory struct {
-	filled, differed int
-	first            Noise
+	reports    []*Report // of the runs that have made views
+	methods    map[string]*methodHistory
+	distrusted bool // the doubted methods have changed the views
 }
 
 // A methodHistory counts the calls that have succeeded.
 type methodHistory struct {
 	calls, effects int
-	mayRead        bool
+	guess          Guess
 }
 
-const (
-	leastNoisyRuns = 2 // of a field that is noise, which differs in three quarters of its runs or more
-	leastReads     = 3 // calls of a method that only reads
-)
+const leastReads = 3 // calls of a method that only reads
 
 // NoteCall takes a call that has succeeded, and whether a server has written to its disk or sent to another
 // one for it.
-func (l *Learner) NoteCall(method string, mayRead, effect bool) {
+func (l *Learner) NoteCall(method string, guess Guess, effect bool) {
 	if l.methods == nil {
 		l.methods = map[string]*methodHistory{}
 	}
 	if l.methods[method] == nil {
-		l.methods[method] = &methodHistory{mayRead: mayRead}
+		l.methods[method] = &methodHistory{guess: guess}
 	}
 	h := l.methods[method]
 	h.calls, h.effects = h.calls+1, h.effects+oneIf(effect)
 }
 
-// NoteViews takes the report of a simple run.
+// NoteViews takes the report of a simple run, or nil if that has made no views. If the views themselves have changed data, it blames the doubted
+// methods, and begins again without them.
 func (l *Learner) NoteViews(r *Report) {
-	if l.fields == nil {
-		l.fields, l.leaves = map[string]*fieldHistory{}, Set{}
+	if r == nil {
+		r = new(Report)
 	}
-	for _, field := range r.Fields {
-		l.leaves[field] = true
-	}
-	filled, noisy := SetOf(r.Filled), map[string]Noise{}
+	l.Refusals = SetOf(append(l.Refusals, r.Refusals...)).Sorted()
 	for _, n := range r.Noise {
-		if _, seen := noisy[n.Field()]; !seen && (!n.Data || n.By == Time) {
-			filled[n.Field()], noisy[n.Field()] = true, n
+		if _, doubted := l.Reads(); len(doubted) > 0 && n.By == Time && (n.Data || n.About || n.Failed || n.Silent) {
+			l.distrusted, l.reports = true, nil
+			return
 		}
 	}
-	for field := range filled {
-		if l.fields[field] == nil {
-			l.fields[field] = new(fieldHistory)
-		}
-		h := l.fields[field]
-		h.filled++
-		if n, differs := noisy[field]; differs {
-			if h.differed++; h.differed == 1 {
-				h.first = n
-			}
-		}
-	}
-	l.Runs += oneIf(r.Made != 0)
+	l.reports = append(l.reports, r)
 }
 
-// Reads returns the methods that have never had an effect. If no method has had one, as with a single
-// server that keeps all in memory, that says nothing.
-func (l *Learner) Reads() []string {
-	reads, visible := Set{}, false
+// Tries returns how many runs count.
+func (l *Learner) Tries() int { return len(l.reports) }
+
+// Runs returns how many of those have got as far as a view.
+func (l *Learner) Runs() (n int) {
+	for _, r := range l.reports {
+		n += oneIf(r.Made != 0)
+	}
+	return n
+}
+
+// Reads returns the methods that have never had an effect. That says little if a method is named like a change, or
+// if no method has had an effect, as with a single server that keeps all in memory. Those are also doubted, and
+// stay only as long as they change no view.
+func (l *Learner) Reads() (all, doubted []string) {
+	visible, common := false, false
+	for _, h := range l.methods {
+		visible, common = visible || h.effects > 0, common || h.calls >= leastReads && 2*h.effects >= h.calls
+	}
+	reads, doubts := Set{}, Set{}
 	for name, h := range l.methods {
-		if visible = visible || h.effects > 0; h.mayRead && h.effects == 0 && h.calls >= leastReads {
+		switch {
+		case h.guess == NoRead || h.effects > 0 || h.calls < leastReads:
+		case h.guess == Likely && visible:
 			reads[name] = true
+		case (common || l.Alone) && !l.distrusted && !l.Wide:
+			reads[name], doubts[name] = true, true
 		}
 	}
-	if !visible {
-		return nil
-	}
-	return reads.Sorted()
+	return reads.Sorted(), doubts.Sorted()
 }
 
 const preamble = `
@@ -96,28 +94,19 @@ const preamble = `
 
 `
 
-// reasons completes "it differs", by the name of a change.
-var reasons = map[Change]string{
-	Time: "over time", Machines: "between machines", Leader: "with the leader", Rolling: "after a restart", Stop: "after a restart",
-	Kill: "after a kill", PowerCut: "after a power cut",
-}
-
 // Format returns the file of the masks, with the evidence for each.
 func (l *Learner) Format() []byte {
 	var lines [][2]string
-	for _, name := range l.Reads() {
+	reads, _ := l.Reads()
+	for _, name := range reads {
 		lines = append(lines, [2]string{"read " + name, fmt.Sprintf("none of %d calls wrote to a disk or reached another server", l.methods[name].calls)})
 	}
-	noisy := Set{}
-	for field, h := range l.fields {
-		if h.differed >= leastNoisyRuns && 4*h.differed >= 3*h.filled {
-			noisy[field] = true
-		}
+	for _, text := range l.Refusals {
+		lines = append(lines, [2]string{"refusal " + strconv.Quote(text), "only some machines said so, in a cluster without data; views then ask the others"})
 	}
-	for _, field := range noisy.Sorted() {
-		h := l.fields[field]
-		lines = append(lines, [2]string{"mask " + field,
-			fmt.Sprintf("differed in %d of %d runs; %s: %.30s, then %.30s", h.differed, h.filled, reasons[h.first.By], h.first.Was, h.first.Is)})
+	masks := l.masks()
+	for _, name := range masks.names() {
+		lines = append(lines, [2]string{"mask " + name, masks[name]})
 	}
 	width := 0
 	for _, line := range lines {
@@ -126,30 +115,47 @@ func (l *Learner) Format() []byte {
 		}
 	}
 	var b strings.Builder
-	b.WriteString(header + "\n" + preamble)
+	if l.Wide {
+		b.WriteString(wideHeader + "\n" + preamble)
+	} else {
+		b.WriteString(header + "\n" + preamble)
+	}
 	for _, line := range lines {
 		fmt.Fprintf(&b, "%-*s  # %s\n", width, line[0], line[1])
 	}
-	var compared []string
-	for _, field := range l.leaves.Sorted() {
-		if !noisy[field] {
-			compared = append(compared, field)
-		}
-	}
 	return []byte(strings.TrimRight(b.String(), "\n") + "\n" +
-		comment("These methods return data, and are not compared. If one only reads, add the line \"read METHOD\":", l.doubtful()) +
-		comment("All other fields are compared. Those runs had these:", compared))
+		comment("These methods return data, and are not compared. If one only reads, add the line \"read METHOD\":", l.unread(SetOf(reads))) +
+		comment("All other fields are compared. Those runs had these:", l.compared(masks)))
 }
 
-// doubtful returns the methods that look as if they could only read, and have not been shown to.
-func (l *Learner) doubtful() []string {
-	methods, reads := Set{}, SetOf(l.Reads())
+// unread returns the methods that look as if they could only read, and have not been shown to.
+func (l *Learner) unread(reads Set) []string {
+	methods := Set{}
 	for name, h := range l.methods {
-		if h.mayRead && !reads[name] {
+		if !reads[name] && (h.guess == Likely || h.guess == Unlikely && h.effects == 0) {
 			methods[name] = true
 		}
 	}
 	return methods.Sorted()
+}
+
+// compared returns the fields of the views that some masks leave.
+func (l *Learner) compared(masks evidence) []string {
+	fields, leaves, f := Set{}, Set{}, &Filter{Masked: SetOf(masks.names()), Wide: l.Wide}
+	for _, r := range l.reports {
+		for _, field := range r.Fields {
+			leaves[field] = true
+		}
+		for _, s := range r.Filled {
+			fields[s.Field] = fields[s.Field] || !f.Covers(&Node{Field: s.Field, Path: s.Path}) && !f.Masked[methodOf(s.Path)]
+		}
+	}
+	for field, isCompared := range fields {
+		if !isCompared {
+			delete(leaves, field)
+		}
+	}
+	return leaves.Sorted()
 }
 
 // comment returns a paragraph with a title and some words, or "" if there are none.

@@ -3,12 +3,16 @@ package view
 import (
 	"sort"
 	"strconv"
+	"strings"
+	"unicode"
 )
 
 // A Node is a view, or a part of one.
 type Node struct {
 	Key   string // its part of a place: ".Get(key=n0)", ".Value" or "[n0]"; the elements of a list may share one
-	Field string // what masks go by: "Get()", "Entry.Value" or "Entry.Tags[]"
+	Field string // what has it: "Get()", "Entry.Value" or "Entry.Tags[]"
+	Path  string // the way to it from the latest call: "Get().Value", "List()[].Tags" or "Stats()[requests]"
+	Sent  string // the texts in its value that calls of the run have sent
 	Text  string // its value, as it is shown; that of a struct or list is empty
 	Traits
 	Parts []*Node
@@ -26,7 +30,7 @@ const (
 	Zero                        // the zero value of its type
 	Clock                       // a time, or a duration that looks measured
 	Deadline                    // of a time that is yet to come
-	Sent                        // a text that a call of the run has sent
+	Keyed                       // of an element whose key is a name that a call has sent, or that of a machine
 )
 
 // Has reports whether there is one of some traits.
@@ -45,6 +49,60 @@ func (n *Node) Walk(f func(*Node)) {
 	for _, part := range n.Parts {
 		part.Walk(f)
 	}
+}
+
+// TextPath ends the path of a result that is one text, so that its mask is not that of the whole method.
+const TextPath = ".result"
+
+// SetPaths gives a call and its results their paths. An element keeps its key only if the server has chosen that,
+// since the others stand for any object.
+func (n *Node) SetPaths(path string) {
+	if n.Path = path; path == n.Field && n.Has(Call) && strings.HasPrefix(n.Text, `"`) {
+		n.Path += TextPath
+	}
+	for _, part := range n.Parts {
+		switch key := part.Key; {
+		case part.Has(Call): // it has its own
+		case key[0] == '[' && (part.Has(Keyed) || !isPlain(key[1:len(key)-1])):
+			part.SetPaths(path + "[]")
+		default:
+			part.SetPaths(path + key)
+		}
+	}
+}
+
+// isPlain reports whether a key can stand in a file of masks.
+func isPlain(key string) bool {
+	return strings.IndexFunc(key, func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_-./:", r)
+	}) < 0
+}
+
+// withoutKeys returns the path that stands for all elements: "Stats()[]" for "Stats()[requests]".
+func withoutKeys(path string) string {
+	var b strings.Builder
+	for open := strings.IndexByte(path, '['); open >= 0 && strings.Contains(path[open:], "]"); open = strings.IndexByte(path, '[') {
+		b.WriteString(path[:open+1])
+		path = path[open+strings.IndexByte(path[open:], ']'):]
+	}
+	if b.Len() == 0 {
+		return path
+	}
+	return b.String() + path
+}
+
+// sent returns what calls have sent of a node and of those below it.
+func (n *Node) sent() string {
+	var texts []string
+	if n != nil {
+		n.Walk(func(part *Node) {
+			if part.Sent != "" {
+				texts = append(texts, part.Sent)
+			}
+		})
+	}
+	sort.Strings(texts)
+	return strings.Join(texts, " ")
 }
 
 // Contains reports whether a node or one below it has one of some traits.

@@ -10,11 +10,14 @@ import (
 // Unknown returns a message for each line of a file of masks that certainly names nothing of some clients.
 // Each begins with line:col. That is no error, since a harness may have another client with other settings.
 func Unknown(text []byte, clients []Client) (messages []string) {
-	var fields, methods []string
+	var fields, methods, paths []string
 	for _, c := range clients {
-		f, m := c.Names()
-		fields, methods = append(fields, f...), append(methods, m...)
+		methods = append(methods, c.Methods()...)
+		for _, s := range c.Spots() {
+			fields, paths = append(fields, PlainName(s.Field)), append(paths, s.Path)
+		}
 	}
+	isPath := SetOf(paths)
 	isField, isMethod, isOwner := SetOf(fields), SetOf(methods), Set{}
 	for _, field := range fields {
 		isOwner[ownerOf(field)] = true
@@ -25,6 +28,8 @@ func Unknown(text []byte, clients []Client) (messages []string) {
 		switch name := PlainName(last); {
 		case l.words[0] == "read" && !isMethod[name]:
 			messages = append(messages, fmt.Sprintf("%s: the client has no method %s that returns data (%s%s)", l.place, name, spell.Hint(name, methods), advice))
+		case l.words[0] == "mask" && !isPath[withoutKeys(last)] && hasParts(withoutKeys(ownerOf(last)), paths) && !strings.HasSuffix(last, "().error"):
+			messages = append(messages, fmt.Sprintf("%s: no answer of the client has the path %s (%s%s)", l.place, last, spell.Hint(last, paths), advice))
 		case strings.Contains(last, "("): // a call has parts of its own
 		case l.words[0] == "mask" && !isField[name] && isOwner[ownerOf(name)]: // an interface may hold a type that is not known here
 			messages = append(messages, fmt.Sprintf("%s: no answer of the client has the field %s (%s%s)", l.place, name, spell.Hint(name, fields), advice))
@@ -38,3 +43,13 @@ func PlainName(field string) string { return strings.NewReplacer("()", "", "[]",
 
 // ownerOf returns the type that has a field, with the dot that follows it.
 func ownerOf(field string) string { return field[:strings.LastIndexByte(field, '.')+1] }
+
+// hasParts reports whether one of some paths goes on after another one, which ends with a dot.
+func hasParts(owner string, paths []string) bool {
+	for _, path := range paths {
+		if strings.Contains(owner, "(") && strings.HasPrefix(path, owner) {
+			return true
+		}
+	}
+	return false
+}

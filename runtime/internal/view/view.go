@@ -20,6 +20,9 @@ const (
 	Restarts = Rolling | Stop | Kill | PowerCut
 )
 
+// Connect is the field of a view that has not got as far as a call.
+const Connect = "Connect()"
+
 // None is the word by which a scenario asks for no views.
 const None = "none"
 
@@ -60,14 +63,38 @@ type Client interface {
 	// MovesLeader reports whether the client has methods for that, and MoveLeader calls them through a
 	// machine, with arguments from a view. It returns the calls that have succeeded.
 	MovesLeader() bool
-	MoveLeader(machine string, known *Node, o *Order) []string
+	MoveLeader(machine string, known *Node, o *Order) []Move
 
 	// Allows reports whether the harness lets a view differ so from another one, by some change.
 	Allows(c Change, before *Node, d Difference) bool
-	// MayRead reports whether a method looks as if it could only read, although its name does not say so.
-	MayRead(method string) bool
-	// Names returns the fields that its answers are known to have, without brackets, and its methods that return data.
-	Names() (fields, methods []string)
+	// Sources returns the arguments, as "Method.name", with which the latest calls about the object of a place
+	// have sent a value.
+	Sources(place, value string) []string
+
+	// Guess says what the name of a method suggests, if it returns data and is not known to read.
+	Guess(method string) Guess
+	// Methods returns those that return data, and Spots the parts of their results, as far as their types say.
+	Methods() []string
+	Spots() []Spot
+}
+
+// A Guess says whether a method may only read.
+type Guess int
+
+// The guesses.
+const (
+	NoRead   Guess = iota // or it is known to read
+	Likely                // its name says nothing
+	Unlikely              // it is named like a method that changes something
+)
+
+// A Spot is a part of a method's result.
+type Spot struct{ Path, Field string }
+
+// A Move is a call that should only have moved the leader.
+type Move struct {
+	Method, Text string
+	Sent         []string // its arguments, as views have them
 }
 
 // An Order tells a run how to make its views.
@@ -77,6 +104,9 @@ type Order struct {
 	Expired []string `json:",omitempty"` // the places that time alone changes in this run
 	Unsure  bool     `json:",omitempty"` // the masks could not be learnt, so only what is never noise counts
 	Learn   bool     `json:",omitempty"` // the run reports what differs, and does not fail
+	Empty   bool     `json:",omitempty"` // it has no calls, and only reports its [PartialErrors] as Refusals
+	Partial []string `json:",omitempty"` // those errors
+	Doubted []string `json:",omitempty"` // of Reads, those that a view calls last, since they may change something
 	Twin    *Moment  `json:",omitempty"` // the run makes no change, and only reports what differs by then
 }
 
@@ -92,7 +122,11 @@ type Report struct {
 	Made    Change   // the changes across which views were compared
 	Methods []string // that have answered
 	Fields  []string // that were compared
-	Filled  []string // those of them that had another value than zero
+
+	// Of a run that learns:
+	Filled   []Spot   `json:",omitempty"` // that had another value than zero
+	Refusals []string `json:",omitempty"`
+	Writers  []string `json:",omitempty"` // the methods that should have moved the leader, and have stored their arguments
 
 	Noise  []Noise `json:",omitempty"` // of a run that learns, or of a twin
 	Failed *Moment `json:",omitempty"` // if the run has failed for what time may have done
@@ -101,5 +135,6 @@ type Report struct {
 // Noise is a difference that has not failed a run.
 type Noise struct {
 	Difference
-	By Change
+	By      Change
+	Sources []string `json:",omitempty"` // that have sent the value which was lost
 }

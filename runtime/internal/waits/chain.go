@@ -137,17 +137,22 @@ func (c *Chain) sentence(g int, callers string) string {
 	return text
 }
 
-// Lines returns a line for each goroutine, with its first callers.
+// Line returns the sentence about a goroutine, with its first callers.
+func (c *Chain) Line(g int) string {
+	callers := ""
+	for i, f := range ofSystem(crash.Frames(c.stacks[g])) {
+		if 0 < i && i <= mostCallers {
+			callers += " from " + f.Short()
+		}
+	}
+	return c.sentence(g, callers)
+}
+
+// Lines returns the Line of each goroutine.
 func (c *Chain) Lines() string {
 	var lines []string
 	for _, g := range c.links {
-		callers := ""
-		for i, f := range ofSystem(crash.Frames(c.stacks[g])) {
-			if 0 < i && i <= mostCallers {
-				callers += " from " + f.Short()
-			}
-		}
-		lines = append(lines, c.sentence(g, callers))
+		lines = append(lines, c.Line(g))
 	}
 	return strings.Join(lines, "\n")
 }

@@ -23,6 +23,8 @@ type Wait struct {
 	Goroutine int
 	Since     time.Duration
 	Owes      bool // it has read a request, and has not answered
+	Abandoned bool // it is in a request whose client has gone
+	Leaked    bool // no other goroutine can reach what it waits for
 	Partners  []Partner
 }
 
@@ -31,6 +33,7 @@ type Partner struct {
 	Goroutine int    // 0 if it has ended
 	Role      string // roleHolds, or one of package abi
 	InCycle   bool   // it waits, through others, for a lock that it holds itself
+	Signal    bool   // another goroutine may be meant to release the lock
 
 	Calls []crash.Frame // where it has taken that role, innermost first
 }
@@ -48,6 +51,8 @@ func Read(text string) *Examination {
 			if e.waits[w.Goroutine] = w; words[0] == "waiter" {
 				e.Locks = append(e.Locks, w)
 			}
+		case len(words) == 2 && w != nil && (words[0] == "abandoned" || words[0] == "leaked"):
+			w.Abandoned, w.Leaked = w.Abandoned || words[0] == "abandoned", w.Leaked || words[0] == "leaked"
 		case len(words) == 5 && w != nil && (words[0] == "holder" || words[0] == "partner"):
 			w.add(words[0] == "holder", int(number(words[1])), words[2], crash.Frame{Func: words[3], Pos: words[4]})
 		}
@@ -63,9 +68,9 @@ func Read(text string) *Examination {
 func (w *Wait) add(holds bool, goroutine int, word string, call crash.Frame) {
 	switch last := len(w.Partners) - 1; {
 	case holds:
-		w.Partners = append(w.Partners, Partner{goroutine, roleHolds, word == "true", []crash.Frame{call}})
+		w.Partners = append(w.Partners, Partner{goroutine, roleHolds, word == abi.LockInCycle, word == abi.LockIsSignal, []crash.Frame{call}})
 	case word != abi.RoleCaller:
-		w.Partners = append(w.Partners, Partner{goroutine, word, false, []crash.Frame{call}})
+		w.Partners = append(w.Partners, Partner{goroutine, word, false, false, []crash.Frame{call}})
 	case last >= 0:
 		w.Partners[last].Calls = append(w.Partners[last].Calls, call)
 	}

@@ -41,6 +41,9 @@ var states = []struct{ prefix, awaited string }{
 
 // awaited returns what a goroutine waits for, or "".
 func awaited(stack string) string {
+	if strings.Contains(stack, "\ninternal/poll.(*pollDesc).wait(") { // the simulated kernel waits at a channel
+		return "the network"
+	}
 	for _, s := range states {
 		if strings.Contains(header(stack), " ["+s.prefix) {
 			return s.awaited

@@ -85,3 +85,29 @@ func TestStates(t *testing.T) {
 		}
 	}
 }
+
+func TestKeepDeadlocked(t *testing.T) {
+	const (
+		elsewhere = "waiter 1 1\nholder 2 false example.com/kv.flush kv.go:7\n"
+		inTurn    = "waiter 1 1\nholder 2 false example.com/kv.get kv.go:1\n"
+	)
+	for _, c := range []struct {
+		name, text, holder string
+		want               bool
+	}{
+		{"the holder has ended", "waiter 1 1\nholder 0 false example.com/kv.get kv.go:1\n", "", true},
+		{"a signal", "waiter 1 1\nholder 0 signal example.com/kv.get kv.go:1\n", "", false},
+		{"the holder waits for work", elsewhere + "blocked 2 1 false\n", "chan receive", false},
+		{"and holds up a request", "waiter 1 1\nabandoned 1\nholder 2 false example.com/kv.flush kv.go:7\n", "sleep", true},
+		{"long polls take turns", "waiter 1 1\nabandoned 1\nholder 2 false example.com/kv.get kv.go:1\nblocked 2 1 false\n", "chan receive", false},
+		{"nothing can wake the holder", inTurn + "blocked 2 1 false\nleaked 2\n", "chan receive", true},
+		{"the holder waits for the waiter", elsewhere + "blocked 2 1 false\npartner 1 sent example.com/kv.get kv.go:3\n", "chan receive", true},
+		{"workers also make work", inTurn + "blocked 2 1 false\npartner 1 sent example.com/kv.get kv.go:3\n", "chan receive", false},
+		{"a Once runs for ever", "waiter 1 1\nholder 2 false sync.(*Once).doSlow once.go:1\nblocked 2 1 false\n", "select (no cases)", false},
+	} {
+		e := Read(c.text + "\n" + stack(1, lock, "get") + stack(2, c.holder, "flush"))
+		if e.KeepDeadlocked(); len(e.Locks) > 0 != c.want {
+			t.Errorf("%s: %d waits are deadlocked", c.name, len(e.Locks))
+		}
+	}
+}

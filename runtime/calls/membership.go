@@ -1,0 +1,48 @@
+package calls
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+)
+
+// This file has the calls that change the members of the cluster. Only the harness can say which those are:
+// DeleteNode may as well be about a node of a tree.
+
+// findMembership marks the moves that the harness names. With an earlier runtime their own names count too.
+func (c *catalog) findMembership() {
+	for _, m := range c.moves {
+		named := c.membership.match(m.name) != nil
+		m.removes = named || !defaults.Behavior.On() && m.seemsToRemove()
+		m.reshapes = named || !defaults.Behavior.On() && m.seemsToReshape()
+	}
+}
+
+func (m *move) seemsToRemove() bool {
+	return m.last().isRemote() && (members.in(m.words) && removing.in(m.words) || departing.in(m.words))
+}
+
+func (m *move) seemsToReshape() bool {
+	return m.seemsToRemove() || members.in(m.words) && reshaping.in(m.words)
+}
+
+// allowLeaving lets the servers exit before such a call: one may do so before it has answered. If only its name
+// suggests that, a failure of the run says what the harness can do.
+func (s *session) allowLeaving(m *move) {
+	for i := 0; m.removes && i < len(s.machines); i++ {
+		s.mayLeave(s.machines[i])
+	}
+	if !m.reshapes && len(s.machines) > 1 && m.seemsToReshape() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.cluster.Hint = "\n(if " + m.name + " changes the members of the cluster, name it in Membership of calls.Client)"
+	}
+}
+
+// noteReshaping notes a call that may have had an effect. A correct server need not answer after it: it may have
+// been removed, or wait for a member that does not exist.
+func (s *session) noteReshaping(m *move) {
+	if m.reshapes {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.cluster.Reshaped = m.name
+	}
+}
