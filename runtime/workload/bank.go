@@ -46,6 +46,12 @@ func (s Bank) Attach(c Cluster) {
 	write, read := b.whenOpen(b.anyTransfer), b.whenOpen(b.audit)
 	d.writers(write).offer(b.transferring())
 	d.readers(read).offer(d.stepOf("read", read))
+	d.alsoBeforeWrites(checkBalance, func() error {
+		if !b.opened {
+			return nil
+		}
+		return d.everywhere(b.settle)
+	})
 	d.finallyWrites(write)
 	d.finally(checkBalance, func() error { return d.everywhere(b.settle) })
 	d.conclude()

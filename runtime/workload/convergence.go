@@ -30,6 +30,7 @@ func (s Convergence) Attach(c Cluster) {
 	if s.Write != nil {
 		write := agreement.postponedBy(l.writer("write", s.Write), c)
 		d.writers(write).offer(d.stepOf("write", write))
+		d.alsoBeforeWrites(checkConverged, func() error { _, err := s.compare(l, l.checker, l.machines()); return err })
 		d.finallyWrites(write)
 	}
 	if d.Progress > 0 {
@@ -52,7 +53,7 @@ func (s Convergence) settle(l *ledger) error {
 		return err
 	}
 	if l.needTwo(len(answers)); len(l.acked) > 0 && answers[0].result == "" {
-		l.cannotDecide("every machine has an empty state after " + count(len(l.acked), "write") + " (let Read return what Write changes)")
+		l.hasNothingToCompare("every machine has an empty state after " + count(len(l.acked), "write") + " (let Read return what Write changes)")
 	}
 	return nil
 }

@@ -26,8 +26,10 @@ func (s Counter) Attach(c Cluster) {
 	}
 	d.writers(n.increment).offer(d.stepOf("increment", n.increment))
 	d.readers(read).offer(d.stepOf("read", read))
+	complete := func() error { return d.everywhere(n.read) }
+	d.alsoBeforeWrites(checkDurable, complete)
 	d.finallyWrites(n.increment)
-	d.finally(checkDurable, func() error { return d.everywhere(n.read) })
+	d.finally(checkDurable, complete)
 	d.conclude()
 }
 

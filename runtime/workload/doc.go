@@ -67,9 +67,13 @@
 //
 // # After the faults
 //
-// Within the cluster's recovery time some machine has to accept a write, so a harness that never
-// reaches its servers fails. Then every machine is read. A machine that rejects the read is
-// skipped, as long as some machine answers.
+// Within the cluster's recovery time every machine is read. A machine that rejects the read is
+// skipped, as long as some machine answers. Then some machine has to accept a write, so a harness
+// that never reaches its servers fails. Most workloads read once more after that write.
+//
+// The first reads of all workloads come before the write of any, because a write may repair a
+// replica that would never have caught up by itself. That does not hold with [Options.Progress],
+// which goes on writing, or if go.mod requires the runtime of bc3f1db8 or earlier.
 //
 // By default, a read must reflect all operations that ended before it began. If the workload's
 // field Eventual is set, that applies only to the final reads, which are retried until they have

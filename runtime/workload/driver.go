@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
@@ -166,8 +167,12 @@ const grace = 3 * time.Second
 
 // finally adds a check that waits for the last operations of the clients.
 func (d *driver) finally(name string, holds func() error) {
+	d.cluster.Finally(name, d.patiently(holds))
+}
+
+func (d *driver) patiently(holds func() error) func() error {
 	var until time.Duration
-	d.cluster.Finally(name, func() error {
+	return func() error {
 		for d.busy > 0 {
 			sleep(10 * time.Millisecond)
 		}
@@ -179,7 +184,45 @@ func (d *driver) finally(name string, holds func() error) {
 			sleep(200 * time.Millisecond)
 		}
 		return err
+	}
+}
+
+// beforeWrites adds a check that only reads, before the last write of any workload. That write may repair a
+// replica, or wake a consumer that would have slept for ever.
+func (d *driver) beforeWrites(name string, holds func() error) {
+	d.early(func() { d.finally(name, holds) })
+}
+
+// alsoBeforeWrites is beforeWrites for a check that is made again after the write, which may destroy data too.
+func (d *driver) alsoBeforeWrites(name string, holds func() error) {
+	if !defaults.EarlyReads.On() {
+		return
+	}
+	read := d.patiently(holds)
+	d.early(func() {
+		d.cluster.Finally(name, func() error {
+			err := read()
+			if isUnanswered(err) && d.lastAttempt() { // a system that is down has the same report with any workload
+				d.violated(checkWrites, d.somewhere(d.finalWrite))
+			}
+			return err
+		})
 	})
+}
+
+// early moves the checks that a function adds before the first check that writes.
+func (d *driver) early(add func()) {
+	if d.inside == nil || !defaults.EarlyReads.On() {
+		add()
+		return
+	}
+	all, first := d.inside.Finally, 0
+	for first < len(all) && all[first].Name != checkWrites {
+		first++
+	}
+	d.inside.Finally = all[:first:first]
+	add()
+	d.inside.Finally = append(d.inside.Finally, all[first:]...)
 }
 
 // lastAttempt reports whether the time to recover is over, so that a final check will not be retried.

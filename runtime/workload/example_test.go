@@ -62,10 +62,11 @@ func ExampleCounter() {
 	// #1 increment at a: ok (0.000s to 0.000s)
 	// #2 increment at a: indeterminate: connection reset (0.000s to 0.000s)
 	// #3 read at a: 2 (0.000s to 0.000s)
-	// #4 increment at a: ok (0.000s to 0.000s)
-	// #5 read at a: 3 (0.000s to 0.000s)
-	// Counter: increment 2 ok, 1 indeterminate; read 2 ok
-	// Counter: no contradiction in 5 operations
+	// #4 read at a: 2 (0.000s to 0.000s)
+	// #5 increment at a: ok (0.000s to 0.000s)
+	// #6 read at a: 3 (0.000s to 0.000s)
+	// Counter: increment 2 ok, 1 indeterminate; read 3 ok
+	// Counter: no contradiction in 6 operations
 }
 
 // This lock is exclusive, but gives every holder the same token.

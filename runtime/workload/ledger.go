@@ -126,8 +126,10 @@ func (c *collection) attach(write action) {
 		return o
 	}
 	c.readers(read).offer(c.stepOf("read", read))
+	complete := func() error { return c.everywhere(c.complete) }
+	c.alsoBeforeWrites(checkDurable, complete)
 	c.finallyWrites(write)
-	c.finally(checkDurable, func() error { return c.everywhere(c.complete) })
+	c.finally(checkDurable, complete)
 	c.conclude()
 }
 

@@ -94,6 +94,15 @@ type conflict struct {
 
 func conflictOf(summary string, ops ...*op) error { return &conflict{summary, ops} }
 
+// isUnanswered reports whether an error is a conflict in which no operation has succeeded.
+func isUnanswered(err error) bool {
+	c, ok := err.(*conflict)
+	for i := 0; ok && i < len(c.ops); i++ {
+		ok = c.ops[i] == nil || !c.ops[i].ok()
+	}
+	return ok && len(c.ops) > 0
+}
+
 // mostListed bounds the operations in a report. The latest are kept.
 const mostListed = 12
 

@@ -43,6 +43,12 @@ func (s Queue) Attach(c Cluster) {
 	}
 	l.writers(enqueue).offer(l.stepOf("enqueue", enqueue))
 	l.readers(dequeue).offer(l.stepOf("dequeue", dequeue))
+	l.alsoBeforeWrites(checkDelivered, func() error {
+		if len(q.missing()) == 0 {
+			return nil
+		}
+		return q.drain()
+	})
 	l.finallyWrites(func(at route) *op {
 		o := enqueue(at)
 		if !o.ok() { // a bounded queue may be full
@@ -139,6 +145,16 @@ func (q *queue) keepers() (ops []*op) {
 	return ops
 }
 
+// missing returns the acknowledged values that no dequeue has returned.
+func (q *queue) missing() (all []*entry) {
+	for _, e := range q.acked {
+		if e.first == nil {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
 // drain dequeues until the machines have no more, and reports what is missing.
 func (q *queue) drain() error {
 	var last []*op
@@ -150,12 +166,7 @@ func (q *queue) drain() error {
 		}
 		last = append(last, o)
 	}
-	var missing []*entry
-	for _, e := range q.acked {
-		if e.first == nil {
-			missing = append(missing, e)
-		}
-	}
+	missing := q.missing()
 	if len(missing) == 0 {
 		return nil
 	}

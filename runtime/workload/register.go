@@ -58,7 +58,7 @@ func (s Register) Attach(c Cluster) {
 		writers.offer(r.onKey("swap", r.swapStep))
 	}
 	d.readers(func(at route) *op { return r.read(at, r.anyKey()) }).offer(r.onKey("read", r.readStep))
-	d.finally(checkDurable, r.readAll) // before the last write, which would hide a loss
+	d.beforeWrites(checkDurable, r.readAll)
 	d.finallyWrites(func(at route) *op { return r.write(at, r.anyKey()) })
 	if s.CompareAndSwap != nil {
 		d.finallyTries("swap", r.uncontendedSwap)

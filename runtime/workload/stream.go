@@ -176,11 +176,16 @@ func (s *stream) validate() {
 func (s *stream) addChecks() {
 	faults, end := context.WithCancel(context.Background())
 	s.faults = faults
-	s.cluster.Finally("subscriptions end with the faults", func() error { end(); return nil }) // the other checks wait for them
-	if s.Commit != nil {
-		s.finally(checkCommitted, s.eachPartition(s.finalCommits))
+	s.early(func() {
+		s.cluster.Finally("subscriptions end with the faults", func() error { end(); return nil }) // the other checks wait for them
+		if s.Commit != nil {
+			s.finally(checkCommitted, s.eachPartition(s.finalCommits))
+		}
+		s.finally(checkDurable, s.eachPartition(s.finalReads)) // the last write may evict a message
+	})
+	if s.Consume != nil && s.Retain == 0 { // only the offset of the last write shows what Retain has removed
+		s.alsoBeforeWrites(checkDelivered, s.eachPartition(s.drain))
 	}
-	s.finally(checkDurable, s.eachPartition(s.finalReads)) // before the last write, which may evict a message
 	s.finallyWrites(s.publishToAll)
 	if s.Consume != nil {
 		s.finally(checkDelivered, s.eachPartition(s.drain))

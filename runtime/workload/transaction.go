@@ -129,7 +129,14 @@ func (s Transactions) Attach(c Cluster) {
 	}
 	d.writers(func(at route) *op { return t.run(at, t.anyUpdate()) }).offer(t.planned("transact", true))
 	d.readers(func(at route) *op { return t.run(at, t.anyQuery()) }).offer(t.planned("read", false))
-	d.finally(checkIsolated, t.beginFinals)
+	d.beforeWrites(checkIsolated, t.beginFinals)
+	d.alsoBeforeWrites(checkDurable, func() error {
+		err := t.readAll()
+		if err == nil {
+			t.settled = 0 // for the reads after the write
+		}
+		return err
+	})
 	d.finallyWrites(func(at route) *op { return t.run(at, []intent{{t.live[0], true}}) })
 	d.finallyTries("read-write", func(at route) *op { return t.run(at, []intent{{t.live[0], false}, {t.live[0], true}}) })
 	d.finally(checkDurable, t.readAll)

@@ -38,8 +38,9 @@ func ExampleTransactions() {
 	// #2 write-only (append v2 to list0, append v3 to list1) at a: ok (0.000s to 0.000s)
 	// #3 read-only (read list0, read list1, read list0, read list0) at a: list0=[v1 v2] list1=[v3] list0=[v1 v2] list0=[v1 v2] (0.000s to 0.000s)
 	// #4 read-only (read list1, read list1, read list1) at a: list1=[v3] list1=[v3] list1=[v3] (0.000s to 0.000s)
-	// #5 write-only (append v4 to list2) at a: ok (0.000s to 0.000s)
-	// #6 read-only (read list0, read list1, read list2) at a: list0=[v1 v2] list1=[v3] list2=[v4] (0.000s to 0.000s)
-	// Transactions: read-write 1 ok; write-only 2 ok; read-only 3 ok
-	// Transactions: no contradiction in 6 operations
+	// #5 read-only (read list0, read list1, read list2) at a: list0=[v1 v2] list1=[v3] list2=[] (0.000s to 0.000s)
+	// #6 write-only (append v4 to list2) at a: ok (0.000s to 0.000s)
+	// #7 read-only (read list0, read list1, read list2) at a: list0=[v1 v2] list1=[v3] list2=[v4] (0.000s to 0.000s)
+	// Transactions: read-write 1 ok; write-only 2 ok; read-only 4 ok
+	// Transactions: no contradiction in 7 operations
 }

@@ -243,7 +243,7 @@ func TestMistakesWithTransactions(t *testing.T) {
 		{Transactions{Transact: idle.Transact}, "Level is missing or unknown (write what the system promises: workload.ReadCommitted, "},
 		{Transactions{Transact: idle.Transact, Level: StrictSerializable + 1}, "Level is missing or unknown"},
 		{Transactions{Transact: idle.Transact, Level: Serializable, Keys: -1}, "Keys is negative"},
-		{idle, `Transact has not set the Value of the read ops[0] (set it to "" if the key was never written): #2 read-only (read list0, `},
+		{idle, `Transact has not set the Value of the read ops[0] (set it to "" if the key was never written): #1 read-only (read list0, `},
 		{each(func(ops []*MicroOp, i int) { ops[i].Value = "" }), "Transact has changed ops[0]"},
 		{each(func(ops []*MicroOp, i int) { ops[i].Key = "" }), "Transact has changed ops[0]"},
 		{each(func(ops []*MicroOp, i int) { ops[i] = nil }), "Transact has changed ops[0]"},

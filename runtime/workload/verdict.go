@@ -75,11 +75,18 @@ func (d *driver) cannotDecide(why string) {
 	}
 }
 
+// hasNothingToCompare is cannotDecide for a check that has passed because it has seen nothing.
+func (d *driver) hasNothingToCompare(why string) {
+	if defaults.EmptyComparisons.On() {
+		d.cannotDecide(why)
+	}
+}
+
 // needTwo leaves the run undecided if a check that compares machines has had the answers of fewer
 // than two, unless the cluster has no more.
 func (d *driver) needTwo(answered int) {
 	if answered < 2 && len(d.cluster.Machines()) > 1 {
-		d.cannotDecide("fewer than two machines have answered, so none were compared (name each in Options.Machines, and return Rejected only for one that takes no part)")
+		d.hasNothingToCompare("fewer than two machines have answered, so none were compared (name each in Options.Machines, and return Rejected only for one that takes no part)")
 	}
 }
 

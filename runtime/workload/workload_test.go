@@ -293,8 +293,8 @@ func TestNoReaders(t *testing.T) {
 	o := patient
 	o.NoReaders = true
 	failure, timeline := play(t, "set", "", 1, o)
-	if reads := strings.Count(timeline, " read at "); failure != "" || reads != 3 {
-		t.Errorf("failure %q; %d reads, want one for each machine", failure, reads)
+	if reads := strings.Count(timeline, " read at "); failure != "" || reads != 6 {
+		t.Errorf("failure %q; %d reads, want one for each machine before and after the last write", failure, reads)
 	}
 }
 
