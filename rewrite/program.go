@@ -36,6 +36,7 @@ type program struct {
 	versions map[string]string // of the imported modules, by path
 	linked   map[string]bool   // with Config.Harness, the packages in its binaries
 	serving  map[string]bool   // the packages in the modules of Programs
+	counted  map[string]bool   // those among sited that get only counters
 	order    map[string]int    // of all packages of Programs, each after its imports
 	harness  []string          // its own packages, as a stack trace names them
 
@@ -139,6 +140,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 		versions:    map[string]string{},
 		order:       map[string]int{},
 		serving:     map[string]bool{},
+		counted:     map[string]bool{},
 		changed:     map[function]bool{},
 		annotations: newAnnotations(),
 		groups:      covergroup.NewSet(),

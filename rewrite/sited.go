@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,10 +15,12 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // selectSited returns the packages that get sites and nothing else: those in the module of each
-// Program, those that the harness imports and that start goroutines, and those of Config.Places.
+// Program, those that the harness imports and that start goroutines, and those of Config.Places. Without a Program it
+// adds the other packages of the servers, which only get counters.
 func (prog *program) selectSited(sel *selection, roots, programs []*packages.Package) (sited []string) {
 	add := func(p *packages.Package) {
 		if mayInstrument(p) == nil && !isTestOnly(p) && !sel.has(p.PkgPath) && !slices.Contains(sited, p.PkgPath) {
@@ -45,10 +48,41 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 			}
 		}
 	}
+	if len(programs) == 0 && prog.cfg.Sites && wire.HasWith(prog.Main.Runtime, wire.WholeModules) {
+		for _, p := range serverPackages(roots, sited) {
+			before := len(sited)
+			add(p)
+			prog.counted[p.PkgPath] = prog.counted[p.PkgPath] || len(sited) > before
+		}
+	}
 	slices.Sort(prog.harness)
 	prog.harness = slices.Compact(prog.harness)
 	slices.Sort(sited)
 	return sited
+}
+
+// serverPackages returns the linked packages of the modules that may have the server of a harness without Programs.
+// Those are the harness's own module, and those of its libraries and of what it imports from a directory. A module
+// that another one of these imports, as a server does a logger, is only a dependency.
+func serverPackages(roots []*packages.Package, libraries []string) (list []*packages.Package) {
+	candidates, imported := map[string]bool{}, map[string]bool{}
+	for p := range packages.Postorder(roots) {
+		for _, q := range p.Imports {
+			switch m := q.Module; {
+			case m == nil || p.Module == nil || m.Path == p.Module.Path:
+			case !p.Module.Main:
+				imported[m.Path] = true
+			case isHarness(p) && (slices.Contains(libraries, q.PkgPath) || m.Main || m.Replace != nil && m.Replace.Version == ""):
+				candidates[m.Path] = true
+			}
+		}
+	}
+	for p := range packages.Postorder(roots) {
+		if m := p.Module; m != nil && !isTest(p) && (m.Main || candidates[m.Path] && !imported[m.Path] && path.Dir(m.Path) != path.Dir(module.Runtime)) {
+			list = append(list, p)
+		}
+	}
+	return list
 }
 
 // isHarness reports whether a package may have code that describes a cluster, or its clients.

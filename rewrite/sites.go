@@ -74,7 +74,7 @@ func (t twins) rank() int {
 func (prog *program) planSites() error {
 	var all []twins
 	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.tests) {
-		if prog.cfg.Sites && prog.links(p.PkgPath) {
+		if prog.cfg.Sites && prog.links(p.PkgPath) && !prog.counted[p.PkgPath] {
 			all = append(all, prog.defaultSites(p)...)
 		}
 	}

@@ -33,6 +33,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+          check-latest: true # the patch release that the runner has may be older than go.mod requires
           cache-dependency-path: "harness/go.*"
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: go mod tidy -e # the server's go.mod may have changed since that of the harness
@@ -51,6 +52,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+          check-latest: true # the patch release that the runner has may be older than go.mod requires
           cache-dependency-path: "harness/go.*"
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: go mod tidy -e # the server's go.mod may have changed since that of the harness

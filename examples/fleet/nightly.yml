@@ -26,6 +26,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+          check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo bundle -o bundle -run FuzzCluster ./raft
       - run: tar -cf bundle.tar bundle # artifacts lose file modes

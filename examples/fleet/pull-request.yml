@@ -27,6 +27,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+          check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo test -ci -changed "$BASE" ./...
 
@@ -43,6 +44,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+          check-latest: true # the patch release that the runner has may be older than go.mod requires
       - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo fuzz -changed "$BASE" -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
       - if: failure() || cancelled()

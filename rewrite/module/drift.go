@@ -22,6 +22,8 @@ import (
 type Drift struct {
 	Path            string
 	Required, Built string
+	Replaced        bool   // by a line of either go.mod
+	Line            string // that gives the main module what the program's own replace line says, or ""
 }
 
 func (d Drift) String() string {
@@ -65,10 +67,10 @@ func Drifted(ctx context.Context, dir, program string) (own *Listed, list []Drif
 		if !ok {
 			continue
 		}
-		required, _ := sourceOf(r.Mod, theirs, dir)
-		have, replaced := sourceOf(module.Version{Path: m.Path, Version: m.Version}, ours, dir)
-		if have != required && (replaced || m.Replace == nil) { // or else -with has replaced it, for example
-			list = append(list, Drift{m.Path, required, have})
+		required, theirLine := sourceOf(r.Mod, theirs, dir)
+		have, ourLine := sourceOf(module.Version{Path: m.Path, Version: m.Version}, ours, dir)
+		if have != required && (ourLine != "" || m.Replace == nil) { // or else -with has replaced it, for example
+			list = append(list, Drift{m.Path, required, have, theirLine+ourLine != "", theirLine})
 		}
 	}
 	return own, list, nil
@@ -115,15 +117,16 @@ func localReplacements(program *Listed, dir string) (theirs, ours []Replacement,
 func InWorkspace(dir string) bool { return above(dir, "go.work") != "" }
 
 // sourceOf says where some replace lines take a module from: a version, another module, or a path from dir.
-func sourceOf(m module.Version, lines []Replacement, dir string) (source string, replaced bool) {
+// It also returns the line that applies, for the go.mod in dir.
+func sourceOf(m module.Version, lines []Replacement, dir string) (source, line string) {
 	for _, old := range []module.Version{m, {Path: m.Path}} { // a line with a version takes precedence
 		switch i := slices.IndexFunc(lines, func(r Replacement) bool { return r.Old == old }); {
 		case i < 0:
 		case lines[i].New.Path == m.Path:
-			return lines[i].New.Version, true
+			return lines[i].New.Version, lines[i].Line(dir)
 		default:
-			return strings.TrimSpace(lines[i].target(dir) + " " + lines[i].New.Version), true
+			return strings.TrimSpace(lines[i].target(dir) + " " + lines[i].New.Version), lines[i].Line(dir)
 		}
 	}
-	return m.Version, false
+	return m.Version, ""
 }
