@@ -68,7 +68,11 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		}
 		f.Spec = f.Spec.For(functions[0])
 	}
-	_, err = f.run(ctx, &f.Search, stdout, stderr)
+	r, err := f.run(ctx, &f.Search, stdout, stderr)
+	if f.markdown && r == nil && err != nil && !isVerdict(err) { // or the summary of a job would be empty
+		_, failed := fmt.Fprintf(stdout, "Nothing was tested: %s\n", quote.Markdown(quote.Line(shortPaths(message(err)))))
+		return errors.Join(err, failed)
+	}
 	return err
 }
 

@@ -112,7 +112,7 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *repro.Ver
 
 // caveat returns lines on the runs of a pass that were not decided or have notes, or "".
 func caveat(w *wire.Workloads, runs int) (text string) {
-	for _, line := range append(noteLines(w, uint64(runs)), undecided(w, uint64(runs))) {
+	for _, line := range slices.Concat(noteLines(w, uint64(runs)), excusedLines(w, uint64(runs)), []string{undecided(w, uint64(runs))}) {
 		if line != "" {
 			text += line + "\n"
 		}

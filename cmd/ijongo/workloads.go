@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -24,13 +26,37 @@ func viewLines(w *wire.Workloads, runs uint64) []string {
 		masks = quote.Line(fmt.Sprintf("the masks are not saved in %s: %s", v.File, v.Unsaved))
 	}
 	if v.Runs == 0 {
-		return []string{masks}
+		return append([]string{masks}, learntLines(v)...)
 	}
-	return []string{
+	return append([]string{
 		fmt.Sprintf("views in %d of %s: %s", v.Runs, plural.Of(max(runs, v.Runs), "run"), strings.Join(changes, ", ")),
 		quote.Line(comparedText(v)),
 		masks,
+	}, learntLines(v)...)
+}
+
+// learntLines names the masks and refusals that some runs have learnt. A bug may hide behind each.
+func learntLines(v *wire.Views) (lines []string) {
+	const most = 20
+	names := slices.Clone(v.Masks[:min(len(v.Masks), most)])
+	if len(v.Masks) > most {
+		names = append(names, fmt.Sprintf("and %d more", len(v.Masks)-most))
 	}
+	if v.Learnt && len(names) > 0 {
+		lines = append(lines, quote.Line("learnt as noise: "+strings.Join(names, ", ")))
+	}
+	if v.Learnt && len(v.Refusals) > 0 {
+		lines = append(lines, quote.Line(fmt.Sprintf("learnt as refusals, after which views ask another machine: %q", v.Refusals)))
+	}
+	return lines
+}
+
+// excusedLines says what was excused in some runs that have no account. w may be nil.
+func excusedLines(w *wire.Workloads, runs uint64) (lines []string) {
+	for _, n := range cmp.Or(w, new(wire.Workloads)).Excused {
+		lines = append(lines, fmt.Sprintf("excused in %d of %s: %s", n.Runs, plural.Of(max(runs, n.Runs), "run"), quote.Line(n.Key)))
+	}
+	return lines
 }
 
 // comparedText says which answers some views have compared.

@@ -18,7 +18,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *campaign.Progress) Account {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.errors, s.checks, s.code, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.errors, s.checks, s.excused, s.code, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)

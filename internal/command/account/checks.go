@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -32,10 +33,32 @@ func (s *search) checks() {
 		lead = fmt.Sprintf("no check reads %s; ", strings.Join(unread, " or "))
 	}
 	if len(all) == 0 && s.isCluster() {
-		s.say("checks", "none declared: a run fails on an exit, a panic, a deadlock or a client's report", 0)
+		s.say("checks", "none declared: a run fails on "+s.builtIn(), 0)
 	}
 	s.list(row{label: "checks", lead: lead, items: all, sep: "; "}, 0, 1, 3)
 	s.list(row{label: "checks", lead: "never evaluated: ", items: s.tested.Vacuous}, 2)
+}
+
+// builtIn lists what fails a run without a declared check.
+func (s *search) builtIn() string {
+	const report = "a client's report"
+	if len(s.account.BuiltIn) == 0 {
+		return report
+	}
+	return strings.Join(s.account.BuiltIn, ", ") + " or " + report
+}
+
+// excused counts what would have failed a run, or was not checked, and why.
+func (s *search) excused() {
+	var items []string
+	byRuns := func(a, b wire.Note) int { return cmp.Compare(b.Runs, a.Runs) }
+	for _, n := range slices.SortedStableFunc(slices.Values(s.workloads.Excused), byRuns) {
+		items = append(items, fmt.Sprintf("%s (%s)", n.Key, plural.Of(n.Runs, "run")))
+	}
+	if v := s.workloads.Views; v != nil && len(v.Masks) > 0 {
+		items = append(items, "what differs under "+plural.Of(len(v.Masks), "mask"))
+	}
+	s.list(row{label: "excused", items: items, sep: "; "}, 0, 2, 5)
 }
 
 // readBy returns the machines from which a check has heard.
