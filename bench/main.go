@@ -58,6 +58,7 @@ func subcommands() (list []subcommand) {
 		{"causes", explanations, "what ijongo explain says of real failures with known causes, and what that costs"},
 		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
 		{"finds", finds, "search for the inputs of shrink again"},
+		{"verdicts", verdicts, "check that no harmless trait of a small server hides a bug, or fails a search"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
 		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},
 		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},

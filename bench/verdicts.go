@@ -1,0 +1,191 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"text/template"
+
+	"golang.org/x/sync/errgroup"
+)
+
+// This file tests a property: a search fails if a server has a bug, and passes if it has none, whatever harmless
+// traits it has. The server in testdata/verdicts has a switch for each of these words.
+
+var (
+	bugs        = []string{"overwrite-lost", "delete-lost", "count-lost", "no-fsync", "exit", "panic-at-restart", "read-hangs", "write-hangs", "lock-leak", "lock-twice"}
+	replicaBugs = []string{"replica-keeps-deleted", "replica-lacks-count"} // they show only if followers answer
+
+	// A draw has at most one trait of each row. "Get=Fetch" renames a method of the client.
+	harmlessTraits = [][]string{
+		{"Delete=DeleteNode", "Delete=RemoveMember", "Delete=Decommission"},
+		{"Put=AddServer", "Put=UpdatePeer", "Put=ChangeLeader"},
+		{"Get=Fetch", "Get=GetLock", "Get=NextValue", "Get=ReadCommit"},
+		{"error-closed", "error-timeout", "error-unavailable", "error-deadline-exceeded", "error-not-the-leader"},
+		{"flat-errors"}, {"client-sleeps"}, {"greeting"}, {"followers-refuse"},
+		{"list"}, {"stats"}, {"status"}, {"origin-field"},
+		{"accept-turns"}, {"job-turns"}, {"once-for-ever"}, {"pipe-writers"}, {"mutex-signal"}, {"open-stream"},
+		{"pid-file"}, {"boot-file"}, {"program"},
+		{"get-fills-argument", "get-returns-text"}, {"dump-in-map-order"},
+	}
+)
+
+// A sample is one draw: a server with its client.
+type sample struct {
+	Number   int
+	Machines int
+	Words    []string // its bug, if it has one, and its traits
+	bug      string
+}
+
+// newDraw returns the draw with a number. A third have no bug.
+func newDraw(number int) *sample {
+	r := rand.New(rand.NewPCG(uint64(number), 0))
+	d := &sample{Number: number, Machines: 1 + r.IntN(3)}
+	for _, row := range harmlessTraits {
+		if r.IntN(3) == 0 || len(row) > 1 && r.IntN(2) == 0 {
+			d.Words = append(d.Words, row[r.IntN(len(row))])
+		}
+	}
+	possible := bugs
+	if d.Machines > 1 && !d.Has("followers-refuse") {
+		possible = slices.Concat(bugs, replicaBugs)
+	}
+	if number%3 != 0 {
+		d.bug = possible[r.IntN(len(possible))]
+		d.Words = append(d.Words, d.bug)
+	}
+	return d
+}
+
+func (d *sample) Has(word string) bool { return slices.Contains(d.Words, word) }
+
+// Name returns what a method is called.
+func (d *sample) Name(method string) string {
+	for _, word := range d.Words {
+		if name, ok := strings.CutPrefix(word, method+"="); ok {
+			return name
+		}
+	}
+	return method
+}
+
+// verdicts searches many draws, and prints those with a wrong verdict.
+func verdicts(flags *flag.FlagSet) action {
+	n, from := flags.Int("n", 30, "search `N` draws"), flags.Int("seed", 1, "begin with the draw `N`")
+	only := onlyFlag(flags, "leave out the draws whose numbers do not match `REGEXP`")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
+		var draws []*sample
+		for number := *from; number < *from+*n; number++ {
+			if only.MatchString(strconv.Itoa(number)) {
+				draws = append(draws, newDraw(number))
+			}
+		}
+		return judgeDraws(ctx, dir, ijongo, draws, os.Stdout)
+	})
+}
+
+// judgeDraws returns an error if the verdict on one of some draws is wrong.
+func judgeDraws(ctx context.Context, dir, ijongo string, draws []*sample, w io.Writer) error {
+	const batch = 30 // draws that share a build
+	module, wrong, failed := filepath.Join(dir, "verdicts"), 0, 0
+	if err := writeVerdictModule(module); err != nil {
+		return err
+	}
+	for some := range slices.Chunk(draws, batch) {
+		results, err := searchDraws(ctx, module, ijongo, some)
+		if err != nil {
+			return err
+		}
+		for i, d := range some {
+			r := results[i]
+			if fmt.Fprintf(w, "%d: %d machines, %s: %s\n", d.Number, d.Machines, strings.Join(d.Words, " "), r.verdict()); r.code == 1 {
+				failed++
+			}
+			if d.bug == "" && r.code != 0 || d.bug != "" && r.code != 1 {
+				wrong++
+				fmt.Fprintf(w, "WRONG:\n%s\n", r.output)
+			}
+		}
+	}
+	fmt.Fprintf(w, "%d draws, of which %d failed; %d wrong verdicts\n", len(draws), failed, wrong)
+	if wrong > 0 {
+		return errors.New("some verdicts are wrong (repeat a draw with -seed N -n 1)")
+	}
+	return nil
+}
+
+const verdictSource = "bench/testdata/verdicts"
+
+func writeVerdictModule(dir string) error {
+	runtimeDir, err := filepath.Abs("runtime")
+	if err != nil {
+		return err
+	}
+	const gomod = "module example.com/verdicts\n\ngo 1.26\n\nrequire %[1]s v0.0.0\n\nreplace %[1]s => %[2]q\n"
+	return errors.Join(os.CopyFS(dir, os.DirFS(verdictSource)),
+		os.WriteFile(filepath.Join(dir, "go.mod"), fmt.Appendf(nil, gomod, "github.com/ijongo/ijongo/runtime", runtimeDir), 0o644))
+}
+
+// A searched is how the search of a draw has ended.
+type searched struct {
+	code   int
+	output []byte
+}
+
+var failLine = regexp.MustCompile(`(?m)^--- FAIL: \w+: (.*)`)
+
+func (s searched) verdict() string {
+	if m := failLine.FindSubmatch(s.output); m != nil {
+		return string(m[1])
+	}
+	return fmt.Sprint("exit code ", s.code)
+}
+
+// searchDraws writes a package with the harnesses of some draws, and searches each.
+func searchDraws(ctx context.Context, module, ijongo string, draws []*sample) ([]searched, error) {
+	dir, text := filepath.Join(module, fmt.Sprint("from", draws[0].Number)), new(bytes.Buffer)
+	t, err := template.ParseFiles(filepath.Join(module, "harness.go.tmpl"))
+	if err != nil {
+		return nil, err
+	}
+	if err := errors.Join(t.Execute(text, draws), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "harness_test.go"), text.Bytes(), 0o644)); err != nil {
+		return nil, err
+	}
+	results := make([]searched, len(draws))
+	search := func(i int) error {
+		d, runs := draws[i], "30"
+		if d.bug != "" {
+			runs = "300" // it ends at the first failure
+		}
+		cmd := exec.CommandContext(ctx, ijongo, "fuzz", "-run", fmt.Sprintf("^FuzzDraw%d$", d.Number), "-seed", fmt.Sprint(d.Number),
+			"-execs", runs, "-workers", "1", "-shrink", "off", "-timeout", "10m", dir)
+		out, err := cmd.CombinedOutput()
+		if cmd.ProcessState == nil || ctx.Err() != nil {
+			return errors.Join(err, ctx.Err())
+		}
+		results[i] = searched{cmd.ProcessState.ExitCode(), out}
+		return nil
+	}
+	if err := search(0); err != nil { // the others use its build
+		return nil, err
+	}
+	var all errgroup.Group
+	all.SetLimit(runtime.GOMAXPROCS(0))
+	for i := 1; i < len(draws); i++ {
+		all.Go(func() error { return search(i) })
+	}
+	return results, all.Wait()
+}
