@@ -56,7 +56,7 @@ func (s *search) excused() {
 		items = append(items, fmt.Sprintf("%s (%s)", n.Key, plural.Of(n.Runs, "run")))
 	}
 	if v := s.workloads.Views; v != nil && len(v.Masks) > 0 {
-		items = append(items, "what differs under "+plural.Of(len(v.Masks), "mask"))
+		items = append(items, "the fields of "+plural.Of(len(v.Masks), "mask"))
 	}
 	s.list(row{label: "excused", items: items, sep: "; "}, 0, 2, 5)
 }
