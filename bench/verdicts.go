@@ -38,7 +38,7 @@ var (
 		{"list"}, {"stats"}, {"status"}, {"origin-field"},
 		{"accept-turns"}, {"job-turns"}, {"once-for-ever"}, {"pipe-writers"}, {"mutex-signal"}, {"open-stream"},
 		{"pid-file"}, {"boot-file"}, {"program"},
-		{"get-fills-argument", "get-returns-text"}, {"dump-in-map-order"},
+		{"get-fills-argument", "get-returns-text"}, {"dump-in-map-order"}, {"keys-up-to-limit"}, {"base64-values"},
 	}
 )
 

@@ -63,6 +63,8 @@ func excusedLines(w *wire.Workloads, runs uint64) (lines []string) {
 func comparedText(v *wire.Views) string {
 	what := plural.Of(len(v.Fields), "field")
 	switch {
+	case len(v.Fields) == 0 && len(v.Masks) > 0:
+		return "views have compared no data outside the masks (check the masks, and list further methods that read in Reads of calls.Client)"
 	case len(v.Fields) == 0:
 		return "views have compared no data, since no method that is known to read has returned any (list the methods that read in Reads of calls.Client)"
 	case v.Partial:

@@ -1,6 +1,8 @@
 package calls
 
 import (
+	"encoding/base64"
+	"encoding/hex"
 	"reflect"
 	"sort"
 	"strconv"
@@ -23,12 +25,22 @@ func isDistinctive(text string) bool {
 		(contains(names, text) || !contains(constants.Names(), text))
 }
 
-// sentIn returns the texts that calls have sent, and that a text is or has as words.
+// decoders undo the encodings in which servers return binary values.
+var decoders = []func(string) ([]byte, error){
+	base64.StdEncoding.DecodeString, base64.URLEncoding.DecodeString, base64.RawURLEncoding.DecodeString, hex.DecodeString,
+}
+
+// sentIn returns the texts that calls have sent, and that a text is, encodes or has as words.
 func (s *session) sentIn(text string) string {
 	if whole := quoted(text); s.sent[whole] {
 		return whole
 	} else if !defaults.NarrowMasks.On() {
 		return ""
+	}
+	for _, decode := range decoders {
+		if plain, err := decode(text); err == nil && s.sent[quoted(string(plain))] {
+			return quoted(string(plain))
+		}
 	}
 	found := view.Set{}
 	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
@@ -88,10 +100,17 @@ func eachScalar(v reflect.Value, name string, f func(name string, v reflect.Valu
 // Sources is part of [view.Client].
 func (s *session) Sources(place, value string) (all []string) {
 	for from, text := range s.latest {
-		if text == value && strings.Contains(place, from.object) {
+		if (text == value || isSameNumber(text, value)) && strings.Contains(place, from.object) {
 			all = union(all, from.name)
 		}
 	}
 	sort.Strings(all)
 	return all
+}
+
+// isSameNumber reports whether two scalars of a view are one number, which either may have as a text.
+func isSameNumber(a, b string) bool {
+	x, errA := strconv.ParseFloat(strings.Trim(a, `"`), 64)
+	y, errB := strconv.ParseFloat(strings.Trim(b, `"`), 64)
+	return errA == nil && errB == nil && x == y
 }

@@ -15,10 +15,15 @@ type argSort int
 
 const (
 	fixed      argSort = iota // the first value
+	asLimit                   // a large number, since a server may choose which entries fit under a small one
 	byName                    // the names that the run has used, and those in the answers
 	byID                      // likewise
 	byPosition                // the range of the counters in the answers
 )
+
+var limiting = vocabulary{"limit", "max", "maximum"}
+
+const largeLimit = "100"
 
 func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
 	r, _ := w.referenceIn(a.Values[0]) // a text that is no reference has no pool
@@ -29,6 +34,8 @@ func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
 		return byID
 	case r.pool != nil, err == nil && counting.in(w.wordsOf(a.Name)):
 		return byPosition
+	case err == nil && limiting.in(w.wordsOf(a.Name)) && !contains(m.given, a.Name) && a.Check(largeLimit) == nil && !w.Wide:
+		return asLimit
 	case contains(a.Values, names[0]), err != nil && contains(m.given, a.Name):
 		return byName
 	}
@@ -93,6 +100,8 @@ func (f *findings) numbers() (all []string) {
 // valuesOf returns those that a view gives an argument of some sort.
 func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) (values []string) {
 	switch {
+	case sort == asLimit:
+		return []string{largeLimit}
 	case sort == byPosition:
 		return found.numbers()
 	case sort == byID:
@@ -150,7 +159,14 @@ func (c combination) lookup(name string) (string, bool) {
 	return "", false
 }
 
-func (c combination) namesObject() bool { return len(c) > 0 }
+func (c combination) namesObject() bool {
+	for _, a := range c {
+		if a.sort != asLimit {
+			return true
+		}
+	}
+	return false
+}
 
 // describe returns a call as "Get(key=n0)". The kind of a handle is left out, as the call before names it.
 func (c combination) describe(m *move) string {

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"net"
@@ -21,6 +22,9 @@ type reply struct {
 // Ask sends a request to a machine, on a connection of its own.
 func Ask(c Config, machine string, r Request) ([]Entry, error) {
 	entries, err := ask(c, machine, r)
+	for i := 0; c.Has("base64-values") && r.Op != "copy" && i < len(entries); i++ {
+		entries[i].Value = base64.StdEncoding.EncodeToString([]byte(entries[i].Value))
+	}
 	if err != nil && c.Has("client-sleeps") {
 		time.Sleep(50 * time.Millisecond)
 	}
