@@ -198,13 +198,13 @@ func (s *session) Guess(method string) view.Guess {
 }
 
 // Methods is part of [view.Client].
-func (s *session) Methods() (methods []string) {
+func (s *session) Methods() (all, withData []string) {
 	for _, m := range s.moves {
-		if m.returnsData() {
-			methods = append(methods, m.name)
+		if all = append(all, m.name); m.returnsData() {
+			withData = append(withData, m.name)
 		}
 	}
-	return methods
+	return all, withData
 }
 
 // MovesLeader is part of [view.Client].

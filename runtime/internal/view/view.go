@@ -73,8 +73,8 @@ type Client interface {
 
 	// Guess says what the name of a method suggests, if it returns data and is not known to read.
 	Guess(method string) Guess
-	// Methods returns those that return data, and Spots the parts of their results, as far as their types say.
-	Methods() []string
+	// Methods returns their names, and Spots the parts of their results, as far as their types say.
+	Methods() (all, withData []string)
 	Spots() []Spot
 }
 
