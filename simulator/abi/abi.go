@@ -261,6 +261,8 @@ type Credit struct {
 	// In nanoseconds since the run began:
 	LastAsked    int64 // when a client last connected to a server or sent to one
 	LastAnswered int64 // when the data that a server sent last gets to the clients
+
+	DiskFailed [Machines]int64 // when a call of each server last failed with EIO or ENOSPC
 }
 
 // Effects say what servers have done for a request.

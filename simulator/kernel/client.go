@@ -48,12 +48,3 @@ func (c *client) isAbandoned(handler bool, now instant) bool {
 	gone := s.closed || s.in != nil && (s.in.fin.passed(now) || s.in.reset.passed(now))
 	return gone && (s.answers == c.answers || c.reader && !s.closed || handler)
 }
-
-// asks reports whether a system call tries to reach another machine.
-func (k *Kernel) asks(a Args) bool {
-	if a.Trap != syscall.SYS_CONNECT && !isWrite(a.Trap) {
-		return false
-	}
-	d := k.descriptor(int(a.A))
-	return d != nil && d.inet() && !d.passive
-}

@@ -91,6 +91,9 @@ func (d *disk) suffers(kind FaultKind) *Fault {
 	return nil
 }
 
+// onDiskError is called when a call fails with EIO or ENOSPC.
+var onDiskError = func() {}
+
 // throttle makes a failing call take time if many have just failed. A server that retries without
 // a pause would otherwise take a minute of CPU time for each second of a fault.
 func (d *disk) throttle(err error) {
@@ -98,7 +101,7 @@ func (d *disk) throttle(err error) {
 	if d == nil || err != syscall.EIO && err != syscall.ENOSPC {
 		return
 	}
-	if d.f.k.net.now()-d.failed > quick {
+	if onDiskError(); d.f.k.net.now()-d.failed > quick {
 		d.failures = 0
 	}
 	if d.failures++; d.failures > many {

@@ -167,6 +167,7 @@ func (h *Harness) checkWaits(locks, requests bool) {
 		for _, m := range (suspects & h.upServers()).Numbers() {
 			must(askForExamination(m, round >= provesFrom))
 		}
+		earlier := h.answers
 		h.answers = [1 + spec.MaxMachines]*waits.Examination{}
 		time.Sleep(answerTime)
 		for _, m := range suspects.Numbers() {
@@ -174,6 +175,9 @@ func (h *Harness) checkWaits(locks, requests bool) {
 			if e == nil {
 				suspects &^= spec.Only(m)
 				continue
+			}
+			if round > 0 {
+				e.Continue(earlier[m])
 			}
 			e.Keep(func(w *waits.Wait) bool { return locks && w.Since <= began+answerTime })
 			if h.settlesLocks(m, e, began+answerTime, round >= provesFrom) && (!requests || h.settlesRequests(m, e, began+answerTime)) {

@@ -165,10 +165,20 @@ func (h *Harness) excuseOfEnd(m int, how string, at time.Duration) string {
 		return "an exit, by MayExitOn"
 	case how == "exit" && l.leaves:
 		return "the exit of a server that may leave"
-	case h.had(m, l.began, at, fault.OnDisk):
+	case h.had(m, h.diskMattersSince(m, at), at, fault.OnDisk):
 		return "an exit or a panic after a disk fault"
 	}
 	return ""
+}
+
+// diskMattersSince returns from when on a disk fault explains that a process ends at some time. One that has
+// failed none of its calls can only have been a slow or full disk that the process has just noticed.
+func (h *Harness) diskMattersSince(m int, at time.Duration) time.Duration {
+	began := h.lives[m].began
+	if !defaults.Behavior.On() || time.Duration(h.block.Credit.DiskFailed[m]) > began {
+		return began
+	}
+	return later(began, at-spec.Patience)
 }
 
 // noteDeadline records if a process that ran between two instants has reached the deadline of a SIGTERM,

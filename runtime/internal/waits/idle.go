@@ -79,3 +79,13 @@ func (e *Examination) Abandoned(since time.Duration) (requests []*Wait) {
 	}
 	return requests
 }
+
+// Continue counts the waits of the requests that an earlier examination had too from that one. A request that
+// polls begins a new wait at each turn.
+func (e *Examination) Continue(earlier *Examination) {
+	for g, w := range e.waits {
+		if old := earlier.waits[g]; old != nil && old.Abandoned && w.Abandoned && w.Owes && !AtLock(e.stacks[g]) {
+			w.Since = old.Since
+		}
+	}
+}

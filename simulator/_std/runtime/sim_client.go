@@ -34,6 +34,9 @@ func simIsHandler(gp *g) bool {
 	return false
 }
 
+// simSleepsInRequest reports whether a blocked goroutine sleeps while it owes an answer, as in a loop of retries.
+func simSleepsInRequest(gp *g) bool { return gp.waitreason == waitReasonSleep && gp.simWorker.owes }
+
 // simFindAbandoned marks the blocked goroutines of the caller's machine that a function accepts, and reports
 // whether there are any.
 //
@@ -42,7 +45,7 @@ func simFindAbandoned(is func(c *simClient, handler bool) bool) (found bool) {
 	group := getg().simGroup
 	forEachGRace(func(gp *g) {
 		if c := &gp.simClient; c.socket != nil && gp.simGroup == group {
-			blocked := readgstatus(gp)&^_Gscan == _Gwaiting && (simAwaitsPartner(gp) || simLockWaitOf(gp).address != 0)
+			blocked := readgstatus(gp)&^_Gscan == _Gwaiting && (simAwaitsPartner(gp) || simLockWaitOf(gp).address != 0 || simSleepsInRequest(gp))
 			c.abandoned = blocked && simLocksCount(gp) && is(c, simIsHandler(gp))
 			found = found || c.abandoned
 		}

@@ -102,6 +102,9 @@ func simDescribeWaiters(text []byte) (size int) {
 		forEachGRace(func(gp *g) {
 			if ofProgram(gp) && simLocksCount(gp) && readgstatus(gp)&^_Gscan == _Gwaiting && simAwaitsPartner(gp) {
 				simPrintPartners(gp)
+			} else if ofProgram(gp) && gp.simClient.abandoned && simSleepsInRequest(gp) {
+				print("blocked ", gp.goid, " ", simNow(), " true\n")
+				simPrintMarks(gp)
 			}
 		})
 		tracebacksomeothers(self, simIsExamined)

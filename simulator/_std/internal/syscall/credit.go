@@ -22,7 +22,7 @@ func simWorkFor(request uint16)
 //go:linkname simWorkOnlyFor runtime.simWorkOnlyFor
 func simWorkOnlyFor(request uint16)
 
-func init() { callerRequest, workFor = senderRequest, simWorkFor }
+func init() { callerRequest, workFor, onDiskError = senderRequest, simWorkFor, creditDiskError }
 
 // senderRequest is called for the data that a goroutine writes to a socket.
 func senderRequest() uint16 {
@@ -48,6 +48,21 @@ func (m *member) creditDiskCall() {
 	if c := simSharedCredit(); c != nil && !m.ending {
 		c.Effects[simRequest()].Wrote = true
 	}
+}
+
+func creditDiskError() {
+	if c := simSharedCredit(); c != nil {
+		c.DiskFailed[current().number] = simNow()
+	}
+}
+
+// asks reports whether a system call tries to reach another machine.
+func (k *Kernel) asks(a Args) bool {
+	if a.Trap != syscall.SYS_CONNECT && !isWrite(a.Trap) {
+		return false
+	}
+	d := k.descriptor(int(a.A))
+	return d != nil && d.inet() && !d.passive
 }
 
 // creditAsking is called when a client tries to reach a server.
