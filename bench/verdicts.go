@@ -25,7 +25,7 @@ import (
 // traits it has. The server in testdata/verdicts has a switch for each of these words.
 
 var (
-	bugs        = []string{"overwrite-lost", "delete-lost", "count-lost", "no-fsync", "exit", "panic-at-restart", "read-hangs", "write-hangs", "lock-leak", "lock-twice"}
+	bugs        = []string{"overwrite-lost", "delete-lost", "count-lost", "flag-lost", "no-fsync", "exit", "panic-at-restart", "read-hangs", "write-hangs", "lock-leak", "lock-twice"}
 	replicaBugs = []string{"replica-keeps-deleted", "replica-lacks-count"} // they show only if followers answer
 
 	// A draw has at most one trait of each row. "Get=Fetch" renames a method of the client.
@@ -38,7 +38,7 @@ var (
 		{"list"}, {"stats"}, {"status"}, {"origin-field"},
 		{"accept-turns"}, {"job-turns"}, {"once-for-ever"}, {"pipe-writers"}, {"mutex-signal"}, {"open-stream"},
 		{"pid-file"}, {"boot-file"}, {"program"},
-		{"get-fills-argument", "get-returns-text"}, {"dump-in-map-order"}, {"keys-up-to-limit"}, {"base64-values"},
+		{"get-fills-argument", "get-returns-text"}, {"dump-in-map-order"}, {"keys-up-to-limit"}, {"base64-values"}, {"one-way-message"},
 	}
 )
 

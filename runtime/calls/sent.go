@@ -25,27 +25,26 @@ func isDistinctive(text string) bool {
 		(contains(names, text) || !contains(constants.Names(), text))
 }
 
-// decoders undo the encodings in which servers return binary values.
+// decoders undo the encodings in which servers return values.
 var decoders = []func(string) ([]byte, error){
+	func(plain string) ([]byte, error) { return []byte(plain), nil },
 	base64.StdEncoding.DecodeString, base64.URLEncoding.DecodeString, base64.RawURLEncoding.DecodeString, hex.DecodeString,
 }
 
-// sentIn returns the texts that calls have sent, and that a text is, encodes or has as words.
+// sentIn returns the texts that calls have sent, and that a text is or has as words, perhaps encoded.
 func (s *session) sentIn(text string) string {
 	if whole := quoted(text); s.sent[whole] {
 		return whole
 	} else if !defaults.NarrowMasks.On() {
 		return ""
 	}
-	for _, decode := range decoders {
-		if plain, err := decode(text); err == nil && s.sent[quoted(string(plain))] {
-			return quoted(string(plain))
-		}
-	}
 	found := view.Set{}
-	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
-		if word = quoted(word); s.sent[word] {
-			found[word] = true
+	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	for _, word := range append(words, text) {
+		for _, decode := range decoders {
+			if plain, err := decode(word); err == nil && s.sent[quoted(string(plain))] {
+				found[quoted(string(plain))] = true
+			}
 		}
 	}
 	return strings.Join(found.Sorted(), " ")

@@ -9,7 +9,7 @@ import (
 func TestSentIn(t *testing.T) {
 	s := &session{sent: view.Set{`"v0"`: true, `"n1"`: true}}
 	for text, want := range map[string]string{
-		"v0": `"v0"`, "djA=": `"v0"`, "djA": `"v0"`, "7630": `"v0"`, "n1=v0; trace=17": `"n1" "v0"`, "v01": "", "": "",
+		"v0": `"v0"`, "djA=": `"v0"`, "djA": `"v0"`, "7630": `"v0"`, "n1=v0; trace=17": `"n1" "v0"`, "djA=; trace=17": `"v0"`, "v01": "", "": "",
 	} {
 		if got := s.sentIn(text); got != want {
 			t.Errorf("sentIn(%q) = %s, want %s", text, got, want)

@@ -15,7 +15,7 @@ type client struct {
 	answers uint32  // those of the socket when the request was read
 	reader  bool    // the goroutine has read the request itself
 
-	abandoned, leaked bool // set for an examination
+	_ [2]bool // the runtime's marks for an examination
 }
 
 // accepted returns the connection of a descriptor if this machine has accepted it, or nil.
@@ -35,6 +35,7 @@ func (c *client) note(s *socket, trap uintptr, gotData bool) {
 		*c = client{}
 	case isWrite(trap):
 		s.answers++
+		s.origin.answers++
 	case trap == syscall.SYS_CLOSE && c.socket == s && c.reader: // it has given the request up
 		s.answers++
 		*c = client{}
@@ -43,8 +44,9 @@ func (c *client) note(s *socket, trap uintptr, gotData bool) {
 
 // isAbandoned reports whether the goroutine is in a request whose client has gone. The request has no answer yet,
 // or it is a stream that keeps its connection, or the goroutine is a handler that a library starts for each request.
+// A message to a listener that never answers is no request.
 func (c *client) isAbandoned(handler bool, now instant) bool {
 	s := c.socket
 	gone := s.closed || s.in != nil && (s.in.fin.passed(now) || s.in.reset.passed(now))
-	return gone && (s.answers == c.answers || c.reader && !s.closed || handler)
+	return gone && (s.answers == c.answers && s.origin.answers > 0 || c.reader && !s.closed || handler)
 }

@@ -13,6 +13,7 @@ func TestAbandonedRequests(t *testing.T) {
 		name          string
 		calls         []uintptr
 		child, closed bool // a goroutine that the reader has started; the server has closed the connection
+		oneWay        bool // the server has answered no other connection
 		fin           instant
 		want          bool
 	}{
@@ -22,9 +23,13 @@ func TestAbandonedRequests(t *testing.T) {
 		{name: "a stream that goes on", calls: []uintptr{read, write}, fin: 5, want: true},
 		{name: "work after the answer", calls: []uintptr{read, write}, closed: true},
 		{name: "a child before the answer", calls: []uintptr{read}, child: true, fin: 5, want: true},
+		{name: "a child of a message without an answer", calls: []uintptr{read}, child: true, oneWay: true, fin: 5},
 		{name: "a child after the answer", calls: []uintptr{read, write}, child: true, fin: 5},
 	} {
-		s, g := &socket{in: &flow{fin: c.fin}, closed: c.closed}, new(client)
+		s, g := &socket{in: &flow{fin: c.fin}, closed: c.closed, origin: new(socket)}, new(client)
+		if !c.oneWay {
+			s.origin.answers++
+		}
 		for _, trap := range c.calls {
 			g.note(s, trap, true)
 		}

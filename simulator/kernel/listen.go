@@ -56,7 +56,7 @@ func (k *Kernel) Listen(fd, backlog int) error {
 
 // admit makes the other end of the connection that s asks for, to be accepted from an instant on.
 func (l *socket) admit(s *socket, at instant) {
-	o := &socket{k: l.k, family: l.family, kind: l.kind, protocol: l.protocol, nonblock: true, connected: at}
+	o := &socket{k: l.k, family: l.family, kind: l.kind, protocol: l.protocol, nonblock: true, connected: at, origin: l}
 	if o.local = l.local; l.inet() {
 		o.local, o.peer = s.peer, s.local
 	}

@@ -30,9 +30,10 @@ type socket struct {
 	ownIP, ownPort bool // the program has chosen it, so it stays when a datagram socket disconnects
 	hold           int  // real descriptor of the file of a unix socket, or 0
 
-	passive    bool   // it is a connection that the program has accepted
-	joined     bool   // by connect or socketpair, so that it knows its peer's credentials
-	answers    uint32 // how often the program has written to it, if it is passive
+	passive    bool    // it is a connection that the program has accepted
+	joined     bool    // by connect or socketpair, so that it knows its peer's credentials
+	answers    uint32  // how often the program has written to it if it is passive, or to the connections of a listener
+	origin     *socket // the listener of a passive connection
 	listener   *listener
 	connecting bool        // connect has not reported its outcome
 	connected  instant     // when that is known

@@ -38,6 +38,7 @@ type views struct {
 	filter          *view.Filter
 	methods, fields view.Set
 	filled          map[view.Spot]bool
+	flags           view.Flags
 	viewed          view.Report
 }
 
@@ -185,7 +186,9 @@ func (h *Harness) takeView(machine string) *view.Node {
 	for _, client := range h.Views {
 		client.Read(root, machine, h.order)
 	}
-	h.noteFields(root)
+	if h.noteFields(root); h.order.Learn {
+		h.viewed.Unset = h.flags.Note(root)
+	}
 	h.block.Status.Progress++
 	h.block.Limit.Counted = h.turns()
 	return root

@@ -16,7 +16,7 @@ type Difference struct {
 
 	About  bool // a call on the way names an object
 	Data   bool // it is in what calls have sent, or in whether a named object exists, and so is no noise
-	Around bool // both texts have the same that calls have sent, and differ in the rest
+	Around bool // it is between two texts, which have the same of what calls have sent
 	Failed bool // only one of the views has an error there
 	Silent bool // the second view has no answer there
 }
@@ -87,7 +87,7 @@ func (d *differ) nodes(a, b *Node, at Difference) {
 		at.Was, at.Is, at.Silent = a.show(0), b.show(0), b != nil && b.Has(Silent)
 		at.Path, at.Data = n.Path, n.Has(About) || a.sent() != b.sent()
 		at.Failed = a != nil && b != nil && a.Has(Failed) != b.Has(Failed)
-		at.Around = a != nil && b != nil && a.Sent != "" && a.Sent == b.Sent
+		at.Around = a.hasText() && b.hasText() && a.Sent == b.Sent
 		if at.Data && !at.Around || at.Silent || !d.inNoise {
 			d.found = append(d.found, at)
 		}

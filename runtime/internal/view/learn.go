@@ -16,6 +16,7 @@ type Learner struct {
 	reports    []*Report // of the runs that have made views
 	methods    map[string]*methodHistory
 	distrusted bool // the doubted methods have changed the views
+	restless   Set  // the paths that have changed by themselves without those methods
 }
 
 // A methodHistory counts the calls that have succeeded.
@@ -39,20 +40,28 @@ func (l *Learner) NoteCall(method string, guess Guess, effect bool) {
 	h.calls, h.effects = h.calls+1, h.effects+oneIf(effect)
 }
 
-// NoteViews takes the report of a simple run, or nil if that has made no views. If the views themselves have changed data, it blames the doubted
-// methods, and begins again without them.
+// NoteViews takes the report of a simple run, or nil if that has made no views. If the views themselves have
+// changed data, it blames the doubted methods, and begins again without them. If that has not helped, they get
+// one more chance.
 func (l *Learner) NoteViews(r *Report) {
 	if r == nil {
 		r = new(Report)
 	}
 	l.Refusals = SetOf(append(l.Refusals, r.Refusals...)).Sorted()
+	changed := Set{}
 	for _, n := range r.Noise {
-		if _, doubted := l.Reads(); len(doubted) > 0 && n.By == Time && (n.Data || n.About || n.Failed || n.Silent) {
-			l.distrusted, l.reports = true, nil
-			return
+		if n.By == Time && (n.Data || n.About || n.Failed || n.Silent) && !l.restless[n.Path] {
+			changed[n.Path] = true
 		}
 	}
-	l.reports = append(l.reports, r)
+	switch _, doubted := l.Reads(); {
+	case len(changed) > 0 && len(doubted) > 0:
+		l.distrusted, l.reports = true, nil
+	case len(changed) > 0 && l.distrusted && l.restless == nil:
+		l.distrusted, l.reports, l.restless = false, nil, changed
+	default:
+		l.reports = append(l.reports, r)
+	}
 }
 
 // Tries returns how many runs count.

@@ -36,6 +36,9 @@ const (
 // Has reports whether there is one of some traits.
 func (t Traits) Has(some Traits) bool { return t&some != 0 }
 
+// hasText reports whether a node is there, and is a text that is not empty.
+func (n *Node) hasText() bool { return n != nil && strings.HasPrefix(n.Text, `"`) && !n.Has(Zero) }
+
 // Add adds a part, and returns it.
 func (n *Node) Add(key, field string) *Node {
 	part := &Node{Key: key, Field: field}

@@ -124,6 +124,12 @@ func (l *Learner) masks() evidence {
 	}
 	add(l.histories(byElements, func(n Noise) bool { return mayBeNoise(n) && masks[n.Path] == "" }))
 	l.addRelatives(masks, elements)
+	for _, r := range l.reports {
+		for _, path := range r.Unset {
+			delete(masks, path)
+			delete(masks, withoutKeys(path))
+		}
+	}
 	// If data changes from one view to the next, the method that shows it does not only read.
 	add(l.histories(byMethod, func(n Noise) bool { return n.By == Time && !mayBeNoise(n) && !n.Silent }))
 	l.addWriters(masks)

@@ -125,6 +125,7 @@ type Report struct {
 
 	// Of a run that learns:
 	Filled   []Spot   `json:",omitempty"` // that had another value than zero
+	Unset    []string `json:",omitempty"` // the paths of the bools that some named object had as false in all views
 	Refusals []string `json:",omitempty"`
 	Writers  []string `json:",omitempty"` // the methods that should have moved the leader, and have stored their arguments
 

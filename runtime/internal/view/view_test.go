@@ -235,3 +235,35 @@ func TestParseRefuses(t *testing.T) {
 		}
 	}
 }
+
+func TestFlagsThatSomeObjectLacksAreNoNoise(t *testing.T) {
+	object := func(name, pinned, leads string) *Node {
+		n := element(name, leaf("Pinned", pinned, 0), leaf("Leads", leads, 0))
+		n.Traits = Keyed
+		return n
+	}
+	var flags Flags
+	flags.Note(list(object("n0", "true", "true"), object("n1", "false", "false")))
+	unset := flags.Note(list(object("n0", "false", "false"), object("n1", "false", "true")))
+	got, _ := learn(t, new(Learner), func(_ int, r *Report) {
+		r.Unset, r.Noise = unset, []Noise{noise("List()[].Pinned", "Entry.Pinned", Kill), noise("List()[].Leads", "Entry.Leads", Kill)}
+	})
+	if got != "List()[].Leads" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestDoubtedReadsAreNotBlamedForWhatChangesWithoutThem(t *testing.T) {
+	l := &Learner{Alone: true}
+	for i := 0; i < leastReads; i++ {
+		l.NoteCall("GetLock", Unlikely, false)
+	}
+	hits := noise("Get().Hits", "Entry.Hits", Time)
+	hits.About = true
+	for run, want := range []int{0, 1, 1} {
+		l.NoteViews(&Report{Noise: []Noise{hits}})
+		if reads, _ := l.Reads(); len(reads) != want {
+			t.Errorf("after run %d the reads are %q", run, reads)
+		}
+	}
+}

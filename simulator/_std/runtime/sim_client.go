@@ -37,6 +37,12 @@ func simIsHandler(gp *g) bool {
 // simSleepsInRequest reports whether a blocked goroutine sleeps while it owes an answer, as in a loop of retries.
 func simSleepsInRequest(gp *g) bool { return gp.waitreason == waitReasonSleep && gp.simWorker.owes }
 
+// simWaitsForEver reports whether a blocked goroutine was written to last as long as its process, like one that
+// waits for the end of context.Background.
+func simWaitsForEver(gp *g) bool {
+	return gp.waitreason == waitReasonChanReceiveNilChan || gp.waitreason == waitReasonSelectNoCases
+}
+
 // simFindAbandoned marks the blocked goroutines of the caller's machine that a function accepts, and reports
 // whether there are any.
 //
@@ -46,7 +52,8 @@ func simFindAbandoned(is func(c *simClient, handler bool) bool) (found bool) {
 	forEachGRace(func(gp *g) {
 		if c := &gp.simClient; c.socket != nil && gp.simGroup == group {
 			blocked := readgstatus(gp)&^_Gscan == _Gwaiting && (simAwaitsPartner(gp) || simLockWaitOf(gp).address != 0 || simSleepsInRequest(gp))
-			c.abandoned = blocked && simLocksCount(gp) && is(c, simIsHandler(gp))
+			handler := simIsHandler(gp)
+			c.abandoned = blocked && simLocksCount(gp) && (c.reader || handler || !simWaitsForEver(gp)) && is(c, handler)
 			found = found || c.abandoned
 		}
 	})

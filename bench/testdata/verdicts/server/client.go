@@ -45,6 +45,9 @@ func ask(c Config, machine string, r Request) ([]Entry, error) {
 	if c.Has("greeting") {
 		err = in.Decode(out)
 	}
+	if r.Op == "log" {
+		return nil, errors.Join(err, json.NewEncoder(conn).Encode(r))
+	}
 	if err == nil {
 		err = errors.Join(json.NewEncoder(conn).Encode(r), in.Decode(out))
 	}

@@ -3,6 +3,7 @@
 package server
 
 import (
+	"context"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -29,6 +30,7 @@ func (c Config) Has(name string) bool { return slices.Contains(c, name) }
 type Entry struct {
 	Key, Value string
 	Count      int
+	Pinned     bool
 	Deleted    bool   `json:",omitempty"`
 	Origin     string `json:",omitempty"`
 }
@@ -130,6 +132,10 @@ func (s *server) handle(conn net.Conn) {
 	if json.NewDecoder(conn).Decode(&in) != nil {
 		return
 	}
+	if in.Op == "log" { // it has no answer
+		go func() { <-context.Background().Done() }()
+		return
+	}
 	if in.Op == "stream" { // it has no events, and ends when its client leaves
 		left := make(chan bool)
 		go func() { io.Copy(io.Discard, conn); close(left) }()
@@ -186,6 +192,12 @@ func (s *server) apply(r Request, e Entry, exists bool) ([]Entry, error) {
 	case "count":
 		e.Count = r.Count
 		s.store(e, true)
+	case "pin":
+		if !exists {
+			return nil, s.missing()
+		}
+		e.Pinned = true
+		s.store(e, true)
 	case "get":
 		if !exists {
 			return nil, s.missing()
@@ -220,6 +232,7 @@ func (s *server) store(e Entry, durable bool) {
 	if s.Has("count-lost") {
 		e.Count = 0
 	}
+	e.Pinned = e.Pinned && !s.Has("flag-lost")
 	s.disk[e.Key] = e
 	text, _ := json.Marshal(s.disk)
 	f, err := os.Create("next")
