@@ -163,7 +163,7 @@ func TestBranches_Slow(t *testing.T) {
 	t.Run("living snapshots are charged", func(t *testing.T) {
 		r := runner("FuzzFiles")
 		p, err := r.target.launch(wire.Config{
-			Mode: wire.Search, Seed: testseed.Of(0), Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 40,
+			Mode: wire.Search, Seed: testseed.Of(0), Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 80,
 			Feedback: []string{"archive"}, Steer: wire.SteerOn, AtOnce: true,
 		}, nil)
 		if err != nil {

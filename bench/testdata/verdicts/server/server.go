@@ -52,6 +52,7 @@ func Serve(c Config) {
 	if text, err := os.ReadFile("state"); err == nil && json.Unmarshal(text, &s.memory) != nil {
 		log.Print("the state is damaged")
 	}
+	s.syncDir() // the last process may have ended between its rename and its sync
 	s.disk = maps.Clone(s.memory)
 	for _, e := range s.memory {
 		if e.Deleted && s.Has("panic-at-restart") {
@@ -242,6 +243,10 @@ func (s *server) store(e Entry, durable bool) {
 	check(err)
 	s.sync(f)
 	check(os.Rename("next", "state"))
+	s.syncDir()
+}
+
+func (s *server) syncDir() {
 	dir, err := os.Open(".")
 	check(err)
 	defer dir.Close()
