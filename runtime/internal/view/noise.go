@@ -136,10 +136,12 @@ func (l *Learner) masks() evidence {
 	return l.fit(masks)
 }
 
-// addRelatives masks a field that is noise in several methods, such as one of a header, also at the paths that the
-// runs have seen too seldom. One method is enough if the field has differed at the path too, and no call had sent it.
+// addRelatives masks a field that is noise in other methods at the paths whose own runs say too little.
+//
+// If one type holds both data and counters, only the path tells them apart. So a path that has been steady is
+// masked only if it ends like a noisy one, as with ".Cluster.Leader": the runs may have had few replicated objects.
 func (l *Learner) addRelatives(masks evidence, elements map[string]*history) {
-	noisyIn, spots := map[string]Set{}, l.Spots
+	noisyIn, noisyEnds, spots := map[string]Set{}, map[Spot]bool{}, l.Spots
 	for _, r := range l.reports {
 		spots = append(spots[:len(spots):len(spots)], r.Filled...)
 		for _, n := range r.Noise {
@@ -149,18 +151,31 @@ func (l *Learner) addRelatives(masks evidence, elements map[string]*history) {
 			if noisyIn[n.Field()] == nil {
 				noisyIn[n.Field()] = Set{}
 			}
-			noisyIn[n.Field()][n.Method] = true
+			noisyIn[n.Field()][n.Method], noisyEnds[Spot{endOf(n.Path), n.Field()}] = true, true
 		}
 	}
 	for _, s := range spots {
 		path, methods := withoutKeys(s.Path), noisyIn[s.Field]
 		h := elements[path]
-		isSteady := h != nil && h.filled >= leastNoisyRuns && (2*len(h.noise) < h.filled || h.isSent())
-		hasDiffered := h != nil && len(h.noise) > 0 && len(h.noise[0].Sources) == 0
-		if (len(methods) > 1 || len(methods) == 1 && hasDiffered) && !isSteady && masks[path] == "" {
-			masks[path] = fmt.Sprintf("too few runs had it, but %s is noise in %s", s.Field, methods.Sorted()[0])
+		if h == nil {
+			h = new(history)
+		}
+		isSteady := h.filled >= leastNoisyRuns && 2*len(h.noise) < h.filled
+		hasDiffered := len(h.noise) > 0 && len(h.noise[0].Sources) == 0
+		isRelated := noisyEnds[Spot{endOf(path), s.Field}] || !isSteady && (len(methods) > 1 || len(methods) == 1 && hasDiffered)
+		if isRelated && !h.isSent() && masks[path] == "" {
+			masks[path] = fmt.Sprintf("too few runs had it differ, but %s is noise in %s", s.Field, methods.Sorted()[0])
 		}
 	}
+}
+
+// endOf returns the last two fields of a path, or the path if it has fewer.
+func endOf(path string) string {
+	path = withoutKeys(path)
+	if fields := strings.Split(path[len(methodOf(path)):], "."); len(fields) > 2 {
+		return strings.Join(fields[len(fields)-2:], ".")
+	}
+	return path
 }
 
 // addWriters masks the methods that are only named as if they moved the leader.

@@ -136,12 +136,12 @@ func TestNumbersThatWereSentAreNoNoise(t *testing.T) {
 }
 
 func TestNoiseOfSeveralMethodsCoversUnseenPaths(t *testing.T) {
-	l := &Learner{Spots: []Spot{{"Role().Header.Term", "Header.Term"}, {"Saved().Header.Term", "Header.Term"}}}
+	l := &Learner{Spots: []Spot{{"Role().Header.Term", "Header.Term"}, {"Saved().Term", "Header.Term"}}}
 	got, _ := learn(t, l, func(_ int, r *Report) {
-		r.Filled = []Spot{{"Saved().Header.Term", "Header.Term"}}
+		r.Filled = []Spot{{"Saved().Term", "Header.Term"}, {"Lease().Info.Header.Term", "Header.Term"}}
 		r.Noise = []Noise{noise("Get().Header.Term", "Header.Term", Leader), noise("Status().Header.Term", "Header.Term", Leader)}
 	})
-	if want := "Get().Header.Term Role().Header.Term Status().Header.Term"; got != want {
+	if want := "Get().Header.Term Lease().Info.Header.Term Role().Header.Term Status().Header.Term"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
