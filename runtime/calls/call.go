@@ -20,6 +20,7 @@ type call struct {
 	label      string // for the handles that it makes
 	ctx        context.Context
 	cancel     func()
+	inView     bool
 
 	state   sync.Mutex
 	err     error             // the first
@@ -180,7 +181,7 @@ func (c *call) results(m *move, receiver reflect.Value) (results []reflect.Value
 		if _, err := c.progress(); err != nil { // such as a handle that no call has returned
 			return nil, spec.NotCalled{Err: err}
 		}
-		if l == m.last() && m.fills {
+		if l == m.last() && m.fills && (c.inView || m.role == reads) { // otherwise the parameter may be an input
 			args[len(args)-1] = reflect.New(m.data()[0].Elem())
 		}
 		c.state.Lock()

@@ -105,15 +105,15 @@ func (m *move) data() []reflect.Type {
 
 func (m *move) returnsData() bool { return len(m.data()) > 0 && m.data()[0] != errorType }
 
-// seemsToFill reports whether a method reads into its last parameter, as Get(key string, into *Entry) error does.
+// seemsToFill reports whether a method may read into its last parameter, as Get(key string, into *Entry) error does.
 func (c *catalog) seemsToFill(m *move) bool {
 	f := m.last()
 	if len(f.out) != 1 || !f.mayFail() || len(f.in) == 0 || !defaults.NarrowMasks.On() {
 		return false
 	}
-	into := f.in[len(f.in)-1]
-	isRead := c.reads.match(m.name) != nil || len(f.in) > 1 && reading.in(m.words) && !m.changes()
-	return isRead && into.Kind() == reflect.Ptr && !isActive(into) && !isRequest(into)
+	into, isAlone := f.in[len(f.in)-1], len(f.in) == 1 || len(f.in) == 2 && f.takesContext()
+	mayRead := !isAlone || reading.in(m.words) || c.reads.match(m.name) != nil
+	return mayRead && into.Kind() == reflect.Ptr && !isActive(into) && !isRequest(into)
 }
 
 // isRequest reports whether the name of a type says that the caller fills it.

@@ -128,7 +128,7 @@ func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
 
 // call calls a method with a deadline, and passes on its results if it succeeds.
 func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []reflect.Value) error) error {
-	c := &call{session: w.session, arguments: argumentsOf(m.args, args.lookup), machine: w.machine, connection: h.connection}
+	c := &call{session: w.session, arguments: argumentsOf(m.args, args.lookup), machine: w.machine, connection: h.connection, inView: true}
 	c.ctx, c.cancel = context.WithTimeout(context.Background(), readTimeouts*w.timeout)
 	defer c.cancel()
 	began := w.traffic().now

@@ -72,7 +72,7 @@ func (h *Harness) noteWriters(calls []view.Move, noise []view.Noise) {
 	for _, call := range calls {
 		for _, n := range noise {
 			for _, text := range call.Sent {
-				if strings.Contains(n.Is, text) && !strings.Contains(n.Was, text) {
+				if strings.Contains(n.Is+n.SentIs, text) && !strings.Contains(n.Was+n.SentWas, text) {
 					h.viewed.Writers = append(h.viewed.Writers, call.Method)
 				}
 			}
@@ -114,6 +114,7 @@ func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node 
 			h.stopCalling(d)
 		case h.order.Wide && (!d.Data || c == view.Time):
 			h.filter.Masked[d.Field()] = true
+		case (d.Data || d.Failed) && c == view.Leader: // the method may have stored it, and later changes should see it
 		case d.Data || d.Failed:
 			h.filter.Expired[d.Place] = true
 		default:

@@ -14,6 +14,8 @@ type Difference struct {
 	Method  string   // of the last call on the way
 	Was, Is string
 
+	SentWas, SentIs string `json:"-"` // what calls have sent of Was and of Is
+
 	About  bool // a call on the way names an object
 	Data   bool // it is in what calls have sent, or in whether a named object exists, and so is no noise
 	Around bool // it is between two texts, which have the same of what calls have sent
@@ -85,7 +87,8 @@ func (d *differ) nodes(a, b *Node, at Difference) {
 	case a != nil && b != nil && (isClockNoise(a, b) || isClockNoise(b, a)) && a.Sent == b.Sent:
 	default:
 		at.Was, at.Is, at.Silent = a.show(0), b.show(0), b != nil && b.Has(Silent)
-		at.Path, at.Data = n.Path, n.Has(About) || a.sent() != b.sent()
+		at.SentWas, at.SentIs = a.sent(), b.sent()
+		at.Path, at.Data = n.Path, n.Has(About) || at.SentWas != at.SentIs
 		at.Failed = a != nil && b != nil && a.Has(Failed) != b.Has(Failed)
 		at.Around = a.hasText() && b.hasText() && a.Sent == b.Sent
 		if at.Data && !at.Around || at.Silent || !d.inNoise {
