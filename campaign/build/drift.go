@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -101,13 +102,9 @@ func logDrift(dir string, logf func(string, ...any)) error {
 }
 
 func listDrifts(drifts []module.Drift) string {
-	const most = 5
 	var list []string
-	for _, d := range drifts[:min(most, len(drifts))] {
+	for _, d := range drifts {
 		list = append(list, d.String())
 	}
-	if len(drifts) > most {
-		list = append(list, fmt.Sprintf("and %d more", len(drifts)-most))
-	}
-	return strings.Join(list, ", ")
+	return strings.Join(plural.Some(list, 5), ", ")
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -37,13 +36,8 @@ func viewLines(w *wire.Workloads, runs uint64) []string {
 
 // learntLines names the masks and refusals that some runs have learnt. A bug may hide behind each.
 func learntLines(v *wire.Views) (lines []string) {
-	const most = 20
-	names := slices.Clone(v.Masks[:min(len(v.Masks), most)])
-	if len(v.Masks) > most {
-		names = append(names, fmt.Sprintf("and %d more", len(v.Masks)-most))
-	}
-	if v.Learnt && len(names) > 0 {
-		lines = append(lines, quote.Line("learnt as noise: "+strings.Join(names, ", ")))
+	if v.Learnt && len(v.Masks) > 0 {
+		lines = append(lines, quote.Line("learnt as noise: "+strings.Join(plural.Some(v.Masks, 20), ", ")))
 	}
 	if v.Learnt && len(v.Refusals) > 0 {
 		lines = append(lines, quote.Line(fmt.Sprintf("learnt as refusals, after which views ask another machine: %q", v.Refusals)))

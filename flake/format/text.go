@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -109,23 +110,15 @@ func Why(f *flake.Flake) []string {
 	default:
 		lines = append(lines, fmt.Sprintf("%d causes, all needed:", len(causes)))
 	}
-	for _, cause := range some(causes, 5) {
+	for _, cause := range plural.Some(causes, 5) {
 		lines = append(lines, "  "+cause)
 	}
 	return lines
 }
 
-// some returns the first of a list, and then how many more there are.
-func some(list []string, most int) []string {
-	if len(list) <= most {
-		return list
-	}
-	return append(list[:most:most], fmt.Sprintf("and %d more", len(list)-most))
-}
-
 // company names the other tests that a failure takes.
 func company(f *flake.Flake) string {
-	others := strings.Join(some(f.With, 5), ", ")
+	others := strings.Join(plural.Some(f.With, 5), ", ")
 	if f.After {
 		return "fails after " + others
 	}

@@ -19,3 +19,11 @@ func Of[N int | uint64](n N, one string) string {
 	}
 	return fmt.Sprintf("%d %ss", n, one)
 }
+
+// Some returns the first items of a list, and then how many more there are: a, b, and 3 more.
+func Some(list []string, most int) []string {
+	if len(list) <= most {
+		return list
+	}
+	return append(list[:most:most], fmt.Sprintf("and %d more", len(list)-most))
+}
