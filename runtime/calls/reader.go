@@ -46,7 +46,7 @@ func (r reader) value(n *view.Node, v reflect.Value, depth int) (err error) {
 		return r.value(n, v.Elem(), depth+1)
 	case isScalar(t), t == errorType:
 		r.scalar(n, v)
-	case t.Kind() == reflect.Ptr && (t.Elem().Kind() != reflect.Struct || t.Elem() == timeType):
+	case isPlainPointer(t):
 		return r.value(n, v.Elem(), depth+1)
 	case isReader(t):
 		return r.content(n, v.Interface().(io.Reader))
@@ -59,6 +59,11 @@ func (r reader) value(n *view.Node, v reflect.Value, depth int) (err error) {
 		n.Traits |= view.Zero
 	}
 	return err
+}
+
+// isPlainPointer reports whether a type points to something without fields of its own, such as a number or a time.
+func isPlainPointer(t reflect.Type) bool {
+	return t.Kind() == reflect.Ptr && (t.Elem().Kind() != reflect.Struct || t.Elem() == timeType)
 }
 
 func allZero(parts []*view.Node) bool {

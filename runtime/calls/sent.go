@@ -83,7 +83,7 @@ func eachScalar(v reflect.Value, name string, f func(name string, v reflect.Valu
 	case isNil(v) || strings.Count(name, ".") > mostFields || isActive(t):
 	case isScalar(t):
 		f(name, v)
-	case t.Kind() == reflect.Ptr && (t.Elem().Kind() != reflect.Struct || t.Elem() == timeType):
+	case isPlainPointer(t):
 		eachScalar(v.Elem(), name, f)
 	case t.Kind() == reflect.Slice && v.Len() > 0:
 		eachScalar(v.Index(0), name+".", f)
