@@ -188,9 +188,9 @@ func TestRefusals(t *testing.T) {
 		}
 		return all
 	}
-	const missing, away = "no such key", "n0: ask the other desk, _"
+	const missing, away = "no such key", "n0: ask the other node, _"
 	for want, c := range map[string]struct{ empty, filled []*Node }{
-		"[ask the other desk]": {views(missing, away), views("", away)},
+		"[ask the other node]": {views(missing, away), views("", away)},
 		"[]":                   {views(missing, missing), views("", missing)}, // the replica lacks the key
 	} {
 		if got := fmt.Sprint(Refusals(c.filled, PartialErrors(c.empty, func(*Node) bool { return false }))); got != want {

@@ -156,7 +156,7 @@ func (s *server) answer(r Request) ([]Entry, error) {
 	case r.Op == "ping":
 		return nil, nil
 	case isRead && s.name != "a" && s.Has("followers-refuse"):
-		return nil, errors.New("this shift is over, try desk a")
+		return nil, errors.New("this node does not read, try node a")
 	case !isRead && r.Op != "stats" && s.name != "a":
 		return Ask(s.Config, "a", r)
 	}
