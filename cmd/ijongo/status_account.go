@@ -45,6 +45,7 @@ func accountRows(row func(name, format string, args ...any), a *wire.Account) {
 	}
 	if faults := lasting(a.Faults); len(faults) > 0 {
 		row("quiet faults", "%s", quietFaults(faults))
+		row("live faults", "%s", liveFaults(a))
 	}
 }
 
@@ -125,6 +126,15 @@ func quietFaults(faults []wire.FaultCount) string {
 		}
 	}
 	return fmt.Sprintf("nothing succeeded during %s of %d: %s", percentOf(quiet, count), count, strings.Join(kinds, ", "))
+}
+
+// liveFaults says how many faults have met a cluster that had served a request since the previous fault.
+func liveFaults(a *wire.Account) string {
+	var live, all uint64
+	for _, f := range a.Faults {
+		live, all = live+f.Live, all+f.Injected
+	}
+	return fmt.Sprintf("%d of %d came after a successful request, %.1f in a CPU second", live, all, float64(live)/max(a.CPU, time.Millisecond).Seconds())
 }
 
 // printAccount prints the whole account of a campaign: what it has tested, and tables of its cost.

@@ -85,6 +85,7 @@ type FaultCount struct {
 	// If the harness has moves or workloads:
 	Count uint64 // the faults that last for some time
 	Quiet uint64 // those during which no call, and no operation of a workload, has succeeded
+	Live  uint64 `json:",omitempty"` // the injected faults before which one has succeeded, since the previous fault
 }
 
 // A Statement has what a searching target has added to its account since the last one, so the statements
@@ -149,6 +150,7 @@ func (a *Account) Add(more *Account) {
 	for _, f := range more.Faults {
 		sum := a.Fault(f.Name)
 		sum.Count, sum.Quiet = sum.Count+f.Count, sum.Quiet+f.Quiet
+		sum.Live += f.Live
 		sum.Allowed, sum.Injected = sum.Allowed || f.Allowed, sum.Injected+f.Injected
 	}
 	a.addTested(more)

@@ -38,6 +38,7 @@ type status struct {
 	Acted   [scenario.MaxSteps]time.Duration // when each step has, or 0
 	Results [scenario.MaxSteps]Result        // of those that call a move
 	Served  [scenario.MaxSteps]bool          // a call or an operation has succeeded during the step's fault
+	Worked  [scenario.MaxSteps + 1]bool      // one has succeeded between the step before and this one
 
 	Phase Phase
 

@@ -87,6 +87,7 @@ func (e *Executor) listTimers(a *wire.Account) {
 // window may never come, and is left out.
 func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
 	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil && len(e.workloads.Kinds) > 0
+	live := false // a request has succeeded since the latest fault
 	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
 		step, result := &block.Script.Steps[i], &block.Status.Results[i]
 		if result.Status != operation.Running {
@@ -94,11 +95,15 @@ func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
 			o.Calls, o.Succeeded, o.Error = o.Calls+1, o.Succeeded+oneIf(result.Status == operation.Succeeded), result.Message()
 		}
 		move := step.Move()
+		live = live || block.Status.Worked[i]
 		if !isFault(move) || step.Cue >= script.RareWindow {
 			continue
 		}
 		f := a.Fault(move.Verb)
-		if f.Injected++; e.observed && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "") {
+		f.Injected++
+		f.Live += oneIf(live)
+		live = false
+		if e.observed && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "") {
 			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
 		}
 	}

@@ -33,6 +33,7 @@ func (h *Harness) meterEnd() {
 // Succeeded notes the steps whose fault lasts at the time at which a call or an operation succeeds.
 func (h *Harness) Succeeded(at time.Duration) {
 	status := &h.block.Status
+	status.Worked[status.Step] = true
 	if !h.block.Metered || status.Phase != control.Acting {
 		return
 	}
