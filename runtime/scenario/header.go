@@ -41,6 +41,8 @@ var settings = []setting{
 	{key: "seed", example: "seed 4711", field: func(s *Scenario) interface{} { return (*decimal)(&s.Seed) }},
 	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
 	{key: "clients", example: "clients near steps", field: func(s *Scenario) interface{} { return phrase{&s.NearSteps, "near steps"} }},
+	{key: "routing", example: "routing sticky", field: func(s *Scenario) interface{} { return toggle{&s.Sticky, "routing", "sticky"} }},
+	{key: "outages", example: "outages quiet", field: func(s *Scenario) interface{} { return toggle{&s.QuietOutages, "outages", "quiet"} }},
 	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
 	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
 	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return toggle{&s.Watch, "watch", "all"} }},

@@ -36,6 +36,12 @@ type Scenario struct {
 	// operation when a step acts, and a few when a fault ends. Otherwise their pauses keep doubling.
 	NearSteps bool
 
+	// Sticky lets a client that servers have rejected begin most operations at the server that has answered it last.
+	Sticky bool
+
+	// QuietOutages keeps the clients from beginning operations during an outage, so that they reset no timer.
+	QuietOutages bool
+
 	// Views are the changes across which the answers of a calls.Client are compared at the end of the run:
 	// some of "machines", "leader", "rolling", "stop", "kill" and "powercut", or only "none". Nil is all
 	// that the harness's faults allow.

@@ -233,3 +233,14 @@ func TestNearSteps(t *testing.T) {
 		t.Errorf("%+v, formatted as\n%s", s, got)
 	}
 }
+
+func TestStoredClients(t *testing.T) {
+	text, err := os.ReadFile("testdata/clients.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := Parse(text)
+	if err != nil || !s.Sticky || !s.QuietOutages || string(s.Format()) != string(text) {
+		t.Errorf("got %+v, %v", s, err)
+	}
+}

@@ -149,16 +149,28 @@ func (d *driver) waited(o *op) time.Duration {
 	return (d.cluster.Now() - o.began).Round(time.Millisecond)
 }
 
-// anywhere acts at a random machine, and then at the next while they reject it.
+// anywhere acts at one machine, and then at the next while they reject it.
 func (d *driver) anywhere(c *client, do action) (last *op) {
 	machines := d.machines()
-	first := intn(len(machines))
+	first := d.firstMachine(c, len(machines))
 	for i := range machines {
-		if last = do(route{c, machines[(first+i)%len(machines)]}); !last.rejected() {
+		c.asked = (first + i) % len(machines)
+		if last = do(route{c, machines[c.asked]}); !last.rejected() {
+			c.redirected = last.ok() && (c.redirected || i > 0)
 			break
 		}
 	}
 	return last
+}
+
+// firstMachine returns the index of the machine at which a client begins an operation. With sticky routing that
+// is mostly the one to which rejections have led it. It still asks the others, since one may wrongly answer too.
+func (d *driver) firstMachine(c *client, machines int) int {
+	const othersOneIn = 8
+	if run := d.run(); c.redirected && run != nil && run.Sticky() && intn(othersOneIn) > 0 {
+		return c.asked
+	}
+	return intn(machines)
 }
 
 // grace is how long a final check is retried even if earlier checks have used up the time

@@ -40,7 +40,7 @@ func (t *team) offer(s step) {
 	m := c.Move(s.name, func(call cluster.Call) error { return t.call(&s, call) }, s.args...)
 	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
 	if t.inside != nil {
-		spec.Detail(m, operation.Details{OfWorkload: true})
+		spec.Detail(m, operation.Details{OfWorkload: true, Servers: t.Machines})
 	}
 	if s.makes != "" {
 		m.Makes = []string{s.makes}

@@ -19,6 +19,9 @@ type client struct {
 	demand  *demand     // that its successes meet, or nil
 	taken   bool        // it is in an operation, or in the pause after one
 	claim   *claim      // of a lock, which it has yet to release
+
+	asked      int  // the index of the machine of its latest operation
+	redirected bool // a rejection has led it to a machine that has answered ever since
 }
 
 type waiter struct {

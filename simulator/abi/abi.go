@@ -263,6 +263,7 @@ type Credit struct {
 	LastAnswered int64 // when the data that a server sent last gets to the clients
 
 	DiskFailed [Machines]int64 // when a call of each server last failed with EIO or ENOSPC
+	UsesDisk   [Machines]bool  // whether each server has made one of DiskCalls
 }
 
 // Effects say what servers have done for a request.

@@ -44,10 +44,10 @@ func (k *shrinker) change(changes ...change) bool {
 	return k.try(c, asLikely)
 }
 
-func withDefaults(c *scenario.Scenario) { c.Think, c.Until = 0, 0 }
+func withDefaults(c *scenario.Scenario) { c.Think, c.Until, c.Sticky = 0, 0, false }
 
 // withSteadyClients lets the clients work all the time, so that their operations do not depend on the steps.
-func withSteadyClients(c *scenario.Scenario) { c.NearSteps = false }
+func withSteadyClients(c *scenario.Scenario) { c.NearSteps, c.QuietOutages = false, false }
 
 // withoutOrdinal lets a trigger stand for all statements with its text.
 func withoutOrdinal(s *scenario.Step) {

@@ -207,6 +207,9 @@ func (k *shrinker) sample(t *tally, order iter.Seq[uint64]) bool {
 func same(a, b *scenario.Scenario) bool { return identity(a) == identity(b) }
 
 func identity(s *scenario.Scenario) string {
-	plain := scenario.Scenario{Think: s.Think, NearSteps: s.NearSteps, Until: s.Until, Watch: s.Watch, Views: s.Views, Set: s.Set, Steps: s.Steps}
+	plain := scenario.Scenario{
+		Think: s.Think, NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages,
+		Until: s.Until, Watch: s.Watch, Views: s.Views, Set: s.Set, Steps: s.Steps,
+	}
 	return string(plain.Format())
 }

@@ -55,6 +55,7 @@ const (
 	Reboots          Default = "reboots"
 	SameReplacements Default = "same replacements"
 	WholeModules     Default = "whole modules"
+	QuietOutages     Default = "quiet outages"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -114,6 +115,7 @@ var table = []row{
 	{Default: Reboots, after: releaseBc3f1db, words: "restarts and reboots as on Linux"},
 	{Default: SameReplacements, after: releaseBc3f1db, words: "an error if the replace lines differ from the server's"},
 	{Default: WholeModules, after: releaseBc3f1db, words: "coverage and mutants in all packages of a server's module"},
+	{Default: QuietOutages, after: releaseBc3f1db, words: "outages during which the clients are quiet"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

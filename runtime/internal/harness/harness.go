@@ -116,6 +116,9 @@ func (w ofWorkloads) Excuse(what string) { w.Harness.Excuse(what) }
 // Excuse counts something that would fail the run, or a check that is left out.
 func (h *Harness) Excuse(what string) { h.block.Status.Tally.Excuse(what) }
 
+// Sticky is part of spec.Run.
+func (h *Harness) Sticky() bool { return h.script.Sticky }
+
 // Traffic is part of spec.Run.
 func (h *Harness) Traffic() (now, asked, answered time.Duration) {
 	return Now(), time.Duration(h.block.Credit.LastAsked), time.Duration(h.block.Credit.LastAnswered)
@@ -225,6 +228,7 @@ func (h *Harness) work(client int, needsPermits bool) {
 		} else {
 			h.backOff()
 		}
+		h.keepQuiet()
 	}
 }
 

@@ -74,6 +74,13 @@ func (h *Harness) backOff() {
 	}
 }
 
+// keepQuiet holds back a client until an outage is over, if the scenario has the line "outages quiet".
+func (h *Harness) keepQuiet() {
+	for h.script.QuietOutages && Now() < h.over {
+		sleepUntil(h.over)
+	}
+}
+
 // stepDeadline returns until when a step waits for its trigger or its machines, from now on.
 func (h *Harness) stepDeadline() time.Duration { return later(Now(), h.over) + h.script.Timeout }
 

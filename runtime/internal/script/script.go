@@ -31,6 +31,8 @@ type Settings struct {
 	Callers               bool        // machines report the callers of their disk calls
 	Spans                 bool        // operations and changes of states are recorded
 	NearSteps             bool        // clients work near the steps, and little in between
+	Sticky                bool        // clients remember the server that has answered
+	QuietOutages          bool        // clients begin nothing during an outage
 	Views                 view.Change // at the end of the run
 	Cut                   bool        // the run ends when the pause does
 }

@@ -15,6 +15,8 @@ type Run interface {
 	Deadline() time.Duration
 	// Faultless reports whether no fault has been injected.
 	Faultless() bool
+	// Sticky reports whether clients remember the server that has answered them.
+	Sticky() bool
 	// Count adds an operation to the report.
 	Count(workload, kind string, r wire.Result, err error)
 	// Succeeded reports that an operation has succeeded at some time, which is now.

@@ -154,7 +154,7 @@ func (w *world) checkRun(s *scenario.Scenario, missed bool) error {
 // checkText returns an error unless a parsed scenario has every field of the one that was played.
 func (w *world) checkText(s, parsed *scenario.Scenario) error {
 	header := func(s *scenario.Scenario) string {
-		return fmt.Sprint(s.Machines, s.Seed, s.Date, s.Think, s.Until, s.Timeout, s.Watch, s.NearSteps, s.Views, s.Set, len(s.Steps))
+		return fmt.Sprint(s.Machines, s.Seed, s.Date, s.Think, s.Until, s.Timeout, s.Watch, s.NearSteps, s.Sticky, s.QuietOutages, s.Views, s.Set, len(s.Steps))
 	}
 	if header(s) != header(parsed) {
 		return fmt.Errorf("the header %s is parsed as %s", header(s), header(parsed))

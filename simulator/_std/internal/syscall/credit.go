@@ -47,6 +47,7 @@ func assignRequest(request uintptr, forGood bool) error {
 func (m *member) creditDiskCall() {
 	if c := simSharedCredit(); c != nil && !m.ending {
 		c.Effects[simRequest()].Wrote = true
+		c.UsesDisk[m.number] = true
 	}
 }
 
