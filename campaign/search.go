@@ -37,7 +37,7 @@ type event struct {
 	find    *wire.Find
 	covered *wire.Covered
 	reach   *wire.MutantReach
-	crosses []wire.Cross
+	crosses *[]wire.Cross
 	failure *wire.Outcome
 	aside   *wire.Aside
 	spent   *wire.Spent // by all processes of the worker until now
@@ -233,7 +233,7 @@ func (s *search) loop(ctx context.Context) {
 
 func (s *search) receive(e event) {
 	if e.spent != nil {
-		s.Received(wire.Message{Stats: e.stats, Covered: e.covered, Failure: e.failure, Spent: e.spent})
+		s.Received(wire.Message{Stats: e.stats, Covered: e.covered, Failure: e.failure, Crosses: e.crosses, Spent: e.spent})
 	}
 	switch {
 	case e.stats != nil:
@@ -244,7 +244,7 @@ func (s *search) receive(e event) {
 	case e.aside != nil:
 		s.addAside(*e.aside)
 	case e.crosses != nil:
-		s.cover.receiveCrosses(e.crosses)
+		s.cover.receiveCrosses(*e.crosses)
 	case e.find != nil:
 		s.tally.found(e.worker, e.find)
 	case e.reach != nil:

@@ -175,7 +175,7 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.Aside != nil:
 		w.events <- event{worker: w.index, aside: m.Aside}
 	case m.Crosses != nil:
-		w.events <- event{worker: w.index, crosses: *m.Crosses}
+		w.events <- event{worker: w.index, crosses: m.Crosses, spent: m.Spent}
 	case m.Reach != nil:
 		w.events <- event{worker: w.index, reach: m.Reach}
 	case m.Find != nil:

@@ -6,18 +6,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// It takes milliseconds to list the crosses. So the pause between two messages is a quarter of the
-// age of the search, within these limits. A process that dies loses the counts of one pause.
+// It takes milliseconds to list the crosses. So the pause after a message is crossesPause, plus crossesShare
+// times what the message has taken. A process that dies loses the counts of one pause.
 const (
-	crossesMinPause = time.Second
-	crossesMaxPause = time.Minute
+	crossesPause = time.Second
+	crossesShare = 200
 )
 
 // A crossLog remembers what the campaign has been told about the crosses. A message has only what
 // has changed, so the campaign adds up all messages and needs to know nothing about processes.
 type crossLog struct {
-	began, next time.Time
-	sent        map[crossRow][]wire.CrossBin // the counts at the last message
+	next time.Time
+	sent map[crossRow][]wire.CrossBin // the counts at the last message
 }
 
 // A crossRow identifies a row among those of all crosses.
@@ -26,18 +26,9 @@ type crossRow struct{ cross, row string }
 // due reports whether it is time for a message.
 func (l *crossLog) due(now time.Time) bool { return !now.Before(l.next) }
 
-// pause sets the time of the next message.
-func (l *crossLog) pause(now time.Time) {
-	if l.began.IsZero() {
-		l.began = now
-	}
-	pause := now.Sub(l.began) / 4
-	if pause < crossesMinPause {
-		pause = crossesMinPause
-	} else if pause > crossesMaxPause {
-		pause = crossesMaxPause
-	}
-	l.next = now.Add(pause)
+// pause sets the time of the next message, given when the work on the last one has begun and ended.
+func (l *crossLog) pause(began, ended time.Time) {
+	l.next = ended.Add(crossesPause + crossesShare*ended.Sub(began))
 }
 
 // takeChanges returns the bins that are new or have changed since its last call, with the hits and
@@ -87,11 +78,11 @@ func gain(before, now uint64) uint64 {
 
 // sendCrosses tells the campaign what has changed in the crosses of the searcher, if it has any.
 func (s *search) sendCrosses(now time.Time) {
-	s.stats.crosses.pause(now)
+	defer func() { s.stats.crosses.pause(now, time.Now()) }()
 	if s.run.searcher == nil {
 		return
 	}
 	if changes := s.stats.crosses.takeChanges(s.run.searcher.Crosses()); len(changes) > 0 {
-		s.link.send(&wire.Message{Crosses: &changes})
+		s.link.send(&wire.Message{Crosses: &changes, Spent: s.stats.spent()})
 	}
 }

@@ -32,15 +32,14 @@ func TestOnlyChangesOfCrossesAreSent(t *testing.T) {
 	}
 }
 
-func TestCrossesAreSentLessAndLessOften(t *testing.T) {
-	var log crossLog
-	var pauses []time.Duration
-	for now := time.Unix(1, 0); len(pauses) < 30; now = log.next {
-		log.pause(now)
-		pauses = append(pauses, log.next.Sub(now))
-	}
-	if pauses[0] != time.Second || pauses[11] <= pauses[10] || pauses[29] != time.Minute {
-		t.Errorf("pauses %v", pauses)
+func TestLargeCrossesAreSentLessOften(t *testing.T) {
+	for took, want := range map[time.Duration]time.Duration{0: time.Second, 10 * time.Millisecond: 3 * time.Second} {
+		var log crossLog
+		now := time.Unix(1, 0)
+		log.pause(now.Add(-took), now)
+		if log.due(now.Add(want-1)) || !log.due(now.Add(want)) {
+			t.Errorf("the pause after %v is %v, want %v", took, log.next.Sub(now), want)
+		}
 	}
 }
 

@@ -102,7 +102,7 @@ type Message struct {
 	Reach       *MutantReach `json:",omitempty"` // in a build with mutants, none of which is on
 	Outcome     *Outcome     `json:",omitempty"` // answer to a Request
 	Stopped     *Stopped     `json:",omitempty"` // before that, if the Request has a Stop
-	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure and first hits of bins
+	Spent       *Spent       `json:",omitempty"` // until then, with Stats, Failure, Crosses and first hits of bins
 	Statement   *Statement   `json:",omitempty"` // for the account; a message with one has nothing else
 	Error       string       `json:",omitempty"` // the target cannot continue
 	InCorpus    bool         `json:",omitempty"` // with Error: the corpus cannot be read or written, as on a full disk

@@ -219,6 +219,10 @@ func (c *drawnCluster) stop(s *scenario.Scenario, paused bool) (generate.Stop, e
 		return stop, err
 	}
 	stop.Failed = c.failure != nil
+	stop.Passed = !stop.Failed && !c.cut && !c.limiter.overrun.Cut && (c.workloads == nil || c.workloads.Undecided == 0)
+	if c.viewed != nil {
+		stop.Viewed = c.viewed.Made
+	}
 	if stop.Failed && c.OneProcess || c.learning {
 		return stop, nil // of a failure in one process, what counts is its run in a new one
 	}
@@ -239,6 +243,7 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 		return int(b.Sites.Requests[site]), marks&abi.MarkServer != 0, marks&abi.MarkGap != 0
 	}
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
+	stop.UsesDisk = b.Credit.UsesDisk[1 : 1+len(c.Machines)]
 	stop.Timers = func() (all []generate.Timer) {
 		for _, t := range b.AppendTimers(nil, b.Status.Now) {
 			all = append(all, generate.Timer{Machine: int(t.Machine) - 1, Step: control.StepOf(int(t.Request)), Due: time.Duration(t.Due)})

@@ -1,119 +1,178 @@
 package feature
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+)
 
-// A Cross counts the tries and hits of pairs. Its rows and columns grow with what the search learns.
+// A Cross counts the tries and hits of pairs. Its rows and bins grow with what the search learns.
 type Cross struct {
-	Name    string
-	Points  [2]string // what its rows and its columns are
-	Columns Columns   // of the rows that have none of their own
+	Name     string
+	Points   [2]string // what its rows and its columns are
+	Patience uint8     // the misses after which the search gives up on a hole
+	Part     Part
+
 	rows    []*Row
+	named   map[string]*Row
+	earlier map[[2]string]bool // by row and column: the bins that earlier searches have hit or given up
 }
 
-// Columns give numbers to the names of columns. The zero value has none.
-type Columns struct {
-	names   []string
-	numbers map[string]int
+// A Part is the rows of a cross that one worker of one shard tries first. The zero value has all rows.
+type Part struct{ Shard, Shards, Worker, Workers int }
+
+func (p Part) has(row string) bool {
+	isOwn := func(salt uint64, index, of int) bool {
+		return of == 0 || ijon.HashUint(salt, monitor.Key(row))%uint64(of) == uint64(index)
+	}
+	return isOwn(1, p.Shard, p.Shards) && isOwn(2, p.Worker, p.Workers)
 }
 
-// Of returns the number of a column, which it adds if need be.
-func (c *Columns) Of(name string) int {
-	n, ok := c.numbers[name]
-	if !ok {
-		if c.numbers == nil {
-			c.numbers = map[string]int{}
+// Resume takes the counts of earlier searches. It has to be called before the cross has a bin.
+func (c *Cross) Resume(earlier wire.Cross) {
+	c.earlier = map[[2]string]bool{}
+	for _, r := range earlier.Rows {
+		for _, b := range r.Bins {
+			if b.Hits > 0 || b.GivenUp {
+				c.earlier[[2]string{r.Name, b.Column}] = true
+			}
 		}
-		n = len(c.names)
-		c.names, c.numbers[name] = append(c.names, name), n
 	}
-	return n
 }
 
-// A Row has a bin for each column.
+// A Row has a bin for each of its columns.
 type Row struct {
-	Name    string
-	Columns *Columns
-	bins    []Bin
+	Name   string
+	Hidden bool // reports and totals leave it out
+	Bins   []*Bin
+
+	cross   *Cross
+	named   map[string]*Bin
+	foreign bool // it is in the part of another worker
 }
 
-// AddRow adds a row. Columns may be nil, for those of the cross.
-func (c *Cross) AddRow(name string, columns *Columns) *Row {
-	if columns == nil {
-		columns = &c.Columns
+// Row returns the row with a name, which it adds if need be.
+func (c *Cross) Row(name string) *Row {
+	if c.named == nil {
+		c.named = map[string]*Row{}
 	}
-	r := &Row{Name: name, Columns: columns}
-	c.rows = append(c.rows, r)
-	return r
+	if c.named[name] == nil {
+		c.named[name] = &Row{Name: name, cross: c, named: map[string]*Bin{}, foreign: !c.Part.has(name)}
+		c.rows = append(c.rows, c.named[name])
+	}
+	return c.named[name]
+}
+
+// Bin returns the bin of a column, which it adds if need be.
+func (r *Row) Bin(column string) *Bin {
+	b := r.named[column]
+	if b == nil {
+		b = &Bin{Column: column, row: r, earlier: r.cross.earlier[[2]string{r.Name, column}]}
+		r.named[column], r.Bins = b, append(r.Bins, b)
+	}
+	return b
+}
+
+// Find returns the bin of a column, or nil. The row may be nil.
+func (r *Row) Find(column string) *Bin {
+	if r == nil {
+		return nil
+	}
+	return r.named[column]
+}
+
+// Need returns the mean need of the row's bins. The row may be nil.
+func (r *Row) Need() (need float64) {
+	for i := 0; r != nil && i < len(r.Bins); i++ {
+		need += r.Bins[i].Need() / float64(len(r.Bins))
+	}
+	return need
+}
+
+// GiveUp gives up the holes of the row, which may be nil.
+func (r *Row) GiveUp() {
+	for i := 0; r != nil && i < len(r.Bins); i++ {
+		r.Bins[i].misses = r.cross.Patience
+	}
 }
 
 // A Bin counts the tries of one pair, and those of them that have had an effect. It is a hole while it
 // has no hits.
-type Bin struct{ Tries, Hits uint32 }
+type Bin struct {
+	Column      string
+	Tries, Hits uint32
+	Pending     bool // the current run has tried it, and its checks are still to come
 
-// enoughTries are those after which the search gives up on a hole.
-const enoughTries = 16
+	misses  uint8
+	earlier bool // an earlier search has hit it or given it up
+	row     *Row
+}
 
-// GivenUp reports whether the bin is a hole that resists.
-func (b Bin) GivenUp() bool { return b.Hits == 0 && b.Tries >= enoughTries }
+// Open reports whether the bin is a hole that no search has given up. The bin may be nil.
+func (b *Bin) Open() bool {
+	return b != nil && b.Hits == 0 && !b.earlier && b.misses < b.row.cross.Patience
+}
 
-// Need returns how much a bin needs another try: 1 before the first, and less with each one that fails.
-// It is 0 once the bin is hit or given up.
-func (b Bin) Need() float64 {
-	if b.Hits > 0 || b.GivenUp() {
+// Need returns how much a bin needs a try: 1 before the first, less with each miss, and 0 unless it is open.
+// The bin of another worker needs very little, but that worker may never get there. The bin may be nil.
+func (b *Bin) Need() float64 {
+	const foreignNeed = 1e-4
+	switch {
+	case !b.Open() || b.Pending:
 		return 0
+	case b.row.foreign:
+		return foreignNeed
 	}
-	return 1 / (1 + float64(b.Tries)/4)
+	return 1 / (1 + 4*float64(b.misses)/float64(b.row.cross.Patience))
 }
 
-// Bin returns the bin of a column. The row may be nil.
-func (r *Row) Bin(column int) Bin {
-	if r == nil || column >= len(r.bins) {
-		return Bin{}
-	}
-	return r.bins[column]
-}
-
-// Try counts a try of a column.
-func (r *Row) Try(column int, hit bool) {
-	for len(r.bins) <= column {
-		r.bins = append(r.bins, Bin{})
-	}
-	r.bins[column].Tries++
+// Count counts a try that the search has made in passing, and so does not take for a miss.
+func (b *Bin) Count(hit bool) {
+	b.Tries++
 	if hit {
-		r.bins[column].Hits++
+		b.Hits++
 	}
 }
 
-// Tried returns the names of the columns that have a try in some row.
-func (c *Cross) Tried() map[string]bool {
-	tried := map[string]bool{}
+// Miss notes that the search has aimed for the bin, which is a miss if it is still open.
+func (b *Bin) Miss() {
+	b.Pending = false
+	if b.Open() {
+		b.misses++
+	}
+}
+
+// Try counts a try that the search has aimed for.
+func (b *Bin) Try(hit bool) {
+	b.Count(hit)
+	b.Miss()
+}
+
+// Progress returns how many bins the worker's part has, and how many of them are open.
+func (c *Cross) Progress() (bins, open int) {
 	for _, r := range c.rows {
-		for i, b := range r.bins {
-			if b.Tries > 0 {
-				tried[r.Columns.names[i]] = true
+		for i := 0; i < len(r.Bins) && !r.Hidden && !r.foreign; i++ {
+			bins++
+			if r.Bins[i].Open() {
+				open++
 			}
 		}
 	}
-	return tried
+	return bins, open
 }
 
-// Describe returns the cross for a report. It has the bins that have a try, and the others that are
-// possible by a function.
-func (c *Cross) Describe(possible func(row *Row, column string) bool) wire.Cross {
+// Describe returns the cross for a report.
+func (c *Cross) Describe() wire.Cross {
 	d := wire.Cross{Name: c.Name, Points: c.Points}
 	for _, r := range c.rows {
 		row := wire.CrossRow{Name: r.Name}
-		for i, column := range r.Columns.names {
-			if b := r.Bin(i); b.Tries > 0 || possible(r, column) {
-				row.Bins = append(row.Bins, wire.CrossBin{Column: column, Hits: uint64(b.Hits), Tries: uint64(b.Tries), GivenUp: b.GivenUp()})
-			}
+		for _, b := range r.Bins {
+			givenUp := b.Hits == 0 && b.misses == c.Patience
+			row.Bins = append(row.Bins, wire.CrossBin{Column: b.Column, Hits: uint64(b.Hits), Tries: uint64(b.Tries), GivenUp: givenUp})
 		}
-		if len(row.Bins) > 0 {
+		if len(row.Bins) > 0 && !r.Hidden {
 			d.Rows = append(d.Rows, row)
 		}
 	}
 	return d
 }
-
-// All returns the features of a kind. The caller must not change the list.
-func (t *Table) All(k Kind) []*Feature { return t.kinds[k] }

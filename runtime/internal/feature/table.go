@@ -76,6 +76,9 @@ func New(c Config) *Table {
 	return t
 }
 
+// All returns the features of a kind. The caller must not change the list.
+func (t *Table) All(k Kind) []*Feature { return t.kinds[k] }
+
 func (t *Table) add(f *Feature) *Feature {
 	f.rung = t.rung
 	if len(t.kinds[f.Kind]) == maxKind {
@@ -181,8 +184,9 @@ func (t *Table) NoteEdges(counts []byte, at Point) {
 // An Ending says how a run has ended.
 type Ending struct {
 	*Run
-	Usable int  // so many of its steps may be in an entry
-	Failed bool // so its entries may be bound to fail
+	Usable  int  // so many of its steps may be in an entry
+	Failed  bool // so its entries may be bound to fail
+	Checked bool // it has passed all checks that the harness has
 }
 
 // End ends a run, and gives features the entries that it offers. It returns the features whose

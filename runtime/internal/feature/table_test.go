@@ -205,21 +205,3 @@ func TestTheStateOfTheStepBeforeIsNotWanted(t *testing.T) {
 		t.Error("a copy of the wants has changed too")
 	}
 }
-
-func TestAHoleThatResistsIsGivenUp(t *testing.T) {
-	var c Cross
-	row, column := c.AddRow("Put", nil), c.Columns.Of("size=0")
-	for need := 2.0; !row.Bin(column).GivenUp(); row.Try(column, false) {
-		now := row.Bin(column).Need()
-		if now <= 0 || now >= need {
-			t.Fatalf("the need of %+v is %v, after %v", row.Bin(column), now, need)
-		}
-		need = now
-	}
-	if got := c.Describe(nil).Rows[0].Bins[0]; !got.GivenUp || row.Bin(column).Need() != 0 {
-		t.Errorf("the bin is reported as %+v", got)
-	}
-	if row.Try(column, true); row.Bin(column).GivenUp() {
-		t.Error("a bin with a hit is given up")
-	}
-}

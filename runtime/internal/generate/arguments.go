@@ -248,7 +248,7 @@ func (r *run) valueWeight(o *op, arg, value int) float64 {
 	if r.Blind {
 		return 1
 	}
-	bin := o.arguments.Bin(o.columns[arg][value])
+	bin := o.values[arg][value]
 	if need := bin.Need(); need > 0 {
 		return holeWeight * need
 	}
@@ -265,5 +265,5 @@ func (r *run) rareWeight(o *op, arg, value int) float64 {
 	if r.Blind {
 		return closedWeight
 	}
-	return closedWeight + o.arguments.Bin(o.columns[arg][value]).Need()/2
+	return closedWeight + o.values[arg][value].Need()/2
 }

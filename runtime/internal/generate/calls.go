@@ -19,6 +19,9 @@ type call struct {
 	machine int
 	step    int
 
+	updated *call  // the call that had made or updated its resource before, if it updates that
+	names   string // the values of its arguments that name objects
+
 	operation.Status
 	late     bool               // it had not returned by the next step
 	prepared bool               // the calls of its recipe have come before it
@@ -111,6 +114,7 @@ func (r *run) noteCall(step int) {
 	if step < r.prefix {
 		r.calls.focus = c.object
 	}
+	c.updated, c.names = r.calls.updatedBy(o, c.object), o.namesIn(c.args)
 	r.calls.all, r.calls.byStep[step] = append(r.calls.all, c), c
 	r.calls.used |= 1 << uint(c.object)
 	r.faults.latest = 1 + c.machine

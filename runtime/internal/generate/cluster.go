@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -33,6 +34,10 @@ type Stop struct {
 	Cost         float64 // from the start of the run, in scheduling steps
 	Saved        float64 // what a snapshot has saved of that, less the cost of taking and using it
 
+	// Of a run that is over:
+	Passed bool        // it has passed the final checks
+	Viewed view.Change // the changes across which it has compared views
+
 	Monitor *monitor.Monitor
 	Sites   feature.SiteVisits // since the last stop
 	Edges   []byte             // the counters of a run that is over
@@ -45,11 +50,12 @@ type Stop struct {
 	Waits     bool   // its goroutine waits for the action, and can be delayed
 	Full      bool   // the run has room for few more faults
 
-	SetUp  time.Duration         // when the set-up was done, or 0
-	Times  []time.Duration       // when each step has acted, or 0
-	Result func(step int) Result // of the call of a step
-	Sent   []uint64              // the packets that each server has sent to other servers
-	Timers func() []Timer        // that requests have set on servers
+	SetUp    time.Duration         // when the set-up was done, or 0
+	Times    []time.Duration       // when each step has acted, or 0
+	Result   func(step int) Result // of the call of a step
+	Sent     []uint64              // the packets that each server has sent to other servers
+	UsesDisk []bool                // whether each server has written to its disk
+	Timers   func() []Timer        // that requests have set on servers
 
 	TimerClasses uint64   // of all timers of the servers, as in abi.State
 	TimersOf     []uint64 // the same for each server, if it has a process of its own

@@ -1,7 +1,6 @@
 package generate
 
 import (
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -10,7 +9,7 @@ import (
 )
 
 // crosses are the tables that nobody has to write. A call hits a bin if it succeeds.
-type crosses struct{ arguments, situations, pairs, gaps, states *feature.Cross }
+type crosses struct{ arguments, situations, pairs, gaps, states, changed *feature.Cross }
 
 // A situation is what the cluster is going through when a call is made.
 type situation int
@@ -33,17 +32,31 @@ const (
 )
 
 func newCrosses() crosses {
-	c := crosses{
-		arguments:  &feature.Cross{Name: "arguments", Points: [2]string{"operation", "argument"}},
-		situations: &feature.Cross{Name: "situations", Points: [2]string{"operation", "situation"}},
-		pairs:      &feature.Cross{Name: "pairs", Points: [2]string{"previous", "operation"}},
-		gaps:       &feature.Cross{Name: "gaps", Points: [2]string{"gap", "operation"}},
-		states:     &feature.Cross{Name: "states", Points: [2]string{"state", "action"}},
+	const patience, sweepPatience = 16, 3
+	return crosses{
+		arguments:  &feature.Cross{Name: "arguments", Points: [2]string{"operation", "argument"}, Patience: patience},
+		situations: &feature.Cross{Name: "situations", Points: [2]string{"operation", "situation"}, Patience: patience},
+		pairs:      &feature.Cross{Name: "pairs", Points: [2]string{"previous", "operation"}, Patience: patience},
+		gaps:       &feature.Cross{Name: "gaps", Points: [2]string{"gap", "operation"}, Patience: patience},
+		states:     &feature.Cross{Name: "states", Points: [2]string{"state", "action"}, Patience: patience},
+		changed:    &feature.Cross{Name: "changes", Points: [2]string{"change", "across"}, Patience: sweepPatience},
 	}
-	for _, name := range situationNames {
-		c.situations.Columns.Of(name)
+}
+
+// needAt returns the need of a bin that a row may not have yet.
+func needAt(row *feature.Row, column string) float64 {
+	if b := row.Find(column); b != nil {
+		return b.Need()
 	}
-	return c
+	return 1
+}
+
+// triesAt returns the tries of a bin that a row may not have yet.
+func triesAt(row *feature.Row, column string) int {
+	if b := row.Find(column); b != nil {
+		return int(b.Tries)
+	}
+	return 0
 }
 
 func argumentColumn(name, value string) string { return name + "=" + value }
@@ -53,20 +66,12 @@ const (
 	callPrefix    = "do "  // of a column of the states
 )
 
-// addRows gives a new method its rows and columns.
-func (c *crosses) addRows(m *method) {
-	m.arguments = c.arguments.AddRow(m.name, new(feature.Columns))
-	m.situations, m.pairs = c.situations.AddRow(m.name, nil), c.pairs.AddRow(m.name, nil)
-	m.number, m.stateColumn = c.pairs.Columns.Of(m.name), c.states.Columns.Of(callPrefix+m.name)
-	c.gaps.Columns.Of(m.name)
-}
-
 // columnIn returns the column of a method in the row of a gap or a state.
-func (m *method) columnIn(f *feature.Feature) int {
+func (m *method) columnIn(f *feature.Feature) string {
 	if f.Kind == feature.Gap {
-		return m.number
+		return m.name
 	}
-	return m.stateColumn
+	return callPrefix + m.name
 }
 
 // count adds a call that has returned to the crosses.
@@ -74,27 +79,27 @@ func (r *run) count(c *call, before []*call) {
 	hit := c.Status == operation.Succeeded
 	for _, given := range c.args {
 		if a := c.Arg(given.Name); a != nil && a.Draws(given.Value) {
-			c.arguments.Try(c.arguments.Columns.Of(argumentColumn(given.Name, given.Value)), hit)
+			c.arguments.Bin(argumentColumn(given.Name, given.Value)).Try(hit)
 		}
 	}
 	for _, s := range r.Settings {
 		if !s.Manual {
-			c.arguments.Try(c.arguments.Columns.Of(settingPrefix+argumentColumn(s.Name, s.Value)), hit)
+			c.arguments.Bin(settingPrefix + argumentColumn(s.Name, s.Value)).Try(hit)
 		}
 	}
-	began := r.at.Times[c.step]
-	for s, is := range r.situationsOf(began, began+r.at.Result(c.step).Took) {
+	for s, is := range r.situationsOf(c) {
 		if is {
-			c.situations.Try(s, hit)
+			c.situations.Bin(situationNames[s]).Try(hit)
+			r.seen[situationNames[s]] = true
 		}
 	}
 	if previous := r.previous(c, before); previous != nil {
-		previous.pairs.Try(c.number, hit)
+		previous.pairs.Bin(c.name).Try(hit)
 	}
 	for _, f := range c.during {
 		f.Rivals++
 		if f.Actions != nil {
-			f.Actions.Try(c.columnIn(f), hit)
+			f.Actions.Bin(c.columnIn(f)).Try(hit)
 		}
 	}
 }
@@ -114,8 +119,10 @@ func (r *run) previous(c *call, before []*call) *call {
 	return nil
 }
 
-// situationsOf returns the situations of a call that has begun and returned at two times.
-func (r *run) situationsOf(at, returned time.Duration) (in [numSituations]bool) {
+// situationsOf returns the situations of a call that has returned.
+func (r *run) situationsOf(c *call) (in [numSituations]bool) {
+	at := r.at.Times[c.step]
+	returned := at + r.at.Result(c.step).Took
 	disturbed := false
 	for _, a := range r.faults.absences {
 		disturbed = disturbed || a.from <= returned && at < a.until
@@ -135,42 +142,40 @@ func (r *run) situationsOf(at, returned time.Duration) (in [numSituations]bool) 
 // Crosses returns the crosses for a report. An operation that only reads is no hole as the first of a pair,
 // at a gap or at a state. Neither is a situation or a fault that no run has had, since the harness may rule
 // it out.
-func (g *Generator) Crosses() []wire.Cross {
-	related := map[[2]string]bool{}
-	for _, v := range g.variants {
-		for _, a := range v.ops {
-			for _, b := range v.ops {
-				related[[2]string{a.Name, b.Name}] = a.meets(b)
+func (g *Generator) Crosses() (all []wire.Cross) {
+	for _, m := range g.methods {
+		for s, name := range situationNames {
+			if g.seen[name] || situation(s) == noFault {
+				m.situations.Bin(name)
+			}
+		}
+		for _, next := range g.methods {
+			if m.writes && next.succeeded > 0 && m.declared.meets(next.declared) {
+				m.pairs.Bin(next.name)
 			}
 		}
 	}
-	situations, actions := g.situations.Tried(), g.states.Tried()
-	writes := func(name string) bool { return g.named[name].succeeded >= enoughSuccesses && g.changes(g.named[name]) }
-	g.addUntriedRows()
-	return []wire.Cross{
-		g.arguments.Describe(func(*feature.Row, string) bool { return true }),
-		g.situations.Describe(func(_ *feature.Row, s string) bool { return situations[s] || s == situationNames[noFault] }),
-		g.pairs.Describe(func(first *feature.Row, next string) bool {
-			return writes(first.Name) && g.named[next].succeeded > 0 && related[[2]string{first.Name, next}]
-		}),
-		g.gaps.Describe(func(_ *feature.Row, name string) bool { return writes(name) }),
-		g.states.Describe(func(_ *feature.Row, action string) bool {
-			if strings.HasPrefix(action, callPrefix) {
-				return writes(action[len(callPrefix):])
-			}
-			return actions[action]
-		}),
-	}
-}
-
-// addUntriedRows gives a row to each gap and written state that has had no injection yet.
-func (g *Generator) addUntriedRows() {
 	for _, f := range g.Table.All(feature.Gap) {
-		g.addRow(f)
+		g.addHoles(f)
 	}
 	for _, f := range g.Table.All(feature.Written) {
-		if !f.IsRecord() {
-			g.addRow(f)
+		g.addHoles(f)
+	}
+	for _, c := range []*feature.Cross{g.arguments, g.situations, g.pairs, g.gaps, g.states, g.changed} {
+		all = append(all, c.Describe())
+	}
+	return all
+}
+
+// addHoles gives a gap or a state a bin for each action that could be tried there.
+func (g *Generator) addHoles(f *feature.Feature) {
+	g.addRow(f)
+	for i := 0; i < len(g.actions) && f.Kind != feature.Gap; i++ {
+		f.Actions.Bin(g.actions[i])
+	}
+	for _, m := range g.methods {
+		if m.writes {
+			f.Actions.Bin(m.columnIn(f))
 		}
 	}
 }
@@ -180,10 +185,10 @@ func (c *crosses) addRow(f *feature.Feature) {
 	switch {
 	case f.Actions != nil:
 	case f.Kind == feature.Gap:
-		f.Actions = c.gaps.AddRow(f.Trigger.String(), nil)
+		f.Actions = c.gaps.Row(f.Trigger.String())
 	case f.IsRecord(): // a report would list every record that there has been
-		f.Actions = &feature.Row{Columns: &c.states.Columns}
+		f.Actions = (&feature.Cross{Patience: c.states.Patience}).Row("")
 	case f.Kind == feature.Written || f.Kind == feature.Unwritten:
-		f.Actions = c.states.AddRow(f.Trigger.String(), nil)
+		f.Actions = c.states.Row(f.Trigger.String())
 	}
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -20,7 +19,7 @@ type way struct {
 	inbound bool // the link from the far end fails, and not the one to it
 	soon    bool // a crash comes some milliseconds after its trigger, when what follows that is half done
 	weight  float64
-	column  int // in the cross of states
+	column  string // in the cross of states
 }
 
 // A farEnd is the other end of the links that a fault acts on.
@@ -45,7 +44,7 @@ var (
 )
 
 // waysOf returns the ways of all moves that a search may make in a cluster. The first one waits.
-func waysOf(c *schedule.Spec, columns *feature.Columns) (all []way) {
+func waysOf(c *schedule.Spec) (all []way) {
 	for v := range fault.Moves {
 		m := &fault.Moves[v]
 		if scenario.Verb(v) != scenario.Wait && !c.Allows(m) || m.Search.Skip != "" {
@@ -58,11 +57,11 @@ func waysOf(c *schedule.Spec, columns *feature.Columns) (all []way) {
 				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same calls all the time
 					w.weight *= backgroundWeight
 				}
-				w.column = columns.Of(w.String())
+				w.column = w.String()
 				all = append(all, w)
 				if abrupt(m) && target == scenario.It {
 					w.soon, w.weight = true, soonWeight*w.weight
-					w.column = columns.Of(w.String())
+					w.column = w.String()
 					all = append(all, w)
 				}
 			}

@@ -34,6 +34,9 @@ type Generator struct {
 	variants map[string]*variant // by their settings
 	outages  outages
 
+	seen    map[string]bool // the situations and actions that some run has had
+	actions []string        // those actions, in the order of their first try
+
 	viewBudget viewBudget
 
 	wrote, sent int // the successes of all operations that have had these effects
@@ -45,7 +48,7 @@ type Generator struct {
 
 // New returns a generator that knows nothing yet.
 func New(c Config) *Generator {
-	return &Generator{Config: c, crosses: newCrosses(), named: map[string]*method{}, variants: map[string]*variant{}}
+	return &Generator{Config: c, crosses: newCrosses(), seen: map[string]bool{}, named: map[string]*method{}, variants: map[string]*variant{}}
 }
 
 // A mean follows the recent values of a series. The zero value has none.
@@ -83,7 +86,8 @@ type variant struct {
 	ways    []way
 	ops     []*op
 	named   map[string]*op
-	objects int // how many a run can work on
+	across  []string // the columns of its changes
+	objects int      // how many a run can work on
 }
 
 // maxVariants bounds those that a generator keeps.
@@ -100,7 +104,8 @@ func (g *Generator) variant(choose func(schedule.Setting) string) (*variant, err
 		if len(g.variants) == maxVariants {
 			g.variants = map[string]*variant{}
 		}
-		v := &variant{Spec: spec, ways: waysOf(spec, &g.states.Columns)}
+		v := &variant{Spec: spec, ways: waysOf(spec)}
+		v.across = v.columnsOfChanges()
 		g.addOperations(v)
 		g.variants[key] = v
 	}

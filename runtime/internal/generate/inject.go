@@ -93,7 +93,7 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 	refused := map[*way]bool{}
 	for len(refused) < len(r.ways)-1 {
 		w, rounds := r.leastTried(row, func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) })
-		a := r.action(w, r.at.It, int(row.Bin(w.column).Tries)+len(r.s.Steps)*int(oneIf(row == nil)))
+		a := r.action(w, r.at.It, triesAt(row, w.column)+len(r.s.Steps)*int(oneIf(row == nil)))
 		if w.startsAtIt() && (!r.at.Clients || w.verb == scenario.Delay) && r.suitsAnyServer(&a) {
 			a.Target = scenario.Target{Kind: scenario.It} // the scenario then fails with other seeds too
 		}
@@ -104,7 +104,10 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 			continue
 		}
 		if f != nil && f.Actions != nil {
-			f.Actions.Try(w.column, true)
+			f.Actions.Bin(w.column).Try(true)
+		}
+		if !r.seen[w.column] {
+			r.seen[w.column], r.actions = true, append(r.actions, w.column)
 		}
 		if w.soon {
 			r.last().Delay = r.between(100*time.Microsecond, 10*time.Millisecond)
@@ -144,7 +147,7 @@ func (r *run) leastTried(row *feature.Row, suits func(*way) bool) (due *way, rou
 		if w.target == scenario.Peer {
 			machines = len(r.Machines) - 1
 		}
-		n := int(row.Bin(w.column).Tries) / machines
+		n := triesAt(row, w.column) / machines
 		turn := math.Pow(float64(n)+0.25+0.75*r.RNG.Float64(), breadth) * float64(machines) / w.weight
 		if row == nil {
 			turn = -math.Log(1-r.RNG.Float64()) / w.weight

@@ -61,6 +61,7 @@ func (r *run) learn() {
 		r.noteTurn(c, before)
 		r.count(c, before)
 	}
+	r.countChanges()
 }
 
 // noteEffects counts a call that has succeeded, and what servers have done for it.
@@ -81,7 +82,7 @@ func (r *run) noteEffects(c *call) {
 func (r *run) noteExample(c *call) {
 	news := len(c.examples) == 0
 	for _, given := range c.args {
-		news = news || c.arguments.Bin(c.arguments.Columns.Of(argumentColumn(given.Name, given.Value))).Hits == 0
+		news = news || c.arguments.Find(argumentColumn(given.Name, given.Value)).Open()
 	}
 	e := example{c.Name, c.args, c.object}
 	switch {

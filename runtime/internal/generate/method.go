@@ -14,8 +14,8 @@ import (
 // A method is what the generator has learnt of the operations with one name. Settings may change their arguments.
 type method struct {
 	name             string
-	number           int // its column in the crosses of pairs and gaps
-	stateColumn      int // and in the cross of states
+	declared         *op  // its operation in the first variant that has it
+	writes           bool // it has been seen to change state, so the sweep has cases for it
 	calls, succeeded int
 	wrote, sent      int // the successes for which a server has written to its disk, and has sent to another
 
@@ -55,10 +55,12 @@ type op struct {
 	*method
 	objectArg    *operation.Arg // the argument that names its object, or nil
 	firstNames   map[string]bool
-	resource     string  // that it needs, or that its name has, or ""
-	namedRemover bool    // it has an object, and its name says that it removes that
-	namedUpdater bool    // likewise, that it changes the settings of that
-	columns      [][]int // in its row of the cross of arguments, by argument and value; the rare values follow the others
+	resource     string           // that it needs, or that its name has, or ""
+	namedRemover bool             // it has an object, and its name says that it removes that
+	namedUpdater bool             // likewise, that it changes the settings of that
+	values       [][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
+	changes      []*change
+	alike        map[*op]bool // the results of resembles
 }
 
 // maxObjects bounds those that a run works on.
@@ -69,14 +71,14 @@ func (g *Generator) addOperations(v *variant) {
 	v.named, v.objects = map[string]*op{}, 1
 	names := firstNamesOf(v.Operations)
 	for _, declared := range v.Operations {
-		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names}
+		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*op]bool{}}
 		for i := range o.Args {
 			a := &o.Args[i]
-			var columns []int
+			var bins []*feature.Bin
 			for _, value := range append(a.Values[:len(a.Values):len(a.Values)], a.Rare...) {
-				columns = append(columns, o.arguments.Columns.Of(argumentColumn(a.Name, value)))
+				bins = append(bins, o.arguments.Bin(argumentColumn(a.Name, value)))
 			}
-			o.columns = append(o.columns, columns)
+			o.values = append(o.values, bins)
 			if o.objectArg == nil && !a.Optional && o.namesObject(a) {
 				o.objectArg = a
 			}
@@ -88,6 +90,10 @@ func (g *Generator) addOperations(v *variant) {
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
 		}
+		if o.declared == nil {
+			o.declared = o
+		}
+		g.addChanges(o, v)
 		v.ops, v.named[o.Name] = append(v.ops, o), o
 	}
 	if v.objects > maxObjects {
@@ -98,7 +104,7 @@ func (g *Generator) addOperations(v *variant) {
 func (g *Generator) method(name string) *method {
 	if g.named[name] == nil {
 		m := &method{name: name, errors: map[string]bool{}, turns: map[*method]turns{}}
-		g.addRows(m)
+		m.arguments, m.situations, m.pairs = g.arguments.Row(name), g.situations.Row(name), g.pairs.Row(name)
 		g.methods, g.named[name] = append(g.methods, m), m
 	}
 	return g.named[name]

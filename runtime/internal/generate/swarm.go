@@ -152,7 +152,7 @@ func (r *run) weights(in situation) []float64 {
 		case o.succeeded == 0:
 			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
 		default:
-			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*o.situations.Bin(int(in)).Need())
+			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*needAt(o.situations, situationNames[in]))
 		}
 		weights[i] = w
 	}
@@ -240,7 +240,7 @@ func (r *run) pairNeed(first, next *op) float64 {
 	if r.Blind || first.succeeded == 0 || !r.changes(first.method) {
 		return 0
 	}
-	return first.pairs.Bin(next.number).Need()
+	return needAt(first.pairs, next.name)
 }
 
 // next draws the operation of the next call.
@@ -306,7 +306,7 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if r.Blind {
 			continue
 		}
-		need := f.Actions.Bin(o.columnIn(f)).Need()
+		need := needAt(f.Actions, o.columnIn(f))
 		if last != nil { // one success does not do for such an operation, whose arguments matter
 			weights[i] *= 1 + relatedWeight*last.influence(o)
 			need = math.Max(need, last.influence(o)/2)

@@ -1,0 +1,208 @@
+package generate
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file says which changes a run has made, and which of them were still there for its checks.
+
+// A change is a call with one value of one argument, or an update that leaves out an optional argument which
+// its resource had. An operation also has a change without an argument, which each of its calls makes.
+type change struct {
+	*feature.Row
+	arg   *operation.Arg
+	value string
+	lifts bool // it leaves out the argument
+}
+
+// The columns of a change say what has come between it and the checks.
+const (
+	noRestart     = "no restart"
+	acrossRestart = "a restart"
+	acrossAbsence = "an absence"
+)
+
+// restartViews are the changes between views that restart every server.
+const restartViews = view.Rolling | view.Stop | view.Kill | view.PowerCut
+
+// addChanges gives an operation its changes.
+func (g *Generator) addChanges(o *op, v *variant) {
+	add := func(name string, c change) {
+		c.Row = g.changed.Row(o.Name + name)
+		c.Hidden = !o.writes
+		for _, column := range v.across {
+			c.Bin(column)
+		}
+		o.changes = append(o.changes, &c)
+	}
+	add("", change{})
+	for i := range o.Args {
+		a := &o.Args[i]
+		if a == o.objectArg {
+			continue
+		}
+		for _, value := range a.Values {
+			add(" "+argumentColumn(a.Name, value), change{arg: a, value: value})
+		}
+		if a.Optional && o.updates(a, v.Operations) {
+			add(" without "+a.Name, change{arg: a, lifts: true})
+		}
+	}
+}
+
+// columnsOfChanges returns those that the faults of a variant allow.
+func (v *variant) columnsOfChanges() []string {
+	columns := []string{noRestart}
+	if v.Changes()&restartViews != 0 {
+		columns = append(columns, acrossRestart)
+	}
+	for i := range v.ways {
+		if len(v.Machines) > 1 && isAway(&v.ways[i]) > 0 {
+			return append(columns, acrossAbsence)
+		}
+	}
+	return columns
+}
+
+// subject returns the resource that an operation makes, or else the one that it needs, or "".
+func (o *op) subject() string {
+	if len(o.Makes) > 0 {
+		return o.Makes[0]
+	}
+	return o.resource
+}
+
+// updates reports whether an argument is one with which another operation makes the operation's subject.
+func (o *op) updates(a *operation.Arg, all []*operation.Operation) bool {
+	for _, maker := range all {
+		if maker != o.Operation && len(maker.Makes) > 0 && maker.Makes[0] == o.subject() && maker.Arg(a.Name) != nil {
+			return !o.namesObject(a)
+		}
+	}
+	return false
+}
+
+// namesIn returns the values of those arguments that name objects.
+func (o *op) namesIn(args scenario.Choices) (names string) {
+	for _, given := range args {
+		if a := o.Arg(given.Name); a != nil && !a.Optional && o.namesObject(a) {
+			names += given.Value + " "
+		}
+	}
+	return names
+}
+
+// configures reports whether a call has made or updated a resource, whose settings are then its arguments.
+func (c *call) configures() bool {
+	return c.Status == operation.Succeeded && (len(c.Makes) > 0 || c.updated != nil)
+}
+
+// updatedBy returns the call that has last configured what an operation would update on an object, or nil.
+// An update has most of the arguments of such a call.
+func (l *callLog) updatedBy(o *op, object int) *call {
+	return l.latestOn(object, func(c *call) bool { return c.configures() && c.subject() == o.subject() && o.resembles(c.op) })
+}
+
+// resembles reports whether two operations have most of their arguments in common, and more than a name.
+func (o *op) resembles(other *op) bool {
+	alike, known := o.alike[other]
+	if !known {
+		common := 0
+		for i := range o.Args {
+			common += int(oneIf(other.Arg(o.Args[i].Name) != nil))
+		}
+		alike = common > 1 && 3*common > len(o.Args)+len(other.Args)
+		o.alike[other] = alike
+	}
+	return alike
+}
+
+// holdsIn reports whether some arguments are as the change leaves them.
+func (c *change) holdsIn(args scenario.Choices) bool {
+	if c.arg == nil {
+		return true
+	}
+	value, given := args.Lookup(c.arg.Name)
+	return given != c.lifts && value == c.value
+}
+
+// changesAfter reports whether the change makes a difference to the resource of an earlier call, which may be nil.
+func (c *change) changesAfter(updated *call) bool {
+	if updated == nil {
+		return !c.lifts
+	}
+	return c.arg == nil || !c.holdsIn(updated.args)
+}
+
+// acted reports whether a call may have changed state. One that has failed may, if a server has written for it.
+func (r *run) acted(c *call) bool {
+	return r.changes(c.method) && (c.Status == operation.Succeeded || r.at.Result(c.step).Wrote)
+}
+
+// erases reports whether a later call may hide what a change of an earlier one has done. The settings of a
+// resource last until an update changes them. Any other write lasts until the next one with the same names.
+func (later *call) erases(earlier *call, c *change) bool {
+	switch {
+	case later.object != earlier.object || !later.meets(earlier.op):
+		return false
+	case later.removes():
+		return true
+	case later.names != earlier.names || later.names == "":
+		return false
+	case earlier.configures():
+		return later.updated != nil && !c.holdsIn(later.args)
+	}
+	return true
+}
+
+// eachChange calls a function with each change that a call of the run has made, beyond those of its prefix.
+// Kept says that no later call has erased it.
+func (r *run) eachChange(visit func(made *call, c *change, kept bool)) {
+	for i, made := range r.calls.all {
+		if made.step < r.prefix || !r.acted(made) {
+			continue
+		}
+		for _, c := range made.changes {
+			if !c.holdsIn(made.args) || !c.changesAfter(made.updated) {
+				continue
+			}
+			kept := true
+			for _, later := range r.calls.all[i+1:] {
+				kept = kept && !(later.erases(made, c) && r.acted(later))
+			}
+			visit(made, c, kept)
+		}
+	}
+}
+
+// checked reports whether a run that is over has passed all checks that the harness has.
+func (r *run) checked() bool { return r.at.Passed && (!r.Views || r.at.Viewed != 0) }
+
+// countChanges counts the changes of a run that is over, each of them once. Only one that was kept counts
+// as tried across a restart.
+func (r *run) countChanges() {
+	hits := map[*feature.Bin]bool{}
+	r.eachChange(func(made *call, c *change, kept bool) {
+		try := func(column string, tried, hit bool) {
+			if b := c.Find(column); b != nil && tried {
+				hits[b] = hits[b] || hit && kept && r.checked()
+			}
+		}
+		in := r.situationsOf(made)
+		try(noRestart, true, !in[restartAfter])
+		try(acrossRestart, kept, r.at.Viewed&restartViews != 0 || !r.Views && in[restartAfter])
+		try(acrossAbsence, in[replicaAway], true)
+	})
+	for b, hit := range hits {
+		b.Count(hit)
+	}
+	for _, o := range r.ops {
+		o.writes = o.writes || o.succeeded >= enoughSuccesses && r.changes(o.method)
+		for _, c := range o.changes {
+			c.Hidden = !o.writes
+		}
+	}
+}
