@@ -55,6 +55,10 @@ var Figures = []Figure{
 		Sets: []string{Field}, Arms: againstRandom, Limit: seconds(120), tables: (*report).bugs,
 	},
 	{
+		Name: "effort", About: "the checked changes and live faults of short searches of real servers",
+		Sets: []string{Effort}, Arms: againstRandom, Limit: seconds(90), tables: (*report).effort,
+	},
+	{
 		Name: "api", About: "two failures of nats-server, by calls of its whole client API",
 		Sets: []string{API}, Arms: againstRandom, Limit: seconds(300), tables: (*report).bugs,
 	},

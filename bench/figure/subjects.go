@@ -31,6 +31,7 @@ const (
 	Recent     = "recent"  // bugs that were fixed lately, in harnesses that were frozen before their fixes were read
 	Extra      = "extra"   // bugs that only the benchmark of shrinking searches for
 	Field      = "field"   // bugs without an upstream report, in the newest releases
+	Effort     = "effort"  // servers on which a search is judged by what it has checked
 	Depth      = "depth"
 	Goals      = "goals"
 	Edges      = "edges"
@@ -99,23 +100,27 @@ const (
 	lockSteps = 12
 )
 
+// The bugs of hashicorp/raft that need an operator, and the bug of its log raft-wal.
+var (
+	operatorBugs = []runner.Bug{
+		{Name: "hashicorp/raft 661", Failure: "always votesForTheNewest"},
+		{Name: "hashicorp/raft 695", Failure: "agree author"},
+		{Name: "hashicorp/raft 696", Failure: "no server leads.*leadership transfer in progress"},
+		// A candidate that campaigns in vain is a shallower bug: the leader of two voters has demoted itself.
+		{Name: "hashicorp/raft, sole voter", Failure: "no server leads(, [abc]: [^,]*not the leader){3}", Absent: "entering candidate state"},
+	}
+	fullFile = runner.Bug{Name: "raft-wal, full file", Failure: "all servers catch up|what was written", Evidence: "segment is sealed"}
+)
+
 // Subjects are the real servers and the toy.
 var Subjects = slices.Concat([]runner.Subject{
 	{Name: "lock", Set: Toy, Build: lock, Test: "FuzzLock", Env: []string{"STEPS=12"}, Maxima: true, Bugs: []runner.Bug{
 		{Name: lockOpens, Failure: "the lock stays shut"},
 	}},
 
-	{Name: "raft-operator", Set: Tuning, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=nosnapshots,operator"}, Apart: "no server leads", Bugs: []runner.Bug{
-		{Name: "hashicorp/raft 661", Failure: "always votesForTheNewest"},
-		{Name: "hashicorp/raft 695", Failure: "agree author"},
-		{Name: "hashicorp/raft 696", Failure: "no server leads.*leadership transfer in progress"},
-		// A candidate that campaigns in vain is a shallower bug: the leader of two voters has demoted itself.
-		{Name: "hashicorp/raft, sole voter", Failure: "no server leads(, [abc]: [^,]*not the leader){3}", Absent: "entering candidate state"},
-	}},
+	{Name: "raft-operator", Set: Tuning, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=nosnapshots,operator"}, Apart: "no server leads", Bugs: operatorBugs},
 
-	{Name: "raft-wal", Set: HeldOut, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []runner.Bug{
-		{Name: "raft-wal, full file", Failure: "all servers catch up|what was written", Evidence: "segment is sealed"},
-	}},
+	{Name: "raft-wal", Set: HeldOut, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots"}, Bugs: []runner.Bug{fullFile}},
 	{Name: "etcd-crowd", Set: HeldOut, Build: etcd, Test: "FuzzCrowd", Known: "revoked", Bugs: []runner.Bug{
 		{Name: "etcd 18055", Failure: "failed to open snapshot backend"},
 		{Name: "etcd 22442", Failure: "always termsRise"},
@@ -169,4 +174,4 @@ var Subjects = slices.Concat([]runner.Subject{
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Settings: lightLoad, Known: "revoked", Maxima: true},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers", Bins: true},
 	{Name: "etcd-edges", Set: Edges, Build: newestEtcd, Test: "FuzzEverything", Known: newestEtcdKnown, Edges: true},
-}, field, pastKnown)
+}, field, pastKnown, effort)

@@ -77,6 +77,9 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	if !w.over && j.Limit.Runs == 0 && j.Limit.Events == 0 {
 		return nil, errors.New("the campaign ended before its limit")
 	}
+	if j.Subject.Effort {
+		w.Effort = effortOf(j.Subject.Bugs, w.covered.Crosses, result.Account, w.failed)
+	}
 	if j.Subject.Others {
 		w.noteAside(result.Aside)
 	}

@@ -61,6 +61,7 @@ type Record struct {
 	Best   map[string][]Level `json:",omitempty"` // of each max, rising
 	Others []Other            `json:",omitempty"`
 	Notes  []string           `json:",omitempty"` // on failures that were not credited
+	Effort *Effort            `json:",omitempty"`
 
 	// These CPU seconds check the accounting, since the search reports its own time.
 	Charged float64 // the last that it has reported

@@ -34,6 +34,7 @@ type Subject struct {
 	Bins   bool // the first hit of each bin of a covergroup is recorded
 	Maxima bool // each new value of a max is recorded
 	Edges  bool // the number of edges is recorded as a max of the name Edges
+	Effort bool // a campaign goes on until its limit, and records what it has checked
 	Hidden bool // no name, stage or failure of it is to be shown to those who tune the search
 }
 
@@ -54,6 +55,7 @@ type Bug struct {
 	Evidence string // a line of its timeline, or with (?s) several, where the text could have another cause
 	Absent   string // no line at the end of its timeline, likewise
 
+	Change   string // the rows of the cross of changes that it needs one of, or ""
 	Stages   string // the file of its stages, or ""
 	Scenario string // a file that shows it and reaches those stages
 
@@ -74,7 +76,7 @@ func (s *Subject) which() wire.Which {
 		patterns = append(patterns, b.Failure)
 	}
 	const nothing = `[^\s\S]`
-	return wire.Which{Known: s.Known, Sought: cmp.Or(strings.Join(patterns, "|"), nothing), Apart: s.Apart}
+	return wire.Which{Known: s.Known, Sought: cmp.Or(strings.Join(patterns, "|"), nothing), Apart: s.Apart, AllApart: s.Effort}
 }
 
 // Matches reports whether a run has the failure of the bug, whatever its cause.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -22,12 +23,14 @@ type watcher struct {
 	bins    []string // by number: the names of those that are timed, and "" for the others
 	replay  replayer
 	control func(input []byte) (wire.Outcome, error) // runs it without the bugs; may be nil
+	covered cover.Profile                            // has only the automatic crosses
+	failed  map[string]uint64                        // the runs with the failure of each bug
 	over    bool
 	err     error
 }
 
 func newWatcher(j *Job, d *wire.Description, replay replayer) *watcher {
-	w := &watcher{subject: &j.Subject, desc: d, replay: replay}
+	w := &watcher{subject: &j.Subject, desc: d, replay: replay, failed: map[string]uint64{}}
 	w.Record = Record{
 		Subject: j.Subject.Name, Arm: j.Arm.Name, Seed: j.Seed, Setup: j.Setup, Limit: j.Limit,
 		Bugs: map[string]Cost{}, Bins: map[string]Cost{}, Stages: map[string]Visits{}, Best: map[string][]Level{},
@@ -56,6 +59,9 @@ func binNames(items []ijon.Item) (names []string) {
 func (w *watcher) receive(m wire.Message) {
 	cpu := round(m.Spent.CPU.Seconds())
 	w.Charged = max(w.Charged, cpu)
+	if m.Crosses != nil && w.subject.Effort { // the last of them come when the worker is stopped
+		w.covered.AddCrosses(*m.Crosses)
+	}
 	if w.over {
 		return
 	}
@@ -75,7 +81,7 @@ func (w *watcher) receive(m wire.Message) {
 	}
 	if m.Failure != nil {
 		w.err = w.classify(m.Failure)
-		w.Complete = len(w.subject.Bugs) > 0 && len(w.Bugs) == len(w.subject.Bugs)
+		w.Complete = !w.subject.Effort && len(w.subject.Bugs) > 0 && len(w.Bugs) == len(w.subject.Bugs)
 		w.over = w.err != nil || w.Complete
 	}
 }
@@ -140,6 +146,9 @@ func (w *watcher) classify(o *wire.Outcome) error {
 	for _, b := range w.subject.Bugs {
 		matches := b.Matches(o)
 		alike = alike || matches
+		if matches {
+			w.failed[b.Name]++
+		}
 		if !matches || w.Found(b.Name) {
 			continue
 		}

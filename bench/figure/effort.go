@@ -1,0 +1,64 @@
+package figure
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/ijongo/ijongo/bench/runner"
+)
+
+// effort has a server whose bugs need calls, and one whose bugs need faults.
+var effort = []runner.Subject{
+	{Name: "nats-same", Set: Effort, Effort: true, Build: example("nats"), Test: "FuzzSame", Known: "last msgid mismatch", Bugs: []runner.Bug{
+		{
+			Name: "nats-refused-update", Change: `Update(Stream|KeyValue) cfg\.RePublish\.Source=`,
+			Failure: "has no answer", Evidence: `Update\w+ on \w returns: .*republish from .* to '>'`,
+		},
+		{
+			Name: "nats-scaled-up", Change: `^Update(Stream|KeyValue|ObjectStore) cfg\.Replicas=3`,
+			Failure: `a restart changes .*has no answer`, Evidence: `stream remapping for '[^']*' from "S-R1[^"]*" to "S-R3(?s:.*)catchup aborted, no leader`,
+		},
+		{
+			Name: "nats-replayed-max-age", Change: `UpdateStream without cfg\.MaxAge`,
+			Failure: `a new leader changes .*Msgs`, Evidence: `do \w*UpdateStream .*MaxAge=`,
+		},
+	}},
+	{Name: "raft-all", Set: Effort, Effort: true, Build: hashicorp, Test: "FuzzServers", Env: []string{"KV=wal,nosnapshots,operator"}, Bugs: append(operatorBugs, fullFile)},
+}
+
+func (r *report) effort() []*table {
+	rates := r.byArm("What each campaign has tested.", "subject", "measure")
+	attempts := r.byArm("The runs of all campaigns that drew a change which a bug needs, kept it, passed a check of it\n"+
+		"across a restart, and had the bug's failure. A bug that needs no change has only the last count.", "bug")
+	for _, s := range r.subjects {
+		rates.row(r.cells(&s, eachEffort(func(r *runner.Record) float64 { return float64(r.Effort.Changes) }), s.Name, "distinct checked changes")...)
+		rates.row(r.cells(&s, eachEffort(func(r *runner.Record) float64 { return float64(r.Effort.Live) / r.Charged }), "", "live faults per CPU s")...)
+		for _, b := range s.Bugs {
+			attempts.row(r.cells(&s, func(list runner.Records) string { return attemptsCell(list, &b) }, b.Name)...)
+		}
+	}
+	return []*table{rates, attempts, r.firstFinds()}
+}
+
+// eachEffort returns a cell that has one figure of each campaign.
+func eachEffort(figure func(*runner.Record) float64) func(runner.Records) string {
+	return func(list runner.Records) string {
+		var all []string
+		for _, r := range list {
+			all = append(all, strings.TrimSuffix(fmt.Sprintf("%.1f", figure(&r)), ".0"))
+		}
+		return strings.Join(all, ", ")
+	}
+}
+
+func attemptsCell(list runner.Records, b *runner.Bug) string {
+	var sum runner.Attempts
+	for _, r := range list {
+		a := r.Effort.Bugs[b.Name]
+		sum = runner.Attempts{Drawn: sum.Drawn + a.Drawn, Kept: sum.Kept + a.Kept, Checked: sum.Checked + a.Checked, Failed: sum.Failed + a.Failed}
+	}
+	if b.Change == "" {
+		return fmt.Sprint(sum.Failed)
+	}
+	return fmt.Sprintf("%d, %d, %d, %d", sum.Drawn, sum.Kept, sum.Checked, sum.Failed)
+}
