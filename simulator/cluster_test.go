@@ -145,6 +145,21 @@ func TestLocksDoNotAllocate(t *testing.T) {
 	}
 }
 
+func TestTokensDoNotAllocate(t *testing.T) {
+	t.Setenv("TOKENS", "1000")
+	if out := runCluster(t, build(t, "cluster", true, "build"), 1); !strings.HasSuffix(out, "| 0 allocations\n") {
+		t.Error(out)
+	}
+}
+
+// BenchmarkTokens takes and returns a token while the simulator follows requests.
+func BenchmarkTokens(b *testing.B) {
+	binary := build(b, "cluster", true, "build")
+	b.Setenv("TOKENS", strconv.Itoa(b.N))
+	b.ResetTimer()
+	runCluster(b, binary, 1)
+}
+
 // BenchmarkLocks takes and releases two nested locks: in an ordinary process, and in a cluster,
 // which knows their holders.
 func BenchmarkLocks(b *testing.B) {

@@ -97,8 +97,22 @@
 //
 // The simulator does not follow work through shared memory, files, pipes or child processes. If a
 // loop takes several items from a queue after one signal, all count for the request of that signal,
-// and if it polls the queue at a ticker, for none. A loop that only sleeps keeps its first request,
-// and a goroutine that takes a token from a channel takes the request of the token's sender.
+// and if it polls the queue at a ticker, for none. A loop that only sleeps keeps its first request.
+//
+// A token of a semaphore or a pool is no new work (_std/runtime/sim_token.go). A goroutine keeps its request:
+//
+//   - when it receives a value that the channel's maker has put into the buffer before any other use;
+//   - when it receives any value from a chan struct{} that was filled in that way, with two or more;
+//   - when it receives a value that was returned: its sender had received from that buffered channel,
+//     or had found it empty, and held at most four values;
+//   - when it receives from a buffered channel to which it has sent more than it has received;
+//   - when it is woken by a close, a sync.Cond or the first value on a channel that it has made, if
+//     the call of its request has not returned, and it did not get the request in one of these ways.
+//
+// These rules can err. A job counts as a token if the maker of its queue adds it before the first receive, or
+// if a worker adds it to its own queue early on. A token counts as a job if one goroutine takes it and another
+// returns it, unless the second rule applies. Background work, and work that outlasts its call, takes the
+// request of the goroutine that wakes it, even at a semaphore.
 //
 // For each request the simulator notes whether a server has changed a disk or sent data to another
 // server, and which timers are pending (abi.Credit). It also finds gaps: a goroutine takes a lock

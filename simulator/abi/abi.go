@@ -48,7 +48,7 @@ const (
 const Synced = "/synced"
 
 // Version is that of the calls and layouts below.
-const Version = 13
+const Version = 14
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -264,6 +264,8 @@ type Credit struct {
 
 	DiskFailed [Machines]int64 // when a call of each server last failed with EIO or ENOSPC
 	UsesDisk   [Machines]bool  // whether each server has made one of DiskCalls
+
+	Calls [Requests]uint8 // how many calls of each request have not returned; the harness counts them
 }
 
 // Effects say what servers have done for a request.

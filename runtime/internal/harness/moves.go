@@ -87,7 +87,9 @@ func (h *Harness) do(s *script.Step, at time.Duration, on spec.Set) {
 // callUnsearched makes the call of an operation that is no move, and so has no result.
 func (h *Harness) callUnsearched(s *script.Step, machine int) {
 	workOnlyFor(control.RequestOf(s.Number))
+	h.block.Credit.Calls[control.RequestOf(s.Number)]++
 	h.Operations[s.Amount].Do(h.names[machine], nil)
+	h.block.Credit.Calls[control.RequestOf(s.Number)]--
 }
 
 // call makes the call of a move, and leaves its result for the search.
@@ -132,7 +134,9 @@ func (h *Harness) attempt(c *call) error {
 		return spec.NotCalled{Err: fmt.Errorf("no call has made its %s", c.Needs)}
 	}
 	workOnlyFor(control.RequestOf(c.step.Number))
+	h.block.Credit.Calls[control.RequestOf(c.step.Number)]++
 	err := c.Do(c.machine, c.step.Args.Unpack())
+	h.block.Credit.Calls[control.RequestOf(c.step.Number)]--
 	workOnlyFor(0) // the checks that follow are no part of the request
 	for _, resource := range c.Makes {
 		if err == nil && spec.Index(h.made, resource) < 0 {

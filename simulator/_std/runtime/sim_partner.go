@@ -80,6 +80,7 @@ func simTaskOf(gp *g) *simTask {
 
 // simNewChan is called by make.
 func simNewChan(c *hchan) {
+	c.simUse = simMadeBy(getg())
 	if simLockTable.onCycle == nil {
 		return
 	}

@@ -28,6 +28,7 @@ type simWorkerState struct {
 func simBeginCredit(c *simabi.Crediting) {
 	simCredit, simGaps.marks, c.Visit = c.Credit, c.Marks, simVisitSite
 	clear(simGaps.open[:]) // the goroutines of an earlier run had the same numbers
+	clear(simBorrowers[:])
 }
 
 //go:linkname simSharedCredit
@@ -66,17 +67,21 @@ func simGiveWork(gp *g, request uint16) {
 	simForgetGaps(gp)
 }
 
-// simPassRequest is called when one goroutine hands work to another one. A timer runs on the
-// system stack, whose g has no request.
-func simPassRequest(from, to *g) {
-	simHandsWork(from)
-	if simFollowed(to) {
-		simGiveWork(to, from.simWorker.request)
+// simPassRequest is called when a value goes straight from one goroutine to another one. A timer runs on
+// the system stack, whose g has no request.
+func simPassRequest(c *hchan, from, to *g) {
+	// Some pools, such as that of database/sql, let each waiter make a channel for one value.
+	wakes := c.simUse == simMadeBy(to) && from == getg() && from.sim != 0
+	token := simSendsToken(c, from, false)
+	if wakes {
+		simWakes(to)
 	}
+	simHandsWork(from)
+	simReceives(c, to, token || wakes, from.simWorker.request)
 }
 
-// simBuffered has the requests of the values in the buffers of channels, by a hash of their places.
-// A value whose entry another one has taken counts as background work.
+// simBuffered has the requests of the jobs in the buffers of channels, by a hash of their places.
+// A job whose entry another one has taken counts as background work.
 var simBuffered [1 << 10]simBufferedRequest
 
 type simBufferedRequest struct {
@@ -96,33 +101,32 @@ func simBufferEntry(c *hchan, index uint) (e *simBufferedRequest, found bool) {
 // simBufferRequest is called before the value of a sender is put into the buffer of c.
 func simBufferRequest(c *hchan, sender *g) {
 	simHandsWork(sender)
+	token := simSendsToken(c, sender, true)
 	if simCredit == nil {
 		return
 	}
 	e, found := simBufferEntry(c, c.sendx)
-	if request := sender.simWorker.request; request != 0 || found {
+	if request := sender.simWorker.request; request != 0 && !token {
 		*e = simBufferedRequest{uintptr(unsafe.Pointer(c)), uint32(c.sendx), request}
+	} else if found {
+		e.channel = 0
 	}
 }
 
 // simUnbufferRequest is called before the calling goroutine takes a value from the buffer of c.
 func simUnbufferRequest(c *hchan) {
-	gp := getg()
-	if !simFollowed(gp) {
-		return
-	}
-	request := uint16(0)
 	if e, found := simBufferEntry(c, c.recvx); found {
-		request = e.request
+		simReceives(c, getg(), false, e.request)
+	} else {
+		simReceives(c, getg(), c.simUse != simHasJobs, 0)
 	}
-	simGiveWork(gp, request)
 }
 
 // simReceiveFrom is called before the calling goroutine receives from a channel at which a sender
 // waits. If the channel has a buffer, that is full, and the sender's value replaces the one received.
 func simReceiveFrom(c *hchan, sender *g) {
 	if c.dataqsiz == 0 {
-		simPassRequest(sender, getg())
+		simPassRequest(c, sender, getg())
 		return
 	}
 	simUnbufferRequest(c)

@@ -25,6 +25,10 @@ func call(op, a, b uintptr) int {
 }
 
 func main() {
+	if n, err := strconv.Atoi(os.Getenv("TOKENS")); err == nil {
+		fmt.Println(allocationsOfTokens(n), "allocations")
+		return
+	}
 	switch n, err := strconv.Atoi(os.Getenv("LOCKS")); {
 	case err == nil:
 		fmt.Println(allocationsOfLocks(n), "allocations")
@@ -45,6 +49,20 @@ func allocationsOfLocks(n int) float64 {
 			inner.RLock()
 			inner.RUnlock()
 			outer.Unlock()
+		}
+	})
+}
+
+var crediting = abi.Crediting{Credit: new(abi.Credit)}
+
+// allocationsOfTokens takes and returns a token n times.
+func allocationsOfTokens(n int) float64 {
+	call(abi.OpCredit, uintptr(unsafe.Pointer(&crediting)), 0)
+	tokens := make(chan struct{}, 1)
+	tokens <- struct{}{}
+	return testing.AllocsPerRun(1, func() {
+		for range n / 2 { // the function is called twice
+			tokens <- <-tokens
 		}
 	})
 }
