@@ -160,6 +160,21 @@ func BenchmarkTokens(b *testing.B) {
 	runCluster(b, binary, 1)
 }
 
+func TestRememberedCallSite(t *testing.T) {
+	t.Setenv("SITES", "2")
+	out := runCluster(t, build(t, "cluster", true, "build"), 1)
+	if !strings.Contains(out, "| 1 2\n") || !strings.HasSuffix(out, "| 2 2\n") {
+		t.Error(out)
+	}
+}
+
+func BenchmarkCallSite(b *testing.B) {
+	binary := build(b, "cluster", true, "build")
+	b.Setenv("SITES", strconv.Itoa(b.N))
+	b.ResetTimer()
+	runCluster(b, binary, 1)
+}
+
 // BenchmarkLocks takes and releases two nested locks: in an ordinary process, and in a cluster,
 // which knows their holders.
 func BenchmarkLocks(b *testing.B) {

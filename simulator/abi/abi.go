@@ -48,7 +48,7 @@ const (
 const Synced = "/synced"
 
 // Version is that of the calls and layouts below.
-const Version = 14
+const Version = 15
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -215,6 +215,10 @@ type CallSite struct {
 	Line    int // counted from the first of the function
 	Nth, Of int // among its lines that call Callee by name, from 1; both are 0 for an indirect call
 }
+
+// CallSites remembers the results for each CallSite, across processes and runs. An entry is a hash of the call
+// with Nth and Of in its two lowest bytes, or 0. A run does not depend on which entries it finds.
+type CallSites [1 << 12]uint64
 
 // A Where is a place in the code, and the goroutine that is there.
 type Where struct {
@@ -502,6 +506,7 @@ type Head struct {
 
 	LongTimers [TimerClasses]LongTimer // the first of each class; Lasts is 0 if there was none
 
+	CallSites  CallSites
 	Breakpoint Breakpoint
 	Snapshot   Snapshot // the last field, which a branch does not inherit
 }

@@ -66,10 +66,20 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 
 func (e *Executor) newExecution() *execution {
 	e.unplayed = 0
+	addCallSites(&e.head.CallSites, &e.callSites)
 	e.active = &execution{executor: e, head: e.head, block: control.BlockOf(e.head), over: make(chan struct{}), used: map[uint32]time.Duration{}}
 	e.active.made = e.active.turns()
 	e.request.Alive(nil) // one request may take several executions, and each has the whole timeout
 	return e.active
+}
+
+// addCallSites fills the free entries of a run's table. A reused process may know more than the executor.
+func addCallSites(to, from *abi.CallSites) {
+	for i, entry := range from {
+		if entry != 0 && to[i] == 0 {
+			to[i] = entry
+		}
+	}
 }
 
 // follow calls play, which returns when the run is over, in a goroutine.

@@ -45,6 +45,8 @@ type Executor struct {
 
 	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
 
+	callSites abi.CallSites // what earlier runs have read from the machine code
+
 	limiter limiter // of a search
 	viewing
 

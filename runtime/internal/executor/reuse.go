@@ -231,6 +231,7 @@ func (e *Executor) clear() error {
 	if head := e.head; head != nil {
 		e.head = nil
 		fork.ReapAll(head)
+		e.callSites = head.CallSites
 		if err := unmapHead(head); err != nil {
 			return err
 		}

@@ -46,6 +46,7 @@ func (x *execution) snapshot() (*snapshot, error) {
 	})
 	if err == nil {
 		e.active, e.head = nil, nil // the processes in the head belong to the snapshot
+		e.callSites = x.head.CallSites
 		err = unmapHead(x.head)
 	}
 	if err != nil {

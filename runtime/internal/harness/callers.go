@@ -14,6 +14,7 @@ import (
 
 // A call that changes or syncs a disk is a state by its callers. They come from the stack, so the
 // code need not be instrumented. A process names each stack once, and then knows it by its hash.
+// The costly part is to read the machine code, and all runs of a worker share that (abi.CallSites).
 
 // maxStacks bounds those that a process remembers. Only recursion makes more.
 const maxStacks = 4096

@@ -37,10 +37,13 @@ func simGoroutine() uint32 { return getg().sim }
 func simSpared() *simabi.Spare { return &getg().simWorker.spared }
 
 // simDescribeCall fills in where a call lies in its function. It reads the machine code, and so
-// needs neither source nor instrumentation.
+// needs neither source nor instrumentation. It runs on the system stack, so that the goroutine's
+// stack grows alike whether or not the result is remembered.
 //
 //go:linkname simDescribeCall
-func simDescribeCall(c *simabi.CallSite) {
+func simDescribeCall(c *simabi.CallSite) { systemstack(func() { simLocateCall(c) }) }
+
+func simLocateCall(c *simabi.CallSite) {
 	f, callee := findfunc(c.PC-1), findfunc(c.Callee-1)
 	if !f.valid() || !callee.valid() {
 		return
@@ -50,16 +53,40 @@ func simDescribeCall(c *simabi.CallSite) {
 	s.u, s.in = newInlineUnwinder(f, c.PC-1)
 	_, line := s.u.fileLine(s.in)
 	c.Line = line - int(s.u.srcFunc(s.in).startLine)
+	hash, table := simCallHash(f, c), &simCluster.shared.CallSites
+	entry := &table[hash%uint64(len(table))]
+	if *entry>>16 != hash>>16 {
+		nth, of := s.rank(line)
+		*entry = hash>>16<<16 | uint64(nth)<<8 | uint64(of)
+	}
+	c.Nth, c.Of = int(uint8(*entry>>8)), int(uint8(*entry))
+}
+
+// simCallHash identifies a call in f. It covers the code of f, because the machines of a cluster may be
+// different programs with the same addresses.
+func simCallHash(f funcInfo, c *simabi.CallSite) uint64 {
+	hash := uint64(c.PC)<<32 ^ uint64(c.Callee)
+	hash = simMix(&hash) ^ uint64(c.Line)<<32 ^ uint64(len(f.datap.pctab))
+	end, _ := simTableBounds(f, f.pcsp)
+	for pc := f.entry(); pc+8 <= end; pc += 8 {
+		hash = simMix(&hash) ^ readUnaligned64(unsafe.Pointer(pc))
+	}
+	return simMix(&hash)
+}
+
+// rank returns the position of a line among those with a call, and their number. Both are 0 if it cannot tell.
+func (s *simCalls) rank(line int) (nth, of int) {
 	s.scan()
-	nth, known := 0, false
+	known := false
 	for _, l := range s.lines[:s.n] {
 		if known = known || l == line; l <= line {
 			nth++
 		}
 	}
 	if known && s.n < len(s.lines) {
-		c.Nth, c.Of = nth, s.n
+		return nth, s.n
 	}
+	return 0, 0
 }
 
 // simCalls collects the lines at which one function calls another by its name. Either may be inlined.

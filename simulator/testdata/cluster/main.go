@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"strconv"
 	"sync"
 	"syscall"
@@ -25,6 +26,11 @@ func call(op, a, b uintptr) int {
 }
 
 func main() {
+	if n, err := strconv.Atoi(os.Getenv("SITES")); err == nil {
+		fmt.Println(locate(1))
+		fmt.Println(locate(n))
+		return
+	}
 	if n, err := strconv.Atoi(os.Getenv("TOKENS")); err == nil {
 		fmt.Println(allocationsOfTokens(n), "allocations")
 		return
@@ -51,6 +57,19 @@ func allocationsOfLocks(n int) float64 {
 			outer.Unlock()
 		}
 	})
+}
+
+var site abi.CallSite
+
+// locate asks n times where it was called.
+func locate(n int) (nth, of int) {
+	var pcs [2]uintptr
+	runtime.Callers(1, pcs[:])
+	for range n {
+		site = abi.CallSite{PC: pcs[1], Callee: pcs[0]}
+		call(abi.OpCallSite, uintptr(unsafe.Pointer(&site)), 0)
+	}
+	return site.Nth, site.Of
 }
 
 var crediting = abi.Crediting{Credit: new(abi.Credit)}
