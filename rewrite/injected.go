@@ -36,6 +36,7 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 func (prog *program) injectedInPrograms() ijon.Injected {
 	in := ijon.Injected{
 		Module: prog.Main.Path, Runtime: prog.Main.Runtime,
+		Guessed:   prog.guessed,
 		Unguiding: prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
 	}
 	for _, p := range slices.Concat(prog.pkgs, prog.sited) {

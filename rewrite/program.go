@@ -50,6 +50,7 @@ type program struct {
 	sites       []ijon.Site
 	entries     int  // the first sites, which may stand in for annotations
 	standsIn    bool // they do
+	guessed     bool // all groups are suggestions
 	watches     []*watch
 	groups      *covergroup.Set
 	words       dictionary.Dictionary

@@ -113,7 +113,7 @@ func namesIn(sidecars ...*sidecar) (keys []string) {
 // standingIn completes the plan of a program that has only suggestions.
 func (prog *program) standingIn() *Plan {
 	in := &StandIns{Functions: prog.entries}
-	prog.standsIn = true
+	prog.standsIn, prog.guessed = true, true
 	for _, a := range prog.annotations.list {
 		if !a.Observe {
 			a.From, in.Suggested = ijon.FromSuggest, append(in.Suggested, a.Name)

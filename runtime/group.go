@@ -86,7 +86,7 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 	}
 	bad := noBin
 	switch {
-	case observer.Visit != nil || observer.Sample != nil && len(g.meetings) > 0:
+	case observer.Visit != nil && g.withinBudget(key) || observer.Sample != nil && len(g.meetings) > 0:
 		g.sampleObserved(by, object, events, bins)
 	case on:
 		g.mu.Lock()

@@ -21,6 +21,7 @@ type Injected struct {
 	Declares    bool         // whether code of the program uses this package by itself
 	Annotations []Annotation // indexed by ID
 	Groups      []GroupSpec  // as SampleGroup counts them
+	Guessed     bool         // the groups stand in for annotations
 	Dictionary  []string     // the constants that the code compares with
 
 	Sites    string   // from EncodeSites

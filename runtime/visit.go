@@ -32,13 +32,17 @@ type Observer struct {
 	Values bool
 	// Names, with Values, calls the String methods of enums for [Visit.Named].
 	Names bool
+
+	// Period, unless it is nil or points to 0, limits the visits of guessed groups. Their budget is renewed
+	// whenever the number changes.
+	Period *int
 }
 
 var observer Observer
 
 // Observe sets the observer. Call it between runs.
 func (Run) Observe(o Observer) {
-	observer = o
+	observer, budgets = o, [len(budgets)]budget{}
 	noting = trace != nil || o.Values
 }
 
@@ -86,6 +90,51 @@ func visitWith(id ID, v Visit) {
 	a := describe(id)
 	v.Name = a.StateName()
 	observer.Visit(v)
+}
+
+// samplesPerPeriod is how often in a period the observer hears that a guessed group repeats a value, and how
+// often that it changes to the value. Nobody has chosen its place, which may be in a hot loop.
+const samplesPerPeriod = 32
+
+// budgets are those of the injected groups. They are outside the heap, so that they move no object.
+var budgets [8]budget
+
+type budget struct {
+	period           int
+	latest           uint64    // the key of the latest sample
+	repeats, changes [64]uint8 // by key
+}
+
+// withinBudget counts a sample, and reports whether the observer is to hear of it.
+func (g *Group) withinBudget(key uint64) bool {
+	if !injected.Guessed || observer.Period == nil || *observer.Period == 0 {
+		return true
+	}
+	for i, guessed := range program.injected {
+		if guessed == g && i < len(budgets) {
+			return budgets[i].spend(key, *observer.Period)
+		}
+	}
+	return true
+}
+
+// spend needs no lock, because a simulator runs one goroutine at a time.
+//
+//go:norace
+func (b *budget) spend(key uint64, period int) bool {
+	if b.period != period {
+		*b = budget{period: period, latest: b.latest}
+	}
+	counts := &b.repeats
+	if key != b.latest {
+		counts, b.latest = &b.changes, key
+	}
+	spent := &counts[key%uint64(len(counts))]
+	if *spent == samplesPerPeriod {
+		return false
+	}
+	*spent++
+	return true
 }
 
 // collected receives each bin that is hit, while it is not nil.

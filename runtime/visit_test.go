@@ -109,3 +109,62 @@ func TestMeetingsCrossProcesses(t *testing.T) {
 		t.Errorf("a process that has ended is in %v", visits)
 	}
 }
+
+// guess makes visitedGroup a guessed one, and returns how many visits of its point the observer hears.
+func guess(t testing.TB, period *int) (heard *int) {
+	heard, before := new(int), program.injected
+	injected.Guessed, program.injected = true, []*Group{visitedGroup}
+	Enable()
+	Begin(0)
+	Run{}.Observe(Observer{Period: period, Visit: func(v Visit) {
+		if v.Holds {
+			*heard++
+		}
+	}})
+	t.Cleanup(func() {
+		Run{}.Observe(Observer{})
+		End()
+		injected.Guessed, program.injected = false, before
+	})
+	return heard
+}
+
+func TestGuessedGroupsHaveABudget(t *testing.T) {
+	period := 0
+	heard := guess(t, &period)
+	for _, c := range []struct {
+		name              string
+		guessed           bool
+		period, bin, want int
+	}{
+		{"no period", true, 0, 0, 100},
+		{"a written group", false, 1, 0, 100},
+		{"a first value", true, 1, 0, 1 + samplesPerPeriod},
+		{"another value", true, 1, 1, 1 + samplesPerPeriod},
+		{"a change back", true, 1, 0, 1},
+		{"the next period", true, 2, 0, samplesPerPeriod},
+	} {
+		injected.Guessed, period, *heard = c.guessed, c.period, 0
+		for i := 0; i < 100; i++ {
+			visitedGroup.Sample(1, 0, c.bin)
+		}
+		if *heard != c.want {
+			t.Errorf("%s: %d visits, want %d", c.name, *heard, c.want)
+		}
+	}
+	if n := testing.AllocsPerRun(10, func() { visitedGroup.Sample(1, 0, 0) }); n != 0 {
+		t.Errorf("a sample beyond the budget makes %v allocations", n)
+	}
+}
+
+func BenchmarkGuessedSample(b *testing.B) {
+	for period, name := range []string{"unlimited", "budgeted"} {
+		b.Run(name, func(b *testing.B) {
+			guess(b, &period)
+			b.ReportAllocs()
+			for i := 0; i < b.N; i++ {
+				visitedGroup.Sample(1, 0, 0)
+			}
+		})
+	}
+}

@@ -49,6 +49,7 @@ type status struct {
 	SetUp time.Duration // when the functions of Setup were done, or 0
 
 	Step      int         // whose cue is awaited, or has come; the script's length after the last
+	Period    int         // for ijon.Observer
 	Triggered bool        // the cue was a trigger, and it has come
 	It        int         // the machine of the latest trigger
 	Trigger   abi.Trigger // which that was
@@ -106,8 +107,16 @@ func (b *Block) Load(s *script.Script) {
 	}
 }
 
-// Await notes the step whose cue the harness awaits from now on.
-func (b *Block) Await(step int) { b.Status.Step, b.Mutants.Step = step, uint16(step) }
+// Await notes the step whose cue the harness awaits from now on, and renews the budget of guessed states.
+// They have none where visits are counted. It must not matter which state the step awaits, because a steered
+// run learns that later than its replay.
+func (b *Block) Await(step int) {
+	b.Status.Step, b.Status.Period, b.Mutants.Step = step, 0, uint16(step)
+	s := &b.Script
+	if counts := s.Watch.Census || step < s.Length && s.Steps[step].Nth > 1; s.Budgeted && !counts {
+		b.Status.Period = 1 + step
+	}
+}
 
 // Want prepares the block for the time until the next pause of a steered run. The harness adds the
 // sites of its triggers to those that are heard.

@@ -36,7 +36,7 @@ const censusCap = 200
 // instances: those of other processes are known to the harness only.
 func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
-	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names}
+	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names, Period: &r.block.Status.Period}
 	if plan.Watch.Visits || plan.Watch.Census {
 		o.Visit, o.Site = r.visit, r.site
 	}

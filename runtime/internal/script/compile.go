@@ -37,7 +37,7 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 	k := NewCompiler(c)
 	k.out = new(Script)
 	k.out.Settings = Settings{
-		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch,
+		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch, Budgeted: s.Watch,
 		NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages,
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}

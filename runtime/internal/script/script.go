@@ -29,6 +29,7 @@ type Settings struct {
 	Chosen                Packed      // the settings of the harness
 	Names                 bool        // a step has a value that may be the name of an enum
 	Callers               bool        // machines report the callers of their disk calls
+	Budgeted              bool        // guessed states have a budget of visits in each step
 	Spans                 bool        // operations and changes of states are recorded
 	NearSteps             bool        // clients work near the steps, and little in between
 	Sticky                bool        // clients remember the server that has answered
