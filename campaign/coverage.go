@@ -49,6 +49,7 @@ type past struct {
 	edges []uint64 // runs that took each
 	stale []bool   // whether the first input of each bin ran with other code
 
+	totals  []cover.CrossTotal           // of the automatic crosses, if the code is the same
 	crosses map[crossPlace]wire.CrossBin // bins of other code that no worker has reported again
 }
 

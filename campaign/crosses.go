@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -10,14 +12,20 @@ type crossPlace struct{ cross, row, column string }
 
 // resumeCrosses takes over the automatic crosses of earlier campaigns. Other code may have had
 // operations, gaps and states that no longer exist, and their bins would be holes for ever. So after
-// a change of the code, a bin gets its earlier counts only when a worker reports it again.
+// a change of the code, a bin gets its earlier counts only when a worker reports it again. The sweep
+// begins anew, since no check has seen that code.
 func (v *coverage) resumeCrosses(earlier []cover.Cross, changed bool) {
 	if !changed {
 		v.profile.AddCrosses(earlier)
+		v.past.totals = v.profile.CrossTotals()
 		return
 	}
 	v.past.crosses = make(map[crossPlace]wire.CrossBin)
-	eachCrossBin(earlier, func(place crossPlace, b *wire.CrossBin) { v.past.crosses[place] = *b })
+	eachCrossBin(earlier, func(place crossPlace, b *wire.CrossBin) {
+		if !slices.Contains(sweepLists, place.cross) {
+			v.past.crosses[place] = *b
+		}
+	})
 }
 
 // receiveCrosses adds what the crosses of a worker have gained since its last message.

@@ -64,7 +64,9 @@ type Progress struct {
 	// Crosses has the totals of each automatic cross, with what earlier campaigns in the directory have hit.
 	// Bins and Wanted do not count their bins.
 	Crosses []cover.CrossTotal `json:",omitempty"`
+	Sweep   *Sweep             `json:",omitempty"` // of a cluster's search without a goal
 
+	Goal        string  `json:",omitempty"` // of the search; only what is new for it is a find
 	LastFindRun uint64  `json:",omitempty"` // how many runs had been made at the last find
 	LateFinds   int     `json:",omitempty"` // finds in the last quarter of the runs
 	Tested      *Tested `json:",omitempty"`
@@ -176,6 +178,9 @@ func (p Progress) String() string {
 	fmt.Fprintf(&b, ", edges: %d", p.Edges)
 	if p.Wanted > 0 {
 		fmt.Fprintf(&b, ", bins: %d/%d", p.Bins, p.Wanted)
+	}
+	if p.Sweep != nil {
+		fmt.Fprintf(&b, ", sweep: %v", p.Sweep)
 	}
 	b.WriteString(p.injected() + p.extremes())
 	if p.AFL != nil {

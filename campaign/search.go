@@ -476,6 +476,10 @@ func (s *search) report() Progress {
 	if s.cover.show(&p); s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc)
 	}
+	p.Goal = s.Goal
+	if s.Goal == "" && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {
+		p.Sweep = sweepOf(s.cover.past.totals, p.Crosses, p.Elapsed, s.Shards)
+	}
 	s.locate(p.Unstable)
 	p.setDeprecated()
 	if s.lines < statsDense || s.lines%statsEvery == 0 || s.tally.alive == 0 {

@@ -43,6 +43,8 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 	all.Branches += sum.Branches
 	all.Replays += sum.Replays
 	all.Adopted += sum.Adopted
+	all.Wrote += sum.Wrote
+	all.WritesUnseen = s.WritesUnseen || sum.WritesUnseen
 	all.Runs += sum.Runs
 	all.Compared += sum.Compared
 	all.Differed += sum.Differed

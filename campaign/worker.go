@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/ijongo/ijongo/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -115,6 +116,7 @@ func (w *worker) wire(restarts int) wire.Config {
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
 	}
 	c.Which.AllApart, c.Which.KnownCauses = c.Which.AllApart || w.triage.apart, w.pastKnown()
+	c.Profile = cover.ProfileIn(w.Folder.home())
 	if w.Shards > 0 {
 		c.Shard, c.Shards = w.Shard-1, w.Shards
 	}

@@ -18,7 +18,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *campaign.Progress) Account {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.errors, s.checks, s.excused, s.code, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.sweep, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)
@@ -119,6 +119,24 @@ func (s *search) withEarlier() string {
 	return " with earlier searches"
 }
 
+func (s *search) writes() {
+	if _, succeeded := s.Steering.Calls(); succeeded > 0 && s.Steering.WritesUnseen {
+		s.say("writes", fmt.Sprintf("only %d of %d successful calls were seen to write to a disk, so the search does not go by that "+
+			"to tell which operations change state", s.Steering.Wrote, succeeded), 0, 1)
+	}
+}
+
+func (s *search) sweep() {
+	if s.Sweep == nil {
+		return
+	}
+	var lists []string
+	for _, t := range s.Sweep.Lists {
+		lists = append(lists, fmt.Sprintf("%s %d of %d", t.Name, t.Hit, t.Bins)+when(t.GivenUp > 0, " (gave up on %d)", t.GivenUp))
+	}
+	s.list(row{label: "sweep", lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), items: lists}, 0, 2)
+}
+
 func (s *search) crosses() {
 	var parts []string
 	if s.Wanted > 0 {
@@ -132,15 +150,18 @@ func (s *search) crosses() {
 }
 
 func (s *search) finds() {
+	coverage := "coverage" + when(s.Goal != "", " of the goal %s", s.Goal)
 	switch {
 	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
-		s.say("new", fmt.Sprint("the last new coverage came after ", rounded(s.LastFind)), 0)
+		s.say("new", fmt.Sprintf("the last new %s came after %v", coverage, rounded(s.LastFind)), 0)
+	case s.isCluster() && s.Steering == nil && s.AFL == nil:
+		s.say("new", "not counted, since the search is random", 0)
 	case s.LastFindRun == 0:
-		s.say("new", "no run has found new coverage", 0)
+		s.say("new", "no run has found new "+coverage, 0)
 	case s.LateFinds > 0:
-		s.say("new", fmt.Sprintf("coverage grew %s in the last quarter of the runs, last in run %d", plural.Of(s.LateFinds, "time"), s.LastFindRun), 0)
+		s.say("new", fmt.Sprintf("%s grew %s in the last quarter of the runs, last in run %d", coverage, plural.Of(s.LateFinds, "time"), s.LastFindRun), 0)
 	default:
-		s.say("new", fmt.Sprintf("no new coverage since run %d", s.LastFindRun), 0)
+		s.say("new", fmt.Sprintf("no new %s since run %d", coverage, s.LastFindRun)+when(s.Goal != "", "; other coverage may still grow"), 0)
 	}
 }
 

@@ -24,6 +24,7 @@ var rules = []func(*search) string{
 	(*search).outlastTimer,
 	(*search).annotate,
 	(*search).searchLonger,
+	(*search).finishSweep,
 	(*search).reachFunction,
 	(*search).countCode,
 }
@@ -137,6 +138,10 @@ func (s *search) outlastTimer() string {
 func (s *search) annotate() string {
 	return when(s.isCluster() && !s.tested.Annotated && s.tested.Edges > 0,
 		"annotate the servers' roles and phases of recovery, so that the search can inject faults in those states (ijongo suggest proposes annotations)")
+}
+
+func (s *search) finishSweep() string {
+	return when(s.Sweep != nil && s.Sweep.Rest > 0, "search longer: the sweep is at %v, and the next search in this directory continues it", s.Sweep)
 }
 
 func (s *search) searchLonger() string {

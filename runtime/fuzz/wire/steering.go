@@ -32,6 +32,11 @@ type Steering struct {
 	Operations []Operation `json:",omitempty"` // that the search may call
 	Settings   []Setting   `json:",omitempty"` // that a drawn run has had
 
+	// Wrote counts the successful calls for which a server was seen to write to its disk. WritesUnseen says
+	// that those are too few to tell which operations change state, although the servers use their disks.
+	Wrote        uint64 `json:",omitempty"`
+	WritesUnseen bool   `json:",omitempty"`
+
 	Runs     uint64 // that the search has drawn; the others are of stored inputs
 	Compared uint64 // drawn runs that were compared with their replay
 	Differed uint64 // those that were not equal to it

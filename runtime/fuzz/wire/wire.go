@@ -75,7 +75,7 @@ type Config struct {
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
 	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
-	Without     string   `json:",omitempty"` // the mutators that the search of a cluster leaves out, with commas between them
+	Without     string   `json:",omitempty"` // the mutators and rules that the search of a cluster leaves out, with commas between them
 	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
 	Unmuted     bool     `json:",omitempty"` // no annotation is muted
@@ -87,6 +87,7 @@ type Config struct {
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
+	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
 }
 

@@ -1,6 +1,8 @@
 package executor
 
 import (
+	"encoding/json"
+	"fmt"
 	"os"
 	"path"
 	"strconv"
@@ -26,12 +28,17 @@ type searcher struct {
 }
 
 func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
+	swept, err := readCrosses(config.Profile)
+	if err != nil {
+		return nil, fmt.Errorf("the sweep so far: %w", err)
+	}
 	preempts := defaults.Preemptions.On()
 	c := search.Config{
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
 		Mode: config.Steer, Without: strings.FieldsFunc(config.Without, isComma), Delays: preempts && !e.onlyFaults,
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
+		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,
 	}
 	switch config.Goal {
 	case "":
@@ -45,6 +52,20 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), orders: config.AtOnce && config.Goal == "", best: map[ijon.ID]uint64{}}
 	s, err := search.New(cluster, c)
 	return &searcher{Search: s, cluster: cluster, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}, err
+}
+
+// readCrosses returns the automatic crosses of a profile. The path may be "".
+func readCrosses(path string) ([]wire.Cross, error) {
+	if path == "" {
+		return nil, nil
+	}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	var profile struct{ Crosses []wire.Cross }
+	err = json.Unmarshal(text, &profile)
+	return profile.Crosses, err
 }
 
 // aimedFunctions returns the functions that have a site, and a place at which the search is aimed. Such a

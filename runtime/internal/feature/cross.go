@@ -48,6 +48,7 @@ type Row struct {
 
 	cross   *Cross
 	named   map[string]*Bin
+	lost    bool // no run is known to lead to it, so its holes count as given up
 	foreign bool // it is in the part of another worker
 }
 
@@ -89,10 +90,10 @@ func (r *Row) Need() (need float64) {
 	return need
 }
 
-// GiveUp gives up the holes of the row, which may be nil.
-func (r *Row) GiveUp() {
+// Miss notes that the search has aimed for the row in vain. The row may be nil.
+func (r *Row) Miss() {
 	for i := 0; r != nil && i < len(r.Bins); i++ {
-		r.Bins[i].misses = r.cross.Patience
+		r.Bins[i].Miss()
 	}
 }
 
@@ -110,13 +111,17 @@ type Bin struct {
 
 // Open reports whether the bin is a hole that no search has given up. The bin may be nil.
 func (b *Bin) Open() bool {
-	return b != nil && b.Hits == 0 && !b.earlier && b.misses < b.row.cross.Patience
+	return b != nil && b.Hits == 0 && !b.earlier && !b.resists()
 }
 
+func (b *Bin) resists() bool { return b.row.lost || b.misses == b.row.cross.Patience }
+
+// foreignNeed is that of an open bin of another worker, which may never get there.
+const foreignNeed = 1e-4
+
 // Need returns how much a bin needs a try: 1 before the first, less with each miss, and 0 unless it is open.
-// The bin of another worker needs very little, but that worker may never get there. The bin may be nil.
+// The bin may be nil.
 func (b *Bin) Need() float64 {
-	const foreignNeed = 1e-4
 	switch {
 	case !b.Open() || b.Pending:
 		return 0
@@ -167,7 +172,7 @@ func (c *Cross) Describe() wire.Cross {
 	for _, r := range c.rows {
 		row := wire.CrossRow{Name: r.Name}
 		for _, b := range r.Bins {
-			givenUp := b.Hits == 0 && b.misses == c.Patience
+			givenUp := b.Hits == 0 && b.resists()
 			row.Bins = append(row.Bins, wire.CrossBin{Column: b.Column, Hits: uint64(b.Hits), Tries: uint64(b.Tries), GivenUp: givenUp})
 		}
 		if len(row.Bins) > 0 && !r.Hidden {

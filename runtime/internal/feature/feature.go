@@ -33,8 +33,12 @@ type Feature struct {
 	Entry   *Entry            // the cheapest scenario that has reached it, or nil
 
 	Injections int  // the steps that have acted at it
-	Rivals     int  // the calls that were made while a goroutine was delayed at it
-	Actions    *Row // its row in the cross of states or of gaps, from its first injection on
+	Actions    *Row // its row in the cross of states, from its first injection on
+	Cases      *Row // its row in the sweep, once a step can wait for it
+
+	swept   float64 // the share of those that do not need a try
+	listed  int     // how many columns List has last been given
+	checked bool    // a run that has reached it has passed its checks
 
 	id     int     // its number in the monitor, that of its site, or its index in abi.RareCalls
 	rung   int     // how many other features have led to it, one after the other
@@ -63,11 +67,36 @@ func (f *Feature) load() float64 {
 	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + math.Min(float64(f.rung), highestRung))
 }
 
-// delays returns how much a gap has been tried. A delay with many calls counts as several. The gaps of one
-// function mostly have the same state around them, so each of nine gets a third of what a single one gets.
-func (f *Feature) delays() float64 {
-	const rivalsPerDelay = 8
-	return float64(f.Injections+f.Rivals/rivalsPerDelay) * math.Sqrt(math.Max(1, float64(f.gapsBeside)))
+// tried returns how much a state or a gap has been tried, also by earlier searches and other workers.
+func (f *Feature) tried() float64 {
+	const sweptInjections = 8 // that all its cases count for
+	return float64(f.Injections) + sweptInjections*f.swept
+}
+
+// IsSwept reports whether all its cases are done, or are those of another worker.
+func (f *Feature) IsSwept() bool { return f.swept > 1-2*foreignNeed }
+
+// delays is tried for a gap. The gaps of one function mostly have the same state around them, so each of nine
+// gets a third of what a single one gets.
+func (f *Feature) delays() float64 { return f.tried() * math.Sqrt(math.Max(1, float64(f.gapsBeside))) }
+
+// List gives a state or a gap its cases in a list of the sweep, if a step can wait for it: the present one, or
+// one after its entry.
+func (f *Feature) List(list *Cross, columns []string, present bool) {
+	waits := present || f.Entry != nil && f.Entry.Waits
+	if f.IsRecord() || f.Cases == nil && (!waits || len(columns) == 0) {
+		return
+	}
+	if f.Cases == nil {
+		f.Cases = list.Row(f.Trigger.String())
+	}
+	if len(columns) != f.listed {
+		for _, column := range columns {
+			f.Cases.Bin(column)
+		}
+	}
+	f.Cases.lost = !waits
+	f.listed, f.swept = len(columns), 1-f.Cases.Need()
 }
 
 // weight returns the claim of a feature to effort. A cross of a hundred bins gets ten times that of a cover.

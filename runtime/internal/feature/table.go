@@ -37,6 +37,7 @@ type Table struct {
 	weight, weights float64 // of the current run, and of all
 	rung            int     // of the features that the current run finds
 	offers          []offer
+	unchecked       []*Feature    // the written states and results of the current run that no check has followed yet
 	found           [numKinds]int // new features of the current run
 	stored          [numKinds]int // scenarios that the corpus on disk has got
 }
@@ -99,7 +100,10 @@ func (t *Table) remove(f *Feature) {
 			break
 		}
 	}
-	f.Kind, f.Entry = Plain, nil
+	if f.Cases != nil {
+		f.Cases.lost = true
+	}
+	f.Kind, f.Entry, f.Cases, f.listed = Plain, nil, nil, 0
 }
 
 // derivedWeight is what a run from the scenario of a feature counts for the rarity of those that it reaches.
@@ -113,17 +117,23 @@ func (t *Table) Begin(from *Feature) {
 		t.weight, t.rung = derivedWeight, from.rung+1
 	}
 	t.runs, t.weights = t.runs+1, t.weights+t.weight
-	t.offers, t.found = t.offers[:0], [numKinds]int{}
+	t.offers, t.unchecked, t.found = t.offers[:0], t.unchecked[:0], [numKinds]int{}
 }
 
 // Found returns how many new features of a kind the current run has reached.
 func (t *Table) Found(k Kind) int { return t.found[k] }
+
+// Unchecked returns how many written states and results the current run has reached that no check has followed yet.
+func (t *Table) Unchecked() int { return len(t.unchecked) }
 
 // reach notes that the current run has reached a feature. Waits says whether a step can wait for it there.
 func (t *Table) reach(f *Feature, at Point, waits bool) {
 	if f.latest != t.runs && !at.Prefix {
 		f.latest = t.runs
 		f.runs += t.weight
+		if !f.checked && (f.Kind == Written || f.Kind == Result) {
+			t.unchecked = append(t.unchecked, f)
+		}
 	}
 	at.Cost += stepCost * float64(at.Step)
 	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at, waits) {
@@ -192,6 +202,9 @@ type Ending struct {
 // End ends a run, and gives features the entries that it offers. It returns the features whose
 // entries belong in the corpus on disk, and reports whether the run has found a new feature.
 func (t *Table) End(e Ending) (store []*Feature, found bool) {
+	for _, f := range t.unchecked {
+		f.checked = e.Checked
+	}
 	var run *Run
 	var furthest *Feature // of the new features that are no states
 	for _, o := range t.offers {
@@ -276,6 +289,25 @@ func (t *Table) Pick(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature)
 		sum += shares[kind]
 		if r.Float64()*sum < shares[kind] {
 			picked = best
+		}
+	}
+	return picked
+}
+
+// PickOpen draws a feature that suits and has open cases, or returns nil. It prefers those that few runs
+// reach, since the others get their turn in passing.
+func (t *Table) PickOpen(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature) {
+	sum := 0.0
+	for _, all := range t.kinds {
+		for _, f := range all {
+			if f.Entry == nil || !suits(f) {
+				continue
+			}
+			weight := f.Cases.Need() / f.watchLoad() / (f.runs + 1) / float64(len(all))
+			sum += weight
+			if weight > 0 && r.Float64()*sum < weight {
+				picked = f
+			}
 		}
 	}
 	return picked

@@ -26,7 +26,7 @@ const (
 
 // watchLoad orders the features that a step may want. The one with the least goes first.
 func (f *Feature) watchLoad() float64 {
-	return (float64(f.Injections) + f.asked/asksPerInjection + 1) / f.weight()
+	return (f.tried() + f.asked/asksPerInjection + 1) / f.weight()
 }
 
 // frequency returns the share of the runs that reach a state.

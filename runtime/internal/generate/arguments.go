@@ -17,7 +17,7 @@ func (r *run) argumentsFor(o *op, object int) scenario.Choices {
 	switch {
 	case model != nil && r.oneIn(3):
 		args = r.derive(o, model.args, object)
-	case len(o.examples) > 0 && !r.Blind && r.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-r.chance(o))):
+	case len(o.examples) > 0 && r.uses(examplesRule) && r.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-r.chance(o))):
 		e := o.examples[r.RNG.Intn(len(o.examples))]
 		args = r.derive(o, o.withObjects(e.args, e.object, object), object)
 		if len(o.Makes) > 0 && r.oneIn(2) {
@@ -173,7 +173,7 @@ func (r *run) drawOption(o *op, suits func(*operation.Arg) bool) *operation.Arg 
 // hints returns the words in the names and errors of the swarm's operations that have never succeeded. Such
 // an operation may need an option of its object that has one of them: PublishAtomic needs AllowAtomic.
 func (r *run) hints() (all []string) {
-	if r.swarm == nil || r.Blind {
+	if r.swarm == nil || !r.uses(hintsRule) {
 		return nil
 	}
 	for _, o := range r.swarm.ops {
@@ -245,7 +245,7 @@ const usualWeight = 2
 // highest while the value is a hole, and then follows the share of its calls that succeed.
 func (r *run) valueWeight(o *op, arg, value int) float64 {
 	const leastWeight = 0.15
-	if r.Blind {
+	if !r.uses(valuesRule) {
 		return 1
 	}
 	bin := o.values[arg][value]
@@ -262,7 +262,7 @@ func (r *run) valueWeight(o *op, arg, value int) float64 {
 // rareWeight is valueWeight for all of an argument's rare values together.
 func (r *run) rareWeight(o *op, arg, value int) float64 {
 	const closedWeight = 0.05
-	if r.Blind {
+	if !r.uses(valuesRule) {
 		return closedWeight
 	}
 	return closedWeight + o.values[arg][value].Need()/2

@@ -23,10 +23,21 @@ type call struct {
 	names   string // the values of its arguments that name objects
 
 	operation.Status
-	late     bool               // it had not returned by the next step
-	prepared bool               // the calls of its recipe have come before it
-	during   []*feature.Feature // at which it was made, or where goroutines were delayed meanwhile
-	topics   []*feature.Topic   // the written ones that its request has visited
+	failure  string           // the class of its error
+	late     bool             // it had not returned by the next step
+	prepared bool             // the calls of its recipe have come before it
+	aim      *change          // for which the sweep has made it, or nil
+	topics   []*feature.Topic // the written ones that its request has visited
+}
+
+// isPlain reports whether the call has only required arguments.
+func (c *call) isPlain() bool {
+	for _, given := range c.args {
+		if a := c.Arg(given.Name); a == nil || a.Optional {
+			return false
+		}
+	}
+	return true
 }
 
 // A callLog is the calls of a run.
@@ -55,7 +66,7 @@ func (r *run) roles() []feature.Role {
 	roles, annotated := make([]feature.Role, len(r.s.Steps)), r.annotated()
 	for i, c := range r.calls.all {
 		switch {
-		case i == len(r.calls.all)-1 || len(c.topics) > 0 && c.Status != operation.Failed:
+		case !r.uses(rolesRule) || i == len(r.calls.all)-1 || len(c.topics) > 0 && c.Status != operation.Failed:
 		case c.Status == operation.Failed || !r.changes(c.method) && len(c.Makes) == 0:
 			roles[c.step] = feature.Idle
 		case annotated != nil && !annotated[c.op] && !c.isGlobal():
@@ -114,7 +125,7 @@ func (r *run) noteCall(step int) {
 	if step < r.prefix {
 		r.calls.focus = c.object
 	}
-	c.updated, c.names = r.calls.updatedBy(o, c.object), o.namesIn(c.args)
+	c.updated, c.names = o.updateOf(r.calls.configured(c.object)), o.namesIn(c.args)
 	r.calls.all, r.calls.byStep[step] = append(r.calls.all, c), c
 	r.calls.used |= 1 << uint(c.object)
 	r.faults.latest = 1 + c.machine
@@ -145,8 +156,13 @@ func (r *run) noteResults(at feature.Point) {
 			}
 			r.Table.NoteResult(c.Name, at)
 		case c.Status == operation.Failed:
-			if class, ok := c.noteError(result.Error()); ok && !c.late {
+			class, ok := c.noteError(result.Error())
+			c.failure = class
+			if ok && !c.late {
 				r.Table.NoteResult(c.Name+": "+class, at)
+			}
+			if ok && c.isPlain() {
+				r.plainErrors[class] = true
 			}
 		}
 	}
@@ -173,6 +189,7 @@ func (r *run) creditTopic(request int, t *feature.Topic) {
 func (r *run) creditSite(request int, site *feature.Feature) {
 	if c := r.calls.byStep[request-1]; c != nil {
 		c.sites = append(c.sites, site)
+		r.owners[site] = c.op
 	}
 }
 
@@ -217,15 +234,15 @@ func (r *run) prepare(o *op, object, depth int) (complete bool) {
 	if failed != nil && failed.Status != operation.Failed {
 		failed = nil
 	}
-	complete = !r.Blind
-	for i := 0; i < len(o.recipe.calls) && !r.Blind; i++ {
+	complete = r.uses(recipesRule)
+	for i := 0; i < len(o.recipe.calls) && r.uses(recipesRule); i++ {
 		p := &o.recipe.calls[i]
 		needed, at := r.variant.named[p.name], o.recipe.objectFor(p, object)
 		if needed == nil || r.hasCalled(needed, at, failed) {
 			continue
 		}
 		// A call that is left out may turn out to be needless, and the recipe is then shorter.
-		if (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
+		if r.uses(shortenRule) && (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
 			complete = false
 			continue
 		}
@@ -239,7 +256,10 @@ func (r *run) prepare(o *op, object, depth int) (complete bool) {
 	mayNeed := o.Needs != "" || o.succeeded == 0 && len(o.Makes) == 0
 	made := r.calls.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.mayMakeFor(o) })
 	if mayNeed && made == nil && depth < maxDepth {
-		r.makeFor(o, object, depth+1)
+		if maker := r.makerFor(o); maker != nil {
+			r.prepare(maker, object, depth+1)
+			r.call(maker, r.argumentsFor(maker, object))
+		}
 	}
 	return complete
 }
@@ -254,13 +274,9 @@ func (r *run) hasCalled(o *op, object int, failed *call) bool {
 	return c != nil && (failed == nil || c.step > failed.step)
 }
 
-// makeFor calls an operation that makes what another one needs, or may need.
-func (r *run) makeFor(user *op, object, depth int) {
-	maker := r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) * r.effect(o) })
-	if maker != nil {
-		r.prepare(maker, object, depth)
-		r.call(maker, r.argumentsFor(maker, object))
-	}
+// makerFor draws an operation that makes what another one needs, or may need. It returns nil if there is none.
+func (r *run) makerFor(user *op) *op {
+	return r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) * r.effect(o) })
 }
 
 // call makes a call, and plays until the next step. It returns nil if the run cannot go on.
@@ -278,6 +294,11 @@ func (r *run) call(o *op, args scenario.Choices) *call {
 	case !r.oneIn(overlapOneIn):
 		wait += o.latency() + r.backOff()
 	}
+	return r.callFor(o, args, wait)
+}
+
+// callFor is like call, with some time until the next step.
+func (r *run) callFor(o *op, args scenario.Choices, wait time.Duration) *call {
 	step := len(r.s.Steps) - 1
 	r.act(r.callOf(o, args, r.callee(o)), wait)
 	return r.calls.byStep[step]
@@ -292,13 +313,24 @@ func (r *run) rivalCall(during []*feature.Feature, o *op, machine int, wait time
 	}
 	claimant := r.await(r.callOf(o, r.argumentsFor(o, object), machine), wait, w)
 	if c := r.calls.byStep[step]; c != nil {
-		c.during = during
+		for _, f := range during {
+			if f.Kind == feature.Gap {
+				r.attempt(f.Cases.Find(o.Name), c)
+			} else if f.Actions != nil {
+				r.attempt(f.Actions.Bin(callPrefix+o.Name), c)
+			}
+		}
 	}
 	return claimant
 }
 
 // callOf returns the action of a call. It is on another machine if the operation is not for that one.
 func (r *run) callOf(o *op, args scenario.Choices, machine int) scenario.Action {
+	if !o.IsServedBy(r.Machines[machine]) {
+		if server := r.indexOf(o.Servers[r.RNG.Intn(len(o.Servers))]); server >= 0 {
+			machine = server
+		}
+	}
 	a := scenario.Action{Verb: scenario.Do, Name: o.Name, Args: o.Written(args), Target: r.machine(machine), For: scenario.Open}
 	r.Restrict(&a, machine)
 	return a
@@ -310,7 +342,7 @@ func (r *run) callee(o *op) int {
 	machine, away := r.RNG.Intn(len(r.Machines)), r.faults.away(r.at.Now)|r.at.Off
 	switch c := r.calls.last(); {
 	case r.oneIn(4):
-	case r.leader.machine >= 0 && (c == nil || c.Status != operation.Succeeded || r.oneIn(4)):
+	case r.leader.machine >= 0 && r.uses(leaderRule) && (c == nil || c.Status != operation.Succeeded || r.oneIn(4)):
 		machine = r.leader.machine
 	case c != nil && c.Status == operation.Succeeded && c.machine >= 0:
 		machine = c.machine
@@ -335,7 +367,7 @@ func (r *run) backOff() time.Duration {
 			n++
 		}
 	}
-	if n <= tolerated {
+	if n <= tolerated || !r.uses(backoffRule) {
 		return 0
 	}
 	if wait := leastBackOff << uint(n-tolerated-1); wait < mostBackOff {

@@ -13,9 +13,10 @@ import (
 // its resource had. An operation also has a change without an argument, which each of its calls makes.
 type change struct {
 	*feature.Row
-	arg   *operation.Arg
-	value string
-	lifts bool // it leaves out the argument
+	arg    *operation.Arg
+	value  string
+	effort *effort
+	lifts  bool // it leaves out the argument
 }
 
 // The columns of a change say what has come between it and the checks.
@@ -31,7 +32,9 @@ const restartViews = view.Rolling | view.Stop | view.Kill | view.PowerCut
 // addChanges gives an operation its changes.
 func (g *Generator) addChanges(o *op, v *variant) {
 	add := func(name string, c change) {
-		c.Row = g.changed.Row(o.Name + name)
+		c.Row = g.lists[Changes].Row(o.Name + name)
+		c.effort = g.effortFor(o, c.arg)
+		c.effort.changes += oneIf(len(c.Bins) == 0)
 		c.Hidden = !o.writes
 		for _, column := range v.across {
 			c.Bin(column)
@@ -100,10 +103,26 @@ func (c *call) configures() bool {
 	return c.Status == operation.Succeeded && (len(c.Makes) > 0 || c.updated != nil)
 }
 
-// updatedBy returns the call that has last configured what an operation would update on an object, or nil.
-// An update has most of the arguments of such a call.
-func (l *callLog) updatedBy(o *op, object int) *call {
-	return l.latestOn(object, func(c *call) bool { return c.configures() && c.subject() == o.subject() && o.resembles(c.op) })
+// configured returns the calls that have made or updated the resources of an object, the latest first.
+func (l *callLog) configured(object int) (all []*call) {
+	history(l.all, object, func(c *call) bool {
+		if c.configures() {
+			all = append(all, c)
+		}
+		return true
+	})
+	return all
+}
+
+// updateOf returns the first of some calls whose resource the operation would update, or nil. An update has most
+// of the arguments of such a call.
+func (o *op) updateOf(configured []*call) *call {
+	for _, c := range configured {
+		if c.subject() == o.subject() && o.resembles(c.op) {
+			return c
+		}
+	}
+	return nil
 }
 
 // resembles reports whether two operations have most of their arguments in common, and more than a name.
@@ -178,9 +197,6 @@ func (r *run) eachChange(visit func(made *call, c *change, kept bool)) {
 	}
 }
 
-// checked reports whether a run that is over has passed all checks that the harness has.
-func (r *run) checked() bool { return r.at.Passed && (!r.Views || r.at.Viewed != 0) }
-
 // countChanges counts the changes of a run that is over, each of them once. Only one that was kept counts
 // as tried across a restart.
 func (r *run) countChanges() {
@@ -198,11 +214,5 @@ func (r *run) countChanges() {
 	})
 	for b, hit := range hits {
 		b.Count(hit)
-	}
-	for _, o := range r.ops {
-		o.writes = o.writes || o.succeeded >= enoughSuccesses && r.changes(o.method)
-		for _, c := range o.changes {
-			c.Hidden = !o.writes
-		}
 	}
 }

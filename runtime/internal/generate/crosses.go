@@ -9,7 +9,7 @@ import (
 )
 
 // crosses are the tables that nobody has to write. A call hits a bin if it succeeds.
-type crosses struct{ arguments, situations, pairs, gaps, states, changed *feature.Cross }
+type crosses struct{ arguments, situations, pairs, states *feature.Cross }
 
 // A situation is what the cluster is going through when a call is made.
 type situation int
@@ -32,14 +32,12 @@ const (
 )
 
 func newCrosses() crosses {
-	const patience, sweepPatience = 16, 3
+	const patience = 16
 	return crosses{
 		arguments:  &feature.Cross{Name: "arguments", Points: [2]string{"operation", "argument"}, Patience: patience},
 		situations: &feature.Cross{Name: "situations", Points: [2]string{"operation", "situation"}, Patience: patience},
 		pairs:      &feature.Cross{Name: "pairs", Points: [2]string{"previous", "operation"}, Patience: patience},
-		gaps:       &feature.Cross{Name: "gaps", Points: [2]string{"gap", "operation"}, Patience: patience},
 		states:     &feature.Cross{Name: "states", Points: [2]string{"state", "action"}, Patience: patience},
-		changed:    &feature.Cross{Name: "changes", Points: [2]string{"change", "across"}, Patience: sweepPatience},
 	}
 }
 
@@ -66,14 +64,6 @@ const (
 	callPrefix    = "do "  // of a column of the states
 )
 
-// columnIn returns the column of a method in the row of a gap or a state.
-func (m *method) columnIn(f *feature.Feature) string {
-	if f.Kind == feature.Gap {
-		return m.name
-	}
-	return callPrefix + m.name
-}
-
 // count adds a call that has returned to the crosses.
 func (r *run) count(c *call, before []*call) {
 	hit := c.Status == operation.Succeeded
@@ -95,12 +85,6 @@ func (r *run) count(c *call, before []*call) {
 	}
 	if previous := r.previous(c, before); previous != nil {
 		previous.pairs.Bin(c.name).Try(hit)
-	}
-	for _, f := range c.during {
-		f.Rivals++
-		if f.Actions != nil {
-			f.Actions.Bin(c.columnIn(f)).Try(hit)
-		}
 	}
 }
 
@@ -139,8 +123,8 @@ func (r *run) situationsOf(c *call) (in [numSituations]bool) {
 	return in
 }
 
-// Crosses returns the crosses for a report. An operation that only reads is no hole as the first of a pair,
-// at a gap or at a state. Neither is a situation or a fault that no run has had, since the harness may rule
+// Crosses returns the crosses for a report. An operation that only reads is no hole as the first of a pair
+// or at a state. Neither is a situation or a fault that no run has had, since the harness may rule
 // it out.
 func (g *Generator) Crosses() (all []wire.Cross) {
 	for _, m := range g.methods {
@@ -155,37 +139,32 @@ func (g *Generator) Crosses() (all []wire.Cross) {
 			}
 		}
 	}
-	for _, f := range g.Table.All(feature.Gap) {
-		g.addHoles(f)
-	}
 	for _, f := range g.Table.All(feature.Written) {
 		g.addHoles(f)
 	}
-	for _, c := range []*feature.Cross{g.arguments, g.situations, g.pairs, g.gaps, g.states, g.changed} {
+	for _, c := range append([]*feature.Cross{g.arguments, g.situations, g.pairs, g.states}, g.lists[:]...) {
 		all = append(all, c.Describe())
 	}
 	return all
 }
 
-// addHoles gives a gap or a state a bin for each action that could be tried there.
+// addHoles gives a state a bin for each action that could be tried there.
 func (g *Generator) addHoles(f *feature.Feature) {
 	g.addRow(f)
-	for i := 0; i < len(g.actions) && f.Kind != feature.Gap; i++ {
-		f.Actions.Bin(g.actions[i])
+	for _, action := range g.actions {
+		f.Actions.Bin(action)
 	}
 	for _, m := range g.methods {
 		if m.writes {
-			f.Actions.Bin(m.columnIn(f))
+			f.Actions.Bin(callPrefix + m.name)
 		}
 	}
 }
 
-// addRow gives a gap or a state its row, unless it has one.
+// addRow gives a state its row, unless it has one.
 func (c *crosses) addRow(f *feature.Feature) {
 	switch {
 	case f.Actions != nil:
-	case f.Kind == feature.Gap:
-		f.Actions = c.gaps.Row(f.Trigger.String())
 	case f.IsRecord(): // a report would list every record that there has been
 		f.Actions = (&feature.Cross{Patience: c.states.Patience}).Row("")
 	case f.Kind == feature.Written || f.Kind == feature.Unwritten:

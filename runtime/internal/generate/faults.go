@@ -231,7 +231,22 @@ func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
 	if fault.Moves[a.Verb].Has(fault.Crashes) && r.crashMayKeepLock() {
 		return a, false
 	}
-	return r.Permit(a, it, r.at.State)
+	a, ok := r.Permit(a, it, r.at.State)
+	near, far := r.Ends(&a, it)
+	return a, ok && r.touches(&fault.Moves[a.Verb], near, far)
+}
+
+// touches reports whether a fault can have an effect on some machines, by what all runs so far have shown. One
+// of a disk cannot if they have never written, and one between servers cannot if neither end has sent to a server.
+func (g *Generator) touches(m *fault.Move, near, far uint64) bool {
+	switch {
+	case !g.uses(untouchedRule):
+	case m.Has(fault.OnDisk):
+		return near&g.usesDisk != 0
+	case far != 0:
+		return (near|far)&(g.usesPeers|schedule.ClientsBit) != 0
+	}
+	return true
 }
 
 // crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex

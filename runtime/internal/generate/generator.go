@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -22,7 +23,11 @@ type Config struct {
 	Goal bool // it watches only the few states that the user has chosen
 
 	// Blind makes its choices independent of what earlier runs have shown, but for the time that calls take.
-	Blind bool
+	Blind   bool
+	Without Rule
+
+	Part  feature.Part // of the sweep
+	Swept []wire.Cross // what earlier searches of the same code have counted
 }
 
 // A Generator makes the runs of one search, and learns from them.
@@ -37,9 +42,16 @@ type Generator struct {
 	seen    map[string]bool // the situations and actions that some run has had
 	actions []string        // those actions, in the order of their first try
 
-	viewBudget viewBudget
+	lists       [NumLists]*feature.Cross // of the sweep
+	efforts     map[string]*effort       // by the resource and the argument of some changes
+	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
+	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it
 
-	wrote, sent int // the successes of all operations that have had these effects
+	usesDisk, usesPeers uint64  // the servers that have written to their disk, and have sent to another server
+	leanCost, heavyCost float64 // of all runs of a new cluster
+
+	succeeded   int // the calls of all operations
+	wrote, sent int // the successes for which a server has written to its disk, and has sent to another
 	setUp       time.Duration
 
 	// The usual costs of the start of a cluster and of its recovery, in scheduling steps.
@@ -48,7 +60,13 @@ type Generator struct {
 
 // New returns a generator that knows nothing yet.
 func New(c Config) *Generator {
-	return &Generator{Config: c, crosses: newCrosses(), seen: map[string]bool{}, named: map[string]*method{}, variants: map[string]*variant{}}
+	if c.Blind {
+		c.Without |= feedbackRules
+	}
+	return &Generator{
+		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
+		seen: map[string]bool{}, plainErrors: map[string]bool{}, efforts: map[string]*effort{}, owners: map[*feature.Feature]*op{},
+	}
 }
 
 // A mean follows the recent values of a series. The zero value has none.

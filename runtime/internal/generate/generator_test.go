@@ -38,6 +38,12 @@ func (p player) play(plan *generate.Plan) generate.Outcome {
 	return o
 }
 
+func (p player) Operations() []wire.Operation {
+	var s wire.Steering
+	p.Describe(&s)
+	return s.Operations
+}
+
 // draw returns some runs of a new cluster.
 func (p player) draw(runs int, profile generate.Profile) (all []generate.Outcome) {
 	p.t.Helper()

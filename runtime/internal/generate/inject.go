@@ -51,7 +51,7 @@ func (r *run) wants() monitor.Wants {
 // sitesOfLastCall mostly returns the sites that the operation of the latest call has been the first to
 // reach. Otherwise it returns nil.
 func (r *run) sitesOfLastCall() []*feature.Feature {
-	if c := r.calls.last(); c != nil && !r.Blind && !r.oneIn(4) {
+	if c := r.calls.last(); c != nil && r.uses(callsitesRule) && !r.oneIn(4) {
 		return c.sites
 	}
 	return nil
@@ -65,6 +65,12 @@ func (r *run) inject(f *feature.Feature) {
 	f.Injections++
 	r.injected, r.watched = f, nil
 	r.addRow(f)
+	r.list(f, true)
+	if r.plan.Sweeps && f != r.plan.At && f.Injections == 1 && f.IsSwept() { // it has claimed the step only because it is new
+		r.left++
+		r.await(nothing, harnessActs, monitor.Wants{})
+		return
+	}
 	if f.Topic == nil && (f.Kind == feature.Gap || f.Injections == 1 || !r.oneIn(4)) { // a site that is no state
 		r.hold(f)
 		return
@@ -92,7 +98,13 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 	}
 	refused := map[*way]bool{}
 	for len(refused) < len(r.ways)-1 {
-		w, rounds := r.leastTried(row, func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) })
+		suits := func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) }
+		w, rounds := r.leastTried(row, suits)
+		if row != nil && r.plan.Sweeps {
+			if open := r.openWay(f, suits); open != nil {
+				w, rounds = open, 0
+			}
+		}
 		a := r.action(w, r.at.It, triesAt(row, w.column)+len(r.s.Steps)*int(oneIf(row == nil)))
 		if w.startsAtIt() && (!r.at.Clients || w.verb == scenario.Delay) && r.suitsAnyServer(&a) {
 			a.Target = scenario.Target{Kind: scenario.It} // the scenario then fails with other seeds too
@@ -113,6 +125,9 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 			r.last().Delay = r.between(100*time.Microsecond, 10*time.Millisecond)
 		} else if rounds > 0 || row == nil {
 			r.last().Delay = r.delayBefore(w.move)
+		}
+		if f != nil && f.Kind != feature.Gap && r.isKind(w) && r.last().Delay == 0 {
+			r.attempt(f.Cases.Find(w.move.Verb), nil)
 		}
 		return a, w
 	}
@@ -204,7 +219,7 @@ func (r *run) callAt(f *feature.Feature, on scenario.Target) {
 func (r *run) hold(f *feature.Feature) {
 	rivals := r.rivalsOfDelay(f)
 	further := 0
-	if r.watch == Gaps && r.swarm != nil && len(rivals) > 2 {
+	if r.watch == Gaps && r.swarm != nil && len(rivals) > 2 && r.uses(furtherRule) {
 		further = r.oneOf(0, 6, 12)
 	}
 	busy := time.Duration(further) * 2 * (r.usualLatency() + harnessActs)
@@ -216,6 +231,7 @@ func (r *run) hold(f *feature.Feature) {
 		r.await(nothing, harnessActs, monitor.Wants{})
 		return
 	}
+	r.attempt(f.Cases.Find(anyRival), nil)
 	machine, callee, end := r.at.It, r.at.It, r.at.Now+a.By
 	if c := r.calls.last(); c != nil && c.machine >= 0 && r.oneIn(2) { // the delayed server may be one that only follows
 		callee = c.machine
@@ -253,7 +269,7 @@ func (r *run) holdFurther(first *feature.Feature, calls, machine int, end time.D
 		f := r.rivalCall(held, o, machine, o.latency()+harnessActs, w)
 		if a := delayBy((end - r.at.Now).Round(100 * time.Microsecond)); f != nil && a.By > 0 && r.mayDelay(a.By) {
 			f.Injections++
-			r.addRow(f)
+			r.attempt(f.Cases.Find(anyRival), nil)
 			held = append(held, f)
 			r.await(a, harnessActs, monitor.Wants{})
 		} else if f != nil {
@@ -267,7 +283,7 @@ func (r *run) holdFurther(first *feature.Feature, calls, machine int, end time.D
 func (r *run) rivalsOfDelay(f *feature.Feature) []*op {
 	calls := [...]int{NoCalls: 0, Background: 2, SomeCalls: 5, AllCalls: 7}[WorkloadOf(r.Spec)] // of eight delays
 	switch {
-	case r.RNG.Intn(8) >= calls:
+	case r.RNG.Intn(8) >= calls && !(r.plan.Sweeps && f == r.plan.At):
 		return nil
 	case !r.mayPause() || f.Kind != feature.Gap && f.Kind != feature.Written:
 		return r.rivals(f, 1)
@@ -298,7 +314,7 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 // untilTimer returns the time until a timer of a machine fires, or 0 if there is none. The machine -1 is any. It
 // draws from the timers that outlast the call which has set them, such as that of a lease.
 func (r *run) untilTimer(machine int) time.Duration {
-	if r.at.Timers == nil {
+	if r.at.Timers == nil || !r.uses(expiriesRule) {
 		return 0
 	}
 	timers, latest := r.at.Timers(), r.calls.last()

@@ -57,17 +57,21 @@ func (r *run) learn() {
 		}
 		c.calls++
 		c.noteTopics()
-		r.noteSurvival(c, before)
-		r.noteTurn(c, before)
+		if r.uses(removersRule) {
+			r.noteSurvival(c, before)
+		}
+		if r.uses(turnsRule) {
+			r.noteTurn(c, before)
+		}
 		r.count(c, before)
 	}
-	r.countChanges()
 }
 
 // noteEffects counts a call that has succeeded, and what servers have done for it.
 func (r *run) noteEffects(c *call) {
 	result := r.at.Result(c.step)
 	c.succeeded++
+	r.succeeded++
 	if result.Wrote {
 		c.wrote++
 		r.wrote++

@@ -28,6 +28,8 @@ type method struct {
 
 	turns map[*method]turns // by the operation that has come between two of its calls
 
+	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
+
 	recipe   recipe
 	examples []example // the latest calls that have succeeded with a new value of an argument
 	topics   []topicVisits
@@ -284,10 +286,17 @@ func (g *Generator) changes(m *method) bool {
 	switch {
 	case m.succeeded < enoughSuccesses:
 		return true
-	case g.wrote > 0:
+	case g.isCommon(g.wrote):
 		return oneIn*m.wrote >= m.succeeded
 	}
-	return g.sent == 0 || oneIn*m.sent >= m.succeeded
+	return !g.isCommon(g.sent) || oneIn*m.sent >= m.succeeded
+}
+
+// isCommon reports whether so many successes with an effect are too many for chance. If the simulator cannot
+// follow a server's requests, a few calls still coincide with a write, and all others would pass for reads.
+func (g *Generator) isCommon(successes int) bool {
+	const oneIn = 16
+	return oneIn*successes >= g.succeeded
 }
 
 // enoughSuccesses show whether an operation changes state.
@@ -360,14 +369,15 @@ func (g *Generator) Learning() bool {
 	return calls < enough*len(g.methods)
 }
 
-// Operations returns what has come of the calls of each, for a report.
-func (g *Generator) Operations() (all []wire.Operation) {
+// Describe adds to a report what has come of the calls of each operation.
+func (g *Generator) Describe(s *wire.Steering) {
+	const enough = 50 // successes, to say that their effects are rare
 	for _, m := range g.methods {
 		o := wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)}
 		if m.succeeded == 0 {
 			o.Error = m.lastError
 		}
-		all = append(all, o)
+		s.Operations = append(s.Operations, o)
 	}
-	return all
+	s.Wrote, s.WritesUnseen = uint64(g.wrote), g.succeeded >= enough && g.usesDisk != 0 && !g.isCommon(g.wrote)
 }

@@ -7,7 +7,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // outages decides how long the outages of a search are. The zero value is ready for use.
@@ -17,7 +19,8 @@ import (
 // classes share the cost of their runs. So where idle time is cheap all come about equally often, and where servers are
 // always busy the long ones are rare.
 type outages struct {
-	timers        uint64 // the classes of all runs so far, a bit for each
+	timers        uint64                         // the classes of all runs so far, a bit for each
+	cases         [abi.TimerClasses]*feature.Row // of the classes with a timer
 	spent         [abi.TimerClasses]float64
 	seconds, cost float64 // of all outages
 	rest, runs    float64 // what else their runs have cost, and their number
@@ -27,6 +30,7 @@ type outages struct {
 const (
 	// timerWeight is the cost that a class with a timer gets, where another gets 1.
 	timerWeight = 2
+	openWeight  = 16 // is added while the sweep has not tried the class
 
 	// shortestOutage is twice as long as other faults get.
 	shortestOutage = 2 * longestOrdinary
@@ -45,8 +49,8 @@ func classesBelow(limit time.Duration) (n int) {
 }
 
 // draw returns the length of the next outage, or 0 if a limit leaves none.
-func (o *outages) draw(r *mutate.RNG, c *schedule.Spec) time.Duration {
-	class, ok := o.next(c)
+func (o *outages) draw(r *mutate.RNG, c *schedule.Spec, sweeps bool) time.Duration {
+	class, ok := o.next(c, sweeps)
 	if !ok {
 		return 0
 	}
@@ -76,13 +80,13 @@ func (o *outages) victim(drawn int, timersOf []uint64) int {
 }
 
 // next returns the class that will have cost least for its weight after its next outage.
-func (o *outages) next(c *schedule.Spec) (next int, ok bool) {
+func (o *outages) next(c *schedule.Spec, sweeps bool) (next int, ok bool) {
 	series, least := classesBelow(c.LongestOutage), math.Inf(1)
 	for class := 0; class < classesBelow(c.OutageLimit()); class++ {
 		after := o.spent[class] + FixedCost + o.rest/math.Max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
 		inSeries := class < series && (series-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
 		if o.timers>>uint(class)&1 != 0 {
-			after /= timerWeight
+			after /= timerWeight + openWeight*oneIf(sweeps)*o.cases[class].Need()
 		} else if !inSeries {
 			continue
 		}
@@ -100,5 +104,17 @@ func (o *outages) note(timers uint64, cost, whole float64) {
 		o.spent[o.class] += whole + FixedCost
 		o.rest, o.runs = o.rest+whole-cost, o.runs+1
 		o.seconds, o.cost = o.seconds+bound(o.class).Seconds(), o.cost+cost
+	}
+}
+
+// listTimers adds the cases of the timers that an outage can outlast.
+func (r *run) listTimers() {
+	for class := 0; class < classesBelow(r.OutageLimit()); class++ {
+		for i := 0; i < len(r.ways) && r.outages.timers>>uint(class)&1 != 0; i++ {
+			if w := &r.ways[i]; r.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
+				r.outages.cases[class] = r.lists[Timers].Row("under " + bound(class).String())
+				r.outages.cases[class].Bin(w.move.Verb)
+			}
+		}
 	}
 }

@@ -53,7 +53,9 @@ type Profile struct {
 
 	Calls   bool // the scenes are of calls, so they begin when the servers work, and clients keep near the steps
 	Related bool // swarms keep mostly to the operations that the run has called
-	Thrifty bool // the run may end without the recovery, if that would be most of its cost
+	Sweeps  bool // a place first gets the kinds of fault that it has not had
+	Quiet   bool // clients do nothing during an outage
+	Thrifty bool // the run may end without the recovery, if it has nothing new and that would be most of its cost
 
 	Faultless bool // no machine joins late
 	Views     Viewing
@@ -64,7 +66,7 @@ type Viewing int
 
 // The viewings.
 const (
-	SomeViews Viewing = iota // across one change, if the search can afford that
+	SomeViews Viewing = iota // if the run has reached something new, and otherwise now and then
 	NoViews
 	AllViews // across all sorts of change
 )

@@ -28,8 +28,8 @@ type run struct {
 
 	begunAt time.Duration // the time at the end of the prefix
 
-	viewsFrom float64 // the cost at which it has turned to its views, or 0
-	viewStep  int     // the index of its step "view", or 0
+	viewing  bool // it ends with views
+	viewStep int  // the index of its step "view", or 0
 
 	watch    Watch
 	watched  *monitor.Wants   // or nil, if they are to be chosen again
@@ -38,6 +38,7 @@ type run struct {
 
 	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
 
+	sweeping
 	faults faultLog
 	calls  callLog
 	swarm  *swarm
@@ -46,18 +47,22 @@ type run struct {
 
 // A style is the random choices that hold for a whole run.
 type style struct {
-	tempo   uint        // each doubles the times between faults, and their lengths
-	pace    fault.Range // from the return of a call to the next step
-	density int         // of densityScale steps among faults, so many are calls
-	omitted uint64      // the verbs that the run leaves out, a bit for each
-	spares  bool        // no restart ends a scene, and no rival removes its object, since both may erase evidence
-	resets  bool        // partitions also reset their connections
+	heavy    bool          // it may have much load and long waits
+	think    time.Duration // the mean pause of the clients, in a new cluster
+	settling time.Duration // the longest wait for what comes of a fault
+	tempo    uint          // each doubles the times between faults, and their lengths
+	pace     fault.Range   // from the return of a call to the next step
+	density  int           // of densityScale steps among faults, so many are calls
+	omitted  uint64        // the verbs that the run leaves out, a bit for each
+	spares   bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
+	resets   bool          // partitions also reset their connections
 }
 
 // The times of a run at the fastest tempo.
 const (
 	tempos       = 5
 	leastThink   = 4 * time.Millisecond
+	leanThink    = 64 * time.Millisecond
 	longestPause = 128 * time.Millisecond
 	longestFault = 250 * time.Millisecond
 )
@@ -77,14 +82,30 @@ var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 0, 4}, SomeCalls: {0
 
 func newRun(g *Generator, v *variant, p *Plan) *run {
 	r := &run{Generator: g, variant: v, plan: p, at: Stop{It: -1}, leader: leader{machine: -1}}
+	r.sweeping = sweeping{rivalNames: map[*op][]string{}, hindered: map[opOn]int{}}
 	r.style = style{
-		tempo: uint(r.RNG.Intn(tempos)), pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
+		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
+	r.drawLoad()
 	if r.oneIn(2) { // a crash, above all, repairs what other faults have done to the memory of a process
 		r.omitted = r.RNG.Next()
 	}
 	return r
+}
+
+// drawLoad chooses how much the clients work, and how long the run waits. Most of the cost of a heavy run is
+// requests between its faults, but some bugs need that volume.
+func (r *run) drawLoad() {
+	const leanPerHeavy, thinkTimes = 2, 3
+	r.heavy = leanPerHeavy*r.heavyCost < r.leanCost || !r.uses(leanRule)
+	if r.heavy {
+		r.tempo, r.settling = uint(r.RNG.Intn(tempos)), 2*time.Second
+		r.think = leastThink << r.tempo << uint(r.RNG.Intn(thinkTimes))
+		return
+	}
+	r.tempo, r.settling = uint(r.oneOf(0, 0, 1, 1, 2, 2, 2, 4)), 400*time.Millisecond
+	r.think = leanThink << uint(r.RNG.Intn(thinkTimes))
 }
 
 func (r *run) oneIn(n int) bool         { return r.RNG.Intn(n) == 0 }
@@ -122,6 +143,7 @@ func (r *run) pickOp(from []*op, weight func(i int, o *op) float64) *op {
 // play makes the whole run.
 func (r *run) play() {
 	p := r.plan
+	r.listCases()
 	r.begin()
 	if r.missed {
 		r.end(false)
@@ -130,26 +152,31 @@ func (r *run) play() {
 	r.rewatch()
 	came := r.follow(p.Steps)
 	if came && p.At != nil {
+		need := p.At.Cases.Need()
 		r.inject(p.At)
+		if p.Sweeps && p.At.Cases.Need() == need { // its open cases are not possible there
+			p.At.Cases.Miss()
+		}
 	}
 	for r.going() && len(p.Scenes) > 0 {
-		written, steps := r.Table.Found(feature.Written), len(r.s.Steps)
+		unchecked, steps := r.Table.Unchecked(), len(r.s.Steps)
 		r.rewatch()
 		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
 		if len(r.s.Steps) == steps { // such a scene costs nothing, so the run might never be spent
 			break
 		}
-		// Later calls could erase the evidence of a new state, before the final checks see it.
-		hasEvidence := r.Table.Found(feature.Written) > written && len(r.calls.all) > 0 && !r.Blind
+		// Later calls could erase the evidence of a new state or result, before the final checks see it.
+		hasEvidence := r.Table.Unchecked() > unchecked && len(r.calls.all) > 0 && !r.Blind
 		if hasEvidence || r.faults.outage || r.spent(p.Length) {
 			break
 		}
 	}
 	r.settle()
-	if r.affordsViews() {
-		r.chooseViews()
+	needed := r.err == nil && r.needsCheck()
+	if r.endsWithViews(needed) {
+		r.chooseViews(needed)
 	}
-	r.end(r.viewsFrom > 0 || r.affordsRecovery())
+	r.end(needed || r.viewing || r.affordsRecovery())
 }
 
 // affordsRecovery reports whether the run ends with the recovery and the final checks. A thrifty run mostly
@@ -198,10 +225,11 @@ func (r *run) begin() {
 // newScenario returns the beginning of a run of a new cluster. Its last step waits until the servers work.
 // In some runs faults come before that.
 func (r *run) newScenario() *scenario.Scenario {
-	const earlyOneIn, joinOneIn, thinkTimes = 8, 12, 3
+	const earlyOneIn, joinOneIn = 8, 12
 	s := &scenario.Scenario{
 		Machines: r.Machines, Set: r.Chosen(), Date: r.Date, Watch: true, Views: r.noViews(),
-		Seed: r.RNG.Next(), Think: leastThink << r.tempo << uint(r.RNG.Intn(thinkTimes)),
+		Seed: r.RNG.Next(), Think: r.think,
+		Sticky: r.Paced && len(r.Machines) > 1 && r.uses(leanRule), QuietOutages: r.plan.Quiet && defaults.QuietOutages.On(),
 	}
 	ready := r.Startup
 	if r.setUp > ready && len(r.ops) > 0 { // calls that wait for the set-up would all be made at once
@@ -318,7 +346,7 @@ func (r *run) end(recover bool) {
 	}
 	before := r.at.Cost
 	r.observe(r.Cluster.End(r.s, &monitor.Wants{Known: &r.Table.Known}, recover))
-	if recover && !r.at.Failed && !r.faults.outage && r.viewsFrom == 0 {
+	if recover && !r.at.Failed && !r.faults.outage && !r.viewing {
 		r.recovery.add(r.at.Cost - before)
 	}
 }
@@ -348,6 +376,10 @@ func (r *run) observe(stop Stop, err error) {
 	}
 	r.noteResults(at)
 	r.leader.note(&stop)
+	for m := range r.Machines {
+		r.usesDisk |= uint64(oneIf(stop.UsesDisk[m])) << uint(m)
+		r.usesPeers |= uint64(oneIf(stop.Sent[m] > 0)) << uint(m)
+	}
 	r.Table.NoteStates(stop.Monitor, at, r.creditTopic)
 	r.Table.NoteSites(stop.Sites, at, r.creditSite)
 	if at.Over {
@@ -360,23 +392,29 @@ func (r *run) outcome() Outcome {
 	r.noteSetUp(r.at.SetUp)
 	r.outages.note(r.at.TimerClasses, r.faults.outageCost, r.cost())
 	r.learn()
+	r.countCases()
 	played := &feature.Run{Scenario: r.s}
 	for i := 0; i < len(r.s.Steps) && i < len(r.at.Times) && r.at.Times[i] != 0; i++ {
 		played.Times = append(played.Times, r.at.Times[i])
 	}
 	played.Roles = r.roles()
 	o := Outcome{
-		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed}, Scenario: r.s, Settings: r.Settings,
+		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Scenario: r.s, Settings: r.Settings,
 		Cost: r.cost() + FixedCost, Total: r.at.Cost + FixedCost, Snapshots: r.at.Saved > 0, Missed: r.missed, Workload: WorkloadOf(r.Spec),
 	}
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine
 		o.Usable = r.faults.outageStep
 	}
-	if r.viewStep > 0 { // the clients do no more from there on
+	if r.viewStep > 0 && r.viewStep < o.Usable { // the clients do no more from there on
 		o.Usable = r.viewStep
 	}
-	r.viewBudget.total, r.viewBudget.views = r.viewBudget.total+o.Cost, r.viewBudget.views+r.viewCost()
-	o.Cost, o.Total = o.Cost-r.viewCost(), o.Total-r.viewCost() // they are no fault of the mutator
+	switch {
+	case r.plan.Prefix != nil: // it has the load of an earlier run
+	case r.heavy:
+		r.heavyCost += o.Cost - r.faults.outageCost
+	default:
+		r.leanCost += o.Cost - r.faults.outageCost
+	}
 	if r.missed {
 		o.Usable = r.prefix
 	}

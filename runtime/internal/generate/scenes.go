@@ -4,6 +4,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -19,6 +20,7 @@ var (
 	Calls    Scene = (*run).callScene    // calls without a fault; after some, a restart
 	FewCalls Scene = (*run).fewCallScene // a few calls on the object of the latest one; after some, a restart
 	Away     Scene = (*run).awayScene    // calls before, while and after a server is away
+	OneByOne Scene = (*run).changeScene  // changes of one argument, across a restart or an absence
 	Outage   Scene = (*run).outageScene  // a server is away for longer than some of its timers
 )
 
@@ -143,16 +145,10 @@ func (r *run) awayScene() {
 	if victim == r.leader.machine || r.oneIn(4) { // time for an election
 		lasts += r.between(time.Second, 3*time.Second)
 	}
-	a := r.timedFault(victim, isAway)
-	if a.Verb == scenario.Wait {
+	back := r.takeAway(victim, lasts)
+	if back == 0 {
 		return
 	}
-	a.For = lasts.Round(time.Millisecond)
-	if a.For > longestOrdinary {
-		a.For = longestOrdinary
-	}
-	back := r.at.Now + a.For
-	r.injectFault(a, r.between(time.Millisecond, 20*time.Millisecond))
 	r.callMany(n, back)
 	r.callGlobals(globals)
 	r.waitUntil(back)
@@ -161,6 +157,22 @@ func (r *run) awayScene() {
 	if !r.spares && r.oneIn(3) {
 		r.restart()
 	}
+}
+
+// takeAway crashes, pauses or partitions a server for about some time. It returns when the server will be back,
+// or 0 if no such fault is allowed.
+func (r *run) takeAway(victim int, lasts time.Duration) (back time.Duration) {
+	a := r.timedFault(victim, isAway)
+	if a.Verb == scenario.Wait {
+		return 0
+	}
+	a.For = lasts.Round(time.Millisecond)
+	if a.For > longestOrdinary {
+		a.For = longestOrdinary
+	}
+	back = r.at.Now + a.For
+	r.injectFault(a, r.between(time.Millisecond, 20*time.Millisecond))
+	return back
 }
 
 // callGlobals calls some operations that are about no object. A snapshot, a compaction or a change of the leader
@@ -204,7 +216,7 @@ func oneIf(condition bool) float64 {
 func (r *run) settle() {
 	for r.faults.settled < r.faults.end && r.going() {
 		r.faults.settled = r.faults.end
-		r.waitUntil(r.faults.end + r.between(120*time.Millisecond, 2*time.Second))
+		r.waitUntil(r.faults.end + r.between(120*time.Millisecond, r.settling))
 	}
 }
 
@@ -221,7 +233,9 @@ func (r *run) outageScene() {
 	}
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
-	lasts := r.outages.draw(r.RNG, r.Spec)
+	sweeps := r.s.QuietOutages || !defaults.QuietOutages.On()
+	lasts := r.outages.draw(r.RNG, r.Spec, sweeps)
+	cases := r.outages.cases[r.outages.class]
 	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
 	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && r.outages.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
 		r.waitUntil(r.at.Now + pause)
@@ -236,20 +250,30 @@ func (r *run) outageScene() {
 		}
 	}
 	a := r.timedFault(victim, func(w *way) float64 {
+		if sweeps && cases.Need() > 0 {
+			return oneIf(r.isKind(w)) * cases.Find(w.move.Verb).Need()
+		}
 		if w.verb == scenario.Block { // it outlasts the timers of one side only
 			return 0.25
 		}
 		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
 	})
+	if a.Verb == scenario.Wait || r.outages.awaitsTimer(r.at.TimerClasses) {
+		cases.Miss()
+		sweeps = false
+	}
 	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
 		return
+	}
+	if sweeps {
+		r.attempt(cases.Find(a.Verb.String()), nil)
 	}
 	a.For, r.last().Outage = lasts, true
 	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
 	back, before := r.at.Now+lasts, r.at.Cost
 	r.left = 0
 	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
-	if r.swarm != nil {
+	if r.swarm != nil && !r.s.QuietOutages {
 		r.callMany(r.oneOf(0, 4, 16), back)
 	}
 	r.waitUntil(back)

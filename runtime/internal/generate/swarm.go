@@ -54,7 +54,7 @@ func (r *run) newSwarm(in situation) *swarm {
 		r.rename(w.ops[0])
 	}
 	for _, o := range w.ops[:len(w.ops):len(w.ops)] {
-		for i := 0; i < len(o.recipe.calls) && !r.Blind; i++ {
+		for i := 0; i < len(o.recipe.calls) && r.uses(recipesRule); i++ {
 			if len(o.recipe.calls) <= shortRecipe || r.oneIn(2) {
 				w.add(r.variant.named[o.recipe.calls[i].name])
 			}
@@ -146,13 +146,14 @@ func (r *run) weights(in situation) []float64 {
 			w *= backgroundWeight
 		}
 		switch {
-		case r.Blind:
 		case annotated != nil:
 			w *= (unannotatedWeight + annotated[i]) * r.effect(o) * math.Sqrt(usual/(usual+float64(o.succeeded)))
+		case !r.uses(balanceRule):
+			w *= r.effect(o)
 		case o.succeeded == 0:
 			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
 		default:
-			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*needAt(o.situations, situationNames[in]))
+			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*oneIf(r.uses(situationsRule))*needAt(o.situations, situationNames[in]))
 		}
 		weights[i] = w
 	}
@@ -177,7 +178,7 @@ func (r *run) annotationShares() []float64 {
 			}
 		}
 	}
-	if len(sums) == 0 {
+	if len(sums) == 0 || !r.uses(annotationsRule) {
 		return nil
 	}
 	shares := make([]float64, len(r.ops))
@@ -213,7 +214,7 @@ func (r *run) annotated() (all map[*op]bool) {
 
 // effect returns a factor for the weight of an operation, which is small if that only reads.
 func (r *run) effect(o *op) float64 {
-	if r.Blind || r.changes(o.method) {
+	if !r.uses(readersRule) || r.changes(o.method) {
 		return 1
 	}
 	return readerWeight
@@ -237,7 +238,7 @@ func (w *swarm) pairWeight(o *op) float64 {
 
 // pairNeed returns how much the pair of an operation and the next one needs a try.
 func (r *run) pairNeed(first, next *op) float64 {
-	if r.Blind || first.succeeded == 0 || !r.changes(first.method) {
+	if !r.uses(pairsRule) || first.succeeded == 0 || !r.changes(first.method) {
 		return 0
 	}
 	return needAt(first.pairs, next.name)
@@ -306,8 +307,11 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if r.Blind {
 			continue
 		}
-		need := needAt(f.Actions, o.columnIn(f))
-		if last != nil { // one success does not do for such an operation, whose arguments matter
+		need := needAt(f.Actions, callPrefix+o.Name)
+		if f.Kind == feature.Gap {
+			need = f.Cases.Find(o.Name).Need()
+		}
+		if last != nil && r.uses(rivalsRule) { // one success does not do for such an operation, whose arguments matter
 			weights[i] *= 1 + relatedWeight*last.influence(o)
 			need = math.Max(need, last.influence(o)/2)
 		}

@@ -7,14 +7,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Views cost as much as a whole run or more, so only some runs end with them.
-
-// viewShare is the part of a search's cost that views get.
-const viewShare = 0.25
-
-// A viewBudget has the costs of a search so far.
-type viewBudget struct{ total, views float64 }
-
 // noViews returns the line "views" of a scenario that makes none.
 func (r *run) noViews() []string {
 	if !r.Views {
@@ -23,23 +15,36 @@ func (r *run) noViews() []string {
 	return []string{view.None}
 }
 
-// affordsViews reports whether the run ends with views. One without a call has little to show.
-func (r *run) affordsViews() bool {
-	if !r.going() || r.plan.Views != SomeViews {
-		return r.going() && r.plan.Views == AllViews
+// endsWithViews reports whether the run ends with views, given whether it needs a check. Views cost as much as
+// the rest of a run, and one without a call has little to show.
+func (r *run) endsWithViews(needed bool) bool {
+	const anywayOneIn = 4
+	switch {
+	case r.err != nil || r.at.Over:
+		return false
+	case r.plan.Views != SomeViews:
+		return r.plan.Views == AllViews
 	}
-	worked := len(r.calls.all) > 0 || r.Clients
-	return r.Views && worked && !r.faults.outage && r.viewBudget.views <= viewShare*r.viewBudget.total
+	return r.Views && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
 }
 
-// chooseViews draws what happens between the views: one change at the end of the run, or some faults.
-func (r *run) chooseViews() {
-	const faultsOneIn = 4
-	r.viewsFrom = r.at.Cost
+// chooseViews draws what happens between the views: one change at the end of the run, or some faults. What is
+// new mostly gets the hardest restart. If a server was away, it also has to lead once and answer the reads.
+func (r *run) chooseViews(needed bool) {
+	const faultsOneIn, otherOneIn = 4, 8
+	r.viewing = true
 	switch changes := r.Changes() &^ view.Machines; {
 	case r.plan.Views == AllViews:
 		r.s.Views = withHardestRestart(r.Changes()).Names()
-	case r.ViewSteps && r.oneIn(faultsOneIn):
+	case needed && changes&restartViews != 0 && !r.oneIn(otherOneIn):
+		if changes&restartViews != view.Rolling {
+			changes &^= view.Rolling
+		}
+		if len(r.faults.absences) == 0 || len(r.aims) == 0 {
+			changes &^= view.Leader
+		}
+		r.s.Views = withHardestRestart(changes).Names()
+	case r.ViewSteps && r.going() && !r.faults.outage && r.oneIn(faultsOneIn):
 		r.faultsAfterView()
 	case changes == 0:
 		r.s.Views = view.Machines.Names()
@@ -71,14 +76,6 @@ func (r *run) faultsAfterView() {
 		r.faultOrCall()
 	}
 	r.settle()
-}
-
-// viewCost returns what the views of a run that is over have cost.
-func (r *run) viewCost() float64 {
-	if cost := r.at.Cost - r.viewsFrom - r.recovery.value; r.viewsFrom > 0 && cost > 0 {
-		return cost
-	}
-	return 0
 }
 
 // simpleScene makes many calls of several swarms, so that the servers have objects of many kinds.

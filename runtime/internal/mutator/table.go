@@ -1,9 +1,6 @@
 package mutator
 
 import (
-	"fmt"
-	"strings"
-
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
@@ -21,6 +18,9 @@ type Mutator struct {
 
 	Plan func(Input) *generate.Plan
 
+	// Sweeps are the lists whose cases it tries. Its share shrinks as they end.
+	Sweeps []generate.List
+
 	Delays  bool // it delays goroutines at sites
 	Outages bool // it needs a cluster that allows them
 }
@@ -33,23 +33,23 @@ type Input struct {
 	Goal     bool             // the user has said where to look
 }
 
-// The names of the mutators that a search refers to.
-const (
-	Random = "random"
-	Calls  = "calls"
-)
+// Random is the name of the mutator that a search without feedback uses.
+const Random = "random"
 
+type lists = []generate.List
 type weights = [generate.AllCalls + 1]float64
 
 // All are the mutators. Their weights are for a cluster without calls, with only those of its clients, with
 // some moves, and with many.
 var All = []Mutator{
-	{Name: Random, Weights: weights{24, 22, 16, 4}, Plan: random},
-	{Name: "scatter", Weights: weights{24, 22, 18, 12}, Plan: scatter},
-	{Name: Calls, Weights: weights{0, 4, 14, 18}, Plan: calls},
-	{Name: "gaps", Weights: weights{3, 3, 5, 8}, Plan: gaps, Delays: true},
+	{Name: Random, Weights: weights{30, 30, 24, 6}, Plan: random},
+	{Name: "scatter", Weights: weights{24, 22, 18, 10}, Plan: scatter},
+	{Name: "changes", Weights: weights{0, 2, 10, 40}, Plan: changes, Sweeps: lists{generate.Changes}},
+	{Name: "calls", Weights: weights{0, 4, 14, 18}, Plan: calls},
+	{Name: "gaps", Weights: weights{5, 5, 6, 10}, Plan: gaps, Sweeps: lists{generate.Rivals}, Delays: true},
 	{Name: "sites", Weights: weights{8, 8, 6, 2}, Plan: sites, Delays: true},
 	{Name: "outage", Weights: weights{8, 8, 6, 3}, Plan: outage, Outages: true},
+	{Name: "revisit", Weights: weights{12, 12, 8, 4}, Plan: revisit, Sweeps: lists{generate.Places, generate.Rivals}, Suits: hasTrigger},
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},
 	{Name: "continue", Weights: weights{2, 3, 5, 5}, Plan: goOn, Suits: func(*feature.Feature) bool { return true }},
@@ -57,20 +57,8 @@ var All = []Mutator{
 	{Name: "trim", Weights: weights{1, 1, 3, 10}, Plan: trim, Suits: isLong},
 }
 
-// Check returns an error unless each of some names is that of a mutator.
-func Check(names []string) error {
-	var all []string
-	known := map[string]bool{}
-	for i := range All {
-		all, known[All[i].Name] = append(all, All[i].Name), true
-	}
-	for _, name := range names {
-		if !known[name] {
-			return fmt.Errorf("no mutator %q (write some of %s)", name, strings.Join(all, ", "))
-		}
-	}
-	return nil
-}
+// Climbs reports whether the mutator follows the corpus, and is no part of the sweep.
+func (m *Mutator) Climbs() bool { return m.Suits != nil && m.Sweeps == nil }
 
 func hasTrigger(f *feature.Feature) bool { return f.Entry.Waits }
 func hasSteps(f *feature.Feature) bool   { return f.Entry.Length > 1 && !f.IsRecord() }
@@ -109,7 +97,16 @@ func random(in Input) *generate.Plan {
 
 // scatter injects at the states that have had the fewest injections. It plays no prefix and most damage lasts,
 // so one recovery checks many injections.
-func scatter(in Input) *generate.Plan { return in.fresh(generate.States, []int{2, 4, 16}[in.Intn(3)]) }
+func scatter(in Input) *generate.Plan {
+	p := in.fresh(generate.States, []int{2, 4, 16}[in.Intn(3)])
+	p.Sweeps = !in.Goal
+	return p
+}
+
+// changes calls operations with one changed argument each, and leaves what they have done for the checks.
+func changes(Input) *generate.Plan {
+	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.OneByOne}, Calls: true, Faultless: true}}
+}
 
 // calls closes the holes of arguments, situations and pairs. It has few faults but those of its scenes.
 func calls(in Input) *generate.Plan {
@@ -132,8 +129,10 @@ func gaps(in Input) *generate.Plan {
 func sites(in Input) *generate.Plan { return in.fresh(generate.Sites, 32) }
 
 // outage keeps a server away for longer than its timers, and injects at what comes of that.
-func outage(Input) *generate.Plan {
-	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Outage}, Length: 4, Watch: generate.RareStates, Injections: 1}}
+func outage(in Input) *generate.Plan {
+	return &generate.Plan{Profile: generate.Profile{
+		Scenes: []generate.Scene{generate.Outage}, Length: 4, Watch: generate.RareStates, Injections: 1, Quiet: in.Intn(3) > 0,
+	}}
 }
 
 // from returns a plan that plays the whole scenario of the feature.
@@ -153,6 +152,13 @@ func inject(in Input) *generate.Plan {
 	case in.Intn(3) == 0 || in.Goal:
 		p.Scenes, p.Watch, p.Injections = faults, generate.States, 8
 	}
+	return p
+}
+
+// revisit tries an open case of a place or a gap that runs seldom pass, and those of the places that follow.
+func revisit(in Input) *generate.Plan {
+	p := in.from()
+	p.At, p.Watch, p.Injections, p.Sweeps = in.From, generate.States, in.Intn(4), true
 	return p
 }
 

@@ -65,6 +65,11 @@ func (o *Operation) IsFor(machine string) bool {
 	return len(o.Machines) == 0 || contains(o.Machines, machine)
 }
 
+// IsServedBy reports whether a call that names a server also goes to that server.
+func (o *Operation) IsServedBy(machine string) bool {
+	return len(o.Servers) == 0 || contains(o.Servers, machine)
+}
+
 // Arg returns the argument with a name, or nil.
 func (o *Operation) Arg(name string) *Arg {
 	for i := range o.Args {

@@ -2,7 +2,6 @@ package search
 
 import (
 	"fmt"
-	"math"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -34,12 +33,15 @@ type Config struct {
 	Faults   int    // as in generate.Config
 
 	Mode    wire.SteerMode
-	Without []string // the mutators that it leaves out
+	Without []string // the mutators and rules that it leaves out
 	Delays  bool     // it may delay goroutines at sites
 	Goal    bool     // the user has said where to look
 	AtOnce  bool     // it uses its corpus from the first run on
 
-	OneProcess bool // as in generate.Config
+	// As in generate.Config:
+	OneProcess bool
+	Part       feature.Part
+	Swept      []wire.Cross
 }
 
 // A Search is that of one worker.
@@ -51,48 +53,27 @@ type Search struct {
 	shares    []share
 	workload  generate.Workload // the greatest of any variant so far
 
+	cases, open      [generate.NumLists]int // of each list of the sweep
+	climbing, others yield
+
 	runs  int
 	usual float64 // the mean cost of a run of a new cluster
 	fresh int     // such runs
 	stats wire.Steering
 }
 
-// A share is a mutator, and its part of a search.
-type share struct {
-	*mutator.Mutator
-	owed, cost  float64
-	runs, finds uint64
-}
-
-const (
-	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
-	openingRuns     = 12
-	goalOpeningRuns = 4 // the user has said what is rare
-
-	// With a goal, the mutators that start from its states have goalWeight times their share.
-	goalWeight = 2
-
-	// While most operations of a wide API are new to it, the mutator for calls has learningWeight times its share.
-	learningWeight = 8
-
-	// Without annotations the scenarios of features say less. With a wide API the mutators that start from
-	// those then have unannotatedWeight times less, and those for delays get what they lose.
-	unannotatedWeight = 2
-
-	// outageDebt is the number of usual runs that the mutator for outages owes at first, since its runs cost most.
-	outageDebt = 2
-)
-
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) (*Search, error) {
-	if err := mutator.Check(c.Without); err != nil {
+	rules, err := rulesIn(c.Without)
+	if err != nil {
 		return nil, fmt.Errorf("-x without: %w", err)
 	}
 	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
 	c.Features.Blind = blind
 	s := &Search{Config: c, cluster: cluster, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
 	s.generator = generate.New(generate.Config{
-		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal, Blind: blind,
+		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
+		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,
 	})
 	for i := range mutator.All {
 		if m := &mutator.All[i]; s.uses(m) {
@@ -104,110 +85,6 @@ func New(cluster Cluster, c Config) (*Search, error) {
 
 // Table returns the features that the search has reached.
 func (s *Search) Table() *feature.Table { return s.table }
-
-// uses reports whether a mutator has a part in the search.
-func (s *Search) uses(m *mutator.Mutator) bool {
-	for _, name := range s.Without {
-		if name == m.Name {
-			return false
-		}
-	}
-	switch {
-	case m.Outages:
-		return s.Spec.LongestOutage > 0
-	case s.Mode == wire.SteerOff:
-		return m.Name == mutator.Random
-	case m.Delays:
-		return s.Delays && !s.Goal && len(s.Features.Sites) > 0
-	}
-	return m.Suits == nil || s.Mode != wire.SteerBlind
-}
-
-// opening returns how many runs start a new cluster before any goes on from a feature.
-func (s *Search) opening() int {
-	switch {
-	case s.AtOnce:
-		return 0
-	case s.Goal:
-		return goalOpeningRuns
-	}
-	return openingRuns
-}
-
-// weight returns a mutator's present share of the cost.
-func (s *Search) weight(m *share) float64 {
-	weight := m.Weights[s.workload]
-	annotated := len(s.table.All(feature.Written)) > 0
-	switch {
-	case m.Suits != nil && s.runs < s.opening():
-		return 0
-	case m.Suits != nil && s.Goal:
-		return weight * goalWeight
-	case s.workload < generate.AllCalls:
-		return weight
-	case m.Name == mutator.Calls && s.generator.Learning():
-		return weight * learningWeight
-	case m.Suits != nil && !annotated:
-		return weight / unannotatedWeight
-	case m.Delays && !annotated:
-		return weight * unannotatedWeight * unannotatedWeight
-	}
-	return weight
-}
-
-// next returns the mutator that lacks most of its share, and the feature that it starts from. A mutator
-// that suits no feature loses its turn.
-func (s *Search) next() (*share, *feature.Feature) {
-	idle := map[*share]bool{}
-	for {
-		var due *share
-		for i := range s.shares {
-			if m := &s.shares[i]; s.weight(m) > 0 && !idle[m] && (due == nil || s.claim(m) > s.claim(due)) {
-				due = m
-			}
-		}
-		if due == nil { // the user has left out all others
-			return &share{Mutator: &mutator.All[0]}, nil
-		}
-		if due.Suits == nil {
-			return due, nil
-		}
-		suits := func(f *feature.Feature) bool { return (s.Delays || f.Kind != feature.Gap) && due.Suits(f) }
-		if f := s.table.Pick(s.RNG, suits); f != nil {
-			return due, f
-		}
-		due.owed, idle[due] = 0, true
-	}
-}
-
-// claim returns the cost that a mutator lacks of its share.
-func (s *Search) claim(m *share) float64 {
-	if m.Outages {
-		return m.owed - outageDebt*s.usual - 1
-	}
-	return m.owed
-}
-
-// charge divides the cost of a run among the shares, and books it for its mutator.
-// A cluster that needs minutes to recover is no fault of the mutator, so such a run counts less.
-func (s *Search) charge(ran *share, cost float64, found bool) {
-	const mostUsualRuns = 3
-	ran.cost += cost
-	if !ran.Outages {
-		cost = math.Min(cost, mostUsualRuns*s.usualCost(cost))
-	}
-	sum := 0.0
-	for i := range s.shares {
-		sum += s.weight(&s.shares[i])
-	}
-	for i := 0; i < len(s.shares) && sum > 0; i++ {
-		s.shares[i].owed += cost * s.weight(&s.shares[i]) / sum
-	}
-	ran.owed, ran.runs = ran.owed-cost, ran.runs+1
-	if found {
-		ran.finds++
-	}
-}
 
 // A Result is what has come of a run.
 type Result struct {
@@ -246,6 +123,7 @@ func (s *Search) Run() (Result, error) {
 	}
 	store, found := s.table.End(o.Ending)
 	s.charge(m, o.Cost, found)
+	s.review(m, o.Cost)
 	r := Result{Scenario: o.Scenario, Mutator: m.Name}
 	for _, f := range store {
 		find := Find{For: m.Name, Scenario: f.Prefix()}
@@ -360,7 +238,8 @@ func (s *Search) Describe(r *wire.Stats) {
 		return
 	}
 	all := s.stats
-	all.Runs, all.Operations = uint64(s.runs), s.generator.Operations()
+	all.Runs = uint64(s.runs)
+	s.generator.Describe(&all)
 	all.Settings = append([]wire.Setting(nil), all.Settings...)
 	s.table.Describe(&all)
 	r.Steering, r.Cells = &all, all.States

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -25,6 +26,8 @@ type Cluster struct {
 	Timers    uint64 // the classes of the servers' long timers
 	Codecs    bool   // the setting codecs = on gives Put a further argument
 	Snapshots bool   // a prefix costs nothing
+	Diskless  string // the server that never writes
+	Untraced  bool   // hardly any call is seen to write
 	FailOneIn int    // one run in so many fails, at any time
 
 	Record int // the highest value of "step" in any run
@@ -166,5 +169,10 @@ func (c *Cluster) End(s *scenario.Scenario, wants *monitor.Wants, recover bool) 
 		w.await(nil, w.now+recovery, false)
 	}
 	w.over = true
-	return w.stop(), w.checkRun(s, missed)
+	stop := w.stop()
+	stop.Passed = recover && !w.failed
+	for _, name := range s.Views {
+		stop.Viewed |= view.Named(name)
+	}
+	return stop, w.checkRun(s, missed)
 }

@@ -12,6 +12,7 @@ import (
 // Operations returns those of the store:
 //
 //	Create    makes a bucket, unless that exists or its mode is "bad"
+//	Tune      replaces the arguments with which a bucket was made
 //	Put       fills a bucket, and visits a gap
 //	Seal      seals a bucket, and visits a gap
 //	Export    succeeds for a bucket that is filled and sealed, and visits "exported"
@@ -32,6 +33,7 @@ func Operations() []*operation.Operation {
 		{Name: "Put", Weight: 1, Needs: "Bucket", Args: []operation.Arg{bucket, {Name: "size", Values: []string{"0", "1", "100"}, Rare: []string{"4096"}}}},
 		{Name: "Compact", Weight: 1, Machines: []string{"a"}},
 	}
+	all = append(all, &operation.Operation{Name: "Tune", Weight: 1, Needs: "Bucket", Args: all[0].Args})
 	for _, name := range []string{"Seal", "Export", "Lease", "Tag", "Mark", "Get", "Discard", "Repair"} {
 		all = append(all, &operation.Operation{Name: name, Weight: 1, Needs: "Bucket", Args: []operation.Arg{bucket}})
 	}
@@ -108,5 +110,7 @@ func (w *world) result(step int) generate.Result {
 	case failure != "":
 		return generate.Result{Status: operation.Failed, Error: func() string { return failure }}
 	}
-	return generate.Result{Status: operation.Succeeded, Took: callTime, Wrote: w.played[step].Name != "Get"}
+	const byChance = 3 // the step of the call that coincides with a write
+	wrote := w.played[step].Name != "Get" && (!w.cluster.Untraced || step == byChance)
+	return generate.Result{Status: operation.Succeeded, Took: callTime, Wrote: wrote}
 }

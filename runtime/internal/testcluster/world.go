@@ -333,6 +333,9 @@ func (w *world) stop() generate.Stop {
 			Details: func(site int) (int, bool, bool) { return w.requests[site], true, false },
 		},
 	}
+	for _, name := range w.spec.Machines {
+		stop.UsesDisk = append(stop.UsesDisk, name != w.cluster.Diskless)
+	}
 	if w.claimed && w.trigger.kind == scenario.Syscall {
 		stop.RareCall = w.trigger.Name
 	}

@@ -1,0 +1,214 @@
+package search
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/mutator"
+)
+
+// This file divides the cost of a search among its mutators.
+
+// A share is a mutator, and its part of a search.
+type share struct {
+	*mutator.Mutator
+	owed, cost  float64
+	runs, finds uint64
+}
+
+const (
+	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
+	openingRuns     = 12
+	goalOpeningRuns = 4 // the user has said what is rare
+
+	// With a goal, the mutators that start from its states have goalWeight times their share.
+	goalWeight = 2
+
+	// Without a goal they have from leastClimb to mostClimb times their share.
+	leastClimb, mostClimb = 0.15, 1.5
+
+	// A mutator of the sweep keeps sweptWeight times its share when its lists are done. A case may need luck.
+	sweptWeight = 0.2
+
+	// outageDebt is the number of usual runs that the mutator for outages owes at first, since its runs cost most.
+	outageDebt = 2
+)
+
+// rulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
+func rulesIn(names []string) (rules generate.Rule, err error) {
+	var mutators []string
+	for i := range mutator.All {
+		mutators = append(mutators, mutator.All[i].Name)
+	}
+	for _, name := range names {
+		if i := indexOf(generate.RuleNames, name); i >= 0 {
+			rules |= 1 << uint(i)
+		} else if indexOf(mutators, name) < 0 {
+			return 0, fmt.Errorf("no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
+		}
+	}
+	return rules, nil
+}
+
+func indexOf(list []string, name string) int {
+	for i := range list {
+		if list[i] == name {
+			return i
+		}
+	}
+	return -1
+}
+
+// uses reports whether a mutator has a part in the search.
+func (s *Search) uses(m *mutator.Mutator) bool {
+	switch {
+	case indexOf(s.Without, m.Name) >= 0, m.Sweeps != nil && s.Goal:
+		return false
+	case m.Outages:
+		return s.Spec.LongestOutage > 0
+	case s.Mode == wire.SteerOff:
+		return m.Name == mutator.Random
+	case m.Delays:
+		return s.Delays && !s.Goal && len(s.Features.Sites) > 0
+	}
+	return m.Suits == nil || s.Mode != wire.SteerBlind
+}
+
+// opening returns how many runs start a new cluster before any goes on from a feature.
+func (s *Search) opening() int {
+	switch {
+	case s.AtOnce:
+		return 0
+	case s.Goal:
+		return goalOpeningRuns
+	}
+	return openingRuns
+}
+
+// weight returns a mutator's present share of the cost.
+func (s *Search) weight(m *share) float64 {
+	weight := m.Weights[s.workload]
+	switch {
+	case m.Suits != nil && s.runs < s.opening():
+		return 0
+	case m.Climbs() && s.Goal:
+		return weight * goalWeight
+	case m.Climbs():
+		return weight * s.climb()
+	case m.Sweeps != nil:
+		return weight * math.Max(sweptWeight, math.Sqrt(1-s.swept(m.Sweeps...)))
+	}
+	return weight
+}
+
+// swept returns the mean share that is done of those lists that have cases.
+func (s *Search) swept(lists ...generate.List) float64 {
+	done, n := 0.0, 0.0
+	for _, l := range lists {
+		if s.cases[l] > 0 {
+			done, n = done+1-float64(s.open[l])/float64(s.cases[l]), n+1
+		}
+	}
+	return done / math.Max(1, n)
+}
+
+// A yield is what the recent runs of some mutators have found, and what they have cost in usual runs.
+type yield struct{ finds, cost float64 }
+
+func (y *yield) add(finds, cost float64) {
+	const remembered = 24 // usual runs
+	kept := math.Exp(-cost / remembered)
+	y.finds, y.cost = y.finds*kept+finds, y.cost*kept+cost
+}
+
+func (y yield) rate() float64 { return (y.finds + 1) / (y.cost + 1) }
+
+// climb returns the factor for the mutators that follow the corpus. It grows as the sweep ends, and as their
+// runs find more for their cost than the others.
+func (s *Search) climb() float64 {
+	swept := s.swept(generate.Changes, generate.Places, generate.Rivals)
+	pays := s.climbing.rate() / (s.climbing.rate() + s.others.rate())
+	gain := swept*swept + 2*pays*pays
+	if len(s.table.All(feature.Written)) == 0 { // states that nobody has chosen say less
+		gain /= 4
+	}
+	return math.Min(mostClimb, leastClimb+gain)
+}
+
+// review takes what a run has changed for the shares.
+func (s *Search) review(ran *share, cost float64) {
+	const writtenWorth = 4 // other features
+	y, finds := &s.others, writtenWorth*s.table.Found(feature.Written)
+	for kind := feature.Unwritten; kind <= feature.Result; kind++ {
+		finds += s.table.Found(kind)
+	}
+	if ran.Climbs() {
+		y = &s.climbing
+	}
+	y.add(float64(finds), cost/s.usualCost(cost))
+	for l := range s.cases {
+		s.cases[l], s.open[l] = s.generator.Progress(generate.List(l))
+	}
+}
+
+// next returns the mutator that lacks most of its share, and the feature that it starts from. A mutator
+// that suits no feature loses its turn.
+func (s *Search) next() (*share, *feature.Feature) {
+	idle := map[*share]bool{}
+	for {
+		var due *share
+		for i := range s.shares {
+			if m := &s.shares[i]; s.weight(m) > 0 && !idle[m] && (due == nil || s.claim(m) > s.claim(due)) {
+				due = m
+			}
+		}
+		if due == nil { // the user has left out all others
+			return &share{Mutator: &mutator.All[0]}, nil
+		}
+		if due.Suits == nil {
+			return due, nil
+		}
+		suits := func(f *feature.Feature) bool { return (s.Delays || f.Kind != feature.Gap) && due.Suits(f) }
+		pick := s.table.PickOpen
+		if due.Climbs() {
+			pick = s.table.Pick
+		}
+		if f := pick(s.RNG, suits); f != nil {
+			return due, f
+		}
+		due.owed, idle[due] = 0, true
+	}
+}
+
+// claim returns the cost that a mutator lacks of its share.
+func (s *Search) claim(m *share) float64 {
+	if m.Outages {
+		return m.owed - outageDebt*s.usual - 1
+	}
+	return m.owed
+}
+
+// charge divides the cost of a run among the shares, and books it for its mutator.
+// A cluster that needs minutes to recover is no fault of the mutator, so such a run counts less.
+func (s *Search) charge(ran *share, cost float64, found bool) {
+	const mostUsualRuns = 3
+	ran.cost += cost
+	if !ran.Outages {
+		cost = math.Min(cost, mostUsualRuns*s.usualCost(cost))
+	}
+	sum := 0.0
+	for i := range s.shares {
+		sum += s.weight(&s.shares[i])
+	}
+	for i := 0; i < len(s.shares) && sum > 0; i++ {
+		s.shares[i].owed += cost * s.weight(&s.shares[i]) / sum
+	}
+	ran.owed, ran.runs = ran.owed-cost, ran.runs+1
+	if found {
+		ran.finds++
+	}
+}

@@ -1,0 +1,72 @@
+package search
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/testcluster"
+)
+
+// checked returns the cases of a list that the campaign has hit.
+func (c *campaign) checked(list string) map[string]bool {
+	all := map[string]bool{}
+	for _, cross := range c.Crosses() {
+		for _, row := range cross.Rows {
+			for _, b := range row.Bins {
+				if cross.Name == list && b.Hits > 0 {
+					all[row.Name+": "+b.Column] = true
+				}
+			}
+		}
+	}
+	return all
+}
+
+func TestTheSweepEnds(t *testing.T) {
+	class, _ := abi.TimerClass(int64(9 * time.Second))
+	model := testcluster.Store()
+	model.Busy, model.Timers, model.Spec.LongestOutage = true, 1<<uint(class), 20*time.Second
+	c := start(t, model, 1).run(openingRuns)
+	early := c.climb()
+	if !c.runUntil(3000, func() bool { return c.open == [generate.NumLists]int{} }) {
+		t.Fatalf("of the cases %v, %v are open", c.cases, c.open)
+	}
+	for l, list := range []string{"changes", "places", "gaps", "timers"} {
+		if n := len(c.checked(list)); n == 0 || 2*n < c.cases[l] {
+			t.Errorf("%d of %d %s are checked", n, c.cases[l], list)
+		}
+	}
+	if late := c.climb(); late < 1 || late < 2*early {
+		t.Errorf("the factor for the corpus goes from %.2f to %.2f", early, late)
+	}
+}
+
+func TestOtherSearchesDoOtherCases(t *testing.T) {
+	search := func(seed uint64, change func(*Config)) *campaign {
+		model := testcluster.Servers(3, testcluster.UsualFaults)
+		model.Crowd = 61
+		return start(t, model, seed, change).run(60)
+	}
+	shard := func(i int) *campaign {
+		return search(uint64(i), func(c *Config) { c.Part = feature.Part{Shard: i, Shards: 2} })
+	}
+	first := search(1, func(*Config) {})
+	for name, pair := range map[string][2]*campaign{
+		"a resumed search": {first, search(1, func(c *Config) { c.Swept = first.Crosses() })},
+		"another shard":    {shard(0), shard(1)},
+	} {
+		before, after, repeated := pair[0].checked("places"), pair[1].checked("places"), 0
+		for name := range after {
+			if before[name] {
+				repeated++
+			}
+		}
+		// The climb and the first visit of a state do not go by the sweep.
+		if len(after) < 40 || 4*repeated > len(after) {
+			t.Errorf("%s repeats %d of its %d cases", name, repeated, len(after))
+		}
+	}
+}
