@@ -150,6 +150,21 @@ var wordings = map[string]wording{
 		"no operation has succeeded during the gap in %[1]s",
 		"%[2]s has never succeeded during any gap",
 	},
+	"changes": {
+		"%[1]s is not checked with %[2]s",
+		"%[1]s is not checked",
+		"no change is checked with %[2]s",
+	},
+	"places": {
+		"`%[2]s` is not checked in the state %[1]s",
+		"no fault is checked in the state %[1]s",
+		"`%[2]s` is not checked in any state",
+	},
+	"timers": {
+		"no `%[2]s` is checked that outlasts the timers of %[1]s",
+		"no outage is checked that outlasts the timers of %[1]s",
+		"no `%[2]s` is checked that outlasts a timer",
+	},
 	"states": {
 		"`%[2]s` has never had an effect in the state %[1]s",
 		"no action has had an effect in the state %[1]s",

@@ -44,13 +44,13 @@ var Arms = []Arm{
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
 }
 
-// without begins the name of an arm that leaves out some mutators, as in without-vary-trim.
+// without begins the name of an arm that leaves out some mutators or rules, as in without-vary-recipes.
 const without = "without-"
 
 // ArmNamed returns a row of [Arms], or an arm that leaves out some mutators.
 func ArmNamed(name string) (Arm, error) {
 	if list, ok := strings.CutPrefix(name, without); ok {
-		return Arm{Name: name, About: "default, without these mutators", X: []string{"without=" + strings.ReplaceAll(list, "-", ",")}}, nil
+		return Arm{Name: name, About: "default, without these mutators or rules", X: []string{"without=" + strings.ReplaceAll(list, "-", ",")}}, nil
 	}
 	var names []string
 	for _, a := range Arms {

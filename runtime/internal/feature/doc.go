@@ -18,7 +18,8 @@
 // # Crosses
 //
 // A [Cross] counts the tries and hits of pairs, such as a state and a fault. Package generate fills
-// the crosses, and prefers their holes.
+// the crosses, and prefers their holes. Those of the sweep go on from earlier searches ([Cross.Resume]), and
+// are divided among workers and shards ([Part]).
 //
 // The ideas are from Go-Explore (Ecoffet et al., Nature 2021), Legolas (Wu et al., NSDI 2024) and
 // IJON (Aschermann et al., S&P 2020).

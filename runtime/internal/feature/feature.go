@@ -114,29 +114,10 @@ func (f *Feature) weight() float64 {
 // IsRecord reports whether the feature is a value of a max or its like.
 func (f *Feature) IsRecord() bool { return f.rank != 0 }
 
-// A Run is a scenario that has been played, and what has come of its steps.
+// A Run is a scenario that has been played, and the times of its steps.
 type Run struct {
 	*scenario.Scenario
 	Times []time.Duration // when each step has acted, as far as that is known
-	Roles []Role          // likewise
-}
-
-// A Role says how likely a step is to matter for what its run has reached.
-type Role uint8
-
-// The roles.
-const (
-	Needed    Role = iota // it may well be
-	Unrelated             // its call has nothing to do with the user's annotations
-	Idle                  // its call has failed, or only reads
-)
-
-// Role returns the role of a step.
-func (r *Run) Role(step int) Role {
-	if step < len(r.Roles) {
-		return r.Roles[step]
-	}
-	return Needed
 }
 
 // An Entry is the beginning of a run, up to the moment at which it has reached a feature.
@@ -145,8 +126,6 @@ type Entry struct {
 	Length   int  // the steps before that moment
 	Waits    bool // a step after these can wait for the feature's trigger
 	Unplayed bool // it is from the corpus on disk, and this search has not played it yet
-
-	Trims int // the runs that have failed to make it shorter
 
 	cost  float64 // of playing it from the start, in scheduling steps
 	tries float64 // the cost of the runs from it, in usual runs

@@ -252,7 +252,7 @@ func (r *Run) first(n int) *Run {
 		s.Steps = s.Steps[:n+1]
 	}
 	s.Steps = append([]scenario.Step(nil), s.Steps...)
-	return &Run{Scenario: &s, Times: r.Times, Roles: r.Roles}
+	return &Run{Scenario: &s, Times: r.Times}
 }
 
 // maxStored bounds the scenarios that a search adds to the corpus on disk, for each kind.

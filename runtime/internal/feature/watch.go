@@ -131,12 +131,10 @@ func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 }
 
 // WatchSites adds a few sites to some wants. They are of one pool, since statements would come before all
-// others, or else from a list that is not empty. Those that are delayed and reached least are preferred.
-func (t *Table) WatchSites(r *mutate.RNG, from []*Feature, w *monitor.Wants) {
+// others. Those that are delayed and reached least are preferred.
+func (t *Table) WatchSites(r *mutate.RNG, w *monitor.Wants) {
 	const drawn, compared = 12, 6
-	if len(from) == 0 {
-		from = t.drawPool(r)
-	}
+	from := t.drawPool(r)
 	load := func(f *Feature) float64 { return f.watchLoad() * math.Log2(8+f.runs) }
 	for n := 0; n < drawn && n*compared < len(from); n++ {
 		best := from[r.Intn(len(from))]

@@ -2,8 +2,6 @@ package generate
 
 import (
 	"math"
-	"strings"
-	"unicode"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -151,70 +149,15 @@ func (r *run) optionsOf(o *op) []*operation.Arg {
 // drawOption draws one of the optional arguments that suit, by the weights of its values. It may return nil,
 // above all if those are few and mostly fail.
 func (r *run) drawOption(o *op, suits func(*operation.Arg) bool) *operation.Arg {
-	const hintWeight = 16
-	var hints []string
-	if len(o.Makes) > 0 {
-		hints = r.hints()
-	}
 	return r.pickArg(o, 1, func(i int, a *operation.Arg) (weight float64) {
 		if !a.Optional || !suits(a) {
 			return 0
-		}
-		if hasWord(a.Name, hints) {
-			return hintWeight
 		}
 		for v := range a.Values {
 			weight += r.valueWeight(o, i, v) / float64(len(a.Values))
 		}
 		return weight
 	})
-}
-
-// hints returns the words in the names and errors of the swarm's operations that have never succeeded. Such
-// an operation may need an option of its object that has one of them: PublishAtomic needs AllowAtomic.
-func (r *run) hints() (all []string) {
-	if r.swarm == nil || !r.uses(hintsRule) {
-		return nil
-	}
-	for _, o := range r.swarm.ops {
-		if o.succeeded == 0 && o.calls > 0 {
-			all = append(all, wordsOf(o.Name+" "+o.lastError)...)
-		}
-	}
-	return all
-}
-
-// wordsOf returns the longer words of a text or an identifier, in lower case.
-func wordsOf(text string) (words []string) {
-	const shortest = 4
-	start := 0
-	for i, c := range text + " " {
-		if unicode.IsLower(c) {
-			continue
-		}
-		if i-start >= shortest {
-			words = append(words, strings.ToLower(text[start:i]))
-		}
-		start = i
-		if !unicode.IsLetter(c) {
-			start += len(string(c))
-		}
-	}
-	return words
-}
-
-func hasWord(name string, words []string) bool {
-	if len(words) == 0 {
-		return false
-	}
-	for _, own := range wordsOf(name[strings.LastIndexByte(name, '.')+1:]) {
-		for _, word := range words {
-			if own == word {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // value draws a value for an argument. One that names an object mostly names the given one.

@@ -61,21 +61,6 @@ func (l *callLog) last() *call {
 // uses reports whether a call has named an object.
 func (l *callLog) uses(object int) bool { return l.used>>uint(object)&1 != 0 }
 
-// roles returns the role of each step of a run that is over.
-func (r *run) roles() []feature.Role {
-	roles, annotated := make([]feature.Role, len(r.s.Steps)), r.annotated()
-	for i, c := range r.calls.all {
-		switch {
-		case !r.uses(rolesRule) || i == len(r.calls.all)-1 || len(c.topics) > 0 && c.Status != operation.Failed:
-		case c.Status == operation.Failed || !r.changes(c.method) && len(c.Makes) == 0:
-			roles[c.step] = feature.Idle
-		case annotated != nil && !annotated[c.op] && !c.isGlobal():
-			roles[c.step] = feature.Unrelated
-		}
-	}
-	return roles
-}
-
 // history calls a function with the calls on an object, from the latest back to the one that has removed
 // the object, until the function returns false.
 func history(calls []*call, object int, visit func(*call) bool) {
@@ -188,7 +173,6 @@ func (r *run) creditTopic(request int, t *feature.Topic) {
 // creditSite notes that the request of a step has been the first to visit a site.
 func (r *run) creditSite(request int, site *feature.Feature) {
 	if c := r.calls.byStep[request-1]; c != nil {
-		c.sites = append(c.sites, site)
 		r.owners[site] = c.op
 	}
 }
@@ -242,7 +226,7 @@ func (r *run) prepare(o *op, object, depth int) (complete bool) {
 			continue
 		}
 		// A call that is left out may turn out to be needless, and the recipe is then shorter.
-		if r.uses(shortenRule) && (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
+		if (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
 			complete = false
 			continue
 		}
@@ -340,11 +324,7 @@ func (r *run) callOf(o *op, args scenario.Choices, machine int) scenario.Action 
 // some operations work only on a leader or where their object is. It is seldom one that is away.
 func (r *run) callee(o *op) int {
 	machine, away := r.RNG.Intn(len(r.Machines)), r.faults.away(r.at.Now)|r.at.Off
-	switch c := r.calls.last(); {
-	case r.oneIn(4):
-	case r.leader.machine >= 0 && r.uses(leaderRule) && (c == nil || c.Status != operation.Succeeded || r.oneIn(4)):
-		machine = r.leader.machine
-	case c != nil && c.Status == operation.Succeeded && c.machine >= 0:
+	if c := r.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !r.oneIn(4) {
 		machine = c.machine
 	}
 	for n := 0; n < maxRedraws && away>>uint(machine)&1 != 0 && !r.oneIn(16); n++ {

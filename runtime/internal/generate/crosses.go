@@ -41,14 +41,6 @@ func newCrosses() crosses {
 	}
 }
 
-// needAt returns the need of a bin that a row may not have yet.
-func needAt(row *feature.Row, column string) float64 {
-	if b := row.Find(column); b != nil {
-		return b.Need()
-	}
-	return 1
-}
-
 // triesAt returns the tries of a bin that a row may not have yet.
 func triesAt(row *feature.Row, column string) int {
 	if b := row.Find(column); b != nil {

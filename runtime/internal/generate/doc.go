@@ -9,7 +9,8 @@
 // monitor). A claimed step gets an injection (inject.go): a fault, some calls, or a delay of the goroutine
 // during which other calls are made.
 //
-// The other steps come in scenes (scenes.go): faults at random times, calls, or calls while a server is away.
+// The other steps come in scenes (scenes.go): faults at random times, calls, calls while a server is away, or
+// changes of one argument at a time (changing.go).
 //
 // # Calls
 //
@@ -17,17 +18,22 @@
 // keeps to one object and to a swarm of a few operations (swarm.go; Groce et al., Swarm Testing, ISSTA
 // 2012). From the results the generator learns (method.go) which operations change state, which remove
 // their object, which reach the user's annotations, and the shortest calls after which each succeeds. It
-// makes those calls first.
+// makes those calls first. Each such rule has a name (rules.go).
 //
-// # Crosses
+// # The sweep
 //
-// Five crosses count what has been tried (crosses.go), and each choice prefers their holes:
+// Four crosses list the simple things that a search tries once each (sweep.go):
 //
-//	arguments   operation × the value of an argument or a setting
-//	situations  operation × what the cluster is going through
-//	pairs       operation × the next operation on its object
-//	gaps        gap × the operation that runs while a goroutine is delayed there
-//	states      state × fault or operation
+//	changes  operation with one changed argument × no restart, a restart or an absence (change.go)
+//	places   state × kind of fault
+//	gaps     gap × the operation that runs while a goroutine is delayed there
+//	timers   length of a server's timer × kind of outage (outage.go)
+//
+// A case is hit only when its run has passed the checks. So a run that has tried an open case, or has reached a
+// new state or result, always ends with the recovery and the views (views.go).
+//
+// Four more crosses have no end (crosses.go). Those of arguments and states guide the choice of values and of
+// injections. Those of situations and pairs are only reported.
 //
 // Cost is counted in scheduling steps and never in time, so the same seed draws the same runs.
 //

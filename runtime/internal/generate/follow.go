@@ -11,7 +11,7 @@ import (
 // follow plays the planned steps of a run, up to the cue of the last one. It reports whether that has come.
 func (r *run) follow(steps []Step) (came bool) {
 	if len(steps) > 0 && len(r.ops) > 0 {
-		r.swarm = r.newSwarm(noFault)
+		r.swarm = r.newSwarm()
 	}
 	came = true
 	for i := 0; i+1 < len(steps) && r.going(); i++ {

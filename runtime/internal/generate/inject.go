@@ -39,22 +39,13 @@ func (r *run) wants() monitor.Wants {
 	case Gaps:
 		r.Table.WatchGaps(r.RNG, w)
 	case Sites:
-		r.Table.WatchSites(r.RNG, r.sitesOfLastCall(), w)
+		r.Table.WatchSites(r.RNG, w)
 	}
 	if !defaults.Preemptions.On() && len(r.Table.Aimed) == 0 && r.Table.StandIns == 0 {
 		w.Sites = nil
 	}
 	r.watched = w
 	return *w
-}
-
-// sitesOfLastCall mostly returns the sites that the operation of the latest call has been the first to
-// reach. Otherwise it returns nil.
-func (r *run) sitesOfLastCall() []*feature.Feature {
-	if c := r.calls.last(); c != nil && r.uses(callsitesRule) && !r.oneIn(4) {
-		return c.sites
-	}
-	return nil
 }
 
 // inject chooses what happens at the feature that has claimed the last step.
@@ -219,7 +210,7 @@ func (r *run) callAt(f *feature.Feature, on scenario.Target) {
 func (r *run) hold(f *feature.Feature) {
 	rivals := r.rivalsOfDelay(f)
 	further := 0
-	if r.watch == Gaps && r.swarm != nil && len(rivals) > 2 && r.uses(furtherRule) {
+	if r.watch == Gaps && r.swarm != nil && len(rivals) > 2 {
 		further = r.oneOf(0, 6, 12)
 	}
 	busy := time.Duration(further) * 2 * (r.usualLatency() + harnessActs)

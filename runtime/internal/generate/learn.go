@@ -60,9 +60,6 @@ func (r *run) learn() {
 		if r.uses(removersRule) {
 			r.noteSurvival(c, before)
 		}
-		if r.uses(turnsRule) {
-			r.noteTurn(c, before)
-		}
 		r.count(c, before)
 	}
 }
@@ -177,34 +174,6 @@ func (c *call) noteTopics() {
 		}
 		c.method.topics[i].calls++
 	}
-}
-
-// turns counts the pairs of equal calls that an operation has come between, and those whose results differ.
-type turns struct{ pairs, differed int }
-
-func (t turns) plus(differed bool) turns {
-	return turns{t.pairs + 1, t.differed + int(oneIf(differed))}
-}
-
-// noteTurn compares a call with the one before of the same operation and arguments. If only one of them has
-// succeeded, one of the few successes between them has changed the state that the call depends on.
-func (r *run) noteTurn(c *call, before []*call) {
-	const few = 6
-	between := map[*method]bool{}
-	history(before, c.object, func(earlier *call) bool {
-		if earlier.method != c.method || earlier.args.String() != c.args.String() {
-			if earlier.Status == operation.Succeeded {
-				between[earlier.method] = true
-			}
-			return len(between) <= few
-		}
-		for m := range between {
-			if !earlier.late && !c.late {
-				c.turns[m] = c.turns[m].plus(earlier.Status != c.Status)
-			}
-		}
-		return false
-	})
 }
 
 // noteSurvival takes what a call shows of the success before it on its object. The object is still there if

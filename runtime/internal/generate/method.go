@@ -1,7 +1,7 @@
 package generate
 
 import (
-	"math"
+	"regexp"
 	"strings"
 	"time"
 
@@ -26,14 +26,11 @@ type method struct {
 	lastError string
 	errors    map[string]bool // without their digits
 
-	turns map[*method]turns // by the operation that has come between two of its calls
-
 	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
 
 	recipe   recipe
 	examples []example // the latest calls that have succeeded with a new value of an argument
 	topics   []topicVisits
-	sites    []*feature.Feature // that its requests have been the first to visit
 
 	arguments, situations, pairs *feature.Row
 }
@@ -86,8 +83,8 @@ func (g *Generator) addOperations(v *variant) {
 			}
 		}
 		o.resource = resourceOf(declared, v.Operations)
-		if words := wordsOf(o.Name); len(words) > 0 && o.objectArg != nil {
-			o.namedRemover, o.namedUpdater = hasWord(words[0], removing), hasWord(words[0], updating)
+		if o.objectArg != nil {
+			o.namedRemover, o.namedUpdater = removing.MatchString(o.Name), updating.MatchString(o.Name)
 		}
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
@@ -105,7 +102,7 @@ func (g *Generator) addOperations(v *variant) {
 
 func (g *Generator) method(name string) *method {
 	if g.named[name] == nil {
-		m := &method{name: name, errors: map[string]bool{}, turns: map[*method]turns{}}
+		m := &method{name: name, errors: map[string]bool{}}
 		m.arguments, m.situations, m.pairs = g.arguments.Row(name), g.situations.Row(name), g.pairs.Row(name)
 		g.methods, g.named[name] = append(g.methods, m), m
 	}
@@ -251,8 +248,7 @@ func (o *op) meets(other *op) bool {
 }
 
 // influence returns how likely another operation is to change what a call does, from 0 to 1. It does if it
-// updates the object or is in the recipe, or if the result has often changed with it. It may if it is the same,
-// or removes the object.
+// updates the object or is in the recipe. It may if it is the same, or removes the object.
 func (o *op) influence(other *op) float64 {
 	if other.namedUpdater && o.meets(other) {
 		return 1
@@ -262,11 +258,7 @@ func (o *op) influence(other *op) float64 {
 			return 1
 		}
 	}
-	if o == other || other.removes() {
-		return 0.25
-	}
-	t := o.turns[other.method]
-	return math.Min(1, math.Pow(3*float64(t.differed)/float64(t.pairs+3), 2)) * oneIf(!other.isRoot())
+	return 0.25 * oneIf(o == other || other.removes())
 }
 
 // chance estimates the share of an operation's calls that succeed.
@@ -312,10 +304,11 @@ func (o *op) removes() bool {
 	return 3*o.survived < o.followed
 }
 
-// The words that begin the names of operations which remove their object, or change its settings.
+// The words that begin the names of operations which remove their object, or change its settings. A short
+// name of a service may come first, as in KV.Delete.
 var (
-	removing = []string{"delete", "remove", "drop", "destroy"}
-	updating = []string{"update", "alter", "modify", "configure", "reconfigure"}
+	removing = regexp.MustCompile(`^(\w{1,3}\.)?(?i:delete|remove|drop|destroy)([^a-z]|$)`)
+	updating = regexp.MustCompile(`^(\w{1,3}\.)?(?i:update|alter|modify|configure|reconfigure)([^a-z]|$)`)
 )
 
 // The latency of an operation that has never succeeded, and the most that a run waits for one.

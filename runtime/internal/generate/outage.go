@@ -112,7 +112,7 @@ func (r *run) listTimers() {
 	for class := 0; class < classesBelow(r.OutageLimit()); class++ {
 		for i := 0; i < len(r.ways) && r.outages.timers>>uint(class)&1 != 0; i++ {
 			if w := &r.ways[i]; r.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
-				r.outages.cases[class] = r.lists[Timers].Row("under " + bound(class).String())
+				r.outages.cases[class] = r.lists[Timers].Row("just under " + bound(class).String())
 				r.outages.cases[class].Bin(w.move.Verb)
 			}
 		}

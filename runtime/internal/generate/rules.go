@@ -5,28 +5,19 @@ package generate
 type Rule uint
 
 const (
-	recipesRule  Rule = 1 << iota // an operation follows the calls after which it has succeeded
-	examplesRule                  // arguments vary those of a call that has succeeded
-	valuesRule                    // untried and successful values are preferred
-	hintsRule
-	readersRule // an operation that only reads gets less effort
-	balanceRule // operations get equal numbers of successes, and not of calls
-	pairsRule
-	situationsRule
-	rivalsRule // rivals are operations that may change the result of the delayed call
-	turnsRule
-	annotationsRule // operations that reach annotations are preferred
-	callsitesRule
-	rolesRule
-	removersRule // results, and not only names, tell which operations remove their object
-	leaderRule   // calls prefer the server that seems to lead
-	backoffRule  // calls slow down while they get no answer
-	expiriesRule // delays and calls wait for a timer that a request has set
-	furtherRule
-	untouchedRule // no fault is drawn for a disk or a link that has never been used
-	leanRule      // most runs have little load and short waits
-	checksRule    // a run that has reached something new gets all checks
-	shortenRule
+	recipesRule     Rule = 1 << iota // an operation follows the calls after which it has succeeded
+	examplesRule                     // arguments vary those of a call that has succeeded
+	valuesRule                       // untried and successful values are preferred
+	readersRule                      // an operation that only reads gets less effort
+	balanceRule                      // operations get equal numbers of successes, and not of calls
+	rivalsRule                       // rivals are operations that may change the result of the delayed call
+	annotationsRule                  // operations that reach annotations are preferred
+	removersRule                     // results, and not only names, tell which operations remove their object
+	backoffRule                      // calls slow down while they get no answer
+	expiriesRule                     // delays and calls wait for a timer that a request has set
+	untouchedRule                    // no fault is drawn for a disk or a link that has never been used
+	leanRule                         // most runs have little load and short waits
+	checksRule                       // a run that has reached something new gets all checks
 
 	// feedbackRules are those that a blind generator lacks.
 	feedbackRules = removersRule - 1
@@ -34,8 +25,8 @@ const (
 
 // RuleNames has the name of each rule, by the number of its bit.
 var RuleNames = []string{
-	"recipes", "examples", "values", "hints", "readers", "balance", "pairs", "situations", "rivals", "turns", "annotations", "callsites", "roles",
-	"removers", "leader", "backoff", "expiries", "further", "untouched", "lean", "checks", "shorten",
+	"recipes", "examples", "values", "readers", "balance", "rivals", "annotations",
+	"removers", "backoff", "expiries", "untouched", "lean", "checks",
 }
 
 func (g *Generator) uses(r Rule) bool { return g.Without&r == 0 }

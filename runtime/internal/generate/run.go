@@ -78,7 +78,7 @@ var paces = []fault.Range{
 const densityScale = 16
 
 // densities has those that a run draws from, by what else makes the servers work.
-var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 0, 4}, SomeCalls: {0, 0, 3, 8}, AllCalls: {4, 8, 12, 14}}
+var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 4, 8}, SomeCalls: {0, 3, 8, 11}, AllCalls: {4, 8, 12, 14}}
 
 func newRun(g *Generator, v *variant, p *Plan) *run {
 	r := &run{Generator: g, variant: v, plan: p, at: Stop{It: -1}, leader: leader{machine: -1}}
@@ -397,7 +397,6 @@ func (r *run) outcome() Outcome {
 	for i := 0; i < len(r.s.Steps) && i < len(r.at.Times) && r.at.Times[i] != 0; i++ {
 		played.Times = append(played.Times, r.at.Times[i])
 	}
-	played.Roles = r.roles()
 	o := Outcome{
 		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Scenario: r.s, Settings: r.Settings,
 		Cost: r.cost() + FixedCost, Total: r.at.Cost + FixedCost, Snapshots: r.at.Saved > 0, Missed: r.missed, Workload: WorkloadOf(r.Spec),

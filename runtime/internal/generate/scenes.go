@@ -33,7 +33,7 @@ func (r *run) faultScene() {
 		n = r.oneOf(8, 25)
 	}
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm(replicaAway)
+		r.swarm = r.newSwarm()
 	}
 	if r.watch == RareCalls { // the other faults would seldom have a turn
 		r.left = 0
@@ -93,7 +93,7 @@ func (r *run) callScene() {
 		r.faultScene()
 		return
 	}
-	r.swarm = r.newSwarm(noFault)
+	r.swarm = r.newSwarm()
 	r.callMany(r.oneOf(8, 16, 24, 32), 0)
 	if !r.spares && !r.oneIn(4) {
 		r.restart()
@@ -102,7 +102,7 @@ func (r *run) callScene() {
 
 func (r *run) fewCallScene() {
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm(noFault)
+		r.swarm = r.newSwarm()
 		r.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
 	}
 	if len(r.ops) > 0 && !r.spares && r.oneIn(2) {
@@ -133,7 +133,7 @@ func (r *run) awayScene() {
 		r.callScene()
 		return
 	}
-	r.swarm = r.newSwarm(replicaAway)
+	r.swarm = r.newSwarm()
 	for _, o := range r.swarm.ops { // the server is to know the objects that change while it is away
 		if !r.oneIn(4) {
 			r.prepare(o, r.calls.focus, 0)
@@ -225,7 +225,7 @@ const warmUp = time.Second
 
 func (r *run) outageScene() {
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm(replicaAway)
+		r.swarm = r.newSwarm()
 		r.callMany(r.oneOf(2, 6, 12), 0)
 	}
 	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {

@@ -19,7 +19,8 @@ type swarm struct {
 const (
 	backgroundWeight = 0.25 // clients call it all the time
 	readerWeight     = 0.25 // it has never changed state
-	holeWeight       = 3    // it has a hole in the situation of the scene, or with the other operations
+	holeWeight       = 3    // it has never succeeded
+	strangerWeight   = 0.25 // it works on another kind of resource
 
 	// An operation that has never succeeded has half its weight after so many calls.
 	halvingCalls = 64
@@ -28,8 +29,8 @@ const (
 	unannotatedWeight = 0.003
 )
 
-// newSwarm begins a scene of calls. It chooses the object, and operations that have holes in a situation.
-func (r *run) newSwarm(in situation) *swarm {
+// newSwarm begins a scene of calls. It chooses the object and the operations.
+func (r *run) newSwarm() *swarm {
 	const largest, renameOneIn = 15, 8
 	w := &swarm{r: r, options: map[*op][]*operation.Arg{}}
 	size := int(3 * math.Pow(largest/3, r.RNG.Float64()))
@@ -40,15 +41,15 @@ func (r *run) newSwarm(in situation) *swarm {
 	if !r.plan.Related || len(r.calls.all) == 0 {
 		r.focusOnNewObject()
 	}
-	weights := r.weights(in)
+	weights := r.weights()
 	for ; size > 0 || len(w.ops) == 0; size-- { // an operation may be drawn twice, so few heavy ones stay among themselves
-		w.draw(func(i int, o *op) float64 { return weights[i] * w.pairWeight(o) })
+		w.draw(func(i int, o *op) float64 { return weights[i] * w.kinship(o) })
 	}
 	if r.oneIn(2) {
 		w.draw(r.globalWeight)
 	}
-	if r.oneIn(4) || in == replicaAway && r.oneIn(3) { // an object that is made again differs from the one before in ways that servers overlook
-		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.pairWeight(o) })
+	if r.oneIn(2) { // an object that is made again differs from the one before in ways that servers overlook
+		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.kinship(o) })
 	}
 	if !r.calls.uses(r.calls.focus) && r.oneIn(renameOneIn) {
 		r.rename(w.ops[0])
@@ -131,7 +132,7 @@ func (w *swarm) has(o *op) bool {
 
 // weights returns the claim of each operation to be in the next swarm. Effort is shared by successes, so an
 // operation that seldom succeeds is called more often. Half of all swarms are for the user's annotations.
-func (r *run) weights(in situation) []float64 {
+func (r *run) weights() []float64 {
 	weights, usual := make([]float64, len(r.ops)), 1.0
 	for _, o := range r.ops {
 		usual += float64(o.succeeded) / float64(len(r.ops))
@@ -141,10 +142,7 @@ func (r *run) weights(in situation) []float64 {
 		annotated = nil
 	}
 	for i, o := range r.ops {
-		w := o.Weight
-		if o.Background {
-			w *= backgroundWeight
-		}
+		w := o.claim()
 		switch {
 		case annotated != nil:
 			w *= (unannotatedWeight + annotated[i]) * r.effect(o) * math.Sqrt(usual/(usual+float64(o.succeeded)))
@@ -153,7 +151,7 @@ func (r *run) weights(in situation) []float64 {
 		case o.succeeded == 0:
 			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
 		default:
-			w *= r.effect(o) * usual / (usual + float64(o.succeeded)) * (1 + holeWeight*oneIf(r.uses(situationsRule))*needAt(o.situations, situationNames[in]))
+			w *= r.effect(o) * usual / (usual + float64(o.succeeded))
 		}
 		weights[i] = w
 	}
@@ -212,6 +210,14 @@ func (r *run) annotated() (all map[*op]bool) {
 	return all
 }
 
+// claim returns the weight of an operation, which is less if clients call it all the time.
+func (o *op) claim() float64 {
+	if o.Background {
+		return backgroundWeight * o.Weight
+	}
+	return o.Weight
+}
+
 // effect returns a factor for the weight of an operation, which is small if that only reads.
 func (r *run) effect(o *op) float64 {
 	if !r.uses(readersRule) || r.changes(o.method) {
@@ -220,28 +226,15 @@ func (r *run) effect(o *op) float64 {
 	return readerWeight
 }
 
-// pairWeight returns a factor for an operation that is to join the swarm. It is high if that would make pairs
-// that are holes, and low if it works on another kind of resource than the swarm so far.
-func (w *swarm) pairWeight(o *op) float64 {
-	const strangerWeight = 0.25
-	holes, related := 0.0, len(w.ops) == 0
+// kinship returns a factor for an operation that is to join the swarm. It is low if that works on another kind
+// of resource than the swarm so far.
+func (w *swarm) kinship(o *op) float64 {
 	for _, member := range w.ops {
-		holes += w.r.pairNeed(member, o) + w.r.pairNeed(o, member)
-		related = related || o.meets(member)
+		if o.meets(member) {
+			return 1
+		}
 	}
-	weight := 1 + holeWeight*holes/float64(2*len(w.ops)+1)
-	if !related {
-		weight *= strangerWeight
-	}
-	return weight
-}
-
-// pairNeed returns how much the pair of an operation and the next one needs a try.
-func (r *run) pairNeed(first, next *op) float64 {
-	if !r.uses(pairsRule) || first.succeeded == 0 || !r.changes(first.method) {
-		return 0
-	}
-	return needAt(first.pairs, next.name)
+	return strangerWeight
 }
 
 // next draws the operation of the next call.
@@ -251,8 +244,7 @@ func (w *swarm) next() *op {
 	if c := r.calls.last(); c != nil && w.mayRepeat(c) && r.oneIn(repeatOneIn) {
 		return c.op
 	}
-	before := r.calls.latestOn(r.calls.focus, func(c *call) bool { return c.Status == operation.Succeeded && r.changes(c.method) })
-	if o := r.pickOp(w.ops, func(_ int, o *op) float64 { return r.nextWeight(o, before) }); o != nil {
+	if o := r.pickOp(w.ops, r.nextWeight); o != nil {
 		return o
 	}
 	return w.ops[0]
@@ -263,13 +255,10 @@ func (w *swarm) mayRepeat(c *call) bool {
 	return c.Status != operation.Failed && !c.isRoot() && !c.removes() && w.has(c.op)
 }
 
-// nextWeight returns the claim of an operation to follow the latest change of the scene's object, which may be nil.
-func (r *run) nextWeight(o *op, before *call) float64 {
+// nextWeight returns the claim of an operation to be the next on the scene's object.
+func (r *run) nextWeight(_ int, o *op) float64 {
 	const removerWeight, makerWeight = 0.7, 0.7
-	weight := math.Sqrt(o.Weight * r.effect(o))
-	if before != nil {
-		weight *= 1 + holeWeight*r.pairNeed(before.op, o)
-	}
+	weight := math.Sqrt(o.claim() * r.effect(o))
 	switch {
 	case o.removes() && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
 		return 0
@@ -297,7 +286,7 @@ func (r *run) failures(o *op) (n int) {
 // mostly holes of its row, change state, and have to do with the latest call. One that removes its object
 // comes last, or the others would fail.
 func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
-	const closedWeight, relatedWeight, strangerWeight = 0.1, 16, 0.25
+	const closedWeight, relatedWeight = 0.1, 16
 	weights, annotated, last := make([]float64, len(r.ops)), r.annotationShares(), r.calls.last()
 	for i, o := range r.ops {
 		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
@@ -307,8 +296,10 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if r.Blind {
 			continue
 		}
-		need := needAt(f.Actions, callPrefix+o.Name)
-		if f.Kind == feature.Gap {
+		need := 1.0
+		if b := f.Actions.Find(callPrefix + o.Name); b != nil {
+			need = b.Need()
+		} else if f.Kind == feature.Gap {
 			need = f.Cases.Find(o.Name).Need()
 		}
 		if last != nil && r.uses(rivalsRule) { // one success does not do for such an operation, whose arguments matter

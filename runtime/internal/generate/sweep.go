@@ -20,7 +20,7 @@ const (
 )
 
 // anyRival is the column of a gap for a delay, whatever else runs meanwhile.
-const anyRival = "any goroutine"
+const anyRival = "a delay"
 
 func newLists(c *Config) [NumLists]*feature.Cross {
 	const patience = 3
@@ -75,7 +75,7 @@ func (r *run) attempt(b *feature.Bin, c *call) {
 func (a attempt) succeeded() bool { return a.call == nil || a.call.Status == operation.Succeeded }
 
 // checked reports whether a run that is over has passed all checks that the harness has.
-func (r *run) checked() bool { return r.at.Passed && (!r.Views || r.at.Viewed != 0) }
+func (r *run) checked() bool { return r.at.Passed && (!r.mayView() || r.at.Viewed != 0) }
 
 // needsCheck reports whether the run has reached something that no check has followed yet.
 func (r *run) needsCheck() bool {

@@ -3,6 +3,7 @@ package generate
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -15,6 +16,9 @@ func (r *run) noViews() []string {
 	return []string{view.None}
 }
 
+// mayView reports whether views are among the checks of the run.
+func (r *run) mayView() bool { return r.Views && (!r.faults.outage || defaults.QuietOutages.On()) }
+
 // endsWithViews reports whether the run ends with views, given whether it needs a check. Views cost as much as
 // the rest of a run, and one without a call has little to show.
 func (r *run) endsWithViews(needed bool) bool {
@@ -25,7 +29,7 @@ func (r *run) endsWithViews(needed bool) bool {
 	case r.plan.Views != SomeViews:
 		return r.plan.Views == AllViews
 	}
-	return r.Views && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
+	return r.mayView() && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
 }
 
 // chooseViews draws what happens between the views: one change at the end of the run, or some faults. What is
@@ -82,7 +86,7 @@ func (r *run) faultsAfterView() {
 func (r *run) simpleScene() {
 	const swarms, calls = 3, 16
 	for i := 0; i < swarms && len(r.ops) > 0; i++ {
-		r.swarm = r.newSwarm(noFault)
+		r.swarm = r.newSwarm()
 		r.callMany(calls, 0)
 	}
 }

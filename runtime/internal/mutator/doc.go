@@ -4,8 +4,8 @@
 // An edit changes all that follows it in a simulated cluster. So a mutator keeps a prefix exactly, and the
 // generator checks each later step against the state that the run then has, as Hypothesis does.
 //
-// The weights are fixed shares of the cost. A mutator stays only if a benchmark is worse without it, which
-// "-x without=NAME" measures (bench/README.md).
+// The weights are shares of the cost, which package search scales as the sweep ends. A mutator stays only if
+// a benchmark is worse without it, which "-x without=NAME" measures (bench/README.md).
 //
 // The package is compiled into targets: Go 1.17 syntax, and std only.
 package mutator

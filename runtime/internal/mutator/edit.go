@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -156,9 +155,6 @@ var edits = []struct {
 // vary makes a few edits anywhere in the scenario of a feature: it inserts, changes, copies, moves, postpones or removes steps.
 func vary(in Input) *generate.Plan {
 	d := newDraft(in)
-	if d.has(feature.Idle) && d.Intn(4) > 0 {
-		d.removeAll(func(i int) bool { return in.From.Entry.Role(i) == feature.Idle })
-	}
 	for n := []int{1, 2, 4, 8}[d.Intn(4)]; n > 0; n-- {
 		sum, chosen := 0, 0
 		for i, e := range edits {
@@ -170,70 +166,4 @@ func vary(in Input) *generate.Plan {
 		edits[chosen].apply(d, d.position())
 	}
 	return d.plan()
-}
-
-// trim removes many steps from the scenario of a feature. If the run reaches the feature all the same, it
-// becomes the feature's scenario, in which later edits are likelier to matter.
-func trim(in Input) *generate.Plan {
-	d, e := newDraft(in), in.From.Entry
-	needless := cuts[d.Intn(len(cuts))](d)
-	if e.Trims == 0 && d.has(feature.Unrelated) {
-		needless = func(i int) bool { return e.Role(i) == feature.Unrelated }
-	}
-	e.Trims++
-	d.removeAll(func(i int) bool { return e.Role(i) == feature.Idle || needless(i) })
-	return d.plan()
-}
-
-// has reports whether several steps have a role. The draft has no edits yet.
-func (d *draft) has(role feature.Role) bool {
-	const several = 3
-	n := 0
-	for i := range d.steps {
-		if d.From.Entry.Role(i) == role {
-			n++
-		}
-	}
-	return n >= several
-}
-
-// removeAll removes some steps of a draft that has no edits yet. It keeps the last one, and the call that a
-// trigger follows. It also removes the steps that only wait, if the next step can do that for them.
-func (d *draft) removeAll(needless func(i int) bool) {
-	for i := len(d.steps) - 3; i >= 0; i-- {
-		step, next := &d.steps[i], &d.steps[i+1]
-		if step.Verb == scenario.Wait && next.When == nil || needless(i) && (next.When == nil || step.Verb != scenario.Do) {
-			d.remove(i)
-		}
-	}
-}
-
-// cuts are the ways in which trim chooses steps. Each returns a function that reports whether a step goes.
-var cuts = []func(d *draft) func(i int) bool{
-	func(d *draft) func(int) bool { // all before some step
-		from := d.Intn(len(d.steps))
-		return func(i int) bool { return i < from }
-	},
-	func(d *draft) func(int) bool { // all steps of a third of the operations and kinds of fault
-		gone := map[string]bool{}
-		return func(i int) bool {
-			kind := d.steps[i].Verb.String() + " " + d.steps[i].Name
-			if _, drawn := gone[kind]; !drawn {
-				gone[kind] = d.Intn(3) == 0
-			}
-			return gone[kind]
-		}
-	},
-	func(d *draft) func(int) bool { // a quarter of the steps
-		return func(int) bool { return d.Intn(4) == 0 }
-	},
-	func(d *draft) func(int) bool { // the calls on other objects than the last call's
-		last := ""
-		for i := range d.steps {
-			if args := d.steps[i].Args; len(args) > 0 {
-				last = args[0].Value
-			}
-		}
-		return func(i int) bool { return len(d.steps[i].Args) > 0 && d.steps[i].Args[0].Value != last }
-	},
 }

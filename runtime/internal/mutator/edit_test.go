@@ -15,13 +15,13 @@ import (
 )
 
 // inputOf returns an input whose feature has an entry with some steps, 100 ms apart. The last one is its cue.
-func inputOf(t *testing.T, seed uint64, steps string, roles ...feature.Role) Input {
+func inputOf(t *testing.T, seed uint64, steps string) Input {
 	t.Helper()
 	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + strings.ReplaceAll(steps, "; ", "\n")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, last := &feature.Run{Scenario: s, Roles: roles}, len(s.Steps)-1
+	run, last := &feature.Run{Scenario: s}, len(s.Steps)-1
 	for i := range s.Steps {
 		run.Times = append(run.Times, time.Duration(i+1)*100*time.Millisecond)
 	}
@@ -89,32 +89,6 @@ func TestNothingComesBetweenACallAndItsTrigger(t *testing.T) {
 	}
 }
 
-func TestTrimRemovesIdleAndUnrelatedCallsFirst(t *testing.T) {
-	const needed, unrelated, idle = feature.Needed, feature.Unrelated, feature.Idle
-	in := inputOf(t, 1, callSteps(8), needed, unrelated, idle, unrelated, needed, unrelated, idle, idle)
-	if got := outline(trim(in)); got != "A | E H" || in.From.Entry.Trims != 1 {
-		t.Errorf("the plan is %s, after %d trims", got, in.From.Entry.Trims)
-	}
-}
-
-func TestEachCutRemovesSomeSteps(t *testing.T) {
-	const steps = "at 1s: do A k=x on a; after 1s: do B k=y on a; after 1s: kill a for 1s; after 1s: do A k=y on a; after 1s: do C k=x on a; after 1s: wait"
-	for i, cut := range cuts {
-		partly := false
-		for seed := uint64(0); seed < 50; seed++ {
-			d := newDraft(inputOf(t, seed, steps))
-			d.removeAll(cut(d))
-			if last := d.steps[len(d.steps)-2]; last.Name != "C" {
-				t.Fatalf("cut %d leaves %v as the last step", i, last.Step)
-			}
-			partly = partly || 2 < len(d.steps) && len(d.steps) < 6
-		}
-		if !partly {
-			t.Errorf("cut %d removes all steps or none", i)
-		}
-	}
-}
-
 // The generator writes into the prefix of a plan, and later runs start from the same entry.
 func TestPlansLeaveTheEntryAsItIs(t *testing.T) {
 	for _, steps := range []string{
@@ -125,7 +99,7 @@ func TestPlansLeaveTheEntryAsItIs(t *testing.T) {
 	} {
 		for _, m := range All {
 			for seed := uint64(0); seed < 30; seed++ {
-				in := inputOf(t, seed, steps, feature.Idle, feature.Idle, feature.Idle)
+				in := inputOf(t, seed, steps)
 				if m.Suits == nil || !m.Suits(in.From) {
 					break
 				}

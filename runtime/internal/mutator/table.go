@@ -53,8 +53,7 @@ var All = []Mutator{
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},
 	{Name: "continue", Weights: weights{2, 3, 5, 5}, Plan: goOn, Suits: func(*feature.Feature) bool { return true }},
-	{Name: "vary", Weights: weights{2, 2, 8, 22}, Plan: vary, Suits: hasSteps},
-	{Name: "trim", Weights: weights{1, 1, 3, 10}, Plan: trim, Suits: isLong},
+	{Name: "vary", Weights: weights{2, 2, 8, 26}, Plan: vary, Suits: hasSteps},
 }
 
 // Climbs reports whether the mutator follows the corpus, and is no part of the sweep.
@@ -62,7 +61,6 @@ func (m *Mutator) Climbs() bool { return m.Suits != nil && m.Sweeps == nil }
 
 func hasTrigger(f *feature.Feature) bool { return f.Entry.Waits }
 func hasSteps(f *feature.Feature) bool   { return f.Entry.Length > 1 && !f.IsRecord() }
-func isLong(f *feature.Feature) bool     { return f.Entry.Length > 6+2*f.Entry.Trims && !f.IsRecord() }
 
 // Lists of scenes.
 var (
@@ -108,7 +106,7 @@ func changes(Input) *generate.Plan {
 	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.OneByOne}, Calls: true, Faultless: true}}
 }
 
-// calls closes the holes of arguments, situations and pairs. It has few faults but those of its scenes.
+// calls makes sequences of a few operations, with several options at once. It has few faults but those of its scenes.
 func calls(in Input) *generate.Plan {
 	p := in.fresh(generate.RareStates, in.Intn(2))
 	p.Scenes, p.Calls = []generate.Scene{generate.Calls, generate.Away, generate.Away}, true

@@ -144,6 +144,7 @@ func TestWithout(t *testing.T) {
 	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != mutator.Random {
 		t.Errorf("without all mutators %s makes the runs", c.played[2].Mutator)
 	}
+	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = append([]string{retired}, generate.RuleNames...) }).run(30)
 	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no mutator "splce"`) {
 		t.Errorf("the error for an unknown name is %v", err)
 	}

@@ -38,6 +38,9 @@ const (
 	outageDebt = 2
 )
 
+// retired is a mutator of earlier releases, whose users may still leave it out.
+const retired = "trim"
+
 // rulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
 func rulesIn(names []string) (rules generate.Rule, err error) {
 	var mutators []string
@@ -47,7 +50,7 @@ func rulesIn(names []string) (rules generate.Rule, err error) {
 	for _, name := range names {
 		if i := indexOf(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << uint(i)
-		} else if indexOf(mutators, name) < 0 {
+		} else if indexOf(mutators, name) < 0 && name != retired {
 			return 0, fmt.Errorf("no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}

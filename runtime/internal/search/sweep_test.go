@@ -48,7 +48,8 @@ func TestOtherSearchesDoOtherCases(t *testing.T) {
 	search := func(seed uint64, change func(*Config)) *campaign {
 		model := testcluster.Servers(3, testcluster.UsualFaults)
 		model.Crowd = 61
-		return start(t, model, seed, change).run(60)
+		unwritten := func(c *Config) { c.Features.Topics = c.Features.Topics[5:][:model.Crowd] }
+		return start(t, model, seed, unwritten, change).run(20)
 	}
 	shard := func(i int) *campaign {
 		return search(uint64(i), func(c *Config) { c.Part = feature.Part{Shard: i, Shards: 2} })
@@ -64,7 +65,7 @@ func TestOtherSearchesDoOtherCases(t *testing.T) {
 				repeated++
 			}
 		}
-		// The climb and the first visit of a state do not go by the sweep.
+		// The other mutators do not go by the sweep, and may happen to repeat a case.
 		if len(after) < 40 || 4*repeated > len(after) {
 			t.Errorf("%s repeats %d of its %d cases", name, repeated, len(after))
 		}
