@@ -59,9 +59,6 @@ func binNames(items []ijon.Item) (names []string) {
 func (w *watcher) receive(m wire.Message) {
 	cpu := round(m.Spent.CPU.Seconds())
 	w.Charged = max(w.Charged, cpu)
-	if m.Crosses != nil && w.subject.Effort { // the last of them come when the worker is stopped
-		w.covered.AddCrosses(*m.Crosses)
-	}
 	if w.over {
 		return
 	}
@@ -72,6 +69,9 @@ func (w *watcher) receive(m wire.Message) {
 	}
 	if m.Spent.Since != nil {
 		w.count(m.Spent.Since)
+	}
+	if m.Crosses != nil && w.subject.Effort {
+		w.covered.AddCrosses(*m.Crosses)
 	}
 	if m.Stats != nil {
 		w.climb(m.Stats)

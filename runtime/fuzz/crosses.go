@@ -6,11 +6,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// It takes milliseconds to list the crosses. So the pause after a message is crossesPause, plus crossesShare
-// times what the message has taken. A process that dies loses the counts of one pause.
+// It takes binTime to list a bin, and the crosses can have 100,000. So the pause between two messages is
+// crossesPause, plus crossesShare times that work. A process that dies loses the counts of one pause.
 const (
 	crossesPause = time.Second
-	crossesShare = 200
+	crossesShare = 100
+	binTime      = 300 * time.Nanosecond
 )
 
 // A crossLog remembers what the campaign has been told about the crosses. A message has only what
@@ -26,9 +27,13 @@ type crossRow struct{ cross, row string }
 // due reports whether it is time for a message.
 func (l *crossLog) due(now time.Time) bool { return !now.Before(l.next) }
 
-// pause sets the time of the next message, given when the work on the last one has begun and ended.
-func (l *crossLog) pause(began, ended time.Time) {
-	l.next = ended.Add(crossesPause + crossesShare*ended.Sub(began))
+// pause sets the time of the next message.
+func (l *crossLog) pause(now time.Time) {
+	bins := 0
+	for _, row := range l.sent {
+		bins += len(row)
+	}
+	l.next = now.Add(crossesPause + crossesShare*binTime*time.Duration(bins))
 }
 
 // takeChanges returns the bins that are new or have changed since its last call, with the hits and
@@ -78,7 +83,7 @@ func gain(before, now uint64) uint64 {
 
 // sendCrosses tells the campaign what has changed in the crosses of the searcher, if it has any.
 func (s *search) sendCrosses(now time.Time) {
-	defer func() { s.stats.crosses.pause(now, time.Now()) }()
+	s.stats.crosses.pause(now)
 	if s.run.searcher == nil {
 		return
 	}

@@ -33,12 +33,13 @@ func TestOnlyChangesOfCrossesAreSent(t *testing.T) {
 }
 
 func TestLargeCrossesAreSentLessOften(t *testing.T) {
-	for took, want := range map[time.Duration]time.Duration{0: time.Second, 10 * time.Millisecond: 3 * time.Second} {
+	for bins, want := range map[int]time.Duration{0: time.Second, 100000: 4 * time.Second} {
 		var log crossLog
 		now := time.Unix(1, 0)
-		log.pause(now.Add(-took), now)
+		log.takeChanges(oneRow(make([]wire.CrossBin, bins)...))
+		log.pause(now)
 		if log.due(now.Add(want-1)) || !log.due(now.Add(want)) {
-			t.Errorf("the pause after %v is %v, want %v", took, log.next.Sub(now), want)
+			t.Errorf("the pause after %d bins is %v, want %v", bins, log.next.Sub(now), want)
 		}
 	}
 }
