@@ -105,7 +105,7 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 		return fmt.Errorf("%w (delete it; the search writes a new one)", err)
 	}
 	changed := before.Differs(code) || !same && (before.Sum == "" || code.Sum == "")
-	v.resumeCrosses(old.Crosses, changed || !same)
+	v.resumeCrosses(old.Crosses, changed || !same || v.folder.otherSettings)
 	if changed {
 		for _, i := range old.ForgetViolations() {
 			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())

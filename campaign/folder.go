@@ -112,6 +112,8 @@ type Folder struct {
 	name string // of the campaign, empty for the only one
 	info Info
 	lock *os.File
+
+	otherSettings bool // the previous campaign had other values of -set or of the harness's variables
 }
 
 // ErrLocked means that another process works in the directory.
@@ -202,6 +204,7 @@ func (f *Folder) claim() error {
 	if old != nil && (old.Target != f.info.Target || old.Package != f.info.Package) {
 		return fmt.Errorf("%s: is the campaign directory of %s in %s (use another -dir)", f.Dir, old.Target, old.Package)
 	}
+	f.otherSettings = old != nil && !(slices.Equal(old.Set, f.info.Set) && slices.Equal(old.Env, f.info.Env))
 	return f.sweep()
 }
 

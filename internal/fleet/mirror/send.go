@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
@@ -59,8 +60,12 @@ func Report(dir string, info campaign.Info) (shard.Files, error) {
 }
 
 // Restore writes the coverage of a report into the campaign directory dir, unless that
-// has its own.
-func Restore(dir string, report shard.Files) error {
+// has its own, or the report is of other settings.
+func Restore(dir string, info campaign.Info, report shard.Files) error {
+	var old campaign.Info
+	if json.Unmarshal(report[infoFile], &old) == nil && !(slices.Equal(old.Set, info.Set) && slices.Equal(old.Env, info.Env)) {
+		return nil
+	}
 	if _, err := os.Stat(cover.ProfileIn(dir)); !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -40,7 +40,8 @@
 //
 // A job is one use of the store, such as one night: a name, a number of shards and a build.
 // A shard that starts again in the same job continues its counts and keeps its failures. In
-// another job it still restores its corpus, and its failures become earlier ones.
+// another job it still restores its corpus, and its failures become earlier ones. If the build is
+// the same, it also restores its coverage.
 //
 // A state also records when the shard's last [maxPastJobs] jobs began, and which failures they
 // stored. So a requeued shard neither makes its job the latest nor hides the failure of another.

@@ -42,9 +42,13 @@ func (s *Shard) join(ctx context.Context) error {
 	var resumed *State
 	if i := slices.IndexFunc(last, s.continues); i >= 0 {
 		resumed = last[i]
-		if err := s.restoreReport(ctx, resumed); err != nil {
-			return err
-		}
+	}
+	reporter := resumed
+	if i := slices.IndexFunc(last, s.sameBuild); i >= 0 && resumed == nil { // its coverage says how far the sweep is
+		reporter = last[i]
+	}
+	if err := s.restoreReport(ctx, reporter); err != nil {
+		return err
 	}
 	s.state = State{
 		header: header{Format, s.Target, s.Writer}, ID: s.ID, Job: s.Job, Build: s.Build, Phase: Running, Limited: s.Limited,
@@ -108,10 +112,12 @@ func (s *Shard) checkTarget(ctx context.Context, states []*State, members []int)
 
 func (s *Shard) sameJob(old *State) bool { return !s.Restart && old.of(s.Job, s.Count, s.Build) }
 
+func (s *Shard) sameBuild(old *State) bool { return !s.Restart && old.Build == s.Build }
+
 func (s *Shard) continues(old *State) bool { return s.sameJob(old) && old.Phase != Ended }
 
 func (s *Shard) restoreReport(ctx context.Context, old *State) error {
-	if s.began || s.Restore == nil || old.Report.Key == "" {
+	if s.began || s.Restore == nil || old == nil || old.Report.Key == "" {
 		return nil
 	}
 	files, err := readFiles(ctx, s.Bucket, old.Report.Key, s.Target)

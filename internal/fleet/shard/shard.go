@@ -50,7 +50,7 @@ type Config struct {
 	Writer   string        // tells this process from all others; empty for a random name
 
 	Report  func() (Files, error) // returns what readers need besides failures; may be nil
-	Restore func(Files) error     // gets the last report if Join continues a job; may be nil
+	Restore func(Files) error     // gets the last report if that is of the same build; may be nil
 	Notify  func(Event)           // one call at a time
 	Now     func() time.Time      // nil for time.Now
 }
