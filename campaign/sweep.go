@@ -16,14 +16,15 @@ var sweepLists = []string{"changes", "places", "gaps", "timers"}
 type Sweep struct {
 	Lists []cover.CrossTotal
 
-	// Rest is about how long the open cases will take, if no further ones turn up. It is 0 if that is not known yet.
+	// Rest is about how long the open cases will take, if no further ones turn up.
 	Rest time.Duration `json:",omitempty"`
 }
 
 func doneOf(t cover.CrossTotal) int { return t.Hit + t.GivenUp }
 
 // sweepOf returns the sweep of a campaign, given the totals of its crosses at its start and after some time. It
-// returns nil if there is no case yet. The lists advance side by side, so the slowest decides.
+// returns nil if there is no case yet. The lists advance side by side, so the slowest decides. One that has not
+// advanced counts as if it had done one case.
 func sweepOf(before, now []cover.CrossTotal, elapsed time.Duration, shards int) *Sweep {
 	s := new(Sweep)
 	for _, name := range sweepLists {
@@ -33,9 +34,8 @@ func sweepOf(before, now []cover.CrossTotal, elapsed time.Duration, shards int) 
 		}
 		s.Lists = append(s.Lists, t)
 		open := max(0, t.Bins/max(shards, 1)-doneOf(t)) // the other shards do the rest
-		if gained := doneOf(t) - doneOf(totalNamed(before, name)); gained > 0 {
-			s.Rest = max(s.Rest, elapsed/time.Duration(gained)*time.Duration(open))
-		}
+		gained := doneOf(t) - doneOf(totalNamed(before, name))
+		s.Rest = max(s.Rest, elapsed/time.Duration(max(gained, 1))*time.Duration(open))
 	}
 	if s.Lists == nil {
 		return nil

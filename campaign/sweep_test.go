@@ -19,7 +19,7 @@ func TestSweep(t *testing.T) {
 		"20 % (about 8m left)":  {before: totals{{Name: "places", Hit: 10}}, now: totals{places}},
 		"20 % (about 90s left)": {now: totals{places}, shards: 2},
 		"7 % (about 3h left)":   {now: totals{places, {Name: "gaps", Bins: 200, Hit: 1}}},
-		"20 %":                  {before: totals{places}, now: totals{places}},
+		"20 % (about 80m left)": {before: totals{places}, now: totals{places}},
 		"100 %":                 {now: totals{{Name: "timers", Bins: 2, Hit: 2}}},
 	} {
 		if got := sweepOf(c.before, c.now, time.Minute, c.shards).String(); got != want {

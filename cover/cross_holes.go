@@ -24,6 +24,8 @@ type CrossHole struct {
 func (h CrossHole) Effort() string {
 	text := plural.Of(h.Tries, "try")
 	switch {
+	case h.GivenUp == h.Bins && h.Tries == 0:
+		text = "given up, as no run could try it"
 	case h.GivenUp == h.Bins:
 		text = "given up after " + text
 	case h.GivenUp > 0:

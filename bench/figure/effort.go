@@ -11,7 +11,7 @@ import (
 var effort = []runner.Subject{
 	{Name: "nats-same", Set: Effort, Effort: true, Build: example("nats"), Test: "FuzzSame", Known: "last msgid mismatch", Bugs: []runner.Bug{
 		{
-			Name: "nats-refused-update", Change: `Update(Stream|KeyValue) cfg\.RePublish\.Source=`,
+			Name: "nats-refused-update", Change: `Update(Stream|KeyValue) cfg\.RePublish\.Source=\S+$`,
 			Failure: "has no answer", Evidence: `Update\w+ on \w returns: .*republish from .* to '>'`,
 		},
 		{

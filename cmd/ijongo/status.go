@@ -137,6 +137,9 @@ func printStatus(w io.Writer, s *campaign.Status, now time.Time) error {
 		for _, g := range p.Groups {
 			row("", "%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
 		}
+		if p.Sweep != nil {
+			row("sweep", "%v", p.Sweep)
+		}
 		if len(p.Crosses) > 0 {
 			row("crosses", "%s", crossesText(p.Crosses, pathArg(filepath.Join(s.Dir, s.Name))))
 		}

@@ -134,7 +134,7 @@ func (s *search) sweep() {
 	for _, t := range s.Sweep.Lists {
 		lists = append(lists, fmt.Sprintf("%s %d of %d", t.Name, t.Hit, t.Bins)+when(t.GivenUp > 0, " (gave up on %d)", t.GivenUp))
 	}
-	s.list(row{label: "sweep", lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), items: lists}, 0, 2)
+	s.list(row{label: "sweep", lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), items: lists}, 0, 0, 3)
 }
 
 func (s *search) crosses() {

@@ -16,6 +16,7 @@ type Cross struct {
 	rows    []*Row
 	named   map[string]*Row
 	earlier map[[2]string]bool // by row and column: the bins that earlier searches have hit or given up
+	left    [][2]string        // the other bins of those searches
 }
 
 // A Part is the rows of a cross that one worker of one shard tries first. The zero value has all rows.
@@ -35,9 +36,21 @@ func (c *Cross) Resume(earlier wire.Cross) {
 		for _, b := range r.Bins {
 			if b.Hits > 0 || b.GivenUp {
 				c.earlier[[2]string{r.Name, b.Column}] = true
+			} else {
+				c.left = append(c.left, [2]string{r.Name, b.Column})
 			}
 		}
 	}
+}
+
+// GiveUpLeft gives up the holes of earlier searches that this one has not come across.
+func (c *Cross) GiveUpLeft() {
+	for _, hole := range c.left {
+		if row := c.Row(hole[0]); !row.foreign && row.Find(hole[1]) == nil {
+			row.Bin(hole[1]).misses = c.Patience
+		}
+	}
+	c.left = nil
 }
 
 // A Row has a bin for each of its columns.

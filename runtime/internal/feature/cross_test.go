@@ -28,11 +28,16 @@ func TestAResumedCrossNeedsOnlyItsHoles(t *testing.T) {
 	before.Row("r").Bin("hit").Try(true)
 	before.Row("r").Bin("given up").Try(false)
 	before.Row("r").Bin("hole").Count(false)
+	before.Row("gone").Bin("hole")
 	after.Resume(before.Describe())
 	for _, column := range []string{"hit", "given up", "hole", "new"} {
 		if b := after.Row("r").Bin(column); b.Open() != (column == "hole" || column == "new") || b.Tries != 0 {
 			t.Errorf("got %+v", b)
 		}
+	}
+	after.GiveUpLeft()
+	if !after.Row("r").Bin("hole").Open() || after.Row("gone").Bin("hole").Open() {
+		t.Errorf("got %+v, want only the hole that has not come again to be given up", after.Describe())
 	}
 }
 

@@ -9,14 +9,15 @@ import (
 
 // This file says which changes a run has made, and which of them were still there for its checks.
 
-// A change is a call with one value of one argument, or an update that leaves out an optional argument which
-// its resource had. An operation also has a change without an argument, which each of its calls makes.
+// A change is a call with one value of one argument, or an update that leaves out or replaces an optional
+// argument of its resource. An operation also has a change without an argument, which each of its calls makes.
 type change struct {
 	*feature.Row
 	arg    *operation.Arg
 	value  string
 	effort *effort
-	lifts  bool // it leaves out the argument
+	after  *change // that has to hold before, or nil
+	lifts  bool    // it leaves out the argument
 }
 
 // The columns of a change say what has come between it and the checks.
@@ -50,8 +51,13 @@ func (g *Generator) addChanges(o *op, v *variant) {
 		for _, value := range a.Values {
 			add(" "+argumentColumn(a.Name, value), change{arg: a, value: value})
 		}
-		if a.Optional && o.updates(a, v.Operations) {
-			add(" without "+a.Name, change{arg: a, lifts: true})
+		if !a.Optional || !o.updates(a, v.Operations) {
+			continue
+		}
+		add(" without "+a.Name, change{arg: a, lifts: true})
+		for i := 0; i < 2 && len(a.Values) > 1; i++ { // one replacement in each direction
+			from, to := a.Values[i], a.Values[1-i]
+			add(" "+argumentColumn(a.Name, to)+" after "+from, change{arg: a, value: to, after: &change{arg: a, value: from}})
 		}
 	}
 }
@@ -81,7 +87,7 @@ func (o *op) subject() string {
 // updates reports whether an argument is one with which another operation makes the operation's subject.
 func (o *op) updates(a *operation.Arg, all []*operation.Operation) bool {
 	for _, maker := range all {
-		if maker != o.Operation && len(maker.Makes) > 0 && maker.Makes[0] == o.subject() && maker.Arg(a.Name) != nil {
+		if maker != o.Operation && len(maker.Makes) > 0 && maker.Makes[0] == o.subject() && maker.Arg(a.Name) != nil && o.resembles(maker) {
 			return !o.namesObject(a)
 		}
 	}
@@ -118,7 +124,7 @@ func (l *callLog) configured(object int) (all []*call) {
 // of the arguments of such a call.
 func (o *op) updateOf(configured []*call) *call {
 	for _, c := range configured {
-		if c.subject() == o.subject() && o.resembles(c.op) {
+		if c.subject() == o.subject() && o.resembles(c.Operation) {
 			return c
 		}
 	}
@@ -126,7 +132,7 @@ func (o *op) updateOf(configured []*call) *call {
 }
 
 // resembles reports whether two operations have most of their arguments in common, and more than a name.
-func (o *op) resembles(other *op) bool {
+func (o *op) resembles(other *operation.Operation) bool {
 	alike, known := o.alike[other]
 	if !known {
 		common := 0
@@ -151,9 +157,9 @@ func (c *change) holdsIn(args scenario.Choices) bool {
 // changesAfter reports whether the change makes a difference to the resource of an earlier call, which may be nil.
 func (c *change) changesAfter(updated *call) bool {
 	if updated == nil {
-		return !c.lifts
+		return !c.lifts && c.after == nil
 	}
-	return c.arg == nil || !c.holdsIn(updated.args)
+	return c.arg == nil || !c.holdsIn(updated.args) && (c.after == nil || c.after.holdsIn(updated.args))
 }
 
 // acted reports whether a call may have changed state. One that has failed may, if a server has written for it.
@@ -161,20 +167,13 @@ func (r *run) acted(c *call) bool {
 	return r.changes(c.method) && (c.Status == operation.Succeeded || r.at.Result(c.step).Wrote)
 }
 
-// erases reports whether a later call may hide what a change of an earlier one has done. The settings of a
-// resource last until an update changes them. Any other write lasts until the next one with the same names.
-func (later *call) erases(earlier *call, c *change) bool {
-	switch {
-	case later.object != earlier.object || !later.meets(earlier.op):
+// erases reports whether a later call may hide what an earlier one has done. The settings of a resource last
+// until the next update, which may store them all again. Any other write lasts until the next one with the same names.
+func (later *call) erases(earlier *call) bool {
+	if later.object != earlier.object || !later.meets(earlier.op) {
 		return false
-	case later.removes():
-		return true
-	case later.names != earlier.names || later.names == "":
-		return false
-	case earlier.configures():
-		return later.updated != nil && !c.holdsIn(later.args)
 	}
-	return true
+	return later.removes() || later.names == earlier.names && later.names != "" && (later.updated != nil || !earlier.configures())
 }
 
 // eachChange calls a function with each change that a call of the run has made, beyond those of its prefix.
@@ -184,15 +183,14 @@ func (r *run) eachChange(visit func(made *call, c *change, kept bool)) {
 		if made.step < r.prefix || !r.acted(made) {
 			continue
 		}
+		kept := true
+		for _, later := range r.calls.all[i+1:] {
+			kept = kept && !(later.erases(made) && r.acted(later))
+		}
 		for _, c := range made.changes {
-			if !c.holdsIn(made.args) || !c.changesAfter(made.updated) {
-				continue
+			if c.holdsIn(made.args) && c.changesAfter(made.updated) {
+				visit(made, c, kept)
 			}
-			kept := true
-			for _, later := range r.calls.all[i+1:] {
-				kept = kept && !(later.erases(made, c) && r.acted(later))
-			}
-			visit(made, c, kept)
 		}
 	}
 }
@@ -205,6 +203,11 @@ func (r *run) countChanges() {
 		try := func(column string, tried, hit bool) {
 			if b := c.Find(column); b != nil && tried {
 				hits[b] = hits[b] || hit && kept && r.checked()
+			}
+		}
+		if made.aim == c && !kept { // that is no fault of the change
+			for _, b := range c.Bins {
+				b.Pending = false
 			}
 		}
 		in := r.situationsOf(made)

@@ -10,7 +10,7 @@ import (
 )
 
 // This file has the scene that sweeps the changes. It makes some resources, lets the clients fill them, and
-// then changes one argument at a time, so that no call erases what an earlier one has done.
+// then changes one argument at a time, and leaves what it has done for the checks.
 
 // An effort is shared by the changes of one argument of one resource. A client often has many methods with the
 // same arguments, and each argument is to be tried once before any is tried in all its methods and values.
@@ -52,8 +52,11 @@ func (r *run) changeScene() {
 		r.faultScene()
 		return
 	}
-	across, n := r.across[r.RNG.Intn(len(r.across))], 8+len(r.ops)/r.oneOf(1, 2) // a call costs little beside the checks
-	for i := n / 8; i > 0; i-- {
+	across, n := r.across[r.RNG.Intn(len(r.across))], 8+len(r.ops)/r.oneOf(2, 3) // a call costs little beside the checks
+	r.skipResources()
+	// A series of updates finds a bad one sooner, but only its last one counts as checked.
+	r.keeps = [][2]bool{{false, false}, {false, false}, {false, true}, {true, true}}[r.RNG.Intn(4)]
+	for i := r.RNG.Intn(1 + n/4); i > 0; i-- {
 		r.changeNext(noRestart, newResource)
 	}
 	r.letClientsWork()
@@ -78,6 +81,16 @@ func (r *run) changeScene() {
 	if across == acrossRestart && !r.Views {
 		r.restart()
 	}
+}
+
+// skipResources lets the run change only about half of the kinds of resource. A run ends at its first failure,
+// so one bug that is easy to reach would otherwise keep all other changes from their check.
+func (r *run) skipResources() {
+	r.skipped = map[string]bool{}
+	for _, o := range r.ops {
+		r.skipped[o.subject()] = r.oneIn(2)
+	}
+	r.skipped[r.ops[r.RNG.Intn(len(r.ops))].subject()] = false
 }
 
 func (r *run) letClientsWork() {
@@ -139,7 +152,7 @@ func (r *run) drawChange(across string, admits filter) *call {
 	c.object = r.RNG.Intn(r.objects)
 	configured, sum := r.calls.configured(c.object), 0.0
 	for _, c.op = range r.ops {
-		if !c.writes && !r.changes(c.method) {
+		if !c.writes && !r.changes(c.method) || r.skipped[c.subject()] {
 			continue
 		}
 		c.updated = c.updateOf(configured)
@@ -192,12 +205,10 @@ func (c *change) applyTo(args scenario.Choices) scenario.Choices {
 	return append(args.Without(c.arg.Name), scenario.Choice{Name: c.arg.Name, Value: c.value})
 }
 
-// erasesEvidence reports whether a call would erase a change that waits for its check. Making a resource is
-// cheap to repeat, and must not keep it from being changed.
+// erasesEvidence reports whether a call would erase a change that the run keeps for its check.
 func (r *run) erasesEvidence(c *call) bool {
 	for _, earlier := range r.calls.all {
-		isNew := earlier.configures() && earlier.updated == nil
-		if earlier.aim != nil && !isNew && c.erases(earlier, earlier.aim) && r.acted(earlier) {
+		if earlier.aim != nil && (!earlier.configures() || r.keeps[earlier.mode()]) && c.erases(earlier) && r.acted(earlier) {
 			return true
 		}
 	}
@@ -209,7 +220,9 @@ func (r *run) erasesEvidence(c *call) bool {
 func (r *run) makeChange(c *call, across string) {
 	if a := c.aim.arg; !c.aim.changesAfter(c.updated) {
 		other := change{arg: a, value: a.Values[r.RNG.Intn(len(a.Values))]}
-		if other.value == c.aim.value {
+		if c.aim.after != nil {
+			other = *c.aim.after
+		} else if other.value == c.aim.value {
 			other.value = a.Values[int(oneIf(a.Values[0] == c.aim.value))%len(a.Values)]
 			other.lifts = a.Optional
 		}
@@ -224,7 +237,8 @@ func (r *run) makeChange(c *call, across string) {
 	if !r.acted(made) && (made.Status == operation.Running || r.plainErrors[made.failure]) {
 		// The call would have failed without its change too. That seldom counts, but the sweep has to end.
 		r.hindered[opOn{c.op, c.object}]++
-		if !r.oneIn(4) {
+		needsOtherMode := c.aimed[1-c.mode()].Hits > c.aimed[c.mode()].Hits && c.aim.changesAfter(nil)
+		if needsOtherMode || !r.oneIn(4) {
 			return
 		}
 	}

@@ -43,6 +43,7 @@ type Generator struct {
 	actions []string        // those actions, in the order of their first try
 
 	lists       [NumLists]*feature.Cross // of the sweep
+	idle        [NumLists]int            // the runs after which each has had no open case
 	efforts     map[string]*effort       // by the resource and the argument of some changes
 	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
 	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it

@@ -59,7 +59,7 @@ type op struct {
 	namedUpdater bool             // likewise, that it changes the settings of that
 	values       [][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
 	changes      []*change
-	alike        map[*op]bool // the results of resembles
+	alike        map[*operation.Operation]bool // the results of resembles
 }
 
 // maxObjects bounds those that a run works on.
@@ -70,7 +70,7 @@ func (g *Generator) addOperations(v *variant) {
 	v.named, v.objects = map[string]*op{}, 1
 	names := firstNamesOf(v.Operations)
 	for _, declared := range v.Operations {
-		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*op]bool{}}
+		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*operation.Operation]bool{}}
 		for i := range o.Args {
 			a := &o.Args[i]
 			var bins []*feature.Bin

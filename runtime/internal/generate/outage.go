@@ -30,7 +30,7 @@ type outages struct {
 const (
 	// timerWeight is the cost that a class with a timer gets, where another gets 1.
 	timerWeight = 2
-	openWeight  = 16 // is added while the sweep has not tried the class
+	openWeight  = 16 // is added for each class of the sweep that the outage would be the first to outlast
 
 	// shortestOutage is twice as long as other faults get.
 	shortestOutage = 2 * longestOrdinary
@@ -81,12 +81,14 @@ func (o *outages) victim(drawn int, timersOf []uint64) int {
 
 // next returns the class that will have cost least for its weight after its next outage.
 func (o *outages) next(c *schedule.Spec, sweeps bool) (next int, ok bool) {
-	series, least := classesBelow(c.LongestOutage), math.Inf(1)
+	series, least, open := classesBelow(c.LongestOutage), math.Inf(1), 0.0
 	for class := 0; class < classesBelow(c.OutageLimit()); class++ {
 		after := o.spent[class] + FixedCost + o.rest/math.Max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
 		inSeries := class < series && (series-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
 		if o.timers>>uint(class)&1 != 0 {
-			after /= timerWeight + openWeight*oneIf(sweeps)*o.cases[class].Need()
+			need := o.cases[class].Need()
+			open += need
+			after /= timerWeight + openWeight*open*oneIf(sweeps && need > 0)
 		} else if !inSeries {
 			continue
 		}

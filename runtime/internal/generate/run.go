@@ -54,6 +54,7 @@ type style struct {
 	pace     fault.Range   // from the return of a call to the next step
 	density  int           // of densityScale steps among faults, so many are calls
 	omitted  uint64        // the verbs that the run leaves out, a bit for each
+	spaced   bool          // random faults are short and seldom overlap, so that each meets a cluster that works
 	spares   bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
 	resets   bool          // partitions also reset their connections
 }
@@ -105,7 +106,7 @@ func (r *run) drawLoad() {
 		return
 	}
 	r.tempo, r.settling = uint(r.oneOf(0, 0, 1, 1, 2, 2, 2, 4)), 400*time.Millisecond
-	r.think = leanThink << uint(r.RNG.Intn(thinkTimes))
+	r.think, r.spaced = leanThink<<uint(r.oneOf(0, 1, 2, 2, 2)), r.oneIn(2)
 }
 
 func (r *run) oneIn(n int) bool         { return r.RNG.Intn(n) == 0 }

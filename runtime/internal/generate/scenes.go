@@ -62,7 +62,12 @@ func (r *run) faultOrCall() {
 		r.waitedInVain = r.Goal && r.left == left
 	default:
 		r.waitedInVain = false
-		r.injectFault(r.randomFault(), pause)
+		a := r.randomFault()
+		if r.spaced && a.For > 0 {
+			a.For /= 2
+			pause += a.For
+		}
+		r.injectFault(a, pause)
 	}
 }
 
@@ -236,6 +241,7 @@ func (r *run) outageScene() {
 	sweeps := r.s.QuietOutages || !defaults.QuietOutages.On()
 	lasts := r.outages.draw(r.RNG, r.Spec, sweeps)
 	cases := r.outages.cases[r.outages.class]
+	sweeps = sweeps && cases.Need() > 0
 	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
 	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && r.outages.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
 		r.waitUntil(r.at.Now + pause)
@@ -250,7 +256,7 @@ func (r *run) outageScene() {
 		}
 	}
 	a := r.timedFault(victim, func(w *way) float64 {
-		if sweeps && cases.Need() > 0 {
+		if sweeps {
 			return oneIf(r.isKind(w)) * cases.Find(w.move.Verb).Need()
 		}
 		if w.verb == scenario.Block { // it outlasts the timers of one side only
@@ -258,15 +264,16 @@ func (r *run) outageScene() {
 		}
 		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
 	})
-	if a.Verb == scenario.Wait || r.outages.awaitsTimer(r.at.TimerClasses) {
+	if sweeps && (a.Verb == scenario.Wait || r.outages.awaitsTimer(r.at.TimerClasses)) {
 		cases.Miss()
-		sweeps = false
 	}
 	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
 		return
 	}
-	if sweeps {
-		r.attempt(cases.Find(a.Verb.String()), nil)
+	for class := 0; class <= r.outages.class && sweeps; class++ { // it outlasts the shorter timers too
+		if r.at.TimerClasses>>uint(class)&1 != 0 {
+			r.attempt(r.outages.cases[class].Find(a.Verb.String()), nil)
+		}
 	}
 	a.For, r.last().Outage = lasts, true
 	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)

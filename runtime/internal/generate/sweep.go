@@ -41,13 +41,24 @@ func newLists(c *Config) [NumLists]*feature.Cross {
 	return lists
 }
 
-// Progress returns how many cases of a list are this worker's, and how many of those are open.
-func (g *Generator) Progress(l List) (cases, open int) { return g.lists[l].Progress() }
+// Review is called after each run. It returns how many cases of a list are this worker's, and how many of those
+// are open. Once none has been open for many runs, it gives up what earlier searches have left, so that the sweep ends.
+func (g *Generator) Review(l List) (cases, open int) {
+	const enough = 100
+	cases, open = g.lists[l].Progress()
+	g.idle[l] += int(oneIf(open == 0))
+	if g.idle[l] == enough {
+		g.lists[l].GiveUpLeft()
+	}
+	return cases, open
+}
 
 // sweeping is what a run knows of the sweep.
 type sweeping struct {
 	kinds      []string         // the columns of a place
 	rivalNames map[*op][]string // the results of rivalsOf
+	keeps      [2]bool          // no call erases the creation of a resource; none erases an update
+	skipped    map[string]bool  // the resources that the run does not change
 	hindered   map[opOn]int     // the calls that have failed whatever their change
 	attempts   []attempt
 	aims       []*feature.Bin // of the changes that the run has aimed for
@@ -93,7 +104,9 @@ func (r *run) needsCheck() bool {
 func (r *run) countCases() {
 	r.countChanges()
 	for _, b := range r.aims {
-		b.Miss()
+		if b.Pending {
+			b.Miss()
+		}
 	}
 	for _, a := range r.attempts {
 		a.Try(a.succeeded() && r.checked())
@@ -125,7 +138,9 @@ func (r *run) listCases() {
 func (r *run) list(f *feature.Feature, present bool) {
 	switch f.Kind {
 	case feature.Written, feature.Unwritten:
-		f.List(r.lists[Places], r.kinds, present)
+		if !feature.IsOnClients(f.Trigger) { // their machine has no faults
+			f.List(r.lists[Places], r.kinds, present)
+		}
 	case feature.Gap:
 		if defaults.Preemptions.On() {
 			f.List(r.lists[Rivals], r.rivalsOf(r.owners[f]), present)

@@ -41,7 +41,9 @@ func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {
 		{"Tune mode=fast", "Tune bucket=red mode=fast", generate.AllViews, false}, // that changes nothing
 		{"Tune without mode", "Tune bucket=red", generate.AllViews, true},
 		{"Tune mode=safe", "Tune bucket=red mode=safe; Tune bucket=red", generate.AllViews, false},
-		{"Tune mode=safe", `Tune bucket=red mode=safe; Tune bucket=red mode=safe note=""; Put bucket=red size=1`, generate.AllViews, true},
+		{"Tune mode=safe", `Tune bucket=red mode=safe; Tune bucket=red mode=safe note=""`, generate.AllViews, false}, // that may store it
+		{"Tune mode=safe after fast", "Tune bucket=red mode=safe; Put bucket=red size=1", generate.AllViews, true},
+		{"Tune mode=safe after fast", "Tune bucket=red; Tune bucket=red mode=safe", generate.AllViews, false},
 		{"Put size=1", "Put bucket=red size=1; Put bucket=red size=0", generate.AllViews, false},
 		{"Put size=1", "Put bucket=red size=1; Create bucket=blue; Put bucket=blue size=0; Repair bucket=red", generate.AllViews, true},
 		{"Put size=1", "Put bucket=red size=0; Put bucket=blue size=1", generate.AllViews, false}, // that fails
@@ -122,7 +124,7 @@ func TestMostRunsHaveLittleLoad(t *testing.T) {
 func TestEachChangeIsTriedInEachColumn(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
 	p.draw(300, oneByOne)
-	for _, change := range []string{"Create mode=safe", "Tune mode=bad", "Tune without note", "Put size=100", "Seal"} {
+	for _, change := range []string{"Create mode=safe", "Tune mode=bad", "Tune without note", "Tune mode=fast after safe", "Put size=100", "Seal"} {
 		for _, across := range []string{"no restart", "a restart", "an absence"} {
 			if b, _ := bin(p.Crosses(), "changes", change, across); b.Hits == 0 {
 				t.Errorf("%s has the bin %+v", change, b)

@@ -48,7 +48,7 @@ var All = []Mutator{
 	{Name: "calls", Weights: weights{0, 4, 14, 18}, Plan: calls},
 	{Name: "gaps", Weights: weights{5, 5, 6, 10}, Plan: gaps, Sweeps: lists{generate.Rivals}, Delays: true},
 	{Name: "sites", Weights: weights{8, 8, 6, 2}, Plan: sites, Delays: true},
-	{Name: "outage", Weights: weights{8, 8, 6, 3}, Plan: outage, Outages: true},
+	{Name: "outage", Weights: weights{8, 8, 6, 4}, Plan: outage, Outages: true},
 	{Name: "revisit", Weights: weights{12, 12, 8, 4}, Plan: revisit, Sweeps: lists{generate.Places, generate.Rivals}, Suits: hasTrigger},
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},

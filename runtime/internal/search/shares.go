@@ -154,7 +154,7 @@ func (s *Search) review(ran *share, cost float64) {
 	}
 	y.add(float64(finds), cost/s.usualCost(cost))
 	for l := range s.cases {
-		s.cases[l], s.open[l] = s.generator.Progress(generate.List(l))
+		s.cases[l], s.open[l] = s.generator.Review(generate.List(l))
 	}
 }
 
