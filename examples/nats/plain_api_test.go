@@ -159,6 +159,46 @@ func TestScaledUp(t *testing.T) {
 	}
 }
 
+// TestUpdatedFirstSeq shows in plain Go that an update of FirstSeq is accepted, and that the next restart erases all
+// messages, also those above that sequence. If this fails, nats-server was fixed.
+func TestUpdatedFirstSeq(t *testing.T) {
+	for first, want := range map[uint64]uint64{0: 10, 2: 0} {
+		dir, config := t.TempDir(), &nats.StreamConfig{Name: "orders"}
+		s, js := begin(t, dir)
+		create(t, js, config)
+		publish(t, js, 5)
+		config.FirstSeq = first
+		if info, err := js.UpdateStream(config); err != nil || info.State.Msgs != 5 {
+			t.Errorf("FirstSeq %d: the update gets %+v, %v", first, info, err)
+		}
+		publish(t, js, 5)
+		end(s)
+
+		s, js = begin(t, dir)
+		defer end(s)
+		if info, err := js.StreamInfo("orders"); err != nil || info.State.Msgs != want {
+			t.Errorf("FirstSeq %d: got %+v, %v; want %d messages", first, info, err, want)
+		}
+	}
+}
+
+// TestEmptyRepublish shows in plain Go that an update with an empty republish makes a stream store one message
+// again and again. If this fails, nats-server was fixed.
+func TestEmptyRepublish(t *testing.T) {
+	s, js := begin(t, t.TempDir())
+	defer end(s)
+	config := &nats.StreamConfig{Name: "orders", MaxMsgs: 100, Discard: nats.DiscardNew} // the limit ends the loop
+	create(t, js, config)
+	config.RePublish = &nats.RePublish{}
+	if _, err := js.UpdateStream(config); err != nil {
+		t.Fatal(err)
+	}
+	publish(t, js, 1)
+	if err := eventually(func() error { _, err := js.GetMsg("orders", 100); return err }); err != nil {
+		t.Error("the message does not fill the stream:", err)
+	}
+}
+
 // keepPublishing publishes until stop is called, which returns the last sequence that was acknowledged.
 func keepPublishing(js nats.JetStreamContext) (stop func() uint64) {
 	stopped := make(chan uint64)
