@@ -165,6 +165,8 @@ func TestBranches_Slow(t *testing.T) {
 		p, err := r.target.launch(wire.Config{
 			Mode: wire.Search, Seed: testseed.Of(0), Corpus: t.TempDir(), Queue: "w0", Workers: 1, MaxLen: wire.MaxInput, Execs: 80,
 			Feedback: []string{"archive"}, Steer: wire.SteerOn, AtOnce: true,
+			// Prefixes have to be common, and cost enough for a snapshot. In an outage a file would be read to its end.
+			Without: "lean,random,scatter,revisit,outage",
 		}, nil)
 		if err != nil {
 			t.Fatal(err)

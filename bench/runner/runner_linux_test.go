@@ -164,7 +164,7 @@ func TestStagesCountRunsAndBranches_Slow(t *testing.T) {
 	skipIfShort(t)
 	s := ledger
 	s.Settings, s.Env = []string{"variant=fixed"}, []string{"PROCESSES=several"}
-	all, reached := traceOf(t, prepared(t, s, Arm{Goal: "savings"}, 60))
+	all, reached := traceOf(t, prepared(t, s, Arm{Goal: "savings", X: []string{"without=lean"}}, 60)) // a lean prefix needs no snapshot
 	if branches := all.Steering[3]; reached["starts"] != all.End.Execs || branches == 0 {
 		t.Errorf("%d of %d runs have started the server, with %d branches; want all, and some. %s", reached["starts"], all.End.Execs, branches, all.Note)
 	}
