@@ -9,8 +9,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file has the scene that sweeps the changes. It makes some resources, lets the clients fill them, and
-// then changes one argument at a time, and leaves what it has done for the checks.
+// This file has the scene that sweeps the changes. It makes some resources, lets the clients fill them,
+// changes one argument at a time, and leaves what it has done for the checks.
 
 // An effort is shared by the changes of one argument of one resource. A client often has many methods with the
 // same arguments, and each argument is to be tried once before any is tried in all its methods and values.
@@ -56,16 +56,13 @@ func (r *run) changeScene() {
 	r.skipResources()
 	// A series of updates finds a bad one sooner, but only its last one counts as checked.
 	r.keeps = [][2]bool{{false, false}, {false, false}, {false, true}, {true, true}}[r.RNG.Intn(4)]
-	for i := r.RNG.Intn(1 + n/4); i > 0; i-- {
-		r.changeNext(noRestart, newResource)
-	}
-	r.letClientsWork()
+	r.stock(r.RNG.Intn(1 + n/4))
 	back := time.Duration(0)
 	if across == acrossAbsence {
 		follower := r.pick(len(r.Machines), func(m int) float64 { return oneIf(m != r.leader.machine) }) // or no call would be answered
 		back = r.takeAway(follower, time.Duration(n)*100*time.Millisecond)
 	}
-	for ; n > 0; n-- {
+	for ; n > 0 && !r.tooLong(); n-- {
 		if across == acrossAbsence && r.at.Now >= back {
 			across = noRestart
 		}
@@ -81,6 +78,21 @@ func (r *run) changeScene() {
 	if across == acrossRestart && !r.Views {
 		r.restart()
 	}
+}
+
+// stock makes about so many resources, and lets the clients fill them. Some runs then restart the servers,
+// since what a server has read from its disk may differ from what it has just made.
+func (r *run) stock(n int) {
+	const restartOneIn, writes = 4, 8
+	for ; n > 0; n-- {
+		r.changeNext(noRestart, newResource)
+	}
+	if r.oneIn(restartOneIn) {
+		r.swarm = r.newSwarm()
+		r.callMany(writes, 0)
+		r.restart()
+	}
+	r.letClientsWork()
 }
 
 // skipResources lets the run change only about half of the kinds of resource. A run ends at its first failure,

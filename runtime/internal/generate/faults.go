@@ -232,21 +232,14 @@ func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
 		return a, false
 	}
 	a, ok := r.Permit(a, it, r.at.State)
-	near, far := r.Ends(&a, it)
-	return a, ok && r.touches(&fault.Moves[a.Verb], near, far)
+	near, _ := r.Ends(&a, it)
+	return a, ok && r.touches(&fault.Moves[a.Verb], near)
 }
 
-// touches reports whether a fault can have an effect on some machines, by what all runs so far have shown. One
-// of a disk cannot if they have never written, and one between servers cannot if neither end has sent to a server.
-func (g *Generator) touches(m *fault.Move, near, far uint64) bool {
-	switch {
-	case !g.uses(untouchedRule):
-	case m.Has(fault.OnDisk):
-		return near&g.usesDisk != 0
-	case far != 0:
-		return (near|far)&(g.usesPeers|schedule.ClientsBit) != 0
-	}
-	return true
+// touches reports whether a fault can have an effect on some machines. That of a disk cannot if they have not
+// written in any run so far. No such rule holds for a link, which may have only an idle connection.
+func (g *Generator) touches(m *fault.Move, machines uint64) bool {
+	return !m.Has(fault.OnDisk) || machines&g.usesDisk != 0 || !g.uses(untouchedRule)
 }
 
 // crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex

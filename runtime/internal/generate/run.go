@@ -284,11 +284,12 @@ func (r *run) cost() float64 { return r.at.Cost - r.at.Saved }
 // cluster costs so little that its run would otherwise outlast sessions and TTLs, which only an outage may do.
 const longestScenes = 30 * time.Second
 
+func (r *run) tooLong() bool { return !r.faults.outage && r.at.Now-r.begunAt > longestScenes }
+
 // spent reports whether the steps after the prefix have cost as much as so many starts with their recovery,
 // or have taken too long. It is always true for 0, since a scene may have no steps.
 func (r *run) spent(times float64) bool {
-	tooLong := !r.faults.outage && r.at.Now-r.begunAt > longestScenes
-	return tooLong || r.at.Cost-r.begun-r.faults.outageCost >= times*r.overhead()
+	return r.tooLong() || r.at.Cost-r.begun-r.faults.outageCost >= times*r.overhead()
 }
 
 // act gives the last step an action, and plays until the next one. That comes after some time, or after

@@ -4,7 +4,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -238,42 +237,9 @@ func (r *run) outageScene() {
 	}
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
-	sweeps := r.s.QuietOutages || !defaults.QuietOutages.On()
-	lasts := r.outages.draw(r.RNG, r.Spec, sweeps)
-	cases := r.outages.cases[r.outages.class]
-	sweeps = sweeps && cases.Need() > 0
-	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
-	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && r.outages.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
-		r.waitUntil(r.at.Now + pause)
-	}
-	victim := r.outages.victim(r.RNG.Intn(len(r.Machines)), r.at.TimersOf)
-	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
-		var w monitor.Wants
-		r.Table.Watch(r.RNG, &w)
-		w.Sites = nil
-		if f := r.await(nothing, time.Second, w); f != nil {
-			victim = r.at.It
-		}
-	}
-	a := r.timedFault(victim, func(w *way) float64 {
-		if sweeps {
-			return oneIf(r.isKind(w)) * cases.Find(w.move.Verb).Need()
-		}
-		if w.verb == scenario.Block { // it outlasts the timers of one side only
-			return 0.25
-		}
-		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
-	})
-	if sweeps && (a.Verb == scenario.Wait || r.outages.awaitsTimer(r.at.TimerClasses)) {
-		cases.Miss()
-	}
-	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
+	a, lasts := r.drawOutage()
+	if lasts == 0 {
 		return
-	}
-	for class := 0; class <= r.outages.class && sweeps; class++ { // it outlasts the shorter timers too
-		if r.at.TimerClasses>>uint(class)&1 != 0 {
-			r.attempt(r.outages.cases[class].Find(a.Verb.String()), nil)
-		}
 	}
 	a.For, r.last().Outage = lasts, true
 	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)

@@ -78,7 +78,7 @@ func (s *Search) uses(m *mutator.Mutator) bool {
 	case m.Delays:
 		return s.Delays && !s.Goal && len(s.Features.Sites) > 0
 	}
-	return m.Suits == nil || s.Mode != wire.SteerBlind
+	return m.Suits == nil && m.Sweeps == nil || s.Mode != wire.SteerBlind
 }
 
 // opening returns how many runs start a new cluster before any goes on from a feature.
