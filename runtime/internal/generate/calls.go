@@ -173,7 +173,7 @@ func (r *run) creditTopic(request int, t *feature.Topic) {
 // creditSite notes that the request of a step has been the first to visit a site.
 func (r *run) creditSite(request int, site *feature.Feature) {
 	if c := r.calls.byStep[request-1]; c != nil {
-		r.owners[site] = c.op
+		r.owners[site] = c.declared // c.op would keep each variant in memory
 	}
 }
 
