@@ -123,7 +123,7 @@ func TestMutatorsGetTheirShares(t *testing.T) {
 		for _, m := range c.shares {
 			// A mutator that starts from a feature loses its turn while none suits it, and the sweep ends.
 			got, want := c.arm(m.Name).Share, m.Weights[workload]/sum
-			if got > 2*want+0.03 || m.Suits == nil && m.Sweeps == nil && got < want/2-0.01 || want > 0.05 && got == 0 {
+			if got > 2*want+0.03 || m.Sweeps == nil && (m.Suits == nil && got < want/2-0.01 || want > 0.05 && got == 0) {
 				t.Errorf("with the workload %d, %s has %.3f of the cost, want about %.3f", workload, m.Name, got, want)
 			}
 		}

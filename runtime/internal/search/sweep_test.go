@@ -39,6 +39,11 @@ func TestTheSweepEnds(t *testing.T) {
 			t.Errorf("%d of %d %s are checked", n, c.cases[l], list)
 		}
 	}
+	for _, m := range c.shares {
+		if m.Sweeps != nil && m.runs == 0 {
+			t.Errorf("%s has made no run", m.Name)
+		}
+	}
 	if late := c.climb(); late < 1 || late < 2*early {
 		t.Errorf("the factor for the corpus goes from %.2f to %.2f", early, late)
 	}
