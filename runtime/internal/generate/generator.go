@@ -48,7 +48,8 @@ type Generator struct {
 	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
 	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it
 
-	usesDisk, usesPeers uint64  // the servers that have written to their disk, and have sent to another server
+	usesDisk            uint64  // the servers that have written to their disk
+	usesPeers           bool    // a server has sent to another one
 	leanCost, heavyCost float64 // of all runs of a new cluster
 
 	succeeded   int // the calls of all operations

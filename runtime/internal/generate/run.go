@@ -380,7 +380,7 @@ func (r *run) observe(stop Stop, err error) {
 	r.leader.note(&stop)
 	for m := range r.Machines {
 		r.usesDisk |= uint64(oneIf(stop.UsesDisk[m])) << uint(m)
-		r.usesPeers |= uint64(oneIf(stop.Sent[m] > 0)) << uint(m)
+		r.usesPeers = r.usesPeers || stop.Sent[m] > 0
 	}
 	r.Table.NoteStates(stop.Monitor, at, r.creditTopic)
 	r.Table.NoteSites(stop.Sites, at, r.creditSite)

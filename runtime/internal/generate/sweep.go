@@ -166,7 +166,7 @@ func (r *run) rivalsOf(owner *op) []string {
 // the trigger. The fault of a link is on those to its peers, or to the clients if no server uses those.
 func (r *run) isKind(w *way) bool {
 	far := toPeers
-	if len(r.Machines) == 1 || r.usesPeers == 0 && (r.Clients || len(r.ops) > 0) {
+	if len(r.Machines) == 1 || !r.usesPeers && (r.Clients || len(r.ops) > 0) {
 		far = toClients
 	}
 	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && r.touches(w.move, r.Servers())

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/mutator"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // This file divides the cost of a search among its mutators.
@@ -48,28 +49,19 @@ func rulesIn(names []string) (rules generate.Rule, err error) {
 		mutators = append(mutators, mutator.All[i].Name)
 	}
 	for _, name := range names {
-		if i := indexOf(generate.RuleNames, name); i >= 0 {
+		if i := spec.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << uint(i)
-		} else if indexOf(mutators, name) < 0 && name != retired {
+		} else if spec.Index(mutators, name) < 0 && name != retired {
 			return 0, fmt.Errorf("no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
 	return rules, nil
 }
 
-func indexOf(list []string, name string) int {
-	for i := range list {
-		if list[i] == name {
-			return i
-		}
-	}
-	return -1
-}
-
 // uses reports whether a mutator has a part in the search.
 func (s *Search) uses(m *mutator.Mutator) bool {
 	switch {
-	case indexOf(s.Without, m.Name) >= 0, m.Sweeps != nil && s.Goal:
+	case spec.Index(s.Without, m.Name) >= 0, m.Sweeps != nil && s.Goal:
 		return false
 	case m.Outages:
 		return s.Spec.LongestOutage > 0
