@@ -13,7 +13,7 @@ type crossPlace struct{ cross, row, column string }
 // resumeCrosses takes over the automatic crosses of earlier campaigns. Other code may have had
 // operations, gaps and states that no longer exist, and their bins would be holes for ever. So after
 // a change of the code, a bin gets its earlier counts only when a worker reports it again. The sweep
-// begins anew, since no check has seen that code. Other settings count as other code.
+// begins again, since no check has seen that code. Other settings count as other code.
 func (v *coverage) resumeCrosses(earlier []cover.Cross, changed bool) {
 	if !changed {
 		v.profile.AddCrosses(earlier)
