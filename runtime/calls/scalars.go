@@ -299,9 +299,13 @@ func parseText(v reflect.Value, text string) error {
 			text = strings.Repeat(text[:i], int(n))
 		}
 	}
-	switch n, err := strconv.Atoi(text); {
-	case isAny(v.Type()) && err == nil:
-		v.Set(reflect.ValueOf(n))
+	if isAny(v.Type()) {
+		if n, err := strconv.Atoi(text); err == nil {
+			v.Set(reflect.ValueOf(n))
+			return nil
+		}
+	}
+	switch {
 	case isAny(v.Type()), v.Kind() == reflect.String:
 		v.Set(reflect.ValueOf(text).Convert(v.Type()))
 	case isText(v.Type()):

@@ -111,7 +111,7 @@ type variant struct {
 }
 
 // maxVariants bounds those that a generator keeps.
-const maxVariants = 256
+const maxVariants = 32
 
 // variant returns the cluster with the settings that a function chooses.
 func (g *Generator) variant(choose func(schedule.Setting) string) (*variant, error) {

@@ -19,8 +19,8 @@ type Variants struct {
 }
 
 // maxVariants bounds the keys that are kept, two for each variant. The combinations of a few settings
-// are many more.
-const maxVariants = 512
+// are many more, and a variant with a large API takes megabytes.
+const maxVariants = 64
 
 // With returns the cluster that has some choices.
 func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
@@ -42,27 +42,46 @@ func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
 	return s, nil
 }
 
-// Draw returns the cluster in which a function has chosen each setting that is not fixed. A
-// choice may make the harness declare further settings.
+// Draw returns the cluster in which a function has chosen each setting that is not fixed. A choice may make
+// the harness declare other settings, so Draw describes the cluster again until it has all chosen values. It
+// makes all choices of a round at once, since describing a large API costs a tenth of a run.
 func (v *Variants) Draw(choose func(schedule.Setting) string) (*Spec, error) {
-	var chosen scenario.Choices
-	s, err := v.With(nil)
-	for i := 0; err == nil && i < len(s.Settings); i++ {
-		setting := s.Settings[i]
-		value, fixed := v.Fixed.Lookup(setting.Name)
-		switch {
-		case fixed:
-		case setting.Manual:
-			value = setting.Value
-		default:
-			value = choose(setting)
+	drawn := map[string]string{} // by the name and the values of a setting
+	valueOf := func(s schedule.Setting) string {
+		if value, fixed := v.Fixed.Lookup(s.Name); fixed {
+			return value
 		}
-		if value != setting.Value {
-			chosen = append(chosen, scenario.Choice{Name: setting.Name, Value: value})
-			s, err = v.With(chosen)
+		if s.Manual {
+			return s.Value
+		}
+		key := s.Name + "=" + strings.Join(s.Values, "\x00")
+		if _, ok := drawn[key]; !ok {
+			drawn[key] = choose(s)
+		}
+		return drawn[key]
+	}
+	var chosen scenario.Choices
+	for {
+		s, err := v.With(chosen)
+		if err != nil {
+			return nil, err
+		}
+		settled := true
+		chosen = nil
+		for _, setting := range s.Settings {
+			value := valueOf(setting)
+			if Index(setting.Values, value) < 0 { // the harness would ignore it
+				value = setting.Values[0]
+			}
+			if value != setting.Values[0] {
+				chosen = append(chosen, scenario.Choice{Name: setting.Name, Value: value})
+			}
+			settled = settled && value == setting.Value
+		}
+		if settled {
+			return s, nil
 		}
 	}
-	return s, err
 }
 
 // Setting returns the one with a name, or nil.
