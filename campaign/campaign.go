@@ -102,7 +102,7 @@ const DefaultMemLimit = 2 << 30
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()
 	c.Target.meter = newMeter()
-	d, err := Describe(ctx, c.Target, c.Timeout)
+	d, err := c.Target.describe(ctx, c.Timeout, c.Without)
 	if err != nil {
 		return nil, err
 	}

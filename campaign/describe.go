@@ -20,8 +20,13 @@ const beginning = 6
 // tries again if the target is killed from outside. The time in which the target waited for
 // a core does not count.
 func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Description, err error) {
+	return t.describe(ctx, timeout, "")
+}
+
+// describe is [Describe] for a search without some mutators and rules. A cluster refuses names that it does not know.
+func (t Target) describe(ctx context.Context, timeout time.Duration, without string) (d *wire.Description, err error) {
 	for range maxIdleDeaths {
-		d, err = t.describe(ctx, timeout)
+		d, err = t.describeOnce(ctx, timeout, without)
 		if again, _ := spill(err); again {
 			continue
 		}
@@ -32,8 +37,8 @@ func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Des
 	return d, err
 }
 
-func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Description, error) {
-	p, err := t.launch(wire.Config{Mode: wire.Describe}, nil)
+func (t Target) describeOnce(ctx context.Context, timeout time.Duration, without string) (*wire.Description, error) {
+	p, err := t.launch(wire.Config{Mode: wire.Describe, Without: without}, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -70,8 +75,8 @@ func (t Target) describe(ctx context.Context, timeout time.Duration) (*wire.Desc
 	}
 }
 
-// refusal matches what package cluster says of a wrong -set.
-var refusal = regexp.MustCompile(`cluster\.Fuzz: (-set: .*)`)
+// refusal matches what package cluster says of a wrong -set or -x without.
+var refusal = regexp.MustCompile(`cluster\.Fuzz: ((?:-set|-x without): .*)`)
 
 // mistake matches what it says of a wrong harness.
 var mistake = regexp.MustCompile(`\S+\.go:\d+: cluster\.Fuzz: .*(\n {8}.*)*`)

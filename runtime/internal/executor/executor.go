@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/search"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -81,6 +82,9 @@ type Executor struct {
 func New(variants *spec.Variants, test string, config wire.Config) (e *Executor, err error) {
 	c, err := variants.With(variants.Fixed)
 	if err != nil {
+		return nil, err
+	}
+	if _, err := search.RulesIn(leftOut(config)); err != nil { // the command learns of it before it starts a worker
 		return nil, err
 	}
 	removeStale()

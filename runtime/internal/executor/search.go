@@ -36,7 +36,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	c := search.Config{
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
-		Mode: config.Steer, Without: strings.FieldsFunc(config.Without, isComma), Delays: preempts && !e.onlyFaults,
+		Mode: config.Steer, Without: leftOut(config), Delays: preempts && !e.onlyFaults,
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,
 	}
@@ -244,4 +244,7 @@ func (s *searcher) Describe(r *wire.Stats) {
 	r.Best = best
 }
 
-func isComma(r rune) bool { return r == ',' }
+// leftOut returns the names of "-x without".
+func leftOut(config wire.Config) []string {
+	return strings.FieldsFunc(config.Without, func(r rune) bool { return r == ',' })
+}

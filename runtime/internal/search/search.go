@@ -1,7 +1,6 @@
 package search
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -64,9 +63,9 @@ type Search struct {
 
 // New returns a search of a cluster.
 func New(cluster Cluster, c Config) (*Search, error) {
-	rules, err := rulesIn(c.Without)
+	rules, err := RulesIn(c.Without)
 	if err != nil {
-		return nil, fmt.Errorf("-x without: %w", err)
+		return nil, err
 	}
 	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
 	c.Features.Blind = blind

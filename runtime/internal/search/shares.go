@@ -42,8 +42,8 @@ const (
 // retired is a mutator of earlier releases, whose users may still leave it out.
 const retired = "trim"
 
-// rulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
-func rulesIn(names []string) (rules generate.Rule, err error) {
+// RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
+func RulesIn(names []string) (rules generate.Rule, err error) {
 	var mutators []string
 	for i := range mutator.All {
 		mutators = append(mutators, mutator.All[i].Name)
@@ -52,7 +52,7 @@ func rulesIn(names []string) (rules generate.Rule, err error) {
 		if i := spec.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << uint(i)
 		} else if spec.Index(mutators, name) < 0 && name != retired {
-			return 0, fmt.Errorf("no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
+			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
 	return rules, nil
