@@ -10,6 +10,140 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// A way is a move with the shape of its target. "It" is the machine of a trigger, or else a random one.
+type way struct {
+	verb    scenario.Verb
+	move    *fault.Move
+	target  scenario.TargetKind // It, Peer, Peers or All
+	far     farEnd
+	inbound bool // the link from the far end fails, and not the one to it
+	soon    bool // a crash comes some milliseconds after its trigger, when what follows that is half done
+	weight  float64
+	column  string // in the cross of states
+}
+
+// A farEnd is the other end of the links that a fault acts on.
+type farEnd int
+
+const (
+	nowhere farEnd = iota
+	toPeers
+	toOnePeer
+	toClients
+	toAll    // its peers and the clients
+	toOthers // the near end has a second server, and the far end has the rest
+)
+
+// The weights of targets and of far ends. The machine at a state is the likeliest to be in the middle of something.
+var (
+	targetWeights = map[scenario.TargetKind]float64{scenario.It: 4, scenario.Peer: 2, scenario.Peers: 0.4, scenario.All: 0.4}
+	farWeights    = [...]float64{nowhere: 1, toPeers: 1, toOnePeer: 0.25, toClients: 0.25, toAll: 0.25, toOthers: 0.5}
+
+	targetNames = map[scenario.TargetKind]string{scenario.It: "it", scenario.Peer: "a peer", scenario.Peers: "its peers", scenario.All: "all"}
+	farNames    = [...]string{toPeers: "the other servers", toOnePeer: "one server", toClients: "the clients", toAll: "all others", toOthers: "the majority"}
+)
+
+// waysOf returns the ways of all moves that a search may make in a cluster. The first one waits.
+func waysOf(c *schedule.Spec) (all []way) {
+	for v := range fault.Moves {
+		m := &fault.Moves[v]
+		if scenario.Verb(v) != scenario.Wait && !c.Allows(m) || m.Search.Skip != "" {
+			continue
+		}
+		for _, target := range targetsOf(m, len(c.Machines)) {
+			for _, w := range linksOf(c, m) {
+				w.verb, w.move, w.target = scenario.Verb(v), m, target
+				w.weight = m.Search.Weight * targetWeights[target] * farWeights[w.far]
+				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same calls all the time
+					w.weight *= backgroundWeight
+				}
+				w.column = w.String()
+				all = append(all, w)
+				if abrupt(m) && target == scenario.It {
+					w.soon, w.weight = true, soonWeight*w.weight
+					w.column = w.String()
+					all = append(all, w)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// soonWeight is that of a crash soon after a trigger, where one at the trigger has 1.
+const soonWeight = 0.7
+
+// abrupt reports whether a move ends a process at an exact instant.
+func abrupt(m *fault.Move) bool { return m.Has(fault.Crashes) && !m.Has(fault.Graceful) }
+
+func targetsOf(m *fault.Move, machines int) []scenario.TargetKind {
+	all := []scenario.TargetKind{scenario.It}
+	if m.Bare || m.Has(fault.OnGoroutine) || machines == 1 {
+		return all
+	}
+	all = append(all, scenario.Peer)
+	if m.Class&(fault.Wipe|fault.Corrupt) != 0 && m.Class != fault.Any { // no system survives that on all its replicas
+		return all
+	}
+	if machines > 2 && m.Link == "" && m.Name != fault.Version && m.Name != fault.Operation {
+		all = append(all, scenario.Peers)
+	}
+	if abrupt(m) {
+		all = append(all, scenario.All)
+	}
+	return all
+}
+
+// linksOf returns a way for each far end and direction that suits a move.
+func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
+	if m.Link == "" {
+		return []way{{}}
+	}
+	machines, clients := len(c.Machines), c.Clients || len(c.Operations) > 0
+	add := func(far farEnd, inbound, suits bool) {
+		if suits {
+			all = append(all, way{far: far, inbound: inbound})
+		}
+	}
+	degrades := m.Search.Clients
+	add(toPeers, false, machines > 1)
+	add(toPeers, true, machines > 1 && m.Search.Inbound)
+	add(toOnePeer, false, machines > 2 && !degrades)
+	add(toOthers, false, machines > 4 && m.Has(fault.Symmetric))
+	add(toAll, false, machines > 1 && clients && m.Has(fault.Symmetric))
+	add(toClients, false, (clients || machines == 1) && (!degrades || c.DegradesClientLinks()))
+	add(toClients, true, (clients || machines == 1) && (m.Search.Inbound || degrades && c.DegradesClientLinks()))
+	return all
+}
+
+// startsAtIt reports whether the target of the way's actions is just the machine "it".
+func (w *way) startsAtIt() bool {
+	return w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers
+}
+
+// isTimedFault reports whether the way is a fault that needs no trigger.
+func (w *way) isTimedFault() bool {
+	return w.verb != scenario.Wait && w.verb != scenario.Do && w.verb != scenario.Delay && !w.soon
+}
+
+// String returns the name of the way's column.
+func (w *way) String() string {
+	near, far := targetNames[w.target], farNames[w.far]
+	switch {
+	case w.move.Bare:
+		return w.move.Verb
+	case w.verb == scenario.Do:
+		return "call " + near
+	case w.soon:
+		return w.move.Verb + " it soon after"
+	case w.far == nowhere:
+		return w.move.Verb + " " + near
+	case w.inbound:
+		near, far = far, near
+	}
+	return w.move.Verb + " " + near + " " + w.move.Link + " " + far
+}
+
 // longestOrdinary is how long a fault lasts at most, unless it is an outage.
 const longestOrdinary = longestFault << (tempos - 1)
 
@@ -17,18 +151,6 @@ const longestOrdinary = longestFault << (tempos - 1)
 // machines fall behind.
 func (r *run) faultLength() time.Duration {
 	return r.between(25*time.Millisecond, longestFault<<r.tempo)
-}
-
-// lengthOf is faultLength for a move. A bad link or disk has no effect until a request uses it, so it lasts longer.
-func (r *run) lengthOf(m *fault.Move) time.Duration {
-	if degradesLink(m) {
-		return r.between(longestFault, longestOrdinary)
-	}
-	lasts, untilRequest := r.faultLength(), r.s.Think/2
-	if m.Has(fault.OnDisk) && r.Clients && lasts < untilRequest && untilRequest < longestFault {
-		return lasts + untilRequest
-	}
-	return lasts
 }
 
 // action returns the action of a way, with random amounts. The parameter it is the index of a machine, and
@@ -82,7 +204,7 @@ func (r *run) drawAmounts(a *scenario.Action, machine int) {
 		a.By = time.Duration(amount)
 	}
 	if m.Lasts != "" {
-		a.For = r.lengthOf(m)
+		a.For = r.faultLength()
 	}
 	if m.Name != fault.Version {
 		return
@@ -118,28 +240,6 @@ func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
 // written in any run so far. No such rule holds for a link, which may have only an idle connection.
 func (g *Generator) touches(m *fault.Move, machines uint64) bool {
 	return !m.Has(fault.OnDisk) || machines&g.usesDisk != 0 || !g.uses(untouchedRule)
-}
-
-// traffic returns a factor for the weight of a way. If the servers only talk to their clients, the links to those
-// get the faults that the links between servers would have.
-func (r *run) traffic(w *way) float64 {
-	const idleWeight = 0.1
-	switch {
-	case w.far == nowhere || r.busyEnd() == toPeers || !r.uses(untouchedRule) || len(r.Machines) == 1:
-		return 1
-	case w.far == toClients:
-		return farWeights[toPeers] / farWeights[toClients]
-	}
-	return idleWeight
-}
-
-// busyEnd returns the far end of a server's most important links: its peers, or the clients if no server has
-// sent to another one.
-func (r *run) busyEnd() farEnd {
-	if len(r.Machines) == 1 || !r.usesPeers && (r.Clients || len(r.ops) > 0) {
-		return toClients
-	}
-	return toPeers
 }
 
 // crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex
@@ -198,7 +298,7 @@ func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
 	for n := 0; n < maxRedraws; n++ {
 		drawn := r.pick(len(r.ways), func(i int) float64 {
 			if w := &r.ways[i]; w.isTimedFault() {
-				return w.weight * r.traffic(w) * factor(w)
+				return w.weight * factor(w)
 			}
 			return 0
 		})
@@ -220,11 +320,8 @@ func (r *run) randomFault() scenario.Action {
 		it = r.RNG.Intn(len(r.Machines))
 	}
 	return r.timedFault(it, func(w *way) float64 {
-		switch {
-		case r.omits(w):
-			return 0.002 // in case it omits all that the cluster has
-		case r.narrow:
-			return 1 / w.move.Search.Weight
+		if r.omitted>>uint(w.verb)&1 != 0 {
+			return 0.01 // in case it omits all that the cluster has
 		}
 		return 1
 	})

@@ -57,8 +57,7 @@ func (r *run) inject(f *feature.Feature) {
 	r.injected, r.watched = f, nil
 	r.addRow(f)
 	r.list(f, true)
-	// The sweep passes over a place that an earlier search has done, or whose open cases are another worker's.
-	if r.plan.Sweeps && f != r.plan.At && f.IsSwept() && (f.Injections == 1 || f.Cases.Need() > 0) {
+	if r.plan.Sweeps && f != r.plan.At && f.Injections == 1 && f.IsSwept() { // it has claimed the step only because it is new
 		r.left++
 		r.await(nothing, harnessActs, monitor.Wants{})
 		return
@@ -180,9 +179,6 @@ func (r *run) afterInjection(a *scenario.Action) time.Duration {
 	lasts := a.For
 	if lasts < 0 {
 		lasts = 0
-	}
-	if r.plan.Sweeps && (len(r.Machines) == 1 || r.oneIn(3)) { // the places of a recovery come next
-		return lasts + r.between(20*time.Millisecond, r.settling/2)
 	}
 	if r.swarm == nil && r.left <= 0 || r.oneIn(3) {
 		return lasts + r.between(50*time.Millisecond, time.Second)

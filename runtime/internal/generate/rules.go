@@ -15,7 +15,7 @@ const (
 	removersRule                     // results, and not only names, tell which operations remove their object
 	backoffRule                      // calls slow down while they get no answer
 	expiriesRule                     // delays and calls wait for a timer that a request has set
-	untouchedRule                    // an unused disk gets no faults, and an idle link gets few
+	untouchedRule                    // no fault is drawn for a disk that has never been used
 	leanRule                         // most runs have little load and short waits
 	checksRule                       // a run that has reached something new gets all checks
 

@@ -54,7 +54,6 @@ type style struct {
 	pace     fault.Range   // from the return of a call to the next step
 	density  int           // of densityScale steps among faults, so many are calls
 	omitted  uint64        // the verbs that the run leaves out, a bit for each
-	narrow   bool          // it has few verbs, and each comes about equally often
 	spaced   bool          // random faults are short and seldom overlap, so that each meets a cluster that works
 	spares   bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
 	resets   bool          // partitions also reset their connections
@@ -90,33 +89,11 @@ func newRun(g *Generator, v *variant, p *Plan) *run {
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
 	r.drawLoad()
-	r.drawVerbs()
+	if r.oneIn(2) { // a crash, above all, repairs what other faults have done to the memory of a process
+		r.omitted = r.RNG.Next()
+	}
 	return r
 }
-
-// drawVerbs chooses the kinds of the run's random faults: all, about half, or only two or three. One fault often
-// repairs what another has done, as a crash does to the memory of a process, and many bugs need one kind twice.
-func (r *run) drawVerbs() {
-	r.narrow = r.oneIn(2)
-	if !r.narrow {
-		if r.oneIn(2) {
-			r.omitted = r.RNG.Next()
-		}
-		return
-	}
-	r.omitted = ^uint64(0)
-	for n := r.oneOf(2, 2, 3); n > 0; n-- {
-		drawn := r.pick(len(r.ways), func(i int) float64 {
-			w := &r.ways[i]
-			return oneIf(w.isTimedFault() && r.isKind(w) && r.omits(w)) * (1 + w.move.Search.Weight)
-		})
-		if drawn >= 0 {
-			r.omitted &^= 1 << uint(r.ways[drawn].verb)
-		}
-	}
-}
-
-func (s *style) omits(w *way) bool { return s.omitted>>uint(w.verb)&1 != 0 }
 
 // drawLoad chooses how much the clients work, and how long the run waits. Most of the cost of a heavy run is
 // requests between its faults, but some bugs need that volume.

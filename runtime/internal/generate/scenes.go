@@ -51,7 +51,7 @@ func (r *run) faultOrCall() {
 	switch watching := r.left > 0; {
 	case r.watch == RareCalls && r.Aimed && r.oneIn(2):
 		r.aimedWindow(pause)
-	case r.watch == RareCalls && r.usesDisk != 0 && r.oneIn(4): // what a crash breaks was mostly done just before
+	case r.watch == RareCalls && r.oneIn(4): // what a crash breaks was mostly done just before
 		r.left = 1
 		r.act(nothing, r.faultLength())
 		r.left = 0
@@ -62,7 +62,7 @@ func (r *run) faultOrCall() {
 	default:
 		r.waitedInVain = false
 		a := r.randomFault()
-		if r.spaced && a.For > 0 && !degradesLink(&fault.Moves[a.Verb]) {
+		if r.spaced && a.For > 0 {
 			a.For /= 2
 			pause += a.For
 		}

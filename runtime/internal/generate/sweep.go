@@ -165,13 +165,17 @@ func (r *run) rivalsOf(owner *op) []string {
 // isKind reports whether a way stands for its kind of fault in the sweep: it acts at once on the machine of
 // the trigger. The fault of a link is on those to its peers, or to the clients if no server uses those.
 func (r *run) isKind(w *way) bool {
-	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == r.busyEnd()) && r.touches(w.move, r.Servers())
+	far := toPeers
+	if len(r.Machines) == 1 || !r.usesPeers && (r.Clients || len(r.ops) > 0) {
+		far = toClients
+	}
+	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && r.touches(w.move, r.Servers())
 }
 
 // openWay draws a kind of fault that a place has not had yet, or returns nil. Crashes come first, since a
 // machine that is in the middle of something has the most to lose by them.
 func (r *run) openWay(f *feature.Feature, suits func(*way) bool) *way {
-	const crashWeight = 16
+	const crashWeight = 4
 	drawn := r.pick(len(r.ways), func(i int) float64 {
 		w := &r.ways[i]
 		return oneIf(r.isKind(w) && suits(w)) * f.Cases.Find(w.move.Verb).Need() * w.weight * (1 + crashWeight*oneIf(abrupt(w.move)))

@@ -96,11 +96,7 @@ func random(in Input) *generate.Plan {
 // scatter injects at the states that have had the fewest injections. It plays no prefix and most damage lasts,
 // so one recovery checks many injections.
 func scatter(in Input) *generate.Plan {
-	injections := []int{4, 16, 32}
-	if in.Workload == generate.AllCalls { // few calls would succeed between so many faults
-		injections = []int{2, 4, 16}
-	}
-	p := in.fresh(generate.States, injections[in.Intn(len(injections))])
+	p := in.fresh(generate.States, []int{2, 4, 16}[in.Intn(3)])
 	p.Sweeps = !in.Goal
 	return p
 }

@@ -27,7 +27,6 @@ type Cluster struct {
 	Codecs    bool   // the setting codecs = on gives Put a further argument
 	Snapshots bool   // a prefix costs nothing
 	Diskless  string // the server that never writes
-	Peerless  bool   // the servers send nothing to each other
 	Untraced  bool   // hardly any call is seen to write
 	FailOneIn int    // one run in so many fails, at any time
 

@@ -205,9 +205,6 @@ func (w *world) recordVisit() ijon.Visit {
 // exchangeHeartbeats lets the leader send to all servers that work, and those answer. The next server takes over
 // from a leader that is down.
 func (w *world) exchangeHeartbeats() {
-	if w.cluster.Peerless {
-		return
-	}
 	if w.downUntil[w.leader] > w.now {
 		w.leader = (w.leader + 1) % len(w.sent)
 		return
