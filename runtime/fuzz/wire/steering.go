@@ -32,6 +32,8 @@ type Steering struct {
 	Operations []Operation `json:",omitempty"` // that the search may call
 	Settings   []Setting   `json:",omitempty"` // that a drawn run has had
 
+	Near *Near `json:",omitempty"` // if it has edited scenarios of the user's
+
 	// Wrote counts the successful calls for which a server was seen to write to its disk. WritesUnseen says
 	// that those are too few to tell which operations change state, although the servers use their disks.
 	Wrote        uint64 `json:",omitempty"`

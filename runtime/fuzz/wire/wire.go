@@ -86,6 +86,7 @@ type Config struct {
 
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
+	Near          NearConfig
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they

@@ -248,10 +248,12 @@ func (e *Executor) Read(input []byte) *wire.Played {
 }
 
 // play makes the run of the request's input.
-func (e *Executor) play() (o run.Outcome, err error) {
+func (e *Executor) play() (run.Outcome, error) { return e.playInput(e.request.Input) }
+
+func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	played := &wire.Played{Machines: e.Roster()[1:], Go: runtime.Version(), DefaultFaults: e.DefaultFaults}
 	o.Played = played
-	j, refused := script.Prepare(e.Variants, e.request.Input)
+	j, refused := script.Prepare(e.Variants, input)
 	if j.Cluster != nil {
 		e.Spec, played.Machines, played.DefaultFaults = j.Cluster, j.Cluster.Roster()[1:], j.Cluster.DefaultFaults
 	}
@@ -323,7 +325,7 @@ func (e *Executor) play() (o run.Outcome, err error) {
 // foreign says why a search does not run a stored scenario, or returns "". Its settings may contradict
 // -set, or be those of an option that is not meant to pass.
 func (e *Executor) foreign(j *script.Job) (why string, err error) {
-	if !j.Written || !e.inSearch {
+	if !j.Written || !e.inSearch || e.request.Drawn {
 		return "", nil
 	}
 	nearest, err := e.Variants.Draw(schedule.SettingsIn(j.Scenario.Set))

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/mutator"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/search"
@@ -24,6 +26,7 @@ import (
 type searcher struct {
 	*search.Search
 	cluster *drawnCluster
+	editor  *editor
 	checker checker
 }
 
@@ -50,8 +53,14 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 		c.Mode = wire.SteerOff
 	}
 	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), orders: config.AtOnce && config.Goal == "", best: map[ijon.ID]uint64{}}
+	edits := &editor{drawnCluster: cluster, NearConfig: config.Near, part: c.Part, rng: c.RNG}
+	c.Editor, c.OnlyEdits = edits, config.Near.Only
 	s, err := search.New(cluster, c)
-	return &searcher{Search: s, cluster: cluster, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}, err
+	if err != nil {
+		return nil, err
+	}
+	edits.suits = s.CouldMake
+	return &searcher{Search: s, cluster: cluster, editor: edits, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}, edits.load()
 }
 
 // readCrosses returns the automatic crosses of a profile. The path may be "".
@@ -95,7 +104,8 @@ var falling = map[ijon.Verb]bool{
 	ijon.VerbMin: true, ijon.VerbStackMin: true, ijon.VerbDist: true, ijon.VerbCmp: true,
 }
 
-// topics returns the states of a goal. Without one it returns all that do not only observe, and the system calls.
+// topics returns all states that do not only observe. With a goal of the user's, only its own count as written,
+// and come first. An aimed search and that of a mutant have no others. Without a goal there are also the system calls.
 func topics(goal string) (all []feature.Topic) {
 	most, falls, unnamed := map[string]int{}, map[string]bool{}, map[string]bool{}
 	for _, a := range ijon.Annotations() {
@@ -103,11 +113,19 @@ func topics(goal string) (all []feature.Topic) {
 		unnamed[a.StateName()] = a.Goal == ijon.ChangeGoal
 	}
 	suggested := len(ijon.Functions()) > 0
+	narrow := goal == ijon.ChangeGoal || goal == ijon.MutantGoal
 	for _, d := range script.DeclaredStates() {
-		if goal != "" && d.Goal != goal || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
+		minor := goal != "" && d.Goal != goal
+		if minor && narrow || d.Observe && goal != ijon.MutantGoal || unnamed[d.Name] {
 			continue
 		}
-		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested}
+		t := feature.Topic{Name: d.Name, Weight: 1, Most: most[d.Name], Ranked: d.Ranked, Falls: d.Near || falls[d.Name], Written: !suggested && !minor, Minor: minor}
+		if !narrow && d.Goal != ijon.MutantGoal && d.Goal != "" {
+			t.Goal = d.Goal
+			if d.Item != nil {
+				t.Grid = feature.NewGrid(d.Item)
+			}
+		}
 		t.Valued, t.Changes, t.Spans = d.AnyValue || len(d.Bins) > 0, d.Holds && len(d.Bins) > 0, d.Group != 0
 		if d.Near { // every property has one, whether or not it was meant to guide
 			t.Weight = 0.25
@@ -121,6 +139,7 @@ func topics(goal string) (all []feature.Topic) {
 		all = append(all, t)
 	}
 	if goal != "" {
+		sort.SliceStable(all, func(i, j int) bool { return !all[i].Minor && all[j].Minor })
 		return all
 	}
 	return append(all, feature.SystemCalls()...)
@@ -151,6 +170,11 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 	r, err := s.Run()
 	if err != nil {
 		return o, err
+	}
+	if r.Mutator == mutator.Near {
+		c.noteBest(s.Table())
+		s.editor.outcome.Cost.Kind = r.Mutator
+		return s.editor.outcome, nil
 	}
 	o.Input, o.Failure, o.Cost.Kind = r.Scenario.Format(), c.failure, r.Mutator
 	for _, f := range r.Finds {
@@ -211,6 +235,9 @@ func (s *searcher) Due() bool { return true }
 
 // Adopt takes a scenario that a search has written. Any other input is run first.
 func (s *searcher) Adopt(input []byte) bool {
+	if s.OnlyEdits { // it has no use for a corpus
+		return true
+	}
 	if !scenario.Is(input) {
 		return false
 	}
@@ -226,6 +253,9 @@ func (s *searcher) Describe(r *wire.Stats) {
 	s.Search.Describe(r)
 	r.Checked, r.Equal = r.Checked+s.checker.compared, r.Equal+s.checker.compared-s.checker.differed
 	if r.Steering != nil {
+		if edits := &s.editor.report; s.OnlyEdits || edits.Drawn > 0 {
+			r.Steering.Near = edits.Plus(nil)
+		}
 		r.Steering.Note = s.cluster.cache.off()
 		r.Steering.Compared, r.Steering.Differed, r.Steering.Differs = s.checker.compared, s.checker.differed, s.checker.first
 	}

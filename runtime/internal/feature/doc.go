@@ -21,6 +21,8 @@
 // the crosses, and prefers their holes. Those of the sweep go on from earlier searches ([Cross.Resume]), and
 // are divided among workers and shards ([Part]).
 //
+// The items of a goal have a [Grid], which says how many holes are next to each of their bins.
+//
 // The ideas are from Go-Explore (Ecoffet et al., Nature 2021), Legolas (Wu et al., NSDI 2024) and
 // IJON (Aschermann et al., S&P 2020).
 //

@@ -13,7 +13,7 @@ type Kind int
 // The kinds.
 const (
 	Written   Kind = iota // a state that the user has annotated, or has aimed at
-	Unwritten             // a system call, log call or error path, or what stands in for annotations
+	Unwritten             // a system call, log call or error path, what stands in for annotations, or one outside the goal
 	Gap                   // a site between two critical sections of one goroutine
 	Code                  // the first new site of a step, or the first new edge or interleaving of a run
 	Result                // the first success of an operation, or a new error of it
@@ -48,6 +48,9 @@ type Feature struct {
 	latest int     // the number of the latest of those
 	offer  int     // the number of the latest run that has offered it a scenario
 	stored float64 // the cost of the scenario that the corpus on disk has, or 0
+
+	cell
+	sampled bool // it is among those that Table.Sampled will return
 
 	gapsBeside int // of a site: the gaps that the build knows in its function
 
@@ -113,6 +116,11 @@ func (f *Feature) weight() float64 {
 
 // IsRecord reports whether the feature is a value of a max or its like.
 func (f *Feature) IsRecord() bool { return f.rank != 0 }
+
+// IsOf reports whether the feature is a state of a goal, and no record.
+func (f *Feature) IsOf(goal string) bool {
+	return f.Kind == Written && f.Topic.Goal == goal && !f.IsRecord()
+}
 
 // A Run is a scenario that has been played, and the times of its steps.
 type Run struct {

@@ -12,10 +12,14 @@ type Topic struct {
 	Name    string
 	Weight  float64
 	Most    int  // values; later ones are ignored
-	Written bool // by the user
+	Written bool // by the user, and of the goal if the search has one
 	Ranked  bool // its values are records
 	Falls   bool // a smaller record is better
 	monitor.Topic
+
+	Goal  string // or ""
+	Grid  *Grid  // of an item that has a goal, or nil
+	Minor bool   // it is outside the goal of the search, and leaves half of the table to that
 
 	RareCall string // the rare system call that it stands for, or ""
 	Callers  string // the system call whose callers are its values, or ""
@@ -99,13 +103,13 @@ func (t *Table) state(topic *Topic, value string, clients bool) *Feature {
 	if f := topic.values[valueOn{value, clients}]; f != nil {
 		return f
 	}
-	if topic.Most > 0 && topic.states >= topic.Most || len(t.states) == monitor.MaxStates {
+	if topic.Most > 0 && topic.states >= topic.Most || len(t.states) == monitor.MaxStates || topic.Minor && len(t.states) >= monitor.MaxStates/2 {
 		topic.Full = true
 		t.Known.SetTopic(topic.Name, topic.Topic)
 		return nil
 	}
 	f := t.add(&Feature{Kind: topic.kind(), Topic: topic, Trigger: topic.trigger(value, clients)})
-	topic.values[valueOn{value, clients}] = f
+	topic.values[valueOn{value, clients}], f.at = f, topic.Grid.hit(value)
 	topic.states++
 	return t.number(f, value, clients)
 }

@@ -38,6 +38,7 @@ type Table struct {
 	rung            int     // of the features that the current run finds
 	offers          []offer
 	unchecked       []*Feature    // the written states and results of the current run that no check has followed yet
+	sampled         []*Feature    // the states of goals that runs have reached since Sampled was called
 	found           [numKinds]int // new features of the current run
 	stored          [numKinds]int // scenarios that the corpus on disk has got
 }
@@ -126,6 +127,21 @@ func (t *Table) Found(k Kind) int { return t.found[k] }
 // Unchecked returns how many written states and results the current run has reached that no check has followed yet.
 func (t *Table) Unchecked() int { return len(t.unchecked) }
 
+// Places returns the states and sites that a run has visited since its last pause.
+func (t *Table) Places(m *monitor.Monitor, sites SiteVisits) (places []*Feature) {
+	t.Begin(nil)
+	t.NoteStates(m, Point{}, func(int, *Topic) {})
+	t.NoteSites(sites, Point{}, func(int, *Feature) {})
+	for i, all := range [][]*Feature{t.bySite, t.kinds[Written], t.kinds[Unwritten]} {
+		for _, f := range all {
+			if f != nil && f.latest == t.runs && f.isSite() == (i == 0) {
+				places = append(places, f)
+			}
+		}
+	}
+	return places
+}
+
 // reach notes that the current run has reached a feature. Waits says whether a step can wait for it there.
 func (t *Table) reach(f *Feature, at Point, waits bool) {
 	if f.latest != t.runs && !at.Prefix {
@@ -134,6 +150,9 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 		if !f.checked && (f.Kind == Written || f.Kind == Result) {
 			t.unchecked = append(t.unchecked, f)
 		}
+	}
+	if !f.sampled && f.Kind == Written && f.Topic.Goal != "" && !f.IsRecord() {
+		f.sampled, t.sampled = true, append(t.sampled, f)
 	}
 	at.Cost += stepCost * float64(at.Step)
 	if f.Kind != Plain && f.offer != t.runs && at.Step < MaxSteps && !t.Blind && f.Entry.yieldsTo(at, waits) {
@@ -220,6 +239,9 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 		if e.Failed {
 			f.Entry.tries = patience
 			f.effort += failedEffort
+		}
+		if f.Topic != nil && f.Topic.Minor { // the finds of a search with a goal are those of the goal
+			continue
 		}
 		if f.Kind == Written || f.Kind == Unwritten && !f.isSite() {
 			store = t.store(store, f)

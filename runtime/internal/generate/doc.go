@@ -20,6 +20,12 @@
 // their object, which reach the user's annotations, and the shortest calls after which each succeeds. It
 // makes those calls first. Each such rule has a name (rules.go).
 //
+// # Goals
+//
+// A run for a goal is a series of episodes (episode.go), such as an absence, some writes and a snapshot. A model
+// learns which new ones lead to the goal's states (episode_model.go). Each state keeps the episodes that have led
+// to it, and edits of those (episode_edits.go) reach the holes next to it (goal.go).
+//
 // # The sweep
 //
 // Four crosses list the simple things that a search tries once each (sweep.go):

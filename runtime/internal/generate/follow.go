@@ -55,15 +55,21 @@ func (r *run) planned(step *Step) scenario.Action {
 	case step.Edit != Same:
 		return r.randomFault()
 	}
+	a = r.repeated(a)
+	if r.at.Triggered && a.Verb == step.Verb {
+		r.last().Delay = step.Delay
+	}
+	return a
+}
+
+// repeated returns an action of another run as this one can take it now, which may be not at all.
+func (r *run) repeated(a scenario.Action) scenario.Action {
 	if !r.mayRepeat(&a) {
 		return nothing
 	}
 	a, permitted := r.permit(a)
 	if !permitted {
 		return nothing
-	}
-	if r.at.Triggered {
-		r.last().Delay = step.Delay
 	}
 	return a
 }

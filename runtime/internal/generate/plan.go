@@ -47,6 +47,7 @@ type Profile struct {
 	// from this list. If the list is not empty, there is at least one.
 	Scenes []Scene
 	Length float64
+	Goal   string // of the scene Episodes
 
 	Watch      Watch
 	Injections int // at most so many steps of a scene are claimed

@@ -18,6 +18,8 @@ const (
 	untouchedRule                    // no fault is drawn for a disk that has never been used
 	leanRule                         // most runs have little load and short waits
 	checksRule                       // a run that has reached something new gets all checks
+	neighborsRule                    // most episodes are edits of one that has reached a bin next to a hole
+	leversRule                       // an edit is preferred if it has moved the point in which the hole differs
 
 	// feedbackRules are those that a blind generator lacks.
 	feedbackRules = removersRule - 1
@@ -26,7 +28,7 @@ const (
 // RuleNames has the name of each rule, by the number of its bit.
 var RuleNames = []string{
 	"recipes", "examples", "values", "readers", "balance", "rivals", "annotations",
-	"removers", "backoff", "expiries", "untouched", "lean", "checks",
+	"removers", "backoff", "expiries", "untouched", "lean", "checks", "neighbors", "levers",
 }
 
 func (g *Generator) uses(r Rule) bool { return g.Without&r == 0 }

@@ -38,6 +38,7 @@ type run struct {
 
 	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
 
+	series series
 	sweeping
 	faults faultLog
 	calls  callLog
@@ -99,6 +100,10 @@ func newRun(g *Generator, v *variant, p *Plan) *run {
 // requests between its faults, but some bugs need that volume.
 func (r *run) drawLoad() {
 	const leanPerHeavy, thinkTimes = 2, 3
+	if r.bringsLoad() {
+		r.tempo, r.settling, r.think = 1, 400*time.Millisecond, r.drawThink()
+		return
+	}
 	r.heavy = leanPerHeavy*r.heavyCost < r.leanCost || !r.uses(leanRule)
 	if r.heavy {
 		r.tempo, r.settling = uint(r.RNG.Intn(tempos)), 2*time.Second
@@ -410,7 +415,7 @@ func (r *run) outcome() Outcome {
 		o.Usable = r.viewStep
 	}
 	switch {
-	case r.plan.Prefix != nil: // it has the load of an earlier run
+	case r.plan.Prefix != nil, r.bringsLoad(): // it has the load of an earlier run, or of its episodes
 	case r.heavy:
 		r.heavyCost += o.Cost - r.faults.outageCost
 	default:

@@ -20,6 +20,7 @@ var (
 	FewCalls Scene = (*run).fewCallScene // a few calls on the object of the latest one; after some, a restart
 	Away     Scene = (*run).awayScene    // calls before, while and after a server is away
 	OneByOne Scene = (*run).changeScene  // changes of one argument, across a restart or an absence
+	Episodes Scene = (*run).goalScene    // the few steps that lead to the states of a goal, many times and each time otherwise
 	Outage   Scene = (*run).outageScene  // a server is away for longer than some of its timers
 )
 

@@ -22,6 +22,7 @@ type Mutator struct {
 	Sweeps []generate.List
 
 	Delays  bool // it delays goroutines at sites
+	Goals   bool // it needs a goal
 	Outages bool // it needs a cluster that allows them
 }
 
@@ -31,10 +32,14 @@ type Input struct {
 	Workload generate.Workload
 	From     *feature.Feature // or nil
 	Goal     bool             // the user has said where to look
+	Turn     string           // the goal whose turn it is, or ""
 }
 
-// Random is the name of the mutator that a search without feedback uses.
-const Random = "random"
+// The names of two mutators.
+const (
+	Random = "random" // a search without feedback uses it
+	Near   = "near"   // it edits the user's scenarios as a whole (package near), and so has no Plan
+)
 
 type lists = []generate.List
 type weights = [generate.AllCalls + 1]float64
@@ -49,15 +54,17 @@ var All = []Mutator{
 	{Name: "gaps", Weights: weights{5, 5, 6, 10}, Plan: gaps, Sweeps: lists{generate.Rivals}, Delays: true},
 	{Name: "sites", Weights: weights{8, 8, 6, 2}, Plan: sites, Delays: true},
 	{Name: "outage", Weights: weights{8, 8, 6, 4}, Plan: outage, Outages: true},
+	{Name: Near, Weights: weights{5, 5, 5, 5}},
 	{Name: "revisit", Weights: weights{12, 12, 8, 4}, Plan: revisit, Sweeps: lists{generate.Places, generate.Rivals}, Suits: hasTrigger},
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},
 	{Name: "continue", Weights: weights{2, 3, 5, 5}, Plan: goOn, Suits: func(*feature.Feature) bool { return true }},
 	{Name: "vary", Weights: weights{2, 2, 8, 26}, Plan: vary, Suits: hasSteps},
+	{Name: "episodes", Weights: weights{60, 60, 60, 60}, Plan: episodes, Goals: true},
 }
 
 // Climbs reports whether the mutator follows the corpus, and is no part of the sweep.
-func (m *Mutator) Climbs() bool { return m.Suits != nil && m.Sweeps == nil }
+func (m *Mutator) Climbs() bool { return m.Suits != nil && m.Sweeps == nil || m.Goals }
 
 func hasTrigger(f *feature.Feature) bool { return f.Entry.Waits }
 func hasSteps(f *feature.Feature) bool   { return f.Entry.Length > 1 && !f.IsRecord() }
@@ -131,6 +138,16 @@ func outage(in Input) *generate.Plan {
 	return &generate.Plan{Profile: generate.Profile{
 		Scenes: []generate.Scene{generate.Outage}, Length: 4, Watch: generate.RareStates, Injections: 1, Quiet: in.Intn(3) > 0,
 	}}
+}
+
+// episodes repeats the steps that lead to the states of a goal, and edits them to reach its holes. Some runs
+// also inject at the rare ones.
+func episodes(in Input) *generate.Plan {
+	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Goal: in.Turn, Calls: true, Faultless: true}}
+	if in.Intn(6) == 0 {
+		p.Watch, p.Injections = generate.RareStates, 2
+	}
+	return p
 }
 
 // from returns a plan that plays the whole scenario of the feature.

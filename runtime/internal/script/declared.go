@@ -10,12 +10,13 @@ import (
 type declaredState struct {
 	Name, short string
 	Bins        []string
-	AnyValue    bool   // its values are not known in advance
-	Hashed      bool   // they are known as text only on request
-	Holds       bool   // a machine keeps its value
-	Ranked      bool   // its values are records
-	Near        bool   // they are near misses of a property
-	Group       uint64 // if it crosses two machines
+	AnyValue    bool       // its values are not known in advance
+	Hashed      bool       // they are known as text only on request
+	Holds       bool       // a machine keeps its value
+	Ranked      bool       // its values are records
+	Near        bool       // they are near misses of a property
+	Group       uint64     // if it crosses two machines
+	Item        *ijon.Item // if it is one of a group
 	ijon.Clauses
 }
 
@@ -41,11 +42,13 @@ func DeclaredStates() (all []declaredState) {
 		}
 		all = append(all, d)
 	}
-	for _, item := range ijon.Items() {
+	items := ijon.Items()
+	for i := range items {
+		item := &items[i]
 		if item.Group == "" {
 			continue
 		}
-		d := declaredState{Name: item.Title(), short: item.Name, Holds: item.Kind == "point", Group: item.Meets(), Clauses: item.Clauses}
+		d := declaredState{Name: item.Title(), short: item.Name, Holds: item.Kind == "point", Group: item.Meets(), Item: item, Clauses: item.Clauses}
 		for _, bin := range item.Bins {
 			if bin.Kind != ijon.Info {
 				d.Bins = append(d.Bins, bin.Name)

@@ -5,7 +5,8 @@
 //	play the plan; take each open step from it, or draw one            package generate
 //	keep the scenario for each feature that is new, or now cheaper     package feature
 //
-// The shares move from the sweep to the corpus as the sweep ends, and as the corpus pays (shares.go).
+// The shares move from the sweep to the corpus as the sweep ends, and as the corpus pays (shares.go). With a goal
+// they follow its new states (goal.go).
 //
 // Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
 // steps and never in time, so one worker with a seed is deterministic while its snapshots fit in memory.

@@ -40,7 +40,7 @@ func start(t *testing.T, model *testcluster.Cluster, seed uint64, changes ...fun
 
 func inMode(mode wire.SteerMode) func(*Config) { return func(c *Config) { c.Mode = mode } }
 
-// withGoal leaves only one topic, as the executor does for a goal.
+// withGoal leaves only one topic, as the executor does for an aimed search.
 func withGoal(topic string) func(*Config) {
 	return func(c *Config) {
 		all := c.Features.Topics

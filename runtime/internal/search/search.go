@@ -23,6 +23,14 @@ type Cluster interface {
 	Ended(t *feature.Table, at feature.Point)
 }
 
+// An Editor makes the runs of [mutator.Near].
+type Editor interface {
+	// Due reports whether it has a scenario to edit.
+	Due() bool
+	// Edit makes a run, and returns its cost.
+	Edit() (cost float64, err error)
+}
+
 // A Config describes a search.
 type Config struct {
 	Features feature.Config
@@ -37,6 +45,9 @@ type Config struct {
 	Goal    bool     // the user has said where to look
 	AtOnce  bool     // it uses its corpus from the first run on
 
+	Editor    Editor // or nil
+	OnlyEdits bool   // it has all runs
+
 	// As in generate.Config:
 	OneProcess bool
 	Part       feature.Part
@@ -50,10 +61,12 @@ type Search struct {
 	table     *feature.Table
 	generator *generate.Generator
 	shares    []share
+	goals     []string          // that take turns
 	workload  generate.Workload // the greatest of any variant so far
 
 	cases, open      [generate.NumLists]int // of each list of the sweep
 	climbing, others yield
+	gains            yield // of all mutators, in written states
 
 	runs  int
 	usual float64 // the mean cost of a run of a new cluster
@@ -74,6 +87,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
 		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,
 	})
+	s.goals = s.table.Goals()
 	for i := range mutator.All {
 		if m := &mutator.All[i]; s.uses(m) {
 			s.shares = append(s.shares, share{Mutator: m})
@@ -87,7 +101,7 @@ func (s *Search) Table() *feature.Table { return s.table }
 
 // A Result is what has come of a run.
 type Result struct {
-	Scenario *scenario.Scenario // makes the same run, as far as that went
+	Scenario *scenario.Scenario // makes the same run, as far as that went; nil for a run of the Editor
 	Mutator  string
 	Finds    []Find
 }
@@ -101,7 +115,17 @@ type Find struct {
 // Run makes the next run.
 func (s *Search) Run() (Result, error) {
 	m, from := s.next()
-	plan := m.Plan(mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Goal: s.Goal})
+	if m.Name == mutator.Near {
+		s.runs++
+		cost, err := s.Editor.Edit()
+		s.charge(m, cost, false)
+		return Result{Mutator: m.Name}, err
+	}
+	in := mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Goal: s.Goal}
+	if m.Goals {
+		in.Turn = s.goals[(int(m.runs)+s.Part.Worker+s.Part.Shard)%len(s.goals)]
+	}
+	plan := m.Plan(in)
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
 	}
@@ -180,7 +204,7 @@ func (s *Search) countSettings(settings []schedule.Setting) {
 
 // Adopt takes a scenario from the corpus on disk, without playing it. It ignores one that no longer applies.
 func (s *Search) Adopt(stored *scenario.Scenario) {
-	if !s.applies(stored) {
+	if !s.CouldMake(stored) {
 		return
 	}
 	stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run, stored.Digest = scenario.Build{}, "", "", 0, 0, 0, 0
@@ -193,8 +217,8 @@ func (s *Search) Adopt(stored *scenario.Scenario) {
 	s.table.Adopt(stored)
 }
 
-// applies reports whether the search could have made a stored scenario.
-func (s *Search) applies(stored *scenario.Scenario) bool {
+// CouldMake reports whether the search could have made a stored scenario.
+func (s *Search) CouldMake(stored *scenario.Scenario) bool {
 	choose := schedule.SettingsIn(stored.Set)
 	c, err := s.cluster.Variant(choose)
 	if err != nil || !s.cluster.Applies(stored) || c.Exceeds(stored.Steps, nil) {
@@ -229,7 +253,7 @@ func (s *Search) Describe(r *wire.Stats) {
 	}
 	r.Arms = nil
 	for i := range s.shares {
-		if m := &s.shares[i]; m.Weights[s.workload] > 0 {
+		if m := &s.shares[i]; m.Weights[s.workload] > 0 && (m.Name != mutator.Near || m.runs > 0) {
 			r.Arms = append(r.Arms, wire.Arm{Name: m.Name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
 		}
 	}

@@ -82,7 +82,7 @@ func TestBlindAndOffKeepNothing(t *testing.T) {
 	}
 }
 
-func TestAGoalHasOnlyItsOwnStates(t *testing.T) {
+func TestAnAimedSearchHasOnlyItsOwnStates(t *testing.T) {
 	model := testcluster.Lock(6)
 	model.Busy = true
 	c := start(t, model, 1, withGoal("step"))

@@ -19,6 +19,7 @@ type share struct {
 	*mutator.Mutator
 	owed, cost  float64
 	runs, finds uint64
+	pay
 }
 
 const (
@@ -26,10 +27,7 @@ const (
 	openingRuns     = 12
 	goalOpeningRuns = 4 // the user has said what is rare
 
-	// With a goal, the mutators that start from its states have goalWeight times their share.
-	goalWeight = 2
-
-	// Without a goal they have from leastClimb to mostClimb times their share.
+	// Without a goal, the mutators that follow the corpus have from leastClimb to mostClimb times their share.
 	leastClimb, mostClimb = 0.15, 1.5
 
 	// A mutator of the sweep keeps sweptWeight times its share when its lists are done. A case may need luck.
@@ -61,12 +59,18 @@ func RulesIn(names []string) (rules generate.Rule, err error) {
 // uses reports whether a mutator has a part in the search.
 func (s *Search) uses(m *mutator.Mutator) bool {
 	switch {
+	case s.OnlyEdits:
+		return m.Name == mutator.Near
 	case spec.Index(s.Without, m.Name) >= 0, m.Sweeps != nil && s.Goal:
 		return false
 	case m.Outages:
 		return s.Spec.LongestOutage > 0
 	case s.Mode == wire.SteerOff:
 		return m.Name == mutator.Random
+	case m.Name == mutator.Near:
+		return s.Editor != nil && s.Mode != wire.SteerBlind
+	case m.Goals:
+		return len(s.goals) > 0 && s.Mode != wire.SteerBlind
 	case m.Delays:
 		return s.Delays && !s.Goal && len(s.Features.Sites) > 0
 	}
@@ -88,10 +92,16 @@ func (s *Search) opening() int {
 func (s *Search) weight(m *share) float64 {
 	weight := m.Weights[s.workload]
 	switch {
+	case s.OnlyEdits:
+		return weight
+	case m.Name == mutator.Near && (s.runs < openingRuns || !s.Editor.Due()):
+		return 0
 	case m.Suits != nil && s.runs < s.opening():
 		return 0
-	case m.Climbs() && s.Goal:
-		return weight * goalWeight
+	case s.Goal:
+		return weight * s.underGoal(m)
+	case m.Goals:
+		return weight * s.sweepEnding()
 	case m.Climbs():
 		return weight * s.climb()
 	case m.Sweeps != nil:
@@ -111,6 +121,12 @@ func (s *Search) swept(lists ...generate.List) float64 {
 	return done / math.Max(1, n)
 }
 
+// sweepEnding returns a number that grows from 0 to 1, mostly near the end of the sweep.
+func (s *Search) sweepEnding() float64 {
+	swept := s.swept(generate.Changes, generate.Places, generate.Rivals)
+	return swept * swept
+}
+
 // A yield is what the recent runs of some mutators have found, and what they have cost in usual runs.
 type yield struct{ finds, cost float64 }
 
@@ -125,9 +141,8 @@ func (y yield) rate() float64 { return (y.finds + 1) / (y.cost + 1) }
 // climb returns the factor for the mutators that follow the corpus. It grows as the sweep ends, and as their
 // runs find more for their cost than the others.
 func (s *Search) climb() float64 {
-	swept := s.swept(generate.Changes, generate.Places, generate.Rivals)
 	pays := s.climbing.rate() / (s.climbing.rate() + s.others.rate())
-	gain := swept*swept + 2*pays*pays
+	gain := s.sweepEnding() + 2*pays*pays
 	if len(s.table.All(feature.Written)) == 0 { // states that nobody has chosen say less
 		gain /= 4
 	}
@@ -145,6 +160,7 @@ func (s *Search) review(ran *share, cost float64) {
 		y = &s.climbing
 	}
 	y.add(float64(finds), cost/s.usualCost(cost))
+	s.notePay(ran, cost/s.usualCost(cost))
 	for l := range s.cases {
 		s.cases[l], s.open[l] = s.generator.Review(generate.List(l))
 	}

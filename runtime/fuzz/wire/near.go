@@ -1,0 +1,75 @@
+package wire
+
+import (
+	"bytes"
+	"strconv"
+)
+
+// NearConfig names the scenarios that the search of a cluster edits.
+type NearConfig struct {
+	Dir  string `json:",omitempty"` // has a file for each; "" if there are none
+	Only bool   `json:",omitempty"` // there is one, and the search does nothing else
+	Done uint64 `json:",omitempty"` // with Only: the edits that earlier processes of the worker have played
+}
+
+// NearLog is the file in NearConfig.Dir that gets a line for each edit, if the search does nothing else.
+const NearLog = "edits.txt"
+
+// Near counts the edits of the user's scenarios that a search has tried.
+type Near struct {
+	Kinds []EditKind `json:",omitempty"` // the single edits of the scenario of -near
+	Drawn uint64     `json:",omitempty"` // runs with a pair of its edits, or with edits of a committed scenario
+	Whole uint64     `json:",omitempty"` // runs that have taken all steps of their scenario, and have removed none
+}
+
+// An EditKind counts the single edits of one kind.
+type EditKind struct {
+	Name         string
+	Edits, Tried int
+}
+
+// Kind returns the counts of a kind, which it adds if need be.
+func (n *Near) Kind(name string) *EditKind {
+	for i := range n.Kinds {
+		if n.Kinds[i].Name == name {
+			return &n.Kinds[i]
+		}
+	}
+	n.Kinds = append(n.Kinds, EditKind{Name: name})
+	return &n.Kinds[len(n.Kinds)-1]
+}
+
+// Plus returns the sum of the counts of two processes. Either may be nil.
+func (n *Near) Plus(other *Near) (sum *Near) {
+	for _, part := range []*Near{n, other} {
+		if part == nil {
+			continue
+		}
+		if sum == nil {
+			sum = new(Near)
+		}
+		sum.Drawn, sum.Whole = sum.Drawn+part.Drawn, sum.Whole+part.Whole
+		for _, k := range part.Kinds {
+			own := sum.Kind(k.Name)
+			own.Edits, own.Tried = k.Edits, own.Tried+k.Tried // each has the same list, and tries a part of it
+		}
+	}
+	return sum
+}
+
+const editComment = "\n# edit: "
+
+// WithEdit returns the text of a scenario with a last comment that says which edit has made it.
+func WithEdit(text []byte, edit string) []byte {
+	return append(text, editComment+strconv.Quote(edit)+"\n"...)
+}
+
+// EditOf returns the edit of [WithEdit], or "" if an input has none.
+func EditOf(input []byte) string {
+	i := bytes.LastIndex(input, []byte(editComment))
+	if i < 0 {
+		return ""
+	}
+	edit, _ := strconv.Unquote(string(bytes.TrimSpace(input[i+len(editComment):]))) // or it is a comment of the user's
+	return edit
+}

@@ -1,0 +1,222 @@
+package executor
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/near"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An editor makes the runs that are edits of the user's scenarios. It is a search.Editor.
+//
+// Of the scenario of -near it tries each single edit in order, and then pairs. Each search has only a few runs for
+// the committed scenarios, so those take turns and get random edits. Otherwise every search would repeat the first.
+type editor struct {
+	*drawnCluster
+	wire.NearConfig
+	part  feature.Part
+	suits func(*scenario.Scenario) bool // the search could have made it
+	rng   *mutate.RNG
+
+	scenarios []namedScenario
+	current   namedScenario
+	around    *near.Neighborhood // of that one, or nil before its first run
+	next      int                // how many of its edits have had their turn
+	dealt     int                // how many of those were for the workers of this shard
+
+	outcome run.Outcome // of the latest run
+	report  wire.Near
+}
+
+type namedScenario struct {
+	*scenario.Scenario
+	name string
+}
+
+// editsPerTurn is how many runs a committed scenario gets in a row.
+const editsPerTurn = 32
+
+// load reads the scenarios. Of the committed ones it keeps those that suit the search.
+func (e *editor) load() error {
+	if e.Dir == "" {
+		return nil
+	}
+	files, err := os.ReadDir(e.Dir)
+	if err != nil {
+		return err
+	}
+	for _, file := range files {
+		if file.Name() == wire.NearLog {
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(e.Dir, file.Name()))
+		if err != nil {
+			return err
+		}
+		s, err := scenario.Parse(text)
+		if err != nil {
+			return fmt.Errorf("%s:%w", file.Name(), err)
+		}
+		if e.Only || e.suits(s) && e.isOrdinary(s) {
+			e.scenarios = append(e.scenarios, namedScenario{s, file.Name()})
+		}
+	}
+	return nil
+}
+
+// isOrdinary reports whether the harness's checks hold for the edits of a scenario. They need not if it has a
+// long fault, or calls an operation that is for scenarios only.
+func (e *editor) isOrdinary(s *scenario.Scenario) bool {
+	c, mistake := script.Variant(e.Variants, s.Set)
+	for i := 0; i < len(s.Steps) && mistake == nil; i++ {
+		step := &s.Steps[i]
+		if step.For > tolerated || step.Verb == scenario.Do && operation.Named(e.searched(c).Operations, step.Name) == nil {
+			return false
+		}
+	}
+	return mistake == nil
+}
+
+func (e *editor) Due() bool { return len(e.scenarios) > 0 }
+
+// Edit makes the next run, and returns its cost.
+func (e *editor) Edit() (cost float64, err error) {
+	if e.around == nil || !e.Only && e.next >= editsPerTurn && len(e.scenarios) > 1 {
+		err = e.begin(e.rng.Intn(len(e.scenarios)))
+	} else {
+		err = e.tryNext()
+	}
+	if err != nil {
+		return 0, err
+	}
+	return costOf(e.head, false) + generate.FixedCost, nil
+}
+
+// begin plays a scenario as it is, and lists its edits.
+func (e *editor) begin(index int) error {
+	e.current, e.next = e.scenarios[index], 0
+	survey, err := e.survey(e.current.Scenario)
+	if err != nil {
+		return err
+	}
+	if err := e.try(e.current.Scenario, nil); err != nil {
+		return err
+	}
+	o := &e.outcome
+	if !e.Only && (o.Failure != nil || len(e.passed) > 0 || o.Played.BeyondLimits) { // the campaign judges it at its end
+		e.scenarios, e.around, o.Failure = append(e.scenarios[:index], e.scenarios[index+1:]...), nil, nil
+		return nil
+	}
+	survey.Acted, survey.Failed = o.Played.Acted, o.Played.Failed
+	e.around = near.Of(e.current.Scenario, e.searched(e.Spec), survey)
+	for i, edit := range e.around.Edits {
+		if e.Only && e.isOfShard(i) {
+			e.report.Kind(string(edit.Kind)).Edits++
+		}
+	}
+	return nil
+}
+
+func (e *editor) isOfShard(edit int) bool {
+	return e.part.Shards == 0 || edit%e.part.Shards == e.part.Shard
+}
+
+// tryNext plays the next edits whose result the harness accepts.
+func (e *editor) tryNext() error {
+	for { // another seed is always accepted
+		edits := e.nextEdits()
+		s := e.around.Apply(edits)
+		j, mistake := script.Prepare(e.Variants, s.Format())
+		applies := mistake == nil && !j.Cluster.Schedules().Exceeds(s.Steps, nil) && (e.Only || e.suits(s))
+		if e.Done > 0 { // an earlier process of the worker has had it
+			if applies {
+				e.Done--
+			}
+			continue
+		}
+		if e.Only && len(edits) == 1 {
+			e.report.Kind(string(edits[0].Kind)).Tried++
+		}
+		if !applies {
+			if err := e.log("does not apply", edits); err != nil {
+				return err
+			}
+			continue
+		}
+		if !e.Only || len(edits) > 1 {
+			e.report.Drawn++
+		}
+		return e.try(s, edits)
+	}
+}
+
+func (e *editor) nextEdits() near.Edits {
+	if !e.Only {
+		e.next++
+		return e.around.Draw(e.rng, 1+e.rng.Intn(2))
+	}
+	for e.next < len(e.around.Edits) {
+		i := e.next
+		e.next++
+		if !e.isOfShard(i) {
+			continue
+		}
+		e.dealt++
+		if (e.dealt-1)%e.part.Workers == e.part.Worker {
+			return e.around.Edits[i : i+1]
+		}
+	}
+	e.Done = 0
+	return e.around.Draw(e.rng, 2)
+}
+
+// try plays a scenario that some edits have made. Its text names them, so a failure does even if it ends the process.
+func (e *editor) try(s *scenario.Scenario, edits near.Edits) (err error) {
+	text := wire.WithEdit(s.Format(), fmt.Sprintf("%v, in %s", edits, e.current.name))
+	e.request.Alive(text)
+	o := &e.outcome
+	if *o, err = e.playInput(text); err != nil {
+		return err
+	} else if o.LeftOut != "" {
+		return fmt.Errorf("%s %s", e.current.name, o.LeftOut)
+	}
+	o.Input = text
+	result := "passed"
+	switch {
+	case o.Played.BeyondLimits:
+		result = "exceeds the harness's faults"
+		if o.Failure != nil && edits != nil {
+			withdraw(o, wire.Dismissed, "after an edit of a scenario had exceeded Cluster.MostDown or FaultsOn")
+		}
+	case o.Failure != nil:
+		result = "failed"
+	case o.Played.Missed != nil:
+		result = fmt.Sprintf("passed, but step %d never came", o.Played.Missed.Step+1)
+	}
+	if o.Played.Missed == nil && !edits.Remove() {
+		e.report.Whole++
+	}
+	return e.log(result, edits)
+}
+
+// log adds a line to the list of the edits that the workers have tried.
+func (e *editor) log(result string, edits near.Edits) error {
+	if !e.Only {
+		return nil
+	}
+	f, err := os.OpenFile(filepath.Join(e.Dir, wire.NearLog), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(f, "%s: %v\n", result, edits)
+	return also(err, f.Close())
+}

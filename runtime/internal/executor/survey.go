@@ -1,0 +1,75 @@
+package executor
+
+import (
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/near"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// survey returns what a scenario and its probe pass.
+func (c *drawnCluster) survey(s *scenario.Scenario) (survey near.Survey, err error) {
+	survey.KeepsLocks = c.OneProcess
+	if survey.Passed, err = c.placesOf(s); err != nil {
+		return survey, err
+	}
+	probe := near.NewProbe(s, c.searched(c.Spec))
+	if probe == nil {
+		return survey, nil
+	}
+	passed, err := c.placesOf(probe.Scenario)
+	survey.Reach = probe.Reach(passed)
+	return survey, err
+}
+
+// placesOf plays a scenario with a pause at each step. It returns the states and sites that have come before each
+// step, and soon after the last. The run counts for nothing else.
+func (c *drawnCluster) placesOf(s *scenario.Scenario) (passed [][]*feature.Feature, err error) {
+	const aftermath = 2 * time.Second
+	j := &script.Job{Scenario: s.Clone(), Written: true}
+	j.Scenario.Watch, j.Scenario.Views = true, []string{view.None}
+	if len(s.Steps) < scenario.MaxSteps {
+		j.Scenario.Steps = append(j.Scenario.Steps, scenario.Step{At: aftermath, Relative: true, Action: scenario.Action{For: scenario.Open}})
+	}
+	if mistake := j.Compile(c.Variants); mistake != nil {
+		return nil, mistake
+	}
+	for i := range j.Scenario.Steps {
+		j.Steps[i].Pause = true
+	}
+	sites := defaults.Preemptions.On()
+	table := feature.New(feature.Config{Topics: topics(""), Sites: ijon.Sites(), StandIns: len(ijon.Functions()), Code: sites, Symptoms: sites, Blind: true})
+	wants := &monitor.Wants{Known: &table.Known}
+	c.request.Alive(j.Scenario.Format())
+	if c.current, err = c.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {
+		return nil, err
+	}
+	x := c.current
+	defer func() { c.current = nil }()
+	for {
+		paused, err := x.wait()
+		if err != nil {
+			return nil, err
+		}
+		if len(passed) < j.Length && (!paused || x.block.Status.Step == len(passed)) {
+			var stop generate.Stop
+			c.observe(&stop)
+			passed = append(passed, table.Places(&x.block.Monitor, stop.Sites))
+			x.block.Want(wants)
+		}
+		if !paused {
+			return passed, c.clear()
+		}
+		x.block.Script.Cut = len(passed) == j.Length // it needs no recovery
+		x.advance(nil)
+		x.resume()
+	}
+}

@@ -1,0 +1,36 @@
+package feature
+
+// Goals returns those that have states other than records, in the order of their topics.
+func (t *Table) Goals() (goals []string) {
+	seen := map[string]bool{"": true}
+	for _, topic := range t.topics {
+		if topic.Written && !topic.Ranked && !seen[topic.Goal] {
+			seen[topic.Goal], goals = true, append(goals, topic.Goal)
+		}
+	}
+	return goals
+}
+
+// HasHoles reports whether some goal may have a state that no run has reached.
+func (t *Table) HasHoles() bool {
+	for _, topic := range t.topics {
+		switch {
+		case !topic.Written || topic.Ranked || topic.Goal == "":
+		case topic.states == 0, topic.Grid != nil && len(topic.Grid.open) > 0, topic.Grid == nil && topic.Valued && !topic.Full:
+			return true
+		}
+	}
+	return false
+}
+
+// Sampled returns the states of a goal that runs have reached since the last call.
+func (t *Table) Sampled(goal string) (states []*Feature) {
+	for _, f := range t.sampled {
+		f.sampled = false
+		if f.IsOf(goal) {
+			states = append(states, f)
+		}
+	}
+	t.sampled = t.sampled[:0]
+	return states
+}

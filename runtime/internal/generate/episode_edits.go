@@ -1,0 +1,127 @@
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An episodeEdit changes an episode at one of its phases. It returns the phase that it has changed, added or
+// removed, or nil if it does not apply there.
+type episodeEdit func(r *run, e *episode, i int) *phase
+
+// episodeEdits are those that a run draws from, with their weights.
+var episodeEdits = []struct {
+	weight float64
+	apply  episodeEdit
+}{
+	{3, moreTimes}, {2, fewerTimes}, {2, longerPause}, {2, shorterPause}, {2, otherMachine},
+	{2, otherAction}, {5, addPhase}, {3, removePhase}, {1, swapPhases}, {2, otherRest},
+}
+
+func moreTimes(r *run, e *episode, i int) *phase {
+	p := &e.phases[i]
+	if p.holds || p.Verb == scenario.Wait || 2*p.times > mostTimes {
+		return nil
+	}
+	p.times += r.oneOf(1, p.times, p.times)
+	return p
+}
+
+func fewerTimes(r *run, e *episode, i int) *phase {
+	p := &e.phases[i]
+	if p.times == 1 {
+		return nil
+	}
+	p.times = r.oneOf(p.times-1, p.times/2, p.times/2)
+	return p
+}
+
+func longerPause(r *run, e *episode, i int) *phase {
+	if e.lengthFrom(0) > longestOrdinary {
+		return nil
+	}
+	e.phases[i].pause += r.drawPause()
+	return &e.phases[i]
+}
+
+func shorterPause(r *run, e *episode, i int) *phase {
+	p := &e.phases[i]
+	if p.pause > p.gap {
+		p.pause = r.between(p.pause/4, p.pause)
+	} else {
+		p.gap = r.between(harnessActs+p.gap/4, p.gap)
+	}
+	return p
+}
+
+func otherMachine(r *run, e *episode, i int) *phase {
+	if len(r.Machines) == 1 {
+		return nil
+	}
+	p, by := &e.phases[i], 1+r.RNG.Intn(len(r.Machines)-1)
+	p.Target, p.Other, p.roams = r.shifted(p.Target, by), r.shifted(p.Other, by), !p.roams && r.oneIn(2)
+	return p
+}
+
+// otherAction gives a call another argument, and a fault another length or kind.
+func otherAction(r *run, e *episode, i int) *phase {
+	switch p := &e.phases[i]; {
+	case p.Verb == scenario.Do:
+		p.Action = r.variedCall(p.Action)
+	case p.For > 0 && r.oneIn(2):
+		p.For, p.holds = r.between(10*time.Millisecond, 2*e.lengthFrom(i)), !p.holds && r.oneIn(2)
+	case len(p.Target.Names) > 0 && r.indexOf(p.Target.Names[0]) >= 0:
+		p.Action = r.timedFault(r.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
+	default:
+		return nil
+	}
+	return &e.phases[i]
+}
+
+func addPhase(r *run, e *episode, i int) *phase {
+	if len(e.phases) == mostPhases {
+		return nil
+	}
+	i += r.RNG.Intn(2)
+	e.phases = append(e.phases[:i], append([]phase{r.newPhase()}, e.phases[i:]...)...)
+	return &e.phases[i]
+}
+
+func removePhase(_ *run, e *episode, i int) *phase {
+	if len(e.phases) == 1 {
+		return nil
+	}
+	removed := e.phases[i]
+	e.phases = append(e.phases[:i], e.phases[i+1:]...)
+	return &removed
+}
+
+func swapPhases(_ *run, e *episode, i int) *phase {
+	if i == 0 {
+		return nil
+	}
+	e.phases[i-1], e.phases[i] = e.phases[i], e.phases[i-1]
+	return &e.phases[i-1]
+}
+
+func otherRest(r *run, e *episode, _ int) *phase {
+	e.rest = r.drawPause()
+	return &phase{Action: nothing}
+}
+
+// An editKind is a row of episodeEdits and the subject of its phase, as in "more times of write".
+type editKind struct {
+	row     int
+	subject string
+}
+
+// edited returns a copy of an episode with a random edit.
+func (r *run) edited(e *episode) (*episode, editKind) {
+	for e = e.clone(); ; { // some edits apply to any phase
+		row := r.pick(len(episodeEdits), func(i int) float64 { return episodeEdits[i].weight })
+		if p := episodeEdits[row].apply(r, e, r.RNG.Intn(len(e.phases))); p != nil {
+			return e, editKind{row, p.subject()}
+		}
+	}
+}
