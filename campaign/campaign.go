@@ -27,7 +27,7 @@ type Config struct {
 	Seed      uint64
 	Workers   int
 	Feedback  []string      // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/afl, nil for the default
-	Goal      string        // only annotations with it guide; "" for all
+	Goal      string        // the annotations that the search is for; "" for all
 	Edges     []*cover.Edge // of the target's counters; nil to leave them out of the coverage
 	Code      string        // a hash of the target's source, which tells whether earlier violations still count; may be ""
 	Timeout   time.Duration // of one run; 0 is none
@@ -36,6 +36,10 @@ type Config struct {
 	Known     []*Known      // scenarios of a cluster whose causes do not count
 	Shrink    time.Duration // for shrinking each failure and finding its cause; 0 is no limit
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
+
+	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
+	Near *ScenarioFile
+	near wire.NearConfig
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
@@ -120,6 +124,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	}
 	c.chooseSteering(d)
 	if err := c.Folder.describe(); err != nil {
+		return nil, err
+	}
+	if err := c.prepareNear(ctx, d); err != nil {
 		return nil, err
 	}
 	if err := c.seed(d); err != nil {

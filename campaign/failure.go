@@ -54,6 +54,7 @@ type Failure struct {
 
 	Steps        bool     `json:",omitempty"` // the input is the text of a scenario, and Size counts its steps
 	Chain        []string `json:",omitempty"` // the states that its scenario waits for, in order
+	Edit         string   `json:",omitempty"` // of a scenario of the user's that has made the run, in words
 	Unconfirmed  bool     `json:",omitempty"` // it has failed once, and has not run again
 	Unfinished   bool     `json:",omitempty"` // minimizing was stopped
 	FirstMessage string   `json:",omitempty"` // as it was found, if minimizing has changed its words

@@ -152,17 +152,11 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (e
 // recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
 func (s *search) recheckScenarios(ctx context.Context) error {
-	var own scenario.Scenario
-	s.Folder.info.Stamp(&own, s.Target.Dir, wire.Outcome{})
-	dir := ScenarioDir(s.Target.Dir, s.Target.Name)
-	entries, _ := os.ReadDir(dir) // most targets have none
-	for _, e := range entries {
-		name, isScenario := strings.CutSuffix(e.Name(), ScenarioExt)
-		text, _ := textfile.Read(filepath.Join(dir, e.Name()), scenario.MaxSize)
-		stored, err := scenario.Parse(text)
-		if !isScenario || err != nil || len(s.Folder.info.Set) > 0 || !sameBuild(stored.Build, own.Build) || s.isKnownScenario(string(text)) {
-			continue
-		}
+	if len(s.Folder.info.Set) > 0 {
+		return nil
+	}
+	for _, f := range s.committed() {
+		stored, name := f.Scenario, filepath.Base(f.Path)
 		o, err := s.triage.runner.Run(ctx, stored.Format(), false)
 		counts := false
 		if err == nil && o.Played != nil && !o.Played.BeyondLimits {
@@ -172,14 +166,31 @@ func (s *search) recheckScenarios(ctx context.Context) error {
 			return err
 		}
 		if counts {
-			return s.reportScenario(ctx, name, filepath.Join(dir, e.Name()), o)
+			return s.reportScenario(ctx, strings.TrimSuffix(name, ScenarioExt), f.Path, o)
 		}
 		if why := repro.Departure(stored, o); why != "" && o.Fault == wire.OK {
-			s.Logf("cannot tell whether %s is fixed: %s", quote.Line(e.Name()), quote.Line(why))
+			s.Logf("cannot tell whether %s is fixed: %s", quote.Line(name), quote.Line(why))
 			s.unrepeated = true
 		}
 	}
 	return nil
+}
+
+// committed returns the scenarios in testdata that have the campaign's build, and are no known bugs.
+func (c *Config) committed() (files []ScenarioFile) {
+	var own scenario.Scenario
+	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
+	dir := ScenarioDir(c.Target.Dir, c.Target.Name)
+	entries, _ := os.ReadDir(dir) // most targets have none
+	for _, e := range entries {
+		path := filepath.Join(dir, e.Name())
+		text, _ := textfile.Read(path, scenario.MaxSize)
+		stored, err := scenario.Parse(text)
+		if strings.HasSuffix(path, ScenarioExt) && err == nil && sameBuild(stored.Build, own.Build) && !c.isKnownScenario(string(text)) {
+			files = append(files, ScenarioFile{path, stored})
+		}
+	}
+	return files
 }
 
 // sameBuild reports whether a scenario with some flags runs as it should in a campaign with others.

@@ -472,12 +472,15 @@ func (s *search) report() Progress {
 	if s.unrepeated {
 		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}
 	}
+	if st := p.Steering; s.Near != nil && st != nil && st.Near != nil && st.Near.Whole == 0 {
+		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no run has taken all steps of the scenario (correct the step whose trigger does not come, or search longer)")
+	}
 	judge(&p, s.desc, s.ended)
 	if s.cover.show(&p); s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc)
 	}
 	p.Goal = s.Goal
-	if s.Goal == "" && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {
+	if s.Goal == "" && s.Near == nil && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {
 		p.Sweep = sweepOf(s.cover.past.totals, p.Crosses, p.Elapsed, s.Shards)
 	}
 	s.locate(p.Unstable)

@@ -45,6 +45,7 @@ func addSteering(sum, s *wire.Steering) *wire.Steering {
 	all.Adopted += sum.Adopted
 	all.Wrote += sum.Wrote
 	all.WritesUnseen = s.WritesUnseen || sum.WritesUnseen
+	all.Near = s.Near.Plus(sum.Near)
 	all.Runs += sum.Runs
 	all.Compared += sum.Compared
 	all.Differed += sum.Differed

@@ -19,6 +19,8 @@ type Tested struct {
 	Assertions int              // annotations that can fail a run
 	Vacuous    []string         `json:",omitempty"` // those that were never evaluated
 	Annotated  bool             // the user has written an annotation that guides
+
+	Goals []Goal `json:",omitempty"`
 }
 
 // mostMissed bounds Tested.Largest.
@@ -29,7 +31,7 @@ var assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventuall
 
 // testedOf sums up a profile of the target.
 func testedOf(p *cover.Profile, d *wire.Description) *Tested {
-	t := new(Tested)
+	t := &Tested{Goals: goalsOf(p)}
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true

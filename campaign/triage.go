@@ -389,7 +389,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	}
 	if s := repro.ScenarioOf(input, t.desc); s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)
-		input = s.Format()
+		f.Edit, input = wire.EditOf(input), s.Format()
 	}
 	f.setInput(input, t.desc)
 	f.Found = f.Size

@@ -7,7 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/target"
@@ -16,6 +15,7 @@ import (
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	fs := flag.NewFlagSet("cmin", flag.ContinueOnError)
 	out := fs.String("o", "", "write the smaller corpus to a new campaign directory `DIR`, and leave the original unchanged")
+	goal := fs.String("goal", "", "leave the corpus unchanged, and save in testdata a few scenarios that hit all bins of the goal `TAG` which the searches have hit")
 	run := fs.String("run", "", "use the harness whose name matches `REGEXP`, if the package has several")
 	timeout := timeoutFlag(fs)
 	if err := parseFlags(fs, args); err != nil {
@@ -24,15 +24,13 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if fs.NArg() != 1 {
 		return fmt.Errorf("ijongo cmin: %d directories (name one campaign directory, such as .ijongo/FuzzXxx, or one package)", fs.NArg())
 	}
+	if *goal != "" && *out != "" {
+		return errors.New("ijongo cmin: -goal writes to the package's testdata (leave out -o)")
+	}
 	t, err := ownSource(stderr).OpenSearched(ctx, fs.Arg(0), *run)
 	if err != nil {
 		return err
 	}
-	return shrinkCorpus(ctx, t, *out, cmp.Or(*timeout, 2*t.Info.Timeout), stdout)
-}
-
-// shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.
-func shrinkCorpus(ctx context.Context, t *target.Target, out string, timeout time.Duration, stdout io.Writer) error {
 	folder, bin, err := t.Lock(ctx)
 	if err != nil {
 		return err
@@ -43,8 +41,16 @@ func shrinkCorpus(ctx context.Context, t *target.Target, out string, timeout tim
 		return err
 	}
 	defer release() // the same
-	runner := campaign.NewRunner(t.Process(bin), timeout)
+	runner := campaign.NewRunner(t.Process(bin), cmp.Or(*timeout, 2*t.Info.Timeout))
 	defer runner.Fresh()
+	if *goal != "" {
+		return saveGoal(ctx, t, runner, *goal, stdout)
+	}
+	return shrinkCorpus(ctx, t, folder, runner, *out, stdout)
+}
+
+// shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.
+func shrinkCorpus(ctx context.Context, t *target.Target, folder *campaign.Folder, runner *campaign.Runner, out string, stdout io.Writer) error {
 	m, err := folder.Minimum(ctx, runner)
 	if err != nil {
 		return err

@@ -153,7 +153,8 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.Lookup("seed").DefValue, fs.Lookup("workers").DefValue = "random", "one per CPU" // help is the same everywhere
 	fs.StringVar(&f.Spec.Dir, "dir", "", "use `DIR` as the campaign directory, and write nothing to the package's directory (default .ijongo/FuzzXxx in the package's directory)")
 	fs.StringVar(&f.Spec.Campaign, "name", "", "call this search `NAME`; searches with different names can share a campaign directory, even from different hosts")
-	fs.StringVar(&c.Goal, "goal", "", "guide the search only by the annotations that have goal `TAG`")
+	fs.StringVar(&c.Goal, "goal", "", "concentrate on the annotations that have goal `TAG`")
+	fs.StringVar(&f.Near, "near", "", "try only edits of the scenario in `FILE`: each single edit, and then pairs; the package may be left out")
 	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")
 	aimFlag(fs, (*list)(&info.Aims))
 	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector")
@@ -188,6 +189,12 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 
 // prepare checks the command line, and does what all targets share.
 func (f *fuzzFlags) prepare(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	switch {
+	case f.Near != "" && several(args):
+		return errors.New("-near is for one harness (name its package, or none)")
+	case f.Near != "" && len(args) == 0:
+		args = []string{""} // that of the scenario
+	}
 	if len(args) == 0 && f.Source.Bundle != nil {
 		args = []string{"./..."}
 	}

@@ -256,6 +256,9 @@ func fileOf(f *campaign.Failure) string {
 }
 
 func remarks(f *campaign.Failure) (list []remark) {
+	if f.Edit != "" {
+		list = append(list, remark{"edit", f.Edit})
+	}
 	if f.Unconfirmed {
 		list = append(list, remark{"note", "not confirmed: it failed once, and the search ended (the next search confirms it)"})
 	}

@@ -19,6 +19,8 @@ func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 	switch runs := plural.Of(s.Runs, "run"); {
 	case s.Runs == 0:
 		lines = []string{noDrawnRun}
+	case s.Near != nil && s.Near.Kinds != nil: // a search of -near has no states and no snapshots
+		return nil
 	case s.States == 0 && !slices.ContainsFunc(s.Topics, func(t wire.Topic) bool { return t.Retired }):
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
 	case s.Strikes == 0:

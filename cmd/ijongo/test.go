@@ -28,6 +28,7 @@ type testFlags struct {
 	annotations list
 	buggify     uint64
 	with        list
+	keepBins    float64
 	gates       gates
 	seeding     seeding
 }
@@ -38,6 +39,7 @@ func (f *testFlags) set() *flag.FlagSet {
 	fs.Var(&f.annotations, "annotations", "read annotations from `FILE.ijon` instead of the packages' own .ijon files; may be repeated")
 	fs.Uint64Var(&f.buggify, "buggify", 1, "let `SEED` decide which //ijon:buggify annotations fire; 0 turns them all off")
 	withFlag(fs, &f.with)
+	fs.Float64Var(&f.keepBins, "keep-bins", 0, "fail if the scenarios that ijongo cmin -goal has saved hit less than `PERCENT` of the saved bins of a goal")
 	f.gates.flags(fs)
 	f.seeding.flags(fs)
 	return fs
@@ -64,6 +66,9 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 	ctx = goenv.From(ctx).WithTags(a.Tags).Context(ctx)
 	regressions, err := findRegressions(ctx, s.source, a, f.with)
 	if err != nil {
+		return err
+	}
+	if err := regressions.demandBins(f.keepBins); err != nil {
 		return err
 	}
 	if len(a.Packages) > 0 {

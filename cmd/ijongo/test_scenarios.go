@@ -22,13 +22,14 @@ import (
 	"github.com/ijongo/ijongo/simulator"
 )
 
-// regressions are the stored failures that ijongo test replays.
+// regressions are the stored failures and saved goals that ijongo test replays.
 type regressions struct {
-	tests   []stored.Test
-	env     goenv.Env // without -with, which a replay applies itself
-	with    []string
-	logf    func(format string, args ...any)
-	replays format.Replays // the verdicts so far
+	tests    []stored.Test
+	env      goenv.Env // without -with, which a replay applies itself
+	with     []string
+	keepBins float64 // the percentage of its saved bins that a goal has to keep
+	logf     func(format string, args ...any)
+	replays  format.Replays // the verdicts so far
 }
 
 // findRegressions finds the stored failures of the packages, and of the harness modules below them.
@@ -68,7 +69,7 @@ func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, sk
 	if err != nil {
 		return fmt.Errorf("ijongo test: the module in %s: %w", m, err)
 	}
-	r.logf("the module in %s has %s to replay", m, plural.Of(len(tests), "stored failure"))
+	r.logf("the module in %s has %s to replay", m, countTests(tests))
 	if m.HasTests {
 		r.logf("its other tests are left out (write %s)", there)
 	}
@@ -92,14 +93,10 @@ func (r *regressions) add(tests []stored.Test, strays []string, err error) error
 // replay replays the stored failures, and prints each verdict as text.
 func (r *regressions) replay(ctx context.Context, w io.Writer) error {
 	ctx = r.env.Context(ctx)
-	args := []string{"-q"}
-	for _, version := range r.with {
-		args = append(args, "-with", version)
-	}
 	for _, t := range r.tests {
 		var printed bytes.Buffer
 		began := time.Now()
-		err := runReplay(ctx, append(args, t.File), &printed, &printed)
+		err := r.replayOne(ctx, t, &printed)
 		if errors.Is(err, simulator.ErrPlatform) {
 			return err
 		}
@@ -118,6 +115,45 @@ func (r *regressions) replay(ctx context.Context, w io.Writer) error {
 	return nil
 }
 
+func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer) error {
+	if t.IsGoal() {
+		return r.replayGoal(ctx, t.File, w)
+	}
+	return runReplay(ctx, append(r.withFlags(), "-q", t.File), w, w)
+}
+
+// withFlags returns the flags -with of a replay.
+func (r *regressions) withFlags() (args []string) {
+	for _, version := range r.with {
+		args = append(args, "-with", version)
+	}
+	return args
+}
+
+// demandBins takes the value of -keep-bins.
+func (r *regressions) demandBins(percent float64) error {
+	switch r.keepBins = percent; {
+	case !(0 <= percent && percent <= 100):
+		return fmt.Errorf("ijongo test: -keep-bins %v (a percentage, 0 to 100)", percent)
+	case percent > 0 && !slices.ContainsFunc(r.tests, stored.Test.IsGoal):
+		return errors.New("ijongo test: -keep-bins: none of the selected tests is a saved goal (save one with ijongo cmin -goal TAG)")
+	}
+	return nil
+}
+
+// countTests says how many stored failures and saved goals there are.
+func countTests(tests []stored.Test) string {
+	failures := len(slices.DeleteFunc(slices.Clone(tests), stored.Test.IsGoal))
+	switch goals := plural.Of(len(tests)-failures, "saved goal"); failures {
+	case len(tests):
+		return plural.Of(failures, "stored failure")
+	case 0:
+		return goals
+	default:
+		return plural.Of(failures, "stored failure") + " and " + goals
+	}
+}
+
 // failed returns the names of the replays that have not passed.
 func (r *regressions) failed() (names []string) {
 	for _, replay := range r.replays {
@@ -130,7 +166,7 @@ func (r *regressions) failed() (names []string) {
 
 // summary counts the replays, and names those that have not passed.
 func (r *regressions) summary() string {
-	text := plural.Of(len(r.replays), "stored failure") + " replayed"
+	text := countTests(r.tests[:len(r.replays)]) + " replayed"
 	if failed := r.failed(); len(failed) > 0 {
 		return fmt.Sprintf("%s, %d not passing: %s", text, len(failed), strings.Join(failed, ", "))
 	}

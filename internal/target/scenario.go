@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -39,6 +40,15 @@ func ParseScenario(path string, text []byte) (*Scenario, error) {
 	return &Scenario{s, path}, nil
 }
 
+// ReadScenario reads a file.
+func ReadScenario(path string) (*Scenario, error) {
+	text, err := textfile.Read(path, scenario.MaxSize)
+	if err != nil {
+		return nil, err
+	}
+	return ParseScenario(path, text)
+}
+
 // Errorf returns an error at a place in the file.
 func (f *Scenario) Errorf(at scenario.Pos, format string, args ...any) error {
 	return fmt.Errorf("%s:%w", f.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
@@ -47,10 +57,11 @@ func (f *Scenario) Errorf(at scenario.Pos, format string, args ...any) error {
 // home returns the package of a scenario, and its import path and fuzz function if the place of
 // the file tells them. A file that is in no package belongs to the current directory.
 func (f *Scenario) home() (pkg, importPath, name string) {
-	if pkg, name, ok := InTestdata(filepath.Dir(f.Path), "scenarios"); ok {
+	path, _ := filepath.Abs(f.Path) // without a current directory, the go command will say so
+	if pkg, name, ok := InTestdata(filepath.Dir(path), "scenarios"); ok {
 		return pkg, "", name
 	}
-	for dir := filepath.Dir(f.Path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if info, err := campaign.ReadInfo(dir); err == nil {
 			return info.PackageDir(dir), info.Package, info.Target
 		}
@@ -70,13 +81,18 @@ const scenarioSuffix = "+scenario"
 // OpenScenario returns the target as a scenario wants it built. It has a directory of its own,
 // so that a campaign keeps its settings and its binary.
 func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) {
+	dir, importPath, name := f.home()
+	return s.openScenarioOf(ctx, f, dir, importPath, name)
+}
+
+// openScenarioOf is OpenScenario for a package, and for a fuzz function if the scenario names none.
+func (s Source) openScenarioOf(ctx context.Context, f *Scenario, dir, importPath, name string) (*Target, error) {
 	if r := untrusted.Check(f.Build); r != nil {
 		return nil, f.Errorf(f.PosOf(r.Key, r.Value), "%v", r)
 	}
 	if known := f.Build.Known; known != "" && f.Expect != "" && regexp.MustCompile(known).MatchString(f.Expect) { // the parser has compiled it
 		return nil, f.Errorf(f.PosOf("known", known), "known %q hides the failure that the scenario expects (remove one of the two lines)", known)
 	}
-	dir, importPath, name := f.home()
 	name = cmp.Or(f.Test, name)
 	pkg, err := s.owner(ctx, campaign.Info{Dir: dir, Package: importPath, Target: name, Tags: f.Build.Tags})
 	if err != nil {
@@ -103,6 +119,48 @@ func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) 
 	t.Scenario = f
 	t.noteVariables()
 	return t, nil
+}
+
+// OpenNear returns the target of a search around a scenario. What the spec leaves open is as the scenario wants it,
+// the package too. Its default directory is not that of other searches, whose settings may differ.
+func (s Source) OpenNear(ctx context.Context, spec Spec, f *Scenario) (*Target, error) {
+	dir, importPath, name := f.home()
+	if spec.Package != "" || spec.Run != "" {
+		pkg, err := s.Find(withTags(ctx, spec.Info.Tags), cmp.Or(spec.Package, dir))
+		if err == nil && spec.Run != "" {
+			name, err = pkg.Select(spec.Run)
+		}
+		if err != nil {
+			return nil, err
+		}
+		dir, importPath = pkg.Dir, pkg.ImportPath
+	}
+	if spec.Run != "" && f.Test != "" && f.Test != name {
+		return nil, f.Errorf(f.PosOf("test", f.Test), "the scenario is of %s, and -run selects %s (leave out -run)", f.Test, name)
+	}
+	own, err := s.openScenarioOf(ctx, f, dir, importPath, name)
+	if err != nil {
+		return nil, err
+	}
+	spec = spec.For(own.Function)
+	spec.Info, spec.Suffix = completed(spec.Info, &own.Info), "+near"
+	t, err := s.Open(ctx, spec)
+	if err == nil {
+		t.Scenario = f
+	}
+	return t, err
+}
+
+// completed returns the settings of a command line, with those of a scenario where it has none.
+func completed(given campaign.Info, own *campaign.Info) campaign.Info {
+	given.Instrument, given.Tags = cmp.Or(given.Instrument, own.Instrument), cmp.Or(given.Tags, own.Tags)
+	given.Changed, given.Passes = cmp.Or(given.Changed, own.Changed), cmp.Or(given.Passes, own.Passes)
+	given.With, given.Env, given.Race = slices.Concat(own.With, given.With), slices.Concat(own.Env, given.Env), given.Race || own.Race
+	given.Aims, given.Skip = slices.Concat(own.Aims, given.Aims), slices.Concat(own.Skip, given.Skip)
+	if given.Annotations == nil {
+		given.Annotations = own.Annotations
+	}
+	return given
 }
 
 // checkFiles returns an error unless the sidecars and the patch that the scenario names are

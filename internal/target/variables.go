@@ -25,6 +25,8 @@ func (t *Target) RecordVariables() error {
 		case set && describesHost(name) && t.sealed():
 			t.Logf("the harness reads $%s, but does not get the host's value (choose another name, or write the value in the harness)", name)
 		case !set || untrusted.ConfiguresTools(name):
+		case t.Scenario != nil && (t.Scenario.Digest != 0 || slices.ContainsFunc(t.Info.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") })):
+			// The scenario decides.
 		case secretVariable.MatchString(name):
 			t.Logf("the harness reads $%s, which may be a secret and is not recorded (set it to replay a failure)", name)
 		default:

@@ -18,7 +18,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *campaign.Progress) Account {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.sweep, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.near, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)
@@ -137,6 +137,25 @@ func (s *search) sweep() {
 	s.list(row{label: "sweep", lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), items: lists}, 0, 0, 3)
 }
 
+// goals says how far each goal is. That of the search has the first claim to the room.
+func (s *search) goals() {
+	for _, g := range s.tested.Goals {
+		text, rank := fmt.Sprintf("%s: %d of %s%s", g.Name, g.Covered, plural.Of(g.Wanted, "bin"), s.withEarlier()), 2
+		if g.Name == s.Goal {
+			rank = 0
+		}
+		switch {
+		case g.Covered == g.Wanted, g.Covered == 0:
+		case g.Late > 0:
+			text += fmt.Sprintf(", still gaining (%d in the last quarter of the time)", g.Late)
+		default:
+			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
+		}
+		s.say("goals", text, rank, rank+2)
+		s.list(row{label: "goals", lead: "nearest holes: ", items: g.Holes}, 1+2*rank, 8)
+	}
+}
+
 func (s *search) crosses() {
 	var parts []string
 	if s.Wanted > 0 {
@@ -151,7 +170,8 @@ func (s *search) crosses() {
 
 func (s *search) finds() {
 	coverage := "coverage" + when(s.Goal != "", " of the goal %s", s.Goal)
-	switch {
+	switch edits, _ := s.singleEdits(); {
+	case edits > 0: // such a search keeps no corpus
 	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
 		s.say("new", fmt.Sprintf("the last new %s came after %v", coverage, rounded(s.LastFind)), 0)
 	case s.isCluster() && s.Steering == nil && s.AFL == nil:

@@ -15,6 +15,7 @@ import (
 var rules = []func(*search) string{
 	(*search).fixFailure,
 	(*search).addChecks,
+	(*search).finishEdits,
 	(*search).fixOperation,
 	(*search).readAllMachines,
 	(*search).decideRuns,

@@ -13,7 +13,7 @@ import (
 // states says at which states a search has injected faults, at which not, and how deep each max got.
 func (s *search) states() {
 	st := s.Steering
-	if st == nil {
+	if edits, _ := s.singleEdits(); st == nil || edits > 0 {
 		return
 	}
 	n := nameTopics(st.Topics)

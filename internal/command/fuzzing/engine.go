@@ -39,6 +39,7 @@ var nativeOnly = [][2]string{
 	{"-x snapshots", "afl-fuzz runs every input from its beginning"},
 	{"-x steer", "afl-fuzz mutates schedules"},
 	{"-x without", "afl-fuzz has its own mutators"},
+	{"-near", "afl-fuzz mutates bytes, and no scenarios"},
 	{"-why", "afl-fuzz does not say why it keeps an input"},
 }
 

@@ -11,9 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A known is a scenario that -known names.
@@ -62,11 +60,7 @@ func (s *Search) readKnown() error {
 			}
 		}
 		for _, file := range files {
-			text, err := textfile.Read(file, scenario.MaxSize)
-			if err != nil {
-				return err
-			}
-			parsed, err := target.ParseScenario(file, text)
+			parsed, err := target.ReadScenario(file)
 			if err != nil {
 				return err
 			}

@@ -1,6 +1,7 @@
 package fuzzing
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,7 @@ type Search struct {
 	SnapshotMemory int64           // of each worker, in bytes
 	Given          map[string]bool // the flags that the user has set, such as -time and -x length
 	Known          []string        // scenarios of known bugs, and directories of them
+	Near           string          // the file of the scenario that the search edits, or ""
 
 	known   []known
 	several bool // fuzz functions take turns
@@ -46,7 +48,7 @@ func (s *Search) Check() error {
 	if err := campaign.CheckName(s.Spec.Campaign); err != nil {
 		return fmt.Errorf("-name: %w", err)
 	}
-	return s.checkEngine()
+	return cmp.Or(s.checkEngine(), s.checkNear())
 }
 
 // Prepare does what the campaigns of all targets share: it reads the known scenarios, selects the
@@ -84,7 +86,7 @@ type Campaign struct {
 
 // Open locks the campaign directory of the target, and builds it there.
 func (s *Search) Open(ctx context.Context) (*Campaign, error) {
-	t, err := s.Source.Open(ctx, s.Spec)
+	t, err := s.openTarget(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -104,6 +106,9 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	}
 	c := s.Config
 	c.Known = known
+	if s.Near != "" {
+		c.Near, c.Which.Known = &campaign.ScenarioFile{Path: s.Near, Scenario: t.Scenario.Scenario}, t.Info.Passes
+	}
 	if c.Code, err = t.Sum(ctx); err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}

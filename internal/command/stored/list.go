@@ -16,20 +16,24 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/testpattern"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/command/closure"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Test is a stored failure as a regression test.
+// A Test is a stored failure or a saved goal as a regression test.
 type Test struct {
 	Package string // import path
 	Name    string // FuzzXxx/NAME
 	File    string
 }
 
-// List returns the scenarios in the testdata of the packages that patterns name, and those byte
-// inputs of cluster harnesses that have none. The patterns run and skip of go test select them by
+// IsGoal reports whether the file is the index of a saved goal.
+func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName }
+
+// List returns the scenarios and goals in the testdata of the packages that patterns name, and those
+// byte inputs of cluster harnesses that have none. The patterns run and skip of go test select them by
 // name. strays are the files that look like scenarios, but lie elsewhere.
 func List(ctx context.Context, patterns []string, run, skip string) (tests []Test, strays []string, err error) {
 	return lister{dir: ".", run: run, skip: skip}.list(ctx, patterns...)
@@ -64,19 +68,29 @@ func (l lister) list(ctx context.Context, patterns ...string) (tests []Test, str
 		if err != nil {
 			return nil, nil, err
 		}
-		others, err := strayScenarios(p.Dir, files)
+		goals, listed := closure.In(p.Dir)
+		others, err := strayScenarios(p.Dir, slices.Concat(files, listed))
 		if err != nil {
 			return nil, nil, err
 		}
 		strays = append(strays, others...)
-		for _, file := range files {
-			name := []string{filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
+		for _, file := range append(files, goals...) {
+			name := testName(file)
 			if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
 				tests = append(tests, Test{p.ImportPath, strings.Join(name, "/"), file})
 			}
 		}
 	}
 	return tests, strays, nil
+}
+
+// testName returns the fuzz function of a test's file, and the name of the test below it.
+func testName(file string) []string {
+	dir := filepath.Dir(file)
+	if filepath.Base(file) == closure.IndexName {
+		return []string{filepath.Base(filepath.Dir(dir)), "goal-" + filepath.Base(dir)}
+	}
+	return []string{filepath.Base(dir), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
 }
 
 func (l lister) storedIn(ctx context.Context, dir string) (files []string, err error) {

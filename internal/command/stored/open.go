@@ -109,6 +109,9 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 		f.Key = ""
 	}
 	in.Recorded = *f
+	if f.Edit != "" { // the search was built with the places that its scenario waits for
+		in.Target.Scenario = in.Scenario
+	}
 	if in.Kind == CampaignScenario {
 		in.Scenario.Expect = f.Key
 	}

@@ -111,7 +111,7 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 	seeds, drawn, furthest := append([]uint64{s.Seed}, otherSeeds(s.Seed, 1, n)...), Drawn(s), -1
 	blame := func(m *wire.Mistake) {
 		if m.Step > furthest {
-			furthest, v.Why, v.Pos = m.Step, m.Text, s.Steps[m.Step].Positions()[m.Part]
+			furthest, v.Why, v.Pos = m.Step, m.Text, PosOf(s, m)
 		}
 	}
 	for o, err := range r.Each(ctx, withSeeds(s, seeds), false) {
@@ -132,11 +132,7 @@ func judgeScenario(ctx context.Context, r Runner, s *scenario.Scenario, n int) (
 			v.fail(FailsOtherwise, seed, o)
 		case o.Fault != wire.OK:
 		case o.Played.Refused != nil:
-			v.Why = o.Played.Refused.Text // it may be outside the steps
-			if m := o.Played.Refused; m.Step < 0 && m.Part > 0 {
-				v.Pos = s.Set[m.Part-1].Pos
-			}
-			blame(o.Played.Refused)
+			v.Why, v.Pos = o.Played.Refused.Text, PosOf(s, o.Played.Refused)
 			return v, nil
 		case o.Played.Missed != nil:
 			blame(o.Played.Missed)
@@ -196,4 +192,15 @@ func Drawn(s *scenario.Scenario) bool {
 // expects any.
 func Expected(s *scenario.Scenario, o wire.Outcome) bool {
 	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
+}
+
+// PosOf returns where a scenario has the mistake that a run of it has shown. It is zero if no line has it.
+func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {
+	switch {
+	case m.Step >= 0:
+		return s.Steps[m.Step].Positions()[m.Part]
+	case m.Part > 0:
+		return s.Set[m.Part-1].Pos
+	}
+	return scenario.Pos{}
 }

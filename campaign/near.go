@@ -1,0 +1,102 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A ScenarioFile is a scenario of the user's.
+type ScenarioFile struct {
+	Path     string // for messages
+	Scenario *scenario.Scenario
+}
+
+// Errorf returns an error at a place in the file.
+func (f *ScenarioFile) Errorf(at scenario.Pos, format string, args ...any) error {
+	return (&Known{Path: f.Path}).Errorf(at, format, args...)
+}
+
+// prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
+// committed ones.
+func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
+	dir := filepath.Join(c.Folder.kept(), strings.TrimSuffix("near-"+c.Folder.name, "-"))
+	var files []ScenarioFile
+	switch {
+	case c.Near != nil:
+		if err := c.checkNear(ctx, d); err != nil {
+			return err
+		}
+		files = []ScenarioFile{*c.Near}
+		c.Logf("searching near %s; %s lists the edits as they are tried", quote.ShortPath(c.Near.Path), quote.ShortPath(filepath.Join(dir, wire.NearLog)))
+	case d.IsCluster() && c.AFL == nil && !c.NoSeeds:
+		files = c.committed()
+	}
+	if err := os.RemoveAll(dir); err != nil || len(files) == 0 {
+		return err
+	}
+	c.near = wire.NearConfig{Dir: dir, Only: c.Near != nil}
+	err := os.MkdirAll(dir, 0o755)
+	for _, f := range files {
+		name := strings.TrimSuffix(filepath.Base(f.Path), ScenarioExt) + ScenarioExt
+		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), forEdits(f.Scenario).Format(), 0o644))
+	}
+	return err
+}
+
+// forEdits returns a scenario without the record of its run, which does not hold for its edits. It makes the
+// harness's views, since an edit counts only if it is checked.
+func forEdits(s *scenario.Scenario) *scenario.Scenario {
+	s = s.Clone()
+	s.Build, s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = scenario.Build{}, "", "", 0, 0, 0, 0, 0
+	if slices.Equal(s.Views, []string{"none"}) {
+		s.Views = nil
+	}
+	return s
+}
+
+// checkNear returns an error if the scenario of Near does not fit the harness.
+func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
+	f, s := c.Near, c.Near.Scenario
+	if !d.IsCluster() {
+		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
+	}
+	r := NewRunner(c.Target, 2*c.Timeout)
+	defer r.Fresh()
+	o, err := r.Run(ctx, forEdits(s).Format(), false)
+	switch p := o.Played; {
+	case err != nil, p == nil: // a run that ends its process is a failure, which a worker reports
+		return err
+	case p.Refused != nil:
+		return f.Errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
+	case p.BeyondLimits:
+		return blameLimits(ctx, r, f)
+	case p.Missed != nil && o.Fault == wire.OK:
+		c.Logf("%v", f.Errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
+	}
+	return nil
+}
+
+// blameLimits returns an error at the first step of a scenario that exceeds the harness's faults.
+func blameLimits(ctx context.Context, r *Runner, f *ScenarioFile) error {
+	var err error
+	s, steps := forEdits(f.Scenario), f.Scenario.Steps
+	first := sort.Search(len(steps)-1, func(i int) bool {
+		s.Steps = steps[:i+1]
+		o, failed := r.Run(ctx, s.Format(), false)
+		err = errors.Join(err, failed)
+		return o.Played != nil && o.Played.BeyondLimits
+	})
+	return cmp.Or(err, f.Errorf(steps[first].Pos, "the harness does not let a search take this step, so its checks need not hold for an edit "+
+		"(allow it in Cluster.Faults, FaultsOn, MostDown or Grace)"))
+}
