@@ -42,13 +42,7 @@ func (r *report) effort() []*table {
 
 // eachEffort returns a cell that has one figure of each campaign.
 func eachEffort(figure func(*runner.Record) float64) func(runner.Records) string {
-	return func(list runner.Records) string {
-		var all []string
-		for _, r := range list {
-			all = append(all, strings.TrimSuffix(fmt.Sprintf("%.1f", figure(&r)), ".0"))
-		}
-		return strings.Join(all, ", ")
-	}
+	return eachSeed(func(r *runner.Record) string { return strings.TrimSuffix(fmt.Sprintf("%.1f", figure(r)), ".0") })
 }
 
 func attemptsCell(list runner.Records, b *runner.Bug) string {

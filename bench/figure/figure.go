@@ -71,8 +71,16 @@ var Figures = []Figure{
 		Sets: []string{Goals}, Arms: againstRandom, Limit: seconds(300), tables: binsOfEtcd,
 	},
 	{
-		Name: "goals", About: "the rare bins of three goals on etcd",
-		Sets: []string{Goals}, Arms: withGoals, Limit: seconds(300), tables: binsOfEtcd,
+		Name: "goals", About: "the bins of three goals on etcd",
+		Sets: []string{Goals}, Arms: append([]string{runner.Random}, withGoals...), Limit: seconds(300), tables: (*report).goals,
+	},
+	{
+		Name: "closure", About: "the bins of two goals on hashicorp/raft",
+		Sets: []string{Closure}, Arms: []string{runner.Random, runner.Default, "goal-election", "goal-recovery"}, Limit: seconds(600), tables: (*report).goals,
+	},
+	{
+		Name: "near", About: "bugs that -near finds again after a step of their scenario is removed",
+		Sets: []string{Tuning, Apart}, Optional: []string{Field}, Arms: defaultAlone, Limit: runner.Cost{Runs: 100}, list: nearSubjects, tables: (*report).near,
 	},
 	{
 		Name: "depth", About: "the highest term on etcd",

@@ -34,6 +34,7 @@ const (
 	Effort     = "effort"  // servers on which a search is judged by what it has checked
 	Depth      = "depth"
 	Goals      = "goals"
+	Closure    = "closure" // hashicorp/raft with two goals
 	Edges      = "edges"
 	Released   = "released"   // versions with the bugs of systems.csv
 	Injected   = "injected"   // etcd/raft with a fault, or with one of its own stale reads
@@ -48,6 +49,7 @@ var (
 	hashicorp = runner.Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-raft.ijon")}
 	etcd      = runner.Build{Name: "etcd", Dir: "examples/etcd", Sidecars: frozen("etcd.ijon", "etcd-raft.ijon")}
 	etcdTerm  = runner.Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: frozen("term.ijon")}
+	raftGoals = runner.Build{Name: "hashicorp-goals", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-goals.ijon")}
 	etcdGoals = runner.Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: frozen("goals.ijon")}
 )
 
@@ -173,5 +175,6 @@ var Subjects = slices.Concat([]runner.Subject{
 
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Settings: lightLoad, Known: "revoked", Maxima: true},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers", Bins: true},
+	{Name: "raft-goals", Set: Closure, Build: raftGoals, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true},
 	{Name: "etcd-edges", Set: Edges, Build: newestEtcd, Test: "FuzzEverything", Known: newestEtcdKnown, Edges: true},
 }, field, pastKnown, effort)

@@ -160,15 +160,6 @@ func (s *stages) checkBuild(manifest *rewrite.Manifest, others []string) error {
 	return nil
 }
 
-// ReadScenario parses a file.
-func ReadScenario(file string) (*target.Scenario, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
-	return target.ParseScenario(file, text)
-}
-
 // A Reach is the stages that one run has reached.
 type Reach struct {
 	Reached, Missed []Stage
@@ -188,7 +179,7 @@ func Reaches(ctx context.Context, dir string, s *Subject, b *Bug) (*Reach, error
 	if err != nil {
 		return nil, err
 	}
-	played, err := ReadScenario(b.Scenario)
+	played, err := target.ReadScenario(b.Scenario)
 	if err != nil {
 		return nil, err
 	}
