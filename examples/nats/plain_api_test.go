@@ -219,10 +219,11 @@ func keepPublishing(js nats.JetStreamContext) (stop func() uint64) {
 
 // A trio is a cluster of three servers.
 type trio struct {
-	t       *testing.T
-	dir     string
-	syncs   bool // each write
-	servers [3]*server.Server
+	t        *testing.T
+	dir      string
+	syncs    bool // each write
+	operator bool // the user sys has the system account
+	servers  [3]*server.Server
 }
 
 // replicated starts three servers, and creates a stream on them.
@@ -270,11 +271,17 @@ func (c *trio) messages() (counts []uint64) {
 func (c *trio) start(i int) {
 	const firstPort = 16222
 	name := fmt.Sprint("s", i)
-	s, err := server.NewServer(&server.Options{
+	options := &server.Options{
 		ServerName: name, Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: filepath.Join(c.dir, name), SyncAlways: c.syncs,
 		Cluster: server.ClusterOpts{Name: "c", Host: "127.0.0.1", Port: firstPort + i},
 		Routes:  server.RoutesFromStr(fmt.Sprintf("nats://127.0.0.1:%d,nats://127.0.0.1:%d", firstPort+(i+1)%3, firstPort+(i+2)%3)),
-	})
+	}
+	if c.operator {
+		system := server.NewAccount(server.DEFAULT_SYSTEM_ACCOUNT)
+		options.Accounts, options.SystemAccount = []*server.Account{system}, system.Name
+		options.Users = []*server.User{{Username: "sys", Password: "sys", Account: system}}
+	}
+	s, err := server.NewServer(options)
 	if err != nil {
 		c.t.Fatal(err)
 	}
