@@ -3,7 +3,6 @@ package campaign
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -26,7 +25,7 @@ type Known struct {
 
 // Errorf returns an error at a place in the file.
 func (k *Known) Errorf(at scenario.Pos, format string, args ...any) error {
-	return fmt.Errorf("%s:%w", k.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
+	return (&ScenarioFile{Path: k.Path}).errorf(at, format, args...)
 }
 
 // studyKnown finds the causes of the known scenarios, unless it has done so.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"sort"
 	"strings"
 
@@ -22,9 +22,9 @@ type ScenarioFile struct {
 	Scenario *scenario.Scenario
 }
 
-// Errorf returns an error at a place in the file.
-func (f *ScenarioFile) Errorf(at scenario.Pos, format string, args ...any) error {
-	return (&Known{Path: f.Path}).Errorf(at, format, args...)
+// errorf returns an error at a place in the file.
+func (f *ScenarioFile) errorf(at scenario.Pos, format string, args ...any) error {
+	return fmt.Errorf("%s:%w", f.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
 }
 
 // prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
@@ -54,14 +54,10 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	return err
 }
 
-// forEdits returns a scenario without the record of its run, which does not hold for its edits. It makes the
-// harness's views, since an edit counts only if it is checked.
+// forEdits returns a scenario without the record of its run, which does not hold for its edits.
 func forEdits(s *scenario.Scenario) *scenario.Scenario {
 	s = s.Clone()
 	s.Build, s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = scenario.Build{}, "", "", 0, 0, 0, 0, 0
-	if slices.Equal(s.Views, []string{"none"}) {
-		s.Views = nil
-	}
 	return s
 }
 
@@ -69,7 +65,10 @@ func forEdits(s *scenario.Scenario) *scenario.Scenario {
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
 	if !d.IsCluster() {
-		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
+		return f.errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
+	}
+	if c.isKnownScenario(string(s.Format())) {
+		return f.errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
 	}
 	r := NewRunner(c.Target, 2*c.Timeout)
 	defer r.Fresh()
@@ -78,11 +77,20 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	case err != nil, p == nil: // a run that ends its process is a failure, which a worker reports
 		return err
 	case p.Refused != nil:
-		return f.Errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
+		return f.errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
+	case len(p.Manual) > 0:
+		step := s.Steps[p.Manual[0]]
+		return f.errorf(step.Pos, "%q is an Operation, so the checks need not hold once an edit changes what comes before it "+
+			"(if they always do, declare it with c.Move)", step.Name)
 	case p.BeyondLimits:
 		return blameLimits(ctx, r, f)
 	case p.Missed != nil && o.Fault == wire.OK:
-		c.Logf("%v", f.Errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
+		c.Logf("%v", f.errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
+	}
+	for _, idle := range o.Played.Idle {
+		if !s.Watch {
+			c.Logf("%v", f.errorf(s.Steps[idle.Step].Pos, "%s", idle.Why))
+		}
 	}
 	return nil
 }
@@ -97,6 +105,6 @@ func blameLimits(ctx context.Context, r *Runner, f *ScenarioFile) error {
 		err = errors.Join(err, failed)
 		return o.Played != nil && o.Played.BeyondLimits
 	})
-	return cmp.Or(err, f.Errorf(steps[first].Pos, "the harness does not let a search take this step, so its checks need not hold for an edit "+
+	return cmp.Or(err, f.errorf(steps[first].Pos, "the harness does not let a search take this step, so its checks need not hold for an edit "+
 		"(allow it in Cluster.Faults, FaultsOn, MostDown or Grace)"))
 }

@@ -152,9 +152,6 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (e
 // recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
 func (s *search) recheckScenarios(ctx context.Context) error {
-	if len(s.Folder.info.Set) > 0 {
-		return nil
-	}
 	for _, f := range s.committed() {
 		stored, name := f.Scenario, filepath.Base(f.Path)
 		o, err := s.triage.runner.Run(ctx, stored.Format(), false)
@@ -178,6 +175,9 @@ func (s *search) recheckScenarios(ctx context.Context) error {
 
 // committed returns the scenarios in testdata that have the campaign's build, and are no known bugs.
 func (c *Config) committed() (files []ScenarioFile) {
+	if len(c.Folder.info.Set) > 0 { // they have settings of their own
+		return nil
+	}
 	var own scenario.Scenario
 	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
 	dir := ScenarioDir(c.Target.Dir, c.Target.Name)

@@ -473,7 +473,7 @@ func (s *search) report() Progress {
 		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}
 	}
 	if st := p.Steering; s.Near != nil && st != nil && st.Near != nil && st.Near.Whole == 0 {
-		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no run has taken all steps of the scenario (correct the step whose trigger does not come, or search longer)")
+		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
 	}
 	judge(&p, s.desc, s.ended)
 	if s.cover.show(&p); s.last {

@@ -163,7 +163,7 @@ func TestReports(t *testing.T) {
 		},
 		{
 			"goals", "etcd-members", campaigns("etcd-members", firsts{"election: cross a": 60}), campaigns("etcd-members", firsts{"election: cross a": 12}),
-			`election \| rare bins \| arm \| 1 \| 5.00`,
+			`election \| 1 \| 60, 60 \| 12, 12`,
 		},
 	} {
 		got := reportOf(t, c.figure, []runner.Subject{subject(c.subject)}, Column{Name: "base", Records: c.base}, Column{Name: "arm", Goal: "election", Records: c.arm})

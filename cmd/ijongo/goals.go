@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -18,7 +19,10 @@ import (
 // saveGoal is ijongo cmin -goal.
 func saveGoal(ctx context.Context, t *target.Target, r *campaign.Runner, goal string, stdout io.Writer) error {
 	saved, err := closure.Save(ctx, t, r, goal)
-	if err != nil {
+	if f, ok := errors.AsType[*closure.Failure](err); ok {
+		return &exitError{1, fmt.Sprintf("ijongo cmin: nothing is changed, since a saved scenario fails: %s (fix that first: %s)",
+			quote.Line(f.Key), selfCommand("replay", pathArg(f.Path)))}
+	} else if err != nil {
 		return fmt.Errorf("ijongo cmin: -goal %s: %w", quote.Line(goal), err)
 	}
 	for _, bin := range saved.Missing {

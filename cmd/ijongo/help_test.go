@@ -165,8 +165,8 @@ Runs:
 func TestSeedsOrCoverage(t *testing.T) {
 	want := map[string][2]string{} // part of the error; the default is a flag for seeds
 	for names, errs := range map[string][2]string{
-		"ci seeds time for seed slack with":            {"", ""},
-		"recipe o":                                     {"one seed (add -seed N)", "one seed (add -seed N)"},
+		"ci seeds time for seed slack with keep-bins": {"", ""},
+		"recipe o": {"one seed (add -seed N)", "one seed (add -seed N)"},
 		"dir annotations buggify fail-under fail-lost": {"", "is for coverage"},
 	} {
 		for name := range strings.FieldsSeq(names) {

@@ -16,7 +16,6 @@ import (
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/seeds"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/target"
@@ -133,8 +132,10 @@ func (s *seeding) run(ctx context.Context, a *gotest.Args, stored *regressions) 
 // replayStored replays the stored failures, unless the command is about one seed or about slack.
 func (s *seeding) replayStored(ctx context.Context) error {
 	switch n := len(s.stored.tests); {
+	case s.stored.keepBins > 0 && (s.seed != "" || s.slack):
+		return errors.New("ijongo test: -seed and -slack replay no saved goal (leave out -keep-bins)")
 	case n > 0 && (s.seed != "" || s.slack):
-		logTo(s.stderr, "-seed and -slack leave out %s (ijongo test replays stored failures without these flags)", plural.Of(n, "stored failure"))
+		logTo(s.stderr, "-seed and -slack leave out %s (ijongo test replays stored failures without these flags)", countTests(s.stored.tests))
 		return nil
 	case s.args.JSON || s.events:
 		return s.stored.replay(ctx, io.Discard)

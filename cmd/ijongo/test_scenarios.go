@@ -133,8 +133,8 @@ func (r *regressions) withFlags() (args []string) {
 // demandBins takes the value of -keep-bins.
 func (r *regressions) demandBins(percent float64) error {
 	switch r.keepBins = percent; {
-	case !(0 <= percent && percent <= 100):
-		return fmt.Errorf("ijongo test: -keep-bins %v (a percentage, 0 to 100)", percent)
+	case percent != 0 && !(1 <= percent && percent <= 100):
+		return fmt.Errorf("ijongo test: -keep-bins %v (a percentage from 1 to 100, such as 90)", percent)
 	case percent > 0 && !slices.ContainsFunc(r.tests, stored.Test.IsGoal):
 		return errors.New("ijongo test: -keep-bins: none of the selected tests is a saved goal (save one with ijongo cmin -goal TAG)")
 	}

@@ -171,6 +171,8 @@ func (s *search) crosses() {
 func (s *search) finds() {
 	coverage := "coverage" + when(s.Goal != "", " of the goal %s", s.Goal)
 	switch edits, _ := s.singleEdits(); {
+	case s.isCluster() && slices.ContainsFunc(s.tested.Goals, func(g campaign.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
+		// The row of the goal says whether it gains. A shorter way to a bin is a find too, and would seem to contradict that.
 	case edits > 0: // such a search keeps no corpus
 	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
 		s.say("new", fmt.Sprintf("the last new %s came after %v", coverage, rounded(s.LastFind)), 0)

@@ -25,7 +25,7 @@ func (s *search) near() {
 	n := s.Steering.Near
 	edits, tried := s.singleEdits()
 	if edits == 0 {
-		s.say("edits", plural.Of(n.Drawn, "run")+" of committed scenarios with one or two edits", 4)
+		s.say("edits", plural.Of(n.Drawn, "run")+" of committed scenarios with one or two edits", 1)
 		return
 	}
 	var kinds []string

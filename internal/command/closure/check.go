@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Seeds is how many a scenario gets while one of its bins is not hit. A change of the code has much the same effect
@@ -31,6 +32,14 @@ type Failure struct {
 	Seed     uint64
 	Reseeded bool // the file has another seed
 	Key      string
+}
+
+func (f *Failure) Error() string { return f.Path + " fails: " + f.Key }
+
+// fails reports whether a run has failed within the harness's limits. A scenario may exceed those once its triggers
+// come on other machines, and the checks then need not hold.
+func fails(o wire.Outcome) bool {
+	return o.Fault != wire.OK && (o.Played == nil || !o.Played.BeyondLimits)
 }
 
 // Kept returns the percentage of the saved bins that are still hit.
@@ -94,7 +103,12 @@ type checker struct {
 	hit    map[string]bool
 }
 
+// worthAnotherSeed reports whether a scenario lacks one of its bins, and has not failed. One with an outage gets no
+// other seed, because only a search can tell whether that excuses a failure.
 func (c *checker) worthAnotherSeed(f *target.Scenario, bins []string) bool {
+	if slices.ContainsFunc(f.Steps, func(s scenario.Step) bool { return s.Outage }) {
+		return false
+	}
 	return slices.ContainsFunc(bins, func(bin string) bool { return !c.hit[bin] && slices.Contains(c.bins, bin) }) &&
 		!slices.ContainsFunc(c.Failures, func(failed Failure) bool { return failed.Path == f.Path })
 }
@@ -107,7 +121,7 @@ func (c *checker) play(ctx context.Context, f *target.Scenario, seed uint64) err
 	switch {
 	case err != nil:
 		return err
-	case o.Fault != wire.OK:
+	case fails(o):
 		c.Failures = append(c.Failures, Failure{Path: f.Path, Seed: seed, Reseeded: seed != f.Seed, Key: o.Key})
 	case o.Played != nil && o.Played.Refused != nil:
 		return fmt.Errorf("%w\nto replace it, search again and run ijongo cmin -goal",

@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -27,13 +29,21 @@ func Dir(pkgDir, target, goal string) string {
 	return filepath.Join(pkgDir, "testdata", "goals", target, goal)
 }
 
-// In returns the indexes of a package's goals, and the scenarios that they list.
+// In returns the indexes of a package's goals, and the scenarios that belong to them. It includes an index that is
+// missing or damaged, so that [Check] reports that.
 func In(pkgDir string) (indexes, scenarios []string) {
-	indexes, _ = filepath.Glob(filepath.Join(Dir(quote.Glob(pkgDir), "*", "*"), IndexName)) // the pattern is right
-	for _, path := range indexes {
+	dirs, _ := filepath.Glob(Dir(quote.Glob(pkgDir), "Fuzz*", "*")) // the patterns are right
+	for _, dir := range dirs {
+		path := filepath.Join(dir, IndexName)
+		files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*"+campaign.ScenarioExt))
 		x, err := readIndex(path)
-		for i := 0; err == nil && i < len(x.Scenarios); i++ { // Check reports the error
-			scenarios = append(scenarios, filepath.Join(filepath.Dir(path), x.Scenarios[i].File))
+		if _, missing := os.Stat(path); missing == nil || len(files) > 0 {
+			indexes = append(indexes, path)
+		}
+		for _, file := range files {
+			if err != nil || slices.ContainsFunc(x.Scenarios, func(e entry) bool { return e.File == filepath.Base(file) }) {
+				scenarios = append(scenarios, file)
+			}
 		}
 	}
 	return indexes, scenarios
@@ -57,7 +67,7 @@ func readIndex(path string) (*index, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w (%s)", err, remedy)
 	}
-	x := new(index)
+	x, text := new(index), textfile.Decode(text)
 	err = json.Unmarshal(text, x)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		before := text[:max(0, syntax.Offset-1)]

@@ -22,7 +22,7 @@ func TestBadIndex(t *testing.T) {
 		"":                               ":1:1: unexpected end",
 		"{\n<<<<<<< HEAD":                ":2:1: invalid character",
 		`{"Format": 2, "Scenarios": {}}`: "format 2, and this ijongo reads format 1",
-		begin + `]}`:                     "it lacks",
+		"\ufeff" + begin + `]}`:          "it lacks",
 		begin + `{"File": "../a.scenario", "Bins": ["x"]}]}`: "no scenario in the same directory",
 		begin + `{"File": "a.scenario"}]}`:                   "has no Bins",
 	} {

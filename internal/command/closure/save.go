@@ -31,7 +31,7 @@ type Saved struct {
 	Missing                []string // bins that were hit or saved before, and that no passing run hits now
 }
 
-// A candidate is a scenario that passes.
+// A candidate is a scenario and its run.
 type candidate struct {
 	*scenario.Scenario
 	outcome wire.Outcome
@@ -49,7 +49,8 @@ type saver struct {
 }
 
 // Save writes the scenarios of a goal of the searches in the target's directory. Those that it has saved before
-// are candidates too, so a short search loses nothing. The caller has locked the directory.
+// are candidates too, so a short search loses nothing. If one of them fails, Save changes nothing and returns
+// a *[Failure]. The caller has locked the directory.
 func Save(ctx context.Context, t *target.Target, r *campaign.Runner, goal string) (*Saved, error) {
 	d, err := campaign.Describe(ctx, r.Target(), r.Timeout)
 	if err != nil {
@@ -157,9 +158,13 @@ func (s *saver) collect(ctx context.Context, saved []string) error {
 		return err
 	}
 	s.Logf("replaying and shortening %s", plural.Of(len(saved)+len(firsts), "run"))
-	for _, path := range slices.Concat(saved, firsts) {
+	for i, path := range slices.Concat(saved, firsts) {
+		n := len(s.candidates)
 		if err := s.consider(ctx, path, func([]byte) bool { return true }); err != nil {
 			return err
+		}
+		if i < len(saved) && n < len(s.candidates) && fails(s.candidates[n].outcome) { // replacing it would hide a bug
+			return &Failure{Path: path, Key: s.candidates[n].outcome.Key}
 		}
 	}
 	entries, err := corpus.AllFiles(s.Dir)

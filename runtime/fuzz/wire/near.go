@@ -19,7 +19,7 @@ const NearLog = "edits.txt"
 type Near struct {
 	Kinds []EditKind `json:",omitempty"` // the single edits of the scenario of -near
 	Drawn uint64     `json:",omitempty"` // runs with a pair of its edits, or with edits of a committed scenario
-	Whole uint64     `json:",omitempty"` // runs that have taken all steps of their scenario, and have removed none
+	Whole uint64     `json:",omitempty"` // edited runs that have passed, lack no step, and in which each step had its effect
 }
 
 // An EditKind counts the single edits of one kind.

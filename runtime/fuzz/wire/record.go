@@ -17,6 +17,7 @@ type Played struct {
 	Go       string   // the version that built it
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
+	Manual   []int           `json:",omitempty"` // the steps that call an operation which is for scenarios only
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
 	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known

@@ -284,7 +284,7 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	}
 	block, sum := control.BlockOf(e.head), e.head.Summary
 	played.Acted, played.Failed = block.Status.Times(), block.Status.Failed()
-	played.Workloads = e.workloads
+	played.Workloads, played.Manual = e.workloads, manualCalls(j.Cluster, j.Scenario)
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	played.Hash, played.Build = sum.Hash, e.build()

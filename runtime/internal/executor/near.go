@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -76,14 +77,24 @@ func (e *editor) load() error {
 // isOrdinary reports whether the harness's checks hold for the edits of a scenario. They need not if it has a
 // long fault, or calls an operation that is for scenarios only.
 func (e *editor) isOrdinary(s *scenario.Scenario) bool {
-	c, mistake := script.Variant(e.Variants, s.Set)
-	for i := 0; i < len(s.Steps) && mistake == nil; i++ {
-		step := &s.Steps[i]
-		if step.For > tolerated || step.Verb == scenario.Do && operation.Named(e.searched(c).Operations, step.Name) == nil {
+	for i := range s.Steps {
+		if s.Steps[i].For > tolerated {
 			return false
 		}
 	}
-	return mistake == nil
+	c, mistake := script.Variant(e.Variants, s.Set)
+	return mistake == nil && manualCalls(c, s) == nil
+}
+
+// manualCalls returns the steps that call an operation which is for scenarios only.
+func manualCalls(c *spec.Spec, s *scenario.Scenario) (steps []int) {
+	searched := c.Schedules().Operations
+	for i := range s.Steps {
+		if step := &s.Steps[i]; step.Verb == scenario.Do && operation.Named(searched, step.Name) == nil {
+			steps = append(steps, i)
+		}
+	}
+	return steps
 }
 
 func (e *editor) Due() bool { return len(e.scenarios) > 0 }
@@ -104,6 +115,9 @@ func (e *editor) Edit() (cost float64, err error) {
 // begin plays a scenario as it is, and lists its edits.
 func (e *editor) begin(index int) error {
 	e.current, e.next = e.scenarios[index], 0
+	if e.Only { // or the first edit would be blamed for what only the views show
+		e.current.Scenario = near.Checked(e.current.Scenario)
+	}
 	survey, err := e.survey(e.current.Scenario)
 	if err != nil {
 		return err
@@ -136,7 +150,7 @@ func (e *editor) tryNext() error {
 		edits := e.nextEdits()
 		s := e.around.Apply(edits)
 		j, mistake := script.Prepare(e.Variants, s.Format())
-		applies := mistake == nil && !j.Cluster.Schedules().Exceeds(s.Steps, nil) && (e.Only || e.suits(s))
+		applies := mistake == nil && !j.Cluster.Schedules().Exceeds(s.Steps, nil) && manualCalls(j.Cluster, s) == nil && (e.Only || e.suits(s))
 		if e.Done > 0 { // an earlier process of the worker has had it
 			if applies {
 				e.Done--
@@ -191,7 +205,7 @@ func (e *editor) try(s *scenario.Scenario, edits near.Edits) (err error) {
 	}
 	o.Input = text
 	result := "passed"
-	switch {
+	switch idle := firstIdle(o.Played); {
 	case o.Played.BeyondLimits:
 		result = "exceeds the harness's faults"
 		if o.Failure != nil && edits != nil {
@@ -201,16 +215,27 @@ func (e *editor) try(s *scenario.Scenario, edits near.Edits) (err error) {
 		result = "failed"
 	case o.Played.Missed != nil:
 		result = fmt.Sprintf("passed, but step %d never came", o.Played.Missed.Step+1)
-	}
-	if o.Played.Missed == nil && !edits.Remove() {
+	case idle >= 0 && !s.Watch: // nobody has meant each step of a drawn run to have one
+		result = fmt.Sprintf("passed, but step %d had no effect", idle+1)
+	case edits != nil && !edits.Remove():
 		e.report.Whole++
 	}
 	return e.log(result, edits)
 }
 
+// firstIdle returns the first step of a run that has had no effect, or -1. A needless heal or start does not count.
+func firstIdle(p *wire.Played) int {
+	for _, idle := range p.Idle {
+		if !idle.Repair {
+			return idle.Step
+		}
+	}
+	return -1
+}
+
 // log adds a line to the list of the edits that the workers have tried.
 func (e *editor) log(result string, edits near.Edits) error {
-	if !e.Only {
+	if !e.Only || edits == nil && e.part.Worker > 0 {
 		return nil
 	}
 	f, err := os.OpenFile(filepath.Join(e.Dir, wire.NearLog), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)

@@ -2,6 +2,7 @@ package near
 
 import (
 	"math"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -131,7 +132,7 @@ func (n *Neighborhood) crashWeight(i int) float64 {
 }
 
 // stateWeights has the weight of all states of a kind that come between two steps.
-var stateWeights = map[feature.Kind]float64{feature.Written: 2, feature.Gap: 1.5, feature.Unwritten: 0.8}
+var stateWeights = map[feature.Kind]float64{feature.Written: 2, feature.Gap: 1.5, feature.Unwritten: 1.5}
 
 // addAtStates lists the edits that add a step at a state which has come before step i. States that also come
 // between other steps have less weight.
@@ -139,7 +140,7 @@ func (n *Neighborhood) addAtStates(i int) {
 	if i >= len(n.survey.Passed) {
 		return
 	}
-	times, sums := n.times, map[feature.Kind]float64{}
+	times, sums, first := n.times, map[feature.Kind]float64{}, map[string]string{}
 	for _, f := range n.survey.Passed[i] {
 		sums[f.Kind] += 1 / times[f]
 	}
@@ -147,6 +148,14 @@ func (n *Neighborhood) addAtStates(i int) {
 		weight := stateWeights[f.Kind] / times[f] / (1 + sums[f.Kind]/2)
 		if weight == 0 {
 			continue
+		}
+		if f.Kind == feature.Written { // the items of a covergroup are sampled at the same moment
+			group := strings.SplitN(f.Trigger.Name, ".", 2)[0]
+			if first[group] == "" {
+				first[group] = f.Trigger.Name
+			} else if first[group] != f.Trigger.Name {
+				weight /= 8
+			}
 		}
 		if i == 0 { // most of those are only the start
 			weight /= 3

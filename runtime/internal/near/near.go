@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -47,7 +48,7 @@ type Neighborhood struct {
 
 // Of returns the neighborhood of a scenario in a cluster with its settings.
 func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
-	n := &Neighborhood{base: s.Clone(), cluster: c, survey: survey, shares: map[*operation.Operation]float64{}, trouble: -1, named: map[string]*Edit{}}
+	n := &Neighborhood{base: Checked(s), cluster: c, survey: survey, shares: map[*operation.Operation]float64{}, trouble: -1, named: map[string]*Edit{}}
 	if len(survey.Failed) > 0 {
 		n.trouble = survey.Failed[0]
 	} else if len(survey.Acted) < len(s.Steps) {
@@ -75,6 +76,15 @@ func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
 	n.addEverywhere()
 	n.order()
 	return n
+}
+
+// Checked returns a copy of a scenario that makes views, if its harness has them.
+func Checked(s *scenario.Scenario) *scenario.Scenario {
+	s = s.Clone()
+	if len(s.Views) == 1 && s.Views[0] == view.None {
+		s.Views = nil
+	}
+	return s
 }
 
 // retime makes the times of the steps relative, so that a new step moves the later ones. It also shortens the

@@ -97,7 +97,11 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 	}
 	var stops []abi.Fault // in force
 	for _, f := range injected {
-		if f.Step < 0 || f.Step >= int64(len(steps)) || f.Kind == abi.Reseed {
+		if f.Step < 0 || f.Step >= int64(len(steps)) {
+			continue
+		}
+		if f.Kind == abi.Reseed { // each step has one
+			c.release(stops, steps, f.Step)
 			continue
 		}
 		m := &fault.Moves[steps[f.Step].Verb]
@@ -119,6 +123,21 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 		}
 	}
 	return false
+}
+
+// release takes the machines that a step starts out of the crashes before it. The kernel's faults do not show that.
+func (c *Spec) release(stops []abi.Fault, steps []scenario.Step, step int64) {
+	start := &steps[step].Action
+	for i := 0; i < len(stops) && start.Verb == scenario.Start; i++ {
+		switch crash := &steps[stops[i].Step]; {
+		case !fault.Moves[crash.Verb].Has(fault.Crashes):
+		case start.Target.Kind == scenario.Named || start.Target.Kind == scenario.All:
+			started, _ := c.Ends(start, 0)
+			stops[i].From &^= started << 1
+		case start.Target.Kind == crash.Target.Kind: // as in "kill it" and "start it"
+			stops[i].From = 0
+		}
+	}
 }
 
 // Hurries reports whether an action is a stop whose deadline is within a grace period.

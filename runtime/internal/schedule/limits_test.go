@@ -42,6 +42,19 @@ func TestExceeds(t *testing.T) {
 	}
 }
 
+func TestAStartedMachineIsNotDown(t *testing.T) {
+	const a, b = 2, 4
+	c, kill := &Spec{Machines: []string{"a", "b"}, Faults: fault.Kill, MostDown: 1}, fault.Moves[scenario.Kill].Kind
+	for started, want := range map[string]bool{"a": false, "b": true} {
+		crash := scenario.Step{Action: scenario.Action{Verb: scenario.Kill}}
+		steps := []scenario.Step{crash, {Action: scenario.Action{Verb: scenario.Start, Target: scenario.Machines(started)}}, crash}
+		injected := []abi.Fault{{Kind: kill, From: a, At: 1, Until: 99}, {Kind: abi.Reseed, At: 2, Step: 1}, {Kind: kill, From: b, At: 3, Until: 4, Step: 2}}
+		if got := c.Exceeds(steps, injected); got != want {
+			t.Errorf("after a start of %s: got %v", started, got)
+		}
+	}
+}
+
 func TestGrace(t *testing.T) {
 	c := &Spec{Machines: []string{"a"}, Faults: fault.Stop, Grace: 20 * time.Second}
 	for within, want := range map[time.Duration]bool{0: true, time.Second: true, c.Grace: false} {
