@@ -137,22 +137,25 @@ func (s *search) sweep() {
 	s.list(row{label: "sweep", lead: fmt.Sprintf("%v%s; checked cases: ", s.Sweep, s.withEarlier()), items: lists}, 0, 0, 3)
 }
 
-// goals says how far each goal is. That of the search has the first claim to the room.
+// goals says how far each goal is. If there are many, that of the search has the first claim to the room.
 func (s *search) goals() {
+	const few = 3
 	for _, g := range s.tested.Goals {
-		text, rank := fmt.Sprintf("%s: %d of %s%s", g.Name, g.Covered, plural.Of(g.Wanted, "bin"), s.withEarlier()), 2
+		text, rank, holesRank := fmt.Sprintf("%s: %d of %s%s", g.Name, g.Covered, plural.Of(g.Wanted, "bin"), s.withEarlier()), 2, 4
 		if g.Name == s.Goal {
+			rank, holesRank = 0, 0
+		} else if len(s.tested.Goals) <= few {
 			rank = 0
 		}
 		switch {
 		case g.Covered == g.Wanted, g.Covered == 0:
 		case g.Late > 0:
-			text += fmt.Sprintf(", still gaining (%d in the last quarter of the time)", g.Late)
+			text += fmt.Sprintf(", still gaining (%d of late)", g.Late)
 		default:
 			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
 		}
 		s.say("goals", text, rank, rank+2)
-		s.list(row{label: "goals", lead: "nearest holes: ", items: g.Holes}, 1+2*rank, 8)
+		s.list(row{label: "goals", lead: "nearest holes: ", items: g.Holes}, holesRank, 8)
 	}
 }
 

@@ -54,7 +54,8 @@ func (r *run) goalScene() {
 	const mostInVain = 4
 	r.focusOnNewObject()
 	r.Table.Sampled(r.plan.Goal)
-	r.series.began, r.series.omitted = r.at.Cost, r.RNG.Next()&r.RNG.Next()
+	r.series.began, r.series.omitted = r.at.Cost, r.RNG.Next()
+	r.series.omitted &= r.RNG.Next() // so that it leaves out a quarter of them
 	r.awaitService()
 	for r.series.inVain < mostInVain && r.going() && !r.spent(r.plan.Length) && !r.isBusy() && len(r.s.Steps) < feature.MaxSteps-mostTimes {
 		unchecked := r.Table.Unchecked()
