@@ -49,4 +49,7 @@ func TestGoalsGetTurnsAsTheSweepEnds(t *testing.T) {
 	if early, late := c.run(3).arm("episodes").Execs, c.run(300).arm("episodes").Share; early > 0 || late < 0.1 {
 		t.Errorf("episodes have %d of the first runs, and later %.2f of the cost", early, late)
 	}
+	if runs := start(t, testcluster.Lock(0), 1, tagged(false, false)).run(100).arm("episodes").Execs; runs > 0 {
+		t.Errorf("a goal without holes has %d runs", runs)
+	}
 }

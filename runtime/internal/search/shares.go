@@ -100,6 +100,8 @@ func (s *Search) weight(m *share) float64 {
 		return 0
 	case s.Goal:
 		return weight * s.underGoal(m)
+	case m.Goals && !s.table.HasHoles():
+		return 0
 	case m.Goals:
 		return weight * s.sweepEnding()
 	case m.Climbs():
