@@ -60,7 +60,7 @@ func withoutEachStep(whole runner.Subject, f *target.Scenario) (list []runner.Su
 func (r *report) near() []*table {
 	each := newTable("Runs until the bug, without each step in turn. After 1 run the step was not needed; a dash is no find.", "bug", "runs")
 	total := newTable("The bugs that were found whichever step was removed, and the needed steps that were made up for.", "set", "bugs", "steps")
-	for _, set := range slices.Concat(r.Sets, r.Optional) {
+	for _, set := range r.Sets {
 		cells, hidden := map[string][]string{}, false
 		for _, s := range r.subjects {
 			for _, one := range r.columns[0].of(&s) {
