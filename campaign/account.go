@@ -88,9 +88,14 @@ func (m *meter) add(s wire.Statement) {
 	})
 }
 
+// keptOwn returns a directory in kept that no campaign with another name writes to.
+func (f *Folder) keptOwn(kind string) string {
+	return filepath.Join(f.kept(), strings.TrimSuffix(kind+"-"+f.name, "-"))
+}
+
 // keepDearest writes the scenarios of the dearest runs, in place of those of an earlier search.
 func (s *search) keepDearest() (err error) {
-	dir := filepath.Join(s.Folder.kept(), strings.TrimSuffix("dearest-"+s.Folder.name, "-"))
+	dir := s.Folder.keptOwn("dearest")
 	m := s.Target.meter
 	m.locked(func() {
 		err = os.RemoveAll(dir)

@@ -30,7 +30,7 @@ func (f *ScenarioFile) errorf(at scenario.Pos, format string, args ...any) error
 // prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
 // committed ones.
 func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
-	dir := filepath.Join(c.Folder.kept(), strings.TrimSuffix("near-"+c.Folder.name, "-"))
+	dir := c.Folder.keptOwn("near")
 	var files []ScenarioFile
 	switch {
 	case c.Near != nil:

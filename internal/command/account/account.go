@@ -150,7 +150,7 @@ func (s *search) goals() {
 		switch {
 		case g.Covered == g.Wanted, g.Covered == 0:
 		case g.Late > 0:
-			text += fmt.Sprintf(", still gaining (%d of late)", g.Late)
+			text += fmt.Sprintf(", still gaining (%d recently)", g.Late)
 		default:
 			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
 		}

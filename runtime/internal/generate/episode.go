@@ -94,7 +94,7 @@ func (r *run) playEpisode(e *episode) {
 			p.For = longestOrdinary
 		}
 		if p.when == nil || !r.tooLong() && r.awaitTrigger(p.when) {
-			r.playPhase(e, &p, e.shift)
+			r.playPhase(e, &p)
 		}
 	}
 	if !r.isBusy() {
@@ -124,8 +124,8 @@ func (r *run) awaitTrigger(t *scenario.Trigger) bool {
 	return r.await(nothing, time.Second, w) != nil
 }
 
-func (r *run) playPhase(e *episode, p *phase, shift int) {
-	o := r.variant.named[p.Name]
+func (r *run) playPhase(e *episode, p *phase) {
+	o, shift := r.variant.named[p.Name], e.shift
 	calls := p.Verb == scenario.Do && o != nil
 	if calls && p.when == nil && (o.Needs != "" || !o.isGlobal() && !o.Background) {
 		r.prepare(o, o.objectOf(p.Args, r.calls.focus), 0)

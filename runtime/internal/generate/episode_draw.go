@@ -12,7 +12,7 @@ import (
 // newEpisode draws an episode. In most of them a server is away while the others go on. It may not know that
 // yet, so it gets some of the load too. The others are a few short faults.
 func (r *run) newEpisode() *episode {
-	e := &episode{leader: r.leader.machine + int(oneIf(r.leader.machine < 0)), rest: r.between(r.electionTime()/32, r.electionTime())}
+	e := &episode{leader: r.leader.machine + int(oneIf(r.leader.machine < 0)), rest: r.drawPause()}
 	if r.oneIn(10) {
 		for n := 2 + r.RNG.Intn(4); n > 0; n-- {
 			e.phases = append(e.phases, r.faultPhase())
