@@ -94,13 +94,11 @@ func (f *File) scenario() (*target.Scenario, error) {
 	} else if failure, err := campaign.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
 		path = failure.ScenarioPath()
 	}
-	text, err := textfile.Read(path, scenario.MaxSize)
+	s, err := target.ReadScenario(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
-	} else if err != nil {
-		return nil, err
 	}
-	return target.ParseScenario(path, text)
+	return s, err
 }
 
 // scenarioBeside returns the path of the scenario for an input in testdata/fuzz/name of a package.
