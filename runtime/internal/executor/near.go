@@ -29,13 +29,15 @@ type editor struct {
 	rng   *mutate.RNG
 
 	scenarios []namedScenario
-	current   namedScenario
+	edited    namedScenario
 	around    *near.Neighborhood // of that one, or nil before its first run
+	stuck     int                // the step of that one which never comes or has no effect, or -1
 	next      int                // how many of its edits have had their turn
 	dealt     int                // how many of those were for the workers of this shard
 
-	outcome run.Outcome // of the latest run
-	report  wire.Near
+	outcome  run.Outcome // of the latest run
+	surveyed float64     // the cost of the runs of the survey before it
+	report   wire.Near
 }
 
 type namedScenario struct {
@@ -101,28 +103,29 @@ func (e *editor) Due() bool { return len(e.scenarios) > 0 }
 
 // Edit makes the next run, and returns its cost.
 func (e *editor) Edit() (cost float64, err error) {
+	e.surveyed = 0
 	if e.around == nil || !e.Only && e.next >= editsPerTurn && len(e.scenarios) > 1 {
-		err = e.begin(e.rng.Intn(len(e.scenarios)))
+		err = e.take(e.rng.Intn(len(e.scenarios)))
 	} else {
 		err = e.tryNext()
 	}
 	if err != nil {
 		return 0, err
 	}
-	return costOf(e.head, false) + generate.FixedCost, nil
+	return e.surveyed + costOf(e.head, false) + generate.FixedCost, nil
 }
 
-// begin plays a scenario as it is, and lists its edits.
-func (e *editor) begin(index int) error {
-	e.current, e.next = e.scenarios[index], 0
+// take plays a scenario as it is, and lists its edits.
+func (e *editor) take(index int) error {
+	e.edited, e.next = e.scenarios[index], 0
 	if e.Only { // or the first edit would be blamed for what only the views show
-		e.current.Scenario = near.Checked(e.current.Scenario)
+		e.edited.Scenario = near.Checked(e.edited.Scenario)
 	}
-	survey, err := e.survey(e.current.Scenario)
+	survey, err := e.survey(e.edited.Scenario)
 	if err != nil {
 		return err
 	}
-	if err := e.try(e.current.Scenario, nil); err != nil {
+	if err := e.try(e.edited.Scenario, nil); err != nil {
 		return err
 	}
 	o := &e.outcome
@@ -130,8 +133,12 @@ func (e *editor) begin(index int) error {
 		e.scenarios, e.around, o.Failure = append(e.scenarios[:index], e.scenarios[index+1:]...), nil, nil
 		return nil
 	}
+	e.stuck = firstIdle(o.Played)
+	if o.Played.Missed != nil {
+		e.stuck = o.Played.Missed.Step
+	}
 	survey.Acted, survey.Failed = o.Played.Acted, o.Played.Failed
-	e.around = near.Of(e.current.Scenario, e.searched(e.Spec), survey)
+	e.around = near.Of(e.edited.Scenario, e.searched(e.Spec), survey)
 	for i, edit := range e.around.Edits {
 		if e.Only && e.isOfShard(i) {
 			e.report.Kind(string(edit.Kind)).Edits++
@@ -195,13 +202,13 @@ func (e *editor) nextEdits() near.Edits {
 
 // try plays a scenario that some edits have made. Its text names them, so a failure does even if it ends the process.
 func (e *editor) try(s *scenario.Scenario, edits near.Edits) (err error) {
-	text := wire.WithEdit(s.Format(), fmt.Sprintf("%v, in %s", edits, e.current.name))
+	text := wire.WithEdit(s.Format(), fmt.Sprintf("%v, in %s", edits, e.edited.name))
 	e.request.Alive(text)
 	o := &e.outcome
 	if *o, err = e.playInput(text); err != nil {
 		return err
 	} else if o.LeftOut != "" {
-		return fmt.Errorf("%s %s", e.current.name, o.LeftOut)
+		return fmt.Errorf("%s %s", e.edited.name, o.LeftOut)
 	}
 	o.Input = text
 	result := "passed"
@@ -217,7 +224,7 @@ func (e *editor) try(s *scenario.Scenario, edits near.Edits) (err error) {
 		result = fmt.Sprintf("passed, but step %d never came", o.Played.Missed.Step+1)
 	case idle >= 0 && !s.Watch: // nobody has meant each step of a drawn run to have one
 		result = fmt.Sprintf("passed, but step %d had no effect", idle+1)
-	case edits != nil && !edits.Remove():
+	case edits != nil && !edits.Evade(e.stuck):
 		e.report.Whole++
 	}
 	return e.log(result, edits)

@@ -16,30 +16,33 @@ import (
 )
 
 // survey returns what a scenario and its probe pass.
-func (c *drawnCluster) survey(s *scenario.Scenario) (survey near.Survey, err error) {
-	survey.KeepsLocks = c.OneProcess
-	if survey.Passed, err = c.placesOf(s); err != nil {
+func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
+	survey.KeepsLocks = e.OneProcess
+	if survey.Passed, err = e.placesOf(s); err != nil {
 		return survey, err
 	}
-	probe := near.NewProbe(s, c.searched(c.Spec))
+	probe := near.NewProbe(s, e.searched(e.Spec))
 	if probe == nil {
 		return survey, nil
 	}
-	passed, err := c.placesOf(probe.Scenario)
+	passed, err := e.placesOf(probe.Scenario)
 	survey.Reach = probe.Reach(passed)
+	if len(passed) <= len(probe.Steps) {
+		survey.Fatal = probe
+	}
 	return survey, err
 }
 
 // placesOf plays a scenario with a pause at each step. It returns the states and sites that have come before each
 // step, and soon after the last. The run counts for nothing else.
-func (c *drawnCluster) placesOf(s *scenario.Scenario) (passed [][]*feature.Feature, err error) {
+func (e *editor) placesOf(s *scenario.Scenario) (passed [][]*feature.Feature, err error) {
 	const aftermath = 2 * time.Second
 	j := &script.Job{Scenario: s.Clone(), Written: true}
 	j.Scenario.Watch, j.Scenario.Views = true, []string{view.None}
 	if len(s.Steps) < scenario.MaxSteps {
 		j.Scenario.Steps = append(j.Scenario.Steps, scenario.Step{At: aftermath, Relative: true, Action: scenario.Action{For: scenario.Open}})
 	}
-	if mistake := j.Compile(c.Variants); mistake != nil {
+	if mistake := j.Compile(e.Variants); mistake != nil {
 		return nil, mistake
 	}
 	for i := range j.Scenario.Steps {
@@ -48,12 +51,12 @@ func (c *drawnCluster) placesOf(s *scenario.Scenario) (passed [][]*feature.Featu
 	sites := defaults.Preemptions.On()
 	table := feature.New(feature.Config{Topics: topics(""), Sites: ijon.Sites(), StandIns: len(ijon.Functions()), Code: sites, Symptoms: sites, Blind: true})
 	wants := &monitor.Wants{Known: &table.Known}
-	c.request.Alive(j.Scenario.Format())
-	if c.current, err = c.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {
+	e.request.Alive(j.Scenario.Format())
+	if e.current, err = e.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {
 		return nil, err
 	}
-	x := c.current
-	defer func() { c.current = nil }()
+	x := e.current
+	defer func() { e.current = nil }()
 	for {
 		paused, err := x.wait()
 		if err != nil {
@@ -61,12 +64,13 @@ func (c *drawnCluster) placesOf(s *scenario.Scenario) (passed [][]*feature.Featu
 		}
 		if len(passed) < j.Length && (!paused || x.block.Status.Step == len(passed)) {
 			var stop generate.Stop
-			c.observe(&stop)
+			e.observe(&stop)
 			passed = append(passed, table.Places(&x.block.Monitor, stop.Sites))
 			x.block.Want(wants)
 		}
 		if !paused {
-			return passed, c.clear()
+			e.surveyed += costOf(e.head, false) + generate.FixedCost
+			return passed, e.clear()
 		}
 		x.block.Script.Cut = len(passed) == j.Length // it needs no recovery
 		x.advance(nil)

@@ -46,12 +46,14 @@ type series struct {
 	subjects []string // of the episodes before that one
 	omitted  uint64   // the operations that its new phases leave out, by their index modulo 64
 	inVain   int      // so many in a row have reached no state of the goal
+	over     bool     // the series has ended, and so must its run
 }
 
 // goalScene plays episodes until the run is long enough, or until they no longer reach the goal. The cluster may
 // then be in a state that it cannot leave.
 func (r *run) goalScene() {
 	const mostInVain = 4
+	defer func() { r.series.over = true }()
 	r.focusOnNewObject()
 	r.Table.Sampled(r.plan.Goal)
 	r.series.began, r.series.omitted = r.at.Cost, r.RNG.Next()

@@ -173,7 +173,7 @@ func (r *run) play() {
 		}
 		// Later calls could erase the evidence of a new state or result, before the final checks see it.
 		hasEvidence := r.Table.Unchecked() > unchecked && len(r.calls.all) > 0 && !r.Blind
-		if hasEvidence || r.faults.outage || r.spent(p.Length) {
+		if hasEvidence || r.faults.outage || r.series.over || r.spent(p.Length) {
 			break
 		}
 	}

@@ -52,10 +52,11 @@ func (all Edits) String() string {
 	return strings.Join(texts, "; and ")
 }
 
-// Remove reports whether any of the edits removes a step.
-func (all Edits) Remove() bool {
+// Evade reports whether the edits remove any step, or put another in the place of the given one. A run of such
+// edits does not show that the scenario can be played as it was meant.
+func (all Edits) Evade(step int) bool {
 	for _, e := range all {
-		if e.Kind == removedStep {
+		if e.Kind == removedStep || e.from == step && e.to == step+1 && len(e.with) == 1 {
 			return true
 		}
 	}

@@ -27,6 +27,7 @@ type Survey struct {
 	Failed []int                // the steps whose call has returned an error
 	Passed [][]*feature.Feature // the states and sites that have come before each step, and after the last
 	Reach  []float64            // of its [Probe], or nil
+	Fatal  *Probe               // the probe, if its run has ended before its last step
 
 	KeepsLocks bool // a mutex may outlast a crash, since the machines share their memory
 }
@@ -74,6 +75,10 @@ func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
 		}
 	}
 	n.addEverywhere()
+	if p := survey.Fatal; p != nil { // as an edit it is checked, and its failure is reported
+		const first = 1000
+		n.add(Edit{Kind: addedCall, weight: first, to: len(s.Steps), with: p.Steps}, "call each operation once, without faults")
+	}
 	n.order()
 	return n
 }

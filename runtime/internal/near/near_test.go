@@ -90,3 +90,22 @@ func TestALongScenarioHasBoundedEdits(t *testing.T) {
 		t.Errorf("%d edits, want %d", len(n.Edits), MaxEdits)
 	}
 }
+
+func TestAFatalProbeIsTheFirstEdit(t *testing.T) {
+	n := around(t, fault.Kill, Survey{}, "at 1s: do Create on a")
+	p := NewProbe(n.base, n.cluster)
+	n = around(t, fault.Kill, Survey{Fatal: p}, "at 1s: do Create on a")
+	if got := n.Apply(n.Edits[:1]).Steps; len(got) != len(p.Steps) {
+		t.Errorf("the first edit is %v", n.Edits[:1])
+	}
+}
+
+func TestEditsThatEvadeAStep(t *testing.T) {
+	n := around(t, fault.Kill, Survey{}, "at 1s: do Create on a", "after 1s: kill b for 3s")
+	for i, e := range n.Edits {
+		want := e.Kind == removedStep || strings.HasPrefix(e.text, "change step 2 ")
+		if got := n.Edits[i : i+1].Evade(1); got != want {
+			t.Errorf("%s: Evade(1) = %t", e.text, got)
+		}
+	}
+}
