@@ -79,6 +79,10 @@ var Figures = []Figure{
 		Sets: []string{Closure}, Arms: []string{runner.Random, runner.Default, "goal-election", "goal-recovery"}, Limit: seconds(600), tables: (*report).goals,
 	},
 	{
+		Name: "chains", About: "eight bugs of clusters, with goals that describe only their protocols",
+		Sets: []string{Chains}, Arms: []string{runner.Random, "goal-protocol"}, Limit: seconds(900), list: chainSubjects, tables: (*report).bugs,
+	},
+	{
 		Name: "near", About: "bugs that -near finds again after a step of their scenario is removed",
 		Sets: []string{Tuning, Apart}, Optional: []string{Field}, Arms: defaultAlone, Limit: runner.Cost{Runs: 100}, list: nearSubjects, tables: (*report).near,
 	},

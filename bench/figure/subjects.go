@@ -35,6 +35,7 @@ const (
 	Depth      = "depth"
 	Goals      = "goals"
 	Closure    = "closure" // hashicorp/raft with two goals
+	Chains     = "chains"  // bugs that need a chain of rare steps
 	Edges      = "edges"
 	Released   = "released"   // versions with the bugs of systems.csv
 	Injected   = "injected"   // etcd/raft with a fault, or with one of its own stale reads

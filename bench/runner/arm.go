@@ -42,6 +42,7 @@ var Arms = []Arm{
 	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
+	{Name: "goal-protocol", About: "default, with -goal protocol", Goal: "protocol"},
 }
 
 // without begins the name of an arm that leaves out some mutators or rules, as in without-vary-recipes.
