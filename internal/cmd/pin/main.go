@@ -2,12 +2,13 @@
 //
 // Usage, in the root of the repository:
 //
-//	go run ./internal/cmd/pin [-check]
+//	go run ./internal/cmd/pin [-check | -m MESSAGE]
 //
 // Go install ignores go.work and refuses a go.mod with replacements, so the command
 // is installed with the version of the runtime that go.mod names. Pin writes the
 // version of the last commit that changed the runtime to go.mod, and its hashes to
 // go.sum. Unlike go get it needs no network, so that commit need not be pushed yet.
+// It then commits those two files. With -m it first commits what is staged, with that message.
 //
 // With -check it changes nothing, and fails unless the required version has the
 // files that are checked out. That works without history too.
@@ -30,25 +31,43 @@ const (
 	runtimeDir    = "runtime"
 	license       = "LICENSE" // the go command adds that of the root to a nested module
 
-	advice = "commit runtime/ by itself, run go run ./internal/cmd/pin, and commit the rest"
+	advice = "stage the change, and commit it with go run ./internal/cmd/pin -m MESSAGE"
 )
 
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("pin: ")
 	onlyCheck := flag.Bool("check", false, "change nothing, and fail if go.mod requires another runtime")
+	message := flag.String("m", "", "first commit what is staged, with this `message`")
 	flag.Parse()
-	if flag.NArg() > 0 {
+	if flag.NArg() > 0 || *onlyCheck && *message != "" {
 		flag.Usage()
 		os.Exit(2)
 	}
-	do := pin
+	do := func() error { return commit(*message) }
 	if *onlyCheck {
 		do = check
 	}
 	if err := do(); err != nil {
 		log.Fatal(err)
 	}
+}
+
+// commit makes the commit of a change, if it has a message, and then the commit that requires its runtime.
+func commit(message string) error {
+	if message != "" {
+		if _, err := git("commit", "-m", message); err != nil {
+			return err
+		}
+	}
+	if err := pin(); err != nil {
+		return err
+	}
+	if changed, err := git("status", "--porcelain", "--", "go.mod", "go.sum"); err != nil || changed == "" {
+		return err
+	}
+	_, err := git("commit", "-m", "Require the latest runtime", "-m", "Go install builds the command with the version in go.mod.", "--", "go.mod", "go.sum")
+	return err
 }
 
 // pin writes the version and the hashes of the runtime at HEAD.
