@@ -45,10 +45,12 @@ type Config struct {
 
 	Without string // the mutators that the search of a cluster leaves out, as in "vary,trim"; for measurements
 
-	AtOnce        bool // guide from the first run on; in a cluster, also by its Orders
-	Unmuted       bool // annotations guide even if they are new in most runs
+	AtOnce        bool // guide from the first run on
 	Unminimized   bool // failures stay as they were found, and each key is one
 	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone
+
+	// Deprecated: Unmuted has no effect.
+	Unmuted bool
 
 	// NoScenarios keeps the scenarios of failures out of testdata. The user reads known bugs from there,
 	// and the next search would take what this one has found for one of them.

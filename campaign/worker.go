@@ -113,7 +113,7 @@ func (w *worker) wire(restarts int) wire.Config {
 	c := wire.Config{
 		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.writer(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
-		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, Unmuted: w.Unmuted, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
+		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
 	}
 	c.Which.AllApart, c.Which.KnownCauses = c.Which.AllApart || w.triage.apart, w.pastKnown()
 	c.Profile = cover.ProfileIn(w.Folder.home())

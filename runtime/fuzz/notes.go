@@ -25,7 +25,6 @@ const (
 type notes struct {
 	guides  channels // nothing is muted that does not guide
 	goal    string   // what has another goal observes; empty for everything
-	unmuted bool     // nothing is muted, for comparison
 	aimed   bool     // the search has a goal, and all that has it leads to cells
 	sources []source // by ID: annotations, and from itemIDs on items
 	run     uint64
@@ -119,7 +118,7 @@ func (n *notes) value(id ijon.ID) {
 	if s.cap > 0 {
 		most = s.cap
 	}
-	if s.values > most && !n.unmuted && (n.guides[channelSet] || n.guides[channelArchive]) {
+	if s.values > most && (n.guides[channelSet] || n.guides[channelArchive]) {
 		s.mute = true
 	}
 }
@@ -147,7 +146,7 @@ func (n *notes) begin() {
 	}
 	for id := range n.sources {
 		s := &n.sources[id]
-		loud := n.warm && !n.unmuted && s.admitted > muteWindow/muteShare
+		loud := n.warm && s.admitted > muteWindow/muteShare
 		if loud || id >= int(itemIDs) {
 			s.mute = loud
 		}

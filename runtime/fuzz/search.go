@@ -77,7 +77,7 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	s.maker = mutate.New(s.rng, layout, config.MaxLen, vocabulary())
 	s.now.input = make([]byte, 0, wire.MaxInput+layout.Header+layout.Record)
 	s.notes = newNotes(guides, config.Goal)
-	s.notes.unmuted, s.notes.aimed = config.Unmuted, aimed
+	s.notes.aimed = aimed
 	s.seen = newSeen(len(r.counters), s.notes)
 	if aimed {
 		s.seen.edges.aimAt(ijon.ChangedCounters())

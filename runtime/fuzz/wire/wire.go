@@ -78,7 +78,6 @@ type Config struct {
 	Without     string   `json:",omitempty"` // the mutators and rules that the search of a cluster leaves out, with commas between them
 	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
-	Unmuted     bool     `json:",omitempty"` // no annotation is muted
 	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
 	Cover       *Size    `json:",omitempty"` // of the Coverage to count in, if there is one
 
@@ -90,6 +89,9 @@ type Config struct {
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
+
+	// Deprecated: Unmuted has no effect.
+	Unmuted bool `json:",omitempty"`
 }
 
 // A Message is one line from a target; one field is set.

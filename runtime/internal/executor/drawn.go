@@ -18,7 +18,6 @@ import (
 type drawnCluster struct {
 	*Executor
 	compiler *script.Compiler
-	orders   bool               // new interleavings guide the search
 	learning bool               // its runs only teach masks, and give no feedback
 	best     map[ijon.ID]uint64 // the rank of each max and its like, over all runs and instances
 	begun    map[string]bool    // the keys of the prefixes that runs have begun with

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path"
 	"sort"
-	"strconv"
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -52,7 +51,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	if c.Mode == "" {
 		c.Mode = wire.SteerOff
 	}
-	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), orders: config.AtOnce && config.Goal == "", best: map[ijon.ID]uint64{}}
+	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), best: map[ijon.ID]uint64{}}
 	edits := &editor{drawnCluster: cluster, NearConfig: config.Near, part: c.Part, rng: c.RNG}
 	c.Editor, c.OnlyEdits = edits, config.Near.Only
 	s, err := search.New(cluster, c)
@@ -156,7 +155,7 @@ func (s *searcher) play() (o run.Outcome, err error) {
 	if err != nil || c.played == nil {
 		return o, err
 	}
-	c.noteBest(s.Table())
+	c.Ended(s.Table())
 	if o.Failure == nil && !o.Played.BeyondLimits && len(c.request.Input) > 0 {
 		s.Search.Adopt(c.played.Clone())
 	}
@@ -172,7 +171,7 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 		return o, err
 	}
 	if r.Mutator == mutator.Near {
-		c.noteBest(s.Table())
+		c.Ended(s.Table())
 		s.editor.outcome.Cost.Kind = r.Mutator
 		return s.editor.outcome, nil
 	}
@@ -188,22 +187,8 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 	return o, err
 }
 
-// Ended gives the table the best values of the run that has just ended, and its interleavings if they guide.
-func (c *drawnCluster) Ended(t *feature.Table, at feature.Point) {
-	c.noteBest(t)
-	if !c.orders {
-		return
-	}
-	all := ijon.Annotations()
-	for _, touch := range (ijon.Run{}).Touched(ijon.Values, nil) {
-		if a := &all[touch.ID]; a.Pos == "" { // the harness has declared it, so it has no visits
-			t.NoteOrder(a.Name, strconv.FormatUint(touch.Element, 10), at)
-		}
-	}
-}
-
-// noteBest takes the best values of the run that has just ended.
-func (c *drawnCluster) noteBest(t *feature.Table) {
+// Ended gives the table the best values of the run that has just ended.
+func (c *drawnCluster) Ended(t *feature.Table) {
 	all := ijon.Annotations()
 	for _, touch := range (ijon.Run{}).Touched(ijon.Slots, nil) {
 		a := &all[touch.ID]

@@ -20,7 +20,7 @@ type Cluster interface {
 	// Applies reports whether the cluster has all that a scenario names.
 	Applies(s *scenario.Scenario) bool
 	// Ended is called when a run is over. It gives the table what only the end of a run shows.
-	Ended(t *feature.Table, at feature.Point)
+	Ended(t *feature.Table)
 }
 
 // An Editor makes the runs of [mutator.Near].
@@ -140,7 +140,7 @@ func (s *Search) Run() (Result, error) {
 		return Result{}, err
 	}
 	s.note(plan, &o)
-	s.cluster.Ended(s.table, feature.Point{Step: len(o.Scenario.Steps), Cost: o.Total, Over: true})
+	s.cluster.Ended(s.table)
 	if from != nil {
 		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / s.usualCost(o.Cost), Missed: o.Missed, Failed: o.Failed})
 	}

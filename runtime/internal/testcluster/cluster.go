@@ -127,7 +127,7 @@ func (c *Cluster) Applies(s *scenario.Scenario) bool {
 }
 
 // Ended gives a table the best record of the run that has just ended.
-func (c *Cluster) Ended(t *feature.Table, _ feature.Point) {
+func (c *Cluster) Ended(t *feature.Table) {
 	if c.world.record > 0 {
 		t.NoteBest(c.world.recordVisit())
 	}
